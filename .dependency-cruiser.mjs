@@ -112,7 +112,10 @@ export default {
       name: "one-door-to-sockets",
       comment: "transport-tcp reaches sockets through its port only, so that simulations can stand in for them",
       severity: "error",
-      from: { path: "^packages/transport-tcp/src/", pathNot: `${production}|/node-sockets\\.ts$|/src/secure/` },
+      from: {
+        path: "^packages/transport-tcp/src/",
+        pathNot: `${production}|/(node-sockets|receive)\\.ts$|/src/secure/`,
+      },
       to: { path: "^(node:)?(net|tls)$" },
     },
     { name: "no-cycles", severity: "error", from: {}, to: { circular: true } },

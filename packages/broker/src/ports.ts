@@ -199,6 +199,8 @@ export type HashName = "sha256" | "sha512";
 export interface ClientSession {
   /** Bytes as they came, any fragmentation. The session may keep views into them: the caller must not write to them again. */
   data(bytes: Uint8Array): void;
+  /** What is missing of a large request, if one is arriving. Bytes that are read into its start, and handed to `data` as a view of it, are not copied. */
+  receiveBuffer?(): Uint8Array | null;
   drained(): void;
   closed(): void;
 }

@@ -13,7 +13,7 @@ const frames = fc.array(
   { maxLength: 12 },
 );
 
-test("what is gathered and cut anywhere is read as it was written", () => {
+test("what is gathered and cut anywhere is read as it was written, also where it is received in place", () => {
   fc.assert(
     fc.property(frames, fc.infiniteStream(fc.integer({ min: 1, max: 700 })), (sent, cuts) => {
       const encoded = sent.map((frame) => finishFrame(frame.type, beginFrame().raw(frame.header), frame.payload));
@@ -26,8 +26,11 @@ test("what is gathered and cut anywhere is read as it was written", () => {
       });
       for (let offset = 0; offset < stream.length; ) {
         const size = cuts.next().value as number;
-        expect(reader.push(stream.subarray(offset, offset + size))).toBeNull();
-        offset += size;
+        const target = size % 2 === 0 ? reader.receiveBuffer?.subarray(0, size) : undefined;
+        const chunk = stream.subarray(offset, offset + (target?.length ?? size));
+        target?.set(chunk);
+        expect(reader.push(target ?? chunk)).toBeNull();
+        offset += chunk.length;
       }
       expect(received).toEqual(
         sent.map(({ type, header, payload }) => ({

@@ -32,6 +32,11 @@ export class FrameReader {
     this.#onFrame = options.onFrame;
   }
 
+  /** What is missing of a frame that spans chunks: a chunk that is read into its start is not copied. */
+  get receiveBuffer(): Uint8Array | null {
+    return this.#body?.subarray(this.#bodyFilled) ?? null;
+  }
+
   /** Takes over `chunk`. Returns what is wrong with the stream, after which the connection is of no use. */
   push(chunk: Uint8Array): TransportError | null {
     let offset = 0;
@@ -97,10 +102,9 @@ export class FrameReader {
 
   #fillBody(body: Uint8Array, chunk: Uint8Array, offset: number): number {
     const count = Math.min(body.byteLength - this.#bodyFilled, chunk.byteLength - offset);
-    body.set(
-      offset === 0 && count === chunk.byteLength ? chunk : chunk.subarray(offset, offset + count),
-      this.#bodyFilled,
-    );
+    const part = offset === 0 && count === chunk.byteLength ? chunk : chunk.subarray(offset, offset + count);
+    const isInPlace = part.buffer === body.buffer && part.byteOffset === body.byteOffset + this.#bodyFilled;
+    if (!isInPlace) body.set(part, this.#bodyFilled);
     this.#bodyFilled += count;
     if (this.#bodyFilled === body.byteLength) {
       this.#body = null;

@@ -162,6 +162,7 @@ export class FrameSocket {
         this.#isConnected = true;
       },
       data: (bytes) => this.#read(bytes),
+      receiveBuffer: () => this.#reader.receiveBuffer,
       ended: () => this.destroy(lost("closed by the other side")),
       failed: (error) => this.destroy(error instanceof TransportError ? error : lost(reasonOf(error), error)),
       closed: () => {

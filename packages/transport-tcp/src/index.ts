@@ -21,6 +21,7 @@ export type {
   Timers,
 } from "./ports.ts";
 export type { AskOptions } from "./questions.ts";
+export { type Receiver, receive } from "./receive.ts";
 export type { RefusalReason } from "./refusal.ts";
 export { type ClusterKey, clusterKey } from "./secure/cluster-key.ts";
 export type { PeerCertificates } from "./secure/credentials.ts";

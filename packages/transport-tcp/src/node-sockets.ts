@@ -3,6 +3,7 @@ import dns, { type LookupAddress, type LookupOptions } from "node:dns";
 import { connect, createServer, isIP, type LookupFunction, type Server, type Socket } from "node:net";
 import type { PeerAddress } from "./peer-address.ts";
 import type { ByteStream, Listener, ListenerHandlers, Sockets, StreamHandlers } from "./ports.ts";
+import { receive } from "./receive.ts";
 
 /** Connections that the kernel holds for us. The default of 511 turns away a cluster's worth of clients at once. */
 const BACKLOG = 4096;
@@ -140,8 +141,11 @@ export class NodeStream implements ByteStream {
         handlers.connected();
       });
     }
-    socket.on("data", (bytes: Buffer) => {
-      if (!this.#isDestroyed) handlers.data(bytes);
+    receive(socket, {
+      data: (bytes) => {
+        if (!this.#isDestroyed) handlers.data(bytes);
+      },
+      receiveBuffer: () => handlers.receiveBuffer?.() ?? null,
     });
     socket.once("end", () => {
       // An end before the beginning is a failure, which follows.

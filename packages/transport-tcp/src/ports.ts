@@ -76,6 +76,8 @@ export interface StreamHandlers {
   connected(): void;
   /** Bytes as they came, in any fragmentation; at least one. The receiver owns them: nobody writes to them again. */
   data(bytes: Uint8Array): void;
+  /** Where the bytes that come next belong, if that is known. A stream may read them into its start, and hand `data` a view of that. */
+  receiveBuffer?(): Uint8Array | null;
   /** The other side says no more. When this side has ended as well, the stream closes. */
   ended(): void;
   /** There is no connection, or none any more; `code` says why (`ECONNREFUSED`, `ECONNRESET`, …). `closed` follows. */

@@ -1,5 +1,6 @@
 import type { Socket } from "node:net";
 import type { ClientConnection, ClientSession, Logger, SignIn } from "@chronik/broker";
+import { receive } from "@chronik/transport-tcp";
 import type { LogBudget } from "./log-budget.ts";
 
 /** How long a client may take to read its last responses, and to hang up, once its connection is being closed. */
@@ -21,7 +22,7 @@ export interface TcpClientConnectionOptions {
 /**
  * One client's socket, as the broker sees it.
  *
- * Incoming chunks are Node's own, one fresh allocation each, that nobody writes to again: the session may keep views.
+ * Nobody writes again to bytes that the session has got: it may keep views.
  * Whatever goes wrong, here or in the session, ends this connection and nothing else.
  */
 export class TcpClientConnection implements ClientConnection {
@@ -55,7 +56,10 @@ export class TcpClientConnection implements ClientConnection {
   attach(session: ClientSession, options: { nowMs: number; onClosed: () => void }): void {
     this.#lastMovedMs = options.nowMs;
     const socket = this.#socket;
-    socket.on("data", (bytes: Buffer) => this.#contained(() => this.#closing || this.#isDeaf || session.data(bytes)));
+    receive(socket, {
+      data: (bytes) => this.#contained(() => this.#closing || this.#isDeaf || session.data(bytes)),
+      receiveBuffer: () => session.receiveBuffer?.() ?? null,
+    });
     socket.on("drain", () => this.#contained(() => this.#closing || session.drained()));
     socket.on("error", (error) => this.#logger.debug("client connection failed", { client: this.clientHost, error }));
     socket.once("close", () => {

@@ -37,6 +37,27 @@ describe("FrameReader", () => {
     );
   });
 
+  it("takes the rest of a large frame in the buffer that it hands on, once enough has come to believe its length", () => {
+    const payload = Uint8Array.from({ length: 160_000 }, (_, at) => at % 251);
+    const stream = framed(payload);
+    const reader = new FrameReader(1_000_000);
+    const seen: Uint8Array[] = [];
+    const push = (bytes: Uint8Array) => reader.push(bytes, (frame) => seen.push(frame));
+    push(stream.slice(0, 5000));
+    expect(reader.receiveBuffer).toBeNull();
+    push(stream.slice(5000, 20_000));
+    const first = reader.receiveBuffer!.subarray(0, 30_000);
+    first.set(stream.subarray(20_000, 50_000));
+    push(first);
+    push(stream.slice(50_000, 60_000));
+    const last = reader.receiveBuffer!;
+    last.set(stream.subarray(60_000));
+    push(last);
+    expect(seen).toEqual([payload]);
+    expect(seen[0]!.buffer).toBe(first.buffer);
+    expect(reader.receiveBuffer).toBeNull();
+  });
+
   it.each([
     ["TLS", "16030102000100", /speaks TLS to a plaintext listener: set security.protocol=PLAINTEXT/],
     ["HTTP", "474554202f20", /speaks HTTP to a listener for Kafka clients/],

@@ -4,8 +4,8 @@ import { foreignProtocol } from "./foreign-protocol.ts";
 export const LENGTH_BYTES = 4;
 /** What the first bytes of other protocols would be the length of is never less. Where requests may be so large, only the first one is judged by it. */
 const FOREIGN_BYTES_MIN = 0x1603_0000;
-/** From this size on a frame gets its buffer before it is whole. */
-const LARGE_FRAME_BYTES = 1024 * 1024;
+/** From this size on a frame gets its buffer before it is whole: it is more than one read of a socket brings. */
+const LARGE_FRAME_BYTES = 64 * 1024;
 /** That is so many times as much as has arrived by then. */
 const AHEAD_MAX = 16;
 
@@ -46,6 +46,11 @@ export class FrameReader {
     return this.#buffered;
   }
 
+  /** What is missing of a large frame: a piece that is read into its start is not copied. */
+  get receiveBuffer(): Uint8Array | null {
+    return this.#large?.subarray(this.#buffered) ?? null;
+  }
+
   /** Takes bytes as they come. Calls `onFrame` for each frame, without its length. Throws {@link FrameError} on a length out of range. */
   push(bytes: Uint8Array, onFrame: (frame: Uint8Array) => void): void {
     let rest = bytes;
@@ -83,8 +88,8 @@ export class FrameReader {
 
   #keep(piece: Uint8Array): void {
     if (piece.byteLength === 0) return;
-    if (this.#large !== null) this.#large.set(piece, this.#buffered);
-    else this.#pieces.push(piece);
+    if (this.#large === null) this.#pieces.push(piece);
+    else if (!liesAt(piece, this.#large, this.#buffered)) this.#large.set(piece, this.#buffered);
     this.#buffered += piece.byteLength;
     if (this.#large !== null || this.#buffered < LENGTH_BYTES) return;
     const frameBytes = LENGTH_BYTES + this.#lengthAt(this.#head());
@@ -130,4 +135,8 @@ export class FrameReader {
     }
     return whole;
   }
+}
+
+function liesAt(piece: Uint8Array, whole: Uint8Array, position: number): boolean {
+  return piece.buffer === whole.buffer && piece.byteOffset === whole.byteOffset + position;
 }

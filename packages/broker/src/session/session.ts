@@ -126,6 +126,10 @@ export class Session implements ClientSession {
     this.#pump();
   }
 
+  receiveBuffer(): Uint8Array | null {
+    return this.#frames.receiveBuffer;
+  }
+
   drained(): void {
     this.#reader.drained();
     this.#pump();
