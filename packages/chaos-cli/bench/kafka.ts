@@ -19,7 +19,7 @@ import {
   prepareKafka,
   type Target,
 } from "./bench-cluster.ts";
-import { cpuMsOf, memoryBytesOf } from "./figures.ts";
+import { cpuMsOf, memoryBytesOf, watchSteal } from "./figures.ts";
 import { inFolder } from "./in-folder.ts";
 import { CASES, type Case, type Surroundings, type Tools } from "./kafka/cases.ts";
 import { bareDisk, NullBroker } from "./kafka/ceilings.ts";
@@ -167,9 +167,10 @@ function rankOf(servers: readonly Server[], { contender }: Turn): number {
 
 async function takeTurn(each: Case, server: Server, surroundings: Surroundings): Promise<Turn> {
   const cpuMs = server.cpuMs();
+  const stolen = watchSteal();
   const { value, bytes } = await each.run(server, surroundings, `${each.topic.name}${server.suffix ?? ""}`);
   const cpuSPerGb = (server.cpuMs() - cpuMs) / 1000 / (bytes / 1e9);
-  return { case: each.name, contender: server.name, value, cpuSPerGb };
+  return { case: each.name, contender: server.name, value, cpuSPerGb, stolen: stolen() };
 }
 
 function settingsFor(nodes: number): string[] {

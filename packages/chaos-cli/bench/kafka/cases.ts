@@ -6,6 +6,7 @@ import type { Door } from "../exchange.ts";
 import { runLibrdkafka } from "./librdkafka.ts";
 import { runConsumerTool, runPerfTool } from "./perf-tool.ts";
 import { CONNECTIONS, prebuiltRequest, RECORD_BYTES, sendPrebuilt } from "./prebuilt.ts";
+import { prebuiltFetches, sendFetches } from "./prebuilt-fetches.ts";
 
 /** Programs of others, where they are. */
 export interface Tools {
@@ -108,8 +109,8 @@ function withTool({ partitions, recordBytes, recordsPerS, ...rest }: ToolCase): 
     run: async ({ bootstrapServers }, { libs, seconds, signal }, topicName) => {
       const records = Math.ceil(recordsPerS * seconds);
       const load = { topic: topicName, recordBytes, records, throughput: isLimited ? recordsPerS : -1 };
-      const { bytesPerS, p99Ms } = await runPerfTool(libs!, bootstrapServers, load, signal);
-      return { value: isLimited ? p99Ms : bytesPerS / 1e6, bytes: records * recordBytes };
+      const { bytesPerS, p99Ms, sentRecords } = await runPerfTool(libs!, bootstrapServers, load, signal);
+      return { value: isLimited ? p99Ms : bytesPerS / 1e6, bytes: sentRecords * recordBytes };
     },
   };
 }
@@ -141,6 +142,20 @@ function reading(name: string, { topic }: Case, { isCold }: { readonly isCold: b
   };
 }
 
+/** The same with fetches that cost their sender next to nothing. What has to come from the disk is read once. */
+function fetching(name: string, { topic }: Case, { isCold }: { readonly isCold: boolean }): Case {
+  return {
+    ...{ name, topic, nodes: 1, unit: "MB/s", hasCeiling: false, needsRoot: isCold },
+    run: async ({ bootstrapServers }, { seconds }, topicName) => {
+      const door = doorOf(bootstrapServers[0]!);
+      const fetches = await prebuiltFetches(door, topicName);
+      if (isCold) emptyPageCache();
+      const { bytes, bytesPerS } = await sendFetches(door, fetches, isCold ? 0 : seconds);
+      return { value: bytesPerS / 1e6, bytes };
+    },
+  };
+}
+
 function emptyPageCache(): void {
   execFileSync("sync");
   writeFileSync("/proc/sys/vm/drop_caches", "3");
@@ -156,7 +171,9 @@ const WRITTEN = prebuilt("1 node, requests of 12 x 64 KB", { partitions: 12, bat
 export const CASES: readonly Case[] = [
   prebuilt("1 node, requests of one 1 MB batch", { partitions: 1, batchBytes: 1_000_000 }),
   WRITTEN,
+  fetching("1 node, fetches of 12 x 64 KB, just written", WRITTEN, { isCold: false }),
   reading("1 node, Kafka's consumer tool, just written", WRITTEN, { isCold: false }),
+  fetching("1 node, fetches of 12 x 64 KB, from the disk", WRITTEN, { isCold: true }),
   reading("1 node, Kafka's consumer tool, from the disk", WRITTEN, { isCold: true }),
   prebuilt("1 node, requests of 12 x 16 KB", { partitions: 12, batchBytes: 16_000 }),
   shared("2 nodes, requests of 12 x 64 KB", { partitions: 12, batchBytes: 64_000 }),

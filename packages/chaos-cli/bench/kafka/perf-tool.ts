@@ -13,23 +13,32 @@ export interface PerfToolLoad {
 export interface PerfToolResult {
   readonly bytesPerS: number;
   readonly p99Ms: number;
+  /** Those of the warm-up, too. */
+  readonly sentRecords: number;
 }
 
 /** The tenth column: what came in while it was fetching, and not joining its group. */
 const FETCHED = /^(?:[^,]+, ){8}([\d.]+), /;
 const BYTES_PER_MB = 1024 * 1024;
-const SUMMARY = /records sent, ([\d.]+) records\/sec .* ([\d.]+) ms 99th/;
+const SUMMARY = /steady state records sent, ([\d.]+) records\/sec .* ([\d.]+) ms 99th/;
 
-/** Kafka's own `kafka-producer-perf-test`, with its defaults. @throws Error where it says no summary. */
+/**
+ * Kafka's own `kafka-producer-perf-test`, with its defaults. It sends as many records beforehand, which do not count: in its first seconds the tool connects
+ * and is compiled, and its slowest records would be those.
+ *
+ * @throws Error where it says no summary.
+ */
 export async function runPerfTool(
   libs: string,
   bootstrapServers: readonly string[],
   { topic, recordBytes, records, throughput }: PerfToolLoad,
   signal: AbortSignal,
 ): Promise<PerfToolResult> {
-  const load = ["--topic", topic, "--record-size", recordBytes, "--num-records", records, "--throughput", throughput];
+  const sentRecords = 2 * records;
+  const counts = ["--num-records", sentRecords, "--warmup-records", records];
+  const load = ["--topic", topic, "--record-size", recordBytes, "--throughput", throughput, ...counts];
   const found = await runTool(libs, "ProducerPerformance", { bootstrapServers, load, summary: SUMMARY, signal });
-  return { bytesPerS: Number(found[1]) * recordBytes, p99Ms: Number(found[2]) };
+  return { bytesPerS: Number(found[1]) * recordBytes, p99Ms: Number(found[2]), sentRecords };
 }
 
 /** Kafka's own `kafka-consumer-perf-test` reads a topic from its start. The bytes a second. @throws Error where it says no summary. */

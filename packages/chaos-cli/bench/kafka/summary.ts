@@ -8,7 +8,12 @@ export interface Turn {
   readonly value: number;
   /** What it took of processors for each gigabyte. */
   readonly cpuSPerGb: number;
+  /** The part of the processors' time that the host of a virtual machine gave to others meanwhile. */
+  readonly stolen: number;
 }
+
+/** From here on a figure says more about the host than about the broker. */
+const STOLEN_MAX = 0.1;
 
 export interface Row {
   readonly case: string;
@@ -19,6 +24,8 @@ export interface Row {
     readonly least: number;
     readonly most: number;
     readonly cpuSPerGb: number;
+    /** Median of the rounds. */
+    readonly stolen: number;
     /** The first contender's median over this one's. */
     readonly ratio: number;
   }[];
@@ -40,6 +47,7 @@ export function summarize(cases: readonly Case[], turns: readonly Turn[]): Row[]
         least: Math.min(...values),
         most: Math.max(...values),
         cpuSPerGb: median(of(contender).map(({ cpuSPerGb }) => cpuSPerGb)),
+        stolen: median(of(contender).map(({ stolen }) => stolen)),
         ratio: first / middle,
       };
     });
@@ -51,11 +59,12 @@ export function formatTable(rows: readonly Row[]): string {
   return rows
     .flatMap((row) => [
       `${row.case}, ${row.unit}`,
-      ...row.contenders.map(({ name, median: middle, least, most, cpuSPerGb, ratio }, index) => {
+      ...row.contenders.map(({ name, median: middle, least, most, cpuSPerGb, stolen, ratio }, index) => {
         const range = `${rounded(least)}–${rounded(most)}`;
         const cost = Number.isNaN(cpuSPerGb) ? "" : `${cpuSPerGb.toFixed(1)} s CPU/GB`;
         const compared = index === 0 ? "" : `x ${ratio.toFixed(2)}`;
-        return `  ${name.padEnd(30)}${rounded(middle).padStart(8)}${range.padStart(16)}${cost.padStart(18)}${compared.padStart(10)}`;
+        const doubt = stolen > STOLEN_MAX ? `  (the host took ${(stolen * 100).toFixed(0)} % of the processors)` : "";
+        return `  ${name.padEnd(30)}${rounded(middle).padStart(8)}${range.padStart(16)}${cost.padStart(18)}${compared.padStart(10)}${doubt}`;
       }),
     ])
     .join("\n");
