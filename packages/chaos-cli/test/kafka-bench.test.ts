@@ -5,7 +5,13 @@ import { formatTable, summarize, type Turn } from "../bench/kafka/summary.ts";
 const CASE = { name: "requests <of> 1 MB", unit: "MB/s" } as unknown as Parameters<typeof summarize>[0][number];
 
 test("each contender has the median of its rounds, beside the first one", () => {
-  const turn = (contender: string, value: number): Turn => ({ case: CASE.name, contender, value, cpuSPerGb: 2 });
+  const turn = (contender: string, value: number): Turn => ({
+    case: CASE.name,
+    contender,
+    value,
+    cpuSPerGb: 2,
+    stolen: 0,
+  });
   const rows = summarize(
     [CASE],
     [30, 10, 20].flatMap((value) => [turn("ours", value), turn("theirs", value * 2)]),
@@ -19,4 +25,9 @@ test("each contender has the median of its rounds, beside the first one", () => 
   expect(drawn).toContain("requests &lt;of> 1 MB");
   const widths = Array.from(drawn.matchAll(/<rect [^>]*width="(\d+)"/g), ([, width]) => Number(width));
   expect(widths[1]).toBe(2 * widths[0]!);
+});
+
+test("a figure is marked where the host of the machine took the processors away", () => {
+  const rows = summarize([CASE], [{ case: CASE.name, contender: "ours", value: 1, cpuSPerGb: 2, stolen: 0.4 }]);
+  expect(formatTable(rows)).toContain("the host took 40 % of the processors");
 });

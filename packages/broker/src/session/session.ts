@@ -24,8 +24,11 @@ import { type ClientSignIn, type SignInTools, signInOf } from "./sign-in.ts";
 
 /** Requests of one connection that may be under way before no more are read from it. */
 const REQUESTS_IN_FLIGHT_MAX = 256;
-/** Bytes of requests of one connection that may be under way before no more are read from it. */
-const REQUEST_BYTES_IN_FLIGHT_MAX = 32 * 1024 * 1024;
+/**
+ * Bytes of requests of one connection that may be under way before no more are read from it: one group of the journal. More would only wait, for so long that
+ * it takes a collection of the whole heap to free them.
+ */
+const REQUEST_BYTES_IN_FLIGHT_MAX = 8 * 1024 * 1024;
 /** Bytes of responses of one connection that may be ready and not written before no more requests are taken. */
 const RESPONSE_BYTES_READY_MAX = 1024 * 1024;
 
