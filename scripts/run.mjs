@@ -33,6 +33,11 @@ const benchmarks = {
     package: "@chronik/server",
     file: "packages/chaos-cli/bench/kafka.ts",
   },
+  growth: {
+    what: "what 10,000 partitions and 10,000 connections cost a node while nobody uses them",
+    package: "@chronik/server",
+    file: "packages/chaos-cli/bench/growth.ts",
+  },
   produce: {
     what: "what it costs a produce request that the records of its batch are read, for each codec",
     file: "apps/server/bench/main.ts",
