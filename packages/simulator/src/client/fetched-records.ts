@@ -59,8 +59,9 @@ export class FetchedRecords {
           this.#report("corrupt-batch", whereOf(answer, { end, header, fromOffset }));
         }
         if (!aborted.hides(header, bytes!, position)) {
-          for (const { offset, key, value } of decodeRecords(bytes!, position)) {
-            if (offset >= fromOffset) records.push({ offset, key: recordText(key), value: recordText(value) ?? "" });
+          for (const { offset, key, value, timestamp } of decodeRecords(bytes!, position)) {
+            if (offset < fromOffset) continue;
+            records.push({ offset, key: recordText(key), value: recordText(value) ?? "", timestamp });
           }
         }
         nextOffset = Math.max(nextOffset, end);

@@ -17,6 +17,7 @@
  *   `describeTopic`, `listTopics`.
  * - {@link Mover}: `intervalMs`, `topics`, `nodeCount`, `replicaCountMin`.
  * - {@link LogReader} and {@link OffsetsReader}: for the end of a run, what the checks need: `onDone`.
+ * - {@link TimeReader}: looks up offsets by time then; `ask`, `answers` and `stop` are all that it has.
  * - {@link TransactionalProducer}: `transactionalId`, `topic`, `partitions`, `transactionVersion`, `transactionTimeoutMs`, `recordsMax`, `pauseMs`, `abortPercent`,
  *   `valueBytes`, `inFlightMax`, `deliveryTimeoutMs`, `group`, `onStep`; `fenced`.
  * - {@link TableWriter}: `topic`, `replicationFactor`, `intervalMs`; writes and deletes keys of a compacted topic, and leaves no history.
@@ -33,4 +34,5 @@ export type { ClientOptions, ClientProcess, ClientTime, Dialer, Endpoint, Versio
 export { Producer, type ProducerOptions } from "./producer.ts";
 export type { EpochBump } from "./producer-identity.ts";
 export { TableWriter, type TableWriterOptions } from "./table-writer.ts";
+export { TimeReader } from "./time-reader.ts";
 export { TransactionalProducer, type TransactionalProducerOptions } from "./transactions/transactional-producer.ts";

@@ -10,3 +10,4 @@ export {
   type OperationValue,
   type PolledRecord,
 } from "./operation.ts";
+export { type TimeAnswer, type TimeQuestion, timeQuestions, whyTimeIsWrong } from "./time-checks.ts";

@@ -51,6 +51,8 @@ export interface PolledRecord {
   readonly offset: number;
   readonly key: string | null;
   readonly value: string;
+  /** Default −1, for none. */
+  readonly timestamp?: number;
 }
 
 /** Records of one partition that a consumer got; recorded only where there are any. */

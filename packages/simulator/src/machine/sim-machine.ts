@@ -244,7 +244,8 @@ export class SimMachine {
   }
 
   /** All files together can grow by so much more; `Infinity` lifts the limit. A node that runs survives that. */
-  limitFreeBytes(freeBytes: number): void {
+  limitFreeBytes(freeBytes: number, { copiesOnWrite = false }: { readonly copiesOnWrite?: boolean } = {}): void {
+    this.disk.copiesOnWrite = copiesOnWrite;
     this.disk.capacityBytes = this.disk.usedBytes + freeBytes;
   }
 

@@ -21,6 +21,12 @@ export const STORAGE_BUGS: readonly PlantedBug[] = [
     replace: "    if (all.length === 0) this.#requireTornTail(all, end);",
   },
   {
+    name: "a look-up by time passes the batch that has this very time",
+    package: "wal",
+    find: "      if (frame.maxTimestamp >= timestamp || position >= walkEnd) break;",
+    replace: "      if (frame.maxTimestamp > timestamp || position >= walkEnd) break;",
+  },
+  {
     name: "followers of another leader epoch are served (KIP-320)",
     package: "wal",
     find: "    if (follower.leaderEpoch === leading.leaderEpoch) return leading;",

@@ -215,7 +215,7 @@ export class FaultInjector {
         return machine.plant({ on: fault.on, code: "EIO", ...how });
       }
       case "diskFull":
-        machine.limitFreeBytes(fault.freeBytes);
+        machine.limitFreeBytes(fault.freeBytes, fault);
         return () => machine.limitFreeBytes(Number.POSITIVE_INFINITY);
       case "slowDisk":
         machine.device.extraMs = fault.syncMs;

@@ -82,7 +82,12 @@ export type DiskFault =
       readonly durationMs: number;
     }
   /** So many bytes more can be written, and no more until there is room again. */
-  | { readonly kind: "diskFull"; readonly target: Target; readonly freeBytes: number; readonly durationMs: number }
+  | ({
+      readonly kind: "diskFull";
+      readonly target: Target;
+      readonly freeBytes: number;
+      readonly durationMs: number;
+    } & FullDisk)
   /** Syncs take so much longer. */
   | { readonly kind: "slowDisk"; readonly target: Target; readonly syncMs: number; readonly durationMs: number }
   /** Syncs do not end before the fault does. */
@@ -175,7 +180,7 @@ export type Accident =
       readonly how: "missing" | "empty" | "half" | "old";
     } & Outage)
   /** The disk of who leads the partition is full for so long, while the other replicas are in order: somebody has to serve it. */
-  | { readonly kind: "fullLeader"; readonly partition: number; readonly fullMs: number };
+  | ({ readonly kind: "fullLeader"; readonly partition: number; readonly fullMs: number } & FullDisk);
 
 const ACCIDENTS: readonly FaultKind[] = ["loseDisks", "restoreFolder", "damageFolder", "fullLeader"];
 
@@ -186,4 +191,9 @@ export function isAccident<Some extends Fault>(fault: Some): fault is Some & Acc
 /** How long a fault goes on, in ms; 0 for one that is over at once. */
 export function durationOf(fault: Fault): number {
   return "durationMs" in fault ? fault.durationMs : 0;
+}
+
+interface FullDisk {
+  /** What is written over needs room, too, as with btrfs and ZFS. Default false. */
+  readonly copiesOnWrite?: boolean;
 }

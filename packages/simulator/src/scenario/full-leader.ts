@@ -19,8 +19,9 @@ const BATCH_OVERHEAD_BYTES = 150;
  */
 export function* fullLeader(
   { machine, workload, knobs }: { machine: SimMachine; workload: Workload; knobs: Knobs },
-  { partition, fullMs }: Extract<Accident, { kind: "fullLeader" }>,
+  fault: Extract<Accident, { kind: "fullLeader" }>,
 ): Script {
+  const { partition, fullMs } = fault;
   const boundMs = NOTICE_MS + knobs.replicaLagTimeMsMax;
   const writer = new Producer({
     ...workload.clientOptions(`writer-${workload.hosts.length}`),
@@ -31,7 +32,7 @@ export function* fullLeader(
     deliveryTimeoutMs: boundMs,
   });
   writer.start();
-  machine.limitFreeBytes(0);
+  machine.limitFreeBytes(0, fault);
   for (let passedMs = 0; passedMs < fullMs; passedMs += PAUSE_MS) {
     const send = writer.send(partition);
     yield* until(() => send.type !== "open", boundMs + PAUSE_MS);

@@ -1,6 +1,6 @@
 import { SeededRandom } from "@chronik/wal/testing";
 import { between } from "./between.ts";
-import type { FaultKind } from "./fault-plan.ts";
+import type { FaultKind, FaultPlan } from "./fault-plan.ts";
 import { DAY_MS, generateFaults } from "./generate-faults.ts";
 import { type AdminPlan, type ClientPlan, type Knobs, mayLoseRecords, type Plan } from "./plan.ts";
 import { withinPromises } from "./promises.ts";
@@ -35,10 +35,18 @@ export function generate(seed: number, only?: readonly FaultKind[]): Plan {
     ...clients.map((client) => batchesPerSegment(clients, drawn.disk) * largestBatch(client)),
   );
   const knobs = { ...drawn, journalFileBytes, segmentBytes, compacted };
-  const faults = generateFaults(random, { knobs, safetyMs }, only);
+  const faults = withCopyOnWrite(generateFaults(random, { knobs, safetyMs }, only), seed);
   const hasWrongClock = faults.some(({ kind }) => kind === "wrongClock") && !mayLoseRecords(knobs);
   const dated = hasWrongClock ? { ...knobs, compacted: false, retention: keepDays(random, knobs.retention) } : knobs;
   return withinPromises({ seed, knobs: dated, clients, faults, safetyMs, healMs: HEAL_MS });
+}
+
+/** In a third of all runs disks that become full copy on write. */
+function withCopyOnWrite(faults: readonly FaultPlan[], seed: number): readonly FaultPlan[] {
+  if (!new SeededRandom(Math.imul(seed, 0x27d4eb2f)).chance(1 / 3)) return faults;
+  return faults.map((fault) =>
+    fault.kind === "diskFull" || fault.kind === "fullLeader" ? { ...fault, copiesOnWrite: true } : fault,
+  );
 }
 
 /** Much longer than any run: what is deleted by age is deleted by a wrong clock. */

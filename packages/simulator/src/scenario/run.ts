@@ -1,5 +1,5 @@
-import { Admin, LogReader, OffsetsReader } from "../client/index.ts";
-import { checkHistory, type FinalLog } from "../history/index.ts";
+import { Admin, LogReader, OffsetsReader, TimeReader } from "../client/index.ts";
+import { checkHistory, type FinalLog, timeQuestions, whyTimeIsWrong } from "../history/index.ts";
 import { demand, Violation } from "../invariants/index.ts";
 import { ClusterView } from "./cluster-view.ts";
 import { FaultInjector } from "./fault-injector.ts";
@@ -206,10 +206,25 @@ export class Run {
     const atEnd = { logs, committedLogs, topicsAtEnd, configsAtEnd };
     const anomalies = checkHistory({ history: this.history, ...atEnd, isGivenUp, compacted, mayForgetProducers });
     const [first] = anomalies;
-    if (first === undefined) return;
+    if (first === undefined) return this.#lookUpTimes(logs);
     const { operations } = first;
     const shown = operations.slice(0, 6).map((operation) => JSON.stringify(operation));
     throw new Violation(first.name, [first.detail, ...shown].join("\n    "));
+  }
+
+  /** Indexes have been through all that happened, too. */
+  #lookUpTimes(logs: readonly FinalLog[]): void {
+    const reader = new TimeReader({ ...this.#workload.clientOptions("time reader"), topic: TOPIC });
+    const questions = logs.flatMap(timeQuestions);
+    for (const question of questions) reader.ask(question);
+    this.#until("offsets cannot be looked up by time", () =>
+      reader.answers.length === questions.length ? null : "the reader is not done",
+    );
+    reader.stop();
+    for (const answer of reader.answers) {
+      const why = whyTimeIsWrong(answer, logs[answer.partition]!, this.#plan.knobs.compacted);
+      demand(why === null, "a look-up by time finds the wrong record", () => why!);
+    }
   }
 
   #readLogs(name: string, readCommitted = false): readonly FinalLog[] {
