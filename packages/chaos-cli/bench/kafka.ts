@@ -43,6 +43,7 @@ How fast Chronik is, and Apache Kafka beside it; and a null broker, which does t
   --plot <file.svg>      draw the medians, too`;
 
 const READY_MS_MAX = 120_000;
+const MANY_PARTITIONS = 1000;
 /** Records are soon deleted, or the disk would be full. */
 const PRODUCED = { "segment.bytes": 64 * 1024 * 1024, "retention.bytes": 64 * 1024 * 1024 } as const;
 
@@ -71,6 +72,8 @@ interface Server extends Target {
 interface Started {
   readonly name: string;
   readonly nodes: number;
+  /** Of its largest topic. */
+  readonly partitions: number;
   /** From the start of the first process until the topics were there. */
   readonly readyMs: number;
   /** Of all nodes together, at most. */
@@ -92,10 +95,8 @@ async function run(): Promise<void> {
     const diskBytesPerS = await bareDisk(folder, surroundings.seconds);
     const turns: Turn[] = [];
     const clusters: Started[] = [];
-    for (const nodes of [1, 2, 3] as const) {
-      const cases = chosen.filter((each) => each.nodes === nodes);
-      if (cases.length === 0) continue;
-      const measured = await measure(cases, nodes, folder, surroundings);
+    for (const [index, cases] of byCluster(chosen).entries()) {
+      const measured = await measure(cases, join(folder, `${index + 1}`), surroundings);
       turns.push(...measured.turns);
       clusters.push(...measured.clusters);
     }
@@ -104,20 +105,25 @@ async function run(): Promise<void> {
     const machine = { cpus: cpus().length, load: loadavg(), diskBytesPerS };
     if (values.json) return console.log(JSON.stringify({ ...machine, clusters, rows, turns }));
     console.log(`the disk alone: ${(diskBytesPerS / 1e6).toFixed(0)} MB/s\n${formatTable(rows)}`);
-    for (const { name, nodes, readyMs, memoryBytes } of clusters) {
+    for (const { name, nodes, partitions, readyMs, memoryBytes } of clusters) {
       const seconds = (readyMs / 1000).toFixed(1);
       console.log(
-        `${name}, ${nodes === 1 ? "1 node" : `${nodes} nodes`}: has its topics ${seconds} s after its start, and took ${megabytes(memoryBytes)}`,
+        `${name}, ${nodes === 1 ? "1 node" : `${nodes} nodes`}, ${partitions} partitions: has its topics ${seconds} s after its start, and took ${megabytes(memoryBytes)}`,
       );
     }
   });
 }
 
+/** The cases that can share their clusters. One with many partitions takes processor time while it is idle, so it is up for its own case only. */
+function byCluster(cases: readonly Case[]): Case[][] {
+  const keyOf = ({ nodes, topic }: Case) => `${nodes} ${topic.partitions >= MANY_PARTITIONS}`;
+  return Array.from(new Set(cases.map(keyOf)), (key) => cases.filter((each) => keyOf(each) === key));
+}
+
 /** The order turns round each time. */
 async function measure(
   cases: readonly Case[],
-  nodes: number,
-  folder: string,
+  place: string,
   surroundings: Surroundings,
 ): Promise<{ turns: Turn[]; clusters: Started[] }> {
   const servers: Server[] = [];
@@ -125,13 +131,14 @@ async function measure(
   const turns: Turn[] = [];
   try {
     const { libs, signal } = surroundings;
-    const place = join(folder, `${nodes}`);
+    const { nodes } = cases[0]!;
+    const partitions = Math.max(...cases.map(({ topic }) => topic.partitions));
     const options = { folder: place, nodeCount: nodes, settings: settingsFor(nodes), signal };
     const chronik = await prepareChronik({ ...options, settings: ["min.insync.replicas=1", ...options.settings] });
     const start = async (cluster: BenchCluster, suffixes: readonly string[]) => {
       const startMs = performance.now();
       servers.push(await startWithTopics(cluster, topicsOf(cases, suffixes), options));
-      started.push({ name: cluster.name, nodes, readyMs: performance.now() - startMs, cluster });
+      started.push({ name: cluster.name, nodes, partitions, readyMs: performance.now() - startMs, cluster });
     };
     await start(chronik, [""]);
     if (libs !== undefined) {

@@ -171,9 +171,9 @@ const WRITTEN = prebuilt("1 node, requests of 12 x 64 KB", { partitions: 12, bat
 export const CASES: readonly Case[] = [
   prebuilt("1 node, requests of one 1 MB batch", { partitions: 1, batchBytes: 1_000_000 }),
   WRITTEN,
-  fetching("1 node, fetches of 12 x 64 KB, just written", WRITTEN, { isCold: false }),
+  fetching("1 node, requests of 12 x 64 KB fetched, just written", WRITTEN, { isCold: false }),
   reading("1 node, Kafka's consumer tool, just written", WRITTEN, { isCold: false }),
-  fetching("1 node, fetches of 12 x 64 KB, from the disk", WRITTEN, { isCold: true }),
+  fetching("1 node, requests of 12 x 64 KB fetched, from the disk", WRITTEN, { isCold: true }),
   reading("1 node, Kafka's consumer tool, from the disk", WRITTEN, { isCold: true }),
   prebuilt("1 node, requests of 12 x 16 KB", { partitions: 12, batchBytes: 16_000 }),
   shared("2 nodes, requests of 12 x 64 KB", { partitions: 12, batchBytes: 64_000 }),

@@ -6,7 +6,7 @@ import { CONNECTIONS, RECORD_BYTES } from "./prebuilt.ts";
 /** A fetch is answered with 1 MiB at most: 16 batches of 64 records. */
 const FETCHED_RECORDS = 1024;
 /** From the end of each partition: less than retention leaves of it. */
-const FETCHES_PER_PARTITION = 48;
+const PARTITION_FETCHES_MAX = 48;
 
 /** Fetches of the newest records of a topic, encoded once. @throws Error where a partition has too few. */
 export async function prebuiltFetches({ host, port }: Door, topic: string): Promise<Buffer[]> {
@@ -14,11 +14,11 @@ export async function prebuiltFetches({ host, port }: Door, topic: string): Prom
   await admin.connect();
   const partitions = await admin.fetchTopicOffsets(topic).finally(() => admin.disconnect());
   return partitions.flatMap(({ partition, low, high }) => {
-    const first = Number(high) - FETCHES_PER_PARTITION * FETCHED_RECORDS;
-    if (first < Number(low)) throw new Error(`${topic} has too few records to read: raise --seconds`);
-    return Array.from({ length: FETCHES_PER_PARTITION }, (_, at) =>
-      encodeCommittedFetch(topic, partition, first + at * FETCHED_RECORDS),
-    );
+    const length = Math.min(PARTITION_FETCHES_MAX, Math.floor((Number(high) - Number(low)) / FETCHED_RECORDS));
+    if (length === 0)
+      throw new Error(`${topic} has too few records to read: let --only name the case that writes them, too`);
+    const first = Number(high) - length * FETCHED_RECORDS;
+    return Array.from({ length }, (_, at) => encodeCommittedFetch(topic, partition, first + at * FETCHED_RECORDS));
   });
 }
 
