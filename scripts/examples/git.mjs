@@ -7,10 +7,10 @@ import { runCommand } from "./steps.mjs";
 
 const PROGRAM = `
 import { startNode } from "@chronik/server";
-const node = await startNode();
+const node = await startNode({ memory: true, topics: ["greetings"] });
 await node.produce("greetings", [{ value: "hello" }]);
 console.log((await node.records("greetings")).map(({ value }) => String(value)).join());
-await node.stop();
+await node.close();
 `;
 
 export async function installFromGit({ steps, folder, root }) {
