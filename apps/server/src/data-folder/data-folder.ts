@@ -1,15 +1,9 @@
-import { existsSync, mkdirSync, readdirSync } from "node:fs";
-import { dirname } from "node:path";
+import { readdirSync } from "node:fs";
 import { drawKafkaUuid } from "@chronik/broker/node";
+import { makeDurableFolder } from "@chronik/wal/node";
 import { ServerError, systemErrorCode } from "../error.ts";
 import { FolderLock, type FolderLockOptions } from "./folder-lock.ts";
-import {
-  META_FILE,
-  type MetaProperties,
-  readMetaProperties,
-  syncFolder,
-  writeMetaProperties,
-} from "./meta-properties.ts";
+import { META_FILE, type MetaProperties, readMetaProperties, writeMetaProperties } from "./meta-properties.ts";
 
 /** A data folder that is this process's until it is released. */
 export interface DataFolder extends MetaProperties {
@@ -50,21 +44,11 @@ export async function openDataFolder(options: DataFolderOptions): Promise<DataFo
 
 async function lockFolder({ path, ...options }: DataFolderOptions): Promise<FolderLock> {
   try {
-    makeFolder(path);
+    makeDurableFolder(path);
     return await FolderLock.acquire(path, options);
   } catch (error) {
     throw asServerError(error, path);
   }
-}
-
-/** Makes the folder and its parents, durably. */
-function makeFolder(path: string): void {
-  if (existsSync(path)) return;
-  const parent = dirname(path);
-  makeFolder(parent);
-  // Not with `recursive`: where the system says ENOENT although the parent is there (as in /proc), Node tries for ever.
-  mkdirSync(path);
-  syncFolder(parent);
 }
 
 function checkOwner(meta: MetaProperties, { path, nodeId, clusterId }: DataFolderOptions): void {

@@ -1,5 +1,6 @@
 import { existsSync, fsyncSync, openSync, readFileSync, renameSync, writeSync } from "node:fs";
 import { join } from "node:path";
+import { nodeDisk } from "@chronik/wal/node";
 import { closeFile } from "../adapters/close-file.ts";
 import { parseClusterId } from "../config/endpoint.ts";
 import { parseProperties } from "../config/properties.ts";
@@ -88,20 +89,11 @@ export function writeMetaProperties(folder: string, meta: MetaProperties): void 
     closeFile(fd);
   }
   renameSync(`${path}.tmp`, path);
-  syncFolder(folder);
+  nodeDisk.syncFolderNow(folder);
 }
 
 /** What else is in the folder stays, and so does its format. */
 function formatVersion(path: string): string {
   const { settings } = parseProperties(existsSync(path) ? readFileSync(path, "utf8") : "", path);
   return settings.find(({ name }) => name === FORMAT_NAME)?.value ?? FORMAT_VERSIONS[0]!;
-}
-
-export function syncFolder(folder: string): void {
-  const fd = openSync(folder, "r");
-  try {
-    fsyncSync(fd);
-  } finally {
-    closeFile(fd);
-  }
 }
