@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
@@ -55,11 +56,12 @@ public class ConsumerProtocol {
   }
 
   private void run() throws Exception {
+    Member first = join(Map.of("metadata.max.age.ms", 500)).matchInClient();
+    pollUntil("a member has joined before any topic matches", () -> first.consumer.groupMetadata().generationId() > 0);
     create(TOPIC);
-    Member first = join(Map.of());
     pollUntil("one member has all partitions", () -> first.owned() == PARTITIONS);
-    Member second = join(Map.of("group.remote.assignor", "range"));
-    Member third = join(Map.of("group.instance.id", "third"));
+    Member second = join(Map.of("group.remote.assignor", "range")).matchInBroker();
+    Member third = join(Map.of("group.instance.id", "third")).matchInBroker();
     pollUntil("three members share the partitions", () -> members.stream().allMatch(member -> member.owned() == PARTITIONS / 3));
     first.leave();
     pollUntil("two members share the partitions", () -> second.owned() == PARTITIONS / 2 && third.owned() == PARTITIONS / 2);
@@ -108,7 +110,16 @@ public class ConsumerProtocol {
       all.putAll(Map.of("bootstrap.servers", bootstrap, "group.id", GROUP, "group.protocol", "consumer"));
       all.putAll(Map.of("enable.auto.commit", false, "auto.offset.reset", "earliest"));
       consumer = new KafkaConsumer<>(all, new StringDeserializer(), new StringDeserializer());
+    }
+
+    Member matchInClient() {
+      consumer.subscribe(Pattern.compile(PATTERN), this);
+      return this;
+    }
+
+    Member matchInBroker() {
       consumer.subscribe(new SubscriptionPattern(PATTERN), this);
+      return this;
     }
 
     long owned() {

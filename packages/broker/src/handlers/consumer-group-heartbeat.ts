@@ -80,6 +80,7 @@ function problemOf(request: Request, apiVersion: number): string | null {
   if (memberEpoch !== 0) return null;
   if (request.rebalanceTimeoutMs === -1) return "who joins has to say its rebalance timeout";
   if (request.topicPartitions?.length !== 0) return "who joins owns no partitions";
-  const hasTopics = (names !== null && names.length > 0) || Boolean(request.subscribedTopicRegex);
-  return hasTopics ? null : "who joins has to subscribe to topics";
+  // The subscription may be empty: the Java consumer joins while its java.util.regex.Pattern matches no topic.
+  const hasSubscription = names !== null || request.subscribedTopicRegex !== null;
+  return hasSubscription ? null : "a member that joins has to send topic names or a regular expression";
 }

@@ -9,6 +9,7 @@ import {
   type ConsumerGroupState,
   type HeartbeatAnswer,
   type HeartbeatRequest,
+  isFullRequest,
   refusedHeartbeat,
 } from "./heartbeat-messages.ts";
 import { identify } from "./identify.ts";
@@ -247,15 +248,13 @@ export class ConsumerGroup {
     this.#renew(member);
     if (isChanged || this.#targets.areOutdated()) this.#retarget();
     this.#reconcile(member, request.owned);
-    const { rebalanceTimeoutMs, topicNames, owned, memberEpoch } = request;
-    const isWhole = memberEpoch === 0 || (rebalanceTimeoutMs !== null && topicNames !== null && owned !== null);
+    const tellsAssignment = isFullRequest(request) || member.assignment.assigned !== assigned;
     return {
       ...NO_ERROR,
       memberId: member.memberId,
       memberEpoch: member.assignment.memberEpoch,
       heartbeatIntervalMs: this.#options.heartbeatIntervalMs,
-      assignment:
-        isWhole || member.assignment.assigned !== assigned ? topicPartitionsOf(member.assignment.assigned) : null,
+      assignment: tellsAssignment ? topicPartitionsOf(member.assignment.assigned) : null,
     };
   }
 

@@ -45,3 +45,10 @@ export interface DescribedConsumerMember {
 export function refusedHeartbeat(errorCode: number, errorMessage: string | null = null): HeartbeatAnswer {
   return { errorCode, errorMessage, memberId: "", memberEpoch: 0, heartbeatIntervalMs: 0, assignment: null };
 }
+
+/** A member sends all fields when it joins, and after an error or a timeout: it may have missed its assignment. */
+export function isFullRequest(request: HeartbeatRequest): boolean {
+  const { memberEpoch, rebalanceTimeoutMs, topicNames, topicRegex, owned } = request;
+  const hasSubscription = topicNames !== null || topicRegex !== null;
+  return memberEpoch === 0 || (rebalanceTimeoutMs !== null && hasSubscription && owned !== null);
+}

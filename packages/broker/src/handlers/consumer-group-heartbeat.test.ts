@@ -1,0 +1,70 @@
+import { errorCodes } from "@chronik/kafka-protocol";
+import { describe, expect, test } from "vitest";
+import { CoordinatorBench } from "../coordinator/groups/testing/coordinator-bench.ts";
+import { call } from "../coordinator/testing/handler-call.ts";
+import { LEVELS } from "../metadata/feature-level.ts";
+import { EMPTY_IMAGE } from "../metadata/image.ts";
+import { consumerGroupHeartbeatHandler } from "./consumer-group-heartbeat.ts";
+
+const { INVALID_GROUP_ID, INVALID_REQUEST, NONE, UNSUPPORTED_ASSIGNOR, UNSUPPORTED_VERSION } = errorCodes;
+
+/** All that a member has to send to join, but its subscription. */
+const JOIN = { groupId: "group", memberId: "a", memberEpoch: 0, rebalanceTimeoutMs: 60_000, topicPartitions: [] };
+
+/** Topic `orders` has four partitions. */
+function setUp(featureLevel: number = LEVELS.consumerGroups) {
+  const bench = new CoordinatorBench();
+  const handler = consumerGroupHeartbeatHandler(bench.lead(0), { image: () => ({ ...EMPTY_IMAGE, featureLevel }) });
+  const heartbeat = (more: object) => {
+    const sent = call(handler, 1, { ...JOIN, ...more });
+    bench.turns.endTurn();
+    return sent.answer!;
+  };
+  const allOfOrders = { topicPartitions: [{ topicId: bench.topicIds.get("orders")!, partitions: [0, 1, 2, 3] }] };
+  return { heartbeat, allOfOrders };
+}
+
+describe("ConsumerGroupHeartbeat", () => {
+  // The Java consumer sends an empty list while its java.util.regex.Pattern matches no topic.
+  test.each([{ subscribedTopicNames: [] }, { subscribedTopicRegex: "" }])(
+    "a member joins with %j, and subscribes to a topic later",
+    (subscription) => {
+      const { heartbeat, allOfOrders } = setUp();
+      const joined = heartbeat(subscription);
+      expect(joined).toMatchObject({ errorCode: NONE, assignment: { topicPartitions: [] } });
+      const subscribed = heartbeat({ memberEpoch: joined.memberEpoch, subscribedTopicNames: ["orders"] });
+      expect(subscribed).toMatchObject({ errorCode: NONE, assignment: allOfOrders });
+    },
+  );
+
+  test.each([{ subscribedTopicNames: ["orders"] }, { subscribedTopicRegex: "ord.*" }])(
+    "a member with %j that has missed an answer sends all fields, and gets its assignment again",
+    (subscription) => {
+      const { heartbeat, allOfOrders } = setUp();
+      const { memberEpoch } = heartbeat(subscription);
+      expect(heartbeat({ memberEpoch, rebalanceTimeoutMs: -1 })).toMatchObject({ errorCode: NONE, assignment: null });
+      expect(heartbeat({ memberEpoch, ...subscription })).toMatchObject({ errorCode: NONE, assignment: allOfOrders });
+    },
+  );
+
+  test.each([
+    [{ subscribedTopicNames: null }, INVALID_REQUEST],
+    [{ rebalanceTimeoutMs: -1 }, INVALID_REQUEST],
+    [{ topicPartitions: null }, INVALID_REQUEST],
+    [{ memberId: "" }, INVALID_REQUEST],
+    [{ memberEpoch: -2 }, INVALID_REQUEST],
+    [{ groupId: "" }, INVALID_GROUP_ID],
+    [{ serverAssignor: "sticky" }, UNSUPPORTED_ASSIGNOR],
+  ])("%j is refused with a reason", (wrong, errorCode) => {
+    const answer = setUp().heartbeat({ subscribedTopicNames: ["orders"], ...wrong });
+    expect(answer).toMatchObject({ errorCode, errorMessage: expect.any(String) });
+  });
+
+  test("is refused until all nodes know the consumer protocol", () => {
+    const answer = setUp(LEVELS.consumerGroups - 1).heartbeat({ subscribedTopicNames: ["orders"] });
+    expect(answer).toMatchObject({
+      errorCode: UNSUPPORTED_VERSION,
+      errorMessage: expect.stringContaining("all nodes"),
+    });
+  });
+});
