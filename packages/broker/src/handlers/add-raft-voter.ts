@@ -1,6 +1,7 @@
 import { addRaftVoter, errorCodes } from "@chronik/kafka-protocol";
 import { membersOf } from "@chronik/raft-core";
 import { type Handler, handler } from "./handler.ts";
+import { operationTimeoutMs } from "./operation-timeout.ts";
 import { directoryUuidOf, seat, voterBeside } from "./quorum-members.ts";
 import type { Services } from "./services.ts";
 
@@ -14,7 +15,7 @@ import type { Services } from "./services.ts";
  */
 export function addRaftVoterHandler(services: Services): Handler<typeof addRaftVoter> {
   return handler(addRaftVoter, (request, _context, respond) => {
-    const { voterId: nodeId, voterDirectoryId, timeoutMs, ackWhenCommitted, clusterId } = request;
+    const { voterId: nodeId, voterDirectoryId, ackWhenCommitted, clusterId } = request;
     const { quorum, options } = services;
     const refuse = (errorCode: number, errorMessage: string) => respond({ errorCode, errorMessage });
     if (clusterId !== null && clusterId !== options.clusterId) {
@@ -32,7 +33,7 @@ export function addRaftVoterHandler(services: Services): Handler<typeof addRaftV
       return refuse(errorCodes.INVALID_REQUEST, `node ${nodeId} has joined with another data folder`);
     }
     if (quorum.isVoter(nodeId)) return refuse(errorCodes.DUPLICATE_VOTER, `node ${nodeId} is a voter already`);
-    const wish = { nodeId, role: "voter", timeoutMs: Math.max(1, timeoutMs), waits: ackWhenCommitted } as const;
+    const wish = { nodeId, role: "voter", timeoutMs: operationTimeoutMs(request), waits: ackWhenCommitted } as const;
     seat(services, wish, ({ error, message }) => respond({ errorCode: error, errorMessage: message }));
   });
 }

@@ -2,6 +2,7 @@ import { alterPartitionReassignments, errorCodes, type RequestOf, type ResponseI
 import type { PartitionRefusal, Reassignment } from "../metadata/command.ts";
 import { type MetadataImage, topicNamed } from "../metadata/image.ts";
 import { type ElementOf, type Handler, handler } from "./handler.ts";
+import { operationTimeoutMs } from "./operation-timeout.ts";
 import type { Services } from "./services.ts";
 
 type TopicRequest = RequestOf<typeof alterPartitionReassignments>["topics"][number];
@@ -18,7 +19,7 @@ type TopicResponse = ElementOf<ResponseInputOf<typeof alterPartitionReassignment
  */
 export function alterPartitionReassignmentsHandler(services: Services): Handler<typeof alterPartitionReassignments> {
   return handler(alterPartitionReassignments, (request, _context, respond) => {
-    const { topics, timeoutMs, allowReplicationFactorChange } = request;
+    const { topics, allowReplicationFactorChange } = request;
     const before = services.image();
     const reassignments = topics.flatMap((topic) => reassignmentsOf(before, topic));
     const answer = (refused: readonly PartitionRefusal[]) => {
@@ -33,7 +34,7 @@ export function alterPartitionReassignmentsHandler(services: Services): Handler<
     if (reassignments.length === 0) return answer([]);
     services.propose(
       { kind: "alterReassignments", reassignments, keepsReplicationFactor: !allowReplicationFactorChange },
-      { timeoutMs: Math.max(1, timeoutMs) },
+      { timeoutMs: operationTimeoutMs(request) },
       ({ error, message, refused }) => {
         if (error === errorCodes.NONE) return answer(refused ?? []);
         respond({ allowReplicationFactorChange, errorCode: error, errorMessage: message, responses: [] });

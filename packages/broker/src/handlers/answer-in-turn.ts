@@ -1,6 +1,7 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { CommandResult, MetadataCommand } from "../metadata/command.ts";
 import { answerEach } from "./answer-each.ts";
+import { operationTimeoutMs } from "./operation-timeout.ts";
 import type { Services } from "./services.ts";
 
 /** Of one request, so many are asked for an answer on one turn of the event loop. */
@@ -104,7 +105,7 @@ export type ProposeInTime = (command: MetadataCommand, done: (result: CommandRes
 /** @param timeoutMs For all of the request. */
 export function proposerFor(services: Services, { timeoutMs }: { readonly timeoutMs: number }): ProposeInTime {
   const { clock } = services.ports;
-  const deadlineMs = clock.monotonicMs() + Math.max(1, timeoutMs);
+  const deadlineMs = clock.monotonicMs() + operationTimeoutMs({ timeoutMs });
   return (command, done) => {
     const leftMs = deadlineMs - clock.monotonicMs();
     if (leftMs > 0) services.propose(command, { timeoutMs: leftMs }, done);

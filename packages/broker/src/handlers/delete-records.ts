@@ -4,6 +4,7 @@ import { topicNamed } from "../metadata/image.ts";
 import { isInternalTopic } from "../metadata/internal-topics.ts";
 import { answerInTurn } from "./answer-in-turn.ts";
 import { type ElementOf, type Handler, handler } from "./handler.ts";
+import { operationTimeoutMs } from "./operation-timeout.ts";
 import { findLed, findTopic } from "./partition-lookup.ts";
 import type { Services } from "./services.ts";
 
@@ -26,7 +27,7 @@ const ALL_COMMITTED = -1;
  */
 export function deleteRecordsHandler(services: Services): Handler<typeof deleteRecords> {
   return handler(deleteRecords, ({ topics, timeoutMs }, _context, respond) => {
-    const deadlineMs = services.ports.clock.monotonicMs() + Math.max(0, timeoutMs);
+    const deadlineMs = services.ports.clock.monotonicMs() + operationTimeoutMs({ timeoutMs });
     const ofTopic = (topic: Topic, done: (response: TopicResponse) => void) => {
       const { name } = topic;
       const ofPartition = (wanted: Topic["partitions"][number], answer: (response: PartitionResponse) => void) => {

@@ -5,6 +5,7 @@ import { awaitsOffers } from "../metadata/apply/unclean-election.ts";
 import type { CommandResult, TopicPartitions } from "../metadata/command.ts";
 import { type MetadataImage, NO_LEADER, type PartitionImage, topicNamed } from "../metadata/image.ts";
 import { type ElementOf, type Handler, handler } from "./handler.ts";
+import { operationTimeoutMs } from "./operation-timeout.ts";
 import type { Services } from "./services.ts";
 
 type Result = ElementOf<ResponseInputOf<typeof electLeaders>["replicaElectionResults"]>;
@@ -55,7 +56,7 @@ export function electLeadersHandler(services: Services): Handler<typeof electLea
       respond({ replicaElectionResults: wanted.map((topic) => resultOf(topic, { before, after, judge })) });
     };
     if (partitions.length === 0) return answer();
-    const timeoutMs = Math.max(1, request.timeoutMs);
+    const timeoutMs = operationTimeoutMs(request);
     const decided = ({ error, message }: CommandResult) => {
       if (error !== errorCodes.NONE) return refuse(error, message);
       if (unclean) whenOffered(services, { partitions, timeoutMs }, answer);
