@@ -239,6 +239,12 @@ describe("an alarm is raised where", () => {
     raises("the log ends below its high watermark", 2);
   });
 
+  test("a log that has failed may end anywhere: recovery may have kept all that follows its start aside", () => {
+    replica(2).fake.truncateTo(1, () => {});
+    replica(2).fake.state = "quarantined";
+    expect(() => look(2)).not.toThrow();
+  });
+
   test("the high watermark covers what a member of the ISR does not have on disk", () => {
     for (const node of [1, 3]) {
       replica(node).fake.append(1, "d");

@@ -244,7 +244,7 @@ export class ReplicaInvariants {
       () => `${at()}, from ${watched.highWatermark} to ${highWatermark}`,
     );
     demand(
-      logEndOffset >= highWatermark,
+      logEndOffset >= highWatermark || replica.replica.log.state !== "online",
       "the log ends below its high watermark",
       () => `${at()}: log end ${logEndOffset}, high watermark ${highWatermark}`,
     );
