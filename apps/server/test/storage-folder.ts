@@ -50,8 +50,8 @@ export class StorageFolder {
     await new Promise<void>((resolve, reject) => wal.close((error) => (error ? reject(error) : resolve())));
   }
 
-  /** The logs as a node opens them. Once a turn has passed, what was appended is on its way to the disk. */
-  async openWal(): Promise<Wal> {
+  /** The logs as a node opens them. Once a turn has passed, what was appended is on its way to the disk. `inPlace`: large appends skip the journal. */
+  async openWal({ inPlace = false } = {}): Promise<Wal> {
     return Wal.open({
       disk: nodeDisk,
       folder: this.path,
@@ -59,6 +59,7 @@ export class StorageFolder {
       timers: nodeTimers,
       wallClock: nodeClock,
       defer,
+      ...(inPlace && { beforeInPlace: (done) => done(null) }),
       options: { journal: { fileBytes: MIB, firstFileBytes: MIB / 4, readyFilesMax: 1 } },
       onFailure: (error) => {
         throw error;

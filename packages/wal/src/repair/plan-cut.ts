@@ -17,6 +17,8 @@ export interface CutPlan {
   readonly lostOffsets: number;
   /** Batches among them that are undamaged. */
   readonly lostIntactBatches: number;
+  /** The log went on beyond its present end, and nobody knows how far: recovery found that part damaged, and kept it aside. */
+  readonly isEndLost: boolean;
   readonly findings: readonly LogFinding[];
 }
 
@@ -65,7 +67,16 @@ export function planCut(
   const segments = kept.segments(place);
   const lost = lostParts(disk, log, place);
   const lostOffsets = log.logEndOffset - place.offset;
-  return { log, place, segments, lost, lostOffsets, lostIntactBatches, findings };
+  return { log, place, segments, lost, lostOffsets, lostIntactBatches, isEndLost: isEndLost(log), findings };
+}
+
+/** The damage that put the log into quarantine is in none of its segments any more. By the file's name, since the folder may have moved. */
+function isEndLost({ fault, journaled, vouched }: StoredLog): boolean {
+  if (fault === null || journaled) return false;
+  const { file, position } = fault.place;
+  return !vouched.segments.some(
+    ({ baseOffset, sizeBytes }) => file.endsWith(`/${segmentFileName(baseOffset, "log")}`) && position < sizeBytes,
+  );
 }
 
 /** Measures segments while their batches go by. */

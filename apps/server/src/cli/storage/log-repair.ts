@@ -63,10 +63,20 @@ export async function repairLog(argument: string, flags: LogRepairFlags, output:
   }
 }
 
-function repairObject(partition: string, result: Result, { log, place, lost, lostOffsets }: CutPlan): object {
+function repairObject(partition: string, result: Result, plan: CutPlan): object {
+  const { log, place, lost, lostOffsets, isEndLost } = plan;
   const lostBytes = lost.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
   const { logStartOffset, logEndOffset } = log;
-  return { partition, result, logStartOffset, logEndOffset, cutOffset: place.offset, lostOffsets, lostBytes };
+  return {
+    partition,
+    result,
+    logStartOffset,
+    logEndOffset,
+    cutOffset: place.offset,
+    lostOffsets,
+    lostBytes,
+    isEndLost,
+  };
 }
 
 async function carryOut(
@@ -128,10 +138,10 @@ function isSound({ log, lost, lostOffsets, findings }: CutPlan, { to }: LogRepai
 function possibleLeaders(
   folder: string,
   nodeId: number,
-  { log, lostOffsets }: CutPlan,
+  { log, lostOffsets, isEndLost }: CutPlan,
   output: Output,
 ): readonly number[] {
-  if (lostOffsets === 0) return [];
+  if (lostOffsets === 0 && !isEndLost) return [];
   const known = storedReplicas(nodeDisk, folder, log);
   const others = known?.replicas.filter((replica) => replica !== nodeId) ?? [];
   if (others.length === 0 || !known) return [];
@@ -193,11 +203,13 @@ function meetDamage(wal: Wal, { log, place }: CutPlan): void {
 }
 
 function tellPlan(
-  { log, place, lost, lostOffsets, lostIntactBatches, findings }: CutPlan,
+  { log, place, lost, lostOffsets, lostIntactBatches, isEndLost, findings }: CutPlan,
   flags: LogRepairFlags,
   output: Output,
 ): void {
-  output.line(`${flags.partition}: offsets ${log.logStartOffset} to ${log.logEndOffset - 1}`);
+  const { logStartOffset, logEndOffset } = log;
+  const offsets = logEndOffset > logStartOffset ? `offsets ${logStartOffset} to ${logEndOffset - 1}` : "no offsets";
+  output.line(`${flags.partition}: ${offsets}`);
   if (log.fault) {
     const { place: at, reason } = log.fault;
     output.line(`  in quarantine, because byte ${at.position} of ${at.file} was found damaged: ${reason}`);
@@ -205,8 +217,14 @@ function tellPlan(
   for (const { severity, file, position, reason } of findings) {
     if (severity === "damage") output.line(`  damaged: byte ${position} of ${file}: ${reason}`);
   }
+  if (isEndLost) {
+    output.line(
+      `  LOST: all offsets from ${log.logEndOffset} on. A start found them damaged, and kept their segments in a folder that ends with -stray.`,
+    );
+  }
   if (lostOffsets === 0) {
-    output.line("  All of it is undamaged now; the quarantine would be lifted, and nothing cut.");
+    const what = isEndLost ? "What is left is undamaged" : "All of it is undamaged now";
+    output.line(`  ${what}; the quarantine would be lifted, and nothing cut.`);
     return;
   }
   const start = Math.min(log.logStartOffset, place.offset);

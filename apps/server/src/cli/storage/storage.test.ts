@@ -1,7 +1,17 @@
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { append, RecordedOutput, StorageFolder, TOPIC_ID } from "../../../test/storage-folder.ts";
 import { FolderLock } from "../../data-folder/folder-lock.ts";
 import { dumpJournals } from "./journal-dump.ts";
@@ -299,7 +309,7 @@ describe("log repair", () => {
     await damageIt();
     await repair({ json: true });
     await repair({ json: true, yes: true });
-    const log = { partition: "orders-0", logStartOffset: 0, logEndOffset: 10 };
+    const log = { partition: "orders-0", logStartOffset: 0, logEndOffset: 10, isEndLost: false };
     expect(output.objects).toEqual([
       { ...log, result: "sound", cutOffset: 10, lostOffsets: 0, lostBytes: 0 },
       { ...log, result: "wouldCut", cutOffset: 3, lostOffsets: 7, lostBytes: expect.any(Number) },
@@ -418,6 +428,31 @@ describe("log repair", () => {
     expect(await served()).toBe("quarantined");
     expect(await repair({ yes: true, acceptLoss: true })).toBe(0);
     expect(await served()).toBe("0..3");
+  });
+
+  it("counts what a start has found damaged and kept aside as lost, and does not endanger the other replicas", async () => {
+    data.remove();
+    data = await StorageFolder.make({ replicas: [1, 2, 3] });
+    const wal = await data.openWal({ inPlace: true });
+    const log = [...wal.partitions()][0]!;
+    log.configure({ segmentBytesMax: 700 });
+    // The journal has the first large batch, and only its segment has the second.
+    for (const number of [10, 11]) {
+      append(log, number, 200_000);
+      await vi.waitFor(() => expect(log.durableEndOffset).toBe(number + 1), { timeout: 10_000 });
+    }
+    const crashed = join(data.path, "..", "crashed");
+    cpSync(data.path, crashed, { recursive: true });
+    await new Promise((resolve) => wal.close(resolve));
+    rmSync(data.path, { recursive: true });
+    renameSync(crashed, data.path);
+    data.rot(data.segment(11), 1000);
+    expect(await served()).toBe("quarantined");
+    await expect(repair({ yes: true })).rejects.toThrow(/node 1 may be in the ISR of orders-0/);
+    expect(output.text).toContain("LOST: all offsets from 11 on");
+    expect(output.text).not.toContain("undamaged now");
+    expect(await repair({ yes: true, acceptLoss: true })).toBe(0);
+    expect(await served()).toBe("0..11");
   });
 
   it("lets a node know of damage that it has not met, so that its next start leaves the log to others", async () => {
