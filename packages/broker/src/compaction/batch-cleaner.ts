@@ -11,6 +11,7 @@ import {
   isTransactionalBatch,
   NO_PRODUCER_ID,
 } from "@chronik/kafka-protocol";
+import { hasRemovedTombstones, TOMBSTONES_REMOVED_MS } from "../partition/removed-tombstones.ts";
 import type { JobRules } from "../ports.ts";
 import type { KeyOffsets } from "./key-offsets.ts";
 import type { UnreadableBatches } from "./unreadable-batches.ts";
@@ -47,14 +48,22 @@ export function cleanBatch(batch: Uint8Array, header: BatchHeader, rules: Cleani
   const isNewlyDeleted =
     horizonMs === null && kept.some(({ value, offset }) => value === null && offset < rules.endOffset);
   if (kept.length === records.length && !isNewlyDeleted) return batch;
+  if (tombstonesGo) return rewritten(header, kept, rules, TOMBSTONES_REMOVED_MS);
   return rewritten(header, kept, rules, isNewlyDeleted ? rules.stampMs + rules.deleteRetentionMs : horizonMs);
+}
+
+/** For a batch none of whose records stays: whether tombstones or a marker may go with it for their age, or have gone from it before. */
+export function takesTombstones(header: BatchHeader, { tombstonesMayGo, nowMs }: CleaningRules): boolean {
+  const isDue = tombstonesMayGo && hasDeleteHorizon(header.attributes) && header.baseTimestamp <= nowMs;
+  return isDue || hasRemovedTombstones(header);
 }
 
 /** What stays of a batch none of whose records does: its header, where its producer is known by it. */
 export function withoutRecords(batch: Uint8Array, header: BatchHeader, rules: CleaningRules): Uint8Array | null {
   if (header.baseOffset >= rules.endOffset) return batch;
   if (!rules.needsHeader(header.producerId, lastOffsetOf(header))) return null;
-  return header.recordsCount === 0 ? batch : rewritten(header, [], rules, null);
+  if (header.recordsCount === 0) return batch;
+  return rewritten(header, [], rules, takesTombstones(header, rules) ? TOMBSTONES_REMOVED_MS : null);
 }
 
 /**

@@ -1,4 +1,4 @@
-import { encodeBatch, readBatches, stampCrc } from "@chronik/kafka-protocol";
+import { type BatchInput, encodeBatch, readBatches, stampCrc } from "@chronik/kafka-protocol";
 import { Wal } from "@chronik/wal";
 import { SeededRandom, SimDisk, SimScheduler } from "@chronik/wal/testing";
 import { beforeEach, describe, expect, it } from "vitest";
@@ -8,6 +8,7 @@ import { markerBatch } from "../partition/marker-batch.ts";
 import type { Partition } from "../partition/partition.ts";
 import { checkProducedBatch } from "../partition/produced-batch.ts";
 import { ReplicaState } from "../partition/replica-state.ts";
+import { MemoryPartitionLog } from "../testing/memory-partition-log.ts";
 import { LogCleaner } from "./log-cleaner.ts";
 
 const RULES = { bytesMax: 1e6, zstd: true, appendTimeMs: null, keysNeeded: null };
@@ -235,5 +236,107 @@ describe("LogCleaner", () => {
     scheduler.advance(1000);
     expect(sizes()).toEqual(before);
     expect(disk.list("/data/a-0").filter((name) => name.endsWith(".cleaned"))).toEqual([]);
+  });
+});
+
+describe("a follower that starts with an old copy of the log", () => {
+  const record = (key: number, value: Uint8Array | null) => ({ timestamp: 0, key: Uint8Array.of(key), value });
+  const VALUE = record(7, Uint8Array.of(1));
+  const TOMBSTONE = record(7, null);
+  const PRODUCER = { producerId: 7, producerEpoch: 0, baseSequence: 0 };
+
+  function produce({ replica }: Partition, batch: BatchInput): void {
+    const checked = checkProducedBatch(encodeBatch(batch), RULES);
+    if (checked.kind !== "accepted") throw new Error("the batch is refused");
+    replica.appendAsLeader(checked.batch, 0, () => {});
+  }
+
+  /** Each writes something at offset 0, and what ends it at offset 1. */
+  const HISTORIES: Record<string, (partition: Partition) => void> = {
+    "a tombstone": (partition) => {
+      for (const one of [VALUE, TOMBSTONE]) produce(partition, { records: [one] });
+    },
+    "a tombstone beside a record that stays": (partition) => {
+      for (const records of [[VALUE], [TOMBSTONE, record(8, Uint8Array.of(1))]]) produce(partition, { records });
+    },
+    "the last tombstone of a producer": (partition) => {
+      produce(partition, { records: [VALUE] });
+      produce(partition, { records: [TOMBSTONE], ...PRODUCER });
+    },
+    "the marker of a transaction": (partition) => {
+      produce(partition, { records: [VALUE], ...PRODUCER, transactional: true });
+      const end = { ...PRODUCER, coordinatorEpoch: 1, result: "abort", transactionVersion: 1 } as const;
+      partition.replica.appendAsLeader(markerBatch(end, 0), 0, () => {});
+      partition.replica.committed(2);
+      // The producer's last batch would keep its header.
+      produce(partition, { records: [record(8, Uint8Array.of(1))], ...PRODUCER, producerEpoch: 1 });
+    },
+  };
+
+  /** As a leader sends it. */
+  function batchesFrom({ replica }: Partition, offset: number): Uint8Array {
+    const bytes = replica.read({ offset, bytesMax: 1e6 });
+    const { baseOffset, sizeBytes } = kafkaBatchFraming.frame(bytes, 0)!;
+    if (baseOffset === offset) return bytes;
+    return Buffer.concat([
+      kafkaBatchFraming.remainder(bytes.subarray(0, sizeBytes), offset)!,
+      bytes.subarray(sizeBytes),
+    ]);
+  }
+
+  function followerWith(batches: readonly Uint8Array[]): ReplicaState {
+    const log = new MemoryPartitionLog();
+    for (const batch of batches) log.appendAsFollower(batch, () => {});
+    const follower = new ReplicaState(log);
+    follower.follows(1);
+    return follower;
+  }
+
+  /** Returns the first batches as they were written. */
+  function compactAfter(history: string, leader: Partition): readonly Uint8Array[] {
+    Object.assign(leader.config, { compaction: { ...compaction, deleteRetentionMs: 1 } });
+    HISTORIES[history]!(leader);
+    append(leader, 2);
+    const copy: Uint8Array[] = [];
+    for (let offset = 0; offset < leader.replica.logEndOffset; ) {
+      copy.push(leader.replica.read({ offset, bytesMax: 1 }).slice());
+      offset = kafkaBatchFraming.frame(copy.at(-1)!, 0)!.lastOffset + 1;
+    }
+    // The trace outlives later passes.
+    for (let pass = 0; pass < 5; pass++) {
+      fill(leader, 20);
+      scheduler.advance(BACKOFF_MS + 100);
+    }
+    return copy;
+  }
+
+  function goesOn(follower: ReplicaState, leader: Partition): boolean {
+    const { logEndOffset } = follower;
+    try {
+      follower.appendAsFollower(batchesFrom(leader, logEndOffset), () => {});
+      return follower.logEndOffset > logEndOffset;
+    } catch (error) {
+      expect((error as Error).message).toMatch(/^the log may hold deleted keys/);
+      return false;
+    }
+  }
+
+  it.each(Object.keys(HISTORIES))("is refused where it has missed %s, and only then", (history) => {
+    const [leader] = partitions as [Partition];
+    const copy = compactAfter(history, leader);
+    const counts = Array.from({ length: copy.length + 1 }, (_, count) => count);
+    expect(counts.filter((count) => !goesOn(followerWith(copy.slice(0, count)), leader))).toEqual([1]);
+  });
+
+  it("is like one that is filled anew, and has got its first records from another leader", () => {
+    const [leader] = partitions as [Partition];
+    const [first] = compactAfter("a tombstone", leader);
+    const outcomes = [1, 2].map((nextLeader) => {
+      const follower = followerWith([]);
+      follower.appendAsFollower(first!, () => {});
+      follower.follows(nextLeader);
+      return goesOn(follower, leader);
+    });
+    expect(outcomes).toEqual([true, false]);
   });
 });

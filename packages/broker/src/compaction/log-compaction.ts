@@ -9,7 +9,7 @@ import type { SegmentInfo, SegmentReplacement } from "@chronik/wal";
 import { type EmptyRange, emptyBatch } from "../partition/batch-framing.ts";
 import type { ReplicaState } from "../partition/replica-state.ts";
 import type { BatchJobRunner } from "../ports.ts";
-import type { CleaningRules } from "./batch-cleaner.ts";
+import { type CleaningRules, takesTombstones } from "./batch-cleaner.ts";
 import { learnKeys } from "./batch-job.ts";
 import { CleanedTransactions } from "./cleaned-transactions.ts";
 import type { KeyHash } from "./key-hash.ts";
@@ -130,9 +130,9 @@ class GroupCompaction {
     output: Uint8Array[],
   ): void {
     // What lies below the start of the log can only be passed over.
-    if (header.baseOffset > this.#offset) this.#remove({ ...header, lastOffsetDelta: -1 }, output);
+    if (header.baseOffset > this.#offset) this.#remove({ ...header, lastOffsetDelta: -1 }, false, output);
     this.#transactions.cleaned(header, cleaned !== null);
-    if (cleaned === null) this.#remove(header, output);
+    if (cleaned === null) this.#remove(header, takesTombstones(header, this.#rules), output);
     else {
       this.#flush(output);
       output.push(cleaned);
@@ -170,12 +170,14 @@ class GroupCompaction {
     this.#replacement.abort();
   }
 
-  #remove(header: Pick<BatchHeader, "baseOffset" | "lastOffsetDelta" | "partitionLeaderEpoch">, output: Uint8Array[]) {
+  #remove(header: BatchHeader, hadTombstones: boolean, output: Uint8Array[]): void {
     const { baseOffset, lastOffsetDelta, partitionLeaderEpoch: leaderEpoch } = header;
     const lastOffset = baseOffset + lastOffsetDelta;
     const before = this.#empty;
     if (before?.leaderEpoch !== leaderEpoch || lastOffset - before.baseOffset > OFFSET_DELTA_MAX) this.#flush(output);
-    this.#empty = { baseOffset: this.#empty?.baseOffset ?? this.#offset, lastOffset, leaderEpoch };
+    // The trace of tombstones ends with them: a follower that ends behind them has had them.
+    else if (before.hadTombstones === true && !hadTombstones) this.#flush(output);
+    this.#empty = { baseOffset: this.#empty?.baseOffset ?? this.#offset, lastOffset, leaderEpoch, hadTombstones };
   }
 
   #flush(output: Uint8Array[]): void {

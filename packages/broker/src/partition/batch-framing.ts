@@ -7,6 +7,7 @@ import {
   verifyBatchCrc,
 } from "@chronik/kafka-protocol";
 import type { BatchFraming } from "@chronik/wal";
+import { hasRemovedTombstones, TOMBSTONES_REMOVED_MS } from "./removed-tombstones.ts";
 
 /** Tells the logs where Kafka's record batches begin and end. */
 export const kafkaBatchFraming: BatchFraming = {
@@ -24,7 +25,8 @@ export const kafkaBatchFraming: BatchFraming = {
     const read = readBatchHeader(batch);
     if (!read.ok || read.header.recordsCount > 0 || read.header.producerId !== NO_PRODUCER_ID) return null;
     const { baseOffset, lastOffsetDelta, partitionLeaderEpoch: leaderEpoch } = read.header;
-    return emptyBatch({ baseOffset: offset, lastOffset: baseOffset + lastOffsetDelta, leaderEpoch });
+    const hadTombstones = hasRemovedTombstones(read.header);
+    return emptyBatch({ baseOffset: offset, lastOffset: baseOffset + lastOffsetDelta, leaderEpoch, hadTombstones });
   },
 };
 
@@ -33,10 +35,13 @@ export interface EmptyRange {
   readonly baseOffset: number;
   readonly lastOffset: number;
   readonly leaderEpoch: number;
+  /** The last batch that was here had tombstones, or was a marker, and their time has passed. */
+  readonly hadTombstones?: boolean;
 }
 
 /** What stands for them in a log: logs have no gaps (ADR 17). Clients pass over it, as Kafka compacts to such batches, too. */
-export function emptyBatch({ baseOffset, lastOffset, leaderEpoch }: EmptyRange): Uint8Array {
+export function emptyBatch({ baseOffset, lastOffset, leaderEpoch, hadTombstones }: EmptyRange): Uint8Array {
   const lastOffsetDelta = lastOffset - baseOffset;
-  return encodeBatch({ baseOffset, lastOffsetDelta, partitionLeaderEpoch: leaderEpoch, records: [] });
+  const trace = hadTombstones === true && { deleteHorizonMs: TOMBSTONES_REMOVED_MS };
+  return encodeBatch({ baseOffset, lastOffsetDelta, partitionLeaderEpoch: leaderEpoch, records: [], ...trace });
 }

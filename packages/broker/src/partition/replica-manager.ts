@@ -348,8 +348,9 @@ export class ReplicaManager {
       for (const listener of this.#listeners) listener.becameLeader(topic, key.partition, image.leaderEpoch);
     }
     if (leads) return;
-    if (image.leader === NO_LEADER) this.#sink?.unfollow(key);
-    else this.#sink?.follow(key, { leader: image.leader, leaderEpoch: image.leaderEpoch, log: partition.replica });
+    if (image.leader === NO_LEADER) return this.#sink?.unfollow(key);
+    partition.replica.follows(image.leader);
+    this.#sink?.follow(key, { leader: image.leader, leaderEpoch: image.leaderEpoch, log: partition.replica });
   }
 
   #removeTopic(topic: TopicImage): void {

@@ -10,11 +10,13 @@ import {
   stampBaseOffset,
   stampPartitionLeaderEpoch,
 } from "@chronik/kafka-protocol";
+import type { NodeId } from "@chronik/raft-core";
 import type { DerivedState, LoadedPart, PartitionLog, ReadRange, ReplicaLog, StateSnapshot } from "@chronik/wal";
 import type { NextSequence } from "../cluster/quorum/ports.ts";
 import { CompactedPart } from "./compacted-part.ts";
 import type { AbortedTransaction } from "./log-transactions.ts";
 import { type ActiveProducer, type LogVerdict, ProducerStates } from "./producer-state.ts";
+import { requireAllTombstones } from "./removed-tombstones.ts";
 import type { TransactionEnd } from "./transaction-end.ts";
 import { type Verification, Verifications } from "./verifications.ts";
 
@@ -57,6 +59,10 @@ export class ReplicaState implements ReplicaLog, DerivedState {
   readonly #producers = new ProducerStates();
   readonly #verifications = new Verifications();
   #producersStale = true;
+  /** The leader that it has followed last. */
+  #leader: NodeId | null = null;
+  /** Some records are not from that leader: from another one, or from the disk, which may be an old copy. */
+  #hasEarlierRecords = false;
 
   constructor(log: PartitionLog) {
     this.log = log;
@@ -219,7 +225,16 @@ export class ReplicaState implements ReplicaLog, DerivedState {
     }
   }
 
+  /** The next batches come from this leader. */
+  follows(leader: NodeId): void {
+    if (leader === this.#leader) return;
+    this.#leader = leader;
+    this.#hasEarlierRecords = this.log.logEndOffset > this.log.logStartOffset;
+  }
+
+  /** Throws where the log is too old to go on with these batches: it has to be filled anew. */
   appendAsFollower(payload: Uint8Array, done: (error: Error | null) => void): void {
+    if (this.#hasEarlierRecords) requireAllTombstones(payload);
     const { logEndOffset } = this.log;
     this.log.appendAsFollower(payload, done);
     // What the log has refused, `done` will hear of; a retry of it to this node as leader must not pass for a duplicate.
@@ -252,6 +267,7 @@ export class ReplicaState implements ReplicaLog, DerivedState {
   resetTo(offset: number, done: (error: Error | null) => void): void {
     this.log.resetTo(offset, done);
     this.compacted.cutAt(0);
+    this.#hasEarlierRecords = false;
     this.#producers.clear();
     this.#producersStale = false;
   }

@@ -301,7 +301,10 @@ export class ReplicaInvariants {
       watched.comparedEndOffset = highWatermark;
       demand(difference === null, "committed records change", () => `${at()} ${difference}`);
     }
-    if (watched.shadow.replacements === watched.replacements || committed instanceof CommittedLog) return;
+    if (committed instanceof CommittedLog) return;
+    const isCompactedAnew = watched.shadow.replacements !== watched.replacements;
+    const hasJoined = watched.isr?.includes(node) === false && replica.isr.includes(node);
+    if (!isCompactedAnew && !hasJoined) return;
     const lacking = committed.lackedBy(watched.shadow, highWatermark);
     demand(lacking === null, "compaction changes the last value of a key", () => `${at()} ${lacking}`);
   }

@@ -10,11 +10,11 @@ export const MODEL_BUGS: readonly ModelBug[] = [
   {
     name: "a follower truncates to its high watermark (KIP-101)",
     package: "broker",
-    find: "    else this.#sink?.follow(key, {",
+    find: "    partition.replica.follows(image.leader);",
     replace:
-      "    else {\n      const { replica, highWatermark } = partition;\n" +
-      "      if (highWatermark < replica.logEndOffset) replica.truncateTo(highWatermark, () => {});\n    }\n" +
-      "    if (image.leader !== NO_LEADER) this.#sink?.follow(key, {",
+      "    const { replica, highWatermark } = partition;\n" +
+      "    if (highWatermark < replica.logEndOffset) replica.truncateTo(highWatermark, () => {});\n" +
+      "    replica.follows(image.leader);",
     scope: "failovers",
   },
   {

@@ -173,6 +173,16 @@ export const TESTED_BUGS: readonly PlantedBug[] = [
     },
   },
   {
+    name: "a follower goes on with an old copy of its log, behind tombstones that the leader has removed",
+    package: "broker",
+    find: "    if (this.#hasEarlierRecords) requireAllTombstones(payload);",
+    replace: "    if (this.#hasEarlierRecords && payload.length < 0) requireAllTombstones(payload);",
+    test: {
+      file: "packages/simulator/src/scenario/accidents.sim.test.ts",
+      name: "a folder that is older than the leader's tombstones brings no deleted key back",
+    },
+  },
+  {
     name: "a coordinator does not wait until what it has loaded is committed",
     package: "broker",
     find: "    if (atEnd) this.#awaitCommit();",

@@ -5,8 +5,8 @@ import type { Plan } from "./plan.ts";
 import { runPlan } from "./runner.ts";
 
 /** Three nodes with three replicas of everything, and one accident. */
-function planWith(fault: FaultPlan): Plan {
-  const drawn = generate(5, [fault.kind]);
+function planWith(fault: FaultPlan, seed = 5): Plan {
+  const drawn = generate(seed, [fault.kind]);
   const knobs = { ...drawn.knobs, nodeCount: 3, replicationFactor: 3, minInsyncReplicas: 2, clockSkewPpm: [0, 0, 0] };
   const clients: Plan["clients"] = [
     {
@@ -37,4 +37,17 @@ test.each<FaultPlan>([
   expect(violation).toBeUndefined();
   expect(stats.faultsBegun).toBe(1);
   expect(stats.recordsAcked).toBeGreaterThan(10);
+});
+
+test("a folder that is older than the leader's tombstones brings no deleted key back", () => {
+  const fault = { atMs: 1000, kind: "restoreFolder", copied: "stopped", ...outage, all: false, ageMs: 5000 } as const;
+  const plan = planWith(fault, 8);
+  const small = { segmentBytes: 4096, checkpointIntervalMs: 700, offsetsTopicPartitionCount: 1 };
+  // Members come and go: each one's keys are written, and deleted for good.
+  const members = { members: 2, sessionTimeoutMs: 6000, commitIntervalMs: 100, churnMs: 1000, staticMembers: false };
+  const clients: Plan["clients"] = [...plan.clients, { kind: "group", protocol: "consumer", ...members }];
+  const knobs = { ...plan.knobs, ...small, compacted: true };
+  const { violation, marks } = runPlan({ ...plan, knobs, clients, safetyMs: 9000 });
+  expect(violation).toBeUndefined();
+  expect(marks.get("a follower has missed tombstones that the leader has removed")).toBeGreaterThan(0);
 });

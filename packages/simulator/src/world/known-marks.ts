@@ -25,6 +25,7 @@ export const KNOWN_MARKS: readonly string[] = [
   "a fetch waits in vain",
   "a follower begins its log anew",
   "a follower goes on within what was compacted away",
+  "a follower has missed tombstones that the leader has removed",
   "a follower takes in a large batch over several turns",
   "a follower that catches up waits for the leader's disk",
   "a follower truncates by its own epochs",
