@@ -9,9 +9,9 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { findChronik } from "../src/chronik-command.ts";
 import { Cluster } from "../src/cluster.ts";
-import { type Door, exchange } from "./exchange.ts";
+import type { Door } from "./exchange.ts";
 import { inFolder } from "./in-folder.ts";
-import { prebuiltRequest, sendPrebuilt } from "./kafka/prebuilt.ts";
+import { prebuiltRequest, requireAccepted, sendPrebuilt } from "./kafka/prebuilt.ts";
 import { untilServing } from "./until-serving.ts";
 
 const HELP = `npm run bench -- growth [options]
@@ -86,7 +86,7 @@ async function run(folder: string, signal: AbortSignal): Promise<void> {
 async function writeToEach(door: Door, topic: string, partitionCount: number): Promise<void> {
   const partitions = Array.from({ length: partitionCount }, (_, index) => index);
   const request = prebuiltRequest(topic, { partitions, batchBytes: 1000 });
-  await exchange(door, { next: () => request }, (count) => count < 1);
+  await requireAccepted(door, request);
 }
 
 async function underLoad(cluster: Cluster, door: Door): Promise<Figures> {

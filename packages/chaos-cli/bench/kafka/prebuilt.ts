@@ -47,7 +47,8 @@ export async function sendPrebuilt(
   return sent.reduce((sum, bytes) => sum + bytes.sent, 0) / ((performance.now() - startMs) / 1000);
 }
 
-async function requireAccepted({ host, port }: Door, request: Buffer): Promise<void> {
+/** Sends the request once. @throws Error where the server refuses its first partition. */
+export async function requireAccepted({ host, port }: Door, request: Buffer): Promise<void> {
   const socket = connect({ host, port });
   try {
     socket.write(request);
