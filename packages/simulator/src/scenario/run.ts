@@ -288,7 +288,9 @@ export class Run {
 
   #everCommittedEndOffset(partition: number): number {
     const { replicas } = this.world.invariants;
-    return this.#topicId === null ? 0 : replicas.everCommittedEndOffset({ topicId: this.#topicId, partition });
+    // The writer of a fault may be answered while the cluster still starts.
+    const topicId = this.#topicId ?? this.#view.image?.topicIdByName.get(TOPIC);
+    return topicId === undefined ? 0 : replicas.everCommittedEndOffset({ topicId, partition });
   }
 
   #committedEndOffset(partition: number): number {
