@@ -56,12 +56,15 @@ export class SimCluster {
   /** In the order of their ids; those that {@link add} added come last. */
   readonly #machines: SimMachine[];
   readonly #firstId: number;
+  readonly #founderCount: number;
   readonly #retired = new Set<number>();
+  readonly #askedToLeave = new Set<number>();
   readonly #nodes = new Map<number, SimNode>();
 
   constructor(init: SimClusterInit) {
     this.#init = init;
     const count = init.knobs?.nodeCount ?? 3;
+    this.#founderCount = count;
     this.#firstId = init.knobs?.firstId ?? 1;
     this.#machines = Array.from({ length: count }, (_, index) => this.#makeMachine(this.#firstId + index));
   }
@@ -127,6 +130,16 @@ export class SimCluster {
 
   isRetired(id: number): boolean {
     return this.#retired.has(id);
+  }
+
+  /** An operator has asked to remove the node. */
+  askedToLeave(id: number): void {
+    this.#askedToLeave.add(id);
+  }
+
+  /** A founder that is removed, and loses its disk before it stops, joins anew. Founders do not ask for a vote. */
+  mayRejoinAsLearner(id: number): boolean {
+    return this.#askedToLeave.has(id) && id < this.#firstId + this.#founderCount;
   }
 
   startAll(): void {

@@ -106,8 +106,12 @@ export class ClusterView {
   #whyNodeNotWhole(id: number): string | null {
     const { metadata, replicas, quorum, wal } = this.#world.cluster.inspect(id)!;
     const voters = quorum.configuration.voters;
-    // All of them found the cluster, or ask for a vote.
-    if (voters.join() !== this.#world.cluster.ids.join()) return `the voters are ${voters}`;
+    const { cluster } = this.#world;
+    const { nodes, seats } = metadata.image;
+    const hasRejoined = (node: number) => cluster.mayRejoinAsLearner(node) && nodes.has(node) && !seats.has(node);
+    // All others found the cluster, or ask for a vote.
+    const expected = cluster.ids.filter((node) => voters.includes(node) || !hasRejoined(node));
+    if (voters.join() !== expected.join()) return `the voters are ${voters}`;
     for (const { topicId, topic, partition } of wal.partitions()) {
       if (replicas.partition(topicId, partition) === undefined)
         return `it has a log of ${topic}-${partition} for nothing`;

@@ -266,6 +266,7 @@ export class FaultInjector {
     const { cluster } = this.#world;
     const via = cluster.readyNodes.find((node) => node !== brokerId);
     if (via === undefined) return null;
+    cluster.askedToLeave(brokerId);
     const origin = { principal: "User:ANONYMOUS", clientHost: "operator", listener: LISTENER };
     const context = { ...origin, apiVersion: 0, clientId: null, close: () => {} };
     cluster.simNode(via)!.ask((broker) => {
