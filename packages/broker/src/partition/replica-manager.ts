@@ -154,6 +154,8 @@ export class ReplicaManager {
     const before = this.#image;
     if (before === null || before === image) return;
     this.#image = image;
+    const isFenced = ({ nodes }: MetadataImage) => nodes.get(this.#options.self)?.fenced === true;
+    if (isFenced(before) && !isFenced(image)) this.#offers.unfenced();
     const delta = imageDelta(before, image);
     for (const topic of delta.topicsDeleted) this.#removeTopic(topic);
     for (const topic of delta.topicsCreated) this.#applyTopic(topic);

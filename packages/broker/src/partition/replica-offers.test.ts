@@ -46,6 +46,20 @@ it("a node offers its log again where the first offer came too late", () => {
   expect(rig.metadata.cluster.state).toBe("1@4 [1]");
 });
 
+it("a node offers its log again when it is unfenced: the offer of a fenced node does not count", () => {
+  const rig = new ReplicasRig(2, 1);
+  rig.change((cluster) => cluster.changeIsr(2));
+  const changes = [{ name: "unclean.leader.election.enable", operation: "set", value: "true" }] as const;
+  rig.change((cluster) => cluster.do({ kind: "alterTopicConfigs", topicId: TOPIC_ID, replace: false, changes }));
+  rig.change((cluster) => cluster.fence(1));
+  rig.change((cluster) => cluster.fence(2));
+  rig.commit();
+  expect([rig.metadata.cluster.state, rig.metadata.proposed]).toEqual(["-1@1 [2]", []]);
+  rig.change((cluster) => cluster.unfence(1));
+  rig.commit();
+  expect(rig.metadata.cluster.state).toBe("1@2 [1]");
+});
+
 it("a replica that had more begins anew behind the new leader, with the log that it has, and says what is lost", () => {
   const rig = new ReplicasRig(1, 2, 3);
   rig.change((cluster) => cluster.changeIsr(1));

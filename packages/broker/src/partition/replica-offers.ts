@@ -28,7 +28,9 @@ export interface ReplicaOffersInit {
  */
 export class ReplicaOffers {
   readonly #init: ReplicaOffersInit;
-  /** To be offered. */
+  /** The metadata waits for their offers. */
+  readonly #awaited = new Set<Partition>();
+  /** Those of them that are to be offered. */
   readonly #open = new Set<Partition>();
   readonly #comparisons: ComparisonWait;
   #offering = false;
@@ -45,10 +47,19 @@ export class ReplicaOffers {
     this.#comparisons.imageChanged(partition);
     const isOffered = image.unclean?.offers.some(({ nodeId }) => nodeId === this.#init.self) === true;
     if (fault !== null || isOffered || !awaitsOffers(image, configs)) {
+      this.#awaited.delete(partition);
       this.#open.delete(partition);
       return;
     }
+    this.#awaited.add(partition);
     this.#open.add(partition);
+    this.#init.timers.defer(() => this.#offer());
+  }
+
+  /** The metadata drops the offers of a fenced node, and no partition changes when it is unfenced. */
+  unfenced(): void {
+    if (this.#awaited.size === 0) return;
+    for (const partition of this.#awaited) this.#open.add(partition);
     this.#init.timers.defer(() => this.#offer());
   }
 
@@ -73,12 +84,14 @@ export class ReplicaOffers {
 
   /** The replica is gone, or begins a new life. */
   remove(partition: Partition): void {
+    this.#awaited.delete(partition);
     this.#open.delete(partition);
     this.#comparisons.remove(partition);
   }
 
   stop(): void {
     this.#stopped = true;
+    this.#awaited.clear();
     this.#open.clear();
     this.#comparisons.stop();
   }
