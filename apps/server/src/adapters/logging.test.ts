@@ -36,6 +36,13 @@ describe("TextLogger", () => {
     for (const character of ["\n", "\r", "\u001b"]) expect(lines[0]?.slice(0, -1)).not.toContain(character);
   });
 
+  it.each(["text", "json"] as const)("escapes C1 controls and bidirectional overrides in %s logs", (format) => {
+    const lines: string[] = [];
+    const logger = createLogger({ format, level: "info", sink: { write: (line) => void lines.push(line) } });
+    logger.info("client", { clientId: "a\u009b2J\u202e" });
+    expect(lines).toEqual([expect.stringMatching(/a\\u009b2J\\u202e.*\n$/)]);
+  });
+
   it("leaves out what is below its level", () => {
     const { lines, logger } = textLogger("warn");
     logger.debug("a");

@@ -2,6 +2,7 @@ import { createRequire } from "node:module";
 import type { LogFields, Logger } from "@chronik/broker";
 import type { Logger as Pino } from "pino";
 import type { LogLevel, LogSink } from "./log-sink.ts";
+import { escapeLines } from "./terminal-text.ts";
 
 const load = createRequire(import.meta.url);
 
@@ -14,7 +15,8 @@ export class PinoLogger implements Logger {
     const { pino } = load("pino") as typeof import("pino");
     const formatters = { level: (label: string) => ({ level: label }) };
     const serializers = { error: pino.stdSerializers.err, cause: pino.stdSerializers.err };
-    this.#pino = pino({ level: options.level, base: null, formatters, serializers }, options.sink);
+    const hooks = { streamWrite: escapeLines };
+    this.#pino = pino({ level: options.level, base: null, formatters, serializers, hooks }, options.sink);
   }
 
   debug(message: string, fields: LogFields = {}): void {

@@ -1,6 +1,7 @@
 import { inspect } from "node:util";
 import type { LogFields, Logger } from "@chronik/broker";
 import { LOG_LEVELS, type LogLevel, type LogSink } from "./log-sink.ts";
+import { escapeLine } from "./terminal-text.ts";
 
 /**
  * Log lines for people: `2026-01-31 12:00:00.000 INFO  message key=value …`, the time in UTC. One line an event, whatever the
@@ -38,7 +39,7 @@ export class TextLogger implements Logger {
     const time = new Date(this.#nowMs()).toISOString().replace("T", " ").replace("Z", "");
     let line = `${time} ${level.toUpperCase().padEnd(5)} ${message}`;
     for (const [name, value] of Object.entries(fields ?? {})) line += ` ${name}=${formatField(value)}`;
-    this.#sink.write(`${onOneLine(line)}\n`);
+    this.#sink.write(`${escapeLine(line)}\n`);
   }
 }
 
@@ -55,11 +56,4 @@ function describeError(error: Error): string {
   const known = "code" in error;
   const cause = error.cause instanceof Error ? ` (${describeError(error.cause)})` : "";
   return `${known ? error.message : (error.stack ?? error.message)}${cause}`;
-}
-
-function onOneLine(text: string): string {
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: control characters are what must not reach a terminal.
-  return text.replace(/[\u0000-\u001f\u007f\u2028\u2029]/g, (character) => {
-    return character === "\n" ? "\\n" : `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;
-  });
 }

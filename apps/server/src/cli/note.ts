@@ -1,4 +1,5 @@
 import { errorInfo } from "@chronik/kafka-protocol";
+import { escapeLines } from "../adapters/terminal-text.ts";
 
 /** Of an error that was not foreseen. */
 const UNEXPECTED = "UNEXPECTED";
@@ -15,14 +16,18 @@ export function printsJson(words: readonly string[] = process.argv.slice(2)): bo
 
 /** Tells the user something that is neither output nor an error. */
 export function note(sentence: string): void {
-  process.stderr.write(printsJson() ? `${JSON.stringify({ note: sentence })}\n` : `chronik: ${sentence}\n`);
+  printError(printsJson() ? JSON.stringify({ note: sentence }) : `chronik: ${sentence}`);
 }
 
 /** Says on standard error why something was not done. */
 export function tellFailure(error: Error): void {
   const { message, stack } = error;
-  if (printsJson()) process.stderr.write(`${JSON.stringify(failureObject(error))}\n`);
-  else process.stderr.write(`chronik: ${isForeseen(error) ? message : (stack ?? message)}\n`);
+  if (printsJson()) printError(JSON.stringify(failureObject(error)));
+  else printError(`chronik: ${isForeseen(error) ? message : (stack ?? message)}`);
+}
+
+function printError(text: string): void {
+  process.stderr.write(`${escapeLines(text)}\n`);
 }
 
 /** An error for programs: its names stay as they are. */

@@ -51,5 +51,6 @@ function lineOf(message: string, fields: Readonly<Record<string, unknown>> = {})
   const words = Object.entries(fields).map(
     ([name, value]) => `${name}=${value instanceof Error ? value.message : value}`,
   );
-  return ["broker:", message, ...words].join(" ");
+  // Fields can hold text from clients, which must not forge a line or send escape sequences to a terminal.
+  return ["broker:", message, ...words].join(" ").replace(/\p{Cc}/gu, " ");
 }

@@ -9,6 +9,7 @@ import {
   type ResponseOf,
 } from "@chronik/kafka-protocol";
 import { nodeClock } from "../../adapters/node-clock.ts";
+import { escapeLine } from "../../adapters/terminal-text.ts";
 import type { Address } from "../../config/endpoint.ts";
 import { ClientError, refusal } from "./client-error.ts";
 import { type ClientSettings, PLAINTEXT } from "./client-settings.ts";
@@ -90,7 +91,7 @@ export class Cluster {
     const [place, resource] =
       typeof what === "string" ? [what, what] : [`${what.topic}-${what.partition}`, `topic ${what.topic}`];
     const denied = denial(api, resource, errorCode, this.#settings);
-    if (denied === null) return refusal(place, errorCode, message);
+    if (denied === null) return refusal(place, errorCode, message && escapeLine(message));
     return new ClientError("REFUSED", denied, { kafkaCode: errorCode });
   }
 

@@ -13,7 +13,7 @@ export function addCompletionCommand(program: Command): void {
     .addHelpText("after", HELP)
     .action((shell: ShellName) =>
       run((output) => {
-        output.line(SHELLS[shell].script.trimEnd());
+        for (const line of SHELLS[shell].script.trimEnd().split("\n")) output.line(line);
         return 0;
       }),
     );
@@ -35,12 +35,12 @@ export async function answer(
   typed: readonly string[],
   askNames: AskNames = askCluster,
 ): Promise<readonly string[]> {
-  const { format, joined } = SHELLS[shellName];
-  const { words, cut } = joined?.(typed) ?? { words: typed, cut: 0 };
-  const found = await suggest(program, words, askNames);
+  const { read, format } = SHELLS[shellName];
+  const line = read(typed);
+  const found = await suggest(program, line.words, askNames);
   if (found === "files") return [found];
   const isOpen = found.some((each) => each.isOpen);
-  return [isOpen ? "open" : "words", ...found.map((each) => format({ ...each, word: each.word.slice(cut) }))];
+  return [isOpen ? "open" : "words", ...found.flatMap((each) => format(each, line) ?? [])];
 }
 
 const askCluster: AskNames = async (which, options) => {

@@ -105,3 +105,23 @@ describe("completion knows the manners of", () => {
     expect(await complete("topics li", "zsh")).toEqual(["words", expect.stringMatching(/^list:the topics/)]);
   });
 });
+
+describe("completion of names that clients chose", () => {
+  const completeGroup = async (shell: ShellName, typed: string, ...groups: string[]) =>
+    (await answer(createProgram("0.0.0"), shell, ["groups", "describe", typed], async () => groups)).slice(1);
+
+  it("quotes them for bash", async () => {
+    expect(await completeGroup("bash", "", "a;b $(c)", "größe")).toEqual(["a\\;b\\ \\$\\(c\\)", "größe"]);
+    expect(await completeGroup("bash", "a\\:b\\ ", "a:b c", "a:bc")).toEqual(["a\\:b\\ c"]);
+  });
+
+  it("omits those that would end or be expanded inside an open quote", async () => {
+    const groups = ["a b", "a'b", 'a"b', "a$b", "a!b"];
+    expect(await completeGroup("bash", "'a", ...groups)).toEqual(["a b", 'a"b', "a$b", "a!b"]);
+    expect(await completeGroup("bash", 'a"', ...groups)).toEqual([" b", "'b"]);
+  });
+
+  it.each(["bash", "zsh", "fish"] as const)("omits options and control characters in %s", async (shell) => {
+    expect(await completeGroup(shell, "", "--yes", "~root", "a\nb", "a\tb", "a\u001b[2J", "")).toEqual([]);
+  });
+});

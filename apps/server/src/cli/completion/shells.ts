@@ -1,12 +1,13 @@
+import { quoteForBash, readBashWords, readWords, type ShellLine } from "./shell-words.ts";
 import type { Suggestion } from "./suggest.ts";
 
 /** How a shell is told of suggestions, and what it has to run to be told. */
 export interface Shell {
   /** To be read by the shell when it starts. */
   readonly script: string;
-  readonly format: (suggestion: Suggestion) => string;
-  /** The words as the user sees them, and how a suggestion for the last one is to be given. */
-  readonly joined?: (words: readonly string[]) => { readonly words: readonly string[]; readonly cut: number };
+  readonly read: (typed: readonly string[]) => ShellLine;
+  /** Returns the line that the script receives for a suggestion, or null to omit it. */
+  readonly format: (suggestion: Suggestion, line: ShellLine) => string | null;
 }
 
 export const SHELL_NAMES = ["bash", "zsh", "fish"] as const;
@@ -60,31 +61,18 @@ complete -c chronik -f -a '(__chronik_complete)'
 `;
 
 export const SHELLS: Readonly<Record<ShellName, Shell>> = {
-  bash: { script: BASH, format: ({ word }) => word, joined: joinWords },
+  bash: { script: BASH, read: readBashWords, format: quoteForBash },
   zsh: {
     script: ZSH,
+    read: readWords,
     format({ word, description }) {
-      const escaped = word.replaceAll(":", "\\:");
+      const escaped = word.replace(/[:\\]/g, "\\$&");
       return description === "" ? escaped : `${escaped}:${inOneLine(description)}`;
     },
   },
-  fish: { script: FISH, format: ({ word, description }) => `${word}\t${inOneLine(description)}` },
+  fish: { script: FISH, read: readWords, format: ({ word, description }) => `${word}\t${inOneLine(description)}` },
 };
 
 function inOneLine(text: string): string {
   return text.replaceAll(/\s+/g, " ");
-}
-
-/** Bash takes = and : for words of their own, and what it is given for what follows on the last of them. */
-function joinWords(words: readonly string[]): { readonly words: readonly string[]; readonly cut: number } {
-  const joined: string[] = [];
-  let goesOn = false;
-  for (const word of words) {
-    const isBreak = /^[=:]+$/.test(word);
-    if ((isBreak || goesOn) && joined.length > 0) joined.push(joined.pop()! + word);
-    else joined.push(word);
-    goesOn = isBreak;
-  }
-  const last = joined.at(-1) ?? "";
-  return { words: joined, cut: Math.max(last.lastIndexOf("="), last.lastIndexOf(":")) + 1 };
 }

@@ -1,5 +1,6 @@
 import { NODE_CONFIGS, TOPIC_CONFIGS } from "@chronik/broker";
 import { type Argument, type Command, Option } from "commander";
+import { escapeLine } from "../../adapters/terminal-text.ts";
 import { readTyped, type Typed } from "./typed-words.ts";
 
 /** One way to go on. */
@@ -66,7 +67,16 @@ async function valuesOf(
   // What is to be made has no name yet.
   if (!/^(name|topic|group|node)$/.test(placeholder) || command.name() === "create") return [];
   const which = (["topics", "groups", "nodes"] as const).find((each) => each === `${name}s`);
-  return which === undefined ? [] : (await askNames(which, options)).map((word) => ({ word, description: "" }));
+  const names = which === undefined ? [] : await askNames(which, options);
+  return names.filter(isSafeToSuggest).map((word) => ({ word, description: "" }));
+}
+
+/**
+ * Clients choose these names. A leading `-` would turn one into an option, fish inserts a leading `~` unquoted, and
+ * control characters would split a name into several suggestions.
+ */
+function isSafeToSuggest(name: string): boolean {
+  return /^[^-~\t][^\t]*$/.test(name) && escapeLine(name) === name;
 }
 
 /** As it stands in the help: `file` of `--config <file>`. */

@@ -35,19 +35,26 @@ const COMMIT_MS = 1000;
 /** `chronik consume`: prints the records of a topic. */
 export function consume(topic: string, flags: ConsumeFlags): Promise<Ending> {
   const output = new PatientOutput({ fd: nonBlocking(process.stdout) });
-  return printRecords(topic, flags, { output, interruption: new Interruption() });
+  return printRecords(topic, flags, { output, interruption: new Interruption(), isTerminal: process.stdout.isTTY });
+}
+
+interface Destination {
+  readonly output: PatientOutput;
+  readonly interruption: Interruption;
+  readonly isTerminal?: boolean;
 }
 
 /** Prints until all is printed that was asked for, or the interruption comes. */
 export function printRecords(
   topic: string,
   flags: ConsumeFlags,
-  { output, interruption }: { readonly output: PatientOutput; readonly interruption: Interruption },
+  { output, interruption, isTerminal = false }: Destination,
 ): Promise<Ending> {
   const printer = new Printer(output, {
     json: flags.json ?? false,
     keySeparator: flags.keySeparator ?? null,
     recordsMax: flags.maxMessages ?? Number.POSITIVE_INFINITY,
+    isTerminal,
   });
   return withCluster(flags, async (cluster) => {
     const consumer = new TopicConsumer({ cluster, topic, flags, printer, interruption });

@@ -1,3 +1,4 @@
+import { escapeLine, escapeLines } from "../../adapters/terminal-text.ts";
 import type { ConsumedRecord } from "../client/partition-reader.ts";
 import { keyOf } from "../client/partitions.ts";
 import type { PatientOutput } from "./patient-output.ts";
@@ -8,6 +9,8 @@ export interface PrinterOptions {
   /** Given where keys are to be printed, before the values. */
   readonly keySeparator: string | null;
   readonly recordsMax: number;
+  /** If true, control characters in keys and values are escaped. Pipes and files get the exact bytes. */
+  readonly isTerminal?: boolean;
 }
 
 const NEWLINE = Buffer.from("\n");
@@ -59,9 +62,10 @@ export class Printer {
   }
 
   #line(record: ConsumedRecord): Uint8Array {
-    const { json, keySeparator } = this.#options;
-    if (json) return Buffer.from(`${JSON.stringify(recordToJson(record))}\n`);
+    const { json, keySeparator, isTerminal } = this.#options;
+    if (json) return Buffer.from(`${escapeLine(JSON.stringify(recordToJson(record)))}\n`);
     const key = keySeparator === null ? [] : [record.key ?? NOTHING, Buffer.from(keySeparator)];
-    return Buffer.concat([...key, record.value ?? NOTHING, NEWLINE]);
+    const line = Buffer.concat([...key, record.value ?? NOTHING, NEWLINE]);
+    return isTerminal ? Buffer.from(escapeLines(line.toString())) : line;
   }
 }

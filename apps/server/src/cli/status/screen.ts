@@ -1,3 +1,5 @@
+import { escapeLine } from "../../adapters/terminal-text.ts";
+
 /** What a terminal takes for commands. */
 const OTHER_BUFFER = "\u001b[?1049h";
 const FIRST_BUFFER = "\u001b[?1049l";
@@ -26,7 +28,9 @@ export class Screen {
   show(lines: readonly string[]): void {
     const { columns = 80, rows = 24 } = this.#terminal;
     // A line that is as long as the terminal is wide would wrap, and push the others down.
-    const shown = lines.slice(0, rows - 1).map((line) => `${line.slice(0, columns - 1)}${CLEAR_REST_OF_LINE}\n`);
+    const shown = lines
+      .slice(0, rows - 1)
+      .map((line) => `${escapeLine(line).slice(0, columns - 1)}${CLEAR_REST_OF_LINE}\n`);
     this.#terminal.write(`${TO_START}${shown.join("")}${CLEAR_BELOW}`);
   }
 

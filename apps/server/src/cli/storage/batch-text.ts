@@ -12,6 +12,7 @@ import {
 } from "@chronik/kafka-protocol";
 import type { BatchReport } from "@chronik/wal";
 import { nodeDecompression } from "../../adapters/decompression.ts";
+import { escapeLine } from "../../adapters/terminal-text.ts";
 
 /** The header of a batch that the log's framing has accepted. */
 export function headerOf({ bytes }: BatchReport): BatchHeader {
@@ -113,8 +114,7 @@ const utf8 = new TextDecoder("utf-8", { fatal: true });
 /** UTF-8 text in quotes, with what a terminal would act on escaped; other bytes in base64. */
 function readable(bytes: Uint8Array): string {
   try {
-    const text = JSON.stringify(utf8.decode(bytes));
-    return text.replace(/[\u007f-\u009f]/g, (control) => `\\u${control.charCodeAt(0).toString(16).padStart(4, "0")}`);
+    return escapeLine(JSON.stringify(utf8.decode(bytes)));
   } catch {
     return `base64:${Buffer.from(bytes).toString("base64")}`;
   }

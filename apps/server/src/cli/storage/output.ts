@@ -1,7 +1,8 @@
 import { writeSync } from "node:fs";
+import { escapeLine } from "../../adapters/terminal-text.ts";
 import { systemErrorCode } from "../../error.ts";
 
-/** Takes whole lines, in their order. */
+/** Prints whole lines in order. Control characters are escaped, including line feeds. */
 export interface Output {
   line(text: string): void;
   /** One object on a line of its own. */
@@ -35,7 +36,7 @@ export class DescriptorOutput implements Output {
   }
 
   line(text: string): void {
-    this.#buffered += `${text}\n`;
+    this.#buffered += `${escapeLine(text)}\n`;
     if (this.#buffered.length >= BUFFER_BYTES_MAX) this.flush();
   }
 
