@@ -1,4 +1,5 @@
 import {
+  booleanConfig,
   doubleConfig,
   intConfig,
   keptConfig,
@@ -65,9 +66,20 @@ export const SASL_CONFIGS = {
   }),
   "sasl.oauthbearer.expected.audience": listConfig({
     default: "",
-    doc: "Whom a token must be meant for (aud): one of these.",
+    doc: "The audiences that identify this cluster; the aud claim of a token must contain one of them. Required for OAUTHBEARER.",
   }),
-  "sasl.oauthbearer.expected.issuer": stringConfig({ default: null, doc: "Who must have issued a token (iss)." }),
+  "sasl.oauthbearer.expected.issuer": stringConfig({
+    default: null,
+    doc: "The value that the iss claim of a token must have. Required for OAUTHBEARER.",
+  }),
+  "sasl.oauthbearer.allow.unverified.audience": booleanConfig({
+    default: false,
+    doc: "Whether OAUTHBEARER may run without sasl.oauthbearer.expected.audience. Insecure: tokens issued for other applications are then accepted.",
+  }),
+  "sasl.oauthbearer.allow.unverified.issuer": booleanConfig({
+    default: false,
+    doc: "Whether OAUTHBEARER may run without sasl.oauthbearer.expected.issuer. Insecure: tokens of any issuer that uses the same keys are then accepted.",
+  }),
   "sasl.oauthbearer.clock.skew.seconds": intConfig({
     default: 30,
     min: 0,

@@ -84,7 +84,11 @@ describe("chronik config check", () => {
 
   it("asks no server for the keys of tokens", async () => {
     const fetched = vi.spyOn(globalThis, "fetch").mockRejectedValue(new Error("nobody may ask"));
-    const keys = "sasl.oauthbearer.jwks.endpoint.url=https://keys.invalid/";
+    const keys = [
+      "sasl.oauthbearer.jwks.endpoint.url=https://keys.invalid/",
+      "sasl.oauthbearer.expected.audience=kafka",
+      "sasl.oauthbearer.expected.issuer=https://issuer.invalid",
+    ].join("\n");
     const listener = "listeners=SASL_PLAINTEXT://localhost:0\nsasl.enabled.mechanisms=OAUTHBEARER";
     expect(await check({ config: file(`${listener}\n${keys}`) })).toMatchObject({ code: 0, problems: [] });
     expect(fetched).not.toHaveBeenCalled();

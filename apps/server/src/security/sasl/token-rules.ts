@@ -28,17 +28,35 @@ export function tokenRules(settings: SaslSettings, tools: SignInTools): TokenRul
       backoffMsMax: settings.number("sasl.oauthbearer.jwks.endpoint.retry.backoff.max.ms", 10_000),
     },
   });
+  const audiences = settings.list("sasl.oauthbearer.expected.audience");
+  const issuer = settings.text("sasl.oauthbearer.expected.issuer");
+  if (audiences.length === 0) requireOptOut("audience", settings, tools);
+  if (issuer === null) requireOptOut("issuer", settings, tools);
   const rules = {
     keys,
     clock: tools.clock,
-    audiences: settings.list("sasl.oauthbearer.expected.audience"),
-    issuer: settings.text("sasl.oauthbearer.expected.issuer"),
+    audiences,
+    issuer,
     clockSkewSeconds: settings.number("sasl.oauthbearer.clock.skew.seconds", 30),
     scopeClaim: settings.text("sasl.oauthbearer.scope.claim.name") ?? "scope",
     subClaim: settings.text("sasl.oauthbearer.sub.claim.name") ?? "sub",
   };
   if (tools.fetchesKeys ?? true) keys.prepare();
   return rules;
+}
+
+/**
+ * An identity provider signs the tokens of many applications, and often of many tenants, with the same keys. A valid
+ * signature alone therefore does not show that a token was issued for this cluster (RFC 7519, section 4.1.3).
+ */
+function requireOptOut(claim: "audience" | "issuer", settings: SaslSettings, { logger }: SignInTools): void {
+  const expected = `sasl.oauthbearer.expected.${claim}`;
+  const optOut = `sasl.oauthbearer.allow.unverified.${claim}`;
+  if (settings.text(optOut)?.toLowerCase() !== "true") {
+    const advice = `set it to the ${claim} of this cluster's tokens, or set ${optOut}=true to accept any ${claim}`;
+    throw settings.problem(expected, `OAUTHBEARER requires this setting; ${advice}`);
+  }
+  logger.warn(`OAUTHBEARER accepts tokens with any ${claim} because ${optOut}=true; set ${expected} instead`);
 }
 
 function checkHandler(settings: SaslSettings): void {

@@ -52,6 +52,33 @@ async function signInBy(message: string, own: Record<string, string> = {}) {
   return { exchange, step: await say(exchange, message) };
 }
 
+describe.each([
+  ["audience", "sasl.oauthbearer.expected.audience", { aud: "wiki" }, { iss: "https://other" }],
+  ["issuer", "oauthbearer.sasl.oauthbearer.expected.issuer", { iss: "https://other" }, { aud: "wiki" }],
+])("OAUTHBEARER without an expected %s", (claim, expected, foreignClaim, otherForeignClaim) => {
+  const optOut = `sasl.oauthbearer.allow.unverified.${claim}`;
+  const outcome = async (claims: Record<string, unknown>, own: Record<string, string>) =>
+    (await signInBy(messageWith(await token(claims)), own)).step;
+
+  it.each([{}, { [optOut]: "false" }])("is a configuration error with %j", (own) => {
+    const create = () => signInWith({ ...settings, [expected]: "", ...own });
+    expect(create).toThrow(new RegExp(`expected.${claim}: OAUTHBEARER requires .* ${optOut}=true`));
+  });
+
+  it("skips only that check after an opt-out, and logs a warning", async () => {
+    const own = { [expected]: "", [optOut]: "true" };
+    const warnings: string[] = [];
+    signInWith({ ...settings, ...own }, { warn: (message) => void warnings.push(message) });
+    expect(warnings).toEqual([expect.stringContaining(`accepts tokens with any ${claim}`)]);
+    expect(await outcome(foreignClaim, own)).toMatchObject({ kind: "signedIn" });
+    expect(await outcome(otherForeignClaim, own)).toMatchObject(INVALID);
+  });
+
+  it("ignores the opt-out once the expected value is set", async () => {
+    expect(await outcome(foreignClaim, { [optOut]: "true" })).toMatchObject(INVALID);
+  });
+});
+
 describe("OAUTHBEARER", () => {
   it("lets in whom a signed token names, until it ends", async () => {
     const inside = { kind: "signedIn", principal: "User:alice", endsAtMs: CLAIMS.exp * 1000 };
