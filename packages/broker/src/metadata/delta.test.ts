@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { imageDelta } from "./delta.ts";
+import { imageDelta, mayHideRemoval } from "./delta.ts";
 import { EMPTY_IMAGE } from "./image.ts";
 import { PersistentMap } from "./persistent-map.ts";
 import { createTopic, TestCluster, TOPIC_ID } from "./testing/cluster.ts";
@@ -72,5 +72,27 @@ describe("imageDelta", () => {
       partitionsChanged: [{ topic: later, before: null, after: added }],
       configsChanged: [later],
     });
+  });
+});
+
+describe("mayHideRemoval", () => {
+  function afterChanges(change: (cluster: TestCluster) => void): boolean {
+    const cluster = new TestCluster().register(1, 2, 3).topicOn(1, 2, 3);
+    const before = cluster.partition();
+    change(cluster);
+    return mayHideRemoval(before, cluster.partition());
+  }
+
+  it("is true after a replica was removed and added again", () => {
+    expect(afterChanges((cluster) => [cluster.reassign(1, 2), cluster.reassign(1, 2, 3)])).toBe(true);
+  });
+
+  // Otherwise two replicas that are being filled could make each other start over indefinitely.
+  it("is false after a single change that ends the leader epoch", () => {
+    expect(afterChanges((cluster) => cluster.fail(2))).toBe(false);
+  });
+
+  it("is false after any number of changes within a leader epoch", () => {
+    expect(afterChanges((cluster) => [cluster.changeIsr(1, 2), cluster.changeIsr(1)])).toBe(false);
   });
 });

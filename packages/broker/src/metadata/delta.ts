@@ -1,8 +1,14 @@
 import type { NodeId } from "@chronik/raft-core";
-import type { MetadataImage, NodeRegistration, PartitionImage, TopicImage } from "./image.ts";
+import { type MetadataImage, NO_LEADER, type NodeRegistration, type PartitionImage, type TopicImage } from "./image.ts";
 import { type MapChange, PersistentMap } from "./persistent-map.ts";
 
-/** What is different between two images. Nothing is listed twice: partitions of new and deleted topics are not "changed". */
+/**
+ * The difference between two images. Nothing is listed twice: partitions of new and deleted topics are not "changed".
+ *
+ * The images need not be consecutive: entries applied in one event loop turn are published together, and a snapshot
+ * replaces any number of them. A change that was undone in between is not listed, so compare ids and epochs, not names
+ * and flags. After a snapshot everything is listed as changed.
+ */
 export interface ImageDelta {
   readonly topicsCreated: readonly TopicImage[];
   readonly topicsDeleted: readonly TopicImage[];
@@ -52,6 +58,15 @@ export function imageDelta(before: MetadataImage, after: MetadataImage): ImageDe
     (nodeId) => before.nodeConfigs.get(nodeId) !== after.nodeConfigs.get(nodeId),
   );
   return { topicsCreated, topicsDeleted, partitionsChanged, configsChanged, nodesChanged, nodeConfigsChanged };
+}
+
+/**
+ * Returns whether a replica that is in both images may have been removed and added again between them. That takes at
+ * least two changes, and a removal ends the leader epoch if the partition has a leader.
+ */
+export function mayHideRemoval(before: PartitionImage, after: PartitionImage): boolean {
+  if (after.partitionEpoch - before.partitionEpoch < 2) return false;
+  return after.leaderEpoch !== before.leaderEpoch || after.leader === NO_LEADER;
 }
 
 function changedPartitions(earlier: TopicImage, later: TopicImage): PartitionChange[] {

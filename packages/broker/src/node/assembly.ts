@@ -292,7 +292,9 @@ function makeLoop(
   stateMachine: MetadataLog,
 ): RaftGroup {
   const { ports, options, onLeadership, onFailure } = init;
+  const { raftSnapshotEntries: entries } = init.storage;
   return new RaftGroup({
+    ...(entries !== undefined && { snapshotIntervalEntries: entries, snapshotKeepEntries: Math.floor(entries / 10) }),
     node: {
       id: options.nodeId,
       voters,

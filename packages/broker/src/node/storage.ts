@@ -23,6 +23,8 @@ export interface StorageTuning {
   readonly raftJournal?: Partial<JournalOptions>;
   /** The most payload in one frame of the Raft log; must fit a file of its journal. */
   readonly raftFrameBytesMax?: number;
+  /** Number of entries between two snapshots of the metadata log. A tenth as many are kept before a snapshot. */
+  readonly raftSnapshotEntries?: number;
   /** When the write-ahead log does what it does on its own. */
   readonly wal?: Partial<Omit<WalOptions, "journal" | "log">>;
   /** What followers are sent: a message must fit a file of their journals. */

@@ -13,7 +13,7 @@ import {
 } from "@chronik/wal";
 import { connectionIncarnation } from "../cluster/quorum/incarnation.ts";
 import { electionConfigs } from "../metadata/apply/election-configs.ts";
-import { imageDelta } from "../metadata/delta.ts";
+import { imageDelta, mayHideRemoval } from "../metadata/delta.ts";
 import { ALL_NODES, type MetadataImage, NO_LEADER, type PartitionImage, type TopicImage } from "../metadata/image.ts";
 import type { PeerConnectionEvent } from "../ports.ts";
 import { kafkaBatchFraming } from "./batch-framing.ts";
@@ -154,8 +154,10 @@ export class ReplicaManager {
     const before = this.#image;
     if (before === null || before === image) return;
     this.#image = image;
-    const isFenced = ({ nodes }: MetadataImage) => nodes.get(this.#options.self)?.fenced === true;
-    if (isFenced(before) && !isFenced(image)) this.#offers.unfenced();
+    // The node may have been fenced and unfenced between the two images. That leaves a new registration object.
+    const registration = image.nodes.get(this.#options.self);
+    if (registration?.fenced === false && registration !== before.nodes.get(this.#options.self))
+      this.#offers.unfenced();
     const delta = imageDelta(before, image);
     for (const topic of delta.topicsDeleted) this.#removeTopic(topic);
     for (const topic of delta.topicsCreated) this.#applyTopic(topic);
@@ -247,6 +249,8 @@ export class ReplicaManager {
     const key = { topicId: topic.topicId, partition: image.partition };
     if (!image.replicas.includes(this.#options.self)) return this.#removeStray(topic.name, key);
     const known = this.#partitions.get(key);
+    // The log is kept, since it may be the last copy. It is replaced only if the leader turns out to lack a tombstone.
+    if (known !== undefined && mayHideRemoval(known.image, image)) known.replica.forgetLeader();
     if (known !== undefined && this.#offers.isOvertaken(known, image)) this.#overtaken(known, image);
     const partition = this.#partitions.get(key) ?? this.#open(key, topic, image);
     if (partition === undefined) return;

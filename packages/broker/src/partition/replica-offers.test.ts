@@ -1,4 +1,4 @@
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { FIRST_PARTITION, type TestCluster, TOPIC_ID } from "../metadata/testing/cluster.ts";
 import { ReplicasRig } from "./testing/replicas-rig.ts";
 
@@ -56,6 +56,24 @@ it("a node offers its log again when it is unfenced: the offer of a fenced node 
   rig.commit();
   expect([rig.metadata.cluster.state, rig.metadata.proposed]).toEqual(["-1@1 [2]", []]);
   rig.change((cluster) => cluster.unfence(1));
+  rig.commit();
+  expect(rig.metadata.cluster.state).toBe("1@2 [1]");
+});
+
+it("a node offers its log again if it was fenced and unfenced between two images", () => {
+  const rig = new ReplicasRig(2, 1);
+  rig.change((cluster) => cluster.changeIsr(2));
+  const changes = [{ name: "unclean.leader.election.enable", operation: "set", value: "true" }] as const;
+  rig.change((cluster) => cluster.do({ kind: "alterTopicConfigs", topicId: TOPIC_ID, replace: false, changes }));
+  rig.change((cluster) => cluster.fence(2));
+  // The offer is applied while the node is fenced, but the node sees no image in which it is.
+  const skipImages = vi.spyOn(rig.replicas, "imageChanged").mockReturnValue();
+  rig.change((cluster) => cluster.fence(1));
+  rig.commit();
+  expect([rig.metadata.cluster.state, rig.metadata.proposed]).toEqual(["-1@1 [2]", []]);
+  skipImages.mockRestore();
+  rig.change((cluster) => cluster.unfence(1));
+  expect(rig.metadata.proposed).toMatchObject([{ kind: "offerReplicas" }]);
   rig.commit();
   expect(rig.metadata.cluster.state).toBe("1@2 [1]");
 });

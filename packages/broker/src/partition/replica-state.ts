@@ -225,6 +225,11 @@ export class ReplicaState implements ReplicaLog, DerivedState {
     }
   }
 
+  /** Treats the records in the log as if they came from another leader: tombstones may have been removed since. */
+  forgetLeader(): void {
+    this.#leader = null;
+  }
+
   /** The next batches come from this leader. */
   follows(leader: NodeId): void {
     if (leader === this.#leader) return;

@@ -183,6 +183,16 @@ export const TESTED_BUGS: readonly PlantedBug[] = [
     },
   },
   {
+    name: "a replica that has missed its own removal does not check for removed tombstones",
+    package: "broker",
+    find: "    if (known !== undefined && mayHideRemoval(known.image, image)) known.replica.forgetLeader();\n",
+    replace: "",
+    test: {
+      file: "packages/simulator/src/scenario/moved-while-paused.sim.test.ts",
+      name: "a deleted key stays deleted on a replica that misses its own removal through a metadata snapshot",
+    },
+  },
+  {
     name: "a coordinator does not wait until what it has loaded is committed",
     package: "broker",
     find: "    if (atEnd) this.#awaitCommit();",

@@ -3,6 +3,7 @@ import type { ClusterView } from "./cluster-view.ts";
 import type { Accident, Outage, Target } from "./fault-plan.ts";
 import { damageFolder } from "./folder-damage.ts";
 import { fullLeader } from "./full-leader.ts";
+import { movedWhilePaused } from "./moved-while-paused.ts";
 import type { Knobs } from "./plan.ts";
 import { mayWaitForOperator } from "./promises.ts";
 import { play, type Script, until } from "./script.ts";
@@ -77,6 +78,9 @@ export class Accidents {
   }
 
   #scriptOf(accident: Accident): Script | null {
+    if (accident.kind === "movedWhilePaused") {
+      return movedWhilePaused({ world: this.#world, view: this.#view, workload: this.#workload }, accident);
+    }
     if (accident.kind === "loseDisks") {
       const nodes = new Set(accident.targets.map((target) => this.#view.find(target)).filter((node) => node !== null));
       return nodes.size === 0 ? null : this.#loseDisks([...nodes], accident);

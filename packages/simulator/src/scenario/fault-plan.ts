@@ -179,10 +179,18 @@ export type Accident =
       readonly part: FolderPart;
       readonly how: "missing" | "empty" | "half" | "old";
     } & Outage)
+  /** A suspended follower's replica of a compacted topic is reassigned away, and back after `awayMs`. */
+  | { readonly kind: "movedWhilePaused"; readonly awayMs: number }
   /** The disk of who leads the partition is full for so long, while the other replicas are in order: somebody has to serve it. */
   | ({ readonly kind: "fullLeader"; readonly partition: number; readonly fullMs: number } & FullDisk);
 
-const ACCIDENTS: readonly FaultKind[] = ["loseDisks", "restoreFolder", "damageFolder", "fullLeader"];
+const ACCIDENTS: readonly FaultKind[] = [
+  "loseDisks",
+  "restoreFolder",
+  "damageFolder",
+  "movedWhilePaused",
+  "fullLeader",
+];
 
 export function isAccident<Some extends Fault>(fault: Some): fault is Some & Accident {
   return ACCIDENTS.includes(fault.kind);

@@ -33,6 +33,8 @@ export interface Knobs {
   readonly journalFileBytes: number;
   /** A multiple of 512, at least 2048. */
   readonly raftJournalFileBytes: number;
+  /** Entries between two snapshots of the metadata log. Default 10,000, which no run reaches. */
+  readonly raftSnapshotEntries?: number;
   /** Empty files that a journal keeps ready. */
   readonly journalReadyFilesMax: number;
   /** What may wait for a journal's disk before appends are refused. */

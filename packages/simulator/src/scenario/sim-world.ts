@@ -191,6 +191,7 @@ function clusterKnobs(knobs: Knobs) {
         writeBytesMax: JOURNAL_WRITE_BYTES_MAX,
       },
       raftJournal: { fileBytes: raftJournalFileBytes, firstFileBytes: 4096, readyFilesMax: 1 },
+      ...(knobs.raftSnapshotEntries !== undefined && { raftSnapshotEntries: knobs.raftSnapshotEntries }),
       raftFrameBytesMax: Math.floor(raftJournalFileBytes / 4),
       wal: {
         checkpointBytes: knobs.checkpointBytes,

@@ -23,6 +23,8 @@ import { TransactionSeat } from "./transaction-seat.ts";
 export const TOPIC = "orders";
 /** Of a table in a compacted topic: some hundred writes in a run. */
 const TABLE_INTERVAL_MS = 20;
+/** The compacted topic in which keys are written and deleted. */
+export const TABLE_TOPIC = "table";
 /** The group of the first group of members; the others count on. */
 export const groupName = (index: number) => `group${index}`;
 
@@ -61,7 +63,7 @@ export class Workload {
     this.#tables.push(
       new TableWriter({
         ...this.clientOptions("t0"),
-        topic: "table",
+        topic: TABLE_TOPIC,
         replicationFactor,
         intervalMs: TABLE_INTERVAL_MS,
       }),

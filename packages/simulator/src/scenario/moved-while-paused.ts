@@ -1,0 +1,117 @@
+import { alterPartitionReassignments, encodeBatch, errorCodes, produce } from "@chronik/kafka-protocol";
+import { ClusterClient } from "../client/cluster-client.ts";
+import { hostOf } from "../cluster/addresses.ts";
+import type { ClusterView } from "./cluster-view.ts";
+import type { Accident } from "./fault-plan.ts";
+import { type Script, until } from "./script.ts";
+import type { SimWorld } from "./sim-world.ts";
+import { TABLE_TOPIC, type Workload } from "./workload.ts";
+
+/** A key that no other client writes, so nothing overwrites it after it is deleted. */
+const KEY = Uint8Array.of(255);
+const TIMEOUT_MS = 2000;
+const RETRY_MS = 100;
+const ATTEMPTS_MAX = 20;
+const FENCING_MS_MAX = 10_000;
+
+interface Surroundings {
+  readonly world: SimWorld;
+  readonly view: ClusterView;
+  readonly workload: Workload;
+}
+
+/**
+ * Suspends a follower of the compacted table topic, reassigns its replica away, deletes a key, and assigns the replica
+ * back after the tombstone has had time to be compacted away. The node resumes without having seen the removal.
+ *
+ * @returns Null if the run has no such follower.
+ */
+export function movedWhilePaused(
+  surroundings: Surroundings,
+  { awayMs }: Extract<Accident, { kind: "movedWhilePaused" }>,
+): Script | null {
+  const partition = tablePartition(surroundings.view);
+  const node = partition?.replicas.findLast((replica) => replica !== partition.leader);
+  if (partition === undefined || node === undefined) return null;
+  return moveAwayAndBack(surroundings, { node, replicas: partition.replicas, awayMs });
+}
+
+function* moveAwayAndBack(
+  { world, view, workload }: Surroundings,
+  { node, replicas, awayMs }: { readonly node: number; readonly replicas: readonly number[]; readonly awayMs: number },
+): Script {
+  const { cluster, network } = world;
+  const others = cluster.ids.filter((id) => id !== node);
+  const options = workload.clientOptions(`operator-${workload.hosts.length}`);
+  const client = new ClusterClient({ ...options, requestTimeoutMs: TIMEOUT_MS });
+  client.follow(TABLE_TOPIC);
+  yield* write(client, Uint8Array.of(1));
+  cluster.machine(node).pause();
+  // Its connections end, because entries that wait in socket buffers would show it the removal when it resumes.
+  for (const other of others) network.reset(hostOf(node), hostOf(other), { skewMsMax: 0 });
+  yield* until(() => view.image?.nodes.get(node)?.fenced === true, FENCING_MS_MAX);
+  const remaining = replicas.filter((id) => id !== node);
+  yield* reassign(client, remaining);
+  yield* write(client, null);
+  yield awayMs;
+  yield* reassign(client, replicas);
+  // Repeating the request grows the metadata log until a snapshot has replaced both reassignments, if the plan has
+  // frequent snapshots. Otherwise the node receives both in one append.
+  const index = view.image?.appliedIndex ?? 0;
+  const isInLog = (id: number) => (cluster.inspect(id)?.raftLog.firstIndex() ?? 0) <= index;
+  for (let count = 0; count < ATTEMPTS_MAX && others.some(isInLog); count++) yield* reassign(client, replicas);
+  cluster.machine(node).resume();
+  client.life.end();
+}
+
+function tablePartition({ image }: ClusterView) {
+  const topicId = image?.topicIdByName.get(TABLE_TOPIC);
+  return topicId === undefined ? undefined : image?.topics.get(topicId)?.partitions[0];
+}
+
+function write(client: ClusterClient, value: Uint8Array | null): Script {
+  return retry(client, (done) => {
+    const leader = client.metadata.leader(TABLE_TOPIC, 0);
+    if (leader === undefined) return done(false);
+    const records = encodeBatch({ records: [{ timestamp: Math.floor(client.life.nowMs), key: KEY, value }] });
+    const topic = { name: TABLE_TOPIC, topicId: client.metadata.topicId(TABLE_TOPIC) };
+    client.send(leader.nodeId, {
+      api: produce,
+      body: () => ({
+        acks: -1,
+        timeoutMs: TIMEOUT_MS / 2,
+        topicData: [{ ...topic, partitionData: [{ index: 0, records }] }],
+      }),
+      done: (answer) => {
+        const partition = answer.kind === "answered" ? answer.body.responses[0]?.partitionResponses[0] : undefined;
+        done(partition?.errorCode === errorCodes.NONE);
+      },
+    });
+  });
+}
+
+function reassign(client: ClusterClient, replicas: readonly number[]): Script {
+  const topics = [{ name: TABLE_TOPIC, partitions: [{ partitionIndex: 0, replicas }] }];
+  return retry(client, (done) => {
+    client.sendAny({
+      api: alterPartitionReassignments,
+      body: () => ({ timeoutMs: TIMEOUT_MS / 2, topics }),
+      done: (answer) => {
+        const partition = answer.kind === "answered" ? answer.body.responses[0]?.partitions[0] : undefined;
+        done(partition?.errorCode === errorCodes.NONE);
+      },
+    });
+  });
+}
+
+/** Gives up after a few attempts: a cluster with two nodes or a high `min.insync.replicas` needs the suspended node. */
+function* retry(client: ClusterClient, attempt: (done: (succeeded: boolean) => void) => void): Script {
+  for (let count = 0; count < ATTEMPTS_MAX; count++) {
+    const outcomes: boolean[] = [];
+    attempt((succeeded) => outcomes.push(succeeded));
+    yield* until(() => outcomes.length > 0, RETRY_MS + TIMEOUT_MS);
+    if (outcomes[0] === true) return;
+    client.refresh();
+    yield RETRY_MS;
+  }
+}
