@@ -27,10 +27,12 @@ export const LEVELS = {
   machines: 11,
   /** Groups of the consumer protocol (KIP-848), in records of their own. */
   consumerGroups: 12,
+  /** Protections for recovery and restore, such as a lower bound on the producer ids of a block. */
+  safeRecovery: 13,
 } as const;
 
 /** The highest feature level that this version can read. Its node tells it to the others on every connection. */
-export const FEATURE_LEVEL: number = LEVELS.consumerGroups;
+export const FEATURE_LEVEL: number = LEVELS.safeRecovery;
 
 /** Of clusters that have never agreed on one, and of nodes that do not say theirs: the last versions before there were agreements. */
 export const UNSAID_LEVEL: number = LEVELS.failedReplicas;
