@@ -30,6 +30,7 @@ function setup({ featureLevel = FEATURE_LEVEL } = {}) {
   const partition = {
     key: { topicId: "id", partition: 3 },
     topic: "t",
+    isInDoubt: () => false,
     verification: ({ producerId }: { producerId: number }) => (state.isOpen ? null : { producerId }),
   };
   const admitted: string[] = [];

@@ -17,7 +17,7 @@ const RETRIES_MAX = 5;
 
 /** A batch of a transaction, about to be read. */
 export interface TransactionalBatch {
-  readonly partition: Pick<Partition, "key" | "topic" | "verification">;
+  readonly partition: Pick<Partition, "key" | "topic" | "verification" | "isInDoubt">;
   readonly header: Pick<BatchHeader, "producerId" | "producerEpoch" | "baseSequence">;
   readonly transactionalId: string;
   readonly apiVersion: number;
@@ -62,6 +62,10 @@ export class ProducedTransactions {
 
   #ask(batch: TransactionalBatch, retries: number, done: (admission: Admission) => void): void {
     const { partition, header, transactionalId, apiVersion } = batch;
+    if (partition.isInDoubt(header.producerId)) {
+      const message = "the producer's previous transaction is being recovered after an unclean leader election";
+      return done({ kind: "refused", error: errorCodes.NOT_ENOUGH_REPLICAS, message });
+    }
     const verification = partition.verification(header);
     if (verification === null) return done({ kind: "admitted", verification });
     const { producerId, producerEpoch } = header;

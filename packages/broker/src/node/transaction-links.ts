@@ -5,7 +5,9 @@ import { KnownPartitions } from "../coordinator/delivery/known-partitions.ts";
 import { LedPartitions, type LedPartitionsOptions } from "../coordinator/delivery/led-partitions.ts";
 import { MarkerDelivery } from "../coordinator/delivery/marker-delivery.ts";
 import { MarkerReceiver } from "../coordinator/delivery/marker-receiver.ts";
-import type { AddPartitions } from "../coordinator/delivery/ports.ts";
+import { MarkerRecovery } from "../coordinator/delivery/marker-recovery.ts";
+import { OutcomeLookup } from "../coordinator/delivery/outcome-lookup.ts";
+import type { AddPartitions, TransactionOutcomes } from "../coordinator/delivery/ports.ts";
 import { TransactionAnswers } from "../coordinator/delivery/transaction-answers.ts";
 import type { Services } from "../handlers/services.ts";
 import { LEVELS } from "../metadata/feature-level.ts";
@@ -25,7 +27,7 @@ export interface TransactionLinks {
 /** Both are made later: they need the links themselves. */
 export interface LinkedCoordinators {
   readonly groups: LedPartitionsOptions["groups"];
-  readonly transactions: AddPartitions;
+  readonly transactions: AddPartitions & TransactionOutcomes;
 }
 
 export function linkTransactions(
@@ -49,12 +51,28 @@ export function linkTransactions(
     addressOf: (node) => (image().featureLevel < LEVELS.transactions ? undefined : addressOf(node)),
   };
   const leadingEpoch: LedPartitions["leadingEpoch"] = (at) => partitions.leadingEpoch(at);
+  const endPosition: LedPartitions["endPosition"] = (at) => partitions.endPosition(at);
+  const outcomes: TransactionOutcomes = { outcomeOf: (at, query) => linked().transactions.outcomeOf(at, query) };
+  const recovery = new MarkerRecovery({
+    ...{ timers, logger, local: partitions },
+    outcomes: new OutcomeLookup({ self, image, local: outcomes, peers }),
+  });
+  replicas.addLeadershipListener({
+    becameLeader: (topic, partition) => {
+      const replica = partitions.replica({ topic, partition });
+      if (replica !== undefined) recovery.becameLeader(replica);
+    },
+    // Recovery checks the leader epoch before each step.
+    resigned: () => {},
+  });
   return {
     partitions,
-    markers: new MarkerDelivery({ ...{ self, incarnation, image, peers }, local: partitions }),
+    markers: new MarkerDelivery({ ...{ self, incarnation, image, endPosition, peers }, local: partitions }),
     coordinators: new TransactionPartitions({ self, image, local, peers }),
     answers: new TransactionAnswers({
-      ...{ timers, logger, transactions: local },
+      ...{ timers, logger, transactions: local, outcomes },
+      logEndOffsets: (led) =>
+        image().featureLevel < LEVELS.safeRecovery ? [] : led.map((at) => endPosition(at)?.offset ?? -1),
       markers: new MarkerReceiver({ timers, leadingEpoch, local: partitions }),
     }),
   };

@@ -42,6 +42,8 @@ export function makeTransactions(
       ...{ clock, retentionTime, timers, random, logger, log, delivery },
       ...(clientTime && skipping(clientTime)),
       allocateProducerId: (done) => producerIds.allocate(done),
+      uncleanElectionEpoch: (partition) =>
+        topicNamed(image(), TRANSACTIONS_TOPIC)?.partitions[partition]?.unclean?.last?.leaderEpoch,
       transactionVersion: () => TRANSACTION_VERSION.finalizedAt(image().featureLevel),
     },
     directory: directories.transactions,

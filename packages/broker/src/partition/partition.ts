@@ -6,6 +6,7 @@ import type { PartitionImage } from "../metadata/image.ts";
 import { TopicTraffic } from "../metrics/topic-traffic.ts";
 import { type AppendWait, AppendWaiters } from "./append-waiters.ts";
 import { type FetchWaiter, FetchWaiters } from "./fetch-waiters.ts";
+import { InDoubtTransactions, type OpenTransaction, type TransactionOutcome } from "./in-doubt-transactions.ts";
 import { InSyncReplicas } from "./in-sync-replicas.ts";
 import { IsrMembership, isUnproven, type Leadership } from "./isr-membership.ts";
 import { isPassing } from "./log-failure.ts";
@@ -59,6 +60,7 @@ export class Partition {
   readonly #appendWaiters = new AppendWaiters();
   readonly #fetchWaiters = new FetchWaiters<Partition>();
   readonly #unknownProducers: UnknownProducers;
+  readonly #inDoubt = new InDoubtTransactions(this);
   readonly #membership: IsrMembership;
   #image: PartitionImage;
   #leadership: Leadership | null = null;
@@ -237,7 +239,23 @@ export class Partition {
    * the transaction's coordinator has agreed; a marker that comes in between makes it void.
    */
   verification(batch: Pick<LeaderBatch, "producerId" | "producerEpoch" | "baseSequence">): Verification | null {
-    return this.#leadership === null ? null : this.#read(() => this.replica.verification(batch));
+    if (this.#leadership === null || this.isInDoubt(batch.producerId)) return null;
+    return this.#read(() => this.replica.verification(batch));
+  }
+
+  /** Returns whether the producer's writes must wait because an unclean election may have lost its last marker. */
+  isInDoubt(producerId: number): boolean {
+    return this.#read(() => this.#inDoubt.blocks(producerId)) ?? false;
+  }
+
+  /** Lists the transactions for which {@link isInDoubt} is true. Returns null if the log cannot be read now. */
+  inDoubtTransactions(): readonly OpenTransaction[] | null {
+    return this.#read(() => this.#inDoubt.list());
+  }
+
+  /** Records the outcome of an in-doubt transaction. If it has ended, the caller must write the marker. */
+  resolveInDoubt(producerId: number, outcome: TransactionOutcome): void {
+    this.#inDoubt.resolve(producerId, outcome);
   }
 
   /**
@@ -363,6 +381,8 @@ export class Partition {
 
   #checkSequence(batch: LeaderBatch): SequenceVerdict {
     try {
+      // Producers and coordinators retry after this error.
+      if (!this.#inDoubt.admits(batch)) return { kind: "refused", error: errorCodes.NOT_ENOUGH_REPLICAS };
       const verdict = this.replica.checkSequence(batch);
       return verdict.kind === "unknownProducer" ? this.#unknownProducers.check(batch) : verdict;
     } catch (error) {
@@ -398,6 +418,7 @@ export class Partition {
     }
     // Only what was committed is ever deleted.
     this.#raiseHighWatermark(this.replica.logStartOffset);
+    this.#inDoubt.reset();
     const { self } = this.#host;
     this.#leadership = {
       epoch: this.#image.leaderEpoch,

@@ -134,6 +134,12 @@ export class ReplicaState implements ReplicaLog, DerivedState {
     return this.#producers.transactions.firstUnstableOffset;
   }
 
+  /** Returns the first offset of the producer's open transaction, if any. Throws as {@link firstUnstableOffset}. */
+  openSince(producerId: number): number | undefined {
+    if (this.#producersStale) this.#rebuildProducers();
+    return this.#producers.transactions.openSince(producerId);
+  }
+
   /** Aborted transactions that may have records in `[fromOffset, endOffset)`, by their first offsets. Throws as {@link firstUnstableOffset}. */
   abortedTransactions(fromOffset: number, endOffset: number): readonly AbortedTransaction[] {
     if (this.#producersStale) this.#rebuildProducers();

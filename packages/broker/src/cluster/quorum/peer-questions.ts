@@ -91,6 +91,7 @@ export const KINDS = {
   markers: 6,
   partitions: 7,
   highWatermarks: 8,
+  transactionOutcomes: 9,
 } as const;
 
 /** Its kind, one of {@link KINDS}, comes first. */

@@ -2,7 +2,12 @@ import { ProtocolError } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import type { TimerHandle } from "@chronik/wal";
 import type { Address, Logger, PeerNetwork, Timers } from "../../ports.ts";
-import { decodeErrors, encodeTransactionQuestion, type TransactionQuestion } from "./transaction-questions.ts";
+import {
+  decodeTransactionResponse,
+  encodeTransactionQuestion,
+  type TransactionQuestion,
+  type TransactionResponse,
+} from "./transaction-questions.ts";
 
 /** So many partitions, with the longest names that topics can have, are well below the largest question. */
 export const PARTITIONS_MAX = 2000;
@@ -27,9 +32,11 @@ export interface QuestionNumber {
   readonly firstOpen: number;
 }
 
+type Done = (errors: readonly number[] | null, logEndOffsets: readonly number[]) => void;
+
 interface Item<Asked> {
   readonly asked: Asked;
-  readonly done: (errors: readonly number[] | null) => void;
+  readonly done: Done;
 }
 
 interface Recipient<Asked> {
@@ -62,7 +69,7 @@ export class GatheredQuestions<Asked extends { readonly partitions: readonly unk
    *
    * @param asked For {@link PARTITIONS_MAX} partitions at most.
    */
-  ask(node: NodeId, asked: Asked, done: (errors: readonly number[] | null) => void): void {
+  ask(node: NodeId, asked: Asked, done: Done): void {
     const recipient: Recipient<Asked> = this.#recipients.get(node) ?? { waiting: [], open: 0, held: null };
     this.#recipients.set(node, recipient);
     recipient.waiting.push({ asked, done });
@@ -91,11 +98,11 @@ export class GatheredQuestions<Asked extends { readonly partitions: readonly unk
     const number = ++this.#number;
     this.#open.add(number);
     recipient.open++;
-    const answered = (errors: readonly number[] | null) => {
+    const answered = (response: TransactionResponse | null) => {
       this.#open.delete(number);
       recipient.open--;
       if (recipient.held !== null) this.#send(node, recipient);
-      tell(items, errors);
+      tell(items, response);
     };
     const address = addressOf(node);
     if (address === undefined) return timers.defer(() => answered(null));
@@ -106,15 +113,16 @@ export class GatheredQuestions<Asked extends { readonly partitions: readonly unk
     network.ask(address, bytes, (result) => answered(this.#read(node, items, result)), options);
   }
 
-  #read(node: NodeId, items: readonly Item<Asked>[], result: Uint8Array | Error): readonly number[] | null {
+  #read(node: NodeId, items: readonly Item<Asked>[], result: Uint8Array | Error): TransactionResponse | null {
     if (result instanceof Error) {
       this.#peers.logger.debug("no answer to a question about transactions", { node, reason: result.message });
       return null;
     }
     try {
-      const errors = decodeErrors(result);
+      const response = decodeTransactionResponse(result);
+      const { errors } = response;
       const expected = items.reduce((sum, { asked }) => sum + asked.partitions.length, 0);
-      if (errors.length === expected) return errors;
+      if (errors.length === expected) return response;
       throw new ProtocolError("INVALID_LENGTH", `${errors.length} errors for ${expected} partitions`);
     } catch (error) {
       const reason = (error as Error).message;
@@ -140,12 +148,12 @@ export function takeForOneQuestion<Waiting>(
 /** Gives each item the errors of its partitions. */
 function tell<Asked extends { readonly partitions: readonly unknown[] }>(
   items: readonly Item<Asked>[],
-  errors: readonly number[] | null,
+  response: TransactionResponse | null,
 ): void {
   let at = 0;
   for (const { asked, done } of items) {
     const from = at;
     at += asked.partitions.length;
-    done(errors?.slice(from, at) ?? null);
+    done(response?.errors.slice(from, at) ?? null, response?.logEndOffsets.slice(from, at) ?? []);
   }
 }

@@ -4,7 +4,7 @@ import { OFFSETS_TOPIC } from "../../metadata/internal-topics.ts";
 import type { Partition } from "../../partition/partition.ts";
 import type { TransactionEnd } from "../../partition/transaction-end.ts";
 import type { Timers } from "../../ports.ts";
-import type { EndTransaction, TopicPartition } from "./ports.ts";
+import type { EndTransaction, MarkerPosition, TopicPartition } from "./ports.ts";
 
 export interface LedPartitionsOptions {
   readonly timers: Timers;
@@ -26,12 +26,20 @@ export class LedPartitions implements EndTransaction {
 
   /** Undefined where this node does not lead the partition. */
   leadingEpoch(at: TopicPartition): number | undefined {
-    return this.#replica(at)?.leadingEpoch;
+    return this.replica(at)?.leadingEpoch;
+  }
+
+  /** Returns the current end of the partition's log, or undefined if this node does not lead the partition. */
+  endPosition(at: TopicPartition): MarkerPosition | undefined {
+    const partition = this.replica(at);
+    if (partition?.leadingEpoch === undefined) return undefined;
+    const { key, leadingEpoch, replica } = partition;
+    return { topicId: key.topicId, leaderEpoch: leadingEpoch, offset: replica.logEndOffset };
   }
 
   endTransaction(at: TopicPartition, end: TransactionEnd, done: (error: number) => void): void {
     const { timers, image, groups } = this.#options;
-    const replica = this.#replica(at);
+    const replica = this.replica(at);
     if (replica === undefined) {
       const isThere = topicNamed(image(), at.topic)?.partitions[at.partition] !== undefined;
       const error = isThere ? errorCodes.NOT_LEADER_OR_FOLLOWER : errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
@@ -41,7 +49,7 @@ export class LedPartitions implements EndTransaction {
     groups.endTransaction(at.partition, end, (error) => done(forCoordinator(error)));
   }
 
-  #replica({ topic, partition }: TopicPartition): Partition | undefined {
+  replica({ topic, partition }: TopicPartition): Partition | undefined {
     const topicId = this.#options.image().topicIdByName.get(topic);
     return topicId === undefined ? undefined : this.#options.replica(topicId, partition);
   }

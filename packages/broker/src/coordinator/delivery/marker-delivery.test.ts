@@ -134,7 +134,19 @@ it("partitions of deleted topics are passed over", () => {
   expect(outcomes[8]).toBe(0);
 });
 
-it.each([errorCodes.INVALID_PRODUCER_EPOCH, errorCodes.TRANSACTION_COORDINATOR_FENCED])(
+it("delivers the marker to the other partitions if one has a later producer epoch", () => {
+  const { world, outcomes, deliver } = setup();
+  world.error = (node) => (node === 2 ? errorCodes.INVALID_PRODUCER_EPOCH : errorCodes.NOT_ENOUGH_REPLICAS);
+  deliver([0, 1]);
+  world.turns.advance(1000);
+  expect(outcomes).toEqual({});
+  world.error = () => errorCodes.NONE;
+  world.turns.advance(1000);
+  expect(outcomes).toEqual({ 7: errorCodes.INVALID_PRODUCER_EPOCH });
+  expect(world.markersOf(7)).toEqual(["1: orders-0"]);
+});
+
+it.each([errorCodes.TRANSACTION_COORDINATOR_FENCED])(
   "error %i ends the delivery, since somebody else decides about the transaction",
   (error) => {
     const { world, outcomes, deliver } = setup();

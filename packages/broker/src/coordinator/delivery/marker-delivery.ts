@@ -4,7 +4,7 @@ import type { TimerHandle } from "@chronik/wal";
 import { type MetadataImage, NO_LEADER, topicNamed } from "../../metadata/image.ts";
 import type { TransactionEnd } from "../../partition/transaction-end.ts";
 import { GatheredQuestions, PARTITIONS_MAX, type PeerQuestions } from "./gathered-questions.ts";
-import type { EndTransaction, TopicPartition } from "./ports.ts";
+import type { EndTransaction, MarkerPosition, MarkerWritten, TopicPartition } from "./ports.ts";
 import type { LedPartition, Markers } from "./transaction-questions.ts";
 
 const RETRY_MS_MIN = 20;
@@ -19,6 +19,7 @@ export interface MarkerDeliveryOptions {
   readonly image: () => MetadataImage;
   /** For the partitions that this node leads. */
   readonly local: EndTransaction;
+  readonly endPosition: (at: TopicPartition) => MarkerPosition | undefined;
   readonly peers: PeerQuestions;
 }
 
@@ -40,13 +41,19 @@ export class MarkerDelivery {
   /**
    * Has the end of a transaction written into each partition, again and again until each has answered; partitions of deleted topics count as answered.
    *
-   * @param done Called once, never from inside this call: with 0, or with INVALID_PRODUCER_EPOCH or TRANSACTION_COORDINATOR_FENCED where another
-   * producer or coordinator has taken over.
+   * @param done Called once, never from inside this call: with 0; with INVALID_PRODUCER_EPOCH if some partitions have a
+   * later producer epoch and all others have the marker; or with TRANSACTION_COORDINATOR_FENCED if another coordinator
+   * has taken over.
    * @returns Gives up: `done` is not called any more.
    */
-  deliver(end: TransactionEnd, partitions: readonly TopicPartition[], done: (error: number) => void): () => void {
+  deliver(
+    end: TransactionEnd,
+    partitions: readonly TopicPartition[],
+    done: (error: number) => void,
+    written?: MarkerWritten,
+  ): () => void {
     const delivery = new Delivery({
-      ...{ end, partitions, done, timers: this.#options.peers.timers },
+      ...{ end, partitions, done, written, timers: this.#options.peers.timers },
       send: (to, answered) => this.#send(end, to, answered),
       waitsLong: (at, error) => this.#tell(end, at, error),
     });
@@ -56,44 +63,49 @@ export class MarkerDelivery {
 
   /** Asks each partition's leader. `answered` is called once for each partition, never from inside this call. */
   #send(end: TransactionEnd, to: readonly TopicPartition[], answered: Answered): void {
-    const { self, local, peers } = this.#options;
+    const { self, local, endPosition, peers } = this.#options;
     const image = this.#options.image();
-    const byLeader = new Map<NodeId, LedPartition[]>();
+    const byLeader = new Map<NodeId, Target[]>();
     for (const at of to) {
-      const partition = topicNamed(image, at.topic)?.partitions[at.partition];
-      if (partition === undefined) {
+      const topic = topicNamed(image, at.topic);
+      const partition = topic?.partitions[at.partition];
+      if (topic === undefined || partition === undefined) {
         SIMULATION: globalThis.chronikSometimes?.("a transaction ends whose topic is deleted");
         peers.timers.defer(() => answered(at, errorCodes.NONE));
       } else if (partition.leader === NO_LEADER) {
         peers.timers.defer(() => answered(at, errorCodes.LEADER_NOT_AVAILABLE));
       } else if (partition.leader === self) {
-        local.endTransaction(at, end, (error) => this.#answered(at, error, answered));
+        const position = endPosition(at);
+        local.endTransaction(at, end, (error) => this.#answered(at, error, position, answered));
       } else {
         const led = byLeader.get(partition.leader) ?? [];
         byLeader.set(partition.leader, led);
-        led.push({ ...at, leaderEpoch: partition.leaderEpoch });
+        led.push({ ...at, topicId: topic.topicId, leaderEpoch: partition.leaderEpoch });
       }
     }
-    for (const [leader, led] of byLeader) this.#ask(leader, { end, partitions: led }, answered);
+    for (const [leader, led] of byLeader) this.#ask(leader, end, led, answered);
   }
 
-  #ask(leader: NodeId, { end, partitions }: Markers, answered: Answered): void {
+  #ask(leader: NodeId, end: TransactionEnd, partitions: readonly Target[], answered: Answered): void {
     for (let from = 0; from < partitions.length; from += PARTITIONS_MAX) {
       const part = partitions.slice(from, from + PARTITIONS_MAX);
-      this.#questions.ask(leader, { end, partitions: part }, (errors) => {
+      this.#questions.ask(leader, { end, partitions: part }, (errors, logEndOffsets) => {
         if (errors === null) {
           SIMULATION: globalThis.chronikSometimes?.("the answer to a transaction's markers is lost");
         }
         for (const [index, at] of part.entries()) {
-          this.#answered(at, errors?.[index] ?? errorCodes.NETWORK_EXCEPTION, answered);
+          const offset = logEndOffsets[index];
+          const position =
+            offset === undefined ? undefined : { topicId: at.topicId, leaderEpoch: at.leaderEpoch, offset };
+          this.#answered(at, errors?.[index] ?? errorCodes.NETWORK_EXCEPTION, position, answered);
         }
       });
     }
   }
 
-  #answered(at: TopicPartition, error: number, answered: Answered): void {
+  #answered(at: TopicPartition, error: number, position: MarkerPosition | undefined, answered: Answered): void {
     if (error === errorCodes.NONE && this.#told.size > 0) this.#told.delete(nameOf(at));
-    answered(at, error);
+    answered(at, error, position);
   }
 
   #tell({ producerId }: TransactionEnd, at: TopicPartition, error: number): void {
@@ -110,12 +122,14 @@ export class MarkerDelivery {
   }
 }
 
-type Answered = (at: TopicPartition, error: number) => void;
+type Answered = (at: TopicPartition, error: number, position?: MarkerPosition) => void;
+type Target = LedPartition & Pick<MarkerPosition, "topicId">;
 
 interface DeliveryOptions {
   readonly end: TransactionEnd;
   readonly partitions: readonly TopicPartition[];
   readonly done: (error: number) => void;
+  readonly written: MarkerWritten | undefined;
   readonly timers: PeerQuestions["timers"];
   readonly send: (to: readonly TopicPartition[], answered: Answered) => void;
   readonly waitsLong: (at: TopicPartition, error: number) => void;
@@ -128,6 +142,7 @@ class Delivery {
   #open: number;
   #waiting: TopicPartition[] = [];
   #attempts = 0;
+  #result: number = errorCodes.NONE;
   #timer: TimerHandle | null = null;
   #isOver = false;
 
@@ -148,14 +163,17 @@ class Delivery {
   }
 
   #send(to: readonly TopicPartition[]): void {
-    this.#options.send(to, (at, error) => this.#answered(at, error));
+    this.#options.send(to, (at, error, position) => this.#answered(at, error, position));
   }
 
-  #answered(at: TopicPartition, error: number): void {
+  #answered(at: TopicPartition, error: number, position: MarkerPosition | undefined): void {
     if (this.#isOver) return;
-    if (isTakenOver(error)) return this.#end(error);
-    if (error !== errorCodes.NONE) return this.#askAgain(at, error);
-    if (--this.#open === 0) this.#end(errorCodes.NONE);
+    if (error === errorCodes.TRANSACTION_COORDINATOR_FENCED) return this.#end(error);
+    // A partition with a later producer epoch never accepts this marker. The other partitions still need it.
+    if (error === errorCodes.INVALID_PRODUCER_EPOCH) this.#result = error;
+    else if (error !== errorCodes.NONE) return this.#askAgain(at, error);
+    else if (position !== undefined) this.#options.written?.(at, position);
+    if (--this.#open === 0) this.#end(this.#result);
   }
 
   #askAgain(at: TopicPartition, error: number): void {
@@ -177,11 +195,6 @@ class Delivery {
     this.stop();
     this.#options.done(error);
   }
-}
-
-/** Another one decides about the transaction now: whoever asked must not go on. */
-function isTakenOver(error: number): boolean {
-  return error === errorCodes.INVALID_PRODUCER_EPOCH || error === errorCodes.TRANSACTION_COORDINATOR_FENCED;
 }
 
 function nameOf({ topic, partition }: TopicPartition): string {

@@ -1,5 +1,8 @@
 /** What transactions need of the rest of the node, and of others. */
+import type { TopicId } from "../../metadata/image.ts";
+import type { LogPosition, TransactionOutcome } from "../../partition/in-doubt-transactions.ts";
 import type { TransactionEnd } from "../../partition/transaction-end.ts";
+import type { LedPartition } from "../runtime/ports.ts";
 
 export interface TopicPartition {
   readonly topic: string;
@@ -26,4 +29,30 @@ export interface AddPartitions {
 /** Whoever writes the marker of a transaction into a partition that this node leads. `done` once, never from inside the call. */
 export interface EndTransaction {
   endTransaction(at: TopicPartition, end: TransactionEnd, done: (error: number) => void): void;
+}
+
+/** The end of a partition's log when a marker arrived: after its transaction's records, before those of the next one. */
+export interface MarkerPosition extends LogPosition {
+  readonly topicId: TopicId;
+}
+
+/** Called for each partition that acknowledges a marker and reports its position. */
+export type MarkerWritten = (at: TopicPartition, position: MarkerPosition) => void;
+
+/** Identifies a transaction that is open in a partition. */
+export interface OutcomeQuery extends TopicPartition {
+  readonly topicId: TopicId;
+  readonly producerId: number;
+  readonly producerEpoch: number;
+  /** Position of the first record. The leader epoch is -1 if that record has been deleted. */
+  readonly start: LogPosition;
+}
+
+/** `notFound`: the coordinator does not have the producer id. `unavailable`: it is loading, or has been deposed. */
+export type OutcomeResponse = TransactionOutcome | "notFound" | "unavailable";
+
+/** The transaction coordinators of this node. */
+export interface TransactionOutcomes {
+  /** Looks the transaction up in one partition of `__transaction_state`. */
+  outcomeOf(coordinator: LedPartition, query: OutcomeQuery): OutcomeResponse;
 }

@@ -2,8 +2,13 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import type { Logger, Timers } from "../../ports.ts";
 import { collectErrors } from "./collect-errors.ts";
 import type { MarkerReceiver } from "./marker-receiver.ts";
-import type { AddPartitions, AddPartitionsRequest } from "./ports.ts";
-import { decodeTransactionQuestion, encodeErrors, type TransactionQuestion } from "./transaction-questions.ts";
+import type { AddPartitions, AddPartitionsRequest, TopicPartition, TransactionOutcomes } from "./ports.ts";
+import {
+  decodeTransactionQuestion,
+  encodeErrors,
+  OUTCOME_CODES,
+  type TransactionQuestion,
+} from "./transaction-questions.ts";
 
 export interface TransactionAnswersOptions {
   readonly timers: Timers;
@@ -11,6 +16,9 @@ export interface TransactionAnswersOptions {
   readonly markers: MarkerReceiver;
   /** The transactions that this node coordinates. */
   readonly transactions: AddPartitions;
+  readonly outcomes: TransactionOutcomes;
+  /** Returns the log end offset of each partition, or an empty list if the cluster's feature level is too low. */
+  readonly logEndOffsets: (partitions: readonly TopicPartition[]) => readonly number[];
 }
 
 /** Answers what other nodes ask for transactions. */
@@ -26,7 +34,17 @@ export class TransactionAnswers {
     const question = this.#read(bytes);
     if (question === undefined) return false;
     const tell = (errors: readonly number[]) => answer(encodeErrors(errors));
-    if (question?.kind === "markers") this.#options.markers.receive(question, tell);
+    const { markers, outcomes, logEndOffsets } = this.#options;
+    if (question?.kind === "markers") {
+      const offsets = logEndOffsets(question.markers.flatMap(({ partitions }) => partitions));
+      markers.receive(question, (errors) => answer(encodeErrors(errors, offsets)));
+    }
+    if (question?.kind === "outcomes") {
+      const responses = question.requests.flatMap(({ query, partitions }) => {
+        return partitions.map((at) => outcomes.outcomeOf(at, query));
+      });
+      tell(responses.map((response) => OUTCOME_CODES.indexOf(response)));
+    }
     if (question?.kind === "partitions") this.#addPartitions(question.requests, tell);
     return true;
   }

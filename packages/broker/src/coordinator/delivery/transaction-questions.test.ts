@@ -2,8 +2,8 @@ import { ProtocolError } from "@chronik/kafka-protocol";
 import { expect, it } from "vitest";
 import { decodePeerQuestion, encodePeerQuestion } from "../../cluster/quorum/peer-questions.ts";
 import {
-  decodeErrors,
   decodeTransactionQuestion,
+  decodeTransactionResponse,
   encodeErrors,
   encodeTransactionQuestion,
   type TransactionQuestion,
@@ -42,9 +42,9 @@ it.each(questions)("a question arrives as it was sent, and cut short it is none:
 
 it("an answer arrives as it was sent, and cut short it is none", () => {
   const bytes = encodeErrors([0, -1, 90]);
-  expect(decodeErrors(bytes)).toEqual([0, -1, 90]);
+  expect(decodeTransactionResponse(bytes)).toEqual({ errors: [0, -1, 90], logEndOffsets: [] });
   for (let length = 0; length < bytes.length; length++) {
-    expect(() => decodeErrors(bytes.subarray(0, length))).toThrow(ProtocolError);
+    expect(() => decodeTransactionResponse(bytes.subarray(0, length))).toThrow(ProtocolError);
   }
 });
 

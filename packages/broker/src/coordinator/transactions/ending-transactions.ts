@@ -1,7 +1,9 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { TimerHandle } from "@chronik/wal";
 import type { TransactionEnd } from "../../partition/transaction-end.ts";
+import type { MarkerWritten } from "../delivery/ports.ts";
 import type { LedPartition } from "../runtime/ports.ts";
+import type { OutcomeHistory } from "./outcome-history.ts";
 import type { TransactionPorts } from "./ports.ts";
 import { isEnding, listPartitions, type TransactionMetadata } from "./transaction-metadata.ts";
 
@@ -11,6 +13,9 @@ const RETRY_MS = 100;
 export interface EndingTransactionsOptions {
   readonly at: LedPartition;
   readonly ports: Pick<TransactionPorts, "delivery" | "timers" | "logger">;
+  readonly outcomes: Pick<OutcomeHistory, "markerWritten">;
+  /** Called if a partition has seen a later epoch of the id's producer than this coordinator has. */
+  readonly epochIsStale: (transactionalId: string) => void;
   /** Writes that the transaction is complete; `done` with 0 or any error. */
   readonly complete: (transactionalId: string, ending: TransactionMetadata, done: (error: number) => void) => void;
 }
@@ -19,7 +24,7 @@ export interface EndingTransactionsOptions {
  * Brings transactions whose end is decided to their end: markers to all of their partitions, then the record that says so.
  *
  * Invariants:
- * - A transaction is complete only when each of its partitions has its marker.
+ * - A transaction is complete only when each of its partitions has its marker, or a later epoch of its producer.
  * - It goes on until that is so, or this leadership is over: then the next leader begins anew.
  * - No marker is on its way for a transaction that is complete: before `transaction.version` 2 it would end the producer's next one.
  */
@@ -62,12 +67,17 @@ export class EndingTransactions {
     const partitions = listPartitions(ending.partitions);
     if (partitions.length === 0) return this.#complete(transactionalId);
     let isDone = false;
-    const giveUp = this.#options.ports.delivery.deliver(this.#endOf(ending), partitions, (error) => {
+    const done = (error: number) => {
       isDone = true;
       this.#giveUps.delete(transactionalId);
       if (error === errorCodes.NONE) this.#complete(transactionalId);
-      else if (this.#ending.has(transactionalId)) this.#refused(transactionalId, ending, error);
-    });
+      else if (!this.#ending.has(transactionalId)) return;
+      else if (error === errorCodes.INVALID_PRODUCER_EPOCH) this.#superseded(transactionalId, ending);
+      else this.#refused(transactionalId, ending, error);
+    };
+    const { ports, outcomes } = this.#options;
+    const written: MarkerWritten = (at, position) => outcomes.markerWritten(ending.producerId, at, position);
+    const giveUp = ports.delivery.deliver(this.#endOf(ending), partitions, done, written);
     if (!isDone) this.#giveUps.set(transactionalId, giveUp);
   }
 
@@ -75,6 +85,19 @@ export class EndingTransactions {
     const result = status === "PrepareCommit" ? "commit" : "abort";
     const coordinatorEpoch = this.#options.at.leaderEpoch;
     return { producerId, producerEpoch, coordinatorEpoch, result, transactionVersion };
+  }
+
+  /**
+   * Completes a transaction whose marker some partition will never accept. Either `__transaction_state` has lost records,
+   * or this node is no longer the coordinator, in which case the write fails.
+   */
+  #superseded(transactionalId: string, { producerId, producerEpoch }: TransactionMetadata): void {
+    this.#options.ports.logger.warn(
+      "a partition has a later producer epoch than the transaction coordinator; completing the transaction without it",
+      { transactionalId, producerId, producerEpoch },
+    );
+    this.#options.epochIsStale(transactionalId);
+    this.#complete(transactionalId);
   }
 
   /** Somebody has a higher epoch: another coordinator of this id, which knows how the transaction ends. */

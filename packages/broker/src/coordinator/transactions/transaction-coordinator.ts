@@ -1,10 +1,10 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { TransactionOptions } from "../../config/broker-options.ts";
 import { OFFSETS_TOPIC } from "../../metadata/internal-topics.ts";
-import type { AddPartitionsRequest } from "../delivery/ports.ts";
+import type { AddPartitionsRequest, OutcomeQuery, OutcomeResponse } from "../delivery/ports.ts";
 import { CoordinatorRuntime } from "../runtime/coordinator-runtime.ts";
 import { partitionOfKey } from "../runtime/partition-of-key.ts";
-import type { CoordinatorDirectory } from "../runtime/ports.ts";
+import type { CoordinatorDirectory, LedPartition } from "../runtime/ports.ts";
 import type { TransactionPorts } from "./ports.ts";
 import type { StoredTransaction } from "./stored-transaction.ts";
 import { type ListedTransaction, selectTransactions, type TransactionFilters } from "./transaction-filters.ts";
@@ -129,6 +129,12 @@ export class TransactionCoordinator {
     const shard = this.#runtime.shardOf(transactionalId);
     if (typeof shard === "number") respond(failed(shard));
     else shard.end(transactionalId, request, respond);
+  }
+
+  /** Looks up how a transaction ended, in one partition of `__transaction_state`. */
+  outcomeOf({ partition, leaderEpoch }: LedPartition, query: OutcomeQuery): OutcomeResponse {
+    const shard = this.#runtime.shard(partition);
+    return typeof shard === "number" ? "unavailable" : shard.outcomeOf(leaderEpoch, query);
   }
 
   /** An error code where there is nothing to describe. */

@@ -23,6 +23,12 @@ export function transactionKind(
       const level = recordCount > 0 ? "info" : "debug";
       const idCount = state.transactions.size;
       ports.logger[level]("transactions loaded", { ...at, idCount, recordCount });
+      if (ports.uncleanElectionEpoch(at.partition) !== at.leaderEpoch) return;
+      ports.logger.warn(
+        "transaction state may have been lost in an unclean election: transactions can hang or end with the wrong " +
+          'result; see "Transactions after an unclean election" in docs/operations.md',
+        { partition: `${TRANSACTIONS_TOPIC}-${at.partition}`, idCount },
+      );
     },
   };
 }

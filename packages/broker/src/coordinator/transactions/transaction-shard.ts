@@ -1,5 +1,6 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { TransactionOptions } from "../../config/broker-options.ts";
+import type { OutcomeQuery, OutcomeResponse } from "../delivery/ports.ts";
 import type { CoordinatorShard, ShardSetup } from "../runtime/coordinator-kind.ts";
 import { type ShardWriter, storingError } from "../runtime/shard-writer.ts";
 import { StampClock } from "../runtime/stamp-clock.ts";
@@ -62,6 +63,11 @@ export class TransactionShard implements CoordinatorShard {
   readonly #busy = new Map<string, TransactionMetadata | null>();
   /** Ids of which a record has failed. It may be in the log nevertheless. */
   readonly #failed = new Set<string>();
+  readonly #leaderEpoch: number;
+  /** Whether this partition has had an unclean election, and so may have lost records. */
+  readonly #mayHaveLostRecords: boolean;
+  /** Producer ids of which partitions may have seen later epochs than the stored ones. */
+  readonly #staleProducerIds = new Set<number>();
   #closed = false;
 
   constructor(
@@ -72,6 +78,11 @@ export class TransactionShard implements CoordinatorShard {
     this.#ports = ports;
     this.#state = state;
     this.#writer = writer;
+    this.#leaderEpoch = at.leaderEpoch;
+    this.#mayHaveLostRecords = ports.uncleanElectionEpoch(at.partition) !== undefined;
+    if (this.#mayHaveLostRecords) {
+      for (const { producerId } of state.transactions.values()) this.#staleProducerIds.add(producerId);
+    }
     const updatedMs = Array.from(state.transactions.values(), (metadata) => metadata.updatedMs);
     this.#stamps = new StampClock(
       ports.clock,
@@ -85,7 +96,8 @@ export class TransactionShard implements CoordinatorShard {
       // Who waits to begin the next one does so in the same write.
       this.#awaited.release(id);
     };
-    this.#ending = new EndingTransactions({ at, ports, complete });
+    const epochIsStale = (id: string) => this.#staleProducerIds.add(state.transactions.get(id)!.producerId);
+    this.#ending = new EndingTransactions({ at, ports, outcomes: state.outcomes, epochIsStale, complete });
     this.#open = new OpenTransactions({ ports, intervalMs: options.abortIntervalMs, abort: (id) => this.#abort(id) });
     this.#expired = new ExpiredIds({ ports, options, state, remove: (ids, done) => this.#remove(ids, done) });
     this.#awaited = new AwaitedEnds(ports.timers);
@@ -108,7 +120,10 @@ export class TransactionShard implements CoordinatorShard {
   initProducerId(id: string, request: InitRequest, respond: (answer: ProducerAnswer) => void): void {
     this.#decide(
       id,
-      (situation) => decideInit(request, situation),
+      (situation) => {
+        const mayBeStale = this.#staleProducerIds.has(situation.current?.producerId ?? NO_PRODUCER_ID);
+        return decideInit({ ...request, mayBeStale }, situation);
+      },
       (error, metadata) => {
         if (metadata === null) respond(failed(error));
         // The producer's predecessor has just been fenced. The epoch for that is nobody's: there is another one for whoever asks again.
@@ -154,6 +169,12 @@ export class TransactionShard implements CoordinatorShard {
         else respond(identityOf(metadata));
       },
     );
+  }
+
+  /** Reports how a transaction ended. The epoch check keeps a deposed coordinator from responding with old state. */
+  outcomeOf(leaderEpoch: number, query: OutcomeQuery): OutcomeResponse {
+    if (leaderEpoch > this.#leaderEpoch) return "unavailable";
+    return this.#state.outcomes.outcomeOf(query, { trustsEpochs: !this.#mayHaveLostRecords }) ?? "notFound";
   }
 
   /** As if the record that is on its way were committed, where partitions can be added behind it. */

@@ -1,9 +1,11 @@
 import type { ShardState } from "../runtime/shard-state.ts";
+import { OutcomeHistory } from "./outcome-history.ts";
 import type { StoredTransaction } from "./stored-transaction.ts";
 import type { TransactionMetadata } from "./transaction-metadata.ts";
 
 /** The transactional ids of one partition of `__transaction_state`, as its committed records have them. */
 export class TransactionState implements ShardState<StoredTransaction> {
+  readonly outcomes = new OutcomeHistory();
   readonly #transactions = new Map<string, TransactionMetadata>();
   /** Called after each change of an id. */
   onChange: (transactionalId: string) => void = () => undefined;
@@ -13,6 +15,7 @@ export class TransactionState implements ShardState<StoredTransaction> {
   }
 
   apply({ transactionalId, value }: StoredTransaction): void {
+    this.outcomes.changed(this.#transactions.get(transactionalId), value);
     if (value === null) this.#transactions.delete(transactionalId);
     else this.#transactions.set(transactionalId, value);
     this.onChange(transactionalId);

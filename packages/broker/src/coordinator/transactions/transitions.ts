@@ -48,6 +48,11 @@ export interface InitRequest {
   readonly expected: ProducerIdentity | null;
   /** The cluster's `transaction.version`. */
   readonly transactionVersion: number;
+  /**
+   * Whether partitions may have seen later epochs than the stored one. A starting producer then gets a new producer id,
+   * which also keeps its markers from ending a transaction that the coordinator has lost. Default: false.
+   */
+  readonly mayBeStale?: boolean;
 }
 
 export interface AddRequest extends ProducerIdentity {
@@ -97,7 +102,8 @@ export function decideInit(request: InitRequest, situation: Situation): Decision
     previousProducerId: producerId,
     lastProducerEpoch: expected === null ? NO_PRODUCER_EPOCH : producerEpoch,
   };
-  if (!isExhausted(producerEpoch)) return change({ ...raised, producerEpoch: producerEpoch + 1 });
+  const keepsId = !isExhausted(producerEpoch) && !(request.mayBeStale === true && expected === null);
+  if (keepsId) return change({ ...raised, producerEpoch: producerEpoch + 1 });
   if (newProducerId === null) return { kind: "needsProducerId" };
   return change({ ...raised, producerId: newProducerId, producerEpoch: 0 });
 }

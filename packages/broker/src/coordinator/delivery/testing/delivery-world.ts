@@ -63,6 +63,7 @@ export class DeliveryWorld {
     const { peers, cluster } = this;
     return new MarkerDelivery({
       ...{ self: 1, incarnation: "1-first", peers, image: () => cluster.image, local: this.#partitionsOf(1) },
+      endPosition: () => undefined,
     });
   }
 
@@ -79,6 +80,8 @@ export class DeliveryWorld {
     };
     return new TransactionAnswers({
       ...{ timers, logger },
+      outcomes: { outcomeOf: () => "notFound" },
+      logEndOffsets: () => [],
       markers: new MarkerReceiver({ timers, leadingEpoch, local: this.#partitionsOf(node) }),
       transactions: new KnownPartitions(() => cluster.image, {
         addPartitions: (request, done) => this.transactions.addPartitions(request, done),

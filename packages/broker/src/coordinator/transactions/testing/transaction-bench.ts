@@ -77,6 +77,7 @@ export class TransactionBench {
           const error = this.producerIdErrors.shift() ?? 0;
           this.turns.defer(() => done(error, error === 0 ? this.#nextProducerId++ : -1));
         },
+        uncleanElectionEpoch: () => undefined,
         transactionVersion: () => this.transactionVersion,
       },
       directory: { partitionCount: () => 1 },

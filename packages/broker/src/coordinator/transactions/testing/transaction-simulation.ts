@@ -182,6 +182,7 @@ export class TransactionSimulation {
           const delayMs = this.#random.below(50);
           this.#turns.set(delayMs, () => done(errorCodes.NONE, this.#nextProducerId++));
         },
+        uncleanElectionEpoch: () => undefined,
         transactionVersion: () => this.#transactionVersion,
       },
       directory: { partitionCount: () => PARTITION_COUNT },

@@ -1,0 +1,96 @@
+import { errorCodes } from "@chronik/kafka-protocol";
+import type { OpenTransaction, TransactionOutcome } from "../../partition/in-doubt-transactions.ts";
+import type { Partition } from "../../partition/partition.ts";
+import type { Logger, Timers } from "../../ports.ts";
+import type { OutcomeLookup } from "./outcome-lookup.ts";
+import type { EndTransaction } from "./ports.ts";
+
+const RETRY_MS = 250;
+/** Number of attempts, about 10 s, after which the delay is logged. */
+const ATTEMPTS_BEFORE_WARNING = 40;
+
+export interface MarkerRecoveryOptions {
+  readonly timers: Timers;
+  readonly logger: Logger;
+  readonly outcomes: Pick<OutcomeLookup, "find">;
+  readonly local: EndTransaction;
+}
+
+/**
+ * Rewrites the transaction markers that a partition lost in an unclean election. The leader asks the coordinators about
+ * each transaction that was open at the election, and retries until all are resolved or its leadership ends.
+ */
+export class MarkerRecovery {
+  readonly #options: MarkerRecoveryOptions;
+
+  constructor(options: MarkerRecoveryOptions) {
+    this.#options = options;
+  }
+
+  /** Starts recovery for a partition that this node has begun to lead. */
+  becameLeader(partition: Partition): void {
+    const { leadingEpoch, image } = partition;
+    if (leadingEpoch === undefined || !image.unclean?.last) return;
+    this.#options.timers.defer(() => this.#attempt(partition, leadingEpoch, 0));
+  }
+
+  #attempt(partition: Partition, leaderEpoch: number, attempts: number): void {
+    if (partition.leadingEpoch !== leaderEpoch) return;
+    const { timers, logger, outcomes } = this.#options;
+    const retry = () => timers.set(RETRY_MS, () => this.#attempt(partition, leaderEpoch, attempts + 1));
+    const transactions = partition.inDoubtTransactions();
+    if (transactions === null) {
+      retry();
+      return;
+    }
+    let pending = transactions.length;
+    const finished = () => {
+      if (--pending === 0) retry();
+    };
+    for (const transaction of transactions) {
+      if (attempts === ATTEMPTS_BEFORE_WARNING) {
+        logger.warn(
+          "a transaction that was open at an unclean election is not resolved yet, and its producer is blocked; " +
+            "check that this partition and all partitions of __transaction_state have a leader and enough replicas",
+          describe(partition, transaction),
+        );
+      }
+      const { producerId, producerEpoch, start } = transaction;
+      outcomes.find({ topic: partition.topic, ...partition.key, producerId, producerEpoch, start }, (outcome) => {
+        if (outcome === null || partition.leadingEpoch !== leaderEpoch) finished();
+        else this.#resolve(partition, transaction, outcome, finished);
+      });
+    }
+  }
+
+  #resolve(partition: Partition, transaction: OpenTransaction, outcome: TransactionOutcome, done: () => void): void {
+    const { logger, local } = this.#options;
+    const { producerId, producerEpoch } = transaction;
+    // On a retry, the coordinator's own marker may have ended the transaction while the lookup was in flight.
+    if (!partition.isInDoubt(producerId)) return done();
+    partition.resolveInDoubt(producerId, outcome);
+    if (outcome === "unknown") {
+      logger.warn(
+        "cannot determine the outcome of a transaction that was open at an unclean election; if its marker was lost, " +
+          "the producer's next commit or abort also applies to these records, and read_committed consumers wait " +
+          'until then; see "Transactions after an unclean election" in docs/operations.md',
+        describe(partition, transaction),
+      );
+    }
+    if (outcome === "unknown" || outcome === "ongoing") return done();
+    // The marker keeps the epochs that the partition already has, so it fences neither producer nor coordinator.
+    const coordinatorEpoch = Math.max(0, transaction.coordinatorEpoch);
+    const end = { producerId, producerEpoch, coordinatorEpoch, result: outcome, transactionVersion: 0 };
+    local.endTransaction({ topic: partition.topic, partition: partition.key.partition }, end, (error) => {
+      if (error === errorCodes.NONE) {
+        const fields = { ...describe(partition, transaction), result: outcome };
+        logger.info("wrote a transaction marker that was missing after an unclean election", fields);
+      }
+      done();
+    });
+  }
+}
+
+function describe({ topic, key }: Partition, { producerId, producerEpoch, start }: OpenTransaction) {
+  return { partition: `${topic}-${key.partition}`, producerId, producerEpoch, startOffset: start.offset };
+}

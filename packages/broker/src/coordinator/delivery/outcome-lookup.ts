@@ -1,0 +1,64 @@
+import type { NodeId } from "@chronik/raft-core";
+import { LEVELS } from "../../metadata/feature-level.ts";
+import { type MetadataImage, NO_LEADER, topicNamed } from "../../metadata/image.ts";
+import { isInternalTopic, TRANSACTIONS_TOPIC } from "../../metadata/internal-topics.ts";
+import type { TransactionOutcome } from "../../partition/in-doubt-transactions.ts";
+import type { LedPartition } from "../runtime/ports.ts";
+import { GatheredQuestions, type PeerQuestions } from "./gathered-questions.ts";
+import type { OutcomeQuery, OutcomeResponse, TransactionOutcomes } from "./ports.ts";
+import { OUTCOME_CODES, type OutcomeRequest } from "./transaction-questions.ts";
+
+export interface OutcomeLookupOptions {
+  readonly self: NodeId;
+  readonly image: () => MetadataImage;
+  readonly local: TransactionOutcomes;
+  readonly peers: PeerQuestions;
+}
+
+/** Finds out how a transaction ended. A log does not name transactional ids, so every coordinator is asked. */
+export class OutcomeLookup {
+  readonly #options: OutcomeLookupOptions;
+  readonly #requests: GatheredQuestions<OutcomeRequest>;
+
+  constructor(options: OutcomeLookupOptions) {
+    this.#options = options;
+    this.#requests = new GatheredQuestions(options.peers, (requests) => ({ kind: "outcomes", requests }));
+  }
+
+  /** Calls `done` once, possibly before returning. Null means that the producer's coordinator may be unavailable. */
+  find(query: OutcomeQuery, done: (outcome: TransactionOutcome | null) => void): void {
+    const image = this.#options.image();
+    const topic = topicNamed(image, TRANSACTIONS_TOPIC);
+    if (image.featureLevel < LEVELS.safeRecovery || topic === undefined || !isInternalTopic(topic)) {
+      return done("unknown");
+    }
+    const byLeader = new Map<NodeId, LedPartition[]>();
+    for (const { leader, partition, leaderEpoch } of topic.partitions) {
+      const led = byLeader.get(leader) ?? [];
+      byLeader.set(leader, led);
+      led.push({ partition, leaderEpoch });
+    }
+    const responses: OutcomeResponse[] = [];
+    for (const [leader, partitions] of byLeader) {
+      this.#ask(leader, { query, partitions }, (received) => {
+        responses.push(...received);
+        if (responses.length === topic.partitions.length) done(combine(responses));
+      });
+    }
+  }
+
+  #ask(leader: NodeId, request: OutcomeRequest, done: (responses: readonly OutcomeResponse[]) => void): void {
+    const { self, local } = this.#options;
+    const { query, partitions } = request;
+    if (leader === NO_LEADER) return done(partitions.map(() => "unavailable"));
+    if (leader === self) return done(partitions.map((at) => local.outcomeOf(at, query)));
+    this.#requests.ask(leader, request, (codes) => {
+      done(partitions.map((_, index) => OUTCOME_CODES[codes?.[index] ?? -1] ?? "unavailable"));
+    });
+  }
+}
+
+function combine(responses: readonly OutcomeResponse[]): TransactionOutcome | null {
+  const found = responses.find((response) => response !== "notFound" && response !== "unavailable");
+  return found ?? (responses.includes("unavailable") ? null : "unknown");
+}
