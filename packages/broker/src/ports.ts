@@ -105,6 +105,8 @@ export interface ClientConnection {
   readonly isOwn?: boolean;
   /** Clients of this listener sign in before anything else. Default: they need not. */
   readonly signIn?: SignIn;
+  /** Called once, when the client first completes SASL authentication. */
+  authenticated?(): void;
   /** How many bytes of what was written the client has taken. Default: nobody knows, and none is closed for taking nothing. */
   readonly takenBytes?: number;
   /** Stops, and resumes, the calls to `ClientSession.data`. */

@@ -1,4 +1,5 @@
 export { TransportError, type TransportErrorCode } from "./errors.ts";
+export { EvictionQueue } from "./eviction-queue.ts";
 export type { Channel } from "./handshake.ts";
 export { observePeerNetwork } from "./metrics.ts";
 export { nodeSockets } from "./node-sockets.ts";

@@ -4,6 +4,8 @@ import type { ConnectionPace, Timers } from "@chronik/broker";
 export interface Arrival {
   readonly listener: string;
   readonly address: string;
+  /** True if the connection was counted against the creation rate before it authenticated. */
+  readonly isRateCounted?: boolean;
 }
 
 /** Somebody who is connected and waits for a place. */
@@ -67,10 +69,14 @@ export class ClientPlaces {
     return this.#waiting.size;
   }
 
-  /** Whether somebody from there may not even wait. */
-  hasTooManyFrom(address: string): boolean {
+  /**
+   * Returns whether an address has reached its connection limit.
+   *
+   * @param unauthenticated Number of its connections that are still authenticating.
+   */
+  hasTooManyFrom(address: string, unauthenticated = 0): boolean {
     const { perAddressMax = Number.POSITIVE_INFINITY, addressMax } = this.#options;
-    return (this.#perAddress.get(address) ?? 0) >= (addressMax?.get(address) ?? perAddressMax);
+    return (this.#perAddress.get(address) ?? 0) + unauthenticated >= (addressMax?.get(address) ?? perAddressMax);
   }
 
   /** In how many milliseconds a new connection is to be closed, since its address opens too many; 0 where it may stay. */
@@ -140,11 +146,11 @@ export class ClientPlaces {
   }
 
   /** Where it is only too early, those who wait are let in later. */
-  #mayEnter({ listener }: Arrival): boolean {
+  #mayEnter({ listener, isRateCounted }: Arrival): boolean {
     const { listenerMax, pace } = this.#options;
     const max = listenerMax?.get(listener) ?? Number.POSITIVE_INFINITY;
     if ((this.#perListener.get(listener) ?? 0) >= max || this.#paused.has(listener)) return false;
-    if (this.#due.delete(listener)) return true;
+    if (isRateCounted || this.#due.delete(listener)) return true;
     const delayMs = pace?.of.enter(listener) ?? 0;
     if (delayMs === 0) return true;
     this.#paused.add(listener);

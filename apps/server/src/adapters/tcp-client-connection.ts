@@ -14,6 +14,8 @@ export interface TcpClientConnectionOptions {
   readonly principal?: string | undefined;
   /** Default: clients need not sign in. */
   readonly signIn?: SignIn | undefined;
+  /** Called when the client first completes SASL authentication. */
+  readonly onAuthenticated?: (() => void) | undefined;
   readonly listener: string;
   readonly logger: Logger;
   readonly closures: LogBudget;
@@ -35,7 +37,10 @@ export class TcpClientConnection implements ClientConnection {
   readonly #wire: Socket;
   readonly #logger: Logger;
   readonly #closures: LogBudget;
+  readonly #onAuthenticated: (() => void) | undefined;
   #closing = false;
+  #isPaused = false;
+  #isSuspended = false;
   #isDeaf = false;
   #bytesMoved = 0;
   #lastMovedMs = 0;
@@ -50,6 +55,7 @@ export class TcpClientConnection implements ClientConnection {
     this.clientHost = `/${(wire.remoteAddress ?? "unknown").replace(/^::ffff:/, "")}`;
     this.#logger = logger;
     this.#closures = closures;
+    this.#onAuthenticated = options.onAuthenticated;
   }
 
   /** Begins to hand events to the session; `onClosed` is called once, after it. */
@@ -84,12 +90,26 @@ export class TcpClientConnection implements ClientConnection {
     return takenFrom(this.#wire);
   }
 
+  authenticated(): void {
+    this.#onAuthenticated?.();
+  }
+
+  /** Stops or continues reading, independently of the session's flow control, while the client waits for a slot. */
+  setSuspended(isSuspended: boolean): void {
+    this.#isSuspended = isSuspended;
+    if (this.#closing) return;
+    if (isSuspended) this.#socket.pause();
+    else if (!this.#isPaused) this.#socket.resume();
+  }
+
   pause(): void {
+    this.#isPaused = true;
     if (!this.#closing) this.#socket.pause();
   }
 
   resume(): void {
-    this.#socket.resume();
+    this.#isPaused = false;
+    if (!this.#isSuspended) this.#socket.resume();
   }
 
   close(reason: string): void {

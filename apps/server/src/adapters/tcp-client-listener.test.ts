@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { connect, createServer, type Socket } from "node:net";
-import type { ClientConnection, ClientSession, Logger } from "@chronik/broker";
+import type { ClientConnection, ClientSession, Logger, SignIn } from "@chronik/broker";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import type { ServerError } from "../error.ts";
 import { ClientPlaces } from "./client-places.ts";
@@ -8,6 +8,7 @@ import { nodeClock } from "./node-clock.ts";
 import { nodeTimers } from "./node-timers.ts";
 import { TcpClientListener, type TcpClientListenerOptions } from "./tcp-client-listener.ts";
 import { probeAddress } from "./tcp-servers.ts";
+import { UnauthenticatedConnections, type UnauthenticatedConnectionsOptions } from "./unauthenticated-connections.ts";
 
 interface Recorded extends ClientSession {
   readonly connection: ClientConnection;
@@ -34,6 +35,7 @@ async function open(options: Partial<TcpClientListenerOptions> = {}) {
     name: "PLAINTEXT",
     bind: { host: "127.0.0.1", port: 0 },
     places: new ClientPlaces({ max: 100, waitingMax: 10 }),
+    unauthenticated: new UnauthenticatedConnections({ capacity: () => 100 }),
     idleMsMax: 60_000,
     clock: nodeClock,
     logger,
@@ -264,6 +266,83 @@ describe("the listener", () => {
     expect(await sentence(open({ bind: { host: "192.0.2.1", port: 0 } }))).toBe(
       "Kafka listener PLAINTEXT: 192.0.2.1 is not an address of this machine; change listeners, or free the address",
     );
+  });
+});
+
+describe("a SASL listener", () => {
+  /** The sessions of these tests report authentication themselves. */
+  const signIn = {} as SignIn;
+
+  async function openSasl(places: ClientPlaces, options: Partial<UnauthenticatedConnectionsOptions> = {}) {
+    const unauthenticated = new UnauthenticatedConnections({ capacity: () => 4, ...options });
+    const opened = await open({ places, unauthenticated, signIn, bind: { host: "localhost", port: 0 } });
+    const arrive = async (host?: string) => {
+      const count = opened.sessions.length;
+      const socket = await dial(opened.port, host);
+      await vi.waitFor(() => expect(opened.sessions).toHaveLength(count + 1), { interval: 5, timeout: 10_000 });
+      return { socket, session: opened.sessions[count]! };
+    };
+    return { ...opened, unauthenticated, arrive };
+  }
+
+  it("serves a new client although unauthenticated connections exceed every limit", async () => {
+    const places = new ClientPlaces({ max: 2, waitingMax: 1 });
+    const { arrive, unauthenticated, lines } = await openSasl(places);
+    const established = await arrive();
+    established.session.connection.authenticated!();
+    const otherHost = await arrive("::1");
+    const oldest = await arrive();
+    for (let count = 0; count < 10; count++) await arrive();
+    const { socket, session } = await arrive();
+    session.connection.authenticated!();
+    socket.write("request");
+    await vi.waitFor(() => expect(text(session)).toBe("request"));
+    expect([places.taken, unauthenticated.size]).toEqual([2, 3]);
+    expect([established, otherHost, oldest].map((each) => each.session.events)).toEqual([[], [], ["closed"]]);
+    expect(lines).toContain("client connection closed: too many connections have not authenticated");
+  });
+
+  it("reads nothing more from an authenticated client until a slot is free", async () => {
+    const places = new ClientPlaces({ max: 1, waitingMax: 1 });
+    const { arrive } = await openSasl(places);
+    const [first, second] = [await arrive(), await arrive()];
+    for (const { session } of [first, second]) session.connection.authenticated!();
+    second.session.connection.resume();
+    second.socket.write("later");
+    first.socket.write("now");
+    await vi.waitFor(() => expect(text(first.session)).toBe("now"));
+    expect([text(second.session), places.waiting]).toEqual(["", 1]);
+    first.socket.destroy();
+    await vi.waitFor(() => expect(text(second.session)).toBe("later"));
+    second.socket.destroy();
+    await vi.waitFor(() => expect([places.taken, places.waiting]).toEqual([0, 0]));
+  });
+
+  it("at the limit of an address closes an unauthenticated connection, or else the new one", async () => {
+    const { arrive, port, lines } = await openSasl(new ClientPlaces({ max: 10, waitingMax: 1, perAddressMax: 1 }));
+    const silent = await arrive();
+    const { session } = await arrive();
+    await vi.waitFor(() => expect(silent.session.events).toEqual(["closed"]));
+    session.connection.authenticated!();
+    await once(await dial(port), "close");
+    expect([session.events, lines.at(-1)]).toEqual([[], expect.stringContaining("max.connections.per.ip")]);
+  });
+
+  it("applies the creation rate once, before authentication", async () => {
+    const due: (() => void)[] = [];
+    const set = (_delayMs: number, callback: () => void) => {
+      due.push(callback);
+      return { cancel: () => {} };
+    };
+    const pace = { of: { enter: () => 100, refuse: () => 0 }, timers: { set, defer: nodeTimers.defer } };
+    const places = new ClientPlaces({ max: 10, waitingMax: 1, pace });
+    const { port, sessions, unauthenticated } = await openSasl(places, { pace });
+    await dial(port);
+    await vi.waitFor(() => expect(unauthenticated.size).toBe(1));
+    expect(sessions).toHaveLength(0);
+    due.pop()!();
+    sessions[0]!.connection.authenticated!();
+    expect([places.taken, unauthenticated.size, due]).toEqual([1, 0, []]);
   });
 });
 

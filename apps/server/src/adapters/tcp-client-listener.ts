@@ -13,12 +13,15 @@ import type { Arrival, ClientPlaces, WaitingClient } from "./client-places.ts";
 import { LogBudget } from "./log-budget.ts";
 import { TcpClientConnection } from "./tcp-client-connection.ts";
 import { closeServers, openServers } from "./tcp-servers.ts";
+import type { UnauthenticatedConnection, UnauthenticatedConnections } from "./unauthenticated-connections.ts";
 
 export interface TcpClientListenerOptions {
   readonly name: string;
   readonly bind: Address;
   /** Shared by the listeners of a node. */
   readonly places: ClientPlaces;
+  /** Shared by the listeners of a node. */
+  readonly unauthenticated: UnauthenticatedConnections;
   /** A connection on which no byte moves for so long is closed. Looked at four times in that while. */
   readonly idleMsMax: number;
   /** Default: connections are not encrypted. */
@@ -33,7 +36,10 @@ export interface TcpClientListenerOptions {
 
 const SWEEP_INTERVAL_MS_MAX = 30_000;
 
-/** A listener for clients: serves as many as there are places, and closes what is idle. */
+/**
+ * A Kafka listener. A connection first completes the TLS handshake and SASL authentication, if the listener has them,
+ * and then takes a `max.connections` slot or waits for one. Idle connections are closed.
+ */
 export class TcpClientListener {
   readonly #options: TcpClientListenerOptions;
   readonly #open = new Set<TcpClientConnection>();
@@ -41,6 +47,8 @@ export class TcpClientListener {
   readonly #waiting = new Map<WaitingClient, Socket>();
   /** Sockets whose address opens too many, until they are closed. */
   readonly #refused = new Set<Socket>();
+  /** Sockets that have not completed authentication. */
+  readonly #authenticating = new Map<UnauthenticatedConnection, Socket>();
   readonly #closures: LogBudget;
   #servers: readonly Server[] = [];
   #sweep: NodeJS.Timeout | undefined;
@@ -101,22 +109,84 @@ export class TcpClientListener {
     this.#waiting.clear();
     for (const socket of this.#refused) socket.destroy();
     this.#options.handshakes?.close();
+    for (const [pending, socket] of this.#authenticating) {
+      this.#forgetUnauthenticated(pending);
+      socket.destroy();
+    }
     for (const connection of this.#open) connection.destroy();
   }
 
   #accept(socket: Socket): void {
-    const { name: listener, places } = this.#options;
+    const { name: listener, places, unauthenticated, handshakes, signIn } = this.#options;
     const address = canonicalAddress(socket.remoteAddress ?? "") ?? "";
     const refusedMs = places.refuse(address);
     if (refusedMs > 0) this.#refuse(socket, refusedMs);
-    else if (places.hasTooManyFrom(address)) {
+    else if (
+      places.hasTooManyFrom(address, unauthenticated.countFrom(address)) &&
+      !unauthenticated.evictFrom(address)
+    ) {
       this.#closures.warn("client connection closed: its address has as many as max.connections.per.ip allows", {
         listener,
         address,
       });
       socket.destroy();
-    } else if (places.take({ listener, address })) this.#serve(socket, { listener, address });
-    else this.#keepWaiting(socket, { listener, address });
+    } else if (handshakes !== undefined || signIn !== undefined) this.#authenticate(socket, { listener, address });
+    else this.#acquireSlot(socket, { listener, address }, () => this.#openSession(socket));
+    unauthenticated.evictExcess();
+  }
+
+  #authenticate(socket: Socket, arrival: Arrival): void {
+    const { unauthenticated, handshakes, signIn, clock } = this.#options;
+    let isEvicted = false;
+    const onAuthenticated = (proceed: () => void) => {
+      this.#forgetUnauthenticated(pending);
+      this.#acquireSlot(socket, { ...arrival, isRateCounted: true }, proceed);
+    };
+    const afterHandshake = (secured?: SecuredClient) => {
+      secured?.socket.on("error", ignore);
+      if (signIn === undefined) return onAuthenticated(() => this.#openSession(socket, secured));
+      this.#openSession(socket, secured, (connection) => {
+        connection.setSuspended(true);
+        onAuthenticated(() => connection.setSuspended(false));
+      });
+    };
+    const pending: UnauthenticatedConnection = {
+      ...arrival,
+      start: () => {
+        if (handshakes === undefined) return afterHandshake();
+        handshakes.begin(socket, (outcome) => {
+          if ("socket" in outcome) return afterHandshake(outcome);
+          if (outcome.refused === null || isEvicted) return;
+          this.#closures.warn(`client connection closed: ${outcome.refused}`, { ...arrival });
+        });
+      },
+      evict: () => {
+        isEvicted = true;
+        this.#closures.warn("client connection closed: too many connections have not authenticated", { ...arrival });
+        socket.destroy();
+      },
+    };
+    socket.on("error", ignore);
+    socket.once("close", () => this.#forgetUnauthenticated(pending));
+    this.#authenticating.set(pending, socket);
+    unauthenticated.add(pending, clock.monotonicMs());
+  }
+
+  #forgetUnauthenticated(pending: UnauthenticatedConnection): void {
+    this.#authenticating.delete(pending);
+    this.#options.unauthenticated.delete(pending);
+  }
+
+  /** Calls `proceed` when the socket has a slot, which it keeps until it closes. */
+  #acquireSlot(socket: Socket, arrival: Arrival, proceed: () => void): void {
+    if (socket.destroyed) return;
+    const { places } = this.#options;
+    const enter = () => {
+      socket.once("close", () => places.leave(arrival));
+      proceed();
+    };
+    if (places.take(arrival)) enter();
+    else this.#keepWaiting(socket, arrival, enter);
   }
 
   /** As in Kafka, it is closed late: so a client that connects again at once does so less often. */
@@ -132,7 +202,7 @@ export class TcpClientListener {
   }
 
   /** As in Kafka, whoever comes when all places are taken is connected, and hears nothing until somebody leaves. */
-  #keepWaiting(socket: Socket, arrival: Arrival): void {
+  #keepWaiting(socket: Socket, arrival: Arrival, enter: () => void): void {
     const { places, clock } = this.#options;
     const { listener, address } = arrival;
     const closeFor = (reason: string) => {
@@ -143,8 +213,7 @@ export class TcpClientListener {
       ...arrival,
       enter: () => {
         this.#waiting.delete(client);
-        socket.off("error", ignore);
-        this.#serve(socket, arrival);
+        enter();
       },
       dismiss: () => {
         this.#waiting.delete(client);
@@ -155,6 +224,9 @@ export class TcpClientListener {
       return closeFor("too many clients wait for a place (max.connections, max.connection.creation.rate)");
     socket.on("error", ignore);
     this.#waiting.set(client, socket);
+    socket.once("close", () => {
+      if (this.#waiting.delete(client)) places.giveUp(client);
+    });
     // The others wait for the same reason.
     if (places.waiting > 1) return;
     const why =
@@ -164,43 +236,38 @@ export class TcpClientListener {
     this.#closures.warn(`new client connections have to wait: ${why}`, { listener, address });
   }
 
-  /** The socket has its place. */
-  #serve(socket: Socket, arrival: Arrival): void {
-    const { places, handshakes } = this.#options;
-    if (handshakes === undefined) return this.#admit(socket, arrival);
-    handshakes.begin(socket, (outcome) => {
-      if ("socket" in outcome) return this.#admit(socket, arrival, outcome);
-      const { refused } = outcome;
-      if (refused !== null) this.#closures.warn(`client connection closed: ${refused}`, { ...arrival });
-      if (socket.closed) places.leave(arrival);
-      else socket.once("close", () => places.leave(arrival));
-    });
-  }
-
-  /** @param secured What was made of the socket, where the listener encrypts. */
-  #admit(socket: Socket, arrival: Arrival, secured?: SecuredClient): void {
-    const { name: listener, signIn, places, accept, clock, logger } = this.#options;
+  /** @param secured The result of the TLS handshake, if the listener encrypts. */
+  #openSession(
+    socket: Socket,
+    secured?: SecuredClient,
+    onAuthenticated?: (connection: TcpClientConnection) => void,
+  ): void {
+    const { name: listener, signIn, accept, clock, logger } = this.#options;
     const streams = secured === undefined ? { socket } : { ...secured, wire: socket };
-    const connection = new TcpClientConnection({ ...streams, listener, signIn, logger, closures: this.#closures });
+    if (streams.socket.destroyed) return;
+    const connection: TcpClientConnection = new TcpClientConnection({
+      ...streams,
+      listener,
+      signIn,
+      logger,
+      closures: this.#closures,
+      onAuthenticated: () => onAuthenticated?.(connection),
+    });
     try {
       const session = accept(connection);
       this.#open.add(connection);
-      const onClosed = () => {
-        this.#open.delete(connection);
-        places.leave(arrival);
-      };
-      connection.attach(session, { nowMs: clock.monotonicMs(), onClosed });
+      connection.attach(session, { nowMs: clock.monotonicMs(), onClosed: () => this.#open.delete(connection) });
     } catch (error) {
       logger.error("a client connection could not be accepted", { client: connection.clientHost, error });
       streams.socket.destroy();
-      places.leave(arrival);
     }
   }
 
   #closeIdle(): void {
-    const { places, idleMsMax, clock, logger } = this.#options;
+    const { places, unauthenticated, idleMsMax, clock, logger } = this.#options;
     const nowMs = clock.monotonicMs();
     places.dismissOld(nowMs);
+    unauthenticated.evictExpired(nowMs);
     for (const connection of this.#open) {
       if (connection.idleMs(nowMs) < idleMsMax) continue;
       logger.debug("idle client connection closed", { client: connection.clientHost });
@@ -209,5 +276,5 @@ export class TcpClientListener {
   }
 }
 
-/** A client that gives up while it waits: its end is seen when it is its turn. */
+/** Handles errors of a socket that has no session. The `close` event follows and cleans up. */
 function ignore(): void {}

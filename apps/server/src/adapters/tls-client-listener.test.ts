@@ -1,4 +1,3 @@
-import { once } from "node:events";
 import { connect as connectPlain } from "node:net";
 import { connect } from "node:tls";
 import type { ClientConnection, Logger } from "@chronik/broker";
@@ -9,6 +8,7 @@ import { issue } from "../security/tls/testing/certificates.ts";
 import { ClientPlaces } from "./client-places.ts";
 import { nodeClock } from "./node-clock.ts";
 import { TcpClientListener } from "./tcp-client-listener.ts";
+import { UnauthenticatedConnections } from "./unauthenticated-connections.ts";
 
 const holder = issue({ subject: ["CN=localhost"], isAuthority: true });
 const closing: (() => void)[] = [];
@@ -23,10 +23,12 @@ async function open(max = 10) {
   const connections: ClientConnection[] = [];
   const events: string[] = [];
   const places = new ClientPlaces({ max, waitingMax: 10 });
+  const unauthenticated = new UnauthenticatedConnections({ capacity: () => 3 });
   const listener = new TcpClientListener({
     name: "SSL",
     bind: { host: "127.0.0.1", port: 0 },
     places,
+    unauthenticated,
     idleMsMax: 60_000,
     handshakes: new ClientHandshakes({
       context: { key: holder.key, cert: holder.certificate, ca: holder.certificate },
@@ -51,7 +53,7 @@ async function open(max = 10) {
     closing.push(() => socket.destroy());
     return socket.on("error", () => {});
   };
-  return { port, places, lines, connections, events, dial };
+  return { port, places, unauthenticated, lines, connections, events, dial };
 }
 
 it("knows a client by its certificate, and pushes back while it does not read", async () => {
@@ -78,15 +80,30 @@ it("knows a client by its certificate, and pushes back while it does not read", 
   await vi.waitFor(() => expect(events.at(-1)).toBe("closed"));
 });
 
-it("gives places to those who have not finished their handshake, and takes them back", async () => {
-  const { port, places, lines, connections, dial } = await open(1);
-  const silent = connectPlain(port, "127.0.0.1");
+it("gives no slot to pending handshakes, and closes the oldest one for a new client", async () => {
+  const { port, places, unauthenticated, lines, connections, dial } = await open(1);
+  const stalled = Array.from({ length: 3 }, () => connectPlain(port, "127.0.0.1").on("error", () => {}));
+  stalled[1]!.write(Buffer.from([0x16, 3, 1]));
+  await vi.waitFor(() => expect(unauthenticated.size).toBe(3));
+  expect(places.taken).toBe(0);
+  dial();
+  await vi.waitFor(() => expect([connections.length, stalled[0]!.destroyed]).toEqual([1, true]));
+  expect([places.taken, unauthenticated.size]).toEqual([1, 2]);
+  stalled[2]!.write("GET / HTTP/1.1\r\n\r\n");
+  await vi.waitFor(() => expect(lines.at(-1)).toMatch(/^client connection closed: it speaks plain text/));
+  await vi.waitFor(() => expect(unauthenticated.size).toBe(1));
+});
+
+it("lets a client wait for a slot after its handshake, and takes slots back", async () => {
+  const { places, events, dial } = await open(1);
+  const first = dial();
   await vi.waitFor(() => expect(places.taken).toBe(1));
-  const next = dial();
+  const second = dial();
+  second.write("hello");
   await vi.waitFor(() => expect(places.waiting).toBe(1));
-  silent.write("GET / HTTP/1.1\r\n\r\n");
-  await once(next, "secureConnect");
-  await vi.waitFor(() => expect(connections).toHaveLength(1));
-  expect(places.taken).toBe(1);
-  expect(lines.at(-1)).toMatch(/^client connection closed: it speaks plain text/);
+  expect(events).toEqual([]);
+  first.destroy();
+  await vi.waitFor(() => expect(events.toSorted()).toEqual(["closed", "hello"]));
+  second.destroy();
+  await vi.waitFor(() => expect([places.taken, places.waiting]).toEqual([0, 0]));
 });

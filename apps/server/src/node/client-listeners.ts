@@ -11,6 +11,7 @@ import { nodeClock } from "../adapters/node-clock.ts";
 import { nodeTimers } from "../adapters/node-timers.ts";
 import { TcpClientListener } from "../adapters/tcp-client-listener.ts";
 import type { AddressPurpose } from "../adapters/tcp-servers.ts";
+import { UnauthenticatedConnections } from "../adapters/unauthenticated-connections.ts";
 import { formatAddress } from "../config/endpoint.ts";
 import type { ClientListenerConfig } from "../config/listener-addresses.ts";
 import type { NodeConfig } from "../config/node-config.ts";
@@ -48,7 +49,7 @@ export class ClientListeners {
 
   private constructor(options: ClientListenersOptions, held: readonly HeldPort[], gates: readonly Gate[]) {
     const { config, logger, accept } = options;
-    const limits = { places: clientPlaces(options), idleMsMax: config.connectionIdleMsMax };
+    const limits = { ...connectionLimiters(options), idleMsMax: config.connectionIdleMsMax };
     const named = config.clientListeners.map((listener, at) => ({ ...listener, port: held[at]!.port }));
     this.#held = held;
     this.#gates = gates;
@@ -133,7 +134,10 @@ export class ClientListeners {
   }
 }
 
-function clientPlaces({ config, openMax, connectionRate: addressMax }: ClientListenersOptions): ClientPlaces {
+function connectionLimiters({ config, openMax, connectionRate: addressMax }: ClientListenersOptions): {
+  places: ClientPlaces;
+  unauthenticated: UnauthenticatedConnections;
+} {
   const { connectionsMax, connectionsPerAddressMax: perAddressMax, connectionLimits } = config;
   const waitingMax = Math.min(WAITING_MAX, Math.ceil(openMax * WAITING_SHARE));
   const max = Math.max(1, Math.min(connectionsMax, openMax - waitingMax));
@@ -146,7 +150,7 @@ function clientPlaces({ config, openMax, connectionRate: addressMax }: ClientLis
     listenerMax,
     ...(addressMax && { addressMax }),
   });
-  return new ClientPlaces({
+  const places = new ClientPlaces({
     max,
     waitingMax,
     listenerMax: new Map(Array.from(byListener, ([name, limit]) => [name, limit.connectionsMax])),
@@ -154,6 +158,11 @@ function clientPlaces({ config, openMax, connectionRate: addressMax }: ClientLis
     addressMax: byAddress,
     pace: { of: pace, timers: nodeTimers },
   });
+  const unauthenticated = new UnauthenticatedConnections({
+    capacity: () => openMax - places.taken - places.waiting,
+    pace: { of: pace, timers: nodeTimers },
+  });
+  return { places, unauthenticated };
 }
 
 function purposeOf({ name }: ClientListenerConfig): AddressPurpose {

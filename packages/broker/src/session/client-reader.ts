@@ -17,7 +17,7 @@ export interface ClientReaderOptions {
 
 /** One client as far as it reads: what is written to it, what it has not taken, and the fetches that wait until there is memory for their answers. */
 export class ClientReader implements RoomTenant, AnswerRoom {
-  readonly #options: ClientReaderOptions;
+  #options: ClientReaderOptions;
   readonly #waiting: (() => void)[] = [];
   /** Of responses that are ready, and not written. */
   #readyBytes = 0;
@@ -124,6 +124,14 @@ export class ClientReader implements RoomTenant, AnswerRoom {
     this.#options.room.give(this.#unsentBytes);
     this.#unsentBytes = 0;
     if (this.#waiting.length > 0) this.#options.room.wait(this);
+  }
+
+  /** Moves the connection and the bytes it holds to another pool. No fetch may be waiting. */
+  moveTo(room: ResponseRoom): void {
+    this.end();
+    this.#options = { ...this.#options, room };
+    room.enter(this);
+    room.take(this.#readyBytes + this.#unsentBytes);
   }
 
   /** The connection is closed. */

@@ -1,10 +1,20 @@
-import { type AnyApi, encodeRequest, fetch, produce } from "@chronik/kafka-protocol";
+import {
+  type AnyApi,
+  apiVersions,
+  encodeRequest,
+  fetch,
+  produce,
+  saslAuthenticate,
+  saslHandshake,
+} from "@chronik/kafka-protocol";
 import { describe, expect, it } from "vitest";
 import { type Handler, handler } from "../handlers/handler.ts";
+import type { Credentials, SignIn } from "../ports.ts";
 import { RecordingConnection, RecordingLogger } from "../testing/recording-connection.ts";
 import { ManualTurns } from "../testing/turns.ts";
 import { Session } from "./session.ts";
 import { SessionMemory } from "./session-memory.ts";
+import { UNAUTHENTICATED_BYTES_MAX, UNAUTHENTICATED_REQUESTS_MAX } from "./unauthenticated-memory.ts";
 
 const KB = 1024;
 const MEMORY_BYTES = 1024 * KB;
@@ -13,8 +23,8 @@ const READ_BYTES = 64 * KB;
 const LARGE = fetchOf(300 * KB);
 const SMALL = fetchOf(KB);
 
-function request(api: AnyApi, body: unknown): Uint8Array {
-  const message = { api, version: 4, correlationId: 1, clientId: "test", body };
+function request(api: AnyApi, body: unknown, version = 4): Uint8Array {
+  const message = { api, version, correlationId: 1, clientId: "test", body };
   const chunks = encodeRequest(message as never);
   const bytes = new Uint8Array(chunks.reduce((sum, chunk) => sum + chunk.byteLength, 0));
   let position = 0;
@@ -63,7 +73,8 @@ class Node {
   accept(connection: RecordingConnection): Session {
     const { turns: timers, memory } = this;
     const logger = new RecordingLogger();
-    return new Session({ connection, handlers: this.#handlers, requestBytesMax: 1e8, timers, logger, memory });
+    const signIn = { clock: { nowMs: () => 0, monotonicMs: () => 0 }, credentials: () => ({}) as Credentials };
+    return new Session({ connection, handlers: this.#handlers, requestBytesMax: 1e8, timers, logger, memory, signIn });
   }
 
   /** Lets clients send as long as one of them can; then time passes. */
@@ -92,9 +103,11 @@ class CountingConnection extends RecordingConnection {
 class Client {
   readonly connection = new CountingConnection();
   readonly session: Session;
+  authentications = 0;
   #rest: Uint8Array;
 
-  constructor(node: Node, bytes: Uint8Array) {
+  constructor(node: Node, bytes: Uint8Array, signIn?: SignIn) {
+    if (signIn !== undefined) Object.assign(this.connection, { signIn, authenticated: () => this.authentications++ });
     this.session = node.accept(this.connection);
     this.#rest = bytes;
   }
@@ -230,5 +243,64 @@ describe("the memory for responses", () => {
     expect([consumer.answers, slow.map(({ connection }) => connection.closeReason)]).toEqual([0, slow.map(() => null)]);
     pass(40, KB);
     expect(consumer.answers).toBe(1);
+  });
+});
+
+describe("unauthenticated connections", () => {
+  const sasl: SignIn = {
+    mechanisms: ["ANY"],
+    begin: () => ({
+      next: (_message, done) => done({ kind: "signedIn", answer: new Uint8Array(0), principal: "User:alice" }),
+    }),
+  };
+  const credentials = Buffer.concat([
+    request(saslHandshake, { mechanism: "ANY" }, 1),
+    request(saslAuthenticate, { authBytes: new Uint8Array(2 * KB) }, 1),
+  ]);
+  const incomplete = produceOf(500 * KB).subarray(0, 499 * KB);
+  const countOpen = (clients: Client[]) => clients.filter(({ connection }) => connection.closeReason === null).length;
+
+  it("have a bounded budget of their own, and do not delay a client that authenticates and produces", () => {
+    const node = new Node();
+    const stalled = Array.from({ length: 70 }, () => new Client(node, incomplete, sasl));
+    const client = new Client(node, credentials, sasl);
+    node.run([...stalled, client], 100);
+    expect([client.authentications, node.mostUsedBytes < 10 * KB]).toEqual([1, true]);
+    expect(countOpen(stalled)).toBeLessThanOrEqual(UNAUTHENTICATED_BYTES_MAX / (480 * KB));
+    expect(countOpen(stalled)).toBeGreaterThan(20);
+    const before = client.answers;
+    client.ask(produceOf(600 * KB));
+    node.run([client], 100);
+    expect([client.answers - before, client.connection.closeReason]).toEqual([1, null]);
+  });
+
+  it("are charged for many tiny reads", () => {
+    const { session, connection } = new Client(new Node(), new Uint8Array(0), sasl);
+    for (let at = 0; at < 100 * KB; at++) session.data(incomplete.subarray(at, at + 1));
+    expect(connection.closeReason).toContain("unauthenticated connections hold more than");
+  });
+
+  it("are counted in the shared pools from the moment they authenticate", () => {
+    const node = new Node();
+    const { requests, responses, unauthenticated } = node.memory;
+    const client = new Client(node, Buffer.concat([credentials, incomplete.subarray(0, 10 * KB)]), sasl);
+    client.connection.hasRoom = false;
+    node.run([client], 100);
+    expect([requests.used, responses.used > 0]).toEqual([10 * KB, true]);
+    expect([unauthenticated.requests.used, unauthenticated.responses.used]).toEqual([0, 0]);
+    client.session.closed();
+    expect([requests.used, requests.underWayBytes, responses.used]).toEqual([0, 0, 0]);
+  });
+
+  it("get a limited number of responses, which take no shared memory", () => {
+    const node = new Node();
+    const versions = request(apiVersions, {}, 0);
+    const client = new Client(node, Buffer.concat(new Array(UNAUTHENTICATED_REQUESTS_MAX).fill(versions)), sasl);
+    client.connection.hasRoom = false;
+    node.run([client], 100);
+    expect([client.answers, client.connection.closeReason, node.memory.responses.used]).toEqual([1, null, 0]);
+    client.session.drained();
+    client.session.data(versions);
+    expect(client.connection.closeReason).toBe("the client sent more than 32 requests without authenticating");
   });
 });

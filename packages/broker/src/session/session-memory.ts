@@ -1,6 +1,7 @@
 import type { Timers } from "../ports.ts";
 import { RequestRoom } from "./request-room.ts";
 import { ResponseRoom } from "./response-room.ts";
+import { UnauthenticatedMemory } from "./unauthenticated-memory.ts";
 
 /** What a connection brings with one or two reads. */
 const READ_BYTES = 128 * 1024;
@@ -17,6 +18,7 @@ export interface SessionMemoryOptions {
 export class SessionMemory {
   readonly requests: RequestRoom;
   readonly responses: ResponseRoom;
+  readonly unauthenticated: UnauthenticatedMemory;
 
   constructor(options: SessionMemoryOptions) {
     const { requestBytesMax = Number.POSITIVE_INFINITY, responseBytesMax = Number.POSITIVE_INFINITY, timers } = options;
@@ -26,5 +28,6 @@ export class SessionMemory {
       stepBytes: TURN_BYTES,
       timers,
     });
+    this.unauthenticated = new UnauthenticatedMemory(timers);
   }
 }

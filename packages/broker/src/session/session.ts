@@ -21,6 +21,7 @@ import type { QuotaKeeper } from "./quotas/quota-keeper.ts";
 import type { Sender } from "./request-room.ts";
 import { SessionMemory } from "./session-memory.ts";
 import { type ClientSignIn, type SignInTools, signInOf } from "./sign-in.ts";
+import { UNAUTHENTICATED_REQUESTS_MAX, type UnauthenticatedSession } from "./unauthenticated-memory.ts";
 
 /** Requests of one connection that may be under way before no more are read from it. */
 const REQUESTS_IN_FLIGHT_MAX = 256;
@@ -71,6 +72,7 @@ interface Slot {
  *   not take its responses, no request is taken and the connection is not read. What one read brought waits here, whole.
  * - What it holds is counted in the memory that all connections share. Where that is short it is read from, and gets many records at once,
  *   only when it is its turn; all else goes on.
+ * - Until its client has completed SASL authentication, it uses none of that memory (see `UnauthenticatedMemory`).
  * - Whatever bytes come in, the worst that happens is that this connection is closed, with the reason in the log.
  */
 export class Session implements ClientSession {
@@ -81,7 +83,11 @@ export class Session implements ClientSession {
   #waiting: Uint8Array[] = [];
   /** So many of them are handed on by now. */
   #taken = 0;
-  readonly #memory: SessionMemory;
+  readonly #nodeMemory: SessionMemory;
+  /** The pools that this session is counted in at present. */
+  #memory: Pick<SessionMemory, "requests" | "responses">;
+  /** Null once the client has authenticated, or if it does not have to. */
+  #unauthenticated: (UnauthenticatedSession & { requestCount: number }) | null = null;
   readonly #sender: Sender;
   readonly #reader: ClientReader;
   readonly #life: ConnectionLife;
@@ -100,7 +106,11 @@ export class Session implements ClientSession {
   constructor(options: SessionOptions) {
     this.#options = options;
     this.#frames = new FrameReader(options.requestBytesMax, options.allocate);
-    this.#memory = options.memory ?? new SessionMemory({ timers: options.timers });
+    this.#nodeMemory = options.memory ?? new SessionMemory({ timers: options.timers });
+    if (options.connection.signIn !== undefined) {
+      this.#unauthenticated = { requestCount: 0, close: (reason) => this.#close(reason, true) };
+    }
+    this.#memory = this.#unauthenticated === null ? this.#nodeMemory : this.#nodeMemory.unauthenticated;
     this.#sender = this.#makeSender();
     this.#reader = new ClientReader({
       connection: options.connection,
@@ -124,6 +134,10 @@ export class Session implements ClientSession {
     if (this.#signIn !== null) this.#frames.strangerBytesMax = this.#signIn.requestBytesMax;
     const isIdle = this.#slots.length === 0 && this.#waiting.length === 0;
     this.#guard(() => this.#frames.push(bytes, (frame) => this.#waiting.push(frame)));
+    if (this.#unauthenticated !== null && !this.#closed) {
+      const reservedBytes = this.#frames.receiveBuffer?.byteLength ?? 0;
+      this.#nodeMemory.unauthenticated.charge(this.#unauthenticated, bytes.byteLength, reservedBytes);
+    }
     if (isIdle && isFetch(this.#waiting[0])) this.#reader.asksAgain();
     if (!this.#closed) this.#awaitsMemory = requests.mustPause(this.#sender);
     this.#pump();
@@ -176,6 +190,9 @@ export class Session implements ClientSession {
 
   #receive(frame: Uint8Array): void {
     if (this.#closed) return;
+    if (this.#unauthenticated !== null && ++this.#unauthenticated.requestCount > UNAUTHENTICATED_REQUESTS_MAX) {
+      throw new FrameError(`the client sent more than ${UNAUTHENTICATED_REQUESTS_MAX} requests without authenticating`);
+    }
     if (this.#signIn?.takes(frame)) return this.#takeSignIn(this.#signIn, frame);
     const header = decodeRequest(frame);
     const handler = this.#options.handlers.get(header.apiKey);
@@ -211,8 +228,31 @@ export class Session implements ClientSession {
     this.#admit(slot);
     signIn.take(frame, (chunks, lastWords) => {
       slot.lastWords = lastWords;
-      if (!this.#closed) this.#answer(slot, chunks);
+      if (this.#closed) return;
+      this.#answer(slot, chunks);
+      if (this.#unauthenticated !== null && signIn.identity !== null) this.#onAuthenticated(this.#unauthenticated);
     });
+  }
+
+  /** Moves the session, and the bytes it holds, to the memory pools of authenticated clients. */
+  #onAuthenticated(unauthenticated: UnauthenticatedSession): void {
+    this.#nodeMemory.unauthenticated.release(unauthenticated);
+    this.#unauthenticated = null;
+    this.#leaveRequestPool();
+    this.#memory = this.#nodeMemory;
+    const { requests, responses } = this.#memory;
+    requests.enter(this.#sender);
+    requests.underWayBytes += this.#inFlightBytes;
+    requests.take(this.#heldBytes);
+    this.#reader.moveTo(responses);
+    this.#options.connection.authenticated?.();
+  }
+
+  #leaveRequestPool(): void {
+    const { requests } = this.#memory;
+    requests.leave(this.#sender);
+    requests.underWayBytes -= this.#inFlightBytes;
+    requests.give(this.#heldBytes);
   }
 
   /** An unknown version of ApiVersions is answered so that the client can choose another; all else ends the connection. */
@@ -330,11 +370,9 @@ export class Session implements ClientSession {
     this.#throttle?.end();
     this.#slots.length = 0;
     this.#waiting = [];
-    const { requests } = this.#memory;
-    requests.leave(this.#sender);
     this.#reader.end();
-    requests.underWayBytes -= this.#inFlightBytes;
-    requests.give(this.#heldBytes);
+    this.#leaveRequestPool();
+    if (this.#unauthenticated !== null) this.#nodeMemory.unauthenticated.release(this.#unauthenticated);
     for (const ended of this.#life.atEnd) ended(this.#life);
     this.#signIn?.end();
   }

@@ -1,7 +1,8 @@
 /**
  * Lets in who shows that it is a node of the cluster. Others are told why not, as far as they understand it.
  *
- * Invariant: whoever has not shown yet who it is has little time, and of too many the one that came first gives way.
+ * Invariant: unauthenticated connections have a short timeout. If there are too many, the oldest connection of the
+ * address that has the most is closed.
  */
 
 import { constants } from "node:crypto";

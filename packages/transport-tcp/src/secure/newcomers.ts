@@ -1,4 +1,5 @@
 import type { Socket } from "node:net";
+import { EvictionQueue } from "../eviction-queue.ts";
 
 const COUNT_MAX = 128;
 const TIME_MS_MAX = 2000;
@@ -12,15 +13,18 @@ interface Newcomer {
 export class Newcomers {
   /** By the other side's address, in order of arrival. */
   readonly #waiting = new Map<string, Newcomer>();
+  readonly #evictionOrder = new EvictionQueue<string>();
 
   add(socket: Socket): void {
     const key = keyOf(socket);
+    this.#forget(key);
     const timer = setTimeout(() => socket.destroy(), TIME_MS_MAX);
     this.#waiting.set(key, { socket, timer });
+    this.#evictionOrder.add(key, socket.remoteAddress ?? "");
     socket.once("close", () => {
       if (this.#waiting.get(key)?.socket === socket) this.#forget(key);
     });
-    if (this.#waiting.size > COUNT_MAX) this.#endOldest();
+    if (this.#waiting.size > COUNT_MAX) this.#evictNext();
   }
 
   /** It is none any more. */
@@ -29,13 +33,12 @@ export class Newcomers {
   }
 
   endAll(): void {
-    while (this.#waiting.size > 0) this.#endOldest();
+    while (this.#waiting.size > 0) this.#evictNext();
   }
 
-  #endOldest(): void {
-    const [oldest] = this.#waiting;
-    if (oldest === undefined) return;
-    const [key, { socket }] = oldest;
+  #evictNext(): void {
+    const key = this.#evictionOrder.next!;
+    const { socket } = this.#waiting.get(key)!;
     this.#forget(key);
     socket.destroy();
   }
@@ -43,6 +46,7 @@ export class Newcomers {
   #forget(key: string): void {
     clearTimeout(this.#waiting.get(key)?.timer);
     this.#waiting.delete(key);
+    this.#evictionOrder.delete(key);
   }
 }
 
