@@ -19,7 +19,7 @@ export interface ApiError {
  * Needs no `csrfToken`, since nobody has one yet.
  */
 export interface AdminToken {
-  /** `chronik.admin.token` of the node. */
+  /** `chronik.console.token` or `chronik.admin.token` of the node. */
   readonly token: string;
 }
 

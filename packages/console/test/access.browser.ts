@@ -6,7 +6,7 @@ const visit = visitors();
 
 test("the admin token comes first, then the view that the address names", async () => {
   const { page } = await visit("#/topics", { prepare: ({ state }) => Object.assign(state, { needsToken: true }) });
-  await heading(page, "Admin token").waitFor();
+  await heading(page, "Access token").waitFor();
   await page.getByLabel("Token").fill("wrong");
   await page.keyboard.press("Enter");
   await page.getByText("This is not the token of this node.").waitFor();

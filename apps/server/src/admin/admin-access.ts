@@ -1,8 +1,7 @@
 import { createHash, timingSafeEqual } from "node:crypto";
 import type { IncomingMessage } from "node:http";
-import { isIP } from "node:net";
-import { hostname } from "node:os";
 import { isLoopback } from "../config/endpoint.ts";
+import { findHostProblem } from "./cross-site.ts";
 
 /** A request that gets less than it asks for. */
 export interface Denial {
@@ -22,8 +21,8 @@ export function denialOf(
   if (!isLoopback((socket.remoteAddress ?? "").replace(/^::ffff:/, ""))) {
     return { status: 403, words: "only this machine gets more than readiness and health: set chronik.admin.token" };
   }
-  if (isOwnName(headers.host ?? "")) return null;
-  return { status: 403, words: "the header Host names another machine" };
+  const problem = findHostProblem(headers.host ?? "");
+  return problem === null ? null : { status: 403, words: problem };
 }
 
 /** Takes as long for a token that is nearly right as for any other. */
@@ -34,13 +33,4 @@ function isToken(authorization: string | undefined, token: string): boolean {
 
 function digest(text: string): Buffer {
   return createHash("sha256").update(text).digest();
-}
-
-/** A page of somebody else can have its own name stand for this machine, and so make a browser here ask for it. It cannot do that with an address. */
-function isOwnName(host: string): boolean {
-  const name = host
-    .replace(/:\d+$/, "")
-    .replace(/^\[(.*)\]$/, "$1")
-    .toLowerCase();
-  return name === "" || name === "localhost" || isIP(name) !== 0 || name === hostname().toLowerCase();
 }

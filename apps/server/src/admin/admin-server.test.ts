@@ -1,8 +1,9 @@
 import { once } from "node:events";
+import { type IncomingMessage, request } from "node:http";
 import { connect } from "node:tls";
 import { afterEach, expect, it } from "vitest";
 import { issue } from "../security/tls/testing/certificates.ts";
-import { AdminServer, type AdminSource } from "./admin-server.ts";
+import { AdminServer, type AdminSource, type MoreRoutes } from "./admin-server.ts";
 
 let server: AdminServer | undefined;
 afterEach(() => server?.close());
@@ -71,6 +72,34 @@ it("with a token tells everybody about health, and the rest to whoever has the t
   expect(await status("Bearer the-token-of-this-test")).toBe(200);
   expect([(await get("/readyz"))[0], (await get("/livez"))[0]]).toEqual([503, 200]);
   expect((await get("/test/createTopic", { method: "POST" }))[0]).toBe(401);
+});
+
+const BEARER = { authorization: "Bearer the-token-of-this-test" };
+const REBOUND = { host: "pages.example:9292", origin: "http://pages.example:9292", "sec-fetch-site": "same-origin" };
+
+it.each([
+  [200, {}],
+  [200, { host: "localhost:9292", origin: "http://localhost:9292", "sec-fetch-site": "same-origin" }],
+  [200, { ...BEARER, host: "node1.example:9292" }],
+  [403, { origin: "https://pages.example" }],
+  [403, { origin: "null" }],
+  [403, { host: "localhost:9292", origin: "http://localhost:3000" }],
+  [403, { "sec-fetch-site": "cross-site" }],
+  [403, { "sec-fetch-site": "same-site" }],
+  [403, { ...BEARER, origin: "https://pages.example" }],
+  [403, REBOUND],
+])("responds with %i to a POST with %j on every route", async (status, headers) => {
+  const routeAt =
+    (path: string): MoreRoutes =>
+    ({ url }, response) =>
+      url === path && response.end().writableEnded;
+  const token = "authorization" in headers ? "the-token-of-this-test" : null;
+  await open({ token, more: [routeAt("/guarded")], open: [routeAt("/open")] });
+  for (const path of ["/guarded", "/open"]) {
+    const sent = request({ host: "127.0.0.1", port: server!.port, path, method: "POST", headers }).end();
+    const [response] = (await once(sent, "response")) as [IncomingMessage];
+    expect(response.resume().statusCode).toBe(status);
+  }
 });
 
 it("speaks HTTPS with the certificate that holds now", async () => {

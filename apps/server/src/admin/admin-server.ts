@@ -1,10 +1,16 @@
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
+import { createServer, type IncomingMessage, type RequestListener, type Server, type ServerResponse } from "node:http";
 import { createServer as createSecureServer } from "node:https";
+import type { Socket } from "node:net";
 import type { SecureContextOptions } from "node:tls";
+import type { Logger } from "@chronik/broker";
+import { LogBudget } from "../adapters/log-budget.ts";
 import { listenError } from "../adapters/tcp-servers.ts";
 import { type Address, isWildcard } from "../config/endpoint.ts";
+import { ADMIN_CONNECTIONS_MIN } from "../node/open-files.ts";
 import type { StartupProgress } from "../node/startup-progress.ts";
 import { type Denial, denialOf } from "./admin-access.ts";
+import { AdminConnections } from "./admin-connections.ts";
+import { findCrossSiteProblem } from "./cross-site.ts";
 
 /** What the admin listener shows. */
 export interface AdminSource {
@@ -19,13 +25,20 @@ export interface AdminSource {
   readonly tls?: (() => SecureContextOptions) | undefined;
   /** Who has it may ask for everything. Default: there is none, and this machine may. */
   readonly token?: string | null;
+  /** Maximum number of open connections. Default: 64. */
+  readonly connectionsMax?: number;
+  /** Reports connections that are closed at that limit. */
+  readonly logger?: Logger;
 }
 
 /** False where it has no such path, and does not answer. */
 export type MoreRoutes = (request: IncomingMessage, response: ServerResponse) => boolean;
 
 const REQUEST_TIMEOUT_MS = 5000;
-const CONNECTIONS_MAX = 64;
+const TIMEOUT_CHECK_INTERVAL_MS = 1000;
+const HANDSHAKE_TIMEOUT_MS = 10_000;
+/** Maximum number of pipelined requests that wait on one connection. */
+const PIPELINED_MAX = 16;
 const HEALTH: readonly string[] = ["/healthz", "/livez"];
 
 /**
@@ -38,17 +51,28 @@ const HEALTH: readonly string[] = ["/healthz", "/livez"];
  */
 export class AdminServer {
   readonly #server: Server;
+  readonly #connections: AdminConnections;
   readonly port: number;
 
-  private constructor(server: Server, port: number) {
+  private constructor(server: Server, connections: AdminConnections, port: number) {
+    this.#connections = connections;
     this.#server = server;
     this.port = port;
   }
 
   /** @throws ServerError (ADDRESS_NOT_USABLE) that says what to do. */
   static async open(address: Address, source: AdminSource): Promise<AdminServer> {
-    const server = serverOf(source);
-    server.maxConnections = CONNECTIONS_MAX;
+    const { connectionsMax = ADMIN_CONNECTIONS_MIN, logger } = source;
+    const log = logger && new LogBudget({ logger, nowMs: () => performance.now() });
+    const connections = new AdminConnections(connectionsMax, (address) =>
+      log?.warn(`admin connection closed: more than ${connectionsMax} connections are open`, { address }),
+    );
+    const answer = oneAtATime((request, response) => {
+      connections.onRequest(request, response);
+      respond(request, response, source);
+    });
+    const server = serverOf(source, answer);
+    server.on("connection", (socket) => connections.add(socket));
     try {
       await new Promise<void>((resolve, reject) => {
         server.once("error", reject);
@@ -59,22 +83,43 @@ export class AdminServer {
       throw listenError(error, address, { what: "admin listener", setting: "chronik.admin.port (--admin-port)" });
     }
     const bound = server.address();
-    return new AdminServer(server, bound !== null && typeof bound === "object" ? bound.port : address.port);
+    return new AdminServer(
+      server,
+      connections,
+      bound !== null && typeof bound === "object" ? bound.port : address.port,
+    );
   }
 
   close(): void {
     this.#server.close();
-    this.#server.closeAllConnections();
+    this.#connections.closeAll();
   }
 }
 
-function serverOf(source: AdminSource): Server {
-  const options = { requestTimeout: REQUEST_TIMEOUT_MS };
-  const answer = (request: IncomingMessage, response: ServerResponse) => respond(request, response, source);
-  const { tls } = source;
+/**
+ * Delays a pipelined request until the previous response has been sent. Node.js emits no `close` event for a response
+ * that is still queued when its connection ends, so a route would never release what it holds for that response.
+ */
+function oneAtATime(listener: RequestListener): RequestListener {
+  const queued = new WeakMap<Socket, number>();
+  return (request, response) => {
+    if (response.socket !== null) return listener(request, response);
+    const { socket } = request;
+    const count = (queued.get(socket) ?? 0) + 1;
+    if (count > PIPELINED_MAX) return void socket.destroy();
+    queued.set(socket, count);
+    response.once("socket", () => {
+      queued.set(socket, queued.get(socket)! - 1);
+      if (!socket.destroyed) process.nextTick(listener, request, response);
+    });
+  };
+}
+
+function serverOf({ tls }: AdminSource, answer: RequestListener): Server {
+  const options = { requestTimeout: REQUEST_TIMEOUT_MS, connectionsCheckingInterval: TIMEOUT_CHECK_INTERVAL_MS };
   if (tls === undefined) return createServer(options, answer);
   let context = tls();
-  const server = createSecureServer({ ...options, ...context }, answer);
+  const server = createSecureServer({ ...options, ...context, handshakeTimeout: HANDSHAKE_TIMEOUT_MS }, answer);
   // Before Node.js begins with the connection itself.
   server.prependListener("connection", () => {
     if (context !== tls()) server.setSecureContext(tls());
@@ -90,8 +135,12 @@ function respond(request: IncomingMessage, response: ServerResponse, source: Adm
     return send(response, source.progress.isReady ? 200 : 503, source.progress.words);
   }
   if (isReading && HEALTH.includes(path)) return send(response, 200, "alive");
+  const token = source.token ?? null;
+  // Checked before routing, so that it covers every route that can change state.
+  const crossSiteProblem = isReading ? null : findCrossSiteProblem(request.headers, token !== null);
+  if (crossSiteProblem !== null) return send(response, 403, crossSiteProblem);
   if (source.open?.some((answers) => answers(request, response))) return;
-  const denial = denialOf(request, source.token ?? null);
+  const denial = denialOf(request, token);
   if (denial !== null) return deny(response, denial);
   if (source.more?.some((answers) => answers(request, response))) return;
   if (!isReading) return send(response, 405, "only GET is allowed here");

@@ -1,3 +1,5 @@
+import { once } from "node:events";
+import { get as httpGet, type IncomingMessage } from "node:http";
 import type { NodeStanding } from "@chronik/broker";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { AdminServer } from "./admin-server.ts";
@@ -86,6 +88,20 @@ it("answers at once where many wait, so that health can be asked for", async () 
   expect(info).toHaveBeenCalledTimes(1);
   progress.standing = CALM;
   expect((await Promise.all(answers)).map(([status]) => status).sort()).toEqual([...Array(8).fill(200), 503]);
+});
+
+it.runIf(process.platform === "linux")("lets another host wait although one host has taken every slot", async () => {
+  progress.standing = { ...CALM, needing: 2 };
+  const path = "/can-stop?wait=3600";
+  const statuses: unknown[] = [];
+  const flood = Array.from({ length: 9 }, async () => statuses.push((await get(path))[0]));
+  await Promise.race(flood);
+  const other = once(httpGet({ host: "127.0.0.1", port: server.port, path, localAddress: "127.0.0.2" }), "response");
+  await vi.waitFor(() => expect(statuses).toEqual([503, 503]), { timeout: 10_000 });
+  progress.standing = CALM;
+  const [response] = (await other) as [IncomingMessage];
+  expect(response.resume().statusCode).toBe(200);
+  await Promise.all(flood);
 });
 
 it("says no when the time is over", async () => {

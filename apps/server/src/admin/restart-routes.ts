@@ -1,5 +1,6 @@
 import type { ServerResponse } from "node:http";
 import type { Logger } from "@chronik/broker";
+import { EvictionQueue } from "@chronik/transport-tcp";
 import { nodeTimers } from "../adapters/node-timers.ts";
 import type { StartupProgress } from "../node/startup-progress.ts";
 import { type MoreRoutes, send } from "./admin-server.ts";
@@ -70,7 +71,7 @@ function canStop({ progress }: RestartSource): Answer {
 /** Those who want to know when the node can be stopped. */
 class StopQuestions {
   readonly #source: RestartSource;
-  readonly #waiting = new Set<ServerResponse>();
+  readonly #waiting = new EvictionQueue<ServerResponse>();
   #saidMs = Number.NEGATIVE_INFINITY;
 
   constructor(source: RestartSource) {
@@ -83,15 +84,23 @@ class StopQuestions {
       return send(response, 400, `wait must be a number of seconds, ${WAIT_S_MAX} at most`);
     }
     const now = canStop(this.#source);
-    if (now.isYes || wait === "0" || this.#waiting.size >= WAITING_MAX) return answer(response, now);
+    if (now.isYes || wait === "0") return answer(response, now);
+    const address = response.req.socket.remoteAddress ?? "";
+    if (this.#waiting.size >= WAITING_MAX) {
+      // One host must not be able to keep the orchestrator from waiting.
+      if (this.#waiting.countFrom(address) + 1 >= this.#waiting.countMax) return answer(response, now);
+      const displaced = this.#waiting.next!;
+      this.#waiting.delete(displaced);
+      if (!displaced.writableEnded) answer(displaced, now);
+    }
     this.#say(now.words);
-    this.#waiting.add(response);
+    this.#waiting.add(response, address);
     response.once("close", () => this.#waiting.delete(response));
     this.#look(response, performance.now() + Number(wait) * 1000);
   }
 
   #look(response: ServerResponse, deadlineMs: number): void {
-    if (response.destroyed) return;
+    if (response.destroyed || response.writableEnded) return;
     const now = canStop(this.#source);
     if (now.isYes || performance.now() >= deadlineMs) return answer(response, now);
     nodeTimers.set(POLL_MS, () => this.#look(response, deadlineMs));

@@ -12,7 +12,7 @@ export async function startAdmin(
   options: {
     readonly config: NodeConfig;
     readonly logger: Logger;
-    readonly source: Omit<AdminSource, "token" | "tls"> & Pick<RestartSource, "progress">;
+    readonly source: Omit<AdminSource, "token" | "tls" | "logger"> & Pick<RestartSource, "progress">;
   },
 ): Promise<AdminServer | undefined> {
   const { config, logger, source } = options;
@@ -24,7 +24,7 @@ export async function startAdmin(
     (opened) => opened?.close(),
   );
   const open = [restartRoutes({ ...source, logger }), ...(source.open ?? [])];
-  const guarded = { ...source, open, token: access.adminToken, tls: tls && (() => tls.rules.context) };
+  const guarded = { ...source, open, logger, token: access.adminToken, tls: tls && (() => tls.rules.context) };
   return lifetime.start(
     () => AdminServer.open(adminListener, guarded),
     (admin) => admin.close(),

@@ -30,6 +30,8 @@ it.each([
   [["chronik.admin.token.file=none"], "chronik.admin.token.file: cannot read "],
   [[`chronik.admin.token=${SECRET}`, "chronik.admin.token.file=none"], "chronik.admin.token is set, too"],
   [[`chronik.admin.token=${SECRET} ${SECRET}`], "chronik.admin.token: must have no spaces"],
+  [[`chronik.console.token=${SECRET}`], "chronik.console.token: requires chronik.admin.token"],
+  [[`chronik.console.token=${SECRET}`, `chronik.admin.token=${SECRET}`], "with a different value"],
 ])("%j is refused", (overrides, words) => {
   expect(() => load(...overrides)).toThrow(words);
 });

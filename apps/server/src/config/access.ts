@@ -14,6 +14,8 @@ export interface Access {
   /** Nodes without them, or without certificates, can connect, too. */
   readonly plaintextPeers: boolean;
   readonly adminToken: string | null;
+  /** Opens only the console. Null unless there is also an admin token. */
+  readonly consoleToken: string | null;
   /** Null: the admin port speaks plain HTTP. */
   readonly adminSecurity: ListenerSecurity | null;
 }
@@ -21,7 +23,7 @@ export interface Access {
 /** As in `listener.name.admin.ssl.…`. */
 export const ADMIN_LISTENER = "ADMIN";
 
-type SecretName = "chronik.cluster.secret" | "chronik.admin.token";
+type SecretName = "chronik.cluster.secret" | "chronik.admin.token" | "chronik.console.token";
 
 interface Context {
   readonly parser: SettingsParser;
@@ -36,15 +38,27 @@ const LENGTH_MIN = 16;
 export function resolveAccess(values: NodeConfigValues, context: Context): Access {
   const { parser, listeners } = context;
   const clusterSecrets = secretsOf("chronik.cluster.secret", values, context);
-  const [adminToken = null, ...others] = secretsOf("chronik.admin.token", values, context);
-  if (others.length > 0) parser.problem("chronik.admin.token", "must have no spaces");
+  const adminToken = readToken("chronik.admin.token", values, context);
+  const consoleToken = readToken("chronik.console.token", values, context);
+  if (consoleToken !== null && (adminToken === null || adminToken === consoleToken)) {
+    parser.problem(
+      values["chronik.console.token"] === null ? "chronik.console.token.file" : "chronik.console.token",
+      "requires chronik.admin.token with a different value; otherwise console users can read /metrics and /status",
+    );
+  }
   const hasCertificates = listeners?.raftSecurity.protocol === "SSL";
   const plaintextPeers = values["chronik.cluster.plaintext"];
   if (plaintextPeers && !hasCertificates && clusterSecrets.length === 0) {
     parser.warning("chronik.cluster.plaintext", "has no effect: nodes do not encrypt without chronik.cluster.secret");
   }
   const adminSecurity = values["chronik.admin.ssl"] ? listenerSecurity(ADMIN_LISTENER, "SSL", context.settings) : null;
-  return { clusterSecrets, plaintextPeers, adminToken, adminSecurity };
+  return { clusterSecrets, plaintextPeers, adminToken, consoleToken, adminSecurity };
+}
+
+function readToken(name: SecretName, values: NodeConfigValues, context: Context): string | null {
+  const [token = null, ...others] = secretsOf(name, values, context);
+  if (others.length > 0) context.parser.problem(name, "must have no spaces");
+  return token;
 }
 
 /** What is given, or what is in the file; nothing where that is wrong. */

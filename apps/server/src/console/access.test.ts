@@ -1,12 +1,17 @@
+import { once } from "node:events";
 import { request } from "node:http";
 import { type AddressInfo, createServer } from "node:net";
-import { createAcls, createTopics } from "@chronik/kafka-protocol";
+import type { Timeline } from "@chronik/console/timeline";
+import { createAcls, createTopics, joinGroup, syncGroup } from "@chronik/kafka-protocol";
 import { afterEach, expect, test, vi } from "vitest";
-import type { MoreRoutes } from "../admin/admin-server.ts";
+import { nodeClock } from "../adapters/node-clock.ts";
+import type { Cluster } from "../cli/client/cluster.ts";
 import { scram } from "../cli/client/sign-in/scram.ts";
 import { issue } from "../security/tls/testing/certificates.ts";
+import { EventMemory } from "../timeline/event-memory.ts";
 import { SESSIONS_MAX } from "./access/sessions.ts";
 import { VISITS_MAX } from "./console.ts";
+import type { Answer } from "./testing/browser.ts";
 import { TestConsole, type TestConsoleOptions } from "./testing/running-console.ts";
 
 const TOKEN = "the-token-of-this-test";
@@ -23,6 +28,16 @@ const SECURE = {
 };
 const ADMIN = { mechanism: "SCRAM-SHA-256", username: "admin", password: "admin-secret" } as const;
 const BOB = { mechanism: "SCRAM-SHA-256", username: "bob", password: "bob-secret" } as const;
+
+const events = new EventMemory(nodeClock);
+events.add({ kind: "fencing", node: 2, message: "node fenced" });
+for (const topicPartition of ["open-0", "open-1-0"]) {
+  events.add({ kind: "isr", node: 2, message: "ISR shrunk", fields: () => ({ topicPartition }) });
+}
+const timeline = {
+  between: (...range: Parameters<EventMemory["between"]>) => ({ events: events.between(...range) }) as never,
+};
+const textsOf = ({ body }: Answer) => (body as Timeline).events.map(({ text }) => text);
 
 let node: TestConsole | undefined;
 afterEach(async () => {
@@ -78,13 +93,9 @@ test("the page of somebody else gets nothing, and changes nothing", async () => 
 });
 
 test("where the admin port has a token, the page asks for it once", async () => {
-  const more: MoreRoutes = ({ url }, response) => {
-    if (url === "/api/more") response.end("more");
-    return url === "/api/more";
-  };
-  const browser = (await start({ configs: { "chronik.admin.token": TOKEN }, more: [more] })).browser();
+  const browser = (await start({ configs: { "chronik.admin.token": TOKEN }, timeline })).browser();
   expect((await browser.get("/")).body).toContain("this installation has no console");
-  for (const path of ["/api/session", "/api/overview", "/api/nothing", "/api/more"]) {
+  for (const path of ["/api/session", "/api/overview", "/api/nothing", "/api/timeline"]) {
     expect(await browser.get(path)).toMatchObject({ status: 401, body: { needsToken: true } });
   }
   expect(await browser.send("POST", "/api/topics/x/records", {})).toMatchObject({ status: 401 });
@@ -100,7 +111,7 @@ test("where the admin port has a token, the page asks for it once", async () => 
     body: { principal: "User:ANONYMOUS" },
   });
   expect((await browser.get("/api/overview")).status).toBe(200);
-  expect(await browser.get("/api/more")).toEqual({ status: 200, body: "more" });
+  expect(textsOf(await browser.get("/api/timeline"))).toHaveLength(3);
   // The rest of the port wants the token as ever.
   expect((await browser.get("/status")).status).toBe(401);
   expect((await browser.get("/readyz")).status).toBe(200);
@@ -160,6 +171,69 @@ test("a viewer who signs in may do what the user may", async () => {
   expect(await browser.send("DELETE", "/api/session")).toMatchObject({ status: 200, body: { principal: null } });
   expect((await browser.get("/api/topics")).status).toBe(401);
   expect((await running.browser().get("/api/topics", { cookie: signedIn })).status).toBe(401);
+});
+
+test("a restricted user with the console token cannot read the name of a hidden topic", async () => {
+  const consoleToken = "the-console-token-of-this-test";
+  const configs = { ...SECURE, "chronik.admin.token": TOKEN, "chronik.console.token": consoleToken };
+  const running = await start({ configs, timeline });
+  const client = running.client({ signIn: scram(ADMIN) });
+  const hidden = "open-1";
+  const topics = ["open", hidden].map((name) => ({ name, numPartitions: 1, replicationFactor: 1 }));
+  await client.ask("any", createTopics, { topics, timeoutMs: 30_000 });
+  const acl = { resourceName: "open", resourcePatternType: 3, host: "*", permissionType: 3, operation: 3 };
+  const creations = [2, 3].map((resourceType) => ({ ...acl, resourceType, principal: "User:bob" }));
+  await client.ask("any", createAcls, { creations });
+  await joinWithAssignment(client, "open", hidden);
+
+  const browser = running.browser();
+  expect((await browser.send("POST", "/api/token", { token: consoleToken })).status).toBe(200);
+  expect(await browser.get("/api/timeline")).toMatchObject({ status: 401, body: { signIn: true } });
+  await browser.send("POST", "/api/session", BOB);
+  expect(textsOf(await browser.get("/api/timeline"))).toEqual(["node fenced", "ISR shrunk: open-0"]);
+  expect((await browser.get("/api/topic-names")).body).toEqual(["open"]);
+  expect((await browser.get("/api/groups/open")).body.members).toMatchObject([{ assignment: [] }]);
+  const bearer = { authorization: `Bearer ${consoleToken}` };
+  for (const path of ["/metrics", "/status"]) expect((await browser.get(path, bearer)).status).toBe(401);
+  expect((await running.browser().get("/api/timeline", bearer)).status).toBe(401);
+
+  await browser.send("POST", "/api/session", ADMIN);
+  expect(textsOf(await browser.get("/api/timeline"))).toHaveLength(3);
+  expect((await browser.get("/api/groups/open")).body.members).toMatchObject([{ assignment: [{ topic: hidden }] }]);
+  expect(textsOf(await running.browser().get("/api/timeline", { authorization: `Bearer ${TOKEN}` }))).toHaveLength(3);
+});
+
+/** Creates a classic consumer group whose only member is assigned partition 0 of a topic. */
+async function joinWithAssignment(client: Cluster, groupId: string, topic: string): Promise<void> {
+  // Version 0, one topic; then one partition with index 0, and no user data.
+  const topics = Buffer.from([0, 0, 0, 0, 0, 1, 0, topic.length, ...Buffer.from(topic)]);
+  const metadata = Buffer.concat([topics, Buffer.from([0, 0, 0, 0])]);
+  const assignment = Buffer.concat([topics, Buffer.from([0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 0])]);
+  const timeouts = { sessionTimeoutMs: 60_000, rebalanceTimeoutMs: 60_000 };
+  const protocols = [{ name: "range", metadata }];
+  const join = { groupId, memberId: "", protocolType: "consumer", protocols, ...timeouts };
+  const coordinator = await client.coordinatorOf(groupId);
+  const { memberId, generationId } = await vi.waitFor(
+    async () => {
+      const joined = await client.ask(coordinator, joinGroup, join, { versionMax: 3 });
+      expect(joined.errorCode).toBe(0);
+      return joined;
+    },
+    { timeout: 30_000 },
+  );
+  const sync = { groupId, memberId, generationId, assignments: [{ memberId, assignment }] };
+  expect((await client.ask(coordinator, syncGroup, sync, { versionMax: 3 })).errorCode).toBe(0);
+}
+
+test("incomplete token requests do not keep viewers out", async () => {
+  const running = await start({ configs: { "chronik.admin.token": TOKEN } });
+  const headers = { "content-length": "100", expect: "100-continue" };
+  const stalled = Array.from({ length: VISITS_MAX }, () =>
+    request(`${running.url}/api/token`, { method: "POST", headers }).on("error", () => {}),
+  );
+  await Promise.all(stalled.map((each) => once(each, "continue")));
+  expect((await running.browser().send("POST", "/api/token", { token: TOKEN })).status).toBe(200);
+  for (const each of stalled) each.destroy();
 });
 
 test("only so many browsers can sign in, and the next one hears why it cannot", async () => {

@@ -27,6 +27,10 @@ export class ConsoleNode {
   readonly clusterId: string;
   readonly logger: Logger;
   readonly adminToken: string | null;
+  /** Opens the console, and nothing else on the admin port. */
+  readonly consoleToken: string | null;
+  /** Whether ACLs can hide topics from a viewer. */
+  readonly hasAuthorizer: boolean;
   /** Whether the admin port speaks HTTPS. */
   readonly isEncrypted: boolean;
   /** How the console gets in; a sentence for the viewer where it cannot. */
@@ -42,6 +46,8 @@ export class ConsoleNode {
     this.clusterId = clusterId;
     this.logger = logger;
     this.adminToken = config.access.adminToken;
+    this.consoleToken = config.access.consoleToken;
+    this.hasAuthorizer = config.broker.acls !== undefined;
     this.isEncrypted = config.access.adminSecurity !== null;
     this.door = chooseDoor(config.clientListeners);
     this.#authorities = new Authorities({ stores: storesOf(config, this.door), nowMs });

@@ -53,7 +53,10 @@ export class SessionRoutes {
     const given = TOKEN.safeParse(await jsonOf(request));
     if (!given.success) return refuse(response, 400, { error: 'The body must be JSON: {"token": "…"}.' });
     const headers = { authorization: `Bearer ${given.data.token}` };
-    if (denialOf({ headers, socket: request.socket }, this.#parts.node.adminToken) !== null) {
+    const { adminToken, consoleToken } = this.#parts.node;
+    const matches = (token: string | null) =>
+      token !== null && denialOf({ headers, socket: request.socket }, token) === null;
+    if (!matches(consoleToken) && !matches(adminToken)) {
       return refuse(response, 401, { error: "This is not the token of this node's admin port.", needsToken: true });
     }
     this.#begin({ ...visit, session: { ...session, hasToken: true } });

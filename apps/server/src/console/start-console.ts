@@ -7,14 +7,14 @@ import { ConsoleNode, type ConsoleNodeOptions } from "./console-node.ts";
 /** What the node's admin port serves to browsers; nothing where it has none. */
 export async function startConsole(
   lifetime: Lifetime,
-  options: Omit<ConsoleNodeOptions, "nowMs"> & Pick<ConsoleOptions, "more">,
+  options: Omit<ConsoleNodeOptions, "nowMs"> & Pick<ConsoleOptions, "timeline">,
 ): Promise<readonly MoreRoutes[]> {
   if (options.config.adminListener === null) return [];
   const served = await lifetime.start(
     () => {
       const node = new ConsoleNode({ ...options, nowMs: nodeClock.monotonicMs });
       // The build puts the page beside the bundle.
-      return new Console({ node, files: new URL("./console/", import.meta.url), more: options.more ?? [] });
+      return new Console({ node, files: new URL("./console/", import.meta.url), timeline: options.timeline });
     },
     (console) => console.close(),
   );

@@ -215,16 +215,17 @@ export class ChronikNode {
     const { config: given, moreRoutes } = this.#options;
     await this.#observers.start(this.#running, { config: given, progress: this.#progress });
     const more = [...this.#observers.routes, ...(moreRoutes === undefined ? [] : [moreRoutes])];
-    const { rates } = this.#observers;
+    const { rates, timeline } = this.#observers;
     const parts = {
       progress: this.#progress,
       broker: () => this.#broker,
       listeners: () => this.#listeners,
       rates,
-      more,
+      timeline,
     };
     const open = await startConsole(this.#running, { ...parts, config: given, clusterId: folder.clusterId, logger });
-    const source = { progress: this.#progress, status: () => this.#status(), more, open };
+    const connectionsMax = this.#files.adminConnections;
+    const source = { progress: this.#progress, status: () => this.#status(), more, open, connectionsMax };
     this.#admin = await startAdmin(this.#running, { config: given, logger, source });
     const config = given.raftIsPrivate && this.#hasOthers(folder) ? openToOthers(given) : given;
     const raftPort = await this.#running.start(

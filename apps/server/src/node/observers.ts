@@ -5,7 +5,6 @@ import { metricsRoute } from "../telemetry/metrics-route.ts";
 import { type NodeParts, NodeTelemetry } from "../telemetry/node-telemetry.ts";
 import { NO_RATES, type Rates } from "../timeline/counter-memory.ts";
 import { type NodeTimeline, type NodeTimelineOptions, startTimeline } from "../timeline/node-timeline.ts";
-import { timelineRoute } from "../timeline/timeline-route.ts";
 import type { Lifetime } from "./lifetime.ts";
 
 /** Who watches a node while it works: monitoring, and the timeline where somebody could ask for it. */
@@ -33,8 +32,12 @@ export class Observers {
 
   /** What they answer on the admin port. */
   get routes(): readonly MoreRoutes[] {
-    const metrics = metricsRoute(() => this.telemetry.sources());
-    return this.#timeline === undefined ? [metrics] : [metrics, timelineRoute(this.#timeline)];
+    return [metricsRoute(() => this.telemetry.sources())];
+  }
+
+  /** Served by the console, which knows who may see which events. Undefined if the node has no admin port. */
+  get timeline(): NodeTimeline | undefined {
+    return this.#timeline;
   }
 
   /** By which the broker tells them. */

@@ -4,6 +4,11 @@ import type { Logger } from "@chronik/broker";
 const OWN_FILES = 128;
 /** Of a small limit, the part that these get. */
 const OWN_SHARE = 0.45;
+/** Connections of the admin port. They are part of {@link OWN_FILES}. */
+export const ADMIN_CONNECTIONS_MIN = 64;
+/** Added if the limit is high: the more connections fit, the longer a probe survives a flood from its own address. */
+const ADMIN_CONNECTIONS_EXTRA = 960;
+const HIGH_LIMIT = 16_384;
 const PARTITION_FILES_MAX = 10_000;
 const PARTITION_FILES_MIN = 8;
 /** Of the rest, the part that partitions get at least. */
@@ -17,14 +22,19 @@ export interface OpenFiles {
   readonly limit: number | null;
   readonly partitionFiles: number;
   readonly connections: number;
+  readonly adminConnections: number;
 }
 
 export function shareOpenFiles(limit: number | null, connectionsMax: number): OpenFiles {
-  if (limit === null) return { limit, partitionFiles: PARTITION_FILES_MAX, connections: Number.POSITIVE_INFINITY };
-  const rest = limit - Math.min(OWN_FILES, Math.floor(limit * OWN_SHARE));
+  const extra = limit === null || limit >= HIGH_LIMIT ? ADMIN_CONNECTIONS_EXTRA : 0;
+  const adminConnections = ADMIN_CONNECTIONS_MIN + extra;
+  if (limit === null) {
+    return { limit, partitionFiles: PARTITION_FILES_MAX, connections: Number.POSITIVE_INFINITY, adminConnections };
+  }
+  const rest = limit - extra - Math.min(OWN_FILES, Math.floor(limit * OWN_SHARE));
   const wanted = Math.max(PARTITION_FILES_MIN, Math.floor(rest * PARTITION_SHARE), rest - connectionsMax);
   const partitionFiles = Math.min(PARTITION_FILES_MAX, wanted);
-  return { limit, partitionFiles, connections: Math.max(1, rest - partitionFiles) };
+  return { limit, partitionFiles, connections: Math.max(1, rest - partitionFiles), adminConnections };
 }
 
 /** What there is to open. */
@@ -47,7 +57,9 @@ export function sayLowLimit(files: OpenFiles, needed: FilesNeeded, logger: Pick<
   if (clients > connections) effects.push(`no more than ${connections} clients can be connected`);
   if (limit === null || effects.length === 0) return;
   const share = Math.max(partitions / PARTITION_SHARE, clients / (1 - PARTITION_SHARE));
-  const enough = Math.ceil((OWN_FILES + share) / 1000) * 1000;
+  const roundUp = (count: number) => Math.ceil(count / 1000) * 1000;
+  const base = OWN_FILES + share;
+  const enough = roundUp(roundUp(base) < HIGH_LIMIT ? base : base + ADMIN_CONNECTIONS_EXTRA);
   logger.warn(`this process may open too few files: ${effects.join("; ")}. Set ulimit -n to ${enough} or more`, {
     limit,
   });

@@ -20,6 +20,8 @@ export interface NodeEvent extends Omit<ClusterEvent, "kind" | "message" | "fiel
 type Kept = { -readonly [Name in keyof ToldEvent]: ToldEvent[Name] } & {
   /** It stands for events that were only counted, and its text is their message. */
   counted?: number;
+  /** The topic that its text names. */
+  topic?: string | undefined;
 };
 
 interface Burst {
@@ -49,14 +51,22 @@ export class EventMemory {
       burst.rest.endMs = nowMs;
       return;
     }
-    const text = eventText(message, fields?.());
+    const values = fields?.();
+    const text = eventText(message, values);
+    const topic = topicOf(values);
     const lasted = lastedMs === undefined ? {} : { atMs: nowMs - Math.round(lastedMs), endMs: nowMs };
-    this.#keep({ atMs: nowMs, node, kind, text, ...(phase !== undefined && { phase }), ...lasted });
+    this.#keep({ atMs: nowMs, node, kind, text, topic, ...(phase !== undefined && { phase }), ...lasted });
   }
 
-  /** What happened, or went on, from one time until before another, ascending. */
-  between(fromMs: number, toMs: number): TimelineEvent[] {
-    const all = [...this.#kinds.values()].flat().map(({ counted, ...event }): ToldEvent => {
+  /**
+   * Returns the events that overlap a time range, oldest first.
+   *
+   * @param visibleTopics If given, events that name any other topic are left out.
+   */
+  between(fromMs: number, toMs: number, visibleTopics?: ReadonlySet<string>): TimelineEvent[] {
+    const isVisible = ({ topic }: Kept) => topic === undefined || (visibleTopics?.has(topic) ?? true);
+    const visible = [...this.#kinds.values()].flat().filter(isVisible);
+    const all = visible.map(({ counted, topic: _topic, ...event }): ToldEvent => {
       return counted === undefined ? event : { ...event, text: `${event.text}: and ${counted} more` };
     });
     all.sort((one, other) => one.atMs - other.atMs);
@@ -85,4 +95,10 @@ export class EventMemory {
     if (events.length >= EVENTS_PER_KIND_MAX * 1.25) events.splice(0, events.length - EVENTS_PER_KIND_MAX);
     return event;
   }
+}
+
+/** Events name a topic as the log does, in the field `topic` or `topicPartition`. */
+function topicOf({ topic, topicPartition }: LogFields = {}): string | undefined {
+  if (topic !== undefined) return String(topic);
+  return topicPartition === undefined ? undefined : String(topicPartition).replace(/-\d+$/, "");
 }

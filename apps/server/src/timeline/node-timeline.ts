@@ -86,11 +86,13 @@ export class NodeTimeline {
   /**
    * From one time until before another; the newest events where there are more than {@link EVENTS_MAX}. `fromMs` says from when on everything is there: who
    * wants to know what was before that asks for what is before that.
+   *
+   * @param visibleTopics If given, events that name any other topic are left out.
    */
-  between(fromMs: number, toMs: number): Timeline {
+  between(fromMs: number, toMs: number, visibleTopics?: ReadonlySet<string>): Timeline {
     const { config, broker } = this.#options;
     const { nodeId } = config;
-    const all = this.#events.between(fromMs, toMs);
+    const all = this.#events.between(fromMs, toMs, visibleTopics);
     const excess = all.length - EVENTS_MAX;
     // All of a millisecond, or nothing of it.
     const cutMs = excess > 0 ? all[excess - 1]!.atMs + 1 : Number.NEGATIVE_INFINITY;

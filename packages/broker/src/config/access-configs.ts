@@ -20,6 +20,13 @@ export const ACCESS_CONFIGS = {
     default: null,
     doc: "The file with chronik.admin.token, in place of it.",
   }),
+  "chronik.console.token": passwordConfig({
+    doc: "Token that opens the console but not /metrics, /status or the test controls: at least 16 characters. Give it to console users instead of chronik.admin.token, which must also be set.",
+  }),
+  "chronik.console.token.file": stringConfig({
+    default: null,
+    doc: "File that contains chronik.console.token, as an alternative to setting it directly.",
+  }),
   "chronik.admin.ssl": booleanConfig({
     default: false,
     doc: "Whether the admin listener speaks HTTPS, with the certificate of ssl.keystore.* or listener.name.admin.ssl.keystore.*.",

@@ -31,6 +31,7 @@ export async function readGroup({ cluster, query }: Question, [groupId]: readonl
   const { isThere, coordinator, type, state, members, committed } = await findGroup(cluster, groupId!);
   if (!isThere) throw unknown;
   const ends = await endsOf(cluster, committed);
+  const hidden = await findHiddenTopics(cluster, members);
   const owners = ownersOf(members);
   const offsets = committed
     .map(({ topic, partition, offset }) => {
@@ -51,9 +52,11 @@ export async function readGroup({ cluster, query }: Question, [groupId]: readonl
       memberId: member,
       clientId: client,
       host,
-      assignment: [...groupBy(partitions, ({ topic }) => topic)].map(([topic, own]) => {
-        return { topic, partitions: own.map(({ partition }) => partition).sort((a, b) => a - b) };
-      }),
+      assignment: [...groupBy(partitions, ({ topic }) => topic)]
+        .filter(([topic]) => !hidden.has(topic))
+        .map(([topic, own]) => {
+          return { topic, partitions: own.map(({ partition }) => partition).sort((a, b) => a - b) };
+        }),
     })),
     offsets: cut(offsets, page).map(({ offset, end, lag, ...each }) => {
       return { ...each, committed: String(offset), end: end?.toString() ?? null, lag: lag?.toString() ?? null };
@@ -65,6 +68,16 @@ export async function readGroup({ cluster, query }: Question, [groupId]: readonl
 async function hasNoOffsetsTopic(cluster: Cluster): Promise<boolean> {
   const { topics } = await cluster.describe([OFFSETS_TOPIC]);
   return topics[0]?.errorCode === errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
+}
+
+/** Returns the assigned topics that the viewer may not describe. DescribeGroups does not filter assignments. */
+async function findHiddenTopics(cluster: Cluster, members: readonly GroupMemberDescription[]): Promise<Set<string>> {
+  const hidden = new Set(members.flatMap(({ partitions }) => partitions.map(({ topic }) => topic)));
+  if (hidden.size === 0) return hidden;
+  for (const { name, errorCode } of (await cluster.describe([...hidden])).topics) {
+    if (errorCode !== errorCodes.TOPIC_AUTHORIZATION_FAILED) hidden.delete(name!);
+  }
+  return hidden;
 }
 
 function ownersOf(members: readonly GroupMemberDescription[]): ReadonlyMap<string, string> {

@@ -9,6 +9,7 @@ import { followTopic } from "./records/follow.ts";
 import { readRecords } from "./records/records.ts";
 import { signInAsViewer } from "./sign-in.ts";
 import { readTopic } from "./topic-details.ts";
+import { listTopicNames } from "./topic-names.ts";
 import { listTopics } from "./topics.ts";
 
 /** @param names What stands in the places of `*` in the path. */
@@ -24,6 +25,7 @@ interface Route {
 const ROUTES: readonly Route[] = [
   route("POST session", signInAsViewer),
   route("GET overview", readOverview),
+  route("GET topic-names", listTopicNames),
   route("GET topics", listTopics),
   route("GET topics/*", readTopic),
   route("GET topics/*/records", readRecords),

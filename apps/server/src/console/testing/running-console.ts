@@ -15,7 +15,7 @@ export interface TestConsoleOptions {
   readonly configs?: Readonly<Record<string, string>>;
   /** What the first listener for clients shows, where it encrypts. */
   readonly certificate?: string;
-  readonly more?: ConsoleOptions["more"];
+  readonly timeline?: ConsoleOptions["timeline"];
 }
 
 /** A node in this process, and a console of it on an admin port of its own. */
@@ -38,7 +38,7 @@ export class TestConsole {
     this.#stops = stops;
   }
 
-  static async start({ configs = {}, certificate, more }: TestConsoleOptions = {}): Promise<TestConsole> {
+  static async start({ configs = {}, certificate, timeline }: TestConsoleOptions = {}): Promise<TestConsole> {
     const folder = mkdtempSync(join(tmpdir(), "console-"));
     const settings = {
       "log.dirs": folder,
@@ -62,7 +62,7 @@ export class TestConsole {
       },
     });
     const ports = (await node.start())!;
-    const served = await serveConsole({ config, ports: ports.listeners, broker: () => broker, certificate, more });
+    const served = await serveConsole({ config, ports: ports.listeners, broker: () => broker, certificate, timeline });
     const port = Object.values(ports.listeners)[0]!;
     return new TestConsole({ url: served.url, port, stats: broker!.stats }, [
       () => served.close(),

@@ -18,7 +18,7 @@ export interface ServedConsoleOptions {
   readonly broker: ConsoleNodeOptions["broker"];
   /** What listeners for clients show, where they encrypt. */
   readonly certificate?: string | undefined;
-  readonly more?: ConsoleOptions["more"] | undefined;
+  readonly timeline?: ConsoleOptions["timeline"];
 }
 
 export interface ServedConsole {
@@ -28,7 +28,7 @@ export interface ServedConsole {
 
 /** A console on an admin port of its own, without a page. Its thread is this one: what is built has another. */
 export async function serveConsole(options: ServedConsoleOptions): Promise<ServedConsole> {
-  const { config, ports, broker, certificate, more = [] } = options;
+  const { config, ports, broker, certificate, timeline } = options;
   const progress = { isReady: true, words: "ready" };
   const node = new ConsoleNode({
     config,
@@ -40,7 +40,7 @@ export async function serveConsole(options: ServedConsoleOptions): Promise<Serve
     listeners: () => ({ ports: new Map(Object.entries(ports)), certificateOf: () => certificate ?? null }),
     nowMs: nodeClock.monotonicMs,
   });
-  const served = new Console({ node, files: pathToFileURL("/no-page/"), startThread: threadHere, more });
+  const served = new Console({ node, files: pathToFileURL("/no-page/"), startThread: threadHere, timeline });
   const open = [(...visit: Parameters<Console["answers"]>) => served.answers(...visit)];
   const source = { progress, status: () => ({}), open, token: config.access.adminToken };
   const admin = await AdminServer.open({ host: "127.0.0.1", port: 0 }, source);

@@ -45,9 +45,9 @@ export function SignInForm({ session, signIn }: { session: Session; signIn: (who
 /** Where the admin port has a token, everything waits for it. */
 export function TokenForm({ give }: { give: (token: string) => Promise<void> }) {
   return (
-    <EntryForm title="Admin token" button="Continue" submit={(form) => give(text(form, "token").trim())}>
+    <EntryForm title="Access token" button="Continue" submit={(form) => give(text(form, "token").trim())}>
       <p>
-        This node shows its console to whoever has its admin token. It stands in the node's configuration as{" "}
+        Enter the token that the operator of this node gave you: <code>chronik.console.token</code> or{" "}
         <code>chronik.admin.token</code>.
       </p>
       <label>
