@@ -67,11 +67,11 @@ export class AdminServer {
     const connections = new AdminConnections(connectionsMax, (address) =>
       log?.warn(`admin connection closed: more than ${connectionsMax} connections are open`, { address }),
     );
-    const answer = oneAtATime((request, response) => {
+    const listener = oneAtATime((request, response) => {
       connections.onRequest(request, response);
       respond(request, response, source);
     });
-    const server = serverOf(source, answer);
+    const server = serverOf(source, listener);
     server.on("connection", (socket) => connections.add(socket));
     try {
       await new Promise<void>((resolve, reject) => {
@@ -115,11 +115,11 @@ function oneAtATime(listener: RequestListener): RequestListener {
   };
 }
 
-function serverOf({ tls }: AdminSource, answer: RequestListener): Server {
+function serverOf({ tls }: AdminSource, listener: RequestListener): Server {
   const options = { requestTimeout: REQUEST_TIMEOUT_MS, connectionsCheckingInterval: TIMEOUT_CHECK_INTERVAL_MS };
-  if (tls === undefined) return createServer(options, answer);
+  if (tls === undefined) return createServer(options, listener);
   let context = tls();
-  const server = createSecureServer({ ...options, ...context, handshakeTimeout: HANDSHAKE_TIMEOUT_MS }, answer);
+  const server = createSecureServer({ ...options, ...context, handshakeTimeout: HANDSHAKE_TIMEOUT_MS }, listener);
   // Before Node.js begins with the connection itself.
   server.prependListener("connection", () => {
     if (context !== tls()) server.setSecureContext(tls());
