@@ -82,7 +82,10 @@ export class AdoptedMetadata {
     if (refusal !== null) return { refusal };
     const { topics } = this.#image;
     const made = topics.get(topicId)!;
-    const partitions = made.partitions.map((each) => ({ ...each, leaderEpoch: leaderEpochs[each.partition]! }));
+    const partitions = made.partitions.map((each) => {
+      const leaderEpoch = leaderEpochs[each.partition]!;
+      return { ...each, leaderEpoch, partitionEpoch: leaderEpoch };
+    });
     this.#image = { ...this.#image, topics: topics.with(topicId, { ...made, partitions }) };
     return { dropped };
   }

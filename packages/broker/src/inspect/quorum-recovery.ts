@@ -2,9 +2,13 @@
  * What is done to the log of a stopped node when a majority of the voters is gone for good: it becomes the only voter, with all that it has
  * (`unsafelyRecoverQuorum`, ADR 9). Beside that, the log gets the wish that those who lost their votes are to be voters again, whatever data
  * folder they come back with.
+ *
+ * The log is replaced by a snapshot whose counters lie beyond anything the lost voters may have committed
+ * (`advance-counters.ts`). A snapshot needs no new command, so this works at every feature level.
  */
 import {
   type Entry,
+  encodeConfiguration,
   inspectSurvivor,
   type LogMirror,
   type NodeId,
@@ -22,6 +26,8 @@ import { LEVELS } from "../metadata/feature-level.ts";
 import type { MetadataImage } from "../metadata/image.ts";
 import { encodeProposal } from "../metadata/proposal-codec.ts";
 import { raftIdOf } from "../metadata/raft-id.ts";
+import { encodeSnapshot } from "../metadata/snapshot-codec.ts";
+import { advanceCounters } from "./advance-counters.ts";
 import { storedImages, storedRaftLog } from "./stored-metadata.ts";
 
 /** The data folder of a node that is stopped. */
@@ -77,14 +83,21 @@ export function recoverQuorum(
   const image = lastImage(stored);
   const result = recover(stored, image, nodeId);
   if (!result.ok) throw new Error(`this log cannot be recovered from: ${result.reason}`);
-  const { write, report } = result;
+  const { report } = result;
+  const { term } = report;
+  const advanced = advanceCounters(image, report.configurationIndex);
+  const index = advanced.appliedIndex;
+  const others = { votersOutgoing: [], learners: [], learnersNext: [], witnesses: [], autoLeave: false };
+  const configuration = encodeConfiguration({ voters: [raftIdOf(nodeId)], ...others });
+  // No applied request has to be remembered: after the index gap, every earlier proposal has expired.
+  const snapshot = { index, term, configuration, data: encodeSnapshot({ image: advanced, appliedRequests: [] }) };
   const seats = seatsOf(image, report).map((command, at): Entry => {
     const requestId = { proposer: nodeId, incarnation, sequence: at + 1 };
-    const data = encodeProposal({ requestId, basisIndex: image.appliedIndex, command });
-    return { index: report.configurationIndex + 1 + at, term: report.term, kind: "command", data };
+    const data = encodeProposal({ requestId, basisIndex: index, command });
+    return { index: index + 1 + at, term, kind: "command", data };
   });
   const log = openRaftLog({ disk, folder: `${dataFolder}/raft`, defer, timers, onFailure: () => {} });
-  log.append({ ...write, entries: [...write.entries, ...seats] }, (error) => {
+  log.append({ compaction: { snapshot }, entries: seats, hardState: { term, vote: 0, commit: index } }, (error) => {
     if (error === null) return log.close(done);
     log.abandon();
     done(error);

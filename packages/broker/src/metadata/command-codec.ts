@@ -93,7 +93,7 @@ export function writeCommand(command: MetadataCommand): Wire {
     case "setDiskFull":
       return { setDiskFull: { ...writeNodeEpoch(command), diskFull: command.diskFull } };
     case "allocateProducerIds":
-      return { allocateProducerIds: { count: uint32(command.count, "count") } };
+      return { allocateProducerIds: writeAllocateProducerIds(command) };
     case "seatNode":
       return { seatNode: writeSeat(command) };
     case "unregisterNode":
@@ -110,6 +110,8 @@ export function levelOf(command: MetadataCommand): number {
   switch (command.kind) {
     case "setFeatureLevel":
       return command.level;
+    case "allocateProducerIds":
+      return command.minProducerId === undefined ? LEVELS.first : LEVELS.safeRecovery;
     case "alterNodeConfigs":
       return LEVELS.nodeConfigs;
     case "alterAccess":
@@ -338,8 +340,21 @@ function readChangeIsr(message: chronik.metadata.v1.ChangeIsr.$Properties): IsrW
   };
 }
 
+function writeAllocateProducerIds(command: AllocateProducerIds): chronik.metadata.v1.AllocateProducerIds.$Properties {
+  const { count, minProducerId } = command;
+  return {
+    count: uint32(count, "count"),
+    ...(minProducerId !== undefined && { minProducerId: uint64(minProducerId, "minimum producer id") }),
+  };
+}
+
 function readAllocateProducerIds(message: chronik.metadata.v1.AllocateProducerIds.$Properties): AllocateProducerIds {
-  return { kind: "allocateProducerIds", count: message.count ?? 0 };
+  const minProducerId = message.minProducerId ?? null;
+  return {
+    kind: "allocateProducerIds",
+    count: message.count ?? 0,
+    ...(minProducerId !== null && { minProducerId: readInteger(minProducerId) }),
+  };
 }
 
 function readSetFeatureLevel(message: chronik.metadata.v1.SetFeatureLevel.$Properties): SetFeatureLevel {

@@ -278,6 +278,8 @@ export interface Reassignment {
 export interface AllocateProducerIds {
   readonly kind: "allocateProducerIds";
   readonly count: number;
+  /** The block starts at this id or later (`producer-id-floor.ts`). Requires the feature level `safeRecovery`. */
+  readonly minProducerId?: number;
 }
 
 /**

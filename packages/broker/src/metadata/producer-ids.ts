@@ -1,5 +1,10 @@
 import { errorCodes } from "@chronik/kafka-protocol";
-import type { CommandResult, MetadataCommand } from "./command.ts";
+import type { Random } from "../ports.ts";
+import { PRODUCER_ID_BLOCK_MAX } from "./apply/allocate-producer-ids.ts";
+import type { AllocateProducerIds, CommandResult, MetadataCommand } from "./command.ts";
+import { LEVELS } from "./feature-level.ts";
+import type { MetadataImage } from "./image.ts";
+import { producerIdFloor } from "./producer-id-floor.ts";
 
 /** Ids that are taken from the metadata log at once. */
 const BLOCK_SIZE = 1000;
@@ -13,21 +18,29 @@ type Propose = (
   done: (result: CommandResult) => void,
 ) => void;
 
+export interface ProducerIdsOptions {
+  readonly propose: Propose;
+  readonly image: () => Pick<MetadataImage, "featureLevel" | "nextProducerId">;
+  /** `isTrusted` is false while the other nodes do not confirm the time. */
+  readonly clock: { nowMs(): number; readonly isTrusted: boolean };
+  readonly random: Pick<Random, "below">;
+}
+
 /**
  * Hands out producer ids, each once in the life of the cluster (KIP-730).
  *
  * Invariant: an id is handed out only from a block that the metadata log gave to this process life. What is left of a block
- * when the process ends is never used.
+ * when the process ends is never used. Blocks stay unique when the metadata is rolled back: see `producer-id-floor.ts`.
  */
 export class ProducerIds {
-  readonly #propose: Propose;
+  readonly #options: ProducerIdsOptions;
   readonly #waiting: ((error: number, producerId: number) => void)[] = [];
   #next = 0;
   #end = 0;
   #allocating = false;
 
-  constructor(propose: Propose) {
-    this.#propose = propose;
+  constructor(options: ProducerIdsOptions) {
+    this.#options = options;
   }
 
   /** `done(0, id)`, or a Kafka error code and −1. */
@@ -41,17 +54,28 @@ export class ProducerIds {
     while (this.#waiting.length > 0 && this.#next < this.#end) this.#waiting.shift()!(errorCodes.NONE, this.#next++);
     if (this.#waiting.length === 0 || this.#allocating) return;
     this.#allocating = true;
-    this.#propose(
-      { kind: "allocateProducerIds", count: BLOCK_SIZE },
-      { timeoutMs: ALLOCATION_TIMEOUT_MS },
-      (result) => {
-        this.#allocating = false;
-        if (result.error !== errorCodes.NONE || result.firstProducerId === undefined) return this.#fail();
-        this.#next = result.firstProducerId;
-        this.#end = this.#next + BLOCK_SIZE;
-        this.#serve();
-      },
-    );
+    const command = this.#nextAllocation();
+    this.#options.propose(command, { timeoutMs: ALLOCATION_TIMEOUT_MS }, (result) => {
+      this.#allocating = false;
+      if (result.error !== errorCodes.NONE || result.firstProducerId === undefined) return this.#fail();
+      this.#end = result.firstProducerId + command.count;
+      this.#next = this.#end - BLOCK_SIZE;
+      this.#serve();
+    });
+  }
+
+  #nextAllocation(): AllocateProducerIds {
+    const { image, clock, random } = this.#options;
+    const { featureLevel, nextProducerId } = image();
+    const isFirstBlock = this.#end === 0;
+    if (featureLevel < LEVELS.safeRecovery) {
+      // Older nodes cannot read a lower bound. Using only the end of a block of random size makes reuse unlikely.
+      const skipped = isFirstBlock ? random.below(PRODUCER_ID_BLOCK_MAX - BLOCK_SIZE) : 0;
+      return { kind: "allocateProducerIds", count: skipped + BLOCK_SIZE };
+    }
+    const nowMs = clock.isTrusted ? clock.nowMs() : null;
+    const minProducerId = producerIdFloor({ nowMs, nextProducerId, isFirstBlock }, random);
+    return { kind: "allocateProducerIds", count: BLOCK_SIZE, minProducerId };
   }
 
   /** Retriable for every client: the metadata log has no leader just now. */

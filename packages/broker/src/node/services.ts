@@ -1,5 +1,6 @@
 import type { Quorum } from "../cluster/quorum/quorum.ts";
 import type { RaftGroup } from "../cluster/raft/raft-group.ts";
+import type { JudgedClock } from "../cluster/time/cluster-clock.ts";
 import type { Services } from "../handlers/services.ts";
 import { countMachines } from "../metadata/apply/machines.ts";
 import { LEVELS } from "../metadata/feature-level.ts";
@@ -13,7 +14,7 @@ import type { ReplicaManager } from "../partition/replica-manager.ts";
 
 /** What the handlers of this node work with. */
 export function makeServices(
-  { ports, options, stats }: Pick<Services, "ports" | "options" | "stats">,
+  { ports, options, stats }: Pick<Services, "ports" | "options" | "stats"> & { ports: { clock: JudgedClock } },
   parts: { config: LiveConfig; metadata: MetadataLog; loop: RaftGroup; replicas: ReplicaManager; quorum: Quorum },
 ): Services {
   const { config, metadata, loop, replicas, quorum } = parts;
@@ -26,7 +27,7 @@ export function makeServices(
     stats,
     quorum,
     metadataRules: METADATA_RULES,
-    producerIds: new ProducerIds(propose),
+    producerIds: new ProducerIds({ propose, image: () => metadata.image, clock: ports.clock, random: ports.random }),
     topics: new TopicCreator({
       random: ports.random,
       propose,

@@ -54,6 +54,11 @@ export class ClusterClient {
     return this.#options.id;
   }
 
+  /** Reports the producer id of a successful InitProducerId response. */
+  receivedProducerId(producerId: number, transactionalId: string | null): void {
+    this.#options.onProducerId?.(producerId, transactionalId);
+  }
+
   /** Called whenever metadata has come. */
   onMetadata(listener: () => void): void {
     this.#listeners.push(listener);

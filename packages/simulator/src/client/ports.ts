@@ -43,6 +43,8 @@ export interface ClientOptions {
   readonly reconnectBackoffMsMax?: number;
   /** Metadata is asked for again after so long, whatever happens. Default 10,000. */
   readonly metadataMaxAgeMs?: number;
+  /** Called with the producer id of every successful InitProducerId response. */
+  readonly onProducerId?: (producerId: number, transactionalId: string | null) => void;
 }
 
 /** A client of any kind, as its runner drives it. */

@@ -56,6 +56,7 @@ export class ProducerIdentities {
       done: (answer) => {
         this.#asking = false;
         if (answer.kind === "answered" && answer.body.errorCode === errorCodes.NONE) {
+          this.#cluster.receivedProducerId(answer.body.producerId, null);
           this.#current = { producerId: answer.body.producerId, producerEpoch: answer.body.producerEpoch };
           this.#onIdentity();
         } else {

@@ -2,6 +2,7 @@ import { BoundInvariants, type Bounds } from "./bounds.ts";
 import { DeletionInvariants } from "./deletion-invariants.ts";
 import { MetadataInvariants } from "./metadata-invariants.ts";
 import { type ObservedDisk, type ObservedImage, type ObservedNode, UNSEEN_DISK } from "./observed.ts";
+import { ProducerIdInvariants } from "./producer-id-invariants.ts";
 import { RaftInvariants } from "./raft-invariants.ts";
 import { ReplicaGlance } from "./replica-glance.ts";
 import { ReplicaInvariants } from "./replica-invariants.ts";
@@ -10,6 +11,7 @@ import { ReplicaInvariants } from "./replica-invariants.ts";
 export class Invariants {
   readonly replicas: ReplicaInvariants;
   readonly deletions = new DeletionInvariants((log) => this.replicas.shadowOf(log));
+  readonly producerIds = new ProducerIdInvariants();
   readonly #raft = new RaftInvariants();
   readonly #metadata = new MetadataInvariants();
   readonly #bounds: BoundInvariants;

@@ -3,6 +3,26 @@ import type { PlantedBug } from "./planted-bug.ts";
 /** What it takes to meet these does not happen in a simulated minute, or only harms who does not repeat himself: a test has to fail. */
 export const TESTED_BUGS: readonly PlantedBug[] = [
   {
+    name: "producer ids depend only on the stored counter",
+    package: "broker",
+    find: "Math.max(image.nextProducerId, minProducerId);",
+    replace: "Math.max(image.nextProducerId, 0 * minProducerId);",
+    test: {
+      file: "packages/simulator/src/scenario/rollback.sim.test.ts",
+      name: "no producer id is issued twice after all nodes are restored from a backup",
+    },
+  },
+  {
+    name: "a quorum recovery reuses the epochs of the lost voters",
+    package: "broker",
+    find: "leaderEpoch: partition.leaderEpoch + LEADER_EPOCH_GAP,",
+    replace: "leaderEpoch: partition.leaderEpoch,",
+    test: {
+      file: "packages/simulator/src/scenario/rollback.sim.test.ts",
+      name: "no producer id or epoch is reused after the quorum is recovered from a stale node",
+    },
+  },
+  {
     name: "a topic that acknowledges early no more is trusted after a crash, though not all of it was on disk",
     package: "broker",
     find: "  rememberEarlyAcks(image, configs, topic.configs);",

@@ -23,6 +23,9 @@ export function planFromJson(text: string): Plan {
     if (!Array.isArray(items)) throw new Error(`the plan has no list "${key}"`);
     if (items.some((item) => typeof item?.kind !== "string")) throw new Error(`not all of "${key}" have a "kind"`);
   }
+  if (![undefined, "restoreAll", "recoverStale"].includes(plan.rollback)) {
+    throw new Error(`"rollback" must be "restoreAll" or "recoverStale", not ${JSON.stringify(plan.rollback)}`);
+  }
   requireKeys(plan.knobs, generate(1).knobs, "knobs");
   return plan as Plan;
 }

@@ -15,7 +15,15 @@ export interface Plan {
   readonly safetyMs: number;
   /** How long the cluster may then take to be whole again. */
   readonly healMs: number;
+  /** A final phase that rolls the metadata back (`rollback.ts`). Only written plans have one. */
+  readonly rollback?: Rollback;
 }
+
+/**
+ * `restoreAll` restores every node from a backup. `recoverStale` recovers the quorum from a node that missed the latest
+ * metadata changes.
+ */
+export type Rollback = "restoreAll" | "recoverStale";
 
 /** How the cluster is built. */
 export interface Knobs {

@@ -7,6 +7,7 @@ import type { FaultKind } from "./fault-plan.ts";
 import { recoverFrom } from "./operator.ts";
 import type { RunStats } from "./outcome.ts";
 import type { Plan } from "./plan.ts";
+import { rollBack } from "./rollback.ts";
 import { SimWorld } from "./sim-world.ts";
 import { WatchedHistory } from "./watched-history.ts";
 import { groupName, TOPIC, Workload } from "./workload.ts";
@@ -72,6 +73,14 @@ export class Run {
     if (this.#waitsForOperator()) this.#recoverQuorum();
     this.#heal();
     this.#check();
+    const { rollback } = this.#plan;
+    if (rollback === undefined) return;
+    rollBack(rollback, {
+      world: this.world,
+      view: this.#view,
+      workload: this.#workload,
+      until: (rule, missing) => this.#until(rule, missing),
+    });
   }
 
   #start(): void {

@@ -56,6 +56,7 @@ export class SimWorld {
   readonly #removed = new Set<number>();
   /** By node, the last that was looked at. */
   readonly #images = new Map<number, MetadataImage>();
+  #observesNodes = true;
 
   constructor({ seed, knobs }: Plan, options: { trace: boolean; report?: boolean }) {
     const { queue } = this;
@@ -92,7 +93,13 @@ export class SimWorld {
     });
   }
 
+  /** Stops checking the invariants of the nodes' state, which assume that committed history is never discarded. */
+  stopObservingNodes(): void {
+    this.#observesNodes = false;
+  }
+
   #observe(node: number): void {
+    if (!this.#observesNodes) return;
     const observed = this.cluster.inspect(node);
     if (observed === null) return;
     const { clock } = this.cluster.machine(node);

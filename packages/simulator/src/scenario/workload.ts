@@ -107,7 +107,7 @@ export class Workload {
 
   /** What a client on a host of its own is made with. */
   clientOptions(id: string): ClientOptions {
-    const { network, queue, streams, cluster } = this.#world;
+    const { network, queue, streams, cluster, invariants } = this.#world;
     const host = `client-${id}`;
     this.#hosts.push(host);
     return {
@@ -117,6 +117,7 @@ export class Workload {
       sockets: network.sockets(host, UNGUARDED),
       history: this.#history,
       bootstrap: cluster.bootstrap,
+      onProducerId: (producerId, transactionalId) => invariants.producerIds.issued(producerId, id, transactionalId),
     };
   }
 

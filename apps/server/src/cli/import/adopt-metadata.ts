@@ -3,6 +3,7 @@ import {
   type AdoptingNode,
   type DroppedConfig,
   isTopicConfigName,
+  LEADER_EPOCH_GAP,
   TOPIC_CONFIGS,
 } from "@chronik/broker";
 import { groupBy } from "../client/group-by.ts";
@@ -54,7 +55,8 @@ function adoptTopics({ topics, metadata: kafka }: KafkaSource, metadata: Adopted
     const configs = INTERNAL_TOPICS.includes(name)
       ? new Map<string, string>()
       : (kafka?.configsOf("topic", name) ?? new Map());
-    const leaderEpochs = topic.partitions.map(({ leaderEpoch }) => leaderEpoch);
+    // Clients and transaction markers may know later epochs than these directories do.
+    const leaderEpochs = topic.partitions.map(({ leaderEpoch }) => leaderEpoch + LEADER_EPOCH_GAP);
     const made = metadata.addTopic({ topicId, name, leaderEpochs, replicationFactor, configs });
     if ("refusal" in made) {
       throw new ImportRefused(

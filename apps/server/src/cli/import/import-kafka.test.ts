@@ -141,6 +141,20 @@ describe("what Kafka had", () => {
   });
 });
 
+it("accepts writes when Kafka's log has a later leader epoch than its checkpoint and metadata", async () => {
+  rmSync(join(kafka.path, "__cluster_metadata-0"), { recursive: true });
+  const records = [{ timestamp: Date.now(), key: null, value: Buffer.from("old") }];
+  writeFileSync(logOf("empty-0"), encodeBatch({ baseOffset: 0, partitionLeaderEpoch: 50, records }));
+  await run();
+  const node = await startNode({ dataFolder: data });
+  try {
+    await node.produce("empty", ["new"]);
+    expect((await node.records("empty")).map(({ value }) => value)).toEqual(["old", "new"]);
+  } finally {
+    await node.close();
+  }
+});
+
 describe("several folders", () => {
   it("give each partition the replica that goes furthest", async () => {
     const other = kafka.beside("other");

@@ -1,5 +1,6 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { describe, expect, it } from "vitest";
+import { LEVELS } from "../feature-level.ts";
 import { EMPTY_IMAGE } from "../image.ts";
 import { TestCluster } from "../testing/cluster.ts";
 import { PRODUCER_ID_BLOCK_MAX } from "./allocate-producer-ids.ts";
@@ -11,6 +12,14 @@ describe("allocateProducerIds", () => {
     const second = cluster.apply({ kind: "allocateProducerIds", count: 1 });
     expect([first.firstProducerId, second.firstProducerId]).toEqual([0, 1000]);
     expect(cluster.image.nextProducerId).toBe(1001);
+  });
+
+  it("starts a block at the requested minimum, but never below the counter", () => {
+    const cluster = new TestCluster();
+    cluster.image = { ...EMPTY_IMAGE, featureLevel: LEVELS.safeRecovery };
+    const allocate = (minProducerId: number) =>
+      cluster.apply({ kind: "allocateProducerIds", count: 1000, minProducerId }).firstProducerId;
+    expect([allocate(2 ** 50), allocate(5)]).toEqual([2 ** 50, 2 ** 50 + 1000]);
   });
 
   it.each([0, -1, 1.5, PRODUCER_ID_BLOCK_MAX + 1])("refuses a block of %d", (count) => {

@@ -6,13 +6,13 @@ import { type Outcome, refuse, SUCCESS } from "./outcome.ts";
 /** The most producer ids in one block; what a node has not used when it stops is lost. */
 export const PRODUCER_ID_BLOCK_MAX = 1_000_000;
 
-/** Gives out the block `[next, next + count)`, never again. */
+/** Allocates `count` unused ids, starting at the counter or at `minProducerId`, whichever is higher. */
 export function applyAllocateProducerIds(image: MetadataImage, command: AllocateProducerIds): Outcome {
-  const { count } = command;
+  const { count, minProducerId = 0 } = command;
   if (!Number.isSafeInteger(count) || count <= 0 || count > PRODUCER_ID_BLOCK_MAX) {
     return refuse(image, errorCodes.INVALID_REQUEST, `a block has 1 to ${PRODUCER_ID_BLOCK_MAX} ids, not ${count}`);
   }
-  const firstProducerId = image.nextProducerId;
+  const firstProducerId = Math.max(image.nextProducerId, minProducerId);
   const nextProducerId = firstProducerId + count;
   if (!Number.isSafeInteger(nextProducerId)) {
     return refuse(image, errorCodes.INVALID_REQUEST, "there are no producer ids left");

@@ -2121,6 +2121,9 @@ export namespace chronik {
                 /** AllocateProducerIds count. */
                 count: number;
 
+                /** AllocateProducerIds minProducerId. */
+                minProducerId?: (number|null);
+
                 /**
                  * Encodes the specified AllocateProducerIds message. Does not implicitly {@link chronik.metadata.v1.AllocateProducerIds.verify|verify} messages.
                  * @param message AllocateProducerIds message or plain object to encode
@@ -2147,6 +2150,9 @@ export namespace chronik {
 
                     /** AllocateProducerIds count */
                     count?: (number|null);
+
+                    /** AllocateProducerIds minProducerId */
+                    minProducerId?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

@@ -3280,6 +3280,15 @@ export const chronik = $root.chronik = (() => {
                 };
 
                 AllocateProducerIds.prototype.count = 0;
+                AllocateProducerIds.prototype.minProducerId = null;
+
+                let $oneOfFields;
+
+                // Virtual OneOf for proto3 optional field
+                $Object.defineProperty(AllocateProducerIds.prototype, "_minProducerId", {
+                    get: $util.oneOfGetter($oneOfFields = ["minProducerId"]),
+                    set: $util.oneOfSetter($oneOfFields)
+                });
 
                 AllocateProducerIds.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -3290,6 +3299,8 @@ export const chronik = $root.chronik = (() => {
                         throw $Error("max depth exceeded");
                     if (message.count != null && $Object.hasOwnProperty.call(message, "count") && message.count !== 0)
                         writer.uint32(8).uint32(message.count);
+                    if (message.minProducerId != null && $Object.hasOwnProperty.call(message, "minProducerId"))
+                        writer.uint32(16).uint64(message.minProducerId);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -3330,6 +3341,13 @@ export const chronik = $root.chronik = (() => {
                                     message.count = value;
                                 else
                                     delete message.count;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                message.minProducerId = reader.uint64();
+                                message._minProducerId = "minProducerId";
                                 continue;
                             }
                         }

@@ -154,7 +154,10 @@ const commands: readonly fc.Arbitrary<MetadataCommand>[] = [
     directoryId: name,
     role: fc.constantFrom("voter" as const, "learner" as const),
   }),
-  fc.record({ kind: fc.constant("allocateProducerIds" as const), count: uint32 }),
+  fc.record(
+    { kind: fc.constant("allocateProducerIds" as const), count: uint32, minProducerId: uint64 },
+    { requiredKeys: ["kind", "count"] },
+  ),
   fc.constant({ kind: "setFeatureLevel" as const, level: FEATURE_LEVEL }),
   fc.record(reassignments),
   fc.record({ ...reassignments, grows: fc.constant(true as const) }),

@@ -56,6 +56,7 @@ export class CoordinatorRequests {
         ...(version >= 3 && expected !== null && expected),
       }),
       read: ({ errorCode, producerId, producerEpoch }) => {
+        if (errorCode === errorCodes.NONE) this.#cluster.receivedProducerId(producerId, this.#transactionalId);
         return { ...simple(errorCode), identity: { producerId, producerEpoch } };
       },
     });

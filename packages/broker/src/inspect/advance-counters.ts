@@ -1,0 +1,31 @@
+/**
+ * Moves the counters of a metadata image past every value that a lost part of its history may have used (ADR 42).
+ * Clients, partition logs and transaction markers remember those values, and reject or misread lower or reused ones.
+ */
+import { mapPartitions } from "../metadata/apply/election.ts";
+import type { MetadataImage } from "../metadata/image.ts";
+
+/**
+ * Number of leader epochs that a recovery or an import skips. Epochs are 32-bit integers, which leaves room for 20,000
+ * such gaps. A coordinator epoch is the leader epoch of a partition of an internal topic, so it is covered too.
+ */
+export const LEADER_EPOCH_GAP = 100_000;
+/** Number of metadata log indexes to skip. A broker epoch is the index of the broker's registration. */
+const INDEX_GAP = 1_000_000;
+/** Protects clusters below the feature level `safeRecovery`, whose producer ids do not follow the clock. */
+const PRODUCER_ID_GAP = 2 ** 32;
+
+/** Returns the image with advanced counters. `lastIndex` is the index of the last entry in the metadata log. */
+export function advanceCounters(image: MetadataImage, lastIndex: number): MetadataImage {
+  return {
+    ...image,
+    appliedIndex: lastIndex + INDEX_GAP,
+    nextProducerId: image.nextProducerId + PRODUCER_ID_GAP,
+    topics: mapPartitions(image, (partition) => ({
+      ...partition,
+      leaderEpoch: partition.leaderEpoch + LEADER_EPOCH_GAP,
+      // Every log entry can change a partition once.
+      partitionEpoch: partition.partitionEpoch + INDEX_GAP,
+    })),
+  };
+}
