@@ -15,6 +15,9 @@ export class Trash {
   readonly #timers: Timers;
   readonly #log: EventLog;
   readonly #folders = new Fifo<string>();
+  /** One timer for each empty directory, so that later deletions do not postpone earlier ones. */
+  readonly #delays = new Set<TimerHandle>();
+  /** Empty directories whose delay has expired. */
   readonly #empty = new Fifo<string>();
   /** Null while there is nothing to do. */
   #next: TimerHandle | null = null;
@@ -45,37 +48,45 @@ export class Trash {
 
   /** Removes a folder later. */
   add(folder: string): void {
-    this.#next?.cancel();
     this.#folders.push(folder);
-    this.#plan(0);
+    this.#plan();
   }
 
   /** Stops; what is left is removed after the next start. */
   close(): void {
     this.#next?.cancel();
     this.#next = null;
+    for (const delay of this.#delays) delay.cancel();
+    this.#delays.clear();
   }
 
-  #plan(delayMs: number): void {
-    this.#next = this.#timers.set(delayMs, () => this.#step());
+  #plan(): void {
+    if (this.#folders.length + this.#empty.length > 0) this.#next ??= this.#timers.set(0, () => this.#step());
   }
 
+  /** Serves both queues on each turn, so that neither starves the other. */
   #step(): void {
     this.#next = null;
+    const empty = this.#empty.shift();
+    if (empty !== undefined) this.#removing(empty, () => this.#disk.remove(empty));
     const folder = this.#folders.peek();
     if (folder !== undefined) {
       this.#removing(folder, () => {
         const name = this.#disk.list(folder)[0];
-        if (name === undefined) this.#empty.push(this.#folders.shift()!);
+        if (name === undefined) this.#removeAfterDelay(this.#folders.shift()!);
         else this.#disk.remove(`${folder}/${name}`);
       });
-      this.#plan(this.#folders.length > 0 ? 0 : EMPTY_FOLDER_DELAY_MS);
-      return;
     }
-    const empty = this.#empty.shift();
-    if (empty === undefined) return;
-    this.#removing(empty, () => this.#disk.remove(empty));
-    this.#plan(0);
+    this.#plan();
+  }
+
+  #removeAfterDelay(folder: string): void {
+    const delay = this.#timers.set(EMPTY_FOLDER_DELAY_MS, () => {
+      this.#delays.delete(delay);
+      this.#empty.push(folder);
+      this.#plan();
+    });
+    this.#delays.add(delay);
   }
 
   #removing(folder: string, work: () => void): void {

@@ -273,7 +273,8 @@ describe("errors of the disk", () => {
     fixture.settle();
     fixture.scheduler.clear();
     fixture.disk.restart(3);
-    for (const path of ["topic-0", "journal"]) {
+    // Batches that do not fit in their segments wait in memory instead.
+    for (const path of code === "ENOSPC" ? ["journal"] : ["topic-0", "journal"]) {
       const lift = fixture.disk.plant({ on: code === "ENOSPC" ? "write" : "open", path, code });
       expect(() => fixture.open()).toThrow(
         expect.objectContaining({ code: "diskFull", retriable: true, message: expect.stringContaining(text) }),

@@ -158,6 +158,15 @@ describe("partitions", () => {
     expect(fixture.outcomes.errorOf("again")).toBeNull();
   });
 
+  test("directories are removed while further partitions keep being deleted", () => {
+    const fixture = new WalFixture();
+    for (let partition = 0; partition < 30; partition++) {
+      fixture.wal.deletePartition(fixture.create(partition));
+      fixture.scheduler.advance(1000);
+    }
+    expect(fixture.disk.list(WAL_FOLDER).filter((name) => name.endsWith("-delete")).length).toBeLessThanOrEqual(5);
+  });
+
   test("a new one of the same name starts empty, whenever the old one goes", () => {
     const fixture = new WalFixture();
     fixture.append(fixture.create(), { records: 5 });

@@ -106,8 +106,8 @@ export class Wal {
    *
    * @throws DamageError `journalDamaged` or `checkpointDamaged`: nothing was changed. Damage in a single log puts only that log
    *   into quarantine.
-   * @throws WalError `diskFull` where there is no room for what has to be written: the journal's first file, or segments that
-   *   the journal holds. Nothing is lost; the same call succeeds once there is room. All files are closed then.
+   * @throws WalError `diskFull` if there is no space for a journal file, or for a copy that a damaged log needs. Batches
+   *   that do not fit in their segments wait in memory instead. Nothing is lost; the same call succeeds once there is room. All files are closed then.
    */
   static open(init: WalInit): Wal {
     try {
@@ -182,6 +182,8 @@ export class Wal {
     });
     this.#tidy();
     pool.syncsNow = false;
+    // Logs with batches that recovery had no space for report the full disk, and are retried from now on.
+    for (const { log } of recovered.records) if (log.hasBacklog) log.retry();
     if (recovered.replayed) this.#startCheckpoint();
     this.#planCheckpoint();
   }

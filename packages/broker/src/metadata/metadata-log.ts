@@ -123,6 +123,7 @@ export class MetadataLog implements StateMachine, Metadata {
 
   /** Called by the Raft message loop. Throws {@link MetadataError} where these bytes are no snapshot. */
   restore(data: Uint8Array): void {
+    SIMULATION: globalThis.chronikSometimes?.("a node restores a snapshot of the metadata log");
     const { image, appliedRequests } = decodeSnapshot(data);
     this.#applied = image;
     this.#window = new RequestWindow(appliedRequests);

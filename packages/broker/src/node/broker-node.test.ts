@@ -407,17 +407,16 @@ describe("a disk that fails", () => {
     expect([read[0], read.at(-1)]).toEqual(["before", "after"]);
   });
 
-  it("does not start while it has no room for what the journal holds, says what to do, and loses nothing", () => {
+  it("starts without space for what the journal holds, loses nothing, and resumes when there is space", () => {
     client.produceAcked("t", ["before"]);
     sim.cutPower();
     const lift = sim.disk.plant({ on: "write", path: "/t-0/", code: "ENOSPC" });
-    expect(() => sim.start()).toThrow(
-      expect.objectContaining({ code: "diskFull", message: expect.stringMatching(/make room and start again/) }),
-    );
-    expect(sim.disk.openFiles).toBe(0);
-    lift();
     sim.start();
-    expect(new SimClient(sim).consume("t")).toEqual(["before"]);
+    client = new SimClient(sim);
+    expect(client.produce("t", ["rejected"])?.errorCode).toBe(errorCodes.KAFKA_STORAGE_ERROR);
+    lift();
+    sim.eventually(() => client.produce("t", ["after"])?.errorCode === errorCodes.NONE);
+    expect(client.consume("t")).toEqual(["before", "after"]);
   });
 
   it("ends the node where the journal cannot be synced: nothing is acknowledged from then on", () => {

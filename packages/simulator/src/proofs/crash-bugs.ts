@@ -92,8 +92,8 @@ export const CRASH_BUGS: readonly PlantedBug[] = [
   {
     name: "recovery cuts segments before copies of what only they have are on disk",
     package: "wal",
-    find: "      file.datasyncNow();\n      file.close();\n    }\n  }\n\n  #partOf",
-    replace: "      file.close();\n    }\n  }\n\n  #partOf",
+    find: "        file.datasyncNow();\n      } finally {\n        file.close();\n      }\n    }\n  }\n\n  #partOf",
+    replace: "      } finally {\n        file.close();\n      }\n    }\n  }\n\n  #partOf",
   },
   {
     name: "recovery relies on copies whose names are not on disk",
@@ -142,7 +142,7 @@ export const CRASH_BUGS: readonly PlantedBug[] = [
   {
     name: "a truncation does not survive a restart",
     package: "wal",
-    find: "    store.truncateTo(offset);",
+    find: "    this.store?.truncateTo(offset);",
     replace: "",
   },
   {
@@ -154,8 +154,8 @@ export const CRASH_BUGS: readonly PlantedBug[] = [
   {
     name: "recovery applies a frame twice",
     package: "wal",
-    find: "    store.append(frames, [payload]);",
-    replace: "    store.append(frames, [payload]);\n    store.append(frames, [payload]);",
+    find: "    target.append(frames, payload);",
+    replace: "    target.append(frames, payload);\n    target.append(frames, payload);",
   },
   {
     name: "recovery repeats what came before a reset",

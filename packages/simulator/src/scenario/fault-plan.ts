@@ -180,7 +180,12 @@ export type Accident =
       readonly how: "missing" | "empty" | "half" | "old";
     } & Outage)
   /** A suspended follower's replica of a compacted topic is reassigned away, and back after `awayMs`. */
-  | { readonly kind: "movedWhilePaused"; readonly awayMs: number }
+  | {
+      readonly kind: "movedWhilePaused";
+      readonly awayMs: number;
+      /** Metadata entries written first. More than 256 fill Raft's in-flight window, so later ones are not queued. */
+      readonly priorChanges: number;
+    }
   /** The disk of who leads the partition is full for so long, while the other replicas are in order: somebody has to serve it. */
   | ({ readonly kind: "fullLeader"; readonly partition: number; readonly fullMs: number } & FullDisk);
 

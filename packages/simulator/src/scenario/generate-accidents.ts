@@ -24,7 +24,7 @@ export const ACCIDENT_MAKERS: Makers<Accident["kind"]> = {
     how: random.pick(["missing", "missing", "empty", "half", "old"]),
     ...outage(random, aim),
   }),
-  movedWhilePaused: (random) => ({ kind: "movedWhilePaused", awayMs: between(random, 2000, 6000) }),
+  movedWhilePaused: (random) => ({ kind: "movedWhilePaused", awayMs: between(random, 2000, 6000), priorChanges: 0 }),
   fullLeader: (_, aim) => ({ kind: "fullLeader", partition: aim.partition(), fullMs: FULL_MS }),
 };
 

@@ -14,6 +14,8 @@ const RETRY_MS = 100;
 const ATTEMPTS_MAX = 20;
 const FENCING_MS_MAX = 10_000;
 
+type Fault = Extract<Accident, { kind: "movedWhilePaused" }>;
+
 interface Surroundings {
   readonly world: SimWorld;
   readonly view: ClusterView;
@@ -26,19 +28,17 @@ interface Surroundings {
  *
  * @returns Null if the run has no such follower.
  */
-export function movedWhilePaused(
-  surroundings: Surroundings,
-  { awayMs }: Extract<Accident, { kind: "movedWhilePaused" }>,
-): Script | null {
+export function movedWhilePaused(surroundings: Surroundings, fault: Fault): Script | null {
   const partition = tablePartition(surroundings.view);
   const node = partition?.replicas.findLast((replica) => replica !== partition.leader);
   if (partition === undefined || node === undefined) return null;
-  return moveAwayAndBack(surroundings, { node, replicas: partition.replicas, awayMs });
+  return moveAwayAndBack(surroundings, { node, replicas: partition.replicas }, fault);
 }
 
 function* moveAwayAndBack(
   { world, view, workload }: Surroundings,
-  { node, replicas, awayMs }: { readonly node: number; readonly replicas: readonly number[]; readonly awayMs: number },
+  { node, replicas }: { readonly node: number; readonly replicas: readonly number[] },
+  { awayMs, priorChanges }: Fault,
 ): Script {
   const { cluster, network } = world;
   const others = cluster.ids.filter((id) => id !== node);
@@ -50,6 +50,7 @@ function* moveAwayAndBack(
   // Its connections end, because entries that wait in socket buffers would show it the removal when it resumes.
   for (const other of others) network.reset(hostOf(node), hostOf(other), { skewMsMax: 0 });
   yield* until(() => view.image?.nodes.get(node)?.fenced === true, FENCING_MS_MAX);
+  for (let count = 0; count < priorChanges; count++) yield* reassign(client, replicas);
   const remaining = replicas.filter((id) => id !== node);
   yield* reassign(client, remaining);
   yield* write(client, null);

@@ -54,6 +54,7 @@ export const KNOWN_MARKS: readonly string[] = [
   "a node has an older copy of its data folder",
   "a node introduces itself to the cluster",
   "a node leaves the ISRs, since its disk is full",
+  "a node restores a snapshot of the metadata log",
   "a node that stops hands over the metadata log",
   "a node with another folder is not heard",
   "a partition is left without a leader",

@@ -319,6 +319,13 @@ export class JournaledLog implements OwnedLog {
     return this.#journal(FRAME_OF_EFFECT.create, [createPayload(this, this.#logStartOffset)], { done, effect });
   }
 
+  /** Queues batches that recovery had no space for, after the creation of the files if there are none. See {@link retry}. */
+  resume(backlog: readonly CheckedBatches[]): void {
+    const offset = backlog[0]?.frames[0]?.baseOffset ?? this.#logEndOffset;
+    if (this.store === null) this.#files.await({ kind: "create", offset, durable: true });
+    for (const batches of backlog) this.#files.append(new WriteEffect(batches));
+  }
+
   delete(done: Done): void {
     this.#files.forget();
     this.#journal(FRAME_OF_EFFECT.delete, [], { done, effect: { kind: "delete", offset: 0, durable: false } });
@@ -338,6 +345,11 @@ export class JournaledLog implements OwnedLog {
   refuse(): void {
     this.replaceable.abort();
     this.#condition.close();
+  }
+
+  /** Whether changes are waiting to be applied to the files. */
+  get hasBacklog(): boolean {
+    return this.#files.hasBacklog;
   }
 
   get awaitsFile(): boolean {

@@ -78,6 +78,10 @@ export class LogFiles implements EffectPerformer {
     return this.#blocked && this.onlyGrows ? this.#effects : null;
   }
 
+  get hasBacklog(): boolean {
+    return !this.#effects.empty;
+  }
+
   /** Whether nothing waits. */
   get settled(): boolean {
     return this.#effects.empty && this.#store?.sweeping === false;
@@ -113,6 +117,7 @@ export class LogFiles implements EffectPerformer {
   /** Something is to be done once it is durable. */
   await(effect: DestructiveEffect): void {
     this.#effects.push(effect);
+    if (effect.kind === "create") this.#readableEndOffset = effect.offset;
     this.#readableEndOffset = Math.min(this.#readableEndOffset, this.#effects.lowestCut);
   }
 

@@ -24,6 +24,10 @@ export interface IndexHome {
   readonly suffix?: string;
 }
 
+export function stateOfEmpty(baseOffset: number): SegmentState {
+  return { baseOffset, endOffset: baseOffset, sizeBytes: 0, maxTimestamp: -1, maxTimestampOffset: -1 };
+}
+
 export function segmentPath({ folder, suffix = "" }: IndexHome, baseOffset: number, kind: SegmentFileKind): string {
   return `${folder}/${segmentFileName(baseOffset, kind)}${suffix}`;
 }

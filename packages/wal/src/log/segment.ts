@@ -6,7 +6,7 @@ import { SEGMENT_FILE_KINDS, type SegmentFileKind } from "./kafka-files.ts";
 import { SegmentAge } from "./segment-age.ts";
 import type { SegmentContext } from "./segment-context.ts";
 import { SegmentIndexes } from "./segment-indexes.ts";
-import { type SegmentHome, type SegmentState, segmentPath } from "./segment-state.ts";
+import { type SegmentHome, type SegmentState, segmentPath, stateOfEmpty } from "./segment-state.ts";
 import type { TimeEntry } from "./time-index.ts";
 import type { LogSettings } from "./types.ts";
 
@@ -441,10 +441,6 @@ export class Segment {
   #path(kind: SegmentFileKind): string {
     return segmentPath(this.#home, this.baseOffset, kind);
   }
-}
-
-function stateOfEmpty(baseOffset: number): SegmentState {
-  return { baseOffset, endOffset: baseOffset, sizeBytes: 0, maxTimestamp: -1, maxTimestampOffset: -1 };
 }
 
 function latestOf({ maxTimestamp: timestamp, maxTimestampOffset: lastOffset }: SegmentState): TimeEntry {

@@ -1,6 +1,6 @@
 import { crc32c } from "@chronik/crc32c";
 import { ByteReader, ByteWriter } from "../bytes.ts";
-import { DamageError } from "../errors.ts";
+import { DamageError, lacksRoom } from "../errors.ts";
 import type { StoredBatches } from "../frames.ts";
 import { segmentFileName } from "../log/kafka-files.ts";
 import type { Disk, DiskFile } from "../ports.ts";
@@ -52,13 +52,25 @@ export class KeptBatches {
     if (disk.exists(path)) this.#read((file) => this.#findParts(file));
   }
 
+  /** Returns the copies that earlier recoveries made. */
+  static existing(at: KeptAt): KeptBatches {
+    return new KeptBatches(at.disk, keptPath(at));
+  }
+
   /** Keeps what the frames name. Durable when this returns. @throws The disk's error, where there is no room say. */
   static keep(at: KeptAt, frames: readonly StoredFrame[]): KeptBatches {
     const { disk, folder } = at;
     const path = keptPath(at);
     const earlier = new KeptBatches(disk, path);
     const isWhole = frames.every((frame) => earlier.read(frame) instanceof Uint8Array);
-    const missing = isWhole ? null : earlier.#copy(at, frames);
+    let missing: StoredFrame | null = null;
+    try {
+      if (!isWhole) missing = earlier.#copy(at, frames);
+    } catch (error) {
+      // An incomplete copy would keep the last free space.
+      if (lacksRoom(error)) disk.remove(`${path}.new`);
+      throw error;
+    }
     if (!isWhole) disk.rename(`${path}.new`, path);
     // Also where nothing is new: a process that was killed may have named it, and not come to sync that.
     for (const each of [`${folder}/${KEPT_FOLDER}`, folder]) disk.syncFolderNow(each);
@@ -71,7 +83,7 @@ export class KeptBatches {
 
   /** Looks for the first frame whose batches a recovery would not find, and says why; null where it would find all. Changes nothing. */
   static check(at: KeptAt, frames: readonly StoredFrame[]): { frame: StoredFrame; damage: DamageError } | null {
-    const kept = new KeptBatches(at.disk, keptPath(at));
+    const kept = KeptBatches.existing(at);
     for (const frame of frames) {
       const bytes = kept.#partOf(at, frame);
       if (bytes instanceof DamageError) return { frame, damage: bytes };
@@ -135,8 +147,11 @@ export class KeptBatches {
       }
       return null;
     } finally {
-      file.datasyncNow();
-      file.close();
+      try {
+        file.datasyncNow();
+      } finally {
+        file.close();
+      }
     }
   }
 

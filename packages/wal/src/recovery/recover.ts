@@ -1,13 +1,13 @@
 import { readCheckpoint } from "../checkpoint/checkpoint.ts";
 import type { LogRecord } from "../checkpoint/checkpointer.ts";
-import { lacksRoom } from "../errors.ts";
+import { lacksRoom, WalError } from "../errors.ts";
 import { Journal } from "../journal/journal.ts";
 import type { JournalInit } from "../journal/journal-init.ts";
 import { JOURNAL_FOLDER } from "../journal/layout.ts";
 import { scanJournal } from "../journal/scan.ts";
 import type { FilePool } from "../log/file-pool.ts";
 import { ignoresCase } from "../log/folder-names.ts";
-import { asideFolderName, logFolderName } from "../log/kafka-files.ts";
+import { asideFolderName, isDeletedFolderName, logFolderName } from "../log/kafka-files.ts";
 import { freeAsideFolder } from "../log/log-folders.ts";
 import type { LogHome, LogOwner } from "../log/log-owner.ts";
 import { moveFolder } from "../move.ts";
@@ -75,11 +75,19 @@ export function recover(init: RecoveryInit): Recovered {
       return recoverLogs(init, first);
     } catch (error) {
       init.pool.closeAll();
-      if (lacksRoom(error) && makesRoom(journal)) continue;
+      const isFull = lacksRoom(error) || (error instanceof WalError && error.code === "diskFull");
+      if (isFull && (emptyTrash(init) || makesRoom(journal))) continue;
       journal.abandon();
       throw error;
     }
   }
+}
+
+/** Removes the directories of deleted logs now, not in the background. Returns false if there are none. */
+function emptyTrash({ disk, folder }: RecoveryInit): boolean {
+  const names = disk.list(folder).filter(isDeletedFolderName);
+  for (const name of names) disk.remove(`${folder}/${name}`);
+  return names.length > 0;
 }
 
 /** Files of the journal that are ready for later take room that the logs need now. */
@@ -103,11 +111,13 @@ function recoverLogs(init: RecoveryInit, first: FirstPass): Recovered {
     logs.set(logPlan.stream, new RecoveringLog(home, logPlan, of));
   }
   removeDeleted(disk, folder, first);
+  const frames = { disk, folder: `${folder}/${JOURNAL_FOLDER}`, from: plan.from, upTo: journal.lastSequence };
+  const adoptions = new Map([...logs].map(([stream, log]) => [stream, log.keepStored()]));
+  if ([...adoptions.values()].some((adoption) => adoption !== null)) {
+    scanJournal(frames, (frame) => adoptions.get(frame.stream)?.see(frame));
+  }
   for (const log of logs.values()) log.prepare();
-  const upTo = journal.lastSequence;
-  scanJournal({ disk, folder: `${folder}/${JOURNAL_FOLDER}`, from: plan.from, upTo }, (frame) =>
-    logs.get(frame.stream)?.apply(frame),
-  );
+  scanJournal(frames, (frame) => logs.get(frame.stream)?.apply(frame));
   for (const [{ stream, identity }, reason] of plan.aside) {
     logs.get(stream)!.settle();
     logs.delete(stream);

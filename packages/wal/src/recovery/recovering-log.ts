@@ -1,4 +1,4 @@
-import { assert, DamageError, isShortage, WalError } from "../errors.ts";
+import { assert, DamageError, isShortage, lacksRoom, WalError } from "../errors.ts";
 import { FRAME_APPEND, FRAME_START, FRAME_STORED, FRAME_TRUNCATE, readOffsetPayload } from "../frames.ts";
 import type { JournalFrame } from "../journal/scan.ts";
 import { splitBatches } from "../log/batches.ts";
@@ -13,9 +13,11 @@ import { Segment } from "../log/segment.ts";
 import { type SegmentState, segmentPath } from "../log/segment-state.ts";
 import { SegmentStore } from "../log/segment-store.ts";
 import type { EventLog } from "../ports.ts";
+import { type AdoptedSegments, SegmentAdoption } from "./adopt-segments.ts";
 import { keepUnknown, strangeFiles } from "./keep-unknown.ts";
 import { KeptBatches, type StoredFrame } from "./kept-batches.ts";
 import { type LogPlan, neededStored } from "./replay-plan.ts";
+import { ReplayTarget } from "./replay-target.ts";
 import type { SurplusPart } from "./unknown-bytes.ts";
 
 /** How much at the end of what a checkpoint vouches for is verified, checksums included, where the journal goes on. */
@@ -39,7 +41,11 @@ export class RecoveringLog {
   readonly #home: LogHome;
   readonly #init: RecoveringLogInit;
   readonly #epochs: LeaderEpochs;
-  #store: SegmentStore | null = null;
+  /** Null before {@link prepare}, and after an error in the log's files. */
+  #target: ReplayTarget | null = null;
+  #applyFrom: number;
+  /** Set if there was no space to copy the batches that only the segments have. */
+  #adoption: { readonly segments: SegmentAdoption; readonly cause: unknown } | null = null;
   #fault: WalError | null = null;
   /** Batches were left out, since a truncation that is still to come removes them. */
   #awaitsTruncation = false;
@@ -52,50 +58,78 @@ export class RecoveringLog {
     this.plan = plan;
     this.#home = home;
     this.#init = init;
+    this.#applyFrom = plan.applyFrom;
     const { entry } = plan;
     this.#epochs = new LeaderEpochs(plan.wipe ? [] : (entry?.epochs ?? []));
     if (entry && plan.stableOffset < entry.logEndOffset) this.#epochs.truncateEnd(plan.stableOffset);
     if (plan.fault) this.#fault = new DamageError("partitionQuarantined", plan.fault.place, plan.fault.reason);
   }
 
+  /**
+   * Copies the batches that the journal only refers to, because their segments are about to be truncated.
+   *
+   * @returns If the copy does not fit on the disk, a reader that must see the log's frames before {@link prepare}.
+   */
+  keepStored(): Pick<SegmentAdoption, "see"> | null {
+    const needed = neededStored(this.plan);
+    if (needed.length === 0) return null;
+    SIMULATION: globalThis.chronikSometimes?.("recovery keeps what only a segment has");
+    const { folder, context } = this.#home;
+    const at = { disk: context.disk, folder: this.#init.folder, logFolder: folder, stream: this.plan.stream };
+    this.#guard(() => {
+      try {
+        this.#kept = KeptBatches.keep(at, needed);
+      } catch (cause) {
+        if (!lacksRoom(cause)) throw cause;
+        this.#adoption = { segments: new SegmentAdoption(this.#home, this.plan, KeptBatches.existing(at)), cause };
+      }
+      if (this.#kept?.missing) this.#keepDamaged(this.#kept.missing);
+    });
+    return this.#adoption?.segments ?? null;
+  }
+
   /** Brings the files to where the replay starts. */
   prepare(): void {
+    if (this.#fault?.code === "partitionOffline") return;
     this.#guard(() => {
       const { wipe, touched, stableOffset, logStartOffset } = this.plan;
       // Segments below a start that moved after the checkpoint may be gone already, the last one of then included.
       const begins = wipe || (touched && stableOffset <= logStartOffset);
-      this.#keepStored();
-      this.#keepUnknown(begins);
-      if (begins) {
-        this.#store = remakeLogFolder(this.#home, this.plan.identity.topicId, stableOffset);
-      } else {
+      if (this.#adoption === null) this.#keepUnknown(begins);
+      if (!begins) {
         assert(this.plan.entry !== null, "a log is in the checkpoint or made after it");
         for (const replacement of this.plan.replacements) {
           SIMULATION: globalThis.chronikSometimes?.("recovery finishes a replacement of segments");
           finishReplacement(this.#home, replacement);
         }
-        this.#store = this.#restore();
-        // They may be of batches that were never durable, or were truncated. Replayed batches take these offsets again.
-        this.#store.snapshots.removeAbove(stableOffset);
       }
+      const checkpointed = { segments: begins ? [] : this.plan.segments, endOffset: stableOffset };
+      const from = this.#adopt(checkpointed.segments) ?? checkpointed;
+      const store = begins && from === checkpointed ? this.#remake() : this.#restore(from);
+      this.#target = new ReplayTarget(store, stableOffset);
+      // They may be of batches that were never durable, or were truncated. Replayed batches take these offsets again.
+      store?.snapshots.removeAbove(begins ? -1 : stableOffset);
     });
   }
 
   apply(frame: JournalFrame): void {
-    const store = this.#store;
-    if (store === null || frame.sequence < this.plan.applyFrom) return;
+    const target = this.#target;
+    if (target === null || frame.sequence < this.#applyFrom) return;
     this.#guard(() => {
-      if (frame.kind === FRAME_APPEND) this.#append(store, frame.payload);
-      else if (frame.kind === FRAME_STORED) this.#appendStored(store, frame.sequence);
-      else if (frame.kind === FRAME_TRUNCATE) this.#truncate(store, readOffsetPayload(frame.payload));
-      else if (frame.kind === FRAME_START) this.#deleteBefore(store, readOffsetPayload(frame.payload));
+      if (frame.kind === FRAME_APPEND) this.#append(target, frame.payload);
+      else if (frame.kind === FRAME_STORED) this.#appendStored(target, frame.sequence);
+      else if (frame.kind === FRAME_TRUNCATE) this.#truncate(target, readOffsetPayload(frame.payload));
+      else if (frame.kind === FRAME_START) this.#deleteBefore(target, readOffsetPayload(frame.payload));
     });
   }
 
   /** For a log that is not used any more: all that it has is on disk, and its files are closed. */
   settle(): void {
     this.#guard(() => this.#beginWhereDeleted());
-    this.#store?.settleNow();
+    if (this.#target?.isWritten === false) {
+      throw new WalError("diskFull", `there is no space for the records of ${this.#home.folder}`);
+    }
+    this.#target?.store?.settleNow();
   }
 
   finish(owner: LogOwner): JournaledLog {
@@ -105,23 +139,40 @@ export class RecoveringLog {
       const place = { file: this.#home.folder, position: 0 };
       this.#fault = new DamageError("partitionQuarantined", place, "the journal does not go on where the segments end");
     }
-    const logEndOffset = this.#store?.endOffset ?? entry?.logEndOffset ?? stableOffset;
+    const target = this.#target;
+    const logEndOffset = target?.endOffset ?? entry?.logEndOffset ?? stableOffset;
     // Until the next checkpoint the one before counts, and where a log begins anew there is none.
     const coveredEndOffset = entry === null || wipe ? Number.NEGATIVE_INFINITY : stableOffset;
     const contents = { logStartOffset, logEndOffset, epochs: this.#epochs.entries, coveredEndOffset };
-    return new JournaledLog(owner, { ...identity, stream, home: this.#home }, contents, this.#store, this.#fault);
+    const log = { ...identity, stream, home: this.#home };
+    const finished = new JournaledLog(owner, log, contents, target?.store ?? null, this.#fault);
+    if (target?.isWritten === false) finished.resume(target.backlog);
+    return finished;
   }
 
-  /** What the journal only names is in the segments, and these are about to be cut. */
-  #keepStored(): void {
-    const needed = neededStored(this.plan);
-    if (needed.length === 0) return;
-    SIMULATION: globalThis.chronikSometimes?.("recovery keeps what only a segment has");
-    const { folder, context } = this.#home;
-    const { disk } = context;
-    const { stream } = this.plan;
-    this.#kept = KeptBatches.keep({ disk, folder: this.#init.folder, logFolder: folder, stream }, needed);
-    if (this.#kept.missing !== null) this.#keepDamaged(this.#kept.missing);
+  /** Returns null unless the replay has to start after the batches that could not be copied. */
+  #adopt(checkpointed: readonly SegmentState[]): AdoptedSegments | null {
+    if (this.#adoption === null) return null;
+    const adopted = this.#adoption.segments.adopt(checkpointed);
+    // Keeping unknown bytes takes space, or moves the file away that has the only copy.
+    const isAdopted = ({ name }: SurplusPart) => Number.parseInt(name, 10) < adopted!.endOffset;
+    if (adopted === null || this.#init.unknown(this.plan).some(isAdopted)) throw this.#adoption.cause;
+    this.#keepUnknown(false);
+    for (const { epoch, startOffset } of adopted.epochs) this.#epochs.assign(epoch, startOffset);
+    this.#epochs.truncateStart(Math.min(this.plan.logStartOffset, adopted.endOffset));
+    this.#applyFrom = adopted.applyFrom;
+    return adopted;
+  }
+
+  /** Returns null if the disk has no space for an empty log. */
+  #remake(): SegmentStore | null {
+    try {
+      return remakeLogFolder(this.#home, this.plan.identity.topicId, this.plan.stableOffset);
+    } catch (error) {
+      if (!lacksRoom(error)) throw error;
+      this.#home.context.disk.remove(this.#home.folder);
+      return null;
+    }
   }
 
   /** Nobody can say what is in the segments from there on: they stay as they are, for whoever wants to rescue something. */
@@ -156,31 +207,31 @@ export class RecoveringLog {
     });
   }
 
-  #append(store: SegmentStore, payload: Uint8Array): void {
+  #append(target: ReplayTarget, payload: Uint8Array): void {
     const frames = splitBatches(this.#home.context.framing, payload);
     if (frames === null) throw new WalError("badBatch", "the journal holds something that is not a batch");
-    if (this.#leavesOut(store, frames[0]!.baseOffset)) return;
+    if (this.#leavesOut(target, frames[0]!.baseOffset)) return;
     SIMULATION: globalThis.chronikSometimes?.("recovery repeats an append");
     this.#beginWhereDeleted();
-    store.append(frames, [payload]);
+    target.append(frames, payload);
     for (const frame of frames) this.#epochs.assign(frame.leaderEpoch, frame.baseOffset);
   }
 
-  #appendStored(store: SegmentStore, sequence: number): void {
+  #appendStored(target: ReplayTarget, sequence: number): void {
     const stored = this.plan.stored.get(sequence)!;
     const { baseOffset, batches, endOffset } = stored;
-    if (this.#leavesOut(store, baseOffset)) return;
+    if (this.#leavesOut(target, baseOffset)) return;
     if (batches.at(-1)!.lastOffset < this.plan.logStartOffset) return this.#delete(stored);
     const payload = baseOffset < endOffset ? this.#kept!.read(stored) : null;
-    if (payload instanceof Uint8Array) return this.#append(store, payload);
+    if (payload instanceof Uint8Array) return this.#append(target, payload);
     // Truncated later, or damaged.
     if (payload !== null) this.#fault ??= payload;
     this.#awaitsTruncation = true;
   }
 
   /** Whether the log went on from an end that a later truncation removed. That one is the lowest, so all of this goes. */
-  #leavesOut(store: SegmentStore, baseOffset: number): boolean {
-    const endOffset = this.#deletedTo ?? store.endOffset;
+  #leavesOut(target: ReplayTarget, baseOffset: number): boolean {
+    const endOffset = this.#deletedTo ?? target.endOffset;
     if (baseOffset === endOffset) return false;
     assert(baseOffset > endOffset, "the journal goes on where the segments end, or beyond");
     SIMULATION: globalThis.chronikSometimes?.("recovery leaves out what a truncation removes");
@@ -202,30 +253,27 @@ export class RecoveringLog {
   /** All that is in the files is before the start of the log. */
   #beginWhereDeleted(): void {
     if (this.#deletedTo === null) return;
-    this.#store?.reset(this.#deletedTo);
-    this.#store?.sweepNow();
+    this.#target?.reset(this.#deletedTo);
     this.#deletedTo = null;
   }
 
-  #truncate(store: SegmentStore, offset: number): void {
-    if (offset > (this.#deletedTo ?? store.endOffset)) return;
+  #truncate(target: ReplayTarget, offset: number): void {
+    if (offset > (this.#deletedTo ?? target.endOffset)) return;
     SIMULATION: globalThis.chronikSometimes?.("recovery repeats a truncation");
     this.#awaitsTruncation = false;
     if (this.#deletedTo !== null) this.#deletedTo = offset;
-    else store.truncateTo(offset);
-    store.sweepNow();
+    else target.truncateTo(offset);
     this.#epochs.truncateEnd(offset);
   }
 
-  #deleteBefore(store: SegmentStore, offset: number): void {
-    store.deleteBefore(offset);
-    // What follows in the journal may need the room.
-    store.sweepNow();
+  #deleteBefore(target: ReplayTarget, offset: number): void {
+    target.deleteBefore(offset);
     this.#epochs.truncateStart(offset);
   }
 
-  #restore(): SegmentStore {
-    const { segments: planned, stableOffset, logStartOffset, touched } = this.plan;
+  #restore(from: Pick<AdoptedSegments, "segments" | "endOffset">): SegmentStore {
+    const { segments: planned, endOffset: stableOffset } = from;
+    const { logStartOffset, touched } = this.plan;
     const last = planned.length - 1;
     const kept = planned
       .filter(({ endOffset }, at) => endOffset > logStartOffset || at === last)
@@ -242,7 +290,7 @@ export class RecoveringLog {
     } catch (error) {
       this.#fault ??= faultOf(error, { ...this.plan.identity, home: this.#home });
       if (!(this.#fault instanceof DamageError)) throw error;
-      return this.#apart(kept);
+      return this.#apart(kept, stableOffset);
     }
   }
 
@@ -259,9 +307,8 @@ export class RecoveringLog {
   }
 
   /** Leaves damaged segments as they are, for whoever wants to rescue something, and writes what comes after apart. */
-  #apart(kept: readonly SegmentState[]): SegmentStore {
+  #apart(kept: readonly SegmentState[], stableOffset: number): SegmentStore {
     const { disk } = this.#home.context;
-    const { stableOffset } = this.plan;
     disk.makeFolder(this.#home.folder);
     const segments = kept
       .filter(({ baseOffset }) => baseOffset < stableOffset)
@@ -276,8 +323,8 @@ export class RecoveringLog {
       work();
     } catch (error) {
       if (isShortage(error)) throw error;
-      this.#store?.close();
-      this.#store = null;
+      this.#target?.store?.close();
+      this.#target = null;
       this.#fault = new WalError("partitionOffline", `${this.#home.folder} cannot be recovered`, error);
     }
   }
