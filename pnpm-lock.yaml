@@ -101,6 +101,9 @@ importers:
       publint:
         specifier: 0.3.25
         version: 0.3.25
+      re2js:
+        specifier: 2.10.0
+        version: 2.10.0
       size-limit:
         specifier: 12.1.0
         version: 12.1.0(jiti@2.7.0)
@@ -198,6 +201,9 @@ importers:
       protobufjs:
         specifier: 8.8.1
         version: 8.8.1
+      re2js:
+        specifier: 2.10.0
+        version: 2.10.0
       yaml:
         specifier: 2.9.1
         version: 2.9.1
@@ -222,6 +228,9 @@ importers:
       protobufjs:
         specifier: 8.8.1
         version: 8.8.1
+      re2js:
+        specifier: 2.10.0
+        version: 2.10.0
     devDependencies:
       '@chronik/crc32c':
         specifier: workspace:^
@@ -2954,6 +2963,10 @@ packages:
   quick-format-unescaped@4.0.4:
     resolution: {integrity: sha512-tYC1Q1hgyRuHgloV/YXs2w15unPVh8qfu/qCTfhTYamaw7fyhumKa2yGpdSo87vY32rIclj+4fWYQXUMs9EHvg==}
 
+  re2js@2.10.0:
+    resolution: {integrity: sha512-/P6FNnLbHjXJMRF1dPoZoVTyHvFcuVhbDpzml9DPMlbeErYlZ18GueAaG9GhYhAm/9AN7i7Y6crmDrLX0DeJ4Q==}
+    engines: {node: '>=20.0.0'}
+
   read-yaml-file@1.1.0:
     resolution: {integrity: sha512-VIMnQi/Z4HT2Fxuwg5KrY174U1VdUIASQVWXXyqtNRtxSr9IYkn1rsI6Tb6HsrHCmB7gVpNwX6JxPTHcH6IoTA==}
     engines: {node: '>=6'}
@@ -5647,6 +5660,8 @@ snapshots:
   queue-microtask@1.2.3: {}
 
   quick-format-unescaped@4.0.4: {}
+
+  re2js@2.10.0: {}
 
   read-yaml-file@1.1.0:
     dependencies:

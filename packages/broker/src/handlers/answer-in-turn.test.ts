@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import type { CommandResult, MetadataCommand } from "../metadata/command.ts";
 import { VirtualTime } from "../metadata/testing/virtual-time.ts";
 import { ManualTurns } from "../testing/turns.ts";
-import { answerInTurn, describeInTurn, proposerFor, workInTurn } from "./answer-in-turn.ts";
+import { answerInTurn, describeInTurn, proposerFor } from "./answer-in-turn.ts";
 import type { Services } from "./services.ts";
 
 const numbers = (count: number) => Array.from({ length: count }, (_, index) => index);
@@ -86,20 +86,6 @@ it("thousands of items are described over several turns", () => {
     counts.push(described.length);
   }
   expect(counts).toEqual([1000, 2000, 2500]);
-});
-
-it("a long search takes several turns", () => {
-  const { turns, services } = rig();
-  let pieces = 0;
-  function* search() {
-    for (; pieces < 250; pieces++) yield 1000;
-    return "found";
-  }
-  const results: string[] = [];
-  workInTurn(search(), services, (result) => results.push(result));
-  const counts = [pieces];
-  while (turns.next()) counts.push(pieces);
-  expect([counts, results]).toEqual([[99, 199, 250], ["found"]]);
 });
 
 it("a change that there is no time left for is not begun", () => {

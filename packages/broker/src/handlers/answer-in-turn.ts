@@ -82,23 +82,6 @@ export function describeInTurn<Item, Description>(
   some();
 }
 
-/** Steps of a search that are taken on one turn: a few milliseconds. */
-const STEPS_PER_TURN = 100_000;
-
-/** Does work that yields how many steps each piece of it took; before this returns where one turn is enough. */
-export function workInTurn<Result>(
-  work: Generator<number, Result>,
-  { ports }: Pick<Services, "ports">,
-  done: (result: Result) => void,
-): void {
-  for (let steps = 0; steps < STEPS_PER_TURN; ) {
-    const piece = work.next();
-    if (piece.done) return done(piece.value);
-    steps += piece.value;
-  }
-  ports.timers.defer(() => workInTurn(work, { ports }, done));
-}
-
 /** Puts one of the changes that a request asks for into the metadata log, where it has time left for that. */
 export type ProposeInTime = (command: MetadataCommand, done: (result: CommandResult) => void) => void;
 

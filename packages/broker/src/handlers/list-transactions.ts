@@ -1,9 +1,9 @@
 import { errorCodes, listTransactions } from "@chronik/kafka-protocol";
-import { type IdMatcher, idPattern, PatternError } from "../coordinator/transactions/id-pattern.ts";
+import { compileRegex } from "../coordinator/runtime/client-regex.ts";
+import { RegexScheduler } from "../coordinator/runtime/regex-scheduler.ts";
 import type { TransactionCoordinator } from "../coordinator/transactions/transaction-coordinator.ts";
 import type { ListedTransaction } from "../coordinator/transactions/transaction-filters.ts";
 import { isStatusName } from "../coordinator/transactions/transaction-metadata.ts";
-import { workInTurn } from "./answer-in-turn.ts";
 import { type Handler, handler } from "./handler.ts";
 import type { Services } from "./services.ts";
 
@@ -12,20 +12,16 @@ import type { Services } from "./services.ts";
  *
  * Behavior: the transactional ids that this node coordinates and all filters let pass. Names of states that there are not are told apart.
  *
- * Version notes: v1 has a filter by how long ago the transaction began (KIP-994), v2 one by a regular expression for the id (KIP-1152): RE2's syntax, as far as
- * names need it; INVALID_REGULAR_EXPRESSION for any other.
+ * Version notes: v1 has a filter by how long ago the transaction began (KIP-994), v2 one by a regular expression for the id (KIP-1152): RE2 syntax.
+ * An expression that is invalid, too large or too slow gets INVALID_REGULAR_EXPRESSION.
  */
 export function listTransactionsHandler(
   services: Pick<Services, "ports">,
   transactions: TransactionCoordinator,
 ): Handler<typeof listTransactions> {
+  const scheduler = new RegexScheduler(services.ports);
   return handler(listTransactions, (request, _context, respond) => {
     const { stateFilters, producerIdFilters, durationFilter, transactionalIdPattern: pattern } = request;
-    const matches = pattern === null || pattern === "" ? null : parsed(pattern);
-    if (matches === undefined) {
-      const errorCode = errorCodes.INVALID_REGULAR_EXPRESSION;
-      return respond({ errorCode, unknownStateFilters: [], transactionStates: [] });
-    }
     const found = transactions.list({
       producerIds: new Set(producerIdFilters),
       statuses: new Set(stateFilters),
@@ -41,26 +37,23 @@ export function listTransactionsHandler(
           transactionState: metadata.status,
         })),
       });
-    if (matches === null) respondWith(found.transactions);
-    else workInTurn(matching(found.transactions, matches), services, respondWith);
+    if (pattern === null || pattern === "") return respondWith(found.transactions);
+    const matching: ListedTransaction[] = [];
+    scheduler.run(collectMatching(pattern, found.transactions, matching), (error) => {
+      if (error === null) return respondWith(matching);
+      respond({ errorCode: errorCodes.INVALID_REGULAR_EXPRESSION, unknownStateFilters: [], transactionStates: [] });
+    });
   });
 }
 
-function* matching(
+function* collectMatching(
+  pattern: string,
   listed: readonly ListedTransaction[],
-  matches: IdMatcher,
-): Generator<number, readonly ListedTransaction[]> {
-  const found: ListedTransaction[] = [];
-  for (const one of listed) if (yield* matches(one.transactionalId)) found.push(one);
-  return found;
-}
-
-/** Undefined for what is no pattern. */
-function parsed(pattern: string): IdMatcher | undefined {
-  try {
-    return idPattern(pattern);
-  } catch (error) {
-    if (error instanceof PatternError) return undefined;
-    throw error;
+  matching: ListedTransaction[],
+): Generator<void, void> {
+  const test = compileRegex(pattern);
+  for (const transaction of listed) {
+    yield;
+    if (test(transaction.transactionalId)) matching.push(transaction);
   }
 }

@@ -158,6 +158,7 @@ describe("ListTransactions", () => {
     const ask = (transactionalIdPattern: string) =>
       list({ stateFilters: [], producerIdFilters: [], transactionalIdPattern });
     expect(ask("pattern-\\d").transactionStates).toMatchObject([{ transactionalId: "pattern-1" }]);
+    expect(ask("((((){1000}){1000}){1000}){1000}").errorCode).toBe(errorCodes.INVALID_REGULAR_EXPRESSION);
     expect(ask("(").errorCode).toBe(errorCodes.INVALID_REGULAR_EXPRESSION);
     expect(ask("").transactionStates.length).toBeGreaterThan(1);
   });

@@ -4,6 +4,7 @@ import type { Timers } from "../../ports.ts";
 import type { AddPartitions } from "../delivery/ports.ts";
 import { CoordinatorRuntime } from "../runtime/coordinator-runtime.ts";
 import type { CoordinatorDirectory, CoordinatorPorts } from "../runtime/ports.ts";
+import { RegexScheduler } from "../runtime/regex-scheduler.ts";
 import { ConsumerGroup } from "./consumer/consumer-group.ts";
 import {
   type ConsumerGroupDescription,
@@ -76,7 +77,7 @@ export class GroupCoordinator {
     this.topics = options.topics;
     this.#options = options.options;
     this.#timers = ports.timers;
-    this.#patterns = new TopicPatterns(options.topics, ports.timers);
+    this.#patterns = new TopicPatterns(options.topics, new RegexScheduler(ports));
     const subscriptions = new Subscriptions(options.topics, this.#patterns);
     const kind = groupKind(ports, options.options, { transactions: options.transactions, subscriptions });
     this.#runtime = new CoordinatorRuntime({ kind, ports, directory });
@@ -95,6 +96,7 @@ export class GroupCoordinator {
   /** The node stops. */
   close(): void {
     this.#runtime.close();
+    this.#patterns.close();
   }
 
   /** Topics are gone from the metadata: so are the offsets that were committed for them. */

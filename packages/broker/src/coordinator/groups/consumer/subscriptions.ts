@@ -38,17 +38,26 @@ export class Subscriptions {
     const named = this.#named(metadata.topicNames);
     if (metadata.topicRegex === null) return named;
     const topics = new Set(named);
-    for (const topicId of this.#patterns.matching(metadata.topicRegex)) {
+    const { known, matching } = this.#patterns.matches(metadata.topicRegex);
+    // A member keeps an assigned topic until the expression has been matched against it.
+    const unmatched = [...target.keys()].filter((topicId) => !known.has(topicId));
+    for (const topicId of [...matching, ...unmatched]) {
+      const name = this.#topics.nameOf(topicId);
       // Until it says who it is, it keeps what it has.
-      if (maySee === null ? target.has(topicId) : maySee(this.#topics.nameOf(topicId)!)) topics.add(topicId);
+      if (name !== undefined && (maySee === null ? target.has(topicId) : maySee(name))) topics.add(topicId);
     }
     return topics;
   }
 
   /** Of each topic that one of them is subscribed to. */
   partitionCounts(subscribers: Iterable<Subscriber>): ReadonlyMap<TopicId, number> {
+    return this.partitionCountsOf(this.#different(subscribers));
+  }
+
+  /** Returns the partition count of each topic in these results of {@link topicsOf}. */
+  partitionCountsOf(subscriptions: ReadonlySet<ReadonlySet<TopicId>>): ReadonlyMap<TopicId, number> {
     const counts = new Map<TopicId, number>();
-    for (const topics of this.#different(subscribers)) {
+    for (const topics of subscriptions) {
       for (const topicId of topics) {
         if (!counts.has(topicId)) counts.set(topicId, this.#topics.partitionCount(this.#topics.nameOf(topicId)!) ?? 0);
       }

@@ -57,12 +57,12 @@ export class Targets {
 
   /** Gives all members new targets. Returns those that are to own something else than before, or than they would arrive at in this epoch. */
   choose(epoch: number): readonly ConsumerMember[] {
-    const partitionCounts = this.#subscriptions.partitionCounts(this.#roster.all());
-    this.#partitionCounts = partitionCounts;
     const members = [...this.#roster.all()].map((member) => {
       const { memberId, metadata, target: before } = member;
       return { memberId, instanceId: metadata.instanceId, topics: this.#subscriptions.topicsOf(member), before };
     });
+    const partitionCounts = this.#subscriptions.partitionCountsOf(new Set(members.map(({ topics }) => topics)));
+    this.#partitionCounts = partitionCounts;
     const targets = ASSIGNORS.get(this.assignor)!({ members, partitionCounts });
     return [...this.#roster.all()].filter((member) => {
       const target = targets.get(member.memberId)!;

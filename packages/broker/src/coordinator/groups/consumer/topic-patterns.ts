@@ -1,68 +1,83 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { TopicId } from "../../../metadata/image.ts";
-import type { Timers } from "../../../ports.ts";
-import { type IdMatcher, idPattern, PatternError } from "../../transactions/id-pattern.ts";
+import { compileRegex, type RegexError } from "../../runtime/client-regex.ts";
+import type { RegexScheduler } from "../../runtime/regex-scheduler.ts";
 import type { TopicNames } from "../topic-names.ts";
 
-/** Steps of matchers on one turn of the event loop: about a millisecond. */
-const STEPS_PER_TURN = 50_000;
-/** Of those that nobody has asked for the longest, the next one takes the place. */
+/** Maximum number of cached expressions. The least recently used one is evicted. */
 const PATTERNS_MAX = 1000;
 
-interface Pattern {
-  readonly matches: IdMatcher;
-  /** Whether each topic matches, of those that there were in `topics`. */
-  known: ReadonlyMap<TopicId, boolean>;
-  matching: readonly TopicId[];
-  /** {@link TopicNames.version} that `known` is of. */
-  version: unknown;
+/** The result of matching an expression against the topics that existed at the time. */
+export interface TopicMatches {
+  /** Whether each of these topics matches. */
+  readonly known: ReadonlyMap<TopicId, boolean>;
+  readonly matching: readonly TopicId[];
 }
 
-/** Finds the topics that regular expressions of consumers match. Each name is looked at once. */
+interface Pattern {
+  matches: TopicMatches;
+  error: RegexError | null;
+  /** The {@link TopicNames.version} of the last update. */
+  version: unknown;
+  /** Callbacks that wait for the update in progress. Null if there is none. */
+  waiters: (() => void)[] | null;
+}
+
+/** Finds the topics that consumers' regular expressions match. Each name is matched once, within a time budget. */
 export class TopicPatterns {
   readonly #topics: TopicNames;
-  readonly #timers: Pick<Timers, "defer">;
+  readonly #scheduler: RegexScheduler;
   readonly #patterns = new Map<string, Pattern>();
 
-  constructor(topics: TopicNames, timers: Pick<Timers, "defer">) {
+  constructor(topics: TopicNames, scheduler: RegexScheduler) {
     this.#topics = topics;
-    this.#timers = timers;
+    this.#scheduler = scheduler;
   }
 
-  /** Looks at all topics, over several turns where there are many. `done`, now or later, with 0, or INVALID_REGULAR_EXPRESSION. */
+  /** Matches all topics. Calls `done`, possibly before returning, with 0 or INVALID_REGULAR_EXPRESSION. */
   prepare(regex: string, done: (error: number, reason: string | null) => void): void {
-    let work: Generator<number, void>;
-    try {
-      work = this.#update(this.#pattern(regex));
-    } catch (error) {
-      if (!(error instanceof PatternError)) throw error;
-      return done(errorCodes.INVALID_REGULAR_EXPRESSION, error.message);
-    }
-    const some = () => {
-      for (let steps = 0; steps < STEPS_PER_TURN; ) {
-        const next = work.next();
-        if (next.done === true) return done(errorCodes.NONE, null);
-        steps += next.value;
-      }
-      this.#timers.defer(some);
+    const pattern = this.#refreshed(regex);
+    const respond = () => {
+      if (pattern.error === null) done(errorCodes.NONE, null);
+      else done(errorCodes.INVALID_REGULAR_EXPRESSION, pattern.error.message);
     };
-    some();
+    if (pattern.waiters === null) respond();
+    else pattern.waiters.push(respond);
   }
 
-  /** For one that is {@link prepare}d: looks only at topics that are new. */
-  *matching(regex: string): IterableIterator<TopicId> {
-    const pattern = this.#pattern(regex);
-    for (const _ of this.#update(pattern));
-    yield* pattern.matching;
+  /**
+   * Returns the latest result and starts an update if the topics have changed. The result can lag behind the topics,
+   * and it is empty for a stored expression that this version rejects.
+   */
+  matches(regex: string): TopicMatches {
+    return this.#refreshed(regex).matches;
   }
 
-  /** @throws {PatternError} */
-  #pattern(regex: string): Pattern {
+  close(): void {
+    this.#scheduler.close();
+  }
+
+  #refreshed(regex: string): Pattern {
+    const pattern = this.#cached(regex);
+    const { version } = this.#topics;
+    if (pattern.version === version || pattern.waiters !== null) return pattern;
+    const waiters: (() => void)[] = [];
+    pattern.waiters = waiters;
+    this.#scheduler.run(this.#update(regex, pattern), (error) => {
+      pattern.error = error;
+      pattern.version = version;
+      pattern.waiters = null;
+      for (const waiter of waiters) waiter();
+    });
+    return pattern;
+  }
+
+  #cached(regex: string): Pattern {
     const pattern = this.#patterns.get(regex) ?? {
-      matches: idPattern(regex),
-      known: new Map(),
-      matching: [],
+      matches: { known: new Map(), matching: [] },
+      error: null,
       version: null,
+      waiters: null,
     };
     this.#patterns.delete(regex);
     this.#patterns.set(regex, pattern);
@@ -70,15 +85,19 @@ export class TopicPatterns {
     return pattern;
   }
 
-  *#update(pattern: Pattern): Generator<number, void> {
-    const { version } = this.#topics;
-    if (pattern.version === version) return;
+  /** Compiles for each update, because a compiled program can take a megabyte and topics rarely change. */
+  *#update(regex: string, pattern: Pattern): Generator<void, void> {
+    const test = compileRegex(regex);
+    yield;
     const known = new Map<TopicId, boolean>();
+    const matching: TopicId[] = [];
     for (const [name, topicId] of this.#topics.all()) {
-      known.set(topicId, pattern.known.get(topicId) ?? (yield* pattern.matches(name)));
+      const cached = pattern.matches.known.get(topicId);
+      const isMatch = cached ?? test(name);
+      known.set(topicId, isMatch);
+      if (isMatch) matching.push(topicId);
+      if (cached === undefined) yield;
     }
-    pattern.known = known;
-    pattern.matching = [...known].filter(([, matches]) => matches).map(([topicId]) => topicId);
-    pattern.version = version;
+    pattern.matches = { known, matching };
   }
 }
