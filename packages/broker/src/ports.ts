@@ -393,6 +393,8 @@ export interface Authorizer {
 
 /** What listeners have that changes while the node runs: their certificates, and the users of PLAIN. Names are as in `listener.name.ssl.ssl.keystore.location`. */
 export interface ListenerSettings {
+  /** Returns why setting this name would not take effect, or null if it would. Default: every name takes effect. */
+  whyIneffective?(name: string): string | null;
   /** Calls back once, later, with why the listeners cannot have these, or with null where they can. Nothing changes yet. */
   check(settings: ReadonlyMap<string, string>, done: (problem: string | null) => void): void;
   /** These hold from now on, over those that the node was started with. Files are read again, even where the settings are the same. */

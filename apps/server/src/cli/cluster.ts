@@ -1,7 +1,7 @@
 import { resolve } from "node:path";
 import { DescriptorSink, nonBlocking } from "../adapters/descriptor-sink.ts";
 import { type ClusterLayout, findClusterId, nodeOverrides } from "../cluster/layout.ts";
-import { checkNode, startCommand } from "../cluster/node-command.ts";
+import { checkNode, checkNoListenerIsWeakened, startCommand } from "../cluster/node-command.ts";
 import { Supervisor } from "../cluster/supervisor.ts";
 import { ServerError } from "../error.ts";
 import type { CommonFlags } from "./flags.ts";
@@ -33,6 +33,7 @@ export async function cluster(flags: ClusterFlags): Promise<void> {
 /** The configuration that makes each node one of this cluster, as `name=value`. Ends the process where something is wrong with it, or a port is taken. */
 async function prepare(layout: ClusterLayout, flags: ClusterFlags): Promise<ReadonlyMap<number, readonly string[]>> {
   try {
+    checkNoListenerIsWeakened(flags.config, process.env);
     const clusterId = findClusterId(layout);
     // Flags come after what makes the node one of this cluster, so that they count more.
     const overrides = new Map(

@@ -29,7 +29,7 @@ export function createProgram(version: string): Command {
     .argument("[file]", "the same as --config, as Kafka's own start script has it")
     .option("--node-id <id>", "the node's number (node.id)")
     .option("--port <port>", "the Kafka port on localhost (sets listeners)")
-    .option("--raft-port <port>", "the port for the other nodes, on all interfaces (sets listeners)")
+    .option("--raft-port <port>", "the port of the controller listener (sets listeners)")
     .option("--admin-port <port>", "the admin HTTP port on 127.0.0.1 (chronik.admin.port); 0 for none")
     .option("--nodes <n>", "run so many nodes on this machine, for its processor cores (chronik.nodes)")
     .option("--voters <id@host:port,…>", "the nodes that found the cluster (controller.quorum.voters)")

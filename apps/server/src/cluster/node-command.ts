@@ -1,8 +1,12 @@
 import type { LogLevel } from "../adapters/log-sink.ts";
 import type { LogFormat } from "../adapters/logging.ts";
 import { probeAddress } from "../adapters/tcp-servers.ts";
+import { declaredListeners } from "../config/declared-listeners.ts";
 import type { Address } from "../config/endpoint.ts";
+import { readEnvironment } from "../config/environment.ts";
 import { loadConfig } from "../config/load.ts";
+import { readPropertiesFile } from "../config/properties-file.ts";
+import { ServerError } from "../error.ts";
 
 /** What the nodes of one command share. */
 export interface SharedFlags {
@@ -30,6 +34,25 @@ export async function checkNode(
   for (const { bind } of clientListeners) await probe(bind, "listeners");
   await probe(raftListener, "listeners");
   if (adminListener !== null) await probe(adminListener, "chronik.admin.port");
+}
+
+/**
+ * `chronik cluster` replaces `listeners` with its own, named PLAINTEXT and CONTROLLER.
+ *
+ * @throws ServerError if that would drop a listener of the file or the variables that uses TLS or SASL.
+ */
+export function checkNoListenerIsWeakened(file: string | undefined, environment: NodeJS.ProcessEnv): void {
+  const fromFile = file === undefined ? [] : readPropertiesFile(file, process.cwd()).settings;
+  const dropped = declaredListeners([...fromFile, ...readEnvironment(environment)]).clients.find(
+    ({ name, protocol = "PLAINTEXT" }) => protocol !== "PLAINTEXT" && name.toUpperCase() !== "PLAINTEXT",
+  );
+  if (dropped === undefined) return;
+  const { name, protocol } = dropped;
+  throw new ServerError(
+    "INVALID_CONFIGURATION",
+    `listeners: chronik cluster would replace the ${protocol} listener ${name} with its own listener, named PLAINTEXT; ` +
+      `remove listeners and map PLAINTEXT:${protocol} in listener.security.protocol.map, or run each node with chronik start`,
+  );
 }
 
 /** Runs `chronik start` as a child process. Of `overrides` the last of a name counts. */

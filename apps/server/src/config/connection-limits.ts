@@ -1,7 +1,5 @@
-import { type ConfigDefinition, NODE_CONFIGS, type NodeConfigValues, type QuotaWindows } from "@chronik/broker";
+import { NODE_CONFIGS, type NodeConfigValues, type QuotaWindows } from "@chronik/broker";
 import type { ClientListenerConfig } from "./listener-addresses.ts";
-import { ownPrefix } from "./listener-security.ts";
-import type { Setting } from "./setting.ts";
 
 /** How many clients may be connected from where, and how fast they may come. */
 export interface ConnectionLimits {
@@ -45,19 +43,4 @@ export function connectionLimits(
 /** In which the rates of clients are measured. */
 export function clientWindows(values: NodeConfigValues): QuotaWindows {
   return { count: values["quota.window.num"], sizeMs: values["quota.window.size.seconds"] * 1000 };
-}
-
-/** Sentences about limits of single listeners that are no numbers. */
-export function wrongListenerLimits(
-  settings: ReadonlyMap<string, Setting>,
-  listeners: readonly string[],
-): readonly string[] {
-  return listeners.flatMap((listener) =>
-    [MAX, RATE].flatMap((config) => {
-      const setting = settings.get(`${ownPrefix(listener)}${config}`);
-      const definition: ConfigDefinition<unknown> = NODE_CONFIGS[config as typeof MAX | typeof RATE];
-      const parsed = definition.parse(setting?.value ?? "1");
-      return parsed.ok ? [] : [`${setting!.origin}: ${setting!.name}=${setting!.value.trim()} ${parsed.problem}`];
-    }),
-  );
 }

@@ -1,3 +1,5 @@
+import { isSecurityConfig } from "@chronik/broker";
+import type { DeclaredListeners } from "./declared-listeners.ts";
 import type { Setting } from "./setting.ts";
 
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -17,23 +19,41 @@ export function readEnvironment(environment: Environment): readonly Setting[] {
   return settings;
 }
 
+/** Returns a problem for each variable like `CHRONIK_CLUSTER_SECRET` whose security setting is not set in another way. */
+export function unprefixedVariables(environment: Environment, settings: ReadonlyMap<string, Setting>): string[] {
+  return Object.entries(environment).flatMap(([variable, value]) => {
+    const name = value && variable.startsWith("CHRONIK_") ? configName(`KAFKA_${variable}`)! : "";
+    // Scripts and Kubernetes services use these two for the address of a node.
+    if (!isSecurityConfig(name) || /\.(host|port)$/.test(name)) return [];
+    const base = name.replace(/\.file$/, "");
+    if (settings.has(base) || settings.has(`${base}.file`)) return [];
+    return [`${variable}: the node reads only variables that start with KAFKA_; rename it to ${variableOf(name)}`];
+  });
+}
+
 /** How {@link readEnvironment} expects a configuration to be spelled. */
 export function variableOf(name: string): string {
   return `KAFKA_${name.replace(/[-_.]/g, (mark) => VARIABLE_MARKS[mark]!).toUpperCase()}`;
 }
 
 /**
- * Whether programs that use Kafka have variables of that name, too: for clients, say. Then what a node cannot do about one is no reason to refuse the
- * start. A node that was to have TLS or SASL does not start all the same, because of its listeners.
+ * Returns whether a variable for this setting may be meant for another program, such as a client in the same container.
+ * If so, a value that the node cannot use is a warning and not an error. A TLS or SASL setting qualifies only if the
+ * node would not use it, because ignoring it could otherwise weaken a listener.
  */
-export function isSharedName(name: string): boolean {
-  return SHARED_NAMES.some((pattern) => pattern.test(name));
+export function isSharedName(name: string, { usesTls, usesSasl }: DeclaredListeners): boolean {
+  if (SHARED_NAMES.some((pattern) => pattern.test(name))) return true;
+  if (name.startsWith("ssl.")) return !usesTls;
+  if (name.startsWith("sasl.")) return !usesSasl;
+  return name === "security.providers" && !usesTls && !usesSasl;
 }
 
 const SHARED_NAMES: readonly RegExp[] = [
-  /^(compression|delegation|metrics?|sasl|socket\.connection|ssl|telemetry)(\.|$)/,
-  /^(connections\.max\.idle\.ms|fetch\.max\.bytes|host\.name|port|request\.timeout\.ms|security\.providers)$/,
+  /^(compression|metrics?|socket\.connection|telemetry)(\.|$)/,
+  /^(connections\.max\.idle\.ms|fetch\.max\.bytes|host\.name|port|request\.timeout\.ms)$/,
   /^(transaction\.timeout\.ms|transactional\.id|zookeeper\.(?!connect$).*)$/,
+  // These control how a client obtains its credentials.
+  /^sasl\.(client|login|oauthbearer\.(assertion|jwt\.retriever))\./,
 ];
 
 /** The names of `cluster.id` in the images of Apache Kafka and Confluent, and of Bitnami. */

@@ -1,11 +1,12 @@
 import { isIP } from "node:net";
 import { hostname } from "node:os";
-import type { NodeConfigValues } from "@chronik/broker";
+import { type NodeConfigValues, nearestName } from "@chronik/broker";
 import {
   type Address,
   formatAddress,
   isLoopback,
   isWildcard,
+  type ListenerProtocol,
   LOOPBACK,
   type NamedAddress,
   parseListenerProtocol,
@@ -27,8 +28,7 @@ export interface ClientListenerConfig {
 }
 
 export interface ListenerAddresses {
-  /** Of all listeners, that of the other nodes included. */
-  readonly names: readonly string[];
+  readonly controllerName: string;
   readonly clientListeners: readonly ClientListenerConfig[];
   readonly raft: Address;
   /** PLAINTEXT or SSL. */
@@ -57,7 +57,7 @@ export function resolveListeners(
   const controller = controllerName(values, parser);
   const listeners = parser.items("listeners", values.listeners, parseNamedAddress);
   if (controller === undefined || listeners === undefined) return undefined;
-  const protocols = listenerProtocols(values, { parser, controller });
+  const protocols = listenerProtocols(values, listeners, { parser, controller });
   if (protocols === undefined || !checkListeners(listeners, protocols, { parser, controller })) return undefined;
   const securityOf = (name: string) => listenerSecurity(name, protocols.get(name) ?? "PLAINTEXT", context.settings);
 
@@ -77,7 +77,7 @@ export function resolveListeners(
   const raftIsPrivate = raftGiven === undefined && !hasOthers && hosts.every(isLoopback);
   const raft = own ?? { host: raftIsPrivate ? LOOPBACK : "0.0.0.0", port: raftPort };
   return {
-    names: [...clients.map(({ listener }) => listener), controller],
+    controllerName: controller,
     clientListeners: clients.map(({ listener, host, port }) => ({
       name: listener,
       bind: { host, port },
@@ -126,15 +126,31 @@ function checkListeners(
 /** By listener. Listeners that are named like a protocol have that one, and that of the other nodes has PLAINTEXT, unless the map says otherwise. */
 function listenerProtocols(
   values: NodeConfigValues,
+  listeners: readonly NamedAddress[],
   { parser, controller }: { parser: SettingsParser; controller: string },
 ): ReadonlyMap<string, SecurityProtocol> | undefined {
   const name = "listener.security.protocol.map";
   const given = parser.items(name, values[name], parseListenerProtocol);
   if (given === undefined) return undefined;
+  for (const problem of protocolMapProblems(given, [...listeners.map(({ listener }) => listener), controller])) {
+    parser.problem(name, problem);
+  }
   const protocols = new Map<string, SecurityProtocol>(SECURITY_PROTOCOLS.map((protocol) => [protocol, protocol]));
   if (!parser.isSet(name) && !protocols.has(controller)) protocols.set(controller, "PLAINTEXT");
   for (const { listener, protocol } of given) protocols.set(listener, protocol);
   return protocols;
+}
+
+/** Finds entries that ask for TLS or SASL but would be ignored, because they are contradicted or misspelled. */
+function protocolMapProblems(entries: readonly ListenerProtocol[], listeners: readonly string[]): string[] {
+  const unmapped = listeners.filter((name) => !entries.some(({ listener }) => listener === name));
+  return entries.flatMap(({ listener, protocol }, index) => {
+    const other = entries.slice(0, index).find((each) => each.listener === listener && each.protocol !== protocol);
+    if (other !== undefined) return [`${listener} is mapped to both ${other.protocol} and ${protocol}; remove one`];
+    if (protocol === "PLAINTEXT" || listener === protocol || listeners.includes(listener)) return [];
+    const meant = nearestName(listener, unmapped);
+    return meant === undefined ? [] : [`there is no listener ${listener}; did you mean ${meant}:${protocol}?`];
+  });
 }
 
 /** Two listeners can share a port where one has an IPv4 address and the other one an IPv6 address (KIP-797). */

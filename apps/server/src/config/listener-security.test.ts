@@ -20,10 +20,12 @@ describe("what is set for listeners", () => {
       "listener.name.inside.two.plain.sasl.jaas.config=users",
       "listener.name.controller.ssl.client.auth=required",
       "connections.max.reauth.ms=1000",
+      "sasl.enabled.mechanisms=PLAIN",
     ]);
     const all = [
       ["ssl.keystore.location", "/all"],
       ["connections.max.reauth.ms", "1000"],
+      ["sasl.enabled.mechanisms", "PLAIN"],
     ] as const;
     expect(warnings).toEqual([]);
     expect(config.clientListeners.map(({ security }) => security)).toEqual([
@@ -40,19 +42,11 @@ describe("what is set for listeners", () => {
     });
   });
 
-  it("is not lost without a word where no listener has that name", () => {
-    const names = ["listener.name.SSL.ssl.client.auth", "listener.name.other.ssl.client.auth"];
-    expect(load([...LISTENERS, ...names.map((name) => `${name}=none`)]).warnings).toEqual([
-      `--override: ${names[0]} has no effect: the node has no such listener; write listener.name.ssl.…, in small letters`,
-      `--override: ${names[1]} has no effect: the node has no such listener`,
-    ]);
-  });
-
   it("is shown to clients without its secrets, and kept from the broker altogether", () => {
     const secrets = [
       "ssl.keystore.password",
       "listener.name.ssl.ssl.key.password",
-      "listener.name.ssl.plain.sasl.jaas.config",
+      "listener.name.inside.two.plain.sasl.jaas.config",
     ];
     const { config } = load([...LISTENERS, ...secrets.map((name) => `${name}=geheim`), "ssl.keystore.location=/shown"]);
     const described = describeNodeConfigs(config.broker.nodeConfigs);

@@ -35,20 +35,6 @@ function isForSsl(name: string, protocol: SecurityProtocol): boolean {
   return name === "ssl.client.auth" && protocol === "SASL_SSL";
 }
 
-/** Sentences about settings for listeners that the node has not got: a misspelled name must not go unnoticed. */
-export function strayListenerSettings(
-  settings: ReadonlyMap<string, Setting>,
-  listeners: readonly string[],
-): readonly string[] {
-  const own = listeners.map(ownPrefix);
-  return [...settings.values()].flatMap(({ name, origin }) => {
-    if (!name.startsWith(LISTENER_PREFIX) || own.some((prefix) => name.startsWith(prefix))) return [];
-    const meant = own.find((prefix) => name.toLowerCase().startsWith(prefix));
-    const advice = meant === undefined ? "" : `; write ${meant}…, in small letters`;
-    return [`${origin}: ${name} has no effect: the node has no such listener${advice}`];
-  });
-}
-
 /** What `settings` has for one listener alone, without its name. */
 export function ownSettings(listener: string, settings: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
   const own = ownPrefix(listener);

@@ -209,7 +209,7 @@ describe("the flags for ports", () => {
   it("leave the listeners of the others as they are set", () => {
     const set = ["listeners=PLAINTEXT://:5, Peers://a:6,SSL://:7", "controller.listener.names=Peers"];
     const map = "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,SSL:PLAINTEXT,Peers:PLAINTEXT";
-    expect(listeners({ raftPort: "2" }, ...set, map)).toBe("PLAINTEXT://:5,SSL://:7,Peers://0.0.0.0:2");
+    expect(listeners({ raftPort: "2" }, ...set, map)).toBe("PLAINTEXT://:5,SSL://:7,Peers://a:2");
     expect(listeners({ port: "1" }, ...set, map)).toBe("PLAINTEXT://localhost:1,Peers://a:6");
   });
 });
@@ -347,11 +347,11 @@ describe("warns, and goes on", () => {
 
   it("of names that it does not know, with the likely one", () => {
     writeFileSync(join(folder, "p"), "confluent.x=1\nlog.dris=1\nnum.partitions\u00a0=1\n");
-    expect(load({ file: "p", overrides: ["lisseners=x"] }).warnings).toEqual([
+    expect(load({ file: "p", overrides: ["broker.rak=x"] }).warnings).toEqual([
       "p line 1: unknown configuration confluent.x has no effect",
       "p line 2: unknown configuration log.dris has no effect; did you mean log.dirs?",
       "p line 3: unknown configuration num.partitions\\u00a0 has no effect; did you mean num.partitions?",
-      "--override: unknown configuration lisseners has no effect; did you mean listeners?",
+      "--override: unknown configuration broker.rak has no effect; did you mean broker.rack?",
     ]);
   });
 

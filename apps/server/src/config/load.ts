@@ -1,5 +1,6 @@
 import { ServerError } from "../error.ts";
-import { readEnvironment } from "./environment.ts";
+import { declaredListeners } from "./declared-listeners.ts";
+import { isSharedName, readEnvironment, unprefixedVariables } from "./environment.ts";
 import { mergeSettings } from "./merge.ts";
 import { type NodeConfig, resolveNodeConfig } from "./node-config.ts";
 import { listenersWith, type PortFlags } from "./port-flags.ts";
@@ -50,11 +51,16 @@ export function loadConfig(sources: ConfigSources): LoadedConfig {
 /** The same for those who want to know of warnings, too, where there are problems. */
 export function readConfig(sources: ConfigSources): ReadConfig {
   const file = sources.file === undefined ? NOTHING : readPropertiesFile(sources.file, sources.workingFolder);
-  const variables = readEnvironment(sources.environment);
+  const environment = readEnvironment(sources.environment);
   const overrides = parseOverrides(sources.overrides);
-  const below = [file.settings, variables, overrides.settings];
-  const ports = listenersWith(sources.ports ?? {}, below.flat());
-  const merged = mergeSettings([...below, [...sources.flags, ...ports]]);
+  const below = [...file.settings, ...environment, ...overrides.settings];
+  const ports = listenersWith(sources.ports ?? {}, below);
+  const flags = [...sources.flags, ...ports.settings];
+  const listeners = declaredListeners([...below, ...flags]);
+  const variables = environment.map((setting): Setting => {
+    return isSharedName(setting.name, listeners) ? { ...setting, isShared: true } : setting;
+  });
+  const merged = mergeSettings([file.settings, variables, overrides.settings, flags], listeners);
   const { kept, prefixed } = merged;
   const resolved = resolveNodeConfig(merged.settings, { workingFolder: sources.workingFolder, kept, prefixed });
   const sourceOf = (setting: Setting): SettingSource => {
@@ -64,7 +70,14 @@ export function readConfig(sources: ConfigSources): ReadConfig {
   const set = [...merged.settings, ...prefixed, ...kept].map(([name, setting]) => [name, sourceOf(setting)] as const);
   return {
     config: resolved.config,
-    problems: [...file.problems, ...overrides.problems, ...merged.problems, ...resolved.problems],
+    problems: [
+      ...file.problems,
+      ...overrides.problems,
+      ...ports.problems,
+      ...unprefixedVariables(sources.environment, merged.settings),
+      ...merged.problems,
+      ...resolved.problems,
+    ],
     warnings: [...merged.warnings, ...resolved.warnings],
     setIn: new Map(set),
   };

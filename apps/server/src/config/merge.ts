@@ -1,13 +1,18 @@
 import {
+  closeSecurityNearMiss,
   foreignNodeConfig,
+  isClientSecurityConfig,
   isNodeConfigName,
   NODE_CONFIG_SYNONYMS,
   NODE_CONFIGS,
   type NodeConfigName,
   nearestName,
   prefixedConfig,
+  securityNearMiss,
 } from "@chronik/broker";
+import type { DeclaredListeners } from "./declared-listeners.ts";
 import { isSharedName, variableOf } from "./environment.ts";
+import { hasKnownPrefix } from "./prefixed-settings.ts";
 import type { Setting } from "./setting.ts";
 import { visible } from "./visible.ts";
 
@@ -25,19 +30,22 @@ export interface MergedSettings {
 }
 
 /** Puts layers of settings over each other, the last on top. Within a layer, too, the last of a name counts. */
-export function mergeSettings(layers: readonly (readonly Setting[])[]): MergedSettings {
-  const merged = new Merged();
+export function mergeSettings(layers: readonly (readonly Setting[])[], listeners: DeclaredListeners): MergedSettings {
+  const merged = new Merged(listeners);
   for (const layer of layers) {
     // As in Kafka, whichever of them comes first.
     const hasFolders = layer.some(({ name }) => name === "log.dirs");
     for (const setting of layer) if (!hasFolders || setting.name !== "log.dir") merged.add(setting);
   }
-  merged.nameUnknownVariables();
+  merged.reportUnknown();
   return merged;
 }
 
 /** What becomes of a configuration of Kafka's may depend on its value. */
 const answerTo: (name: string, value: string) => ReturnType<typeof foreignNodeConfig> = foreignNodeConfig;
+
+/** The security settings of Kafka clients that brokers do not have. */
+const CLIENT_NAMES: readonly string[] = ["security.protocol", "sasl.mechanism", "sasl.oauthbearer.header.urlencode"];
 
 class Merged implements MergedSettings {
   readonly settings = new Map<NodeConfigName, Setting>();
@@ -45,33 +53,84 @@ class Merged implements MergedSettings {
   readonly kept = new Map<string, Setting>();
   readonly problems: string[] = [];
   readonly warnings: string[] = [];
+  readonly #listeners: DeclaredListeners;
+  readonly #unknown: Setting[] = [];
   readonly #unknownVariables: string[] = [];
+
+  constructor(listeners: DeclaredListeners) {
+    this.#listeners = listeners;
+  }
 
   add(setting: Setting): void {
     const name = NODE_CONFIG_SYNONYMS.get(setting.name) ?? setting.name;
     if (isNodeConfigName(name)) this.settings.set(name, setting);
-    else if (prefixedConfig(name) !== undefined) this.prefixed.set(name, setting);
-    else if (answerTo(name, setting.value) === undefined) this.#addUnknown(setting);
+    else if (prefixedConfig(name) !== undefined && hasKnownPrefix(name)) this.prefixed.set(name, setting);
+    else if (answerTo(name, setting.value) === undefined) this.#unknown.push(setting);
     else this.#addForeign(setting);
   }
 
-  /** One line for all of them: they belong to other programs, and there may be many. */
-  nameUnknownVariables(): void {
+  /** Call after all layers have been added, because the verdict on a near miss depends on what else is set. */
+  reportUnknown(): void {
+    for (const setting of this.#unknown) {
+      const problem = this.#securityProblem(setting);
+      if (problem === undefined) this.#warnOfUnknown(setting);
+      else this.problems.push(`${setting.origin}: ${problem}`);
+    }
+    // One line for all of them: they belong to other programs, and there may be many.
     if (this.#unknownVariables.length === 0) return;
     const names = this.#unknownVariables.join(", ");
     this.warnings.push(`these variables name no configuration of a node, so they have no effect: ${names}`);
   }
 
   #addForeign(setting: Setting): void {
-    const { name, value, origin, isVariable } = setting;
+    const { name, value, origin, isShared } = setting;
     const { kind, reason }: { kind: string; reason: string } = answerTo(name, value)!;
     if (kind === "kept") this.kept.set(name, setting);
-    else if (kind === "unsupported" && !(isVariable && isSharedName(name))) {
+    else if (kind === "unsupported" && !isShared) {
       this.problems.push(`${origin}: ${name} is not supported: ${reason}; remove it`);
     } else this.warnings.push(`${origin}: ${name} has no effect: ${reason}`);
   }
 
-  #addUnknown({ name, origin, isVariable }: Setting): void {
+  /** Returns the problem if the unknown name was probably meant to protect the node. */
+  #securityProblem({ name, value, isVariable }: Setting): string | undefined {
+    if (CLIENT_NAMES.includes(name)) return isVariable ? undefined : this.#clientSettingProblem(name, value);
+    const nearMiss = isVariable ? closeSecurityNearMiss(name) : securityNearMiss(name);
+    if (nearMiss === undefined) return undefined;
+    const { meant } = nearMiss;
+    const hasPrefix = /^\W*(kafka_(cfg_)?)?list\w*?[._]name/i.test(name) && !meant?.includes("listener");
+    if (isVariable && !hasPrefix && meant !== undefined && this.#isForAnotherProgram(meant, value)) return undefined;
+    const unknown = `unknown security configuration ${visible(name)}`;
+    if (meant === undefined) return `${unknown}; correct the name or remove it`;
+    if (hasPrefix && prefixedConfig(`listener.name.x.${meant}`) === undefined) {
+      return `${unknown}; ${meant} cannot be set per listener`;
+    }
+    const likely = hasPrefix ? `listener.name.<name>.${meant}` : meant;
+    return `${unknown}; did you mean ${isVariable ? `${variableOf(likely)} (${likely})` : likely}?`;
+  }
+
+  /** A variable that resembles the setting `meant` is harmless if the node does not need it or already has it. */
+  #isForAnotherProgram(meant: string, value: string): boolean {
+    // ssl.protocol only lowers the highest TLS version, and is one letter away from KAFKA_SASL_PROTOCOL.
+    if (isSharedName(meant, this.#listeners) || meant === "ssl.protocol") return true;
+    const actual = this.settings.get(meant as NodeConfigName);
+    return actual !== undefined && (isClientSecurityConfig(meant) || actual.value.trim() === value.trim());
+  }
+
+  /** Client settings are common in `server.properties`. They are harmless if the listeners provide what they name. */
+  #clientSettingProblem(name: string, value: string): string | undefined {
+    const { clients, usesSasl } = this.#listeners;
+    const wanted = value.trim().toUpperCase();
+    if (wanted === "" || wanted === "PLAINTEXT") return undefined;
+    if (name === "security.protocol" && !clients.some(({ protocol }) => protocol === wanted)) {
+      return `${name} is a client setting, and no listener uses ${visible(wanted)}; set listeners and listener.security.protocol.map, or remove it`;
+    }
+    if (name === "sasl.mechanism" && !usesSasl) {
+      return `${name} is a client setting, and no listener uses SASL; set listeners and sasl.enabled.mechanisms, or remove it`;
+    }
+    return undefined;
+  }
+
+  #warnOfUnknown({ name, origin, isVariable }: Setting): void {
     const nearest = nearestName(name, [...Object.keys(NODE_CONFIGS), ...NODE_CONFIG_SYNONYMS.keys()]);
     if (isVariable && nearest === undefined) {
       this.#unknownVariables.push(origin);

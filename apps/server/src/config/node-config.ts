@@ -10,15 +10,17 @@ import {
 import { queuedBytesDefault } from "../node/memory-shares.ts";
 import { type Access, ADMIN_LISTENER, resolveAccess } from "./access.ts";
 import { aclOptions, checkAcls } from "./acl-options.ts";
-import { type ConnectionLimits, clientWindows, connectionLimits, wrongListenerLimits } from "./connection-limits.ts";
+import { type ConnectionLimits, clientWindows, connectionLimits } from "./connection-limits.ts";
 import { type Address, formatAddress, parseClusterId, parseServer, parseVoter, type Voter } from "./endpoint.ts";
 import { type Identities, resolveIdentities } from "./identities.ts";
 import { type ClientListenerConfig, type ListenerAddresses, resolveListeners } from "./listener-addresses.ts";
-import { type ListenerSecurity, strayListenerSettings } from "./listener-security.ts";
+import type { ListenerSecurity } from "./listener-security.ts";
 import { isOwnAddress } from "./own-address.ts";
 import { SettingsParser } from "./parse-settings.ts";
+import { checkPrefixedSettings, type NamedListener } from "./prefixed-settings.ts";
 import { singleRoleProblem } from "./roles.ts";
 import type { Setting } from "./setting.ts";
+import { warnOfUnusedSecurity } from "./unused-security.ts";
 
 /** What a node is configured to be: everything that is known before its data folder has been looked at. */
 export interface NodeConfig {
@@ -102,10 +104,11 @@ export function resolveNodeConfig(
   checkAcls(values, parser);
   const dataFolder = resolvePath(workingFolder, logFolderOf(values));
   const identities = resolveIdentities(values, parser, { workingFolder, dataFolder });
-  const { problems } = parser;
-  problems.push(...wrongListenerLimits(prefixed, listeners?.names ?? []));
-  const names = [...(listeners?.names ?? []), ...(access.adminSecurity === null ? [] : [ADMIN_LISTENER])];
-  const warnings = [...parser.warnings, ...(listeners ? strayListenerSettings(prefixed, names) : [])];
+  parser.checkPrefixed(prefixed);
+  if (listeners) warnOfUnusedSecurity(values, parser, listeners, access);
+  const misplaced = listeners && checkPrefixedSettings(prefixed, namedListeners(listeners, access));
+  const problems = [...parser.problems, ...(misplaced?.problems ?? [])];
+  const warnings = [...parser.warnings, ...(misplaced?.warnings ?? [])];
   if (problems.length > 0 || !voters || !bootstrapServers || !listeners) {
     return { config: undefined, problems, warnings };
   }
@@ -124,6 +127,15 @@ export function resolveNodeConfig(
     identities,
   };
   return { config: assemble(resolved), problems, warnings };
+}
+
+/** Returns every listener that a `listener.name.<name>.` prefix can refer to. */
+function namedListeners(listeners: ListenerAddresses, { adminSecurity }: Access): NamedListener[] {
+  return [
+    ...listeners.clientListeners.map(({ name, security }) => ({ name, role: "client", security }) as const),
+    { name: listeners.controllerName, role: "controller", security: listeners.raftSecurity },
+    ...(adminSecurity === null ? [] : [{ name: ADMIN_LISTENER, role: "admin", security: adminSecurity } as const]),
+  ];
 }
 
 /**

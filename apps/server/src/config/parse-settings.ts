@@ -4,8 +4,8 @@ import {
   type NodeConfigName,
   type NodeConfigValues,
   type ParsedConfig,
+  prefixedConfig,
 } from "@chronik/broker";
-import { isSharedName } from "./environment.ts";
 import type { Setting } from "./setting.ts";
 import { visible } from "./visible.ts";
 
@@ -25,6 +25,11 @@ export class SettingsParser {
     const values: Record<string, unknown> = {};
     for (const name of Object.keys(NODE_CONFIGS) as NodeConfigName[]) values[name] = this.#value(name);
     return values as NodeConfigValues;
+  }
+
+  /** Validates settings that have a listener or mechanism prefix in the same way as those without one. */
+  checkPrefixed(settings: ReadonlyMap<string, Setting>): void {
+    for (const [name, setting] of settings) this.#parse(name, prefixedConfig(name)!, setting);
   }
 
   isSet(name: NodeConfigName): boolean {
@@ -70,31 +75,33 @@ export class SettingsParser {
   #value(name: NodeConfigName): unknown {
     const definition: ConfigDefinition<unknown> = NODE_CONFIGS[name];
     const setting = this.#settings.get(name);
-    if (setting !== undefined) {
-      const parsed = definition.parse(setting.value.trim());
-      if (parsed.ok) {
-        if (definition.type === "string" || name === "log.dirs") this.#warnOfStrayText(name, setting);
-        return parsed.value;
-      }
-      this.#refuse(name, setting, parsed.problem);
-    }
+    const parsed = setting && this.#parse(name, definition, setting);
+    if (parsed?.ok) return parsed.value;
     if (definition.default === null) return null;
     const standard = definition.parse(definition.default);
     if (!standard.ok) throw new Error(`the default of ${name} is not valid: it ${standard.problem}`);
     return standard.value;
   }
 
-  #refuse(name: NodeConfigName, { value, origin, isVariable }: Setting, problem: string): void {
+  #parse(name: string, definition: ConfigDefinition<unknown>, setting: Setting): ParsedConfig<unknown> {
+    const parsed = definition.parse(setting.value.trim());
+    if (!parsed.ok) this.#reject(name, definition, setting, parsed.problem);
+    else if (definition.type === "string" || name === "log.dirs") this.#warnOfStrayText(name, setting);
+    return parsed;
+  }
+
+  #reject(name: string, definition: ConfigDefinition<unknown>, setting: Setting, problem: string): void {
+    const { value, origin, isShared } = setting;
     const stray = strayText(value);
-    const isCause = stray !== undefined && NODE_CONFIGS[name].parse(stray.rest).ok;
+    const isCause = stray !== undefined && definition.parse(stray.rest).ok;
     const written = value.trim() === "" ? `${name} (empty)` : `${name}=${visible(value)}`;
     const sentence = `${origin}: ${written}${isCause ? `: ${stray.words}` : ` ${problem}`}`;
-    if (isVariable && isSharedName(name)) this.warnings.push(`${sentence}; it has no effect`);
+    if (isShared) this.warnings.push(`${sentence}; it has no effect`);
     else this.problems.push(sentence);
   }
 
   /** Java takes such a text as it is, and so does Chronik. */
-  #warnOfStrayText(name: NodeConfigName, { value, origin }: Setting): void {
+  #warnOfStrayText(name: string, { value, origin }: Setting): void {
     const stray = strayText(value);
     if (stray !== undefined) this.warnings.push(`${origin}: ${name}=${visible(value)}: ${stray.words}`);
   }

@@ -1,4 +1,5 @@
-import type { Setting } from "./setting.ts";
+import { type DeclaredListeners, declaredListeners } from "./declared-listeners.ts";
+import type { Setting, Settings } from "./setting.ts";
 
 /** `--port` and `--raft-port`. Each stands for a part of `listeners`. */
 export interface PortFlags {
@@ -6,16 +7,28 @@ export interface PortFlags {
   readonly raftPort?: string;
 }
 
-/** `listeners` with these ports. The part that no flag is about stays as it was set `below`, where the last of a name counts. */
-export function listenersWith({ port, raftPort }: PortFlags, below: readonly Setting[]): Setting[] {
-  if (port === undefined && raftPort === undefined) return [];
-  const set = (name: string) => below.findLast((setting) => setting.name === name)?.value.trim() || undefined;
-  const controller = set("controller.listener.names") ?? "CONTROLLER";
-  const isForNodes = (listener: string) => listener.toUpperCase().startsWith(`${controller.toUpperCase()}://`);
-  const given = (set("listeners") ?? "PLAINTEXT://localhost:9092").split(",").map((listener) => listener.trim());
-  const forClients =
-    port === undefined ? given.filter((listener) => !isForNodes(listener)) : [`PLAINTEXT://localhost:${port}`];
-  const forNodes = raftPort === undefined ? given.filter(isForNodes) : [`${controller}://0.0.0.0:${raftPort}`];
+/**
+ * Returns `listeners` with these ports. A flag never weakens a listener: the listener keeps its name, and with it its
+ * security protocol and its prefixed settings, and is never bound to more interfaces than it was configured with.
+ *
+ * @param below The settings with lower precedence than the flags.
+ */
+export function listenersWith({ port, raftPort }: PortFlags, below: readonly Setting[]): Settings {
+  if (port === undefined && raftPort === undefined) return { settings: [], problems: [] };
+  const declared = declaredListeners(below);
+  const { clients, controller } = declared;
+  if (port !== undefined && clients.length > 1 && clients.some(({ protocol }) => protocol !== "PLAINTEXT")) {
+    const names = clients.map(({ name }) => name).join(", ");
+    const problem = `--port: cannot replace the listeners ${names}, because not all of them are PLAINTEXT; change the port in listeners instead`;
+    return { settings: [], problems: [problem] };
+  }
+  const name = clients.length === 1 && clients[0]!.text.includes("://") ? clients[0]!.name : "PLAINTEXT";
+  const forClients = port === undefined ? clients.map(({ text }) => text) : [`${name}://localhost:${port}`];
+  const forNodes = raftPort === undefined ? (controller?.text ?? []) : controllerAt(raftPort, declared);
   const origin = port === undefined ? "--raft-port" : "--port";
-  return [{ name: "listeners", value: [...forClients, ...forNodes].join(","), origin }];
+  return { settings: [{ name: "listeners", value: forClients.concat(forNodes).join(","), origin }], problems: [] };
+}
+
+function controllerAt(port: string, { controller, controllerName }: DeclaredListeners): string {
+  return `${controller?.text.replace(/:\d*$/, "") ?? `${controllerName}://0.0.0.0`}:${port}`;
 }

@@ -6,6 +6,8 @@ export interface Setting {
   readonly origin: string;
   /** It comes from a variable, which may be meant for another program. */
   readonly isVariable?: true;
+  /** The variable has a name that other programs use too, so a value that the node cannot use is only a warning. */
+  readonly isShared?: true;
 }
 
 /** What a source of configuration yields. Nothing is thrown, so that everything that is wrong can be said at once. */

@@ -53,7 +53,7 @@ export class ClientListeners {
     const named = config.clientListeners.map((listener, at) => ({ ...listener, port: held[at]!.port }));
     this.#held = held;
     this.#gates = gates;
-    this.settings = changingGates(gates);
+    this.settings = changingGates(gates, logger);
     this.ports = new Map(named.map(({ name, port }) => [name, port]));
     this.endpoints = named.map(({ name, advertised, port }) => {
       return { listener: name, host: advertised.host, port: advertised.port || port };

@@ -10,11 +10,13 @@ const jaas = (...users: [string, string][]) =>
 
 async function listener() {
   const settings = new Map([
-    ["sasl.enabled.mechanisms", "PLAIN"],
+    ["sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256"],
     ["plain.sasl.jaas.config", jaas(["alice", "wonder"])],
   ]);
   const errors: string[] = [];
-  const logger = { debug() {}, info() {}, warn() {}, error: (message: string) => void errors.push(message) };
+  const warnings: unknown[] = [];
+  const warn = (_message: string, fields?: unknown) => void warnings.push(fields);
+  const logger = { debug() {}, info() {}, warn, error: (message: string) => void errors.push(message) };
   const clock = { nowMs: () => 0, monotonicMs: () => 0 };
   const gate = await openGate(
     {
@@ -24,9 +26,11 @@ async function listener() {
     } as never,
     { clock, logger },
   );
-  const gates = changingGates([gate]);
+  const gates = changingGates([gate], logger);
   return {
+    gates,
     errors,
+    warnings,
     use: (users?: string) => gates.use(new Map(users === undefined ? [] : [[USERS, users]])),
     check: (users: string) => new Promise((done) => gates.check(new Map([[USERS, users]]), done)),
     signIn: async (user: string, password: string) =>
@@ -50,4 +54,29 @@ it("users that cannot be are refused without a word of their passwords, and thos
   use("nonsense");
   expect(errors).toEqual([expect.stringContaining("the users of PLAIN stay as they are")]);
   expect(await signIn("alice", "wonder")).toBe("signedIn");
+});
+
+it.each([
+  [USERS, null],
+  ["listener.name.controller.ssl.keystore.location", expect.stringContaining("only client listeners")],
+  ["listener.name.client.plain.sasl.jaas.config", expect.stringContaining("listener.name.clients.*")],
+  ["listener.name.clients.ssl.keystore.location", expect.stringContaining("does not use TLS")],
+  ["listener.name.clients.sasl.jaas.config", expect.stringContaining("needs a mechanism prefix")],
+  ["listener.name.clients.PLAIN.sasl.jaas.config", expect.stringContaining("did you mean plain?")],
+  ["listener.name.clients.scram-sha-256.sasl.jaas.config", expect.stringContaining("only the PLAIN mechanism")],
+])("reports whether a dynamic change of %s takes effect", async (name, reason) => {
+  expect((await listener()).gates.whyIneffective!(name)).toEqual(reason);
+});
+
+it("warns about a stored setting that has no effect, and still checks and applies the others", async () => {
+  const { gates, signIn, warnings } = await listener();
+  const name = "listener.name.controller.ssl.keystore.location";
+  const stored = new Map([
+    [name, "/missing"],
+    [USERS, jaas(["bob", "builder"])],
+  ]);
+  expect(await new Promise((done) => gates.check(stored, done))).toBe(null);
+  gates.use(stored);
+  expect(warnings).toMatchObject([{ name }]);
+  expect(await signIn("bob", "builder")).toBe("signedIn");
 });

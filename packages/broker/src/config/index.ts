@@ -24,6 +24,7 @@ export {
   type NodeConfigName,
   type NodeConfigValues,
 } from "./node-configs.ts";
+export { closeSecurityNearMiss, isClientSecurityConfig, isSecurityConfig, securityNearMiss } from "./security-names.ts";
 export {
   isTopicConfigName,
   NODE_SYNONYMS,

@@ -35,7 +35,8 @@ export const LISTENER_PREFIX = "listener.name.";
 
 /** Whether it can be changed while the node runs: the certificates of single listeners, as in Kafka, and who signs in there with PLAIN. */
 export function isDynamicListenerConfig(name: string): boolean {
-  return name.startsWith(LISTENER_PREFIX) && DYNAMIC.some((one) => name.endsWith(`.${one}`));
+  if (!name.startsWith(LISTENER_PREFIX) || prefixedConfig(name) === undefined) return false;
+  return DYNAMIC.some((one) => name.endsWith(`.${one}`));
 }
 
 const DYNAMIC: readonly (keyof typeof TLS_CONFIGS | keyof typeof SASL_CONFIGS)[] = [

@@ -97,6 +97,16 @@ describe("refuses", () => {
     ],
     ["one listener's, for all nodes", ALL, [KEYSTORE, SET, "/k"], errorCodes.INVALID_REQUEST, /--entity-name/],
     ["a typing error", ALL, ["log.segment.byte", SET, "2"], errorCodes.INVALID_CONFIG, /mean log.segment.bytes/],
+    ["a misspelled security setting", "1", [`${KEYSTORE}s`, SET, "/k"], errorCodes.INVALID_CONFIG, /keystore.location/],
+    ["an unknown security setting", ALL, ["ssl.enabled", SET, "true"], errorCodes.INVALID_CONFIG, /security setting/],
+    [
+      "a listener prefix without a listener",
+      "1",
+      ["listener.name.ssl.keystore.location", SET, "/k"],
+      errorCodes.INVALID_CONFIG,
+      /unknown configuration/,
+    ],
+    ["a connection limit", ALL, ["max.connections.per.ip", SET, "5"], errorCodes.INVALID_REQUEST, /restart it/],
     ["a wrong value", "1", ["num.io.threads", SET, "0"], errorCodes.INVALID_REQUEST, /whole number/],
     ["an item for what is no list", ALL, ["num.io.threads", APPEND, "4"], errorCodes.INVALID_CONFIG, /no list/],
     ["what nodes agree about", "1", ["min.insync.replicas", SET, "1"], errorCodes.INVALID_CONFIG, /--entity-default/],
@@ -132,6 +142,35 @@ it("gives listeners other certificates where they can have them, also where only
   }
   const source = CONFIG_SOURCE.dynamicBroker;
   expect(dynamicConfigs("1")).toEqual({ [KEYSTORE]: ["/a", source], [password]: [null, source] });
+});
+
+it("rejects a listener setting that would have no effect, but lets a stored one stay or be deleted", () => {
+  let reason: string | null = null;
+  const listenerSettings: ListenerSettings = { whyIneffective: () => reason, check: (_, done) => done(null), use() {} };
+  sim = new SimNode({ seed: 3, ports: { listenerSettings } });
+  sim.start();
+  client = new SimClient(sim);
+  expect(alter("1", [[KEYSTORE, SET, "/a"]])).toMatchObject({ errorCode: 0 });
+  reason = "no such listener";
+  const errorMessage = `${KEYSTORE} has no effect: no such listener`;
+  expect(alter("1", [[KEYSTORE, SET, "/b"]])).toMatchObject({ errorCode: errorCodes.INVALID_REQUEST, errorMessage });
+  expect(alter("1", [["num.io.threads", SET, "4"]])).toMatchObject({ errorCode: 0 });
+  expect(dynamicConfigs("1")[KEYSTORE]?.[0]).toBe("/a");
+  expect(alter("1", [[KEYSTORE, DELETE, null]])).toMatchObject({ errorCode: 0 });
+});
+
+it("checks the listeners when AlterConfigs removes their settings by omitting them", () => {
+  const listenerSettings: ListenerSettings = {
+    check: (settings, done) => done(settings.has(KEYSTORE) ? null : "the static keystore has expired"),
+    use() {},
+  };
+  sim = new SimNode({ seed: 3, ports: { listenerSettings } });
+  sim.start();
+  client = new SimClient(sim);
+  alter("1", [[KEYSTORE, SET, "/a"]]);
+  const resources = [{ resourceType: BROKER, resourceName: "1", configs: [] }];
+  const { responses } = client.ask(alterConfigs, { resources, validateOnly: false })!;
+  expect(responses).toMatchObject([{ errorMessage: "the static keystore has expired" }]);
 });
 
 it("changes nothing until all nodes can read it, and takes away what was never there", () => {

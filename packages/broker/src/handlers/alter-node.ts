@@ -3,6 +3,7 @@ import { dynamicNodeConfig, isUnknownConfig, SHOWN_NODE_CONFIGS } from "../confi
 import { foreignNodeConfig } from "../config/foreign-node-configs.ts";
 import { isDynamicListenerConfig, LISTENER_PREFIX, listenerSettings } from "../config/listener-configs.ts";
 import { nearestName } from "../config/nearest-name.ts";
+import { isSecurityConfig, securityNearMiss } from "../config/security-names.ts";
 import { applyCommand } from "../metadata/apply/apply-command.ts";
 import type { AlterNodeConfigs, CommandResult } from "../metadata/command.ts";
 import { LEVELS } from "../metadata/feature-level.ts";
@@ -38,7 +39,9 @@ export function alterNode(
   const refusal = whyRefused(services, image, command);
   if (refusal !== null) return done(refusal);
   const proceed = () => (validateOnly ? done(SUCCESS) : propose(command, done));
-  if (command.changes.some(({ name }) => isDynamicListenerConfig(name))) {
+  // A replacement also removes the listener settings that it does not name.
+  const removes = replace && listenerSettings(image.nodeConfigs.get(command.nodeId) ?? new Map()).size > 0;
+  if (removes || command.changes.some(({ name }) => isDynamicListenerConfig(name))) {
     checkListeners(services, command, { validateOnly, proceed }, done);
   } else proceed();
 }
@@ -80,12 +83,8 @@ function beforeAgreement({ changes }: AlterNodeConfigs): CommandResult {
 function whyRefused(services: Services, image: MetadataImage, command: AlterNodeConfigs): CommandResult | null {
   const set = command.changes.filter(({ operation }) => operation !== "delete").map(({ name }) => name);
   for (const name of set) {
-    if (dynamicNodeConfig(name) === undefined) return notDynamic(name);
-    if (command.nodeId === ALL_NODES && isDynamicListenerConfig(name)) return ofOneNode(name);
-    const meant = isUnknownConfig(name) ? nearestName(name, SHOWN_NODE_CONFIGS) : undefined;
-    if (meant !== undefined) {
-      return { error: errorCodes.INVALID_CONFIG, message: `unknown configuration ${name}; did you mean ${meant}?` };
-    }
+    const rejection = whyNameRejected(services, command.nodeId, name);
+    if (rejection !== null) return rejection;
   }
   const outcome = applyCommand(image, command, image.appliedIndex + 1, services.metadataRules);
   if (outcome.result.error !== errorCodes.NONE) return outcome.result;
@@ -99,6 +98,23 @@ function whyRefused(services: Services, image: MetadataImage, command: AlterNode
     if (!parsed.ok) return { error: errorCodes.INVALID_REQUEST, message: `${name}=${value} ${parsed.problem}` };
   }
   return null;
+}
+
+/** A security setting either takes effect or is rejected. Other settings may be stored without effect, as tools expect. */
+function whyNameRejected({ ports }: Services, nodeId: number, name: string): CommandResult | null {
+  const dynamic = dynamicNodeConfig(name);
+  if (dynamic === undefined || (dynamic.isKept && isSecurityConfig(name))) return notDynamic(name);
+  if (isDynamicListenerConfig(name)) {
+    if (nodeId === ALL_NODES) return ofOneNode(name);
+    const reason = ports.listenerSettings?.whyIneffective?.(name) ?? null;
+    return reason === null ? null : { error: errorCodes.INVALID_REQUEST, message: `${name} has no effect: ${reason}` };
+  }
+  if (!isUnknownConfig(name)) return null;
+  const nearMiss = securityNearMiss(name);
+  const meant = nearMiss?.meant ?? nearestName(name, SHOWN_NODE_CONFIGS);
+  if (nearMiss === undefined && meant === undefined) return null;
+  const advice = meant === undefined ? "check the name of this security setting" : `did you mean ${meant}?`;
+  return { error: errorCodes.INVALID_CONFIG, message: `unknown configuration ${name}; ${advice}` };
 }
 
 function ofOneNode(name: string): CommandResult {

@@ -141,16 +141,17 @@ describe("chronik config list", () => {
   });
 
   it("shows no secret", () => {
-    const secrets = "chronik.admin.token=0123456789abcdef\nlistener.name.x.plain.sasl.jaas.config=hush-hush\n";
-    const config = file(`${secrets}ssl.keystore.password=hush-hush`);
+    const secrets = "chronik.admin.token=0123456789abcdef\nlistener.name.sasl_ssl.plain.sasl.jaas.config=hush-hush\n";
+    const config = file(`${secrets}ssl.keystore.password=hush-hush\nlisteners=SASL_SSL://:1`);
     const output = new RecordedOutput();
     listConfig([config], { ...FLAGS, changed: true }, output);
     listConfig([config], { ...FLAGS, json: true }, output);
     expect(output.text).not.toMatch(/hush-hush|0123456789abcdef/);
-    expect(output.lines.slice(0, 4).map((line) => line.split(/ {2,}/).slice(0, 2))).toEqual([
+    expect(output.lines.slice(0, 5).map((line) => line.split(/ {2,}/).slice(0, 2))).toEqual([
       ["NAME", "VALUE"],
       ["chronik.admin.token", "(hidden)"],
-      ["listener.name.x.plain.sasl.jaas.config", "(hidden)"],
+      ["listener.name.sasl_ssl.plain.sasl.jaas.config", "(hidden)"],
+      ["listeners", "SASL_SSL://:1"],
       ["ssl.keystore.password", "(hidden)"],
     ]);
   });

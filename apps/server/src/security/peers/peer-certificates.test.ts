@@ -25,7 +25,9 @@ interface Given {
 }
 
 function configOf({ holder, trusts = authority, superUsers, more = [] }: Given) {
-  const ssl = "listener.name.controller.ssl.";
+  const isPlaintext = more.some((setting) => setting.includes("CONTROLLER:PLAINTEXT"));
+  // A PLAINTEXT listener must not have TLS settings of its own.
+  const ssl = isPlaintext ? "ssl." : "listener.name.controller.ssl.";
   const overrides = [
     "listeners=PLAINTEXT://localhost:0,CONTROLLER://localhost:0",
     "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:SSL,CLIENTS:SSL",

@@ -30,6 +30,7 @@ it.each<[string, Record<string, string>, RegExp]>([
   ["PLAIN", { "plain.sasl.jaas.config": 'x.PlainLoginModule required username="a" password="wonder";' }, /no user/],
   ["PLAIN", { "plain.sasl.jaas.config": 'x.PlainLoginModule required user_a="";' }, /no password/],
   ["SCRAM-SHA-256", { "connections.max.reauth.ms": "1h" }, /^scram-sha-256.connections.max.reauth.ms: .*whole number/],
+  ["SCRAM-SHA-256", { "scram-sha-256.sasl.server.callback.handler.class": "x.Ldap" }, /cannot be loaded/],
   ["OAUTHBEARER", {}, /^oauthbearer.sasl.oauthbearer.jwks.endpoint.url: set it to the https: or file: URL/],
   ["OAUTHBEARER", { [KEYS]: "keys" }, /this is no URL/],
   ["OAUTHBEARER", { [KEYS]: "http://issuer.invalid/keys" }, /others could change the keys/],

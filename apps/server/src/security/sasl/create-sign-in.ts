@@ -19,8 +19,8 @@ const PLAIN = "PLAIN";
 
 const MECHANISMS: Readonly<Record<string, (settings: SaslSettings, tools: SignInTools) => Mechanism>> = {
   PLAIN: (settings) => plain(plainUsers(settings)),
-  "SCRAM-SHA-256": () => scram("SCRAM-SHA-256"),
-  "SCRAM-SHA-512": () => scram("SCRAM-SHA-512"),
+  "SCRAM-SHA-256": (settings) => builtInScram("SCRAM-SHA-256", settings),
+  "SCRAM-SHA-512": (settings) => builtInScram("SCRAM-SHA-512", settings),
   OAUTHBEARER: (settings, tools) => oauthBearer(tokenRules(settings, tools)),
 };
 
@@ -61,6 +61,14 @@ export function createSignIn(settings: ReadonlyMap<string, string>, tools: SignI
       }
     },
   };
+}
+
+/** A custom callback handler decides who may authenticate, so it must not be ignored. */
+function builtInScram(name: Parameters<typeof scram>[0], settings: SaslSettings): Mechanism {
+  const setting = "sasl.server.callback.handler.class";
+  const handler = settings.own(setting);
+  if (handler === null || handler.endsWith(".ScramServerCallbackHandler")) return scram(name);
+  throw settings.problem(setting, "Java classes cannot be loaded; remove it and create SCRAM users with kafka-configs");
 }
 
 function enabledMechanisms(settings: SaslSettings): readonly string[] {
