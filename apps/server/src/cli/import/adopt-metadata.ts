@@ -9,8 +9,9 @@ import {
 import { groupBy } from "../client/group-by.ts";
 import { OFFSETS_TOPIC, TRANSACTIONS_TOPIC } from "./coordinator-logs.ts";
 import { ImportRefused } from "./import-refused.ts";
-import type { KafkaMetadata } from "./kafka-metadata.ts";
+import { ALL_BROKERS, type KafkaMetadata } from "./kafka-metadata.ts";
 import { type KafkaSource, SHARE_GROUPS_TOPIC, type SourceTopic } from "./kafka-source.ts";
+import { type ChosenConfigs, chooseTopicConfigs, type SuppliedConfigs } from "./topic-configs.ts";
 
 /** What becomes of a cluster's metadata. */
 export interface AdoptedCluster {
@@ -20,16 +21,16 @@ export interface AdoptedCluster {
   readonly differing: readonly string[];
   /** Sentences: what stays behind. */
   readonly left: readonly string[];
+  /** By topic name, without the internal topics. */
+  readonly topicConfigs: ReadonlyMap<string, ChosenConfigs>;
 }
 
 const INTERNAL_TOPICS = [OFFSETS_TOPIC, TRANSACTIONS_TOPIC];
 /** So many topics are named of each kind. */
 const NAMED_MAX = 5;
-/** Kafka's word for what all brokers have by default. */
-const ALL_BROKERS = "";
 
 /** @throws ImportRefused where there can be no topic as one of Kafka's is. */
-export function adoptMetadata(source: KafkaSource, node: AdoptingNode): AdoptedCluster {
+export function adoptMetadata(source: KafkaSource, node: AdoptingNode, supplied: SuppliedConfigs): AdoptedCluster {
   const metadata = new AdoptedMetadata(node);
   const notes = { taken: [] as string[], differing: [] as string[], left: [] as string[] };
   if (source.metadata !== null) {
@@ -38,23 +39,31 @@ export function adoptMetadata(source: KafkaSource, node: AdoptingNode): AdoptedC
     adoptAccess(source.metadata, metadata, notes);
     nameOthers(source.metadata, notes);
   }
-  adoptTopics(source, metadata, notes);
-  return { metadata, ...notes };
+  // Internal topics get their configurations from their coordinators.
+  const names = source.topics.map(({ name }) => name).filter((name) => !INTERNAL_TOPICS.includes(name));
+  const topicConfigs = new Map(names.map((name) => [name, chooseTopicConfigs(name, source.metadata, supplied)]));
+  adoptTopics(source.topics, { metadata, topicConfigs }, notes);
+  const absent = [...supplied.described.keys()].filter(
+    (name) => !topicConfigs.has(name) && !INTERNAL_TOPICS.includes(name),
+  );
+  if (absent.length > 0) notes.left.push(`configurations of topics that are not imported: ${listed(absent)}`);
+  return { metadata, topicConfigs, ...notes };
 }
 
 type Notes = Pick<AdoptedCluster, "taken" | "differing" | "left"> & {
   [Kind in "taken" | "differing" | "left"]: string[];
 };
 
-function adoptTopics({ topics, metadata: kafka }: KafkaSource, metadata: AdoptedMetadata, notes: Notes): void {
+function adoptTopics(
+  topics: readonly SourceTopic[],
+  { metadata, topicConfigs }: Pick<AdoptedCluster, "metadata" | "topicConfigs">,
+  notes: Notes,
+): void {
   const dropped: (DroppedConfig & { readonly topic: string })[] = [];
   const set: { readonly topic: string; readonly name: string; readonly value: string }[] = [];
   for (const topic of topics) {
     const { name, topicId, replicationFactor } = topic;
-    // What coordinators have is theirs by nature.
-    const configs = INTERNAL_TOPICS.includes(name)
-      ? new Map<string, string>()
-      : (kafka?.configsOf("topic", name) ?? new Map());
+    const configs = topicConfigs.get(name)?.configs ?? new Map<string, string>();
     // Clients and transaction markers may know later epochs than these directories do.
     const leaderEpochs = topic.partitions.map(({ leaderEpoch }) => leaderEpoch + LEADER_EPOCH_GAP);
     const made = metadata.addTopic({ topicId, name, leaderEpochs, replicationFactor, configs });

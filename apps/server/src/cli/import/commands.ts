@@ -13,6 +13,13 @@ export function addImportCommand(program: Command): void {
     .option("-d, --data <folder>", "the new data folder (default: .chronik/node-<id>)")
     .option("--node-id <id>", "the number of the new node (default: the broker's)", parseNumber)
     .option("--without <topic>", "leave a topic out; can be repeated", collecting(String), [])
+    .option(
+      "--topic-configs <file>",
+      "saved output of kafka-configs --describe --all; can be repeated",
+      collecting(String),
+      [],
+    )
+    .option("--config <file>", "server.properties of a KRaft broker, for its retention defaults")
     .option("--copy", "copy all files, rather than share those that nobody writes to")
     .option("--dry-run", "only say what there is, and what will differ")
     .option("--yes", "do not ask before it begins")

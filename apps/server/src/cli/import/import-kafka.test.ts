@@ -134,10 +134,54 @@ describe("what Kafka had", () => {
   it("comes from the names of folders where there is no metadata log", async () => {
     rmSync(join(kafka.path, "__cluster_metadata-0"), { recursive: true });
     await run();
-    expect(said()).toMatch(/There is no metadata log in these folders: .* configurations are at their defaults/);
+    expect(said()).toMatch(/These directories have no metadata log, so they contain no configurations/);
     const node = await startNode({ dataFolder: data });
     expect(await node.records("plain-zstd")).toHaveLength(12);
     await node.close();
+  });
+});
+
+describe("retention", () => {
+  const save = (name: string, text: string) => {
+    writeFileSync(kafka.beside(name), text);
+    return kafka.beside(name);
+  };
+  const removeMetadata = () => rmSync(join(kafka.path, "__cluster_metadata-0"), { recursive: true });
+
+  it("is unlimited for every topic of a ZooKeeper-based broker that is not described", async () => {
+    removeMetadata();
+    const described =
+      "Configs for topic 'cut' are retention.ms=1000,max.message.bytes=5000\nConfigs for topic 'gone' are";
+    await run({ topicConfigs: [save("configs.txt", described)] });
+    for (const topic of ["plain-none", "plain-gzip", "plain-lz4", "plain-snappy", "plain-zstd", "empty"]) {
+      expect(output.lines).toContain(`  - ${topic}: retention.ms=-1 retention.bytes=-1 cleanup.policy=delete`);
+    }
+    expect(said()).toContain("configurations of topics that are not imported: gone");
+    const node = await startNode({ dataFolder: data, configs: { "log.retention.check.interval.ms": 20 } });
+    try {
+      // The records of both topics are years old. Once one topic is empty, retention has run.
+      await expect.poll(() => node.records("cut"), { timeout: 10_000 }).toEqual([]);
+      expect(await node.records("plain-zstd")).toHaveLength(12);
+    } finally {
+      await node.close();
+    }
+  });
+
+  it("is unlimited for a KRaft topic that depends on broker defaults, unless they are supplied", async () => {
+    await run({ dryRun: true });
+    expect(output.lines.filter((line) => line.includes("retention.ms=-1"))).toEqual(["  - empty: retention.ms=-1"]);
+    output = new RecordedOutput();
+    const config = save("server.properties", "process.roles=broker\nlog.cleanup.policy=compact");
+    await run({ config });
+    expect(said()).not.toContain("unlimited");
+    expect(output.lines).toContain("  - empty: cleanup.policy=compact");
+    expect(said()).toContain(`--node-id 1 --config ${config}`);
+  });
+
+  it("is not taken from the server.properties of a ZooKeeper-based broker", async () => {
+    removeMetadata();
+    await expect(run({ config: save("server.properties", "broker.id=1") })).rejects.toThrow(/use --topic-configs/);
+    expect(existsSync(data)).toBe(false);
   });
 });
 

@@ -10,23 +10,32 @@ import { nodeTimers } from "../../adapters/node-timers.ts";
 import { systemErrorCode } from "../../error.ts";
 import { note } from "../note.ts";
 import type { Output } from "../storage/output.ts";
+import { UsageError } from "../storage/usage-error.ts";
 import { type AdoptedCluster, adoptMetadata } from "./adopt-metadata.ts";
+import { readBrokerDefaults } from "./broker-defaults.ts";
 import { readCoordinatorLogs } from "./coordinator-logs.ts";
+import { DESCRIBE_COMMAND, readDescribedConfigs } from "./described-configs.ts";
 import { FilePlacer } from "./file-placer.ts";
 import { type ImportedLogs, importLogs } from "./import-logs.ts";
 import { ImportRefused } from "./import-refused.ts";
+import type { KafkaFolder } from "./kafka-folder.ts";
 import { requireStopped, untilNextCheckpoint } from "./kafka-running.ts";
 import { openKafkaFolders, readKafkaSource } from "./kafka-source.ts";
 import { Progress } from "./progress.ts";
 import { syncTree } from "./sync-tree.ts";
 import { freeBytes, isOnSameDevice, requireFree, requireOutside, TargetFolder } from "./target-folder.ts";
 import { type ImportPlan, sizesOf, sizeText, tellPlan, tellResult } from "./tell.ts";
+import type { SuppliedConfigs } from "./topic-configs.ts";
 
 export interface ImportFlags {
   /** The new data folder. */
   readonly data?: string;
   readonly nodeId?: number;
   readonly without: readonly string[];
+  /** Files with the output of `kafka-configs --describe`. */
+  readonly topicConfigs?: readonly string[];
+  /** The broker's `server.properties`. */
+  readonly config?: string;
   readonly copy?: true;
   readonly dryRun?: true;
   readonly yes?: true;
@@ -56,15 +65,16 @@ export async function importKafka(
     folders.map((folder) => folder.path),
   );
   requireFree(path);
+  const supplied = readSuppliedConfigs(flags, folders);
   await requireStopped(folders, watch);
   const source = readKafkaSource(folders, flags.without);
   const node = { nodeId, directoryId: drawKafkaUuid(), incarnation: nodeRandom.uuid() };
-  const cluster = adoptMetadata(source, node);
+  const cluster = adoptMetadata(source, node, supplied);
   const replicas = source.topics.flatMap(({ partitions }) => partitions.flatMap(({ replica }) => replica ?? []));
   const coordinators = readCoordinatorLogs(replicas);
   const links = !flags.copy && folders.every((folder) => isOnSameDevice(path, folder.path));
-  const sizes = sizesOf(source, { copiesAll: !links });
-  const plan = { source, cluster, coordinators, path, sizes, freeBytes: freeBytes(path), links };
+  const sizes = sizesOf(source, cluster, { copiesAll: !links });
+  const plan = { source, cluster, coordinators, path, sizes, freeBytes: freeBytes(path), links, config: flags.config };
   tellPlan(plan, output);
   requireComplete(plan, flags);
   output.flush?.();
@@ -75,6 +85,22 @@ export async function importKafka(
   const clusterId = source.clusterId ?? drawKafkaUuid();
   await fill(plan, { node, clusterId, acceptLoss: flags.acceptLoss === true }, output);
   return 0;
+}
+
+function readSuppliedConfigs(
+  { topicConfigs = [], config }: ImportFlags,
+  folders: readonly KafkaFolder[],
+): SuppliedConfigs {
+  if (config !== undefined && folders.every(({ metadataFolder }) => metadataFolder === null)) {
+    throw new UsageError(
+      `--config ${config} requires a KRaft metadata log, because ZooKeeper may override the file; ` +
+        `use --topic-configs with the output of: ${DESCRIBE_COMMAND}`,
+    );
+  }
+  return {
+    described: readDescribedConfigs(topicConfigs),
+    brokerDefaults: config === undefined ? new Map() : readBrokerDefaults(config),
+  };
 }
 
 function watchForSigns(): Promise<void> {

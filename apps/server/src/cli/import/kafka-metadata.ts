@@ -31,6 +31,9 @@ export interface KafkaTopic {
 /** Kafka's numbers of what has configurations. */
 export const CONFIG_RESOURCE = { topic: 2, broker: 4, clientMetrics: 16, group: 32 } as const;
 
+/** The resource name of the defaults for all brokers. */
+export const ALL_BROKERS = "";
+
 /** There is a new leader only where this is not what a change says. */
 const SAME_LEADER = -2;
 

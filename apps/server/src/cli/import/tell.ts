@@ -2,6 +2,7 @@
 import type { Output } from "../storage/output.ts";
 import { type AdoptedCluster, counted, listed } from "./adopt-metadata.ts";
 import type { CoordinatorFindings } from "./coordinator-logs.ts";
+import { DESCRIBE_COMMAND } from "./described-configs.ts";
 import type { FilePlacer } from "./file-placer.ts";
 import type { ImportedLogs } from "./import-logs.ts";
 import type { KafkaSource, SourcePartition } from "./kafka-source.ts";
@@ -22,19 +23,22 @@ export interface ImportPlan {
   readonly sizes: ImportSizes;
   readonly freeBytes: number;
   readonly links: boolean;
+  /** Path of the broker's `server.properties`, if it was supplied. */
+  readonly config: string | undefined;
 }
 
 const MS_PER_SECOND = 1000;
 
 export function sizesOf(
-  { topics, metadata }: KafkaSource,
+  { topics }: KafkaSource,
+  { topicConfigs }: AdoptedCluster,
   { copiesAll }: { readonly copiesAll: boolean },
 ): ImportSizes {
   let totalBytes = 0;
   let copiedBytesMax = 0;
   for (const { name, partitions } of topics) {
     // Compaction has left gaps, which have to be filled.
-    const isCompacted = metadata?.configsOf("topic", name).get("cleanup.policy")?.includes("compact") ?? false;
+    const isCompacted = topicConfigs.get(name)?.configs.get("cleanup.policy")?.includes("compact") ?? false;
     for (const { replica } of partitions) {
       if (replica === null) continue;
       const sizes = neededSegments(replica).map(({ sizeBytes }) => sizeBytes);
@@ -61,12 +65,31 @@ export function tellPlan(plan: ImportPlan, output: Output): void {
   section(output, "To know:", [...knowledge(plan), ...cluster.differing]);
   section(output, "Not taken over:", [...leftBehind(source), ...cluster.left]);
   if (metadata === null) {
-    const sentence =
-      "There is no metadata log in these folders: topics get their names from their folders, and all configurations are at their defaults.";
-    output.line(`${sentence} Where Kafka has KRaft, name the folder of metadata.log.dir, too.`);
+    output.line("These directories have no metadata log, so they contain no configurations, ACLs, users or quotas.");
+    output.line("If the broker uses KRaft, also pass its metadata.log.dir.");
   }
+  printTopicConfigs(plan, output);
   tellIncomplete(source, output);
   output.line(`Into ${plan.path}: ${placeText(plan)}.`);
+}
+
+/** Lists every topic that gets a setting it did not have in Kafka. The list is never shortened. */
+function printTopicConfigs({ cluster, source }: ImportPlan, output: Output): void {
+  const linesOf = (kind: "inherited" | "protective") =>
+    Array.from(cluster.topicConfigs).flatMap(([topic, { [kind]: configs }]) => {
+      const settings = Array.from(configs, ([name, value]) => `${name}=${value}`);
+      return settings.length === 0 ? [] : [`${topic}: ${settings.join(" ")}`];
+    });
+  section(output, "Broker defaults that become topic configurations:", linesOf("inherited"));
+  const protective = linesOf("protective");
+  if (protective.length === 0) return;
+  section(output, "Retention settings unknown; imported with these values (-1 is unlimited retention):", protective);
+  output.line("These topics can grow without limit. Change them later with chronik topics alter, or import with:");
+  if (source.metadata !== null) output.line("  --config <the broker's server.properties>, or");
+  output.line(`  --topic-configs <file>, saved from: ${DESCRIBE_COMMAND}`);
+  if (source.metadata === null) {
+    output.line("Restore cleanup.policy=compact before starting Schema Registry, Kafka Connect or Kafka Streams.");
+  }
 }
 
 function placeText({ links, sizes, freeBytes }: ImportPlan): string {
@@ -139,8 +162,13 @@ export function tellResult(
   if (unknown > 0) output.line(`${counted(unknown, "transaction")} aborted that no coordinator knew`);
   const { sharedBytes, copiedBytes } = placer;
   output.line(`Done: ${sizeText(sharedBytes)} shared with Kafka's files, ${sizeText(copiedBytes)} copied.`);
-  output.line(`Start it: chronik start --data ${plan.path} --node-id ${nodeId}`);
-  output.line("Kafka's server.properties is read as well, with the defaults of its topics: add --config <file>.");
+  const config = plan.config === undefined ? "" : ` --config ${plan.config}`;
+  output.line(`Start it: chronik start --data ${plan.path} --node-id ${nodeId}${config}`);
+  if (plan.config === undefined)
+    output.line("Add --config <server.properties> to keep Kafka's listeners and defaults.");
+  if (plan.config === undefined && plan.coordinators.groups.size > 0) {
+    output.line("Without it, offsets.retention.minutes is 7 days: older offsets of inactive groups are deleted.");
+  }
 }
 
 const UNITS = ["bytes", "KB", "MB", "GB", "TB"];
