@@ -14,5 +14,6 @@ export type { NodeStanding } from "./node/standing.ts";
 export type { NodeStatus, PartitionStatus } from "./node/status.ts";
 export { observeBroker } from "./node/telemetry.ts";
 export { kafkaBatchFraming } from "./partition/batch-framing.ts";
+export { restoreRetained } from "./partition/retained-restore.ts";
 export type * from "./ports.ts";
 export { ConnectionPace } from "./session/quotas/connection-pace.ts";

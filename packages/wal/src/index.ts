@@ -15,7 +15,7 @@ export type { JournalAppend, JournalInit } from "./journal/journal-init.ts";
 export type { JournalOptions } from "./journal/options.ts";
 export type { JournalFrame } from "./journal/scan.ts";
 export type { AppendAhead } from "./log/append-ahead.ts";
-export type { PartitionLog, SegmentReplacing } from "./log/partition-log.ts";
+export type { LogRetaining, PartitionLog, SegmentReplacing } from "./log/partition-log.ts";
 export type { SegmentRange, SegmentReplacement } from "./log/segment-replacement.ts";
 export type { SegmentState } from "./log/segment-state.ts";
 export {
@@ -36,5 +36,7 @@ export {
 export type * from "./ports.ts";
 export * from "./repair/index.ts";
 export * from "./replication/index.ts";
+export type { RetainedCopy } from "./retained/retained-copy.ts";
+export { inspectRetained } from "./retained/retained-logs.ts";
 export { type NewPartition, Wal, type WalInit, type WalStats } from "./wal.ts";
 export type { WalOptions } from "./wal-options.ts";

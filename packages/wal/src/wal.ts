@@ -21,6 +21,7 @@ import type { BatchFraming, Defer, Disk, EventLog, TimerHandle, Timers, WallCloc
 import { removeKept } from "./recovery/kept-batches.ts";
 import { recover } from "./recovery/recover.ts";
 import type { PartitionKey } from "./replication/message.ts";
+import { RetainedLogs } from "./retained/retained-logs.ts";
 import { syncFolder } from "./sync-folder.ts";
 import { asciiBytes, asciiText } from "./text.ts";
 import { Trash } from "./trash.ts";
@@ -81,6 +82,7 @@ export class Wal {
   readonly #checkpointer: Checkpointer;
   readonly #owner: LogOwner;
   readonly #trash: Trash;
+  readonly #retained: RetainedLogs;
   readonly #pacer: Pacer;
   /** Removes segments that logs have dropped. */
   readonly #sweeper: Pacer;
@@ -131,6 +133,7 @@ export class Wal {
     this.#pacer = new Pacer(defer);
     this.#sweeper = new Pacer(defer, 1);
     this.#trash = new Trash({ disk, timers, log: this.#log });
+    this.#retained = new RetainedLogs({ disk, folder, framing, trash: this.#trash, log: this.#log });
     this.#blocked = new BlockedLogs({
       timers,
       retryMs: this.#options.diskFullRetryMs,
@@ -181,6 +184,7 @@ export class Wal {
       log: this.#log,
     });
     this.#tidy();
+    this.#retained.load((key) => this.#records.has(keyOf(key)));
     pool.syncsNow = false;
     // Logs with batches that recovery had no space for report the full disk, and are retried from now on.
     for (const { log } of recovered.records) if (log.hasBacklog) log.retry();
@@ -271,7 +275,11 @@ export class Wal {
     this.#forget(record.log);
     this.#names.release(logFolderName(record.log));
     for (const place of [this.#blocked, this.#awaitingFiles, this.#folders]) place.forget(record.log);
-    record.log.delete(done);
+    const { log } = record;
+    log.delete((error) => {
+      if (error === null) this.#retained.discard(log);
+      done(error);
+    });
   }
 
   /**
@@ -368,6 +376,7 @@ export class Wal {
   #ownerOf(journal: Journal): LogOwner {
     return {
       journal,
+      retained: this.#retained,
       syncFolder: (folder, done) => syncFolder(this.#init, folder, done),
       faulted: (log, error) => this.#onFault(log, error),
       blocked: (log) => (log.awaitsFile ? this.#awaitingFiles : this.#blocked).add(log),

@@ -22,7 +22,7 @@ import { AGREED_CONFIGS } from "../config/agreed-configs.ts";
 import { electionConfigs } from "./apply/election-configs.ts";
 import { leastInSync } from "./apply/eligible-replicas.ts";
 import { metricNameOf } from "./apply/topic-name.ts";
-import { awaitsOffers } from "./apply/unclean-election.ts";
+import { awaitsOffers, isElectable, uncleanCandidates } from "./apply/unclean-election.ts";
 import {
   ALL_NODES,
   type MetadataImage,
@@ -172,7 +172,7 @@ function assertEligible(image: MetadataImage, partition: PartitionImage, topic: 
 
 function assertUnclean(image: MetadataImage, partition: PartitionImage, topic: TopicImage): void {
   const { name } = topic;
-  const { replicas, failed, unclean } = partition;
+  const { unclean } = partition;
   if (unclean === undefined) return;
   const at = `${name}-${partition.partition}`;
   const { requested, offers, last } = unclean;
@@ -180,9 +180,10 @@ function assertUnclean(image: MetadataImage, partition: PartitionImage, topic: T
   check(last === null || last.leaderEpoch <= partition.leaderEpoch, `the last unclean election of ${at} is over`);
   if (!requested && offers.length === 0) return;
   check(awaitsOffers(partition, electionConfigs(image, topic)), `an unclean election of ${at} is wanted`);
-  const live = replicas.filter((nodeId) => image.nodes.get(nodeId)?.fenced === false && !failed?.includes(nodeId));
+  const live = uncleanCandidates(partition, image);
   const isCompared = partition.unproven !== undefined && !requested;
-  check(isCompared || offers.length < live.length, `the unclean election of ${at} is not decided`);
+  const isOpen = offers.length < live.length || !offers.some((offer) => isElectable(partition, offer));
+  check(isCompared || isOpen, `the unclean election of ${at} is not decided`);
   for (const { nodeId, nodeEpoch } of offers) {
     check(live.includes(nodeId) && image.nodes.get(nodeId)?.nodeEpoch === nodeEpoch, `the offers for ${at} stand`);
   }

@@ -123,7 +123,8 @@ export interface PartitionImage {
   readonly partitionEpoch: number;
   /**
    * Present while the partition is offline because its only in-sync replica came back with another data folder: the one
-   * folder that holds everything acknowledged. Only a registration with this `directoryId` may lead.
+   * folder that holds everything acknowledged. Only a registration with this `directoryId` may lead. It is
+   * `NO_COMPLETE_DIRECTORY` if that replica's log has failed and an unclean election was started.
    */
   readonly awaitsDirectoryId?: string;
   /**

@@ -69,6 +69,8 @@ function setup() {
     timers: time,
     logger,
     tell: (topics, done) => told.push({ partitions: topics.flatMap(({ partitions }) => partitions), done }),
+    isConnected: () => true,
+    awaitsPrefix: () => false,
     refill: ({ key }) => refilled.push(key.partition),
   });
   return { time, logger, told, refilled, failed };

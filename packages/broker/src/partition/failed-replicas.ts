@@ -21,7 +21,14 @@ export interface FailedReplicasInit {
   readonly logger: Logger;
   /** Asks the metadata to take the replicas for failed; `done` when it has decided, after the partitions here show it. */
   readonly tell: (failed: readonly TopicPartitions[], done: (result: CommandResult) => void) => void;
-  /** Empties the replica's log and begins a new life with it, as follower. It may fail again at once. */
+  /** Whether the process that is registered for the node is connected to this one. */
+  readonly isConnected: (node: NodeId) => boolean;
+  /** Whether an unclean election waits for the intact prefix of the replica's log. */
+  readonly awaitsPrefix: (partition: Partition) => boolean;
+  /**
+   * Retains the replica's log and replaces it with an empty one, which may fail again at once. Throws, and changes
+   * nothing, if the log cannot be retained.
+   */
   readonly refill: (partition: Partition) => void;
 }
 
@@ -36,14 +43,15 @@ interface Failed {
 
 /**
  * The way back into service for replicas whose logs have failed: tell the metadata, which moves leadership and ISR to others; then,
- * where others have what the log held, drop it and follow them, empty.
+ * once another node leads, replace the log with an empty one and follow that node. The metadata can be wrong about the
+ * leader's log, so the old log is retained until the new one has caught up (`wal/src/retained`).
  *
  * Invariants:
- * - A log is dropped only when the metadata has been told of the very failure for which it is, another node leads, and this one is not
- *   in the ISR. That the ISR has done without it is what makes the drop safe; and telling ends the leader epoch, so nothing that this
+ * - A log is dropped only when the metadata has been told of the very failure for which it is, another node leads and is connected,
+ *   and this one is not in the ISR. Telling ends the leader epoch, so nothing that this
  *   replica acknowledged before can let it in again.
  * - At most one proposal is under way, with {@link TOLD_AT_ONCE_MAX} replicas; at most one entry per replica.
- * - Where no other replica is in sync nothing is dropped, ever: that is for an operator to decide.
+ * - If no other replica can lead, the log stays in place unless an unclean election asks for its intact prefix.
  */
 export class FailedReplicas {
   readonly #init: FailedReplicasInit;
@@ -133,8 +141,20 @@ export class FailedReplicas {
     const { partition, told } = failed;
     const { leader, isr } = partition.image;
     if (!told || this.#stopped) return;
-    if (isr.includes(this.#init.self)) this.#sayAlone(failed);
-    else if (leader !== NO_LEADER && leader !== this.#init.self && !this.#timers.has(partition)) this.#plan(partition);
+    if (leader === NO_LEADER) this.#sayOffline(failed, isr.includes(this.#init.self));
+    if (this.#isReplaceable(partition) && !this.#timers.has(partition)) this.#plan(partition);
+  }
+
+  /** A node has connected, or its registration has changed: it may be the leader that a failed replica waits for. */
+  nodesChanged(): void {
+    for (const failed of [...this.#failed.values()]) this.#reconcile(failed);
+  }
+
+  #isReplaceable(partition: Partition): boolean {
+    const { self, isConnected, awaitsPrefix } = this.#init;
+    const { leader, isr } = partition.image;
+    if (leader === NO_LEADER) return awaitsPrefix(partition);
+    return leader !== self && !isr.includes(self) && isConnected(leader);
   }
 
   #plan(partition: Partition): void {
@@ -143,9 +163,7 @@ export class FailedReplicas {
     const delayMs = Math.min(DROP_AGAIN_MS_MAX, DROP_AGAIN_MS_MIN * 2 ** (drops - 1));
     const timer = this.#init.timers.set(delayMs, () => {
       this.#timers.delete(partition);
-      const { leader, isr } = partition.image;
-      const stillDroppable = leader !== NO_LEADER && leader !== this.#init.self && !isr.includes(this.#init.self);
-      if (stillDroppable) this.#drop(partition, drops);
+      if (this.#isReplaceable(partition)) this.#drop(partition, drops);
     });
     this.#timers.set(partition, timer);
   }
@@ -153,18 +171,28 @@ export class FailedReplicas {
   #drop(partition: Partition, drops: number): void {
     const { logger, refill } = this.#init;
     SIMULATION: globalThis.chronikSometimes?.("a failed log is dropped, to be filled again");
-    logger.warn("deleting the failed log of a replica and fetching it again from the leader", {
-      ...fieldsOf(partition),
-      leader: partition.image.leader,
-    });
+    const { leader } = partition.image;
+    const source = leader === NO_LEADER ? "its intact prefix, for an unclean leader election" : "the leader";
+    logger.warn(`rebuilding the failed log of a replica from ${source}`, { ...fieldsOf(partition), leader });
     this.#drops.set(partitionId(partition.key), drops + 1);
+    try {
+      refill(partition);
+    } catch (error) {
+      const fields = { ...fieldsOf(partition), reason: (error as Error).message };
+      logger.error("cannot rebuild the failed log of a replica; check the disk and its free space. Retrying", fields);
+      return this.#plan(partition);
+    }
     this.remove(partition);
-    refill(partition);
   }
 
-  #sayAlone(failed: Failed): void {
+  #sayOffline(failed: Failed, isLastInSync: boolean): void {
     if (failed.saidAlone) return;
     failed.saidAlone = true;
+    if (!isLastInSync) {
+      const advice = "start an in-sync replica, or run an unclean leader election";
+      const message = `partition offline: the failed log of this replica may be the last copy and is kept; ${advice}`;
+      return this.#init.logger.error(message, fieldsOf(failed.partition));
+    }
     SIMULATION: globalThis.chronikSometimes?.("the only log in sync has failed");
     const { error, partition } = failed;
     const way =

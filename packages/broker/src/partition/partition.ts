@@ -2,7 +2,7 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import { type PartitionKey, WalError } from "@chronik/wal";
 import { neededInSync } from "../metadata/apply/eligible-replicas.ts";
-import type { PartitionImage } from "../metadata/image.ts";
+import { NO_LEADER, type PartitionImage } from "../metadata/image.ts";
 import { TopicTraffic } from "../metrics/topic-traffic.ts";
 import { type AppendWait, AppendWaiters } from "./append-waiters.ts";
 import { type FetchWaiter, FetchWaiters } from "./fetch-waiters.ts";
@@ -324,8 +324,12 @@ export class Partition {
     this.logStart.follow(logStartOffset);
   }
 
-  /** Regular work of a leader: late producers are answered, followers that lag leave the ISR, others join. Nobody waits for a follower. */
+  /** Regular work of a leader: late producers are answered, followers that lag leave the ISR, others join. Every replica releases retained segments. */
   tick(nowMs: number): void {
+    if (this.#fault === null) {
+      const { leader, isr } = this.#image;
+      this.replica.log.retained?.release(leader !== NO_LEADER && isr.includes(this.#host.self));
+    }
     if (this.#leadership === null) return;
     for (const waiters of [this.#appendWaiters, this.#leaderWaiters])
       waiters.expire(nowMs, errorCodes.REQUEST_TIMED_OUT);

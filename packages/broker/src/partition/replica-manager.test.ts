@@ -5,7 +5,7 @@ import { TOPIC_ID } from "../metadata/testing/cluster.ts";
 import { ReplicasRig } from "./testing/replicas-rig.ts";
 
 const FAILED = { kind: "failReplicas", nodeId: 1, nodeEpoch: 1, failed: [{ topicId: TOPIC_ID, partitions: [0] }] };
-const drops = ({ logger }: ReplicasRig) => logger.lines.filter((line) => line.includes("deleting the failed log"));
+const drops = ({ logger }: ReplicasRig) => logger.lines.filter((line) => line.includes("rebuilding the failed log"));
 
 it("a leader commits what it appended as a follower when that is on its disk, though nobody says anything more", () => {
   const rig = new ReplicasRig(2, 1);
@@ -24,6 +24,7 @@ it("a leader commits what it appended as a follower when that is on its disk, th
 describe("a leader whose log fails", () => {
   it("serves nobody, tells the metadata, and follows the next leader with an empty log", () => {
     const rig = new ReplicasRig(1, 2, 3);
+    rig.connect(2);
     expect(rig.append(3)).toEqual([0, 0, 0]);
     const lift = rig.plant();
     rig.append();
@@ -111,7 +112,7 @@ describe("a leader whose log fails", () => {
 });
 
 describe("a follower whose log fails", () => {
-  it("drops it when the metadata has taken that, and not while nobody leads", () => {
+  it("drops it when the metadata has taken that, and not before a leader is connected", () => {
     const rig = new ReplicasRig(2, 1);
     rig.breakLog();
     rig.takeSubscriptions();
@@ -122,13 +123,16 @@ describe("a follower whose log fails", () => {
     expect(rig.metadata.cluster.state).toBe("-1@1 [2] failed 1");
     expect(rig.log.state).toBe("offline");
     rig.change((cluster) => cluster.unfence(2));
-    expect(rig.metadata.cluster.state).toBe("2@2 [2] failed 1");
+    expect([rig.metadata.cluster.state, rig.log.state]).toEqual(["2@2 [2] failed 1", "offline"]);
+    rig.connect(2);
+    rig.scheduler.drain();
     expect(rig.here).toEqual(["online", 0, undefined]);
     expect(rig.takeSubscriptions()).toEqual([{ leaderEpoch: 2, logEndOffset: 0 }]);
   });
 
   it("tells every failure anew before it drops the log again, and takes its time from the second on", () => {
     const rig = new ReplicasRig(2, 1);
+    rig.connect(2);
     for (const [times, delayMs] of [0, 1000, 2000, 4000].entries()) {
       rig.breakLog();
       expect([rig.log.state, rig.metadata.proposed]).toEqual(["offline", [FAILED]]);
@@ -249,18 +253,19 @@ describe("a replica that is to go", () => {
 });
 
 describe("a log that cannot be recovered", () => {
-  it("is never led: the registration says so, and it is dropped without more words", () => {
+  it("is never led: the registration says so, and it is replaced as soon as it can be retained", () => {
     const rig = new ReplicasRig(1, 2);
     rig.append(3);
     const lift = rig.plant();
     rig.restart();
     expect(rig.metadata.cluster.state).toBe("2@1 [2] failed 1");
     expect(rig.leaderships).toEqual(["leads in 0"]);
+    rig.connect(2);
+    rig.scheduler.drain();
     expect(drops(rig)).toHaveLength(1);
-    // The drop fails on the same disk. That is another failure.
-    expect([rig.log.state, rig.metadata.proposed.length]).toEqual(["offline", 1]);
+    // The same disk error keeps the log from being retained, so it stays in place.
+    expect([rig.log.state, rig.metadata.proposed.length]).toEqual(["offline", 0]);
     lift();
-    rig.commit();
     rig.scheduler.advance(1000);
     expect(rig.here).toEqual(["online", 0, undefined]);
   });

@@ -85,12 +85,21 @@ export class ReplicaManager {
       timers,
       logger,
       tell: (failed, done) => options.proposeFailed({ nodeEpoch: this.#nodeEpoch, failed }, done),
+      isConnected: (node) => {
+        const incarnation = this.#host.liveIncarnation(node);
+        return incarnation !== undefined && incarnation === this.#connected.get(node);
+      },
+      awaitsPrefix: (partition) => {
+        const topic = this.#image!.topics.get(partition.key.topicId);
+        return topic !== undefined && this.#offers.awaitsPrefix(partition, electionConfigs(this.#image!, topic));
+      },
       refill: (partition) => this.#refill(partition),
     });
     this.#offers = new ReplicaOffers({
       self: options.self,
       timers,
       logger,
+      featureLevel: () => this.#image!.featureLevel,
       propose: (replicas, done) => options.proposeOffers({ nodeEpoch: this.#nodeEpoch, replicas }, done),
     });
     this.#source = new ReplicationSource({
@@ -163,11 +172,14 @@ export class ReplicaManager {
     for (const topic of delta.topicsCreated) this.#applyTopic(topic);
     // What topics have by default may be something else.
     const isReconfigured = delta.nodeConfigsChanged.some((node) => node === ALL_NODES || node === this.#options.self);
-    for (const topic of isReconfigured ? image.topics.values() : delta.configsChanged) this.#applyTopic(topic);
+    // The feature level decides which replicas take part in an unclean election.
+    const affectsAll = isReconfigured || before.featureLevel !== image.featureLevel;
+    for (const topic of affectsAll ? image.topics.values() : delta.configsChanged) this.#applyTopic(topic);
     for (const { topic, after } of delta.partitionsChanged) this.#followImage(topic, after);
     if (delta.nodesChanged.length > 0) {
       // What a follower has said counts by its registration: another one may have made it count, or not.
       for (const partition of this.#partitions.values()) this.#work.add(() => partition.nodesChanged());
+      this.#work.add(() => this.#failed.nodesChanged());
     }
     this.#work.run();
   }
@@ -208,6 +220,7 @@ export class ReplicaManager {
       if (direction === "incoming") this.#connected.set(node, incarnation);
       this.#source.nodeUp(node);
       this.#sink?.nodeUp(node);
+      this.#failed.nodesChanged();
       return;
     }
     if (direction === "incoming") this.#connected.delete(node);
@@ -256,6 +269,8 @@ export class ReplicaManager {
     if (partition === undefined) return;
     partition.configure(this.#options.partitionConfig(topic));
     this.#applyPartition(partition, image);
+    // A failed replica may just have been replaced.
+    if (this.#partitions.get(key) !== partition) return;
     this.#offers.imageChanged(partition, electionConfigs(this.#image!, topic));
   }
 
@@ -282,6 +297,7 @@ export class ReplicaManager {
       const partition = new Partition({ ...known, replica, config, image: idle, host: this.#host });
       this.#partitions.set(key, partition);
       this.#load(partition, log);
+      if (this.#starting) this.#offers.reportMissedLoss(partition, image);
       return partition;
     } catch (error) {
       ports.logger.error("cannot open the log of a replica", {
@@ -316,12 +332,14 @@ export class ReplicaManager {
     if (!endsWithNode(error)) this.#failed.add(partition, { error, told });
   }
 
-  /** The replica begins a new life with an empty log. */
+  /** The replica begins a new life with an empty log. Throws if the old log cannot be retained. */
   #refill(partition: Partition): void {
     const { key } = partition;
     const { log } = partition.replica;
     const topic = this.#image?.topics.get(key.topicId);
     if (topic === undefined) return;
+    log.retained?.retain();
+    this.#offers.remove(partition);
     partition.close();
     this.#partitions.delete(key);
     log.resetTo(0, (error) => {

@@ -1,5 +1,6 @@
-import { expect, it, vi } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { FIRST_PARTITION, type TestCluster, TOPIC_ID } from "../metadata/testing/cluster.ts";
+import type { Logger } from "../ports.ts";
 import { ReplicasRig } from "./testing/replicas-rig.ts";
 
 const request = (cluster: TestCluster) =>
@@ -96,6 +97,46 @@ it("a replica that had more begins anew behind the new leader, with the log that
   expect([rig.partition.highWatermark, rig.log.logEndOffset]).toEqual([0, 3]);
   expect(rig.takeSubscriptions()).toEqual([{ leaderEpoch: 2, logEndOffset: 3 }]);
   expect(losses(rig)).toHaveLength(1);
+});
+
+describe("the number of lost records in the log message", () => {
+  /** Node 1 has three records and is fenced. Node 2 is elected with an empty log. */
+  const electEmpty = (cluster: TestCluster) => {
+    cluster.fence(1);
+    request(cluster);
+    offerNothing(cluster, 2);
+  };
+  function setup() {
+    const rig = new ReplicasRig(1, 2);
+    rig.change((cluster) => cluster.changeIsr(1));
+    rig.append(3);
+    const error = vi.spyOn(rig.logger as Logger, "error");
+    return { rig, counts: () => error.mock.calls.flatMap(([, fields]) => fields?.committedRecordsLost ?? []) };
+  }
+
+  it("does not depend on the high watermark, which a restart forgets", () => {
+    const { rig, counts } = setup();
+    vi.spyOn(rig.partition, "highWatermark", "get").mockReturnValue(0);
+    rig.change(electEmpty);
+    expect(counts()).toEqual([3]);
+  });
+
+  it("is logged by a node that was down during the election", () => {
+    const { rig, counts } = setup();
+    electEmpty(rig.metadata.cluster);
+    rig.restart();
+    expect(counts()).toEqual([3]);
+  });
+
+  it("is unknown, not 0, on a replica that was not in sync", () => {
+    const rig = new ReplicasRig(2, 1);
+    const error = vi.spyOn(rig.logger as Logger, "error");
+    rig.change((cluster) => cluster.changeIsr(2));
+    rig.change((cluster) => cluster.fence(2));
+    rig.change(request);
+    rig.commit();
+    expect(error.mock.calls).toMatchObject([[expect.any(String), { committedRecordsLost: "unknown" }]]);
+  });
 });
 
 it("says which replicas are missing while logs cannot be compared after a crash", () => {

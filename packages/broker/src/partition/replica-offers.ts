@@ -1,11 +1,13 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
-import { awaitsOffers } from "../metadata/apply/unclean-election.ts";
+import { awaitsOffers, awaitsUnclean, NO_COMPLETE_DIRECTORY } from "../metadata/apply/unclean-election.ts";
 import type { CommandResult, OfferedReplica } from "../metadata/command.ts";
+import { LEVELS } from "../metadata/feature-level.ts";
 import type { PartitionImage, TopicImage } from "../metadata/image.ts";
 import type { Logger, Timers } from "../ports.ts";
 import { ComparisonWait } from "./comparison-wait.ts";
 import type { Partition } from "./partition.ts";
+import { RetainedRestore } from "./retained-restore.ts";
 
 /** Replicas that one proposal names at most; others wait for the next. */
 const OFFERED_AT_ONCE_MAX = 1000;
@@ -14,6 +16,7 @@ export interface ReplicaOffersInit {
   readonly self: NodeId;
   readonly timers: Timers;
   readonly logger: Logger;
+  readonly featureLevel: () => number;
   /** `done` when the metadata has decided, after the partitions here show it. */
   readonly propose: (replicas: readonly OfferedReplica[], done: (result: CommandResult) => void) => void;
 }
@@ -25,6 +28,7 @@ export interface ReplicaOffersInit {
  * Invariants:
  * - At most one proposal is under way.
  * - What is offered does not change: nobody leads the partition, so this node neither appends to its log nor follows.
+ * - A replica outside the ISR restores the retained copies of its log before it makes an offer.
  */
 export class ReplicaOffers {
   readonly #init: ReplicaOffersInit;
@@ -32,6 +36,8 @@ export class ReplicaOffers {
   readonly #awaited = new Set<Partition>();
   /** Those of them that are to be offered. */
   readonly #open = new Set<Partition>();
+  /** Restores that are running, or that have finished for the current election. */
+  readonly #restores = new Map<Partition, RetainedRestore>();
   readonly #comparisons: ComparisonWait;
   #offering = false;
   #stopped = false;
@@ -43,17 +49,62 @@ export class ReplicaOffers {
 
   /** What the metadata says of the partition, or the configurations that its elections go by, may have changed. */
   imageChanged(partition: Partition, configs: TopicImage["configs"]): void {
-    const { image, fault } = partition;
     this.#comparisons.imageChanged(partition);
-    const isOffered = image.unclean?.offers.some(({ nodeId }) => nodeId === this.#init.self) === true;
-    if (fault !== null || isOffered || !awaitsOffers(image, configs)) {
-      this.#awaited.delete(partition);
-      this.#open.delete(partition);
-      return;
+    if (!this.#owesOffer(partition, configs)) return this.#withdraw(partition);
+    if (this.#restores.get(partition)?.isFinished === false) return;
+    if (!this.#restores.has(partition) && this.#needsRestore(partition)) return this.#restore(partition);
+    this.#enqueue(partition);
+  }
+
+  /** Whether an unclean election waits for this failed replica to rebuild its log from the intact prefix. */
+  awaitsPrefix({ image, replica }: Partition, configs: TopicImage["configs"]): boolean {
+    if (!this.#admitsFailed() || !awaitsUnclean(image, configs)) return false;
+    // After an I/O error the journal may hold records that the segments lack. Only a restart recovers those.
+    if (replica.log.state === "offline") return false;
+    return !image.isr.includes(this.#init.self) || image.awaitsDirectoryId === NO_COMPLETE_DIRECTORY;
+  }
+
+  #admitsFailed(): boolean {
+    return this.#init.featureLevel() >= LEVELS.safeRecovery;
+  }
+
+  #owesOffer(partition: Partition, configs: TopicImage["configs"]): boolean {
+    const { image, fault } = partition;
+    const { self } = this.#init;
+    if (image.unclean?.offers.some(({ nodeId }) => nodeId === self)) return false;
+    if (image.failed?.includes(self)) {
+      if (!this.#admitsFailed() || !awaitsUnclean(image, configs)) return false;
+      return fault === null || !this.awaitsPrefix(partition, configs);
     }
+    if (fault !== null) return false;
+    // A comparison after a crash ignores replicas outside the ISR and the ELR, so it needs no restore.
+    return this.#needsRestore(partition) ? awaitsUnclean(image, configs) : awaitsOffers(image, configs);
+  }
+
+  #needsRestore({ image, fault, replica }: Partition): boolean {
+    const { self } = this.#init;
+    const isHolder = (image.isr.includes(self) && image.awaitsDirectoryId === undefined) || image.elr?.includes(self);
+    const retained = fault === null && !isHolder ? replica.log.retained : undefined;
+    return retained !== undefined && (retained.isPending || retained.copies.length > 0);
+  }
+
+  #restore(partition: Partition): void {
+    const { timers, logger } = this.#init;
+    const restore = new RetainedRestore({ replica: partition.replica, timers, logger }, () => this.#enqueue(partition));
+    this.#restores.set(partition, restore);
+  }
+
+  #enqueue(partition: Partition): void {
     this.#awaited.add(partition);
     this.#open.add(partition);
     this.#init.timers.defer(() => this.#offer());
+  }
+
+  #withdraw(partition: Partition): void {
+    this.#awaited.delete(partition);
+    this.#open.delete(partition);
+    this.#restores.get(partition)?.cancel();
+    this.#restores.delete(partition);
   }
 
   /** The metadata drops the offers of a fenced node, and no partition changes when it is unfenced. */
@@ -68,24 +119,38 @@ export class ReplicaOffers {
     return (unclean?.last?.leaderEpoch ?? -1) > known.leaderEpoch;
   }
 
-  /** For the operators of every node that has a replica. */
-  sayLoss({ topic, key, highWatermark }: Partition, { leader, leaderEpoch, unclean }: PartitionImage): void {
-    const endOffset = unclean!.last!.endOffset;
+  /** Logs an unclean election, for the operators of every node that has a replica. */
+  sayLoss(partition: Partition, image: PartitionImage): void {
+    const { self } = this.#init;
+    const { isr, elr, unproven, awaitsDirectoryId } = partition.image;
+    const isHolder = (isr.includes(self) && awaitsDirectoryId === undefined) || elr?.includes(self) === true;
+    const isComplete = isHolder && !unproven?.includes(self) && partition.fault === null;
+    const lost = lostRecords(partition, image);
+    // Only a replica that had every committed record can tell that none was lost.
+    this.#logLoss(partition, image, lost > 0 || isComplete ? lost : "unknown");
+  }
+
+  /** Logs an unclean election that took place while this node was down, if it has cost records that are stored here. */
+  reportMissedLoss(partition: Partition, image: PartitionImage): void {
+    const lost = image.unclean?.last ? lostRecords(partition, image) : 0;
+    if (lost > 0) this.#logLoss(partition, image, lost);
+  }
+
+  #logLoss({ topic, key }: Partition, { leader, unclean }: PartitionImage, lost: number | "unknown"): void {
+    const { leaderEpoch, endOffset } = unclean!.last!;
     this.#init.logger.error("unclean leader election: committed records may be lost", {
       topic,
       partition: key.partition,
       leader,
       leaderEpoch,
       endOffset,
-      // As far as this node knows.
-      committedRecordsLost: Math.max(0, highWatermark - endOffset),
+      committedRecordsLost: lost,
     });
   }
 
   /** The replica is gone, or begins a new life. */
   remove(partition: Partition): void {
-    this.#awaited.delete(partition);
-    this.#open.delete(partition);
+    this.#withdraw(partition);
     this.#comparisons.remove(partition);
   }
 
@@ -93,6 +158,7 @@ export class ReplicaOffers {
     this.#stopped = true;
     this.#awaited.clear();
     this.#open.clear();
+    for (const restore of this.#restores.values()) restore.cancel();
     this.#comparisons.stop();
   }
 
@@ -115,8 +181,21 @@ export class ReplicaOffers {
   }
 }
 
-function offerOf({ key, image, replica }: Partition): OfferedReplica {
+/**
+ * Counts the offsets beyond the elected log that this replica held before the last unclean election. The high watermark
+ * is not stored and lags on followers, so every record counts, including those that were never acknowledged.
+ */
+function lostRecords({ replica: { log }, highWatermark }: Partition, { unclean }: PartitionImage): number {
+  const { leaderEpoch, endOffset } = unclean!.last!;
+  const copies = log.retained?.copies ?? [];
+  const ends = copies.filter((copy) => copy.lastEpoch < leaderEpoch).map((copy) => copy.manifest.logEndOffset);
+  if (log.lastEpoch < leaderEpoch && log.logEndOffset > log.logStartOffset) ends.push(log.logEndOffset, highWatermark);
+  return Math.max(endOffset, ...ends) - endOffset;
+}
+
+function offerOf({ key, image, replica, fault }: Partition): OfferedReplica {
   const { leaderEpoch } = image;
+  if (fault !== null) return { ...key, leaderEpoch, lastEpoch: -1, endOffset: 0 };
   const { lastEpoch, logEndOffset: endOffset } = replica;
   return { ...key, leaderEpoch, lastEpoch, endOffset };
 }

@@ -243,6 +243,12 @@ export class ReplicaState implements ReplicaLog, DerivedState {
     this.#hasEarlierRecords = this.log.logEndOffset > this.log.logStartOffset;
   }
 
+  /** The next batches come from a retained copy of the log. */
+  followsRetainedCopy(): void {
+    this.#leader = null;
+    this.#hasEarlierRecords = this.log.logEndOffset > this.log.logStartOffset;
+  }
+
   /** Throws where the log is too old to go on with these batches: it has to be filled anew. */
   appendAsFollower(payload: Uint8Array, done: (error: Error | null) => void): void {
     if (this.#hasEarlierRecords) requireAllTombstones(payload);
@@ -276,6 +282,12 @@ export class ReplicaState implements ReplicaLog, DerivedState {
   }
 
   resetTo(offset: number, done: (error: Error | null) => void): void {
+    try {
+      // The leader may have lost these records, for example with its disk.
+      if (this.log.logEndOffset > Math.max(offset, this.log.logStartOffset)) this.log.retained?.retain();
+    } catch (error) {
+      return done(error as Error);
+    }
     this.log.resetTo(offset, done);
     this.compacted.cutAt(0);
     this.#hasEarlierRecords = false;

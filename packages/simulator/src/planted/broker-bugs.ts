@@ -125,11 +125,11 @@ export const BROKER_BUGS: readonly PlantedBug[] = [
   {
     name: "anyone may be elected, in sync or not (unclean election)",
     package: "broker",
-    find: "    return updatePartition(partition, { isr, endsLeadership: partition.leader === nodeId }, { nodes, configs });",
+    find: "    return updatePartition(partition, { isr, endsLeadership: partition.leader === nodeId }, surroundings);",
     replace:
       "    const live = partition.replicas.filter((member) => nodes.get(member)?.fenced === false);\n" +
       "    const last = partition.isr.length === 1 && live.length > 0 ? live : isr;\n" +
-      "    return updatePartition(partition, { isr: last, endsLeadership: partition.leader === nodeId }, { nodes, configs });",
+      "    return updatePartition(partition, { isr: last, endsLeadership: partition.leader === nodeId }, surroundings);",
   },
   {
     name: "a reassignment is over before all of its target is in sync",

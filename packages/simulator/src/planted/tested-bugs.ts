@@ -245,11 +245,51 @@ export const TESTED_BUGS: readonly PlantedBug[] = [
   {
     name: "the only log in sync is dropped when it fails",
     package: "broker",
-    find: "    if (isr.includes(this.#init.self)) this.#sayAlone(failed);",
+    find: "    if (leader === NO_LEADER) this.#sayOffline(failed, isr.includes(this.#init.self));",
     replace: "    if (isr.includes(this.#init.self)) this.#drop(partition, 0);",
     test: {
       file: "packages/broker/src/partition/failed-replicas.test.ts",
       name: "tells nothing that the registration has told, and says once that the only replica has failed",
+    },
+  },
+  {
+    name: "a corrupt log is deleted before its replacement has caught up",
+    package: "broker",
+    find: "    log.retained?.retain();\n    this.#offers",
+    replace: "    this.#offers",
+    test: {
+      file: "packages/simulator/src/cluster/last-copy.sim.test.ts",
+      name: "survives on a corrupt follower whose leader has lost its disk, and wins the unclean election",
+    },
+  },
+  {
+    name: "an unclean election ignores the intact prefix of a corrupt log",
+    package: "broker",
+    find: "    if (leader === NO_LEADER) return awaitsPrefix(partition);",
+    replace: "    if (leader === NO_LEADER) return false;",
+    test: {
+      file: "packages/simulator/src/cluster/last-copy.sim.test.ts",
+      name: "stays in quarantine while the leader in the metadata is dead, and wins the unclean election",
+    },
+  },
+  {
+    name: "a corrupt log that is partly restored passes for complete",
+    package: "broker",
+    find: 'export const NO_COMPLETE_DIRECTORY = "none";',
+    replace: "export const NO_COMPLETE_DIRECTORY = undefined as unknown as string;",
+    test: {
+      file: "packages/simulator/src/cluster/last-copy.sim.test.ts",
+      name: "is not elected as if it were complete after a restart in the middle of its restore",
+    },
+  },
+  {
+    name: "a follower deletes its whole log for a leader with an empty disk",
+    package: "broker",
+    find: "this.log.logStartOffset)) this.log.retained?.retain();",
+    replace: "this.log.logStartOffset)) void 0;",
+    test: {
+      file: "packages/simulator/src/cluster/last-copy.sim.test.ts",
+      name: "is kept by a follower whose leader was elected with an empty disk",
     },
   },
   {

@@ -177,7 +177,8 @@ export class Checkpointer {
       (step: () => void): Done =>
       (error) => {
         if (error) {
-          log.fail(error);
+          // A reset may have renamed the directory meanwhile. That is no failure of the new log.
+          if (log.store === store) log.fail(error);
           entries.delete(record);
         }
         step();

@@ -19,6 +19,7 @@ import { LogCondition } from "./log-condition.ts";
 import { LogFiles } from "./log-files.ts";
 import { folderOwner, type LogContents, type LogHome, type LogOwner, type OwnedLog } from "./log-owner.ts";
 import { LogReader } from "./log-reader.ts";
+import type { LogRetaining } from "./partition-log.ts";
 import { ReplaceableSegments } from "./replaceable-segments.ts";
 import type { SegmentStore } from "./segment-store.ts";
 import type {
@@ -128,6 +129,23 @@ export class JournaledLog implements OwnedLog {
     this.#logStartOffset = contents.logStartOffset;
     this.#logEndOffset = contents.logEndOffset;
     this.#durableEndOffset = contents.logEndOffset;
+  }
+
+  get retained(): LogRetaining {
+    const { retained } = this.#owner;
+    return {
+      copies: retained.of(this),
+      isPending: retained.isMarked(this),
+      retain: () => {
+        this.#condition.requireNotClosed();
+        this.#catchUp();
+        // Until the log is created, a directory with its name belongs to another log.
+        if (this.#files.store !== null || this.fault !== null) retained.mark(this);
+      },
+      release: (isInSync) => {
+        if (this.state === "online") retained.release(this, isInSync);
+      },
+    };
   }
 
   get state(): LogState {

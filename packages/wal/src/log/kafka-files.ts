@@ -11,6 +11,7 @@ export const LEADER_EPOCH_CHECKPOINT = "leader-epoch-checkpoint";
 const NAME_BYTES_MAX = 255;
 const DELETED_SUFFIX = "-delete";
 const ASIDE_SUFFIX = "-stray";
+const RETAINED_SUFFIX = "-retained";
 
 export type SegmentFileKind = "log" | "index" | "timeindex";
 
@@ -88,6 +89,16 @@ export function deletedFolderName(name: string, unique: string): string {
 /** What the folder is called that keeps what a log does not know, or a whole log that nobody knows. */
 export function asideFolderName(name: string, unique: string): string {
   return withSuffix(name, `.${unique}${ASIDE_SUFFIX}`);
+}
+
+/** Returns the name of a directory that holds a log from before a reset. */
+export function retainedFolderName(name: string, unique: string): string {
+  return withSuffix(name, `.${unique}${RETAINED_SUFFIX}`);
+}
+
+/** Whether the name was made by {@link retainedFolderName}. */
+export function isRetainedFolderName(name: string): boolean {
+  return name.endsWith(RETAINED_SUFFIX);
 }
 
 const DELETED_FOLDER = new RegExp(`\\.\\d+${DELETED_SUFFIX}$`);

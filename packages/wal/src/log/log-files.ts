@@ -13,6 +13,8 @@ import type { SegmentStore } from "./segment-store.ts";
 export interface FolderOwner {
   makeStore(startOffset: number): SegmentStore;
   removeFolder(): void;
+  /** If the directory is marked to be retained, calls `close` and renames it. */
+  retainFolder(close: () => void): void;
   setFolderAside(store: SegmentStore | null, reason: string): void;
   /** See `LogOwner.paced`. */
   paced(work: () => void): void;
@@ -222,6 +224,11 @@ export class LogFiles implements EffectPerformer {
 
   /** Where the segments are not to be had, or fail in this too, the whole folder goes. */
   #reset(offset: number): void {
+    this.#owner.retainFolder(() => {
+      const store = this.#store;
+      this.#store = null;
+      store?.close();
+    });
     if (this.#store === null) {
       this.#owner.removeFolder();
       this.#store = this.#owner.makeStore(offset);

@@ -1,5 +1,6 @@
 import type { WalError } from "../errors.ts";
 import type { Journal } from "../journal/journal.ts";
+import type { RetainedCopy } from "../retained/retained-copy.ts";
 import type { FolderOwner } from "./log-files.ts";
 import type { PartitionLog } from "./partition-log.ts";
 import type { SegmentHome, SegmentState } from "./segment-state.ts";
@@ -26,9 +27,19 @@ export interface OwnedLog extends PartitionLog {
   fail(cause: unknown): WalError;
 }
 
+/** The copies that a WAL retains across resets of its logs. See `retained/retained-logs.ts`. */
+export interface RetainedCopies {
+  of(log: OwnedLog): readonly RetainedCopy[];
+  mark(log: OwnedLog): void;
+  isMarked(log: OwnedLog): boolean;
+  take(log: OwnedLog, close: () => void): void;
+  release(log: OwnedLog, isInSync: boolean): void;
+}
+
 /** What a log tells the WAL it belongs to. */
 export interface LogOwner {
   readonly journal: Journal;
+  readonly retained: RetainedCopies;
   /** Makes the names in a folder durable. */
   syncFolder(folder: string, done: Done): void;
   /** The log went offline or into quarantine. */
@@ -56,6 +67,7 @@ export function folderOwner(owner: LogOwner, log: OwnedLog): FolderOwner {
   return {
     makeStore: (startOffset) => owner.makeStore(log, startOffset),
     removeFolder: () => owner.removeFolder(log),
+    retainFolder: (close) => owner.retained.take(log, close),
     setFolderAside: (store, reason) => owner.setFolderAside(log, store, reason),
     paced: (work) => owner.paced(work),
     swept: (work) => owner.swept(work),

@@ -1,5 +1,6 @@
 import type { WalError } from "../errors.ts";
 import type { ReplicaLog } from "../replication/ports.ts";
+import type { RetainedCopy } from "../retained/retained-copy.ts";
 import type { AppendAhead } from "./append-ahead.ts";
 import type { SegmentRange, SegmentReplacement } from "./segment-replacement.ts";
 import type {
@@ -28,6 +29,27 @@ export interface SegmentReplacing {
   begin(range: SegmentRange): SegmentReplacement;
 }
 
+/** Keeps the contents of a log across a reset until the log has caught up with them again. */
+export interface LogRetaining {
+  /** The copies that earlier resets have retained. */
+  readonly copies: readonly RetainedCopy[];
+  /** Whether a reset is in flight that will add another copy. */
+  readonly isPending: boolean;
+  /**
+   * Makes the next `resetTo` retain the current segments instead of deleting them. Call it immediately before. Syncs
+   * files on the caller's turn.
+   *
+   * @throws WalError `diskFull` or `partitionOffline`. The log is unchanged then, and must not be reset.
+   */
+  retain(): void;
+  /**
+   * Deletes the retained segments whose records the log holds durably. Call it periodically.
+   *
+   * @param isInSync Whether the log has caught up with its leader. The last segment of a copy is kept until then.
+   */
+  release(isInSync: boolean): void;
+}
+
 /**
  * One partition's log. `Wal` makes it, and recovers it.
  *
@@ -50,6 +72,8 @@ export interface PartitionLog extends ReplicaLog {
   readonly replaceable: SegmentReplacing;
   /** Optional: without it the append of a large batch holds up the event loop. */
   readonly ahead?: AppendAhead;
+  /** Optional: without it a reset always deletes the records. */
+  readonly retained?: LogRetaining;
 
   /**
    * Appends batches that this node, the leader, has stamped with offsets and epoch. They must go on where the log ends, and

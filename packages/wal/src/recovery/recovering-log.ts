@@ -13,6 +13,8 @@ import { Segment } from "../log/segment.ts";
 import { type SegmentState, segmentPath } from "../log/segment-state.ts";
 import { SegmentStore } from "../log/segment-store.ts";
 import type { EventLog } from "../ports.ts";
+import { MANIFEST_FILE } from "../retained/manifest.ts";
+import { retainIfMarked } from "../retained/retained-logs.ts";
 import { type AdoptedSegments, SegmentAdoption } from "./adopt-segments.ts";
 import { keepUnknown, strangeFiles } from "./keep-unknown.ts";
 import { KeptBatches, type StoredFrame } from "./kept-batches.ts";
@@ -95,6 +97,7 @@ export class RecoveringLog {
       const { wipe, touched, stableOffset, logStartOffset } = this.plan;
       // Segments below a start that moved after the checkpoint may be gone already, the last one of then included.
       const begins = wipe || (touched && stableOffset <= logStartOffset);
+      this.#finishRetaining();
       if (this.#adoption === null) this.#keepUnknown(begins);
       if (!begins) {
         assert(this.plan.entry !== null, "a log is in the checkpoint or made after it");
@@ -148,6 +151,20 @@ export class RecoveringLog {
     const finished = new JournaledLog(owner, log, contents, target?.store ?? null, this.#fault);
     if (target?.isWritten === false) finished.resume(target.backlog);
     return finished;
+  }
+
+  /** Handles a crash between the marking of the directory and its renaming. See `retained-logs.ts`. */
+  #finishRetaining(): void {
+    const { folder: directory, context } = this.#home;
+    const { disk } = context;
+    // Segments that are being adopted were written after the last durable reset.
+    if (this.plan.wipe && this.#adoption === null) {
+      retainIfMarked({ ...this.#init, disk }, { directory, stream: this.plan.stream });
+    } else if (disk.exists(`${directory}/${MANIFEST_FILE}`)) {
+      // The reset never became durable, so the log stays in use.
+      disk.remove(`${directory}/${MANIFEST_FILE}`);
+      disk.syncFolderNow(directory);
+    }
   }
 
   /** Returns null unless the replay has to start after the batches that could not be copied. */

@@ -16,6 +16,7 @@ import { FolderLock } from "../../data-folder/folder-lock.ts";
 import { META_FILE, readMetaProperties } from "../../data-folder/meta-properties.ts";
 import { ServerError } from "../../error.ts";
 import { existingFolder, findLogs } from "./folders.ts";
+import { listRetained, restoreLog } from "./log-restore.ts";
 import type { Output } from "./output.ts";
 import { UsageError } from "./usage-error.ts";
 
@@ -31,7 +32,7 @@ export interface LogRepairFlags {
 }
 
 /** What was done, or would be with `--yes`. */
-type Result = "sound" | "wouldCut" | "cut" | "wouldQuarantine" | "quarantined";
+type Result = "sound" | "wouldCut" | "cut" | "wouldQuarantine" | "quarantined" | "wouldRestore" | "restored";
 
 const NO_WORDS: Output = { line() {}, json() {} };
 
@@ -42,8 +43,8 @@ export class RepairRefused extends Error {
 }
 
 /**
- * `chronik log repair`: cuts a damaged log of a node that is stopped, so that it ends before the first damage. Without `yes` it
- * only says what it would do. Returns the exit code.
+ * `chronik log repair`: cuts a damaged log of a node that is stopped, so that it ends before the first damage, and then
+ * extends it from its retained copies. Without `yes` it only says what it would do. Returns the exit code.
  *
  * @throws UsageError, RepairRefused; the disk's error.
  */
@@ -85,6 +86,13 @@ async function carryOut(
   flags: LogRepairFlags,
   output: Output,
 ): Promise<Result> {
+  const restores = flags.to === undefined && listRetained(folder, plan.log, output);
+  const restore = () => openAndClose(folder, (wal) => restoreLog(wal, plan.log, output));
+  if (isSound(plan, flags) && restores) {
+    if (flags.yes) await restore();
+    else output.line("Nothing was changed. With --yes the intact batches that continue the log are appended to it.");
+    return flags.yes ? "restored" : "wouldRestore";
+  }
   if (isSound(plan, flags)) {
     output.line(`${flags.partition} is sound and in service: there is nothing to repair`);
     return "sound";
@@ -99,6 +107,7 @@ async function carryOut(
     return "wouldCut";
   }
   await execute(folder, flags, output);
+  if (restores) await restore();
   return "cut";
 }
 
@@ -169,7 +178,7 @@ async function leaveToOthers(
   if (others === "") {
     throw new RepairRefused(
       `as far as this folder says, node ${nodeId} alone is in the ISR of ${name}, and stays there: the other replicas may lack records, and would cut their logs to match this one. ` +
-        "To go on with what they have, start this node as it is, and run kafka-leader-election --election-type unclean " +
+        "To continue with the longest intact log, start this node as it is, and run kafka-leader-election --election-type unclean " +
         `--topic ${topic} --partition ${partition}; to go on with what is left here, cut with --yes --accept-loss`,
     );
   }
@@ -259,7 +268,7 @@ async function execute(folder: string, flags: LogRepairFlags, output: Output): P
 }
 
 /** What a start and a clean stop of a node do to its logs: afterwards the journal holds nothing that the checkpoint does not. */
-function openAndClose(folder: string, meanwhile: (wal: Wal) => void = () => {}): Promise<void> {
+function openAndClose(folder: string, meanwhile: (wal: Wal) => void | Promise<void> = () => {}): Promise<void> {
   return new Promise((resolve, reject) => {
     const wal = Wal.open({
       disk: nodeDisk,
@@ -270,7 +279,10 @@ function openAndClose(folder: string, meanwhile: (wal: Wal) => void = () => {}):
       defer: (callback) => nodeTimers.defer(callback),
       onFailure: (error: WalError) => reject(error),
     });
-    meanwhile(wal);
-    wal.close((error) => (error ? reject(error) : resolve()));
+    const close = (settle: () => void) => wal.close((error) => (error ? reject(error) : settle()));
+    Promise.resolve(meanwhile(wal)).then(
+      () => close(resolve),
+      (error: unknown) => close(() => reject(error)),
+    );
   });
 }

@@ -289,6 +289,22 @@ describe("log repair", () => {
     });
   };
 
+  it("restores the intact prefix of a retained copy, without its deleted records", async () => {
+    await data.withWal((wal) => [...wal.partitions()][0]!.deleteBefore(2, () => {}));
+    data.rot(data.segment(7), 150);
+    await data.withWal((wal) => {
+      const log = [...wal.partitions()][0]!;
+      log.retained!.retain();
+      log.resetTo(0, () => {});
+    });
+    expect(await repair()).toBe(0);
+    expect(output.lines[0]).toMatch(/^retained copy: .*orders-0\.[\d.]+-retained has offsets 0 to 9$/);
+    expect(await served()).toBe("0..0");
+    expect(await repair({ yes: true })).toBe(0);
+    expect(output.text).toContain("Restored offsets 2 to 7 of orders-0.");
+    expect(await served()).toBe("2..8");
+  });
+
   it("has nothing to do for a sound log", async () => {
     expect(await repair({ yes: true })).toBe(0);
     expect(output.lines).toEqual(["orders-0 is sound and in service: there is nothing to repair"]);

@@ -60,5 +60,7 @@ function whyNotAgreed(nodeId: NodeId, configs: ReadonlyMap<string, string>): str
 /** Another `min.insync.replicas` may end what an ELR rests on, and other elections may be allowed. */
 function electedAnew(image: MetadataImage): MetadataImage["topics"] {
   const { nodes } = image;
-  return mapPartitions(image, (partition, { configs }) => updatePartition(partition, {}, { nodes, configs }));
+  return mapPartitions(image, (partition, { configs }) =>
+    updatePartition(partition, {}, { nodes, configs, featureLevel: image.featureLevel }),
+  );
 }

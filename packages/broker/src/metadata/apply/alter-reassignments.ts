@@ -37,7 +37,7 @@ function reassign(
     wanted.target === null ? whyNotCancelled(partition) : whyNoTarget(image, partition, { ...wanted, target });
   if (refusal !== null) return refusal;
   const assignment = towards(partition, target);
-  const surroundings = { nodes: image.nodes, configs };
+  const surroundings = { nodes: image.nodes, configs, featureLevel: image.featureLevel };
   const staysIn = (nodes: readonly NodeId[]) => nodes.filter((nodeId) => assignment.replicas.includes(nodeId));
   const holders = [...partition.isr, ...(partition.elr ?? [])];
   const needed = image.featureLevel >= LEVELS.keepsCopies ? copiesNeeded(partition, assignment, surroundings) : 1;

@@ -26,7 +26,11 @@ export function applyChangeIsrs(image: MetadataImage, { changes }: Pick<ChangeIs
     const isr = partition.replicas.filter((nodeId) => members.has(nodeId));
     // Who has caught up in this epoch, which began when its log was said to have failed, has another log now.
     const failed = failedAfter(partition, (nodeId, wasFailed) => wasFailed && !members.has(nodeId));
-    return updatePartition(partition, { isr, failed }, { nodes: image.nodes, configs });
+    return updatePartition(
+      partition,
+      { isr, failed },
+      { nodes: image.nodes, configs, featureLevel: image.featureLevel },
+    );
   });
 }
 

@@ -12,7 +12,7 @@ export function applyElectLeaders(image: MetadataImage, command: ElectLeaders): 
   const wanted = new PartitionSet(command.partitions);
   const topics = mapPartitions(image, (partition, { topicId, configs }) => {
     if (!wanted.has(topicId, partition.partition)) return partition;
-    const surroundings = { nodes: image.nodes, configs };
+    const surroundings = { nodes: image.nodes, configs, featureLevel: image.featureLevel };
     if (command.unclean === true) return updatePartition(partition, { requestsUnclean: true }, surroundings);
     if (!awaitsPreferredLeader(image, partition)) return partition;
     return updatePartition(partition, { endsLeadership: true }, surroundings);

@@ -133,7 +133,8 @@ function doubtedAfter(before: PartitionImage, { isr, crashed }: PartitionUpdate)
 
 /** The topic with other configurations. Another `min.insync.replicas` may end what the ELR rests on. */
 export function withConfigs(image: MetadataImage, topic: TopicImage, configs: TopicImage["configs"]): TopicImage {
-  const surroundings = { nodes: image.nodes, configs: electionConfigs(image, { configs }) };
+  const { nodes, featureLevel } = image;
+  const surroundings = { nodes, configs: electionConfigs(image, { configs }), featureLevel };
   const partitions = mapShared(topic.partitions, (partition) => updatePartition(partition, {}, surroundings));
   return { ...topic, configs, partitions };
 }

@@ -18,6 +18,7 @@ export interface Surroundings {
   readonly nodes: MetadataImage["nodes"];
   /** With the defaults that all nodes agree on (`election-configs.ts`). */
   readonly configs: TopicImage["configs"];
+  readonly featureLevel: number;
 }
 
 /**
@@ -29,7 +30,10 @@ export function neededInSync({ replicas, reassignment }: PartitionImage, minInsy
 }
 
 /** How many members the ISR must have for its leader to raise the high watermark; undefined where the leader's version does not say. */
-export function leastInSync(partition: PartitionImage, { nodes, configs }: Surroundings): number | undefined {
+export function leastInSync(
+  partition: PartitionImage,
+  { nodes, configs }: Pick<Surroundings, "nodes" | "configs">,
+): number | undefined {
   const leaderDefault = nodes.get(partition.leader)?.minInsyncReplicas;
   if (leaderDefault === undefined) return undefined;
   return neededInSync(partition, ownTopicConfig("min.insync.replicas", configs) ?? leaderDefault);

@@ -24,7 +24,7 @@ export function applyFailReplicas(image: MetadataImage, command: FailReplicas): 
   const failed = new PartitionSet(command.failed);
   const topics = mapPartitions(image, (partition, { topicId, configs }) => {
     if (!partition.replicas.includes(nodeId) || !failed.has(topicId, partition.partition)) return partition;
-    return afterFailure(partition, nodeId, { nodes: image.nodes, configs });
+    return afterFailure(partition, nodeId, { nodes: image.nodes, configs, featureLevel: image.featureLevel });
   });
   return accept({ ...image, topics });
 }
@@ -38,6 +38,7 @@ function afterFailure(partition: PartitionImage, nodeId: NodeId, surroundings: S
       failed: failedAfter(partition, (replica, wasFailed) => wasFailed || replica === nodeId),
       endsLeadership: partition.leader === nodeId,
       endsEpoch: true,
+      withdrawsOffer: nodeId,
     },
     surroundings,
   );

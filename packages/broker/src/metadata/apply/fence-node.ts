@@ -19,7 +19,8 @@ export function applyFenceNode(image: MetadataImage, command: FenceNode): Outcom
     // Of a partition that is offline it may have been the one that others waited for.
     if (!partition.isr.includes(nodeId) && partition.leader !== NO_LEADER) return partition;
     const isr = partition.isr.length > 1 ? partition.isr.filter((member) => member !== nodeId) : partition.isr;
-    return updatePartition(partition, { isr, endsLeadership: partition.leader === nodeId }, { nodes, configs });
+    const surroundings = { nodes, configs, featureLevel: image.featureLevel };
+    return updatePartition(partition, { isr, endsLeadership: partition.leader === nodeId }, surroundings);
   });
   return accept({ ...image, nodes, topics });
 }

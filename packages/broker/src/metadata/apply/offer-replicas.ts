@@ -17,7 +17,11 @@ export function applyOfferReplicas(image: MetadataImage, command: OfferReplicas)
     const replica = offered.get(partitionId({ topicId, partition: partition.partition }));
     if (replica?.leaderEpoch !== partition.leaderEpoch || !awaitsOffers(partition, configs)) return partition;
     const { lastEpoch, endOffset } = replica;
-    return updatePartition(partition, { offer: { nodeId, nodeEpoch, lastEpoch, endOffset } }, { nodes, configs });
+    return updatePartition(
+      partition,
+      { offer: { nodeId, nodeEpoch, lastEpoch, endOffset } },
+      { nodes, configs, featureLevel: image.featureLevel },
+    );
   });
   return accept({ ...image, topics });
 }

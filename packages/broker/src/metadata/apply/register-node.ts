@@ -61,7 +61,7 @@ export function applyRegisterNode(image: MetadataImage, command: RegisterNode, e
     const hasFailed = failed.has(topicId, partition.partition);
     const endOffset = unsynced.get(partitionId({ topicId, partition: partition.partition }))?.endOffset;
     const restart = { before, after, earlierIds: command.earlierDirectoryIds ?? [], hasFailed, hasCrashed, endOffset };
-    return afterRestart(partition, restart, { nodes, configs });
+    return afterRestart(partition, restart, { nodes, configs, featureLevel: image.featureLevel });
   });
   return accept({ ...image, nodes, topics, seats });
 }

@@ -18,7 +18,9 @@ export function applySetDiskFull(image: MetadataImage, command: SetDiskFull): Ou
   const after: NodeRegistration = command.diskFull ? { ...rest, diskFull: true } : rest;
   const nodes = new Map(image.nodes).set(nodeId, after);
   const topics = mapPartitions(image, (partition, { configs }) =>
-    partition.isr.includes(nodeId) ? updatePartition(partition, {}, { nodes, configs }) : partition,
+    partition.isr.includes(nodeId)
+      ? updatePartition(partition, {}, { nodes, configs, featureLevel: image.featureLevel })
+      : partition,
   );
   return accept({ ...image, nodes, topics });
 }

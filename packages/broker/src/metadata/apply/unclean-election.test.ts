@@ -1,5 +1,6 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { describe, expect, it } from "vitest";
+import { LEVELS } from "../feature-level.ts";
 import { createTopic, FIRST_PARTITION, TestCluster, TOPIC_ID } from "../testing/cluster.ts";
 
 const ASKS = [{ name: "unclean.leader.election.enable", value: "true" }];
@@ -88,8 +89,28 @@ describe("an unclean election", () => {
     expect(cluster.state).toBe("3@2 [3]");
   });
 
-  it("does not take a replica whose log has failed", () => {
+  it("waits for a failed replica to offer its intact prefix, and may elect it", () => {
     const cluster = offline(ASKS);
+    offer(cluster, 2, [0, 5]);
+    cluster.fail(2);
+    offer(cluster, 3, [0, 3]);
+    expect(cluster.state).toBe("-1@1 [1] failed 2");
+    offer(cluster, 2, [0, 4]);
+    expect([cluster.state, cluster.partition().unclean?.last?.endOffset]).toEqual(["2@2 [2]", 4]);
+  });
+
+  it("ends without a leader if the only candidate has failed and can read nothing", () => {
+    const cluster = offline();
+    cluster.fence(3);
+    cluster.fail(2);
+    request(cluster);
+    offer(cluster, 2, [-1, 0]);
+    expect([cluster.state, cluster.partition().unclean]).toEqual(["-1@1 [1] failed 2", undefined]);
+  });
+
+  it("does not take a replica whose log has failed below feature level safeRecovery", () => {
+    const cluster = offline(ASKS);
+    cluster.image = { ...cluster.image, featureLevel: LEVELS.safeRecovery - 1 };
     offer(cluster, 2, [0, 5]);
     cluster.fail(2);
     offer(cluster, 3, [0, 3]);

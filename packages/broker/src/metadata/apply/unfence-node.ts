@@ -12,7 +12,9 @@ export function applyUnfenceNode(image: MetadataImage, command: UnfenceNode): Ou
 
   const nodes = new Map(image.nodes).set(command.nodeId, { ...found.node, fenced: false });
   const topics = mapPartitions(image, (partition, { configs }) =>
-    partition.leader === NO_LEADER ? updatePartition(partition, {}, { nodes, configs }) : partition,
+    partition.leader === NO_LEADER
+      ? updatePartition(partition, {}, { nodes, configs, featureLevel: image.featureLevel })
+      : partition,
   );
   return accept({ ...image, nodes, topics });
 }

@@ -1,0 +1,143 @@
+import { isLogFileName, SEGMENT_FILE_KINDS, segmentFileName } from "../log/kafka-files.ts";
+import type { EpochStart } from "../log/types.ts";
+import type { BatchFrame, BatchFraming, Disk, DiskFile } from "../ports.ts";
+import type { Manifest } from "./manifest.ts";
+
+/** Maximum size of one read, unless a single batch is larger. */
+const READ_BYTES_MAX = 1024 * 1024;
+
+/** The log that has replaced a copy. */
+interface ReplacementLog {
+  readonly durableStartOffset: number;
+  readonly durableEndOffset: number;
+  epochs(): readonly EpochStart[];
+  endOffsetForEpoch(epoch: number): { epoch: number; endOffset: number } | undefined;
+}
+
+/** The position of a batch in a segment file. */
+interface Cursor {
+  readonly segment: number;
+  readonly position: number;
+  readonly offset: number;
+}
+
+/** The directory of a log that was reset. Its contents may be corrupt, so every batch is verified when it is read. */
+export class RetainedCopy {
+  /** Absolute path. */
+  readonly directory: string;
+  readonly manifest: Manifest;
+  readonly #disk: Disk;
+  readonly #framing: BatchFraming;
+  /** Base offsets of the remaining segments, in ascending order. */
+  readonly #segments: number[];
+  /** Where the last read ended, so that sequential reads do not rescan the segment. */
+  #cursor: Cursor | null = null;
+
+  constructor(ports: { readonly disk: Disk; readonly framing: BatchFraming }, directory: string, manifest: Manifest) {
+    this.#disk = ports.disk;
+    this.#framing = ports.framing;
+    this.directory = directory;
+    this.manifest = manifest;
+    this.#segments = ports.disk
+      .list(directory)
+      .filter(isLogFileName)
+      .map((name) => Number.parseInt(name, 10));
+  }
+
+  /** Base offset of the first remaining segment. */
+  get firstOffset(): number {
+    return this.#segments[0] ?? this.manifest.logEndOffset;
+  }
+
+  /** Leader epoch of the last batch, or -1 if there is none. */
+  get lastEpoch(): number {
+    return this.manifest.epochs.at(-1)?.epoch ?? -1;
+  }
+
+  /** Returns the leader epoch in which the offset was written, or -1 if the offset precedes the first epoch. */
+  epochAt(offset: number): number {
+    return this.manifest.epochs.findLast(({ startOffset }) => startOffset <= offset)?.epoch ?? -1;
+  }
+
+  /**
+   * Returns the offset below which `log` makes this copy redundant: it holds the same records durably, or has deleted
+   * them. Two logs that have a batch of the same leader epoch are identical up to that batch (KIP-101).
+   */
+  coveredBy(log: ReplacementLog): number {
+    const { epochs, logStartOffset, logEndOffset } = this.manifest;
+    let covered = Math.max(log.durableStartOffset, logStartOffset);
+    for (const [index, { epoch }] of epochs.entries()) {
+      const other = log.endOffsetForEpoch(epoch);
+      if (other?.epoch !== epoch || !log.epochs().some((entry) => entry.epoch === epoch)) continue;
+      const endOffset = epochs[index + 1]?.startOffset ?? logEndOffset;
+      covered = Math.max(covered, Math.min(endOffset, other.endOffset, log.durableEndOffset));
+    }
+    return covered;
+  }
+
+  /** Deletes the first segment if it ends at or below `offset` and is not the last one. Returns whether it did. */
+  deleteSegmentBelow(offset: number): boolean {
+    const [first, next] = this.#segments;
+    if (first === undefined || next === undefined || next > offset) return false;
+    for (const kind of SEGMENT_FILE_KINDS) this.#disk.remove(`${this.directory}/${segmentFileName(first, kind)}`);
+    this.#segments.shift();
+    return true;
+  }
+
+  /**
+   * Reads consecutive intact batches, starting exactly at `offset`. The result is empty if no intact batch starts
+   * there.
+   *
+   * @throws The disk's error.
+   */
+  read(offset: number): Uint8Array {
+    const segment = this.#segments.findLast((baseOffset) => baseOffset <= offset);
+    if (segment === undefined) return new Uint8Array(0);
+    const file = this.#disk.open(`${this.directory}/${segmentFileName(segment, "log")}`, "read");
+    try {
+      const start = this.#seek(file, segment, offset);
+      return start === null ? new Uint8Array(0) : this.#readIntact(file, start, offset);
+    } finally {
+      file.close();
+    }
+  }
+
+  /** Finds the batch that contains `offset` by its headers. Returns null if a corrupt header is in the way. */
+  #seek(file: DiskFile, segment: number, offset: number): { cursor: Cursor; frame: BatchFrame } | null {
+    const last = this.#cursor;
+    let cursor = last?.segment === segment && last.offset <= offset ? last : { segment, position: 0, offset: segment };
+    const header = new Uint8Array(this.#framing.headerBytes);
+    const sizeBytes = file.size();
+    for (;;) {
+      const frame = file.read(header, cursor.position) === header.length ? this.#framing.frame(header, 0) : null;
+      if (frame?.baseOffset !== cursor.offset || cursor.position + frame.sizeBytes > sizeBytes) return null;
+      if (frame.lastOffset >= offset) return { cursor, frame };
+      cursor = { segment, position: cursor.position + frame.sizeBytes, offset: frame.lastOffset + 1 };
+    }
+  }
+
+  #readIntact(file: DiskFile, start: { cursor: Cursor; frame: BatchFrame }, offset: number): Uint8Array {
+    const { segment, position } = start.cursor;
+    // Replicas may split a run of compacted offsets differently, so `offset` can lie inside an empty batch.
+    const isInside = start.frame.baseOffset < offset;
+    const bytesMax = Math.max(start.frame.sizeBytes, isInside ? 0 : READ_BYTES_MAX);
+    const buffer = new Uint8Array(Math.min(bytesMax, file.size() - position));
+    const bytes = buffer.subarray(0, file.read(buffer, position));
+    let end = 0;
+    let nextOffset = start.frame.baseOffset;
+    for (;;) {
+      const frame = this.#framing.frame(bytes, end);
+      if (frame?.baseOffset !== nextOffset || end + frame.sizeBytes > bytes.length) break;
+      // The checksum does not cover the leader epoch. The manifest has no epochs below the log start offset.
+      const isDeleted = frame.lastOffset < this.manifest.logStartOffset;
+      const epoch = this.epochAt(Math.max(frame.lastOffset, this.manifest.logStartOffset));
+      if (isDeleted ? frame.leaderEpoch > epoch : frame.leaderEpoch !== epoch) break;
+      if (!this.#framing.verify(bytes.subarray(end, end + frame.sizeBytes))) break;
+      end += frame.sizeBytes;
+      nextOffset = frame.lastOffset + 1;
+    }
+    this.#cursor = { segment, position: position + end, offset: nextOffset };
+    const batches = bytes.subarray(0, end);
+    return isInside && end > 0 ? (this.#framing.remainder(batches, offset) ?? new Uint8Array(0)) : batches;
+  }
+}
