@@ -1,7 +1,6 @@
 import { BrokerNode, type BrokerNodeInit, type Logger } from "@chronik/broker";
 import { DescriptorSink, nonBlocking } from "../adapters/descriptor-sink.ts";
 import { createLogger } from "../adapters/logging.ts";
-import { sayMissingParts } from "../adapters/native-parts.ts";
 import { nodeClock } from "../adapters/node-clock.ts";
 import { EXIT_CODES } from "../cluster/exit-codes.ts";
 import { type LoadedConfig, loadConfig } from "../config/load.ts";
@@ -93,7 +92,6 @@ export async function start(flags: StartFlags): Promise<void> {
     if (flags.print !== undefined) {
       new DescriptorSink({ fd: nonBlocking(process.stdout) }).write(readyLine(ports, config, process.pid));
     }
-    sayMissingParts(logger);
   } catch (error) {
     await node.stop().catch(() => {});
     fail(error, flags);

@@ -1,5 +1,5 @@
 import { gzipSync } from "node:zlib";
-import { ForgottenError, type Logger, storedNodes } from "@chronik/broker";
+import { ForgottenError, type Logger } from "@chronik/broker";
 import type { TcpPeerNetwork } from "@chronik/transport-tcp";
 import { nodeAllocate } from "@chronik/wal/node";
 import { CompactionThread } from "../adapters/compaction-thread.ts";
@@ -17,7 +17,6 @@ import { openToOthers } from "../config/open-to-others.ts";
 import { startConsole } from "../console/start-console.ts";
 import type { DataFolder } from "../data-folder/data-folder.ts";
 import { naming } from "../data-folder/naming.ts";
-import { openToAnybody } from "../security/peers/open-to-anybody.ts";
 import type { NodeTelemetry } from "../telemetry/node-telemetry.ts";
 import type { Broker, BrokerFactory } from "./broker.ts";
 import { ClientListeners } from "./client-listeners.ts";
@@ -31,6 +30,8 @@ import { type OpenFiles, sayLowLimit, shareOpenFiles } from "./open-files.ts";
 import { listenForPeers, RAFT_LISTENER, startPeerNetwork, unreachablePeers } from "./peer-network.ts";
 import type { NodePorts } from "./ready-message.ts";
 import { StartupProgress } from "./startup-progress.ts";
+import { configuredConnectionsMax, logStartupWarnings } from "./startup-warnings.ts";
+import { hasStoredPeers } from "./stored-peers.ts";
 
 export interface ChronikNodeOptions {
   readonly config: NodeConfig;
@@ -260,7 +261,7 @@ export class ChronikNode {
     const recompressor = await membership.start(() => new RecompressionThread({ logger }), close);
     const compactionThread = await membership.start(() => new CompactionThread({ logger }), close);
     const toBroker = { config, raftPort, ...own, logger, wires, broker: () => broker };
-    const network = await startPeerNetwork(membership, toBroker);
+    const network = await startPeerNetwork(membership, { ...toBroker, gates: listeners.gates });
     this.#network = network;
     const disk = this.#machine.diskOf(folder, this.#observers.onSynced);
     const threads = { recordsReader, recompressor, compactionThread };
@@ -309,8 +310,8 @@ export class ChronikNode {
     network.start();
     const address = formatAddress({ host: config.raftListener.host || "0.0.0.0", port: raftPort.port });
     this.#progress.completed(`peer receiver listens on ${address}`);
-    const warning = this.#machine.wires === undefined ? openToAnybody(config, raftPort.port) : null;
-    if (warning !== null) this.#options.logger.warn(warning);
+    const peerPort = this.#machine.wires === undefined ? raftPort.port : null;
+    logStartupWarnings({ config, peerPort, files: this.#files }, this.#options.logger);
   }
 
   /** Step 5. */
@@ -340,9 +341,10 @@ export class ChronikNode {
 
   #sayLowLimit(broker: Broker): void {
     const { config, logger } = this.#options;
-    const isSet = config.broker.nodeConfigs.get("max.connections")?.source === "static";
     const partitions = broker.status()?.partitions.length ?? 0;
-    sayLowLimit(this.#files, { partitions, connectionsMax: isSet ? config.connectionsMax : null }, logger);
+    // A limit that is too low regardless of the partitions is among the startup warnings.
+    if (partitions <= this.#files.partitionFiles) return;
+    sayLowLimit(this.#files, { partitions, connectionsMax: configuredConnectionsMax(config) }, logger);
   }
 
   async #stop(): Promise<void> {
@@ -359,15 +361,8 @@ export class ChronikNode {
     }
   }
 
-  /** Whether the metadata in the folder names other nodes. Where it cannot be read, the recovery says why. */
   #hasOthers(folder: DataFolder): boolean {
-    if (folder.isNew) return false;
-    try {
-      const { nodeId } = this.#options.config;
-      return storedNodes(this.#machine.diskOf(folder), folder.path).some((node) => node !== nodeId);
-    } catch {
-      return false;
-    }
+    return !folder.isNew && hasStoredPeers(this.#machine.diskOf(folder), folder.path, this.#options.config.nodeId);
   }
 
   #status(): object {

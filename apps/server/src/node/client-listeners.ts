@@ -43,8 +43,9 @@ export class ClientListeners {
   readonly ports: ReadonlyMap<string, number>;
   /** For the broker. */
   readonly settings: ListenerSettings;
+  /** The TLS and SASL state of each listener. */
+  readonly gates: readonly Gate[];
   readonly #held: readonly HeldPort[];
-  readonly #gates: readonly Gate[];
   readonly #listeners: readonly TcpClientListener[];
 
   private constructor(options: ClientListenersOptions, held: readonly HeldPort[], gates: readonly Gate[]) {
@@ -52,7 +53,7 @@ export class ClientListeners {
     const limits = { ...connectionLimiters(options), idleMsMax: config.connectionIdleMsMax };
     const named = config.clientListeners.map((listener, at) => ({ ...listener, port: held[at]!.port }));
     this.#held = held;
-    this.#gates = gates;
+    this.gates = gates;
     this.settings = changingGates(gates, logger);
     this.ports = new Map(named.map(({ name, port }) => [name, port]));
     this.endpoints = named.map(({ name, advertised, port }) => {
@@ -89,7 +90,7 @@ export class ClientListeners {
 
   /** What a listener shows to its clients now, as a PEM text; null where it does not encrypt. */
   certificateOf(name: string): string | null {
-    const { cert } = this.#gates.find(({ listener }) => listener.name === name)?.tls?.rules.context ?? {};
+    const { cert } = this.gates.find(({ listener }) => listener.name === name)?.tls?.rules.context ?? {};
     return typeof cert === "string" ? cert : null;
   }
 
@@ -125,7 +126,7 @@ export class ClientListeners {
   close(): void {
     for (const port of this.#held) void port.release();
     for (const listener of this.#listeners) listener.close();
-    for (const { tls } of this.#gates) tls?.close();
+    for (const { tls } of this.gates) tls?.close();
   }
 
   /** `PLAINTEXT://localhost:9092, …` */

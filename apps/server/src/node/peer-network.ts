@@ -3,6 +3,7 @@ import { type LogRecord, TcpPeerNetwork, TransportError } from "@chronik/transpo
 import { listenError } from "../adapters/tcp-servers.ts";
 import { isWildcard } from "../config/endpoint.ts";
 import type { NodeConfig } from "../config/node-config.ts";
+import type { Gate } from "../security/gate.ts";
 import { openPeerSecurity, type PeerSecurity } from "../security/peers/peer-security.ts";
 import type { Broker } from "./broker.ts";
 import type { Lifetime } from "./lifetime.ts";
@@ -27,10 +28,13 @@ export interface PeerNetworkOptions {
 }
 
 /** The network to the other nodes, for as long as they belong together. Opens nothing yet. @throws ServerError that says what to change. */
-export async function startPeerNetwork(lifetime: Lifetime, options: PeerNetworkOptions): Promise<TcpPeerNetwork> {
-  const { config, clusterId, logger, wires } = options;
+export async function startPeerNetwork(
+  lifetime: Lifetime,
+  options: PeerNetworkOptions & { readonly gates: readonly Gate[] },
+): Promise<TcpPeerNetwork> {
+  const { config, gates, clusterId, logger, wires } = options;
   const { sockets } = await lifetime.start(
-    () => (wires === undefined ? openPeerSecurity({ config, clusterId, logger }) : { sockets: wires.sockets }),
+    () => (wires === undefined ? openPeerSecurity({ config, gates, clusterId, logger }) : { sockets: wires.sockets }),
     (security: PeerSecurity) => security.close?.(),
   );
   return lifetime.start(

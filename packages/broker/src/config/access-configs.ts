@@ -1,3 +1,4 @@
+import { principalListConfig } from "./acl-configs.ts";
 import { booleanConfig, passwordConfig, stringConfig } from "./config-definition.ts";
 
 /** Who may speak as a node of the cluster, and who may ask the admin port. */
@@ -9,6 +10,9 @@ export const ACCESS_CONFIGS = {
     default: null,
     doc: "The file with chronik.cluster.secret, in place of it.",
   }),
+  "chronik.cluster.node.principals": principalListConfig(
+    "The certificate principals that the controller listener accepts as nodes, separated by semicolons, as in User:CN=host1;User:CN=host2. Required if the CA of the nodes also signs client certificates. User:* accepts every certificate that the controller listener trusts.",
+  ),
   "chronik.cluster.plaintext": booleanConfig({
     default: false,
     doc: "Whether nodes may also connect without encryption: while a cluster that runs gets its secret or its certificates.",

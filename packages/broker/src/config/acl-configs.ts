@@ -21,10 +21,11 @@ const authorizerClass: ConfigDefinition<boolean, null> = {
   },
 };
 
-const superUsers: ConfigDefinition<readonly string[], null> = {
+/** Defines a setting whose value is a semicolon-separated list of principals. */
+export const principalListConfig = (doc: string): ConfigDefinition<readonly string[], null> => ({
   type: "string",
   default: null,
-  doc: "Who may do everything, whatever the ACLs say, as in User:admin;User:CN=ops,O=Example: separated by semicolons, since names can have commas.",
+  doc,
   parse(text) {
     const users = text
       .split(";")
@@ -36,12 +37,14 @@ const superUsers: ConfigDefinition<readonly string[], null> = {
     if (joined !== undefined) return { ok: false, problem: `has commas between users: write ; there` };
     return { ok: true, value: users };
   },
-};
+});
 
 /** Who may do what. */
 export const ACL_CONFIGS = {
   "authorizer.class.name": authorizerClass,
-  "super.users": superUsers,
+  "super.users": principalListConfig(
+    "Who may do everything, whatever the ACLs say, as in User:admin;User:CN=ops,O=Example: separated by semicolons, since names can have commas.",
+  ),
   "allow.everyone.if.no.acl.found": booleanConfig({
     default: false,
     doc: "Whether everybody may use a resource that no ACL is about. The same on all nodes.",

@@ -5,6 +5,7 @@ import { fileURLToPath } from "node:url";
 import { NODE_CONFIGS } from "@chronik/broker";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { RecordedOutput } from "../../../test/storage-folder.ts";
+import { openFilesLimit } from "../../adapters/file-limit.ts";
 import { unitOf } from "../../config/unit.ts";
 import type { StartFlags } from "../flags.ts";
 import { createProgram } from "../program.ts";
@@ -29,7 +30,7 @@ function file(text: string): string {
 }
 
 describe("chronik config check", () => {
-  async function check(flags: Partial<StartFlags>) {
+  async function check(flags: Partial<StartFlags>): Promise<Record<string, unknown>> {
     const output = new RecordedOutput();
     const code = await checkConfig({ ...FLAGS, ...flags, json: true }, output);
     return { code, ...output.objects[0] };
@@ -80,6 +81,41 @@ describe("chronik config check", () => {
     const store = `ssl.keystore.type=PEM\nssl.keystore.location=${STORES}keystore.pem`;
     const mechanisms = "sasl.enabled.mechanisms=SCRAM-SHA-256";
     expect(await check({ config: file(`${listeners}\n${store}\n${mechanisms}\n`) })).toMatchObject({ code: 0 });
+  });
+
+  it("warns, as a start does, about a controller listener that is open to the network", async () => {
+    const listeners = "listeners=PLAINTEXT://localhost:9092,CONTROLLER://0.0.0.0:9192";
+    const secret = "chronik.cluster.secret=a-secret-of-this-test";
+    const warningsOf = async (...override: string[]) => (await check({ override: [listeners, ...override] })).warnings;
+    expect(await warningsOf()).toEqual([expect.stringMatching(/0.0.0.0:9192.*set chronik.cluster.secret/)]);
+    expect(await warningsOf(secret, "chronik.cluster.plaintext=true")).toEqual([
+      expect.stringMatching(/remove chronik.cluster.plaintext/),
+    ]);
+    expect(await warningsOf(secret)).toEqual([]);
+  });
+
+  it.skipIf(openFilesLimit() === null)(
+    "warns, as a start does, if max.connections exceeds the file limit",
+    async () => {
+      const { warnings } = await check({ override: [`max.connections=${openFilesLimit()}`] });
+      expect(warnings).toEqual([expect.stringMatching(/too few files.*Set ulimit -n/)]);
+    },
+  );
+
+  it("rejects a CA that signs the certificates of both clients and nodes, unless the nodes are listed", async () => {
+    const override = [
+      "listeners=SSL://localhost:0,CONTROLLER://localhost:0",
+      "listener.security.protocol.map=SSL:SSL,CONTROLLER:SSL",
+      `ssl.keystore.location=${STORES}keystore.pem`,
+      `ssl.truststore.location=${STORES}ca.pem`,
+      "ssl.client.auth=required",
+    ];
+    const { code, problems } = await check({ override });
+    expect([code, problems]).toEqual([1, [expect.stringMatching(/set chronik.cluster.node.principals on every node/)]]);
+    const own = /this node is (.*?)\)/.exec(String(problems))![1];
+    expect(await check({ override: [...override, `chronik.cluster.node.principals=${own}`] })).toMatchObject({
+      code: 0,
+    });
   });
 
   it("asks no server for the keys of tokens", async () => {

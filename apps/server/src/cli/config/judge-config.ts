@@ -1,10 +1,16 @@
 import type { Logger } from "@chronik/broker";
+import { openFilesLimit } from "../../adapters/file-limit.ts";
 import { nodeClock } from "../../adapters/node-clock.ts";
+import { makeNodeDisk } from "../../adapters/node-disk.ts";
 import { ADMIN_LISTENER } from "../../config/access.ts";
 import { readConfig } from "../../config/load.ts";
 import type { NodeConfig } from "../../config/node-config.ts";
+import { openToOthers } from "../../config/open-to-others.ts";
 import { ServerError } from "../../error.ts";
-import { openGate } from "../../security/gate.ts";
+import { shareOpenFiles } from "../../node/open-files.ts";
+import { logStartupWarnings } from "../../node/startup-warnings.ts";
+import { hasStoredPeers } from "../../node/stored-peers.ts";
+import { type Gate, openGate } from "../../security/gate.ts";
 import { openPeerCertificates } from "../../security/peers/peer-certificates.ts";
 import { ListenerTls } from "../../security/tls/listener-tls.ts";
 import { configSourcesOf, type StartFlags } from "../flags.ts";
@@ -25,7 +31,7 @@ export async function judgeConfig(flags: StartFlags): Promise<Judgement> {
   return {
     config,
     problems: [...problemsOfTopics(flags), ...problems, ...security.problems],
-    warnings: [...warnings, ...security.warnings],
+    warnings: [...warnings, ...security.warnings, ...(config === undefined ? [] : startupWarnings(config))],
   };
 }
 
@@ -39,6 +45,16 @@ function problemsOfTopics({ topic = [] }: StartFlags): readonly string[] {
   } catch (error) {
     return sentencesOf(error);
   }
+}
+
+function startupWarnings(given: NodeConfig): readonly string[] {
+  const hasPeers = given.raftIsPrivate && hasStoredPeers(makeNodeDisk(rejectWrites), given.dataFolder, given.nodeId);
+  const config = hasPeers ? openToOthers(given) : given;
+  const files = shareOpenFiles(openFilesLimit(), config.connectionsMax);
+  const warnings: string[] = [];
+  const warn = (message: string) => void warnings.push(message);
+  logStartupWarnings({ config, peerPort: config.raftListener.port, files }, { warn });
+  return warnings;
 }
 
 /** Opens what each listener needs, and closes it again. */
@@ -55,13 +71,24 @@ async function judgeSecurity(config: NodeConfig): Promise<Sentences> {
     }
   };
   const tools = { clock: nodeClock, logger, fetchesKeys: false };
-  for (const listener of config.clientListeners) await attempt(async () => (await openGate(listener, tools)).tls);
-  if (config.raftSecurity.protocol === "SSL") await attempt(() => openPeerCertificates(config, logger));
+  const gates: Gate[] = [];
+  for (const listener of config.clientListeners) {
+    await attempt(async () => {
+      const gate = await openGate(listener, tools);
+      gates.push(gate);
+      return gate.tls;
+    });
+  }
+  if (config.raftSecurity.protocol === "SSL") await attempt(() => openPeerCertificates(config, gates, logger));
   const { adminSecurity: security } = config.access;
   if (config.adminListener !== null && security !== null) {
     await attempt(() => ListenerTls.open({ listener: ADMIN_LISTENER, security, logger }));
   }
   return { problems, warnings };
+}
+
+function rejectWrites(): never {
+  throw new Error("config check must not write to the data directory");
 }
 
 function sentencesOf(error: unknown): readonly string[] {

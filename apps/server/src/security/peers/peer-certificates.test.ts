@@ -1,7 +1,9 @@
 import type { Logger } from "@chronik/broker";
 import { TcpPeerNetwork } from "@chronik/transport-tcp";
 import { afterEach, expect, test, vi } from "vitest";
+import { nodeClock } from "../../adapters/node-clock.ts";
 import { loadConfig } from "../../config/load.ts";
+import { openGate } from "../gate.ts";
 import { type Holder, issue } from "../tls/testing/certificates.ts";
 import { openPeerSecurity } from "./peer-security.ts";
 
@@ -45,7 +47,16 @@ async function start(nodeId: number, given: Given) {
   const lines: string[] = [];
   const note = (message: string) => void lines.push(message);
   const logger: Logger = { debug: note, info: note, warn: note, error: note };
-  const { sockets, close } = await openPeerSecurity({ config: configOf(given), clusterId: "orders", logger });
+  const config = configOf(given);
+  const gates = await Promise.all(config.clientListeners.map((each) => openGate(each, { clock: nodeClock, logger })));
+  closing.push(
+    ...gates.map(
+      ({ tls }) =>
+        () =>
+          tls?.close(),
+    ),
+  );
+  const { sockets, close } = await openPeerSecurity({ config, gates, clusterId: "orders", logger });
   const network = new TcpPeerNetwork({
     clusterId: "orders",
     nodeId,
@@ -58,7 +69,7 @@ async function start(nodeId: number, given: Given) {
     () => close?.(),
     () => network.close(),
   );
-  return { network, lines, port: (await network.listen()).port };
+  return { network, gates, lines, port: (await network.listen()).port };
 }
 
 /** Node 1 dials node 2, which has the certificate of a node. */
@@ -104,13 +115,69 @@ test("a certificate of somebody else's authority is turned away", async () => {
   await said(b.lines, /refused a connection from .*its certificate is not trusted/);
 });
 
-test("a node says where clients could speak as nodes, and does not start where anybody could", async () => {
-  const more = [
+const NODES = "chronik.cluster.node.principals";
+
+/** Returns the settings of a client listener that trusts a CA. */
+function clientListener(ca: Holder, clientAuth = "required"): readonly string[] {
+  return [
     "listeners=CLIENTS://localhost:0,CONTROLLER://localhost:0",
-    `ssl.truststore.certificates=${authority.certificate}`,
+    `listener.name.clients.ssl.keystore.key=${node.key}`,
+    `listener.name.clients.ssl.keystore.certificate.chain=${node.certificate}`,
+    `listener.name.clients.ssl.truststore.certificates=${ca.certificate}`,
+    `listener.name.clients.ssl.client.auth=${clientAuth}`,
   ];
+}
+
+test.each<[string, Omit<Given, "holder">]>([
+  ["a SASL super user", { superUsers: "User:admin" }],
+  ["a SASL super user and a separate client CA", { superUsers: "User:admin", more: clientListener(stranger) }],
+  ["a certificate super user and User:*", { superUsers: "User:CN=ops", more: [`${NODES}=User:*`] }],
+  ["a shared CA and nodes in super.users", { superUsers: "User:admin;User:CN=node", more: clientListener(authority) }],
+])("nodes connect with %s", async (_, given) => {
+  const [a] = await dial({ holder: node, ...given }, { holder: node, ...given });
+  await said(a.lines, /connected to node 2/);
+});
+
+test("a super user's client certificate from a shared CA is not accepted as a node", async () => {
+  const more = [...clientListener(authority), `${NODES}=User:CN=node`];
+  const given = { holder: node, superUsers: "User:CN=client", more };
+  const [, b] = await dial({ holder: client }, given);
+  await said(b.lines, /refused a connection from .*User:CN=client is not in chronik.cluster.node.principals/);
+  const [c] = await dial(given, given);
+  await said(c.lines, /connected to node 2/);
+});
+
+const intermediate = issue({ subject: ["CN=intermediate"], issuer: authority, isAuthority: true });
+const MAPPING = "listener.name.controller.ssl.principal.mapping.rules=RULE:^CN=(.*)$/$1/";
+
+test.each<[string, Omit<Given, "holder">]>([
+  ["a shared CA", { more: clientListener(authority) }],
+  ["a shared CA and optional client certificates", { more: clientListener(authority, "requested") }],
+  ["a shared CA and User:*", { more: [...clientListener(authority), `${NODES}=User:*`] }],
+  ["a shared truststore and super users", { superUsers: "User:admin", more: clientListener(authority, "none") }],
+  ["a client CA that the node CA has signed", { more: clientListener(intermediate) }],
+  ["a shared CA and mixed super users", { superUsers: "User:CN=node;User:CN=ops", more: clientListener(authority) }],
+  ["certificates in super.users, but not its own", { superUsers: "User:CN=other" }],
+  ["mapping rules and a super user that could be a node", { superUsers: "User:other", more: [MAPPING] }],
+  ["a list of nodes that omits it", { more: [`${NODES}=User:CN=other`] }],
+])("a node does not start with %s, and names the setting and its own principal", async (_, given) => {
+  await expect(start(1, { holder: node, ...given })).rejects.toThrow(
+    /chronik.cluster.node.principals.*User:(CN=)?node/,
+  );
+});
+
+test("a client listener rejects a new truststore that shares the CA of the nodes", async () => {
+  const { listener, tls } = (await start(1, { holder: node, more: clientListener(stranger) })).gates[0]!;
+  const { settings } = listener.security;
+  expect(await tls!.check(settings)).toBeNull();
+  const shared = new Map([...settings, ["ssl.truststore.certificates", authority.certificate]]);
+  expect(await tls!.check(shared)).toMatch(/client certificates could be accepted as nodes/);
+});
+
+test("a node warns about a shared truststore without client certificates, and requires a truststore", async () => {
+  const more = clientListener(authority, "none");
   const { lines } = await start(1, { holder: node, more });
-  expect(lines.join()).toMatch(/^clients with certificates can speak as nodes.*set super.users/);
+  expect(lines.join()).toMatch(/^client certificates could be accepted as nodes.*set chronik.cluster.node.principals/);
   expect((await start(1, { holder: node, more, superUsers: "User:CN=node" })).lines).toEqual([]);
   const trustless = { holder: node, more: ["listener.name.controller.ssl.truststore.certificates="] };
   await expect(start(1, trustless)).rejects.toThrow("listener CONTROLLER: ssl.truststore.location: must be set");

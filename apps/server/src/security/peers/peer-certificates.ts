@@ -1,16 +1,30 @@
 import type { Logger } from "@chronik/broker";
 import type { PeerCertificates } from "@chronik/transport-tcp";
-import type { ListenerSecurity } from "../../config/listener-security.ts";
 import type { NodeConfig } from "../../config/node-config.ts";
 import { ServerError } from "../../error.ts";
-import { subjectOf } from "../tls/distinguished-name.ts";
+import type { Gate } from "../gate.ts";
+import type { HandshakeRules } from "../tls/client-handshakes.ts";
 import { ListenerTls } from "../tls/listener-tls.ts";
+import {
+  NODE_PRINCIPALS,
+  type NodePolicy,
+  type NodePrincipalSettings,
+  principalOf,
+  resolveNodePolicy,
+  whyNotNode,
+} from "./node-principals.ts";
 
 const TRUSTSTORE = ["ssl.truststore.location", "ssl.truststore.certificates"] as const;
 
-/** The certificates of the controller listener. @throws ServerError that says what to change. */
+/**
+ * Loads the certificates of the controller listener.
+ *
+ * @param gates The client listeners, whose truststores show whether clients share a CA with the nodes.
+ * @throws ServerError that says what to change.
+ */
 export async function openPeerCertificates(
   config: NodeConfig,
+  gates: readonly Gate[],
   logger: Logger,
 ): Promise<{ readonly certificates: PeerCertificates; readonly close: () => void }> {
   const { raftSecurity: security } = config;
@@ -21,34 +35,45 @@ export async function openPeerCertificates(
       "must be set, with the authority of the nodes' certificates; otherwise anybody's certificate would do";
     throw new ServerError("INVALID_CONFIGURATION", `listener ${listener}: ${TRUSTSTORE[0]}: ${words}`);
   }
-  const superUsers = superUsersOf(config);
   const tls = await ListenerTls.open({ listener, security, logger });
-  if (superUsers.length === 0 && config.clientListeners.some((each) => trustsTheSame(each.security, security))) {
-    logger.warn(
-      "clients with certificates can speak as nodes, since both have the same truststore: set super.users to the names in the nodes' certificates, " +
-        `or give listener.name.${listener.toLowerCase()}.${TRUSTSTORE[0]} an authority that only nodes have`,
-    );
+  const clients = gates.flatMap((gate) => (gate.tls === undefined ? [] : [[gate.listener.name, gate.tls] as const]));
+  const principalSettings = principalSettingsOf(config, listener);
+  const policyWith = (rulesOf: (each: ListenerTls) => HandshakeRules): NodePolicy =>
+    resolveNodePolicy(principalSettings, {
+      controller: rulesOf(tls),
+      clients: new Map(clients.map(([name, each]) => [name, rulesOf(each)])),
+    });
+  const currentPolicy = () => policyWith((each) => each.rules);
+
+  const policy = currentPolicy();
+  if (policy.kind === "invalid") {
+    tls.close();
+    throw new ServerError("INVALID_CONFIGURATION", policy.problem);
+  }
+  if (policy.kind === "trusted" && policy.warning !== undefined) logger.warn(policy.warning);
+  // Stores are reloaded while the node runs. A reload must not produce a configuration that a start would reject.
+  for (const reloading of [tls, ...clients.map(([, each]) => each)]) {
+    reloading.validateReloads((rules) => {
+      const next = policyWith((each) => (each === reloading ? rules : each.rules));
+      return next.kind === "invalid" ? next.problem : undefined;
+    });
   }
   const certificates: PeerCertificates = {
     context: () => tls.rules.context,
     checksHost: settings.get("ssl.endpoint.identification.algorithm") !== "",
-    judge: ({ raw }) => {
-      if (superUsers.length === 0) return null;
-      const name = subjectOf(raw);
-      const principal = `User:${tls.rules.principalRules?.(name) ?? name}`;
-      return superUsers.includes(principal) ? null : `${principal} is not in super.users`;
-    },
+    judge: ({ raw }) => whyNotNode(currentPolicy(), principalOf(raw, tls.rules)),
   };
   return { certificates, close: () => tls.close() };
 }
 
-/** As in Kafka, separated by semicolons: names can have commas. */
-function superUsersOf({ broker }: NodeConfig): readonly string[] {
-  const users = broker.nodeConfigs.get("super.users")?.value.split(";") ?? [];
-  return users.map((user) => user.trim()).filter((user) => user !== "");
-}
-
-function trustsTheSame({ protocol, settings }: ListenerSecurity, other: ListenerSecurity): boolean {
-  const isEncrypted = protocol === "SSL" || protocol === "SASL_SSL";
-  return isEncrypted && TRUSTSTORE.every((name) => settings.get(name) === other.settings.get(name));
+function principalSettingsOf({ broker, raftSecurity, voters }: NodeConfig, listener: string): NodePrincipalSettings {
+  const principalsIn = (name: typeof NODE_PRINCIPALS | "super.users") =>
+    (broker.nodeConfigs.get(name)?.value.split(";") ?? []).map((each) => each.trim()).filter((each) => each !== "");
+  return {
+    listener,
+    nodePrincipals: principalsIn(NODE_PRINCIPALS),
+    superUsers: principalsIn("super.users"),
+    hasMappingRules: (raftSecurity.settings.get("ssl.principal.mapping.rules") || "DEFAULT") !== "DEFAULT",
+    voterHosts: [...voters.values()].map(({ host }) => host),
+  };
 }

@@ -1,6 +1,7 @@
 import type { Logger } from "@chronik/broker";
 import { clusterKey, type Sockets, secureSockets } from "@chronik/transport-tcp";
 import type { NodeConfig } from "../../config/node-config.ts";
+import type { Gate } from "../gate.ts";
 import { openPeerCertificates } from "./peer-certificates.ts";
 
 const SECRET = "chronik.cluster.secret";
@@ -16,17 +17,19 @@ export interface PeerSecurity {
 /** Takes about 0.1 s for each secret. @throws ServerError that says what to change. */
 export async function openPeerSecurity(options: {
   readonly config: NodeConfig;
+  /** The client listeners. */
+  readonly gates: readonly Gate[];
   readonly clusterId: string;
   readonly logger: Logger;
 }): Promise<PeerSecurity> {
-  const { config, clusterId, logger } = options;
+  const { config, gates, clusterId, logger } = options;
   const { clusterSecrets, plaintextPeers: plaintext } = config.access;
   const keys = clusterSecrets.map((secret) => clusterKey(secret, clusterId));
   if (config.raftSecurity.protocol !== "SSL") {
     if (keys.length === 0) return { sockets: undefined };
     return { sockets: secureSockets({ credentials: { keys }, credentialName: SECRET, plaintext }) };
   }
-  const { certificates, close } = await openPeerCertificates(config, logger);
+  const { certificates, close } = await openPeerCertificates(config, gates, logger);
   if (keys.length === 0) {
     return { sockets: secureSockets({ credentials: { certificates }, credentialName: CERTIFICATE, plaintext }), close };
   }

@@ -36,6 +36,7 @@ export class ListenerTls {
   #settings: StoreSettings;
   #loaded: Loaded;
   #isLooking = false;
+  #validate: ((rules: HandshakeRules) => string | undefined) | undefined;
   /** One after the other. */
   #work: Promise<void> = Promise.resolve();
 
@@ -63,6 +64,11 @@ export class ListenerTls {
   /** As they are now. */
   get rules(): HandshakeRules {
     return this.#loaded.rules;
+  }
+
+  /** Sets a check that reloaded stores have to pass. It returns the reason to reject them, or undefined. */
+  validateReloads(validate: (rules: HandshakeRules) => string | undefined): void {
+    this.#validate = validate;
   }
 
   /** Why the certificates cannot be those that the settings name; null where they can. Nothing changes. */
@@ -101,7 +107,8 @@ export class ListenerTls {
   async #successor(settings: StoreSettings): Promise<Loaded> {
     const loaded = await load(this.#options, settings);
     const [before, after] = [this.#loaded.keyStore.chain[0]!, loaded.keyStore.chain[0]!];
-    const fault = loaded.keyStore.warnings[0] ?? whyNotSuccessor(before, after, settings);
+    const fault =
+      loaded.keyStore.warnings[0] ?? whyNotSuccessor(before, after, settings) ?? this.#validate?.(loaded.rules);
     if (fault !== undefined) throw new Error(fault);
     // Whatever is left to object to, OpenSSL does here.
     createSecureContext(loaded.rules.context);

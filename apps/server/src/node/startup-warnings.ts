@@ -1,0 +1,28 @@
+import type { Logger } from "@chronik/broker";
+import { sayMissingParts } from "../adapters/native-parts.ts";
+import type { NodeConfig } from "../config/node-config.ts";
+import { openToAnybody } from "../security/peers/open-to-anybody.ts";
+import { type OpenFiles, sayLowLimit } from "./open-files.ts";
+
+export interface StartupFacts {
+  readonly config: NodeConfig;
+  /** The port of the controller listener, or null if the node connects to its peers inside the process. */
+  readonly peerPort: number | null;
+  readonly files: OpenFiles;
+}
+
+/**
+ * Logs the warnings about a configuration and its machine that do not come from parsing a setting or loading a store.
+ * Both a starting node and `chronik config check` call this, so it must not open a port or write a file.
+ */
+export function logStartupWarnings({ config, peerPort, files }: StartupFacts, logger: Pick<Logger, "warn">): void {
+  const unprotected = peerPort === null ? null : openToAnybody(config, peerPort);
+  if (unprotected !== null) logger.warn(unprotected);
+  sayLowLimit(files, { partitions: 0, connectionsMax: configuredConnectionsMax(config) }, logger);
+  sayMissingParts(logger);
+}
+
+/** Returns `max.connections`, or null if it is not set. */
+export function configuredConnectionsMax({ broker, connectionsMax }: NodeConfig): number | null {
+  return broker.nodeConfigs.get("max.connections")?.source === "static" ? connectionsMax : null;
+}
