@@ -130,6 +130,11 @@ export interface SignIn {
   readonly failureDelayMs?: number;
   /** After how long a client has to sign in again (KIP-368). Default, and where that is 0: never. */
   sessionMsMax?(mechanism: string): number;
+  /**
+   * Whether the listener's configuration no longer has a user who authenticated with this mechanism. The broker then
+   * closes that user's connections. Default: false.
+   */
+  isUserRemoved?(mechanism: string, user: string): boolean;
 }
 
 /** One client signs in. */
@@ -153,6 +158,8 @@ export type SignInStep =
       readonly endsAtMs?: number;
       /** Such a client gets no tokens of its own. */
       readonly hasDelegationToken?: true;
+      /** The delegation token that the client used. The broker closes the connection when the token is removed. */
+      readonly delegationTokenId?: string;
     }
   | {
       readonly kind: "refused";

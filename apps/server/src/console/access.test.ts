@@ -1,11 +1,21 @@
+import { pbkdf2Sync } from "node:crypto";
 import { once } from "node:events";
 import { request } from "node:http";
 import { type AddressInfo, createServer } from "node:net";
 import type { Timeline } from "@chronik/console/timeline";
-import { createAcls, createTopics, joinGroup, syncGroup } from "@chronik/kafka-protocol";
+import {
+  alterUserScramCredentials,
+  createAcls,
+  createTopics,
+  incrementalAlterConfigs,
+  joinGroup,
+  metadata,
+  syncGroup,
+} from "@chronik/kafka-protocol";
 import { afterEach, expect, test, vi } from "vitest";
 import { nodeClock } from "../adapters/node-clock.ts";
 import type { Cluster } from "../cli/client/cluster.ts";
+import { plain } from "../cli/client/sign-in/plain.ts";
 import { scram } from "../cli/client/sign-in/scram.ts";
 import { issue } from "../security/tls/testing/certificates.ts";
 import { EventMemory } from "../timeline/event-memory.ts";
@@ -315,4 +325,38 @@ test("a node whose clients need certificates says what to do", async () => {
   const { problem } = await browser.open();
   expect(problem).toContain("Add a listener where users sign in by SCRAM");
   expect(await browser.get("/api/overview")).toEqual({ status: 503, body: { error: problem } });
+});
+
+test("deleting a user ends the user's session, even if the user is created again with the same password", async () => {
+  const running = await start({ configs: SECURE });
+  const [bob, admin] = [running.browser(), running.browser()];
+  await Promise.all([bob.open(), admin.open()]);
+  await Promise.all([bob.send("POST", "/api/session", BOB), admin.send("POST", "/api/session", ADMIN)]);
+  expect((await bob.get("/api/topics")).status).toBe(200);
+
+  const client = running.client({ signIn: scram(ADMIN) });
+  const salt = Buffer.from("salt");
+  const saltedPassword = pbkdf2Sync(BOB.password, salt, 4096, 32, "sha256");
+  const user = { name: "bob", mechanism: 1 };
+  for (const change of [{ deletions: [user] }, { upsertions: [{ ...user, iterations: 4096, salt, saltedPassword }] }]) {
+    expect((await client.ask("any", alterUserScramCredentials, change)).results).toMatchObject([{ errorCode: 0 }]);
+  }
+  expect((await bob.get("/api/topics")).status).toBe(401);
+  expect((await bob.open()).principal).toBeNull();
+  expect((await admin.get("/api/topics")).status).toBe(200);
+  expect((await bob.send("POST", "/api/session", BOB)).status).toBe(200);
+});
+
+test("removing a PLAIN user from a running node closes the user's connections", async () => {
+  const running = await start({ configs: { ...SECURE, "node.id": "1" } });
+  const carol = running.client({ signIn: plain({ username: "carol", password: "carol-secret" }) });
+  await carol.ask("any", metadata, { topics: [] });
+  const name = "listener.name.clients.plain.sasl.jaas.config";
+  const value = 'org.apache.kafka.common.security.plain.PlainLoginModule required user_dave="dave-secret";';
+  const resources = [{ resourceType: 4, resourceName: "1", configs: [{ name, configOperation: 0, value }] }];
+  const { responses } = await running
+    .client({ signIn: scram(ADMIN) })
+    .ask("any", incrementalAlterConfigs, { resources });
+  expect(responses).toMatchObject([{ errorCode: 0 }]);
+  await expect(carol.ask("any", metadata, { topics: [] })).rejects.toThrow();
 });

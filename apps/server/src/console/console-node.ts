@@ -1,4 +1,5 @@
 import type { Logger } from "@chronik/broker";
+import type { SignIn } from "@chronik/console/api";
 import type { NodeConfig } from "../config/node-config.ts";
 import type { Broker } from "../node/broker.ts";
 import type { ClientListeners } from "../node/client-listeners.ts";
@@ -14,8 +15,10 @@ export interface ConsoleNodeOptions {
   readonly logger: Logger;
   readonly progress: Pick<StartupProgress, "isReady" | "words">;
   /** As they are now; undefined where there is none yet. */
-  readonly broker: () => Pick<Broker, "fullNodes"> | undefined;
-  readonly listeners: () => Pick<ClientListeners, "ports" | "certificateOf"> | undefined;
+  readonly broker: () => Pick<Broker, "credentialVersion" | "fullNodes"> | undefined;
+  readonly listeners: () =>
+    | (Pick<ClientListeners, "ports" | "certificateOf"> & Partial<Pick<ClientListeners, "gates">>)
+    | undefined;
   /** How much the node does now. */
   readonly rates: () => NodeFacts["rates"];
   readonly nowMs: () => number;
@@ -75,6 +78,15 @@ export class ConsoleNode {
       port: own?.ports.get(listener.name) ?? listener.bind.port,
       tls,
     };
+  }
+
+  /** Returns a function that reports whether the user has been deleted since this call, even if created again. */
+  watchUser({ listener }: Door, { mechanism, username }: SignIn): () => boolean {
+    const { broker, listeners } = this.#options;
+    const currentVersion = () => broker()?.credentialVersion?.(mechanism, username);
+    const version = currentVersion();
+    const gate = listeners()?.gates?.find((each) => each.listener.name === listener.name);
+    return () => currentVersion() !== version || gate?.signIn?.isUserRemoved?.(mechanism, username) === true;
   }
 
   facts(): NodeFacts {

@@ -77,9 +77,10 @@ export class SessionRoutes {
     if (!door.mechanisms.includes(given.data.mechanism)) {
       return refuse(response, 400, { error: `This node lets users sign in by ${door.mechanisms.join(" and ")} only.` });
     }
+    const isUserDeleted = node.watchUser(door, given.data);
     const refusal = await tryOut(given.data);
     if (refusal !== null) return answerJson(response, refusal.status, refusal.body);
-    this.#begin({ ...visit, session: { ...session, signIn: given.data } });
+    this.#begin({ ...visit, session: { ...session, signIn: given.data, isUserDeleted } });
   }
 
   /** The session goes on with what it has, and another id. */

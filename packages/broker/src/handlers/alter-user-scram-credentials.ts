@@ -1,5 +1,6 @@
 import { alterUserScramCredentials, errorCodes, type RequestOf, type ResponseInputOf } from "@chronik/kafka-protocol";
 import type { CommandResult } from "../metadata/command.ts";
+import { removeTokensOf } from "../metadata/delegation-tokens.ts";
 import { LEVELS } from "../metadata/feature-level.ts";
 import type { MetadataImage } from "../metadata/image.ts";
 import {
@@ -8,6 +9,7 @@ import {
   scramChanges,
   scramCredential,
   scramCredentialFrom,
+  usersDeletedBy,
 } from "../metadata/scram-credentials.ts";
 import type { Hashing } from "../ports.ts";
 import { answerInTurn, proposerFor } from "./answer-in-turn.ts";
@@ -30,6 +32,7 @@ const TIMEOUT_MS = 10_000;
  *
  * Behavior: each user's credential is changed or refused for itself. The client sends a password that it has salted; what is stored can check the password,
  * and cannot stand for it. A request that names a user twice changes nothing for that user, even where it is for two mechanisms.
+ * Deleting a user's last credential deletes the user, and the same command removes the user's delegation tokens.
  *
  * Version notes: there is one version.
  */
@@ -44,7 +47,10 @@ export function alterUserScramCredentialsHandler(
       if (refusal !== null) return done(refusal);
       const mechanism = mechanismOf(first!.mechanism)!;
       const credential = isUpsertion(first!) ? scramCredentialFrom(hashing, mechanism, first) : null;
-      propose({ kind: "alterAccess", changes: scramChanges(mechanism, first!.name, credential) }, done);
+      const changes = scramChanges(mechanism, first!.name, credential);
+      const image = services.image();
+      const tokenRemovals = usersDeletedBy(image, changes).flatMap((user) => removeTokensOf(image, user));
+      propose({ kind: "alterAccess", changes: [...changes, ...tokenRemovals] }, done);
     };
     const users = [...byUser([...deletions, ...upsertions])];
     answerInTurn(

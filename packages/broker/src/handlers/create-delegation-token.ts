@@ -5,7 +5,7 @@ import {
   type ResponseInputOf,
   uuidToBase64,
 } from "@chronik/kafka-protocol";
-import { type DelegationToken, ENTRIES_PER_TOKEN, issueToken } from "../metadata/delegation-tokens.ts";
+import { type DelegationToken, ENTRIES_PER_TOKEN, issueToken, userDeletions } from "../metadata/delegation-tokens.ts";
 import type { Random, RequestContext } from "../ports.ts";
 import { DelegationTokens, mayAskForTokens, NO_TIME, principalOf, textOf, USER } from "./delegation-tokens.ts";
 import { type Handler, handler } from "./handler.ts";
@@ -83,18 +83,20 @@ function partiesOf(request: Request, context: RequestContext) {
 }
 
 function tokenFor(
-  { options }: Services,
+  services: Services,
   tokens: DelegationTokens,
   request: Request,
   context: RequestContext,
 ): DelegationToken {
   const { maxLifetimeMs: wantedMs, renewers } = request;
-  const { lifetimeMsMax } = options.delegationTokens!;
+  const { lifetimeMsMax } = services.options.delegationTokens!;
   const lifetimeMs = wantedMs > 0 ? Math.min(wantedMs, lifetimeMsMax) : lifetimeMsMax;
   const maxMs = Math.min(tokens.nowMs + lifetimeMs, Number.MAX_SAFE_INTEGER);
+  const parties = { owner: ownerOf(request, context), requester: context.principal };
+  const deletions = userDeletions(services.image(), parties);
   return {
-    owner: ownerOf(request, context),
-    requester: context.principal,
+    ...parties,
+    ...(deletions > 0 && { userDeletions: deletions }),
     renewers: renewers.map(textOf),
     issuedAtMs: tokens.nowMs,
     maxMs,

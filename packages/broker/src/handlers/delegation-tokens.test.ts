@@ -1,5 +1,6 @@
 import {
   type AnyApi,
+  alterUserScramCredentials,
   createDelegationToken,
   describeDelegationToken,
   errorCodes,
@@ -158,9 +159,12 @@ it("is asked for by others, and seen by others, only where they are allowed to",
   const { tokenId } = create(bob, forAlice);
   create(carol);
   expect(secretOf(tokenId)).toMatchObject({ owner: "User:alice" });
-  expect([alice, bob, carol].map((client) => seen(client))).toEqual([["alice"], [], ["carol"]]);
+  expect([alice, bob, carol].map((client) => seen(client))).toEqual([["alice"], ["alice"], ["carol"]]);
   allowed = ["User:bob describeTokens user User:carol", `User:carol describe delegationToken ${tokenId}`];
-  expect([bob, carol].map((client) => seen(client))).toEqual([["carol"], ["alice", "carol"]]);
+  expect([bob, carol].map((client) => seen(client))).toEqual([
+    ["alice", "carol"],
+    ["alice", "carol"],
+  ]);
   expect(seen(carol, ["alice"])).toEqual(["alice"]);
   expect(seen(carol, [])).toEqual([]);
 });
@@ -203,5 +207,38 @@ describe("refuses", () => {
         errorCode: errorCodes.DELEGATION_TOKEN_NOT_FOUND,
       });
     }
+  });
+});
+
+describe("a token that one user requests for another", () => {
+  const forAlice = { ownerPrincipalType: "User", ownerPrincipalName: "alice" };
+  beforeEach(() => {
+    allowed = ["User:bob createTokens user User:alice", "User:carol alter cluster kafka-cluster"];
+  });
+
+  it.each([1, 2, 3])("is listed for its requester in version %i, who cannot renew it", (version) => {
+    const { hmac } = create(bob, forAlice);
+    create(alice);
+    const list = (client: Client, owners: ReturnType<typeof user>[] | null) =>
+      ask(describeDelegationToken, client, { owners }, version).tokens.map((token) => token.hmac);
+    expect([list(bob, null), list(bob, [user("bob")]), list(carol, null)]).toEqual([[hmac], [hmac], []]);
+    expect(ask(renewDelegationToken, bob, { hmac }).errorCode).toBe(errorCodes.DELEGATION_TOKEN_OWNER_MISMATCH);
+  });
+
+  it.each(["alice", "bob"])("is removed with the last credential of %s, and stays removed", (name) => {
+    const alter = (request: RequestInputOf<typeof alterUserScramCredentials>) =>
+      expect(ask(alterUserScramCredentials, carol, request).results).toMatchObject([{ errorCode: 0 }]);
+    const password = { iterations: 4096, salt: Uint8Array.of(1), saltedPassword: Uint8Array.of(2) };
+    for (const mechanism of [1, 2]) alter({ upsertions: [{ name, mechanism, ...password }] });
+    const { tokenId } = create(bob, forAlice);
+    const unrelated = create(carol, { renewers: [user(name)] });
+    alter({ deletions: [{ name, mechanism: 1 }] });
+    expect(secretOf(tokenId)).toBeDefined();
+    alter({ deletions: [{ name, mechanism: 2 }] });
+    expect(inspectNode(sim.node)!.metadata.image.access.delegationTokens.has(tokenId)).toBe(false);
+    alter({ upsertions: [{ name, mechanism: 1, ...password }] });
+    expect(secretOf(tokenId)).toBeUndefined();
+    expect(secretOf(unrelated.tokenId)).toBeDefined();
+    expect(secretOf(create(bob, forAlice).tokenId)).toBeDefined();
   });
 });

@@ -6,7 +6,10 @@ import { DelegationTokens, mayAskForTokens, principalOf, textOf } from "./delega
 import { type ElementOf, type Handler, handler } from "./handler.ts";
 import type { Services } from "./services.ts";
 
-type Token = ElementOf<ResponseInputOf<typeof describeDelegationToken>["tokens"]>;
+export type DescribedToken = ElementOf<ResponseInputOf<typeof describeDelegationToken>["tokens"]> & {
+  /** For the authorization rule, and not encoded: before v3 the response has no field for the requester. */
+  readonly requester?: string;
+};
 
 /**
  * DescribeDelegationToken (key 41, KIP-48).
@@ -26,12 +29,12 @@ export function describeDelegationTokenHandler(services: Services): Handler<type
     if (passwords === undefined) return respond({ errorCode: errorCodes.DELEGATION_TOKEN_AUTH_DISABLED, tokens: [] });
     const image = services.image();
     const principals = owners && new Set(owners.map(textOf));
-    const describe = (tokenId: string): readonly Token[] => {
+    const describe = (tokenId: string): readonly DescribedToken[] => {
       const token = delegationToken(image, tokenId);
       const isWanted = token && (principals === null || isOfOne(token, principals));
       return isWanted ? [describedToken(token, { tokenId, hmac: passwords.of(tokenId) }, context)] : [];
     };
-    const respondWith = (found: readonly (readonly Token[])[]) => respond({ tokens: found.flat() });
+    const respondWith = (found: readonly (readonly DescribedToken[])[]) => respond({ tokens: found.flat() });
     describeInTurn([...delegationTokenIds(image)], services, describe, respondWith, DESCRIBED_PER_TURN);
   });
 }
@@ -39,16 +42,16 @@ export function describeDelegationTokenHandler(services: Services): Handler<type
 /** Each takes an HMAC: about 3 ms for all of them. */
 const DESCRIBED_PER_TURN = 300;
 
-/** Whether one of these principals owns the token or may renew it. */
-function isOfOne({ owner, renewers }: DelegationToken, principals: ReadonlySet<string>): boolean {
-  return principals.has(owner) || renewers.some((renewer) => principals.has(renewer));
+/** Whether one of these principals is the token's owner, its requester or a renewer. */
+function isOfOne({ owner, requester, renewers }: DelegationToken, principals: ReadonlySet<string>): boolean {
+  return principals.has(owner) || principals.has(requester) || renewers.some((renewer) => principals.has(renewer));
 }
 
 function describedToken(
   token: DelegationToken,
   secret: { readonly tokenId: string; readonly hmac: Uint8Array },
   { apiVersion }: RequestContext,
-): Token {
+): DescribedToken {
   const requester = principalOf(token.requester);
   return {
     ...principalOf(token.owner),
@@ -60,6 +63,7 @@ function describedToken(
     expiryTimestamp: token.expiresAtMs,
     maxTimestamp: token.maxMs,
     ...secret,
+    requester: token.requester,
     renewers: token.renewers.map(principalOf),
   };
 }

@@ -1,5 +1,6 @@
 import type { AccessChange } from "./access.ts";
 import type { MetadataImage } from "./image.ts";
+import { deletionCount } from "./scram-credentials.ts";
 
 /** What never changes of a token. It is stored under the token's id. */
 interface IssuedToken {
@@ -10,6 +11,8 @@ interface IssuedToken {
   readonly issuedAtMs: number;
   /** From then on it cannot be renewed. */
   readonly maxMs: number;
+  /** The value of {@link userDeletions} when the token was requested. Omitted if 0. */
+  readonly userDeletions?: number;
 }
 
 export interface DelegationToken extends IssuedToken {
@@ -23,10 +26,35 @@ const EXPIRY = "/expires";
 /** In the metadata. */
 export const ENTRIES_PER_TOKEN = 2;
 
-export function delegationToken({ access }: MetadataImage, id: string): DelegationToken | undefined {
+const USER_PREFIX = "User:";
+
+/**
+ * Returns a token, or undefined if it does not exist or if its owner or requester was deleted after it was requested.
+ * The second case covers a token that is committed while the deletion is in flight, which the deletion cannot remove.
+ */
+export function delegationToken(image: MetadataImage, id: string): DelegationToken | undefined {
+  const { access } = image;
   const [issued, expiresAtMs] = [access.delegationTokens.get(id), access.delegationTokens.get(id + EXPIRY)];
   if (issued === undefined || expiresAtMs === undefined) return undefined;
-  return { ...(JSON.parse(issued) as IssuedToken), expiresAtMs: Number(expiresAtMs) };
+  const token = JSON.parse(issued) as IssuedToken;
+  if ((token.userDeletions ?? 0) !== userDeletions(image, token)) return undefined;
+  return { ...token, expiresAtMs: Number(expiresAtMs) };
+}
+
+/** Returns the sum of the deletion counts of a token's owner and requester. It grows when either is deleted. */
+export function userDeletions(image: MetadataImage, token: Pick<IssuedToken, "owner" | "requester">): number {
+  const count = (principal: string) =>
+    principal.startsWith(USER_PREFIX) ? deletionCount(image, principal.slice(USER_PREFIX.length)) : 0;
+  return count(token.owner) + count(token.requester);
+}
+
+/** Returns the changes that remove the tokens that a user owns or has requested. A requester knows the HMAC, too. */
+export function removeTokensOf(image: MetadataImage, user: string): readonly AccessChange[] {
+  const principal = USER_PREFIX + user;
+  return [...delegationTokenIds(image)].flatMap((id) => {
+    const token = delegationToken(image, id);
+    return token?.owner === principal || token?.requester === principal ? removeToken(id) : [];
+  });
 }
 
 /** Of all tokens, and perhaps of some that are gone. */

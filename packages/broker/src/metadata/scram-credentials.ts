@@ -72,6 +72,41 @@ export function scramUsers({ access }: MetadataImage): ReadonlySet<string> {
   return users;
 }
 
+/**
+ * Returns how many times a user with this name has been deleted. The count distinguishes a re-created user from its
+ * predecessor, also on a node that restores a snapshot and never sees the deletion itself.
+ */
+export function deletionCount({ access }: MetadataImage, user: string): number {
+  return Number(access.scramCredentials.get(deletionsKeyOf(user)) ?? 0);
+}
+
+/**
+ * Returns a value that changes when the credential or its user is deleted, but not when the password changes.
+ * Undefined if the credential does not exist.
+ */
+export function credentialVersion(image: MetadataImage, mechanism: string, user: string): number | undefined {
+  return image.access.scramCredentials.has(keyOf(mechanism, user)) ? deletionCount(image, user) : undefined;
+}
+
+/** Returns the users that exist in `image` and lose their last credential through `changes`. */
+export function usersDeletedBy(image: MetadataImage, changes: readonly AccessChange[]): readonly string[] {
+  const changed = new Map<string, string | null>();
+  const candidates = new Set<string>();
+  for (const { kind, key, value } of changes) {
+    if (kind !== "scramCredentials" || !key.includes("/")) continue;
+    changed.set(key, value);
+    if (value === null && image.access.scramCredentials.has(key)) candidates.add(key.slice(key.indexOf("/") + 1));
+  }
+  const remains = (key: string) =>
+    changed.has(key) ? changed.get(key) !== null : image.access.scramCredentials.has(key);
+  return [...candidates].filter((user) => !MECHANISM_NAMES.some((mechanism) => remains(keyOf(mechanism, user))));
+}
+
+/** Returns the change that increments the {@link deletionCount} of a user. */
+export function countDeletion(image: MetadataImage, user: string): AccessChange {
+  return { kind: "scramCredentials", key: deletionsKeyOf(user), value: String(deletionCount(image, user) + 1) };
+}
+
 /** Whether there is, or ever was, a user with a SCRAM credential. */
 export function hasHadUsers({ access }: MetadataImage): boolean {
   return access.scramCredentials.size > 0;
@@ -99,4 +134,9 @@ function storedForm({ salt, storedKey, serverKey, iterations }: ScramCredential)
 
 function keyOf(mechanism: string, user: string): string {
   return `${mechanism}/${user}`;
+}
+
+/** Contains no slash, because a slash marks the key of a credential. */
+function deletionsKeyOf(user: string): string {
+  return `deletions:${user.replaceAll("%", "%25").replaceAll("/", "%2F")}`;
 }

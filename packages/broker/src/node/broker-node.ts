@@ -5,6 +5,7 @@ import type { BrokerOptions } from "../config/broker-options.ts";
 import { BrokerError, type BrokerErrorCode, ForgottenError } from "../errors.ts";
 import type { Endpoint } from "../metadata/image.ts";
 import { NO_NODE } from "../metadata/raft-id.ts";
+import { credentialVersion } from "../metadata/scram-credentials.ts";
 import { sayLoss } from "../partition/early-acks.ts";
 import type { BrokerPorts, ClientConnection, ClientSession, PeerConnectionEvent } from "../ports.ts";
 import { QuotaKeeper } from "../session/quotas/quota-keeper.ts";
@@ -204,9 +205,17 @@ export class BrokerNode {
     const { timers, logger, allocate } = this.#ports;
     const { handlers, metadata } = this.#open();
     const { requestBytesMax } = this.#options;
-    const signIn = signInTools({ ports: this.#ports, options: this.#options }, () => metadata.image);
+    const signIn = signInTools({ ports: this.#ports, options: this.#options }, metadata);
     const shared = { memory: this.#sessionMemory, quotas: this.#quotas, signIn, requests: this.metrics.requests };
     return new Session({ connection, handlers, requestBytesMax, timers, logger, allocate, ...shared });
+  }
+
+  /**
+   * Returns a value that changes when a SCRAM credential or its user is deleted, even if the user is then created
+   * again. Undefined if the credential does not exist.
+   */
+  credentialVersion(mechanism: string, user: string): number | undefined {
+    return this.#opened === null ? undefined : credentialVersion(this.#opened.metadata.image, mechanism, user);
   }
 
   /** How many connections a second clients may open from an address; undefined where no quota says it. */

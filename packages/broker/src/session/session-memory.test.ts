@@ -9,6 +9,7 @@ import {
 } from "@chronik/kafka-protocol";
 import { describe, expect, it } from "vitest";
 import { type Handler, handler } from "../handlers/handler.ts";
+import { EMPTY_IMAGE } from "../metadata/image.ts";
 import type { Credentials, SignIn } from "../ports.ts";
 import { RecordingConnection, RecordingLogger } from "../testing/recording-connection.ts";
 import { ManualTurns } from "../testing/turns.ts";
@@ -73,7 +74,11 @@ class Node {
   accept(connection: RecordingConnection): Session {
     const { turns: timers, memory } = this;
     const logger = new RecordingLogger();
-    const signIn = { clock: { nowMs: () => 0, monotonicMs: () => 0 }, credentials: () => ({}) as Credentials };
+    const signIn = {
+      clock: { nowMs: () => 0, monotonicMs: () => 0 },
+      credentials: () => ({}) as Credentials,
+      metadata: { image: EMPTY_IMAGE, onChange: () => () => {} },
+    };
     return new Session({ connection, handlers: this.#handlers, requestBytesMax: 1e8, timers, logger, memory, signIn });
   }
 

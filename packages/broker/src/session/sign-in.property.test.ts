@@ -2,6 +2,7 @@ import { type AnyApi, encodeRequest, heartbeat, saslAuthenticate, saslHandshake 
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { type Handler, handler } from "../handlers/handler.ts";
+import { EMPTY_IMAGE } from "../metadata/image.ts";
 import type { SignIn } from "../ports.ts";
 import { RecordingConnection, RecordingLogger } from "../testing/recording-connection.ts";
 import { ManualTurns } from "../testing/turns.ts";
@@ -46,7 +47,8 @@ it("no handler sees a request of a client that has not signed in, whatever it se
       const clock = { nowMs: () => timers.nowMs, monotonicMs: () => timers.nowMs };
       const credentials = () => ({ scram: () => undefined, delegationToken: () => undefined });
       const handlers = new Map([[heartbeat.key, beat]]);
-      const options = { connection, handlers, requestBytesMax: 1000, timers, logger, signIn: { clock, credentials } };
+      const tools = { clock, credentials, metadata: { image: EMPTY_IMAGE, onChange: () => () => {} } };
+      const options = { connection, handlers, requestBytesMax: 1000, timers, logger, signIn: tools };
       const session = new Session(options);
       const bytes = Uint8Array.from(requests.flat());
       for (let at = 0; at < bytes.length; at += step) {

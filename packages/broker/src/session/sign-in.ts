@@ -11,11 +11,14 @@ import {
   saslHandshake,
 } from "@chronik/kafka-protocol";
 import type { TimerHandle } from "@chronik/wal";
+import type { MetadataImage } from "../metadata/image.ts";
+import type { Metadata } from "../metadata/ports.ts";
 import type { ClientConnection, Clock, Credentials, SignIn, SignInExchange, SignInStep, Timers } from "../ports.ts";
 import { encodeAnswer } from "./encode-answer.ts";
 import { foreignRequest } from "./foreign-protocol.ts";
 import { FrameError } from "./frame-reader.ts";
 import { hasVersion } from "./has-version.ts";
+import { type ImageChange, mayRevoke, type UsedCredential, whyRevoked } from "./revocation.ts";
 
 /** Kafka's clients give up after so long (`request.timeout.ms`). */
 const SIGN_IN_MS_MAX = 30_000;
@@ -32,6 +35,7 @@ export interface SignInTools {
   readonly clock: Clock;
   /** What users have at this moment. */
   readonly credentials: () => Credentials;
+  readonly metadata: Pick<Metadata, "image" | "onChange">;
 }
 
 export interface ClientSignInOptions extends SignInTools {
@@ -46,10 +50,8 @@ export interface ClientSignInOptions extends SignInTools {
 export type Reply = (chunks: readonly Uint8Array[], lastWords?: string) => void;
 
 /** Who a client has shown to be. */
-export interface Identity {
-  readonly principal: string;
+export interface Identity extends UsedCredential {
   readonly hasDelegationToken: boolean;
-  readonly mechanism: string;
   /** As of the monotonic clock; Infinity where it need not sign in again. */
   readonly endsAtMs: number;
 }
@@ -63,6 +65,8 @@ interface Envelope {
 interface Exchange {
   readonly mechanism: string;
   readonly steps: SignInExchange;
+  /** The image whose credentials the exchange checks. */
+  readonly image: MetadataImage;
   /** Since version 1 of SaslHandshake messages come in SaslAuthenticate requests, and before that without anything around them. */
   readonly isWrapped: boolean;
 }
@@ -75,6 +79,7 @@ interface Exchange {
  * - One message is looked at, at a time: while `isBusy`, the session takes no request.
  * - Who fails hears so after a while, and is disconnected then. So each guess takes a client some time, and a connection.
  * - Who signs in again remains who it was, and uses the same mechanism (KIP-368).
+ * - The connection is closed as soon as the node's metadata shows that the client's credential is revoked.
  */
 export class ClientSignIn {
   readonly #options: ClientSignInOptions;
@@ -87,6 +92,7 @@ export class ClientSignIn {
   #failure: string | null = null;
   /** Until the client has to be in, or hears that it has failed. */
   #timer: TimerHandle | null = null;
+  #unsubscribe: (() => void) | null = null;
 
   constructor(options: ClientSignInOptions) {
     this.#options = options;
@@ -147,6 +153,7 @@ export class ClientSignIn {
   /** The connection has ended. Who leaves before it hears that it has failed has failed all the same. */
   end(): void {
     this.#timer?.cancel();
+    this.#unsubscribe?.();
     this.#exchange = null;
     if (this.#failure !== null) this.#options.connection.close(this.#failure);
     this.#failure = null;
@@ -167,7 +174,7 @@ export class ClientSignIn {
     this.#expectSoon();
     const before = this.#identity?.mechanism ?? mechanism;
     const steps = before === mechanism ? signIn.begin(mechanism, credentials()) : refusing(before);
-    this.#exchange = { mechanism, steps, isWrapped: header.apiVersion >= 1 };
+    this.#exchange = { mechanism, steps, image: this.#options.metadata.image, isWrapped: header.apiVersion >= 1 };
     reply(answer(errorCodes.NONE));
   }
 
@@ -181,7 +188,8 @@ export class ClientSignIn {
     });
   }
 
-  #answer({ mechanism }: Exchange, step: SignInStep, { envelope, reply }: { envelope: Envelope; reply: Reply }): void {
+  #answer(exchange: Exchange, step: SignInStep, { envelope, reply }: { envelope: Envelope; reply: Reply }): void {
+    const { mechanism } = exchange;
     const failed = (why: string) => `the client could not sign in with ${mechanism}: ${why}`;
     if (step.kind === "goesOn") {
       if (step.failure !== undefined) this.#failure = failed(step.failure);
@@ -197,13 +205,25 @@ export class ClientSignIn {
       const reason = "whoever signs in again has to be the same user";
       return this.#fail(failed(`${before} cannot become ${principal}`), envelope.refused(reason), reply);
     }
+    const { metadata: log, signIn } = this.#options;
+    const used = { principal, mechanism, delegationTokenId: step.delegationTokenId };
+    // The credential may have been revoked since the handshake.
+    const revoked = whyRevoked(used, { before: exchange.image, after: log.image }, signIn);
+    if (revoked !== null) return this.#fail(failed(revoked), envelope.refused("the credential was revoked"), reply);
+    this.#unsubscribe ??= log.onChange((before, after) => this.#closeIfRevoked({ before, after }));
     const lifetimeMs = this.#lifetimeMs(mechanism, step.endsAtMs);
     const endsAtMs = this.#options.clock.monotonicMs() + lifetimeMs;
-    this.#identity = { principal, mechanism, endsAtMs, hasDelegationToken: step.hasDelegationToken === true };
+    this.#identity = { ...used, endsAtMs, hasDelegationToken: step.hasDelegationToken === true };
     this.#exchange = null;
     this.#failure = null;
     this.#timer?.cancel();
     reply(envelope.accepted(step.answer, Number.isFinite(lifetimeMs) ? lifetimeMs : 0));
+  }
+
+  #closeIfRevoked(change: ImageChange): void {
+    if (this.#identity === null || !mayRevoke(change)) return;
+    const reason = whyRevoked(this.#identity, change, this.#options.signIn);
+    if (reason !== null) this.#options.close(reason);
   }
 
   #lifetimeMs(mechanism: string, endsAtMs = Number.POSITIVE_INFINITY): number {

@@ -7,6 +7,8 @@ export interface Session {
   /** Whether it has the token of the admin port. */
   readonly hasToken: boolean;
   readonly signIn: SignIn | null;
+  /** Whether the user of `signIn` has been deleted, which ends the session. */
+  readonly isUserDeleted?: () => boolean;
 }
 
 interface Kept extends Session {
@@ -114,9 +116,10 @@ export class Sessions {
 
   #endOld(): void {
     const nowMs = this.#nowMs();
-    for (const [id, { beganMs, usedMs, openCount }] of this.#kept) {
+    for (const [id, { beganMs, usedMs, openCount, signIn, isUserDeleted }] of this.#kept) {
       const isIdle = openCount === 0 && nowMs - usedMs > IDLE_MS_MAX;
-      if (isIdle || nowMs - beganMs > AGE_MS_MAX) this.end(id);
+      const isRevoked = signIn !== null && isUserDeleted?.() === true;
+      if (isIdle || isRevoked || nowMs - beganMs > AGE_MS_MAX) this.end(id);
     }
   }
 }

@@ -42,8 +42,10 @@ export function createSignIn(settings: ReadonlyMap<string, string>, tools: SignI
       return [name, { begin: MECHANISMS[name]!(own, tools), sessionMsMax }];
     }),
   );
+  let plainNames = new Set(mechanisms.has(PLAIN) ? plainUsers(new SaslSettings(settings, PLAIN)).keys() : []);
   return {
     mechanisms: names,
+    isUserRemoved: (mechanism, user) => mechanism === PLAIN && !plainNames.has(user),
     begin: (mechanism, credentials) => mechanisms.get(mechanism)!.begin(credentials),
     requestBytesMax: all.number("sasl.server.max.receive.size", 512 * 1024),
     failureDelayMs: all.number("connection.failed.authentication.delay.ms", 100),
@@ -55,7 +57,9 @@ export function createSignIn(settings: ReadonlyMap<string, string>, tools: SignI
       const before = mechanisms.get(PLAIN);
       if (before === undefined) return;
       try {
-        mechanisms.set(PLAIN, { ...before, begin: plain(plainUsers(new SaslSettings(changed, PLAIN))) });
+        const users = plainUsers(new SaslSettings(changed, PLAIN));
+        mechanisms.set(PLAIN, { ...before, begin: plain(users) });
+        plainNames = new Set(users.keys());
       } catch (error) {
         tools.logger.error(`the users of PLAIN stay as they are: ${(error as Error).message}`);
       }

@@ -64,7 +64,12 @@ describe.each(SCRAM)("%s", (mechanism) => {
     const token = { owner: "User:bob", hmac: "c2VjcmV0", expiresAtMs: NOW_MS + 1000 };
     users.tokens.set("id", token);
     const client = { user: "id", password: token.hmac, extensions: ",tokenauth=true" };
-    const inside = { principal: "User:bob", endsAtMs: token.expiresAtMs, hasDelegationToken: true };
+    const inside = {
+      principal: "User:bob",
+      endsAtMs: token.expiresAtMs,
+      hasDelegationToken: true,
+      delegationTokenId: "id",
+    };
     expect(await scram(client)).toMatchObject(inside);
     expect(await scram(client)).toMatchObject(inside);
     const step = await scram({ ...client, password: "x" });

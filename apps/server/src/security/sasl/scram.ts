@@ -61,7 +61,12 @@ class ScramExchange implements SignInExchange {
     if (token === undefined) {
       return done(this.#ask({ first, credential: this.#keys.ofNobody(first.user), insider: null }));
     }
-    const insider = { principal: token.owner, endsAtMs: token.expiresAtMs, hasDelegationToken: true } as const;
+    const insider = {
+      principal: token.owner,
+      endsAtMs: token.expiresAtMs,
+      hasDelegationToken: true,
+      delegationTokenId: first.user,
+    } as const;
     this.#keys.ofToken(token).then(
       (credential) => done(this.#ask({ first, credential, insider })),
       (error: Error) => done({ kind: "refused", reason: error.message, mayRetry: true }),

@@ -7,6 +7,7 @@ import {
 } from "@chronik/kafka-protocol";
 import { ownerOf, tokenRefused } from "../create-delegation-token.ts";
 import { isOwnerOrRenewer, mayAskForTokens, textOf } from "../delegation-tokens.ts";
+import type { DescribedToken } from "../describe-delegation-token.ts";
 import { open, type Rule } from "./rule.ts";
 
 const createRule: Rule<typeof createDelegationToken> = {
@@ -28,13 +29,14 @@ export const TOKEN_RULES = [
   open(expireDelegationToken),
   open(describeDelegationToken, ({ tokens = [], ...response }, rights) => ({
     ...response,
-    tokens: tokens.filter(({ tokenId = "", renewers = [], ...principal }) => {
+    tokens: tokens.filter(({ tokenId = "", renewers = [], requester, ...principal }: DescribedToken) => {
       const owner = textOf(principal);
       const token = {
         owner,
         renewers: renewers.map((one) => textOf({ principalType: "", principalName: "", ...one })),
       };
       return (
+        requester === rights.context.principal ||
         isOwnerOrRenewer(token, rights.context.principal) ||
         rights.may("describe", "delegationToken", tokenId) ||
         rights.may("describeTokens", "user", owner)

@@ -1,10 +1,14 @@
 import { withAccess } from "../access-codec.ts";
 import type { AlterAccess } from "../command.ts";
+import { LEVELS } from "../feature-level.ts";
 import type { MetadataImage } from "../image.ts";
+import { countDeletion, usersDeletedBy } from "../scram-credentials.ts";
 import { accept, type Outcome } from "./outcome.ts";
 
 /** Whoever asks for a change has judged it: what an entry means need not be known to be kept. */
 export function applyAlterAccess(image: MetadataImage, { changes }: AlterAccess): Outcome {
-  const access = withAccess(image.access, changes);
+  // Counted here and not by the proposer: two concurrent requests can each delete one of a user's two credentials.
+  const deleted = image.featureLevel < LEVELS.safeRecovery ? [] : usersDeletedBy(image, changes);
+  const access = withAccess(image.access, [...changes, ...deleted.map((user) => countDeletion(image, user))]);
   return accept(access === image.access ? image : { ...image, access });
 }
