@@ -12,12 +12,13 @@ import { tryImage } from "./examples/image.mjs";
 import { followOperations } from "./examples/operations.mjs";
 import { packServer } from "./examples/pack.mjs";
 import { exampleSteps } from "./examples/projects.mjs";
+import { followSecurity } from "./examples/security.mjs";
 import { Steps } from "./examples/steps.mjs";
 import { followTutorial } from "./examples/tutorial.mjs";
 
 const HELP = `npm run examples -- [--only <name>] [--confluent] [--keep]
 
-  --only <name>  one of vitest, jest, node-test, git, tutorial, first-hour, operations, image, deploy
+  --only <name>  one of vitest, jest, node-test, git, tutorial, first-hour, operations, security, image, deploy
   --confluent    @confluentinc/kafka-javascript, too. npm takes its native part from GitHub; with the variables
                  npm_config_build_from_source=true and CKJS_LINKING=dynamic a compiler makes it, in some minutes
   --keep         keep the folders`;
@@ -36,6 +37,7 @@ try {
     tutorial: followTutorial,
     "first-hour": followFirstHour,
     operations: followOperations,
+    security: followSecurity,
     image: tryImage,
     deploy: checkDeployFiles,
   };

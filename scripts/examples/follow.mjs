@@ -40,7 +40,7 @@ function nameIn(above) {
 }
 
 /** What a shell would still know at the next command. */
-function exported(code, project) {
+export function exported(code, project) {
   const lines = [...code.matchAll(/^export (\w+)=(\S+)$/gm)];
   return Object.fromEntries(lines.map(([, name, value]) => [name, value.replaceAll("$PWD", project)]));
 }

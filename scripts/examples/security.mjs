@@ -1,0 +1,77 @@
+// Follows docs/security.md from top to bottom on three real nodes. Only host names, ports and paths differ from the
+// page. A code block that this script cannot follow is an error, so nothing on the page goes untested.
+import { mkdirSync, writeFileSync } from "node:fs";
+import { delimiter, join } from "node:path";
+import { installCommand } from "./command.mjs";
+import { ConfiguredCluster } from "./configured-cluster.mjs";
+import { exported } from "./follow.mjs";
+import { installKafkaTools } from "./kafka-tools.mjs";
+import { codeBlocks } from "./markdown.mjs";
+import { Terminal } from "./terminal.mjs";
+
+/** What to do with a block of node settings, by the instruction in its first line. */
+const INSTRUCTIONS = {
+  "# server.properties: create on every node, then start the nodes": (cluster, lines) => {
+    cluster.set(lines);
+    return cluster.start();
+  },
+  "# server.properties: set on every node, then do a rolling restart": (cluster, lines) => {
+    cluster.set(lines);
+    return cluster.rollingRestart();
+  },
+  "# server.properties: remove on every node": (cluster, lines) => cluster.remove(lines),
+};
+
+export async function followSecurity({ steps, folder, tarball, root }) {
+  const project = join(folder, "security");
+  mkdirSync(project);
+  const environment = await installCommand({ folder, tarball });
+  const hasTools = await steps.try("security: install Kafka's tools (needs Maven and Java 17)", async () => {
+    environment.PATH = [await installKafkaTools(join(folder, "kafka-tools")), environment.PATH].join(delimiter);
+  });
+  if (!hasTools) return;
+  const cluster = await ConfiguredCluster.prepare(project, environment);
+  const blocks = codeBlocks(join(root, "docs/security.md"));
+  try {
+    for (const heading of new Set(blocks.map((block) => block.heading))) {
+      const section = blocks.filter((block) => block.heading === heading);
+      const hasPassed = await steps.try(`security: ${heading}`, () =>
+        followSection(section, { cluster, project, environment }).catch((error) => {
+          throw new Error(`${error.message}\n${cluster.logs()}`);
+        }),
+      );
+      // Each section builds on the ones before it.
+      if (!hasPassed) return;
+    }
+  } finally {
+    await cluster.stop();
+  }
+}
+
+async function followSection(blocks, context) {
+  for (const [index, { language, code }] of blocks.entries()) {
+    const next = blocks[index + 1];
+    if (language === "sh") await runBlock(code, next?.language === "text" ? next.code.trim() : undefined, context);
+    else if (language === "properties") await applyProperties(code, context);
+    else if (language !== "text" || blocks[index - 1]?.language !== "sh") throw new Error(`cannot follow:\n${code}`);
+  }
+}
+
+async function runBlock(code, expectedOutput, { cluster, project, environment }) {
+  const terminal = new Terminal(`exec 2>&1\nset -e\n${cluster.localize(code)}`, project, environment);
+  try {
+    await terminal.ended();
+    if (expectedOutput !== undefined) await terminal.prints(expectedOutput, (output) => output);
+  } finally {
+    await terminal.interrupt();
+  }
+  Object.assign(environment, exported(code, project));
+}
+
+async function applyProperties(code, { cluster, project }) {
+  const [instruction, ...lines] = code.trim().split("\n");
+  const clientFile = /^# (\w+\.properties)$/.exec(instruction)?.[1];
+  if (clientFile !== undefined) return writeFileSync(join(project, clientFile), cluster.localize(code));
+  if (!Object.hasOwn(INSTRUCTIONS, instruction)) throw new Error(`cannot follow the first line of:\n${code}`);
+  await INSTRUCTIONS[instruction](cluster, lines);
+}
