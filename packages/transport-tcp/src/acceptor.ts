@@ -4,9 +4,8 @@
  * Invariants:
  * - Of each peer and channel there is at most one connection; a newer one takes the place of the one before it, and of
  *   that one no frame is handed on any more.
- * - All connections of a peer are of one process life. The first connection of another life ends those of the one before
- *   it, and that life is refused from then on: a straggler of a dead process, or a second process that uses the same
- *   node id, does not get the connection back.
+ * - All connections of a peer belong to one process. While it is connected, a second process with the same node id is
+ *   rejected, unless the owner has named that process as the registered one.
  * - A connection that has not said who it is holds at most one small frame in memory and one slot, for a limited time.
  */
 import { Askers } from "./askers.ts";
@@ -32,20 +31,11 @@ import type { PeerAddress } from "./peer-address.ts";
 import type { ByteStream, Listener, RefusalEvent } from "./ports.ts";
 import type { RefusalReason } from "./refusal.ts";
 
-/** Process lives remembered per peer as superseded. */
-const SUPERSEDED_MAX = 16;
-
 export interface AcceptorHandlers extends IncomingHandlers {
   onRefused(event: RefusalEvent): void;
   onUp(connection: IncomingConnection): void;
   onDown(connection: IncomingConnection, error: TransportError): void;
   onQuestion(question: Uint8Array, answer: (bytes: Uint8Array) => void): void;
-}
-
-interface KnownPeer {
-  incarnation: number;
-  /** Oldest first; never holds `incarnation`. */
-  superseded: readonly number[];
 }
 
 export class Acceptor {
@@ -58,7 +48,6 @@ export class Acceptor {
   readonly #strangers = new Set<FrameSocket>();
   readonly #askers: Askers;
   readonly #connections = new Map<string, IncomingConnection>();
-  readonly #known = new Map<number, KnownPeer>();
   readonly #refusalLog = new OnceGate();
 
   constructor(context: Context, options: { isPeer: (node: number) => boolean; handlers: AcceptorHandlers }) {
@@ -102,8 +91,7 @@ export class Acceptor {
 
   /** Ends the connections of a peer that is none any more. */
   remove(node: number, error: TransportError): void {
-    this.#known.delete(node);
-    this.#endAllOf(node, error);
+    for (const channel of CHANNELS) this.connection(node, channel)?.socket.destroy(error);
   }
 
   /** Ends every connection before it returns. */
@@ -232,13 +220,17 @@ export class Acceptor {
     if (hello.clusterId !== clusterId) return "wrongCluster";
     if (hello.acceptorNodeId !== nodeId) return "wrongNode";
     if (!this.#isPeer(hello.nodeId)) return "unknownNode";
-    const superseded = this.#known.get(hello.nodeId)?.superseded.includes(hello.incarnation) ?? false;
-    // Once the later process has gone, whoever is still there speaks for the node again.
-    return superseded && this.#isConnected(hello.nodeId) ? "superseded" : null;
+    if (this.#context.registeredIncarnations.get(hello.nodeId) === hello.incarnation) return null;
+    const incumbents = this.#connectionsOfOtherProcess(hello);
+    // The connections may be half-open after a power loss. A rebooted machine responds to the ping with a reset, so
+    // that the dialer's next attempt succeeds without waiting for the ping timeout.
+    for (const { socket } of incumbents) socket.ping();
+    return incumbents.length > 0 ? "superseded" : null;
   }
 
-  #isConnected(node: number): boolean {
-    return CHANNELS.some((channel) => this.connection(node, channel) !== undefined);
+  #connectionsOfOtherProcess({ nodeId, incarnation }: Hello): IncomingConnection[] {
+    const connections = CHANNELS.flatMap((channel) => this.connection(nodeId, channel) ?? []);
+    return connections.filter((connection) => connection.incarnation !== incarnation);
   }
 
   #refuse(frames: FrameSocket, node: number | null, reason: RefusalReason): void {
@@ -250,7 +242,8 @@ export class Acceptor {
       const who = node === null ? "a node" : `node ${node}`;
       // One that joins may be a moment ahead of what this node has heard. It says itself when that lasts.
       const level = reason === "unknownNode" ? "info" : "warn";
-      this.#log(level, `refused ${who} at ${address} (${reason})`, { reason, address });
+      const why = reason === "superseded" ? "another process with this node id is still connected" : reason;
+      this.#log(level, `refused ${who} at ${address} (${why})`, { reason, address });
     }
     this.#handlers.onRefused({ direction: "incoming", node, address, reason });
   }
@@ -274,23 +267,12 @@ export class Acceptor {
   }
 
   /** Ends what the new connection takes the place of, before it becomes known itself. */
-  #supersede({ nodeId, channel, incarnation }: Hello): void {
-    const known = this.#known.get(nodeId);
-    if (known === undefined) {
-      this.#known.set(nodeId, { incarnation, superseded: [] });
-    } else if (known.incarnation !== incarnation) {
-      // One that speaks for the node again is not superseded any more: its other connections come next.
-      const others = known.superseded.filter((other) => other !== incarnation);
-      known.superseded = [...others, known.incarnation].slice(-SUPERSEDED_MAX);
-      known.incarnation = incarnation;
-      this.#endAllOf(nodeId, new TransportError("superseded", "a later process of the peer has connected"));
+  #supersede(hello: Hello): void {
+    for (const { socket } of this.#connectionsOfOtherProcess(hello)) {
+      socket.destroy(new TransportError("superseded", "the registered process of the peer has connected"));
     }
-    const before = this.connection(nodeId, channel);
+    const before = this.connection(hello.nodeId, hello.channel);
     before?.socket.destroy(new TransportError("superseded", "the peer has connected again"));
-  }
-
-  #endAllOf(node: number, error: TransportError): void {
-    for (const channel of CHANNELS) this.connection(node, channel)?.socket.destroy(error);
   }
 
   #closed(connection: IncomingConnection, error: TransportError): void {

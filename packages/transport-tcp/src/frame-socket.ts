@@ -135,8 +135,13 @@ export class FrameSocket {
       this.destroy(new TransportError("silent", `nothing received for ${this.#silentTicks} ping intervals`));
       return;
     }
-    if (!this.#hasSaid && !this.#isWriting) this.write([PING]);
+    if (!this.#hasSaid) this.ping();
     this.#hasSaid = false;
+  }
+
+  /** Sends a ping, unless a write is already in flight. */
+  ping(): void {
+    if (!this.#isWriting) this.write([PING]);
   }
 
   /** Says no more: the other side reads what was written, then the end. */

@@ -108,6 +108,8 @@ export interface Context {
   /** What Raft messages say of the sender's group from now on. */
   birth: number;
   directoryStarts: number;
+  /** See `TcpPeerNetwork.setRegisteredIncarnations`. */
+  registeredIncarnations: ReadonlyMap<number, number>;
   readonly limits: PeerNetworkLimits;
   readonly silentTicksMax: number;
   readonly handlers: Partial<PeerNetworkHandlers>;
@@ -145,6 +147,7 @@ export function contextOf(options: TcpPeerNetworkOptions): Context {
     directoryId,
     birth: 0,
     directoryStarts: 0,
+    registeredIncarnations: new Map(),
     limits,
     silentTicksMax: Math.max(2, Math.ceil(limits.pingTimeoutMs / limits.pingIntervalMs)),
     handlers: options.handlers,

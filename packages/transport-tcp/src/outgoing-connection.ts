@@ -252,6 +252,8 @@ export class OutgoingConnection {
       this.#state = "stopped";
     } else {
       this.#state = "waiting";
+      // The peer is about to close the half-open connections of this node's previous process: do not back off.
+      if (error.refusal === "superseded" && !this.#isLasting) this.#backoff.reset();
       this.#cancelTimer = this.#context.timers.set(() => this.#dial(), this.#backoff.next());
       this.#logFailure(this.#error);
     }
@@ -304,7 +306,9 @@ export class OutgoingConnection {
 
 /** A process that ends, is not there yet, or has not heard of this node yet is ordinary, unless it lasts. */
 function levelOf({ code, refusal }: TransportError, isLasting: boolean): "info" | "warn" | "error" {
-  const isOrdinary = refusal === "unknownNode" || ["connectionLost", "connectFailed", "superseded"].includes(code);
+  // After a crash, a peer rejects the restarted node until it has closed the half-open connections of the old process.
+  const isTransientRefusal = refusal === "unknownNode" || refusal === "superseded";
+  const isOrdinary = isTransientRefusal || ["connectionLost", "connectFailed", "superseded"].includes(code);
   if (isOrdinary && !isLasting) return "info";
   return code === "refused" || code === "untrusted" ? "error" : "warn";
 }

@@ -105,40 +105,59 @@ describe("a newer connection of a peer", () => {
     expect(node.raft).toEqual([heartbeat(2, 1, 2)]);
   });
 
-  test("of another process life ends every connection of the life before, which is refused from then on", async () => {
-    const node = await acceptorOf();
-    const raft = await peerOf(node, { incarnation: 1 });
-    const replication = await peerOf(node, { incarnation: 1, channel: "replication" });
-    await peerOf(node, { incarnation: 2 });
-    await eventually(() => raft.isClosed && replication.isClosed);
-    const straggler = await RawPeer.join(node.port, { nodeId: 2, acceptorNodeId: 1, incarnation: 1 });
-    await eventually(() => straggler.isClosed);
-    expect(straggler.types).toEqual([FRAME_TYPE.refusal]);
-    expect(node.refusals).toMatchObject([{ node: 2, reason: "superseded" }]);
-    expect(node.isUp(2, "raft", "incoming")).toBe(true);
+  test.each(["raft", "replication"] as const)(
+    "from a second process is rejected while the first is connected on the %s channel",
+    async (channel) => {
+      const node = await acceptorOf();
+      const first = await peerOf(node, { incarnation: 1, ...(channel === "replication" && { channel }) });
+      const second = await RawPeer.join(node.port, { nodeId: 2, acceptorNodeId: 1, incarnation: 2 });
+      await eventually(() => second.frames.length > 0);
+      expect(second.types).toEqual([FRAME_TYPE.refusal]);
+      expect(node.refusals).toMatchObject([{ node: 2, reason: "superseded" }]);
+      expect(node.connections).toMatchObject([{ state: "up", incarnation: 1 }]);
+      expect(first.isClosed).toBe(false);
+    },
+  );
+
+  test("from a restarted process is accepted before the ping timeout if the old one is half-open", async () => {
+    const node = await acceptorOf({ timers: new FakeTimers() });
+    const halfOpen = await peerOf(node, { incarnation: 1 });
+    // This is how a rebooted machine responds to data on a connection that it no longer knows.
+    halfOpen.socket.once("data", () => halfOpen.socket.resetAndDestroy());
+    const restarted = await nodeOf({ nodeId: 2, incarnation: 2, peers: new Map([[1, node.address]]) });
+    restarted.network.start();
+    await eventually(() => restarted.canReach(1));
+    expect(halfOpen.pings).toBe(1);
+    expect(restarted.log.filter(({ level }) => level !== "info")).toEqual([]);
   });
 
-  test("of a life before is accepted again when the later process has gone", async () => {
+  test("from a second process is accepted once the first has been silent for the ping timeout", async () => {
+    const timers = new FakeTimers();
+    const node = await acceptorOf({ timers });
+    await peerOf(node, { incarnation: 1 });
+    const second = await nodeOf({ nodeId: 2, incarnation: 2, peers: new Map([[1, node.address]]) });
+    second.network.start();
+    await eventually(() => second.refusals.length > 0);
+    timers.advance(2500);
+    await eventually(() => second.canReach(1));
+  });
+
+  test("from the registered process replaces all connections of another process", async () => {
     const node = await acceptorOf();
-    const raft = await peerOf(node, { incarnation: 1 });
-    const impostor = await peerOf(node, { incarnation: 2 });
-    await eventually(() => raft.isClosed);
-    impostor.socket.destroy();
-    await eventually(() => !node.isUp(2, "raft", "incoming"));
-    const back = await peerOf(node, { incarnation: 1 });
-    back.send(encodeRaftMessage(heartbeat(2, 1)));
+    node.network.setRegisteredIncarnations(new Map([[2, 1]]));
+    const raft = await peerOf(node, { incarnation: 2 });
+    const replication = await peerOf(node, { incarnation: 2, channel: "replication" });
+    const registered = await peerOf(node, { incarnation: 1 });
+    await eventually(() => raft.isClosed && replication.isClosed);
+    registered.send(encodeRaftMessage(heartbeat(2, 1)));
     await eventually(() => node.raft.length === 1);
-    const replication = await peerOf(node, { incarnation: 1, channel: "replication" });
-    replication.send(encodeReplicationMessage(acknowledge(1)));
-    await eventually(() => node.replication.length === 1);
-    expect(back.isClosed).toBe(false);
   });
 
   test("does not touch those of other peers", async () => {
     const node = await acceptorOf();
     const other = await peerOf(node, { nodeId: 3 });
-    await peerOf(node, { incarnation: 1 });
-    await peerOf(node, { incarnation: 2 });
+    await peerOf(node);
+    await peerOf(node);
     other.send(encodeRaftMessage(heartbeat(3, 1)));
     await eventually(() => node.raft.length === 1);
   });

@@ -108,7 +108,10 @@ describe("a dialer", () => {
     ["wrongCluster", "it belongs to another cluster"],
     ["wrongNode", "another node listens at that address"],
     ["unknownNode", "it does not know this node as a member of the cluster"],
-    ["superseded", "a later process with this node id has connected to it; are two running?"],
+    [
+      "superseded",
+      "another process with this node id is connected to it; stop this process, or give it an unused node id",
+    ],
   ] as const)("reports refusal %s in words, logs it once and tries again", async (reason, words) => {
     const server = await serverOf(
       new RawServer((peer) => {
@@ -127,8 +130,9 @@ describe("a dialer", () => {
       refusal: reason,
       message: `node 2 at ${where} refuses us: ${words}`,
     });
-    // A node that joins may be ahead of what the others have heard of it.
-    const level = reason === "unknownNode" ? "info" : "error";
+    // A node that joins may be ahead of what the others have heard of it, and a restarted one may be
+    // ahead of its old connections closing.
+    const level = reason === "unknownNode" || reason === "superseded" ? "info" : "error";
     expect(node.logged(/refuses us/).map((record) => [record.level, record.attributes.channel])).toEqual([
       [level, "raft"],
       [level, "replication"],

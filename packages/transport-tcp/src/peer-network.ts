@@ -128,6 +128,14 @@ export class TcpPeerNetwork {
   }
 
   /**
+   * Sets the incarnation that is registered for each node. If two processes use one node id, the one that connected
+   * first normally keeps its connections. The registered process is always accepted, and replaces the other one.
+   */
+  setRegisteredIncarnations(incarnations: ReadonlyMap<number, number>): void {
+    this.#context.registeredIncarnations = incarnations;
+  }
+
+  /**
    * Asks whoever listens at an address, who need not be a peer nor know this node: how a node finds the cluster that it is to join. What is
    * asked and answered is the owners' business. A question has up to 512 bytes, unless more follow it, an answer up to 1 MiB.
    *

@@ -82,8 +82,19 @@ const FAULTS: readonly Fault[] = [
       rig.talk(100);
       rig.start(2);
     },
-    downWith: ["superseded", "connectionLost"],
-    wholeWithinMs: 2000,
+    downWith: ["connectionLost"],
+    wholeWithinMs: 500,
+  },
+  {
+    name: "a power cut that ends shortly before the ping timeout",
+    happens: (rig) => {
+      rig.end(2, "powerCut");
+      rig.talk(1800);
+      rig.start(2);
+    },
+    // The restarted process is rejected until the half-open connections have timed out.
+    downWith: ["silent"],
+    wholeWithinMs: 1000,
   },
   {
     name: "a process that stands still",
