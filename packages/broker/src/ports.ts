@@ -55,6 +55,8 @@ export interface PeerNetwork {
   setBirth?(birth: number): void;
   /** Tells the others, whenever it connects, how often this node has opened its data folder. Called before anything is sent. */
   setDirectoryStarts?(starts: number): void;
+  /** Sets the registered process of each node, which takes precedence over another process with the same node id. */
+  setRegisteredIncarnations?(incarnations: ReadonlyMap<NodeId, number>): void;
   /**
    * Asks whoever listens at an address, who need not be a peer: there, `BrokerNode.onQuestion` answers. `done` is called once, later, with
    * the answer or with why there is none, whose `code` is `handshakeTimeout` where somebody listens and does not answer; not at all where the

@@ -145,7 +145,7 @@ export class BrokerNode {
     if (event.channel !== "raft") return;
     // A process that comes back may have less in its log than it had acknowledged: the leader has to ask.
     if (event.state === "up" && event.direction === "incoming") this.#opened?.loop.reportUnreachable(event.node);
-    if (this.#connections.hears(event.node)) return this.#opened.quorum.keeper.somebodyCame();
+    if (this.#connections.hears(event.node)) return this.#opened.quorum.onPeerConnected();
     this.#opened.leaderWatch.connectionBroke(event.node);
     if (!this.#quorumHeard()) this.#abandonLeaving?.();
   }
@@ -176,7 +176,7 @@ export class BrokerNode {
           producerExpiration.start();
           cleaner?.start();
           if (this.#options.peering.autoJoin) quorum.autoJoin.start();
-          foundingUsers.whenThere(done);
+          quorum.whenAddressesConfirmed(() => foundingUsers.whenThere(done));
         });
       });
     });

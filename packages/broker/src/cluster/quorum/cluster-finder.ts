@@ -1,6 +1,7 @@
 /**
  * Finds the cluster for a node that nobody talks to: one that is to join, or one whose address has changed. It introduces itself to one after the
  * other of those that it could reach, for as long as it knows no leader; whoever leads then knows where to find it.
+ * It also keeps asking, at a lower rate, while registered addresses are unconfirmed (see `peer-book.ts`).
  */
 import type { NodeId } from "@chronik/raft-core";
 import type { TimerHandle } from "@chronik/wal";
@@ -29,6 +30,8 @@ export interface ClusterFinderOptions {
   /** Whether the node has members of its own to hear from. */
   readonly hasMembers: () => boolean;
   readonly leaderIsKnown: () => boolean;
+  /** Whether the registered address of some node still has to be confirmed. */
+  readonly hasUnconfirmedAddresses: () => boolean;
   /** Another node knows this one from now on. */
   readonly letInBy: (answer: IntroductionAnswer) => void;
   /** The other node belongs to another cluster under the same id. */
@@ -42,10 +45,12 @@ export interface ClusterFinderOptions {
   readonly logger: Logger;
 }
 
-const WORDS: Readonly<Record<Exclude<Refusal, "removed" | "apart" | "outdated">, string>> = {
-  taken: "another node with this id is running",
-  upgrade: "some nodes of the cluster run a version that does not support joining",
-};
+const DUPLICATE_NODE_ID =
+  "the cluster rejects this node: another node with this id is running. Stop this process, or it joins as soon as " +
+  "the other one stops. To add a node, use an unused node.id and an empty data directory. To start a copy of a " +
+  "cluster, first run chronik fork on the copied data directories";
+const UPGRADE_REQUIRED =
+  "the cluster refuses this node: some nodes of the cluster run a version that does not support joining";
 
 export class ClusterFinder {
   readonly #options: ClusterFinderOptions;
@@ -53,6 +58,7 @@ export class ClusterFinder {
   #lostIntervals = 0;
   #asked = 0;
   #toldRefusal: Refusal | null = null;
+  #hasLoggedDuplicate = false;
   /** Why nobody could be asked, as far as it was said. */
   readonly #toldSilence = new Set<string>();
 
@@ -70,11 +76,11 @@ export class ClusterFinder {
   }
 
   #look(): void {
-    const { timers, leaderIsKnown, hasMembers } = this.#options;
+    const { timers, leaderIsKnown, hasMembers, hasUnconfirmedAddresses } = this.#options;
     this.#lostIntervals = leaderIsKnown() ? 0 : this.#lostIntervals + 1;
     const searches = this.#lostIntervals > (hasMembers() ? PATIENCE_INTERVALS : 0);
     this.#timer = timers.set(searches ? SEARCH_INTERVAL_MS : INTERVAL_MS, () => this.#look());
-    if (searches) this.#introduce();
+    if (searches || hasUnconfirmedAddresses()) this.#introduce();
   }
 
   #introduce(): void {
@@ -111,8 +117,16 @@ export class ClusterFinder {
     if (refusal === "removed") return onRemoved();
     if (refusal === "apart") return onApart(answer.nodeId);
     if (refusal === "outdated") return onOutdated();
+    if (refusal === "taken") return this.#logDuplicate(answer.nodeId);
     if (refusal === null) letInBy(answer);
-    else if (refusal !== this.#toldRefusal) logger.warn(`the cluster refuses this node: ${WORDS[refusal]}`);
+    else if (refusal !== this.#toldRefusal) logger.warn(UPGRADE_REQUIRED);
     this.#toldRefusal = refusal;
+  }
+
+  /** Logs only a lasting rejection: after a crash, peers need a moment to close the old process's connections. */
+  #logDuplicate(rejectedBy: NodeId): void {
+    if (this.#hasLoggedDuplicate || this.#lostIntervals < TELL_AFTER_INTERVALS) return;
+    this.#hasLoggedDuplicate = true;
+    this.#options.logger.error(DUPLICATE_NODE_ID, { nodeId: this.#options.introduction().nodeId, rejectedBy });
   }
 }

@@ -14,6 +14,7 @@ let time: VirtualTime;
 let cluster: TestCluster;
 let told: string[];
 let book: PeerBook;
+let connected: Map<number, number>;
 
 beforeEach(() => {
   time = new VirtualTime();
@@ -23,7 +24,16 @@ beforeEach(() => {
   const setPeers = (peers: ReadonlyMap<number, Address>) => {
     told.push(Array.from(peers, ([node, { host }]) => `${node}@${host}`).join(" "));
   };
-  book = new PeerBook({ self: 1, voters, network: { setPeers }, clock: time });
+  connected = new Map();
+  const connectedIncarnation = (node: number) => connected.get(node);
+  book = new PeerBook({
+    self: 1,
+    address: at("static1"),
+    voters,
+    connectedIncarnation,
+    network: { setPeers },
+    clock: time,
+  });
 });
 
 describe("the network is told", () => {
@@ -32,14 +42,14 @@ describe("the network is told", () => {
     expect(told).toEqual(["2@static2 3@static3"]);
   });
 
-  it("where nodes say they are: in their registrations, or, later, by introducing themselves", () => {
+  it("of the address in an introduction, also after the node has registered with it", () => {
     cluster.do(registerNode(2, { controller: at("registered2") }));
     book.introduced(3, at("introduced3"));
     book.update(members([1, 2, 3]), cluster.image);
     cluster.do(registerNode(3, { controller: at("introduced3") }));
     book.introduced(2, at("moved2"));
     book.update(members([1, 2, 3]), cluster.image);
-    expect(told).toEqual(["2@registered2 3@introduced3", "2@moved2 3@introduced3"]);
+    expect(told).toEqual(["2@static2 3@introduced3", "2@moved2 3@introduced3"]);
   });
 
   it("of a member that is no longer registered, where it was", () => {
@@ -70,5 +80,66 @@ describe("the network is told", () => {
     cluster.do({ kind: "unregisterNode", nodeId: 5, nodeEpoch: cluster.node(5).nodeEpoch });
     book.update(members([1, 2]), cluster.image);
     expect(told).toEqual(["2@static2 5@heard5", "2@static2"]);
+  });
+});
+
+describe("a registered address", () => {
+  const INCARNATION = "000000000002a0000000000000000000";
+  const update = () => book.update(members([1, 2, 3]), cluster.image);
+  const unconfirmed = () => book.unconfirmed(cluster.image).map(({ nodeId }) => nodeId);
+
+  it("does not override the configured address", () => {
+    cluster.do(registerNode(2, { controller: at("stored2") }));
+    update();
+    expect(told).toEqual(["2@static2 3@static3"]);
+    expect(unconfirmed()).toEqual([2]);
+  });
+
+  it("overrides the configured address once the registered process has connected", () => {
+    cluster.do(registerNode(2, { controller: at("moved2"), incarnation: INCARNATION }));
+    connected.set(2, 7);
+    update();
+    connected.set(2, 0x2a);
+    update();
+    connected.clear();
+    update();
+    expect(told).toEqual(["2@static2 3@static3", "2@moved2 3@static3"]);
+  });
+
+  it("overrides the configured address once a peer reports the same address", () => {
+    cluster.do(registerNode(3, { controller: at("moved3") }));
+    book.letInBy(2, new Map([[3, at("other3")]]));
+    update();
+    book.letInBy(2, new Map([[3, at("moved3")]]));
+    update();
+    expect(told).toEqual(["2@static2 3@static3", "2@static2 3@moved3"]);
+  });
+
+  it("overrides the introduction of a duplicate when the registered process connects", () => {
+    cluster.do(registerNode(2, { controller: at("static2"), incarnation: INCARNATION }));
+    book.introduced(2, at("duplicate2"));
+    update();
+    connected.set(2, 0x2a);
+    update();
+    expect(told).toEqual(["2@duplicate2 3@static3", "2@static2 3@static3"]);
+  });
+
+  it("of a node that is not configured is ignored after this node has moved, until it is confirmed", () => {
+    cluster.do(registerNode(1, { controller: at("stored1") }));
+    cluster.do(registerNode(4, { controller: at("stored4") }));
+    update();
+    cluster.do(
+      registerNode(1, {
+        controller: at("static1"),
+        incarnation: INCARNATION,
+        previousNodeEpoch: cluster.node(1).nodeEpoch,
+      }),
+    );
+    update();
+    expect(unconfirmed()).toEqual([4]);
+    book.letInBy(2, new Map([[4, at("stored4")]]));
+    update();
+    expect(told).toEqual(["2@static2 3@static3", "2@static2 3@static3 4@stored4"]);
+    expect(unconfirmed()).toEqual([]);
   });
 });

@@ -53,7 +53,7 @@ export type PeerQuestion =
  * Why a node cannot be a part of the cluster, now:
  *
  * - `removed`: it was, and left for good; it needs an empty data folder to come back
- * - `taken`: a node with its id, and another folder, is running
+ * - `taken`: another process with its node id is running
  * - `upgrade`: some node runs a version that knows nothing of joining
  * - `apart`: it belongs to another cluster, that was founded under the same id
  * - `outdated`: its data folder is an older copy of the one that the cluster knows

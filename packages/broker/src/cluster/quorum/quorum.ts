@@ -84,6 +84,7 @@ export class Quorum {
   /** Null where the log has something to go on from, or there is nobody to ask. */
   readonly #founding: Founding | null;
   #configuration: Configuration;
+  #onAddressesConfirmed: (() => void) | null = null;
 
   constructor(init: QuorumInit) {
     const { options, ports, connections, metadata, loop } = init;
@@ -91,7 +92,14 @@ export class Quorum {
     const { network, clock, timers, logger } = ports;
     this.#init = init;
     this.#configuration = loop.status().configuration;
-    this.#book = new PeerBook({ self: nodeId, voters: peering.voters, network, clock });
+    this.#book = new PeerBook({
+      self: nodeId,
+      address: peering.address,
+      voters: peering.voters,
+      connectedIncarnation: (node) => connections.speaker(node)?.incarnation,
+      network,
+      clock,
+    });
     this.#otherCluster = new OtherCluster({ clusterId, timers, logger });
     this.#lostVoters = new LostVoters(logger);
     const self = { nodeId, directoryId, directoryStarts: init.directoryStarts, address: peering.address };
@@ -110,6 +118,7 @@ export class Quorum {
       addresses: () => [...peering.bootstrapServers, ...this.#book.known.values(), ...configured],
       hasMembers: () => this.#configuration.voters.length > 0 || this.#founding?.isUndecided === true,
       leaderIsKnown: () => loop.status().leader !== NO_NODE,
+      hasUnconfirmedAddresses: () => this.#book.unconfirmed(metadata.image).length > 0,
       letInBy: ({ nodeId: other, nodes }) => {
         this.#book.letInBy(other, nodes);
         this.#update();
@@ -173,18 +182,49 @@ export class Quorum {
   /** The network can be told of peers, and asked. */
   start(): void {
     this.#update();
+    this.#logUnconfirmedAddresses();
     this.#founding?.start();
     this.#finder.start();
     this.#memoryCheck.start();
   }
 
   stop(): void {
+    this.#onAddressesConfirmed = null;
     this.#founding?.stop();
     this.#finder.stop();
     this.#memoryCheck.stop();
     this.#otherCluster.stop();
     this.keeper.stop();
     this.autoJoin.stop();
+  }
+
+  /** Handles a new incoming Raft connection. */
+  onPeerConnected(): void {
+    this.keeper.somebodyCame();
+    if (this.#init.loop.running) this.#update();
+  }
+
+  /**
+   * Calls back, possibly synchronously, when it is safe to give clients the registered addresses of the other nodes. In
+   * a copy of a cluster they point to the original, until each node has registered again or has been fenced.
+   */
+  whenAddressesConfirmed(callback: () => void): void {
+    if (this.#hasStaleBrokers()) this.#onAddressesConfirmed = callback;
+    else callback();
+  }
+
+  #hasStaleBrokers(): boolean {
+    return this.#book.hasMoved && this.#book.unconfirmed(this.#init.metadata.image).some(({ fenced }) => !fenced);
+  }
+
+  #logUnconfirmedAddresses(): void {
+    const nodes = this.#book.unconfirmed(this.#init.metadata.image).map(({ nodeId }) => nodeId);
+    if (!this.#book.hasMoved || nodes.length === 0) return;
+    this.#init.ports.logger.warn(
+      "the address of this node has changed, so it ignores the stored addresses of other nodes and looks for them " +
+        "through controller.quorum.voters and controller.quorum.bootstrap.servers",
+      { nodes },
+    );
   }
 
   /** Another configuration is in force. */
@@ -291,7 +331,7 @@ export class Quorum {
 
   #refusal(introduction: Introduction): Refusal | null {
     const { nodeId, directoryId, birth } = introduction;
-    const { options, connections, metadata, logged } = this.#init;
+    const { metadata, logged } = this.#init;
     if (this.#otherCluster.isApart(birth)) {
       this.#otherCluster.found(nodeId, directoryId);
       return "apart";
@@ -302,8 +342,20 @@ export class Quorum {
     if (metadata.image.nodes.size > 0 && metadata.image.featureLevel < levelToJoin(nodeId)) return "upgrade";
     if (isOutdated(metadata.image.nodes, nodeId, introduction)) return "outdated";
     if (isOutdated(logged, nodeId, introduction)) return "outdated";
-    const present = nodeId === options.nodeId ? options.directoryId : connections.folder(nodeId);
-    return present === undefined || present === directoryId ? null : "taken";
+    return this.#isDuplicate(introduction) ? "taken" : null;
+  }
+
+  /** Returns whether another running process has the node id in the introduction. */
+  #isDuplicate({ nodeId, directoryId, incarnation }: Introduction): boolean {
+    const { options, connections } = this.#init;
+    const running =
+      nodeId === options.nodeId
+        ? { directoryId: options.directoryId, incarnation: connectionIncarnation(options.incarnation) }
+        : connections.speaker(nodeId);
+    if (running === undefined) return false;
+    // Older releases send no incarnation.
+    if (incarnation === 0) return running.directoryId !== undefined && running.directoryId !== directoryId;
+    return running.incarnation !== incarnation;
   }
 
   #update(): void {
@@ -313,7 +365,15 @@ export class Quorum {
       this.#otherCluster.birth = birth;
       ports.network.setBirth?.(birth);
     }
+    const { nodes } = metadata.image;
+    ports.network.setRegisteredIncarnations?.(
+      new Map(Array.from(nodes, ([node, { incarnation }]) => [node, connectionIncarnation(incarnation)])),
+    );
     this.#book.update(this.#configuration, metadata.image);
+    const waiter = this.#onAddressesConfirmed;
+    if (waiter === null || this.#hasStaleBrokers()) return;
+    this.#onAddressesConfirmed = null;
+    ports.timers.defer(waiter);
   }
 }
 
