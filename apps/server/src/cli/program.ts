@@ -3,6 +3,7 @@ import { cluster } from "./cluster.ts";
 import { addCompletionCommand } from "./completion/commands.ts";
 import { addConfigCommands } from "./config/commands.ts";
 import { addCommonFlags, parseBasePort } from "./flags.ts";
+import { addForkCommand } from "./fork/commands.ts";
 import { addGroupCommands } from "./groups/commands.ts";
 import { addImportCommand } from "./import/commands.ts";
 import { addMemberCommands } from "./members/commands.ts";
@@ -78,6 +79,7 @@ export function createProgram(version: string): Command {
   addMemberCommands(program);
   addStorageCommands(program);
   addImportCommand(program);
+  addForkCommand(program);
   return program;
 }
 

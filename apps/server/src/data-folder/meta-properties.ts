@@ -14,6 +14,8 @@ export interface MetaProperties {
   readonly directoryId: string;
   /** Earlier ids, from before the node forgot a part of the metadata log: all else in the folder is from then. */
   readonly earlierDirectoryIds?: readonly string[];
+  /** The cluster id that the directory had before `chronik fork`. */
+  readonly forkedFrom?: string;
 }
 
 export const META_FILE = "meta.properties";
@@ -47,11 +49,13 @@ export function readMetaProperties(folder: string): MetaProperties | null {
   const wrongNames = Object.keys(CHECKS).filter((name) => !CHECKS[name]!(values.get(name)));
   if (wrongNames.length === 0 && problems.length === 0) {
     const earlierDirectoryIds = values.get("chronik.earlier.directory.ids")?.split(",");
+    const forkedFrom = values.get("chronik.forked.from");
     return {
       clusterId: values.get("cluster.id")!,
       nodeId: Number(values.get("node.id")),
       directoryId: values.get("directory.id")!,
       ...(earlierDirectoryIds && { earlierDirectoryIds }),
+      ...(forkedFrom && { forkedFrom }),
     };
   }
   const isKafkas = wrongNames.length === 1 && !values.has(FORMAT_NAME);
@@ -78,6 +82,7 @@ export function writeMetaProperties(folder: string, meta: MetaProperties): void 
     `node.id=${meta.nodeId}`,
     `directory.id=${meta.directoryId}`,
     ...(meta.earlierDirectoryIds ? [`chronik.earlier.directory.ids=${meta.earlierDirectoryIds.join(",")}`] : []),
+    ...(meta.forkedFrom ? [`chronik.forked.from=${meta.forkedFrom}`] : []),
     `${FORMAT_NAME}=${formatVersion(path)}`,
     "",
   ];

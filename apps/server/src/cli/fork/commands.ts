@@ -1,0 +1,24 @@
+import { type Command, InvalidArgumentError } from "commander";
+import { parseClusterId } from "../../config/endpoint.ts";
+import { endingWithUsage, run } from "../run-command.ts";
+import { type ForkFlags, forkCluster } from "./fork.ts";
+
+const HELP = `
+Run this on every copied data directory before its first start, with the same new cluster id:
+  chronik fork /restore/chronik --cluster-id orders-drill`;
+
+/** Adds `chronik fork`. */
+export function addForkCommand(program: Command): void {
+  endingWithUsage(program.command("fork"))
+    .description("give copied data directories a new cluster id, so that the copy cannot join the original cluster")
+    .argument("<directory...>", "copies of data directories; no node may be running on them")
+    .requiredOption("--cluster-id <id>", "the cluster id of the copy; must differ from the original", parseId)
+    .addHelpText("after", HELP)
+    .action((directories: string[], flags: ForkFlags) => run((output) => forkCluster(directories, flags, output)));
+}
+
+function parseId(text: string): string {
+  const parsed = parseClusterId(text);
+  if (parsed.ok) return parsed.value;
+  throw new InvalidArgumentError(`It ${parsed.problem}.`);
+}
