@@ -92,7 +92,7 @@ describe("the leader's log", () => {
     expect(world.fatal).toEqual([]);
   });
 
-  it("has no room at the start: the node says so and ends, until there is room, and has lost nothing", () => {
+  it("has no free space at startup: the node starts anyway, and catches up without loss once there is space", () => {
     const { world, machine, produce, whole } = setup(3);
     // Nothing of this is in a checkpoint.
     produce(3);
@@ -100,11 +100,10 @@ describe("the leader's log", () => {
     world.until(() => world.cluster.readyNodes.length === 2);
     const lift = machine.disk.plant({ on: "write", path: `${FOLDER}/`, code: "ENOSPC" });
     machine.start();
-    world.until(() => world.fatal.length > 0);
-    expect(world.fatal).toEqual([expect.objectContaining({ code: "diskFull", retriable: true })]);
+    world.until(() => world.cluster.readyNodes.length === 3);
     produce(5);
     lift();
-    machine.start();
     whole();
+    expect(world.fatal).toEqual([]);
   });
 });
