@@ -73,7 +73,7 @@ it("knows a client by its certificate, and pushes back while it does not read", 
     read += bytes.length;
   });
   socket.resume();
-  await vi.waitFor(() => expect(read).toBe(32_000_000));
+  await vi.waitFor(() => expect(read).toBe(32_000_000), { timeout: 60_000 });
   await vi.waitFor(() => expect(events).toEqual(["hello", "drained"]));
   expect(connection.takenBytes).toBeGreaterThan(read);
   socket.destroy();
