@@ -20,3 +20,8 @@ export function escapeLine(text: string): string {
 export function escapeLines(text: string): string {
   return text.split("\n").map(escapeLine).join("\n");
 }
+
+/** Quotes text as one argument of a command that is printed for the user to paste into a POSIX shell. */
+export function shellWord(text: string): string {
+  return /^[\w./:@+-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
+}

@@ -1,3 +1,4 @@
+import { shellWord } from "../../adapters/terminal-text.ts";
 /** What an import says: before it begins, and when it is done. */
 import type { Output } from "../storage/output.ts";
 import { type AdoptedCluster, counted, listed } from "./adopt-metadata.ts";
@@ -162,8 +163,8 @@ export function tellResult(
   if (unknown > 0) output.line(`${counted(unknown, "transaction")} aborted that no coordinator knew`);
   const { sharedBytes, copiedBytes } = placer;
   output.line(`Done: ${sizeText(sharedBytes)} shared with Kafka's files, ${sizeText(copiedBytes)} copied.`);
-  const config = plan.config === undefined ? "" : ` --config ${plan.config}`;
-  output.line(`Start it: chronik start --data ${plan.path} --node-id ${nodeId}${config}`);
+  const config = plan.config === undefined ? "" : ` --config ${shellWord(plan.config)}`;
+  output.line(`Start it: chronik start --data ${shellWord(plan.path)} --node-id ${nodeId}${config}`);
   if (plan.config === undefined)
     output.line("Add --config <server.properties> to keep Kafka's listeners and defaults.");
   if (plan.config === undefined && plan.coordinators.groups.size > 0) {
