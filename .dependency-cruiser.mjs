@@ -1,28 +1,28 @@
 /**
- * Who may import whom: the arrows of docs/ARCHITECTURE.md, as rules. `scripts/architecture.mjs` runs them, makes sure that
- * modules were really read, and that planted violations are found.
+ * The import rules of docs/internals/architecture.md. `scripts/architecture.mjs` runs them, and checks that modules
+ * were actually read and that injected violations are detected.
  */
 const production = "\\.(test|bench)\\.ts$|/testing/|/fuzz/|/bench/|/test/|/tla/|/real-disk/|\\.config\\.ts$";
 
-/** A package may import itself, these packages of this repository, and nothing else of it. */
-function room(folder, mayImport) {
-  const name = folder.split("/")[1];
-  const allowed = [folder, ...mayImport.map((other) => `packages/${other}`)].join("|");
+/** Restricts a package to importing itself and the listed workspace packages. */
+function boundary(directory, mayImport) {
+  const name = directory.split("/")[1];
+  const allowed = [directory, ...mayImport.map((other) => `packages/${other}`)].join("|");
   return {
     name: `room-${name}`,
-    comment: `${folder} may import only: ${mayImport.join(", ") || "no other package of this repository"}`,
+    comment: `${directory} may import only: ${mayImport.join(", ") || "no other package of this repository"}`,
     severity: "error",
-    from: { path: `^${folder}/`, pathNot: production },
+    from: { path: `^${directory}/`, pathNot: production },
     to: { path: "^(packages|apps)/", pathNot: `^(${allowed})/` },
   };
 }
 
-/** The core is a function of its ports: no I/O, clock, or process of its own. */
+/** Core packages depend only on their ports: no direct I/O, clock or process access. */
 const core = "^packages/(kafka-protocol|raft-core|wal|broker)/src/";
-/** Adapters of the core's ports, each a subpath of its package. */
+/** Node.js adapters for the core's ports, each exported as a subpath of its package. */
 const forNode = "^packages/[^/]+/src/nodejs/";
 
-/** The folders of the broker from top to bottom: each may import those that stand below it. */
+/** The broker's directories from top to bottom. Each may import only from those below it. */
 export const brokerFolders = [
   "nodejs",
   "inspect",
@@ -44,16 +44,16 @@ export const brokerFolders = [
   "metrics",
 ];
 const broker = "^packages/broker/src/";
-/** What any of them may import. Beside these and `index.ts` every file of the broker is in a folder. */
-const brokerBase = ["ports\\.ts$", "monitoring-ports\\.ts$", "errors\\.ts$"];
+/** Files that every layer may import. All other broker files except `index.ts` are in a layer directory. */
+const brokerBase = ["ports\\.ts$", "monitoring-ports\\.ts$", "errors\\.ts$", "deprecated\\.ts$"];
 
-function below(folder, index) {
+function below(directory, index) {
   const allowed = [...brokerFolders.slice(index).map((name) => `${name}/`), ...brokerBase].join("|");
   return {
-    name: `broker-${folder}`,
-    comment: `${folder}/ may import only from folders of the broker that stand below it`,
+    name: `broker-${directory}`,
+    comment: `${directory}/ may import only from broker directories below it`,
     severity: "error",
-    from: { path: `${broker}${folder}/`, pathNot: production },
+    from: { path: `${broker}${directory}/`, pathNot: production },
     to: { path: broker, pathNot: `${broker}(${allowed})` },
   };
 }
@@ -64,22 +64,31 @@ export default {
     {
       name: "broker-base",
       comment:
-        "ports.ts, monitoring-ports.ts and errors.ts stand below all folders of the broker; a new folder needs a place in their order",
+        "ports.ts, monitoring-ports.ts and errors.ts are below all broker directories; add a new " +
+        "directory to the layer order",
       severity: "error",
       from: { path: broker, pathNot: `${production}|${broker}(index\\.ts$|(${brokerFolders.join("|")})/)` },
       to: { path: broker, pathNot: `${broker}(${brokerBase.join("|")})` },
     },
-    room("packages/testkit", []),
-    room("packages/console", []),
-    room("packages/crc32c", []),
-    room("packages/kafka-protocol", ["crc32c"]),
-    room("packages/raft-core", []),
-    room("packages/wal", ["crc32c", "raft-core"]),
-    room("packages/transport-tcp", ["raft-core", "wal"]),
-    room("packages/broker", ["kafka-protocol", "raft-core", "wal"]),
-    room("packages/simulator", ["testkit", "console", "broker", "transport-tcp", "wal", "raft-core", "kafka-protocol"]),
-    room("packages/chaos-cli", ["testkit", "console", "kafka-protocol"]),
-    room("apps/server", ["console", "broker", "transport-tcp", "wal", "raft-core", "kafka-protocol", "crc32c"]),
+    boundary("packages/testkit", []),
+    boundary("packages/console", []),
+    boundary("packages/crc32c", []),
+    boundary("packages/kafka-protocol", ["crc32c"]),
+    boundary("packages/raft-core", []),
+    boundary("packages/wal", ["crc32c", "raft-core"]),
+    boundary("packages/transport-tcp", ["raft-core", "wal"]),
+    boundary("packages/broker", ["kafka-protocol", "raft-core", "wal"]),
+    boundary("packages/simulator", [
+      "testkit",
+      "console",
+      "broker",
+      "transport-tcp",
+      "wal",
+      "raft-core",
+      "kafka-protocol",
+    ]),
+    boundary("packages/chaos-cli", ["testkit", "console", "kafka-protocol"]),
+    boundary("apps/server", ["console", "broker", "transport-tcp", "wal", "raft-core", "kafka-protocol", "crc32c"]),
     {
       name: "transport-imports-types-only",
       comment: "transport-tcp carries the messages of raft-core and wal; it runs none of their code",
@@ -89,15 +98,14 @@ export default {
     },
     {
       name: "wal-imports-raft-types-only",
-      comment: "wal has a log for Raft, and runs none of raft-core's code",
+      comment: "wal provides a log for Raft and runs none of raft-core's code",
       severity: "error",
       from: { path: "^packages/wal/src/", pathNot: production },
       to: { path: "^packages/raft-core/", dependencyTypesNot: ["type-only"] },
     },
     {
       name: "core-without-node",
-      comment:
-        "core packages reach the outside through ports only; what there is for Node.js lies in their folder nodejs/",
+      comment: "core packages do I/O only through ports; their Node.js adapters are in nodejs/",
       severity: "error",
       from: { path: core, pathNot: `${production}|${forNode}` },
       to: { dependencyTypes: ["core"] },
@@ -110,7 +118,7 @@ export default {
     },
     {
       name: "one-door-to-sockets",
-      comment: "transport-tcp reaches sockets through its port only, so that simulations can stand in for them",
+      comment: "transport-tcp uses sockets only through its port, so that simulations can replace them",
       severity: "error",
       from: {
         path: "^packages/transport-tcp/src/",
@@ -142,7 +150,7 @@ export default {
     enhancedResolveOptions: {
       exportsFields: ["exports"],
       conditionNames: ["source", "import", "node", "default"],
-      // Nothing changes while it reads.
+      // No files change during a run.
       cachedInputFileSystem: { cacheDuration: 600_000 },
     },
   },

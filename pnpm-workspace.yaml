@@ -3,7 +3,7 @@ packages:
   - apps/*
   - tools/*
 
-# esbuild ships its binary as a package; its install script only checks it. That of protobufjs looks at version ranges.
+# The install scripts are not needed: esbuild only verifies its packaged binary, and protobufjs checks version ranges.
 allowBuilds:
   esbuild: false
   protobufjs: false

@@ -6,18 +6,18 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { build } from "esbuild";
 
-/** A file in `examples/` of a package, of which a README has a copy. */
+/** A file in a package's `examples/` directory that its README duplicates. */
 export interface ReadmeExample {
   readonly code: string;
-  /** All examples in the README, in their order. */
+  /** All TypeScript code blocks of the README, in order. */
   readonly inReadme: readonly string[];
-  /** Runs it as its reader would, in a process of its own and an empty folder; resolves to what each run has printed. */
+  /** Runs the example in a separate process and an empty directory. Resolves with the output of each run. */
   run(times?: number): Promise<string[]>;
 }
 
 /**
- * @param test The `import.meta.url` of a test in the package's folder `test/`.
- * @param readme Where the README is, seen from there.
+ * @param test The `import.meta.url` of a test in the package's `test/` directory.
+ * @param readme The path of the README, relative to that test.
  */
 export function readmeExample(test: string, name: string, readme = "../README.md"): ReadmeExample {
   const pathOf = (relative: string) => fileURLToPath(new URL(relative, test));
@@ -26,23 +26,23 @@ export function readmeExample(test: string, name: string, readme = "../README.md
     code: readFileSync(file, "utf8"),
     inReadme: Array.from(readFileSync(pathOf(readme), "utf8").matchAll(/```ts\n([\s\S]*?)```/g), (block) => block[1]!),
     run: async (times = 1) => {
-      const folder = mkdtempSync(join(tmpdir(), "chronik-example-"));
+      const directory = mkdtempSync(join(tmpdir(), "chronik-example-"));
       try {
-        const program = join(folder, "example.mjs");
+        const program = join(directory, "example.mjs");
         await bundle(file, program);
         const printed: string[] = [];
         while (printed.length < times) {
-          printed.push((await promisify(execFile)(process.execPath, [program], { cwd: folder })).stdout);
+          printed.push((await promisify(execFile)(process.execPath, [program], { cwd: directory })).stdout);
         }
         return printed;
       } finally {
-        rmSync(folder, { recursive: true });
+        rmSync(directory, { recursive: true });
       }
     },
   };
 }
 
-/** Makes one program of a TypeScript file and all that it imports, which starts many times faster than its source. */
+/** Bundles a TypeScript file with its imports. The bundle starts many times faster than the source. */
 export async function bundle(file: string, program: string): Promise<void> {
   await build({
     entryPoints: [file],
@@ -51,7 +51,7 @@ export async function bundle(file: string, program: string): Promise<void> {
     format: "esm",
     platform: "node",
     conditions: ["source"],
-    // For what is CommonJS.
+    // For bundled CommonJS modules.
     banner: { js: 'import { createRequire } from "node:module"; const require = createRequire(import.meta.url);' },
     logLevel: "warning",
   });

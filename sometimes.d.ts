@@ -1,7 +1,7 @@
 /**
- * Counts that a place in the code was reached; set only while a simulation runs. Used in one form only, which builds leave out
+ * Records a coverage mark. Defined only while a simulation runs. Always use this form, which builds remove
  * (`dropLabels`):
  *
- *     SIMULATION: globalThis.chronikSometimes?.("the ISR shrinks");
+ * `SIMULATION: globalThis.chronikSometimes?.("the ISR shrinks");`
  */
 declare var chronikSometimes: ((mark: string) => void) | undefined;

@@ -1,8 +1,8 @@
-/** `npm run prove tests` sets it. */
+/** Set by `npm run prove tests`. */
 const isWhole = process.env.CHRONIK_WHOLE_TESTS === "1";
 
-/** How many runs a test takes of so many: all of them in `npm run prove tests`, and a third in `npm test`. */
+/** Scales a run count: all runs in `npm run prove tests`, and a third of them in `npm test`. */
 export const runs = (whole: number): number => (isWhole ? whole : Math.ceil(whole / 3));
 
-/** So many seeds, from 1 on. */
+/** Returns the scaled number of seeds, starting at 1. */
 export const seeds = (whole: number): number[] => Array.from({ length: runs(whole) }, (_, at) => at + 1);

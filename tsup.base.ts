@@ -5,7 +5,7 @@ import { promisify } from "node:util";
 import { build } from "esbuild";
 import type { Options } from "tsup";
 
-/** What every package's build shares: one ESM file per entry; `tsc` writes the declarations beside it. */
+/** The build options of all packages: one ESM file per entry. `tsc` writes the declarations next to it. */
 export const baseOptions: Options = {
   entry: ["src/index.ts"],
   format: "esm",
@@ -14,13 +14,13 @@ export const baseOptions: Options = {
   dts: false,
   sourcemap: true,
   clean: true,
-  // Marks for the simulator (sometimes.d.ts) are no part of what is published.
+  // Removes the simulator's coverage marks (sometimes.d.ts) from published code.
   esbuildOptions: (options) => {
     options.dropLabels = ["SIMULATION"];
   },
 };
 
-/** A package that others import: ESM and declarations in `dist`, and the same as CommonJS in `dist/cjs`. */
+/** The build options of a library: ESM and declarations in `dist`, and CommonJS in `dist/cjs`. */
 export const libraryOptions: Options = {
   ...baseOptions,
   onSuccess: async () => {
@@ -29,7 +29,7 @@ export const libraryOptions: Options = {
   },
 };
 
-/** Each built file is translated by itself, so that entries share their modules as they do in ESM. */
+/** Converts each built file separately, so that entries share modules as they do in ESM. */
 async function writeCommonJs(): Promise<void> {
   await build({
     entryPoints: filesIn("dist", ".js"),
@@ -44,14 +44,14 @@ async function writeCommonJs(): Promise<void> {
   writeFileSync("dist/cjs/package.json", '{ "type": "commonjs", "sideEffects": false }\n');
 }
 
-/** What a declaration declares, ESM or CommonJS, is decided by the `package.json` above it. */
+/** The nearest `package.json` determines whether a declaration file is ESM or CommonJS. */
 function copyDeclarations(): void {
   for (const file of filesIn("dist", ".d.ts")) cpSync(file, join("dist/cjs", file.slice("dist/".length)));
 }
 
-function filesIn(folder: string, ending: string): string[] {
-  const names = readdirSync(folder, { recursive: true, encoding: "utf8" });
-  return names.filter((name) => name.endsWith(ending) && !name.startsWith("cjs")).map((name) => `${folder}/${name}`);
+function filesIn(directory: string, ending: string): string[] {
+  const names = readdirSync(directory, { recursive: true, encoding: "utf8" });
+  return names.filter((name) => name.endsWith(ending) && !name.startsWith("cjs")).map((name) => `${directory}/${name}`);
 }
 
 function showOutput({ stdout, stderr }: { stdout: string; stderr: string }): never {

@@ -1,11 +1,14 @@
 import type { ViteUserConfig } from "vitest/config";
 
-/** `npm test` leaves these out, and `npm run prove tests` runs them: clusters of many processes, and what proves a proof. */
+/**
+ * Slow tests that `npm test` skips and `npm run prove tests` runs: multi-process clusters, and tests of the
+ * verification tools.
+ */
 export const LONG = [{ name: "long" }];
 
 /**
- * What every package's tests share. The `source` condition makes a package's tests read its siblings' TypeScript,
- * so that no build is needed first.
+ * The test options of all packages. The `source` condition resolves sibling packages to their TypeScript sources, so no
+ * build is needed.
  */
 export const baseConfig: ViteUserConfig = {
   ssr: { resolve: { conditions: ["source", "import", "node", "default"] } },
@@ -15,17 +18,20 @@ export const baseConfig: ViteUserConfig = {
     reporters: ["default"],
     tags: LONG,
     pool: "threads",
-    // The files of a package share their modules, which would otherwise be read anew for each: no module holds state that a test
-    // could leave behind, and what a test puts in the place of a function or a variable is taken back before the next one.
+    // The test files of a package share their modules instead of reloading them. This is safe because no module keeps
+    // state between tests, and mocks and stubs are restored before each test.
     isolate: false,
     restoreMocks: true,
     unstubEnvs: true,
     unstubGlobals: true,
-    // Tests compute, or wait for conditions; none waits for a time to pass. So this measures no code and only ends a test that hangs.
+    // Tests wait for conditions, never for time to pass, so this timeout only stops a test that hangs.
     testTimeout: 120_000,
     hookTimeout: 120_000,
   },
 };
 
-/** For packages whose tests run on real sockets and processes: each file has a worker of its own, so that none meets what another left open. */
+/**
+ * For tests that use real sockets and processes. Each file gets its own worker, so that leaked handles do not affect
+ * other files.
+ */
 export const isolatedConfig: ViteUserConfig = { ...baseConfig, test: { ...baseConfig.test, isolate: true } };

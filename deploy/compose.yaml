@@ -1,8 +1,8 @@
-# Three nodes on one machine, each with a volume of its own:
+# Three nodes on one machine, each with its own volume:
 #
 #   docker compose --file deploy/compose.yaml up --build --wait
 #
-# Clients on this machine connect to localhost:9092,localhost:9093,localhost:9094, and those in containers to chronik-1:19092.
+# Clients on the host connect to localhost:9092,localhost:9093,localhost:9094. Containers use chronik-1:19092.
 name: chronik
 
 x-node: &node
@@ -11,11 +11,11 @@ x-node: &node
     context: ..
     dockerfile: deploy/Dockerfile
   restart: unless-stopped
-  # A node writes to its volume only.
+  # A node writes only to its volume.
   read_only: true
   cap_drop: [ALL]
   security_opt: [no-new-privileges:true]
-  # To hand over what it leads takes a node some seconds.
+  # A node needs a few seconds to hand over its leaderships.
   stop_grace_period: 30s
   ulimits:
     nofile: 100000

@@ -1,10 +1,10 @@
-// Reads the public API of the packages as their users see it. With `--check` nothing is written, and an export, method or
-// function without documentation is an error; else the pages go to docs/api/ (not kept in git).
+// Generates the API documentation of the packages into docs/api/ (not in git). With `--check`, writes nothing and fails
+// if an export, method or function is undocumented.
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { root } from "./bootstrap.mjs";
 
-/** Those whose whole API is documented. A package that joins stays. */
+/** Packages whose entire API is documented. Never remove one from this list. */
 const PACKAGES = ["crc32c", "raft-core"];
 const KINDS = ["Class", "Interface", "TypeAlias", "Function", "Variable", "Method", "Accessor"];
 
@@ -19,16 +19,16 @@ console.log(
 );
 
 function document(name) {
-  const folder = join(root, "packages", name);
+  const directory = join(root, "packages", name);
   const output = check ? ["--emit", "none"] : ["--out", join(root, "docs/api", name)];
   const args = [
-    ["--entryPoints", join(folder, "src/index.ts")],
-    ["--tsconfig", join(folder, "tsconfig.json")],
+    ["--entryPoints", join(directory, "src/index.ts")],
+    ["--tsconfig", join(directory, "tsconfig.json")],
     [
       "--name",
       `@chronik/${name}`,
       "--readme",
-      join(folder, "README.md"),
+      join(directory, "README.md"),
       "--disableGit",
       "--sourceLinkTemplate",
       "{path}#L{line}",

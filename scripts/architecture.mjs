@@ -1,5 +1,5 @@
-// Checks the arrows between packages, and that core packages touch no clock, chance or timer but through ports.
-// Every rule is proved on planted violations first: a check that reads nothing, or finds nothing, must not pass.
+// Checks the dependency rules between packages, and that core packages use clocks, randomness and timers only through
+// ports. Each rule is first tested against deliberate violations, so that a check that finds nothing cannot pass.
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join, relative } from "node:path";
 import { cruise } from "dependency-cruiser";
@@ -8,18 +8,20 @@ import rules, { brokerFolders } from "../.dependency-cruiser.mjs";
 import { root } from "./bootstrap.mjs";
 
 const MODULES_MIN = 50;
-const coreFolders = ["kafka-protocol", "raft-core", "wal", "broker"].map((name) => join(root, "packages", name, "src"));
+const coreDirectories = ["kafka-protocol", "raft-core", "wal", "broker"].map((name) =>
+  join(root, "packages", name, "src"),
+);
 const impure =
   /\bDate\b(?!\w)|\bMath\.random\b|\b(?:setTimeout|setInterval|setImmediate|queueMicrotask|structuredClone)\s*\(|\bprocess\.|\bperformance\.|\bcrypto\.|\bglobalThis\./;
-/** A mark for the simulator, which builds leave out. Nothing else may touch a global. */
+/** A simulator coverage mark, which builds strip. No other use of a global is allowed. */
 const mark = /^\s*SIMULATION: globalThis\.chronikSometimes\?\.\(""\);$/;
 
 process.chdir(root);
 const failures = [];
 
-const planted = await violationsIn("scripts/planted");
+const selfTest = await violationsIn("scripts/planted");
 for (const rule of [
-  ...brokerFolders.map((folder) => `broker-${folder}`),
+  ...brokerFolders.map((directory) => `broker-${directory}`),
   "broker-base",
   "core-without-node",
   "room-raft-core",
@@ -28,30 +30,33 @@ for (const rule of [
   "no-cycles",
   "resolvable",
 ]) {
-  if (!planted.names.has(rule)) failures.push(`the planted violation of "${rule}" was not found: the check is blind`);
+  if (!selfTest.names.has(rule))
+    failures.push(`self-test failed: the deliberate violation of "${rule}" was not detected`);
 }
 for (const line of ["const now = Date.now();", "SIMULATION: globalThis.chronikSometimes = null;"]) {
-  if (!isImpure(line)) failures.push(`the purity check is blind to: ${line}`);
+  if (!isImpure(line)) failures.push(`self-test failed: the purity check missed: ${line}`);
 }
 
 const real = await violationsIn("packages", "apps");
 if (real.moduleCount < MODULES_MIN)
   failures.push(`only ${real.moduleCount} modules were read; expected at least ${MODULES_MIN}`);
 failures.push(...real.messages);
-for (const folder of coreFolders) failures.push(...impureLines(folder));
+for (const directory of coreDirectories) failures.push(...impureLines(directory));
 
 if (failures.length > 0) {
   console.error(failures.join("\n"));
   console.error(`architecture: ${failures.length} violations`);
   process.exit(1);
 }
-console.log(`architecture: ${real.moduleCount} modules, no violation; ${planted.names.size} planted ones found`);
+console.log(
+  `architecture: ${real.moduleCount} modules, no violations; ${selfTest.names.size} deliberate violations detected`,
+);
 
-async function violationsIn(...folders) {
-  const planting = folders[0] === "scripts/planted";
-  const ruleSet = planting ? retarget(rules) : rules;
+async function violationsIn(...directories) {
+  const isSelfTest = directories[0] === "scripts/planted";
+  const ruleSet = isSelfTest ? retarget(rules) : rules;
   const result = await cruise(
-    folders,
+    directories,
     { ...rules.options, ruleSet: { forbidden: ruleSet.forbidden }, validate: true },
     rules.options.enhancedResolveOptions,
     { tsConfig: extractTSConfig(join(root, "tsconfig.base.json")) },
@@ -64,16 +69,16 @@ async function violationsIn(...folders) {
   };
 }
 
-/** The same rules, aimed at the planted files. */
+/** Applies the same rules to the files with deliberate violations. */
 function retarget({ forbidden }) {
   return {
     forbidden: forbidden.map((rule) => (rule.from.path ? { ...rule, from: { path: "^scripts/planted/" } } : rule)),
   };
 }
 
-function impureLines(folder) {
+function impureLines(directory) {
   const found = [];
-  for (const file of sourcesBelow(folder)) {
+  for (const file of sourcesBelow(directory)) {
     const lines = readFileSync(file, "utf8").split("\n");
     lines.forEach((line, index) => {
       const code = line
@@ -95,9 +100,9 @@ function isImpure(line) {
   return impure.test(code) && !mark.test(code);
 }
 
-function sourcesBelow(folder) {
-  return readdirSync(folder).flatMap((name) => {
-    const path = join(folder, name);
+function sourcesBelow(directory) {
+  return readdirSync(directory).flatMap((name) => {
+    const path = join(directory, name);
     if (statSync(path).isDirectory())
       return ["testing", "generated", "nodejs"].includes(name) ? [] : sourcesBelow(path);
     return /\.ts$/.test(name) && !/\.(test|bench)\.ts$/.test(name) ? [path] : [];

@@ -1,5 +1,5 @@
-// Installs the workspace when, and only when, what is installed differs from what the lockfile says.
-// Needs nothing but Node and npm, so that `npm start` and `npm test` work on a fresh clone.
+// Installs the workspace if, and only if, it differs from the lockfile. Needs only Node.js and npm, so that `npm start`
+// and `npm test` work in a fresh clone.
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -10,13 +10,16 @@ export const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const modules = join(root, "node_modules");
 const stampFile = join(modules, ".chronik-install");
 
-/** Whether `node_modules` is as pnpm left it. npm and yarn install only what the root package names, and know nothing of the workspace. */
+/**
+ * Whether `node_modules` was installed by pnpm. npm and yarn install only the root package's dependencies, not the
+ * workspace.
+ */
 export function hasWorkspace() {
   const has = (name) => existsSync(join(modules, name));
   return has(".modules.yaml") && !has(".package-lock.json") && !has(".yarn-integrity");
 }
 
-/** Makes sure that the workspace is installed; ends the process with a clear message where it cannot be. */
+/** Installs the workspace if necessary. Exits with an explanation if that fails. */
 export function ensureInstalled() {
   requireNode();
   const wanted = stamp();
@@ -30,15 +33,16 @@ export function ensureInstalled() {
     shell: process.platform === "win32",
   });
   if (result.status !== 0) {
-    console.error("The installation failed; its messages are above. It needs the npm registry once, and nothing else.");
+    console.error("The installation failed; see the messages above. It needs access to the npm registry.");
     process.exit(1);
   }
   writeFileSync(stampFile, wanted);
-  // An `npm install` out of habit looks here first, and else loses its way in what pnpm laid out. Then scripts/prepare.mjs puts it right.
+  // An accidental `npm install` reads this file first; without it, npm fails on pnpm's layout. scripts/prepare.mjs then
+  // restores the workspace.
   writeFileSync(join(root, "package-lock.json"), JSON.stringify({ lockfileVersion: 3, packages: {} }));
 }
 
-/** Runs a command with the workspace's tools first on PATH and ends with its exit code where that is not 0. */
+/** Runs a command with the workspace's tools first on PATH. Exits with its code if it fails. */
 export function run(command, args, options = {}) {
   const result = spawnSync(command, args, { cwd: root, stdio: "inherit", env: toolEnvironment(), ...options });
   if (result.error) {
@@ -64,7 +68,7 @@ function requireNode() {
   process.exit(1);
 }
 
-/** A digest of all that decides what an installation contains. */
+/** Hashes all inputs that determine the installation. */
 function stamp() {
   const hash = createHash("sha256");
   hash.update(manifest().packageManager).update(process.version).update(process.arch);

@@ -1,5 +1,5 @@
-// Packs every publishable package as pnpm would publish it, and lets publint and "are the types wrong?" judge the tarball, and
-// size-limit the bundle of those that name a limit.
+// Packs every publishable package as pnpm would publish it. Checks the tarball with publint and "are the types wrong?",
+// and the bundle with size-limit if the package declares a limit.
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -11,21 +11,21 @@ import { publicPackages, readManifest } from "./public-packages.mjs";
 requireSameAsServer();
 let passed = 0;
 let failed = 0;
-for (const folder of publicPackages()) {
+for (const directory of publicPackages()) {
   const scratch = mkdtempSync(join(tmpdir(), "chronik-pack-"));
   try {
-    tool(folder, "pnpm", ["pack", "--pack-destination", scratch]);
+    tool(directory, "pnpm", ["pack", "--pack-destination", scratch]);
     const tarball = join(scratch, readdirSync(scratch).find((name) => name.endsWith(".tgz")) ?? "missing.tgz");
-    tool(folder, "publint", [tarball, "--strict"]);
-    const manifest = readManifest(folder);
+    tool(directory, "publint", [tarball, "--strict"]);
+    const manifest = readManifest(directory);
     if (manifest.exports)
-      tool(folder, "attw", [tarball, "--profile", manifest.exports["."].require ? "node16" : "esm-only"]);
-    if (manifest["size-limit"]) tool(folder, "size-limit", []);
-    requireNoMarks(join(folder, "dist"));
+      tool(directory, "attw", [tarball, "--profile", manifest.exports["."].require ? "node16" : "esm-only"]);
+    if (manifest["size-limit"]) tool(directory, "size-limit", []);
+    requireNoMarks(join(directory, "dist"));
     passed++;
   } catch (error) {
     failed++;
-    console.error(`${folder}: ${error.message}`);
+    console.error(`${directory}: ${error.message}`);
   } finally {
     rmSync(scratch, { recursive: true, force: true });
   }
@@ -33,7 +33,10 @@ for (const folder of publicPackages()) {
 console.log(`packages: ${passed} passed, ${failed} failed`);
 if (failed > 0 || passed === 0) process.exit(1);
 
-/** An installation from git gives what @chronik/server gives, and finds what the server bundles. */
+/**
+ * Checks that installing from git exposes the same entry points as @chronik/server, and has everything that the server
+ * bundles.
+ */
 function requireSameAsServer() {
   const server = readManifest(join(root, "apps/server"));
   const text = JSON.stringify({ bin: server.bin, exports: server.publishConfig.exports });
@@ -42,7 +45,7 @@ function requireSameAsServer() {
   const manifest = readManifest(root);
   for (const [field, value] of Object.entries(wanted)) {
     if (isDeepStrictEqual(manifest[field], value)) continue;
-    fail(`"${field}" has to be as in apps/server/package.json: ${JSON.stringify(value, null, 2)}`);
+    fail(`"${field}" must match apps/server/package.json: ${JSON.stringify(value, null, 2)}`);
   }
   const installed = { ...manifest.dependencies, ...manifest.devDependencies };
   for (const [name, version] of Object.entries(neededFromNpm(server))) {
@@ -51,7 +54,10 @@ function requireSameAsServer() {
   }
 }
 
-/** What the server's build needs of npm: what it bundles of its devDependencies, their types, and what the packages among them depend on. */
+/**
+ * Returns the npm packages that the server's build needs: its bundled devDependencies, their types, and the
+ * dependencies of bundled workspace packages.
+ */
 function neededFromNpm({ devDependencies }) {
   const licenses = readFileSync(join(root, "apps/server/dist/THIRD-PARTY-LICENSES.txt"), "utf8");
   const isNeeded = ([name, version]) => name.startsWith("@types/") || licenses.includes(`${name} ${version}\n`);
@@ -68,13 +74,15 @@ function fail(message) {
   process.exit(1);
 }
 
-/** The simulator's marks must cost nothing where nobody simulates. */
-function requireNoMarks(folder) {
-  const built = readdirSync(folder, { recursive: true }).filter((name) => name.endsWith(".js"));
-  if (built.length === 0) throw new Error(`${folder} holds no built file`);
+/** Coverage marks must be stripped from builds, so that they cost nothing in production. */
+function requireNoMarks(directory) {
+  const built = readdirSync(directory, { recursive: true }).filter((name) => name.endsWith(".js"));
+  if (built.length === 0) throw new Error(`${directory} contains no built files`);
   for (const name of built) {
-    if (readFileSync(join(folder, name), "utf8").includes("chronikSometimes")) {
-      throw new Error(`${join(folder, name)} holds a mark of the simulator: the label SIMULATION was not dropped`);
+    if (readFileSync(join(directory, name), "utf8").includes("chronikSometimes")) {
+      throw new Error(
+        `${join(directory, name)} contains a simulator coverage mark: the SIMULATION label was not dropped`,
+      );
     }
   }
 }

@@ -1,5 +1,6 @@
-// Runs what the documentation shows, as a stranger would: from the packed server, in folders of their own, installed with npm.
-// Each step is a line: `ok`, `FAILED` with what was printed, or `not tried` with the reason. Ends with 1 where one has failed.
+// Runs the documented examples as a new user would: in fresh directories, with the packed server installed by npm.
+// Prints one line per step (`ok`, `FAILED` with the output, or `not tried` with the reason), and exits with code 1 if
+// any failed.
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -18,21 +19,21 @@ import { followTutorial } from "./examples/tutorial.mjs";
 
 const HELP = `npm run examples -- [--only <name>] [--confluent] [--keep]
 
-  --only <name>  one of vitest, jest, node-test, git, tutorial, first-hour, operations, security, image, deploy
-  --confluent    @confluentinc/kafka-javascript, too. npm takes its native part from GitHub; with the variables
-                 npm_config_build_from_source=true and CKJS_LINKING=dynamic a compiler makes it, in some minutes
-  --keep         keep the folders`;
+  --only <name>  Run one of vitest, jest, node-test, git, tutorial, first-hour, operations, security, image, deploy
+  --confluent    Also test @confluentinc/kafka-javascript. npm downloads its native addon from GitHub, or compiles
+                 it in a few minutes with npm_config_build_from_source=true and CKJS_LINKING=dynamic
+  --keep         Keep the working directories`;
 
 const flags = parseFlags();
 ensureInstalled();
 run("turbo", ["run", "build", "--filter=@chronik/server", "--output-logs=errors-only", "--log-order=grouped"]);
 
-const folder = mkdtempSync(join(tmpdir(), "chronik-examples-"));
+const directory = mkdtempSync(join(tmpdir(), "chronik-examples-"));
 const steps = new Steps();
 try {
-  const tarball = packServer(folder);
+  const tarball = packServer(directory);
   const chosen = {
-    ...exampleSteps({ folder, tarball, confluent: flags.confluent }),
+    ...exampleSteps({ directory, tarball, confluent: flags.confluent }),
     git: installFromGit,
     tutorial: followTutorial,
     "first-hour": followFirstHour,
@@ -42,18 +43,18 @@ try {
     deploy: checkDeployFiles,
   };
   if (flags.only !== undefined && !Object.hasOwn(chosen, flags.only)) {
-    console.error(`there is no example ${flags.only}; choose one of: ${Object.keys(chosen).join(", ")}`);
+    console.error(`unknown example ${flags.only}; choose one of: ${Object.keys(chosen).join(", ")}`);
     process.exitCode = 1;
   } else {
     for (const [name, example] of Object.entries(chosen)) {
-      if (flags.only === undefined || flags.only === name) await example({ steps, folder, tarball, root });
+      if (flags.only === undefined || flags.only === name) await example({ steps, directory, tarball, root });
     }
     console.log(steps.summary());
     if (steps.failed > 0) process.exitCode = 1;
   }
 } finally {
-  if (flags.keep) console.log(`the folders are in ${folder}`);
-  else rmSync(folder, { recursive: true, force: true });
+  if (flags.keep) console.log(`the working directories are in ${directory}`);
+  else rmSync(directory, { recursive: true, force: true });
 }
 
 function parseFlags() {

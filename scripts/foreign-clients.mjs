@@ -1,6 +1,6 @@
-// Starts a cluster of its own on free loopback ports, and tries the Kafka clients of others that are on this machine.
-// Each check is a line: `ok`, `FAILED` with what the client said, or `not here` with the way to install it.
-// Ends with 1 where a client that is here fails. No process is left behind, also after Ctrl-C.
+// Starts a cluster on free loopback ports and tests the third-party Kafka clients installed on this host. Prints one
+// line per check (`ok`, `FAILED` with the client's output, or `skipped` with installation advice), and exits with code
+// 1 if any failed. Leaves no process running, even after Ctrl-C.
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -15,7 +15,7 @@ import { checkKcat } from "./foreign-clients/kcat.mjs";
 import { checkConfluentKafka, checkKafkaPython } from "./foreign-clients/python.mjs";
 import { checkStreams } from "./foreign-clients/streams.mjs";
 
-/** In this order. */
+/** Tested in this order. */
 const CLIENTS = {
   kafkajs: checkKafkaJs,
   kcat: checkKcat,
@@ -27,15 +27,17 @@ const CLIENTS = {
   connect: checkConnect,
 };
 
-const HELP = `npm run clients -- [--only <client>] [--kafka-libs <folder>] [--python <program>] [--keep]
+const HELP = `npm run clients -- [--only <client>] [--kafka-libs <dir>] [--python <program>] [--keep]
 
-  --only <client>        try this one, which must be here; may be given more than once. One of
+  --only <client>        Test only this client, which must be installed (repeatable). One of
                          ${Object.keys(CLIENTS).join(", ")}
-  --kafka-libs <folder>  the jars of Apache Kafka's tools; docs/clients.md says how to get them
-  --python <program>     a Python that can import confluent_kafka or kafka (default: python3)
-  --keep                 keep the nodes' data and logs; they stay anyway where a check failed
+  --kafka-libs <dir>     Jars of Apache Kafka's tools (see docs/reference/clients.md)
+  --python <program>     A Python that can import confluent_kafka or kafka (default: python3)
+  --keep                 Keep data and logs (always kept after a failure)
 
-npm run clients -- security tries TLS and sign-in instead, and npm run clients -- import a move from Apache Kafka; --help tells their options`;
+Related checks, each with its own --help:
+  npm run clients -- security    TLS and authentication
+  npm run clients -- import      Migration from Apache Kafka`;
 
 const flags = parseFlags();
 ensureInstalled();
@@ -51,16 +53,16 @@ const { Cluster, findChronik } = await import("../packages/chaos-cli/dist/index.
 
 const abort = new AbortController();
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) {
-  process.on(signal, () => abort.abort(new Error(`ended by ${signal}`)));
+  process.on(signal, () => abort.abort(new Error(`interrupted by ${signal}`)));
 }
-const folder = mkdtempSync(join(tmpdir(), "chronik-clients-"));
+const directory = mkdtempSync(join(tmpdir(), "chronik-clients-"));
 process.exitCode = (await main()) ? 0 : 1;
 
-/** Whether all that was tried works. */
+/** Returns whether all checks passed. */
 async function main() {
   const chronik = findChronik(join(root, "apps/server/dist/chronik.js"));
   const { signal } = abort;
-  const cluster = await Cluster.prepare({ chronik, folder, basePort: undefined, overrides, signal });
+  const cluster = await Cluster.prepare({ chronik, directory, basePort: undefined, overrides, signal });
   const allNeeded = flags.only !== undefined;
   const checks = new Checks({ signal, print: (line) => console.log(line), allNeeded });
   let passed = false;
@@ -68,7 +70,7 @@ async function main() {
     await cluster.start();
     const { bootstrapServers: brokers } = cluster;
     const { python, "kafka-libs": libs } = flags;
-    const target = { brokers, bootstrap: brokers.join(","), folder, cluster, python, libs, signal };
+    const target = { brokers, bootstrap: brokers.join(","), directory, cluster, python, libs, signal };
     console.log(`three nodes: ${target.bootstrap}`);
     for (const client of flags.only ?? Object.keys(CLIENTS)) await CLIENTS[client](checks, target);
     const unclean = await cluster.stop();
@@ -80,12 +82,15 @@ async function main() {
   } finally {
     await cluster.killAll();
   }
-  if (passed && !flags.keep) rmSync(folder, { recursive: true });
-  else console.log(`data and logs are in ${folder}`);
+  if (passed && !flags.keep) rmSync(directory, { recursive: true });
+  else console.log(`data and logs are in ${directory}`);
   return passed;
 }
 
-/** Each node is in a rack of its own, where consumers read that say that they are in it. Groups of the consumer protocol are quick to share partitions. */
+/**
+ * Each node has its own rack, for follower fetching. The short heartbeat speeds up rebalances with the consumer
+ * protocol.
+ */
 function overrides(nodeId) {
   return [
     `broker.rack=rack-${nodeId}`,
@@ -105,7 +110,7 @@ function parseFlags() {
   try {
     const { values } = parseArgs({ options });
     const unknown = values.only?.find((client) => !Object.hasOwn(CLIENTS, client));
-    if (unknown !== undefined) throw new Error(`there is no client ${unknown}`);
+    if (unknown !== undefined) throw new Error(`unknown client ${unknown}`);
     if (!values.help) return values;
     console.log(HELP);
     process.exit(0);

@@ -1,4 +1,4 @@
-// Builds the server where this repository is packed, or installed from git: by npm, pnpm or yarn.
+// Builds the server when this repository is packed or installed from git, by npm, pnpm or yarn.
 import { existsSync, mkdirSync, readdirSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { ensureInstalled, hasWorkspace, root, run } from "./bootstrap.mjs";
@@ -6,16 +6,17 @@ import { ensureInstalled, hasWorkspace, root, run } from "./bootstrap.mjs";
 const modules = join(root, "node_modules");
 const byPnpm = (process.env.npm_config_user_agent ?? "").startsWith("pnpm/");
 
-// pnpm runs `prepack` as well. A checkout that pnpm installs is a workplace, where `npm start` and `npm test` build what they need.
+// pnpm also runs `prepack`. A checkout that pnpm installs is for development, and `npm start` and `npm test` build what
+// they need.
 if (!(byPnpm && process.env.npm_lifecycle_event === "prepare")) {
   const overwritten = existsSync(join(modules, ".modules.yaml")) && !hasWorkspace();
   if (overwritten || !existsSync(join(modules, "turbo"))) ensureInstalled();
   if (!hasWorkspace()) linkPackages();
-  // The server bundles the other packages from their sources: none of them has to be built.
+  // The server bundles the other packages from source, so they need no build.
   run("turbo", ["run", "build", "--filter=@chronik/server", "--only", "--output-logs=errors-only"]);
 }
 
-/** Lets the packages find each other where npm or yarn installed what the root package names. */
+/** Links the workspace packages if npm or yarn installed only the root package's dependencies. */
 function linkPackages() {
   mkdirSync(join(root, "apps/server/node_modules"), { recursive: true });
   const scope = join(modules, "@chronik");

@@ -1,12 +1,13 @@
-// The console's page in a real browser, with a cluster that is made up: what it shows, its keys, narrow screens, and axe's rules for access.
+// Tests the console in a real browser against a fake cluster: content, keyboard use, narrow screens and axe's
+// accessibility rules.
 import { join } from "node:path";
 import { ensureInstalled, root, run } from "./bootstrap.mjs";
 
-const HELP = `npm run prove console -- [--install] [<part of a file's name>] [-t <part of a test's name>]
+const HELP = `npm run prove console -- [--install] [<file name pattern>] [-t <test name pattern>]
 
-  --install   install Debian's package chromium first, which takes root and the package archive
+  --install   Install Debian's chromium package first (needs root and the package archive)
 
-It needs Chromium or Chrome: the one that CHROMIUM names, or the first one on PATH.`;
+Uses the Chromium or Chrome given by CHROMIUM, or the first one on PATH.`;
 
 const args = process.argv.slice(2);
 if (args.includes("--help")) {
@@ -16,9 +17,9 @@ if (args.includes("--help")) {
 ensureInstalled();
 if (args.includes("--install")) {
   run("apt-get", ["update", "--quiet"]);
-  // Another installation may be under way.
-  const patience = ["-o", "DPkg::Lock::Timeout=600"];
-  run("apt-get", [...patience, "install", "--yes", "--quiet", "--no-install-recommends", "chromium"]);
+  // Another installation may hold the lock.
+  const lockTimeout = ["-o", "DPkg::Lock::Timeout=600"];
+  run("apt-get", [...lockTimeout, "install", "--yes", "--quiet", "--no-install-recommends", "chromium"]);
 }
 run("turbo", ["run", "build", "--filter=@chronik/server", "--output-logs=errors-only", "--log-order=grouped"]);
 const others = args.filter((arg) => arg !== "--install");

@@ -1,9 +1,9 @@
-// The tests of which `npm test` runs a part, whole: those that take their number of runs or seeds from test-size.ts, and those with the tag "long".
+// Runs in full the tests that `npm test` shortens or skips: those sized by test-size.ts, and those tagged "long".
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { ensureInstalled, root, run, toolEnvironment } from "./bootstrap.mjs";
 
-const HELP = `npm run prove tests -- [-t <part of a test's name>]`;
+const HELP = "npm run prove tests -- [-t <test name pattern>]";
 
 const args = process.argv.slice(2);
 if (args.includes("--help")) {
@@ -20,14 +20,14 @@ run("vitest", ["run", "--config", "vitest.integration.config.ts", "--tags-filter
 });
 
 function partialTests() {
-  const folders = ["packages", "apps"].flatMap((group) =>
+  const directories = ["packages", "apps"].flatMap((group) =>
     readdirSync(join(root, group)).flatMap((name) => ["src", "test"].map((part) => join(root, group, name, part))),
   );
-  const found = folders
-    .filter((folder) => existsSync(folder))
-    .flatMap((folder) => readdirSync(folder, { recursive: true }).map((name) => join(folder, name)))
+  const found = directories
+    .filter((directory) => existsSync(directory))
+    .flatMap((directory) => readdirSync(directory, { recursive: true }).map((name) => join(directory, name)))
     .filter((file) => file.endsWith(".test.ts") && !file.endsWith(".integration.test.ts"))
     .filter((file) => /\/test-size\.ts"|tags: "long"/.test(readFileSync(file, "utf8")));
-  if (found.length === 0) throw new Error("no test was found that npm test runs a part of");
+  if (found.length === 0) throw new Error("found no test that npm test shortens or skips");
   return found.map((file) => relative(root, file));
 }

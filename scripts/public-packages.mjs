@@ -1,14 +1,14 @@
-// The packages that are published.
+// Finds the published packages.
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "./bootstrap.mjs";
 
-export const readManifest = (folder) => JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
+export const readManifest = (directory) => JSON.parse(readFileSync(join(directory, "package.json"), "utf8"));
 
-/** Their folders. */
+/** Returns their directories. */
 export function publicPackages() {
-  const folders = ["packages", "apps"].flatMap((group) =>
+  const directories = ["packages", "apps"].flatMap((group) =>
     readdirSync(join(root, group)).map((name) => join(root, group, name)),
   );
-  return folders.filter((folder) => !readManifest(folder).private);
+  return directories.filter((directory) => !readManifest(directory).private);
 }

@@ -1,5 +1,5 @@
-// Runs the replicated counter of @chronik/raft-core's README, bundled from source for no platform in particular, wherever
-// JavaScript runs: Node, Bun, Deno (from npm), and a bare realm that has what every browser has and nothing else.
+// Bundles the replicated counter from @chronik/raft-core's README for a neutral platform, and runs it on Node.js, Bun,
+// Deno (from npm) and a bare realm that has only the globals common to all browsers.
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -40,7 +40,7 @@ function report(name, ok, stderr) {
   console.error(stderr);
 }
 
-/** Top-level await is the module's own; the realm gets it as the body of a function. */
+/** A script cannot use top-level await, so the code is wrapped in an async function. */
 function inBareRealm(code) {
   return new Promise((resolve, reject) => {
     const console = { log: resolve };

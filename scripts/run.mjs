@@ -1,87 +1,86 @@
-// The commands of package.json: install what is missing, build what they need, run them.
+// Implements the scripts of package.json. Each command installs and builds what it needs before it runs.
 import { spawn } from "node:child_process";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { ensureInstalled, root, run, toolEnvironment } from "./bootstrap.mjs";
 
-/** `npm run prove <name>`: each has a command of the same name below. */
-const proofs = {
-  "raft:fuzz": "Raft groups under random faults, every invariant checked after every step",
-  "raft:bugs": "known bugs are planted into Raft: each must be caught",
-  "raft:tla": "traces of Raft's code against its TLA+ specification (needs Java)",
-  "raft:runtimes": "raft-core on Node 20, 22 and 24, Bun and Deno",
-  "sim:bugs": "known bugs are planted into simulated clusters: each must be caught",
-  model: "every run of a small cluster, within bounds",
-  "wal:crash": "the storage crashes before every single write",
-  "wal:bitflip": "every bit of a data folder is flipped",
-  "wal:disk": "kill -9, full disks and failing syncs on a real disk",
-  fuzz: "a node gets odd and broken requests, each version of each API",
-  clients: "Kafka clients and tools of others against a cluster",
-  console: "the console's page in a real Chromium, also for those who use it without a mouse or a large screen",
-  tests:
-    "the tests that npm test runs a part of, whole, and clusters of real nodes that lose disks, grow and are upgraded",
+/** The checks of `npm run prove <name>`. Each has a command of the same name below. */
+const checks = {
+  "raft:fuzz": "Fuzz Raft groups with random faults, checking every invariant after each step",
+  "raft:bugs": "Inject known bugs into Raft and verify that each is caught",
+  "raft:tla": "Validate Raft traces against the TLA+ specification (needs Java)",
+  "raft:runtimes": "Run raft-core on Node.js 20, 22 and 24, Bun and Deno",
+  "sim:bugs": "Inject known bugs into simulated clusters and verify that each is caught",
+  model: "Explore every execution of a small cluster, within bounds",
+  "wal:crash": "Crash the storage before every write",
+  "wal:bitflip": "Flip every bit of a data directory",
+  "wal:disk": "Test kill -9, full disks and failing syncs on a real disk",
+  fuzz: "Send a node unusual and malformed requests for every API version",
+  clients: "Test third-party Kafka clients and tools against a cluster",
+  console: "Test the console in Chromium, including keyboard use and small screens",
+  tests: "Run the long tests in full, including real clusters that lose disks, grow and upgrade",
 };
 
 const [first, ...others] = process.argv.slice(2);
-const [command, ...rest] = first === "prove" && Object.hasOwn(proofs, others[0] ?? "") ? others : [first, ...others];
+const [command, ...rest] = first === "prove" && Object.hasOwn(checks, others[0] ?? "") ? others : [first, ...others];
 const tsx = join(root, "node_modules/tsx/dist/cli.mjs");
 const turbo = (...tasks) => run("turbo", ["run", ...tasks, "--output-logs=errors-only", "--log-order=grouped"]);
 
 const benchmarks = {
   kafka: {
-    what: "how fast Chronik is, and Apache Kafka beside it, with one node and with three",
+    what: "Compare throughput and latency with Apache Kafka, on one node and on three",
     package: "@chronik/server",
     file: "packages/chaos-cli/bench/kafka.ts",
   },
   growth: {
-    what: "what 10,000 partitions and 10,000 connections cost a node while nobody uses them",
+    what: "Measure the cost of 10,000 idle partitions and 10,000 idle connections",
     package: "@chronik/server",
     file: "packages/chaos-cli/bench/growth.ts",
   },
   produce: {
-    what: "what it costs a produce request that the records of its batch are read, for each codec",
+    what: "Measure the cost of record validation in a produce request, for each codec",
     file: "apps/server/bench/main.ts",
     source: true,
   },
   fetch: {
-    what: "what fetches cost the event loop: small ones, large ones, and those of thousands of partitions",
+    what: "Measure the event loop cost of small, large and many-partition fetches",
     file: "apps/server/bench/fetch.ts",
     source: true,
   },
   embed: {
-    what: "how soon a node is ready that a program or a test starts, and what it takes while it is idle",
+    what: "Measure the startup time and idle footprint of an embedded node",
     package: "@chronik/server",
     file: "apps/server/bench/embed.ts",
   },
   raft: {
-    what: "commits per second of three Raft servers in one process, without a network or a disk",
+    what: "Measure commits per second of three in-process Raft servers, without network or disk",
     package: "@chronik/raft-core",
     file: "packages/raft-core/bench/main.ts",
   },
   sim: {
-    what: "simulated seconds per second of a processor, of three nodes and their clients",
+    what: "Measure simulated seconds per CPU second, for three nodes and their clients",
     file: "packages/simulator/src/cluster/cluster.bench.ts",
-    // What is simulated is what is edited.
+    // Run from source, so that edits take effect without a build.
     source: true,
   },
   "sim-large": {
-    what: "a simulated cluster of 50 nodes and 20,000 partitions: failovers, metadata, processor time, memory",
+    what: "Simulate 50 nodes and 20,000 partitions: failovers, metadata, CPU time and memory",
     file: "packages/simulator/src/cluster/large-cluster.bench.ts",
     source: true,
     nodeFlags: ["--max-old-space-size=16384"],
   },
   tls: {
-    what: "what TLS costs of the throughput of a node, and of Apache Kafka beside it",
+    what: "Compare the throughput cost of TLS with Apache Kafka",
     package: "@chronik/server",
     file: "packages/chaos-cli/bench/tls.ts",
   },
   transactions: {
-    what: "transactions a second of a cluster, and of Apache Kafka beside it",
+    what: "Compare transactions per second with Apache Kafka",
     package: "@chronik/server",
     file: "packages/chaos-cli/bench/transactions.ts",
   },
   wal: {
-    what: "durable appends beside a bare loop of syncs on the same disk, recovery, and the event loop",
+    what: "Measure durable appends against a bare sync loop, recovery time and event loop delay",
     package: "@chronik/wal",
     file: "packages/wal/bench/main.ts",
   },
@@ -104,7 +103,7 @@ const commands = {
       "typecheck",
       "build",
       "test",
-      // Each of the tasks uses every core by itself.
+      // Each task already uses every core.
       "--concurrency=2",
       "--output-logs=new-only",
       "--log-order=grouped",
@@ -113,7 +112,7 @@ const commands = {
     run("turbo", [
       "run",
       "test:integration",
-      // They mostly wait.
+      // These tests mostly wait.
       "--concurrency=2",
       "--output-logs=new-only",
       "--log-order=grouped",
@@ -128,12 +127,12 @@ const commands = {
     turbo("build", "packages", "api");
     run("node", [join(root, "scripts/release-check/main.mjs"), ...rest]);
   },
-  /** Reached where no proof is named. */
+  /** Reached if no known check is named. */
   prove() {
     console.log("npm run prove <name> -- [options], where <name> is one of");
-    for (const [name, what] of Object.entries(proofs)) console.log(`  ${name.padEnd(15)}${what}`);
+    for (const [name, what] of Object.entries(checks)) console.log(`  ${name.padEnd(15)}${what}`);
     if (rest.length === 0 || rest[0] === "--help") return;
-    console.error(`there is no proof ${rest[0]}`);
+    console.error(`unknown check ${rest[0]}`);
     process.exitCode = 1;
   },
   clients() {
@@ -159,6 +158,13 @@ const commands = {
   },
   "docs:api"() {
     run("node", [join(root, "scripts/api-docs.mjs"), ...rest]);
+  },
+  "docs:reference"() {
+    run("vitest", ["run", "test/reference.test.ts", "--update"], { cwd: join(root, "apps/server") });
+  },
+  pack() {
+    turbo("build");
+    run("node", [join(root, "scripts/pack.mjs")]);
   },
   examples() {
     run("node", [join(root, "scripts/examples.mjs"), ...rest]);
@@ -186,17 +192,17 @@ const commands = {
     runSource("packages/simulator/src/model/main.ts", rest);
   },
   "wal:crash"() {
-    storageProofs("crash", ...rest);
+    storageChecks("crash", ...rest);
   },
   "wal:bitflip"() {
-    storageProofs("bitflip", ...rest);
+    storageChecks("bitflip", ...rest);
   },
   "wal:disk"() {
     turbo("build", "--filter=@chronik/server");
     runSource("apps/server/real-disk/main.ts", rest);
   },
   fuzz() {
-    // The time that requests take is that of the node as it is published.
+    // Request timings must reflect the published build.
     turbo("build", "--filter=@chronik/server");
     foreground(tsx, ["apps/server/fuzz/main.ts", ...rest]);
   },
@@ -206,7 +212,7 @@ const commands = {
   },
 };
 
-/** Prints the list where nothing, or nothing that is known, is named. What is measured is what was built. */
+/** Runs a benchmark, or lists them all if the name is missing or unknown. */
 function bench(name, ...args) {
   const benchmark = Object.hasOwn(benchmarks, name ?? "") ? benchmarks[name] : undefined;
   if (benchmark?.source) {
@@ -214,22 +220,22 @@ function bench(name, ...args) {
     return;
   }
   if (benchmark !== undefined) {
-    // Standard output is the benchmark's: it may be JSON.
+    // Keep standard output for the benchmark, which may print JSON.
     run("turbo", ["run", "build", `--filter=${benchmark.package}`, "--output-logs=errors-only"], { stdio: [0, 2, 2] });
     run("tsx", [benchmark.file, ...args]);
     return;
   }
-  console.log("npm run bench -- <name> [options], where <name> --help tells the options, and <name> is one of");
+  console.log("npm run bench -- <name> [options] (see <name> --help), where <name> is one of");
   for (const [known, { what }] of Object.entries(benchmarks)) console.log(`  ${known.padEnd(12)}${what}`);
   if (name !== undefined && name !== "--help") process.exitCode = 1;
 }
 
-/** From source: what is simulated is what is edited. */
+/** Runs the simulator from source, so that edits take effect without a build. */
 function simulator(...args) {
   runSource("packages/simulator/src/command/main.ts", args);
 }
 
-function storageProofs(...args) {
+function storageChecks(...args) {
   runSource("packages/simulator/src/proofs/main.ts", args);
 }
 
@@ -238,7 +244,7 @@ function runSource(file, args, nodeFlags = []) {
   foreground(join(root, file), args, ["--conditions=source", "--import", loader, ...nodeFlags]);
 }
 
-/** Runs a Node program in the foreground; it gets the terminal's signals itself, and its exit code becomes ours. */
+/** Runs a Node.js program in the foreground, forwards signals to it, and exits with its exit code. */
 function foreground(file, args, nodeFlags = []) {
   const child = spawn(process.execPath, [...nodeFlags, file, ...args], {
     cwd: root,

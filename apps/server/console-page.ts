@@ -5,15 +5,15 @@ import { licenses } from "./licenses.ts";
 
 const PAGE = "../../packages/console/src/page";
 
-/** The console as a browser gets it: a page, a script and a style sheet. */
-export async function buildConsolePage(folder = "dist/console"): Promise<void> {
-  mkdirSync(folder, { recursive: true });
+/** Builds the console's static assets: a page, a script and a style sheet. */
+export async function buildConsolePage(directory = "dist/console"): Promise<void> {
+  mkdirSync(directory, { recursive: true });
   await build({
     entryPoints: [
       { in: join(PAGE, "main.tsx"), out: "console" },
       { in: join(PAGE, "style/console.css"), out: "console" },
     ],
-    outdir: folder,
+    outdir: directory,
     bundle: true,
     minify: true,
     format: "esm",
@@ -26,5 +26,5 @@ export async function buildConsolePage(folder = "dist/console"): Promise<void> {
     metafile: true,
     plugins: [licenses],
   });
-  copyFileSync(join(PAGE, "index.html"), join(folder, "index.html"));
+  copyFileSync(join(PAGE, "index.html"), join(directory, "index.html"));
 }

@@ -1,6 +1,6 @@
 /**
- * Timers as they are when Chronik is loaded. The build puts them in the place of the global ones: a test that fakes those, say with `vi.useFakeTimers()`, means its
- * own and not those of its broker, which would stand still.
+ * Captures the real timers when Chronik is loaded. The build substitutes these for the globals, so that a test that
+ * fakes timers, for example with `vi.useFakeTimers()`, does not stall its embedded broker.
  */
 export const { setTimeout, clearTimeout, setInterval, clearInterval, setImmediate, clearImmediate, performance } =
   globalThis;

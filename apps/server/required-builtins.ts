@@ -1,6 +1,6 @@
 import type { Plugin } from "esbuild";
 
-/** Bundled packages that are CommonJS may call `require("crypto")`, which ES modules have not: it becomes an import. */
+/** Rewrites `require("crypto")` in bundled CommonJS packages to an import, because ES modules have no `require`. */
 export const requiredBuiltins: Plugin = {
   name: "required-builtins",
   setup(build) {

@@ -9,12 +9,12 @@ import { buildConsolePage } from "./console-page.ts";
 import { licenses } from "./licenses.ts";
 import { requiredBuiltins } from "./required-builtins.ts";
 
-/** What programs that import the package get to see of it; these import nothing else. */
+/** The public type declarations. They import nothing else. */
 const DECLARATIONS = ["index.d.ts", "embedded/start.d.ts", "embedded/types.d.ts"];
 
 export default defineConfig({
   ...baseOptions,
-  // The first reads the second for commands that are clients. The workers are run on threads of the others.
+  // The first entry loads the second for client commands. The workers run on threads.
   entry: {
     chronik: "src/chronik.ts",
     "client-commands": "src/cli/client-commands.ts",
@@ -27,8 +27,8 @@ export default defineConfig({
   },
   splitting: false,
   platform: "node",
-  // One file with everything of this repository in it starts a third faster. What comes from npm stays outside where it stands among the
-  // dependencies; of what stands among the devDependencies only the parts that are used go into the file.
+  // Bundling all workspace packages into one file speeds up startup by a third. npm packages under dependencies stay
+  // external; those under devDependencies are bundled and tree-shaken.
   noExternal: [/^@chronik\//],
   esbuildOptions(options, context) {
     baseOptions.esbuildOptions?.(options, context);
@@ -43,12 +43,15 @@ export default defineConfig({
   },
 });
 
-/** One other character, in a comment, and V8 keeps the whole file with two bytes for each. All is where the source map says: one stands for one. */
+/**
+ * A single non-ASCII character, even in a comment, makes V8 store the whole file with two bytes per character.
+ * Replacing one for one keeps the source map valid.
+ */
 function asAscii(code: string): string {
   return code.replace(/\P{ASCII}/gu, "?");
 }
 
-/** The library once more, for programs that call `require`. It lies beside the workers, since it looks for them there. */
+/** Builds the library for `require`. It must be next to the workers, which it loads by relative path. */
 async function writeCommonJs(): Promise<void> {
   await build({
     entryPoints: ["dist/index.js"],
@@ -61,7 +64,7 @@ async function writeCommonJs(): Promise<void> {
   });
 }
 
-/** As CommonJS: much of it asks for the modules of Node.js by `require`. */
+/** Built as CommonJS, because much of the SDK loads Node.js modules with `require`. */
 async function writeTelemetrySdk(): Promise<void> {
   await build({
     entryPoints: ["src/telemetry/otlp/sdk.ts"],
@@ -76,13 +79,13 @@ async function writeTelemetrySdk(): Promise<void> {
   });
 }
 
-/** Whether a declaration is one of ESM or of CommonJS is decided by the `package.json` above it. */
+/** The nearest `package.json` determines whether a declaration file is ESM or CommonJS. */
 async function writeDeclarations(): Promise<void> {
   const scratch = mkdtempSync(join("node_modules", ".declarations-"));
   try {
     await promisify(execFile)("tsc", ["-p", "tsconfig.build.json", "--outDir", scratch]).catch(showOutput);
-    for (const folder of ["dist", "dist/cjs"]) {
-      for (const file of DECLARATIONS) cpSync(join(scratch, file), join(folder, file));
+    for (const directory of ["dist", "dist/cjs"]) {
+      for (const file of DECLARATIONS) cpSync(join(scratch, file), join(directory, file));
     }
     writeFileSync("dist/cjs/package.json", '{ "type": "commonjs" }\n');
   } finally {

@@ -1,7 +1,7 @@
-// The health check of the image: ends with 0 once the node serves clients.
+// The image's health check. Exits with code 0 once the node serves clients.
 const { KAFKA_CHRONIK_ADMIN_PORT: port = "9292", KAFKA_CHRONIK_ADMIN_SSL: ssl } = process.env;
 const isSecure = ssl?.toLowerCase() === "true";
-// The certificate names the host, and not this address, which is the container's own.
+// The certificate is issued for the host name, not for the container's loopback address.
 if (isSecure) process.env.NODE_TLS_REJECT_UNAUTHORIZED = "0";
 const response = await fetch(`http${isSecure ? "s" : ""}://127.0.0.1:${port}/readyz`);
 console.log((await response.text()).trim());

@@ -1,11 +1,11 @@
-# Whoever empties machines for maintenance takes one node at a time, and the next one when all replicas are in sync again.
+# A drain evicts one node at a time, and the next only after all replicas are back in sync.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   name: chronik
 spec:
   maxUnavailable: 1
-  # A node that is not in sync is in nobody's way.
+  # A node that is not in sync can always be evicted.
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels:

@@ -1,4 +1,4 @@
-# Three nodes, each on a machine of its own, for Kubernetes 1.28 or later:
+# Three nodes on separate machines, for Kubernetes 1.28 or later:
 #
 #   kubectl create secret generic chronik --from-literal=cluster-secret="$(openssl rand -base64 32)"
 #   kubectl apply --kustomize deploy/kubernetes
@@ -14,7 +14,7 @@ labels:
   - pairs:
       app.kubernetes.io/part-of: chronik
 images:
-  # What `docker build` has made (deploy/Dockerfile), where you have pushed it to. Another tag is an upgrade, one node after the other.
+  # The image built from deploy/Dockerfile, in your registry. Changing the tag starts a rolling upgrade.
   - name: chronik
     newName: chronik
     newTag: latest

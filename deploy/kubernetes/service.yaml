@@ -1,4 +1,4 @@
-# Gives each node a name of its own (chronik-0.chronik), which its address has also while it starts: nodes need each other for that.
+# Gives each node a DNS name (chronik-0.chronik) that resolves before the pod is ready, which startup requires.
 apiVersion: v1
 kind: Service
 metadata:

@@ -7,9 +7,9 @@ metadata:
 spec:
   serviceName: chronik
   replicas: 3
-  # A cluster begins when its founders are there, so none can wait until the one before it is ready.
+  # Bootstrap needs the initial voters to run together, so pods must not wait for each other to be ready.
   podManagementPolicy: Parallel
-  # An upgrade restarts one node after the other, the next one when the one before is ready, which means in sync.
+  # An upgrade restarts one node at a time and waits until it is ready, which means in sync.
   updateStrategy:
     type: RollingUpdate
   selector:
@@ -20,11 +20,11 @@ spec:
       labels:
         app.kubernetes.io/name: chronik
     spec:
-      # Longer than the preStop hook below may wait, and then the node needs some seconds to hand over what it leads.
+      # Covers the wait of the preStop hook, plus a few seconds to hand over leaderships.
       terminationGracePeriodSeconds: 300
       enableServiceLinks: false
       automountServiceAccountToken: false
-      # OpenShift gives each project its own user and group: remove the lines runAsUser and fsGroup there.
+      # On OpenShift, remove runAsUser and fsGroup, because each project has its own user and group.
       securityContext:
         runAsNonRoot: true
         runAsUser: 1000
@@ -34,7 +34,7 @@ spec:
           type: RuntimeDefault
       affinity:
         podAntiAffinity:
-          # Two replicas on one machine would be lost with it. To try it on a cluster of one machine, remove the affinity.
+          # Keeps replicas on separate machines. Remove the affinity to try this on a single-machine cluster.
           requiredDuringSchedulingIgnoredDuringExecution:
             - topologyKey: kubernetes.io/hostname
               labelSelector:
@@ -77,7 +77,7 @@ spec:
               value: PLAINTEXT://:9092,CONTROLLER://:9192
             - name: KAFKA_ADVERTISED_LISTENERS
               value: PLAINTEXT://$(POD_NAME).chronik.$(POD_NAMESPACE):9092,CONTROLLER://$(POD_NAME).chronik:9192
-            # Who founds the cluster. Leave it as it is when there are more replicas: further nodes join by the setting below.
+            # The initial voters. Do not change this when you add replicas: they join through the setting below.
             - name: KAFKA_CONTROLLER_QUORUM_VOTERS
               value: 0@chronik-0.chronik:9192,1@chronik-1.chronik:9192,2@chronik-2.chronik:9192
             - name: KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS
@@ -89,10 +89,10 @@ spec:
                   key: cluster-secret
             - name: KAFKA_MIN_INSYNC_REPLICAS
               value: "2"
-            # The probes come from outside of the container.
+            # Probes come from outside the container.
             - name: KAFKA_CHRONIK_ADMIN_HOST
               value: 0.0.0.0
-          # The recovery of a large folder may take minutes, and the first nodes wait for the others.
+          # Recovering a large data directory can take minutes, and the first nodes wait for the others.
           startupProbe:
             httpGet:
               path: /readyz
@@ -115,7 +115,7 @@ spec:
             failureThreshold: 6
           lifecycle:
             preStop:
-              # Waits while partitions need this node, since another one is away or behind.
+              # Waits while partitions depend on this node because another one is down or lagging.
               httpGet:
                 path: /can-stop?wait=270
                 port: admin

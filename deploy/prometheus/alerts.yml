@@ -1,4 +1,4 @@
-# Alerts for clusters of Chronik. Each cluster is a job of Prometheus; docs/monitoring.md says what to do about each alert.
+# Alerts for Chronik, with one Prometheus job per cluster. docs/operations/monitoring.md explains each alert.
 groups:
   - name: chronik
     rules:
@@ -8,14 +8,14 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.instance }} does not answer"
+          summary: "{{ $labels.instance }} is down"
       - alert: ChronikNoController
         expr: sum by (job) (kafka_controller_kafkacontroller_activecontrollercount) != 1
         for: 1m
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.job }} has {{ $value }} controllers in place of one"
+          summary: "{{ $labels.job }} has {{ $value }} active controllers instead of one"
       - alert: ChronikPartitionsOffline
         expr: sum by (job) (kafka_controller_kafkacontroller_offlinepartitionscount) > 0
         for: 1m
@@ -28,20 +28,20 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.job }} has leaders that may lack acknowledged records"
+          summary: "{{ $labels.job }} had an unclean leader election and may have lost acknowledged records"
       - alert: ChronikTooFewReplicas
         expr: sum by (job) (kafka_server_replicamanager_underminisrpartitioncount) > 0
         for: 1m
         labels:
           severity: critical
         annotations:
-          summary: "Partitions of {{ $labels.job }} that take no records with acks=all: {{ $value }}"
+          summary: "Partitions of {{ $labels.job }} below min.insync.replicas: {{ $value }}"
       - alert: ChronikDiskFull
         expr: chronik_disk_full == 1
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.instance }} takes no records: its disk is full"
+          summary: "{{ $labels.instance }} rejects produce requests because its disk is full"
       - alert: ChronikDiskFillsUp
         expr: >-
           chronik_disk_usable_bytes / chronik_disk_size_bytes < 0.1
@@ -51,28 +51,28 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} has little room left on its disk, or will run out of it within a day"
+          summary: "{{ $labels.instance }} has less than 10% free disk space or will run out within a day"
       - alert: ChronikReplicaFailed
         expr: kafka_server_replicamanager_offlinereplicacount > 0
         for: 1m
         labels:
           severity: warning
         annotations:
-          summary: "Replicas on {{ $labels.instance }} whose logs cannot be used: {{ $value }}"
+          summary: "Offline replicas on {{ $labels.instance }}: {{ $value }}"
       - alert: ChronikNodeOut
         expr: sum by (job) (kafka_controller_kafkacontroller_fencedbrokercount) > 0
         for: 10m
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.job }} does without {{ $value }} of its nodes"
+          summary: "Fenced nodes in {{ $labels.job }}: {{ $value }}"
       - alert: ChronikUnderReplicated
         expr: sum by (job) (kafka_server_replicamanager_underreplicatedpartitions) > 0
         for: 15m
         labels:
           severity: warning
         annotations:
-          summary: "Partitions of {{ $labels.job }} with replicas out of sync: {{ $value }}"
+          summary: "Under-replicated partitions in {{ $labels.job }}: {{ $value }}"
       - alert: ChronikGroupFallsBehind
         expr: >-
           sum by (job, consumergroup, topic) (kafka_consumergroup_lag_sum) > 10000
@@ -81,7 +81,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.consumergroup }} is {{ $value | humanize }} records behind in {{ $labels.topic }}, and falls further behind"
+          summary: "{{ $labels.consumergroup }} has a growing lag of {{ $value | humanize }} on {{ $labels.topic }}"
       - alert: ChronikProducersFail
         expr: >-
           sum by (job, instance) (rate(kafka_network_requestmetrics_errors_total{request="Produce",error!="NONE"}[5m]))
@@ -90,18 +90,18 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} refuses {{ $value | humanizePercentage }} of what producers write"
+          summary: "{{ $labels.instance }} rejects {{ $value | humanizePercentage }} of produce requests"
       - alert: ChronikSlowDisk
         expr: kafka_log_logflushstats_logflushrateandtimems{quantile="0.99"} > 200
         for: 10m
         labels:
           severity: warning
         annotations:
-          summary: 'The disk of {{ $labels.instance }} takes {{ $value | printf "%.0f" }} ms to make records durable'
+          summary: 'The p99 disk sync latency of {{ $labels.instance }} is {{ $value | printf "%.0f" }} ms'
       - alert: ChronikOverloaded
         expr: nodejs_eventloop_lag_p99_seconds > 0.5
         for: 10m
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} has more to do than it can: requests wait for {{ $value | humanizeDuration }}"
+          summary: "{{ $labels.instance }} is overloaded: its p99 event loop delay is {{ $value | humanizeDuration }}"

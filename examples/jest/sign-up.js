@@ -1,4 +1,4 @@
-/** Tells everybody who listens that there is a new user. */
+/** Publishes a sign-up event for a new user. */
 async function signUp(producer, user) {
   await producer.send({ topic: "sign-ups", messages: [{ key: user.id, value: JSON.stringify(user) }] });
 }

@@ -1,8 +1,8 @@
-/** Sends a mail to each user who has signed up. `sendMail` is called with their address. */
+/** Sends a welcome email to each user who signs up. `sendMail` is called with the address. */
 class WelcomeMails {
   constructor(kafka, sendMail) {
     this.sendMail = sendMail;
-    // `stop` waits for the last fetch, which takes up to that long.
+    // `stop` waits for the fetch in flight, so keep the fetch wait short.
     this.consumer = kafka.consumer({ groupId: "welcome-mails", maxWaitTimeInMs: 500 });
   }
 

@@ -1,6 +1,6 @@
 import { Producer, stringSerializers } from "@platformatic/kafka";
 
-/** Reports what it measures. */
+/** Publishes temperature readings. */
 export class Sensor {
   constructor(name, bootstrapBrokers) {
     this.name = name;

@@ -1,6 +1,6 @@
 import { Consumer, stringDeserializers } from "@platformatic/kafka";
 
-/** Knows the highest temperature that each sensor has reported. */
+/** Tracks the highest temperature that each sensor has reported. */
 export class Temperatures {
   #highest = new Map();
 

@@ -1,6 +1,6 @@
 import type { ViteUserConfig } from "vitest/config";
 
-/** Tests of the built command against the built server. They run one after the other. */
+/** Runs the built command against the built server, one test file at a time. */
 const config: ViteUserConfig = {
   test: {
     include: ["test/**/*.integration.test.ts"],

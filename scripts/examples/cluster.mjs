@@ -4,23 +4,23 @@ import { freePorts } from "./ports.mjs";
 import { runCommand } from "./steps.mjs";
 import { Terminal } from "./terminal.mjs";
 
-const FOUNDERS = [1, 2, 3];
-/** One more, which a page may start. */
+const INITIAL_VOTERS = [1, 2, 3];
+/** An extra node that a page may start. */
 const GUEST = 4;
 const PORTS_OF_PAGE = [9092, 9192, 9292];
-const FOLDER_OF_PAGE = "/var/lib/chronik";
+const DATA_DIR_OF_PAGE = "/var/lib/chronik";
 
-/** Three nodes on this machine that stand for host1 to host3 of a page. */
+/** Three local nodes that stand in for host1 to host3 of a documentation page. */
 export class Cluster {
-  /** For commands. */
+  /** Environment variables for commands. */
   environment;
   #project;
   #ports;
   #terminals = new Map();
 
-  /** Starts nothing yet. */
+  /** Allocates ports without starting any node. */
   static async prepare(project, environment) {
-    return new Cluster(project, environment, await freePorts((FOUNDERS.length + 1) * PORTS_OF_PAGE.length));
+    return new Cluster(project, environment, await freePorts((INITIAL_VOTERS.length + 1) * PORTS_OF_PAGE.length));
   }
 
   constructor(project, environment, ports) {
@@ -35,12 +35,12 @@ export class Cluster {
     };
   }
 
-  /** @param folderOf Where the data of a node goes. */
-  async start(folderOf = (node) => `data${node}`) {
-    const voters = FOUNDERS.map((node) => `${node}@host${node}:9192`).join(",");
-    for (const node of FOUNDERS) {
+  /** @param dataDirOf Returns a node's data directory. */
+  async start(dataDirOf = (node) => `data${node}`) {
+    const voters = INITIAL_VOTERS.map((node) => `${node}@host${node}:9192`).join(",");
+    for (const node of INITIAL_VOTERS) {
       const listeners = `listeners=PLAINTEXT://host${node}:9092,CONTROLLER://host${node}:9192`;
-      const identity = `--node-id ${node} --cluster-id orders --voters ${voters} --data ${folderOf(node)}`;
+      const identity = `--node-id ${node} --cluster-id orders --voters ${voters} --data ${dataDirOf(node)}`;
       const environment = { ...this.environment, KAFKA_CHRONIK_ADMIN_PORT: this.port(node, 9292) };
       const command = this.toOwn(`chronik start ${identity} --override ${listeners}`);
       this.#terminals.set(node, new Terminal(command, this.#project, environment));
@@ -52,16 +52,16 @@ export class Cluster {
     return runCommand(command, this.#project, this.environment);
   }
 
-  /** What a node has logged. */
+  /** Returns a node's log output. */
   log(node) {
     return this.#terminals.get(node).output;
   }
 
-  /** `host2:9092` is another port of this machine, and `localhost` on a page is the first node. */
+  /** Maps a page's addresses, such as `host2:9092`, to local ports. `localhost` means the first node. */
   toOwn(code) {
     return code
       .replaceAll(/\b(?:host(\d)|localhost):(\d{4})\b/g, (_, node, port) => `localhost:${this.port(node ?? 1, port)}`)
-      .replaceAll(FOLDER_OF_PAGE, join(this.#project, `data${GUEST}`));
+      .replaceAll(DATA_DIR_OF_PAGE, join(this.#project, `data${GUEST}`));
   }
 
   port(node, portOfPage) {

@@ -2,9 +2,9 @@ import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { runCommand } from "./steps.mjs";
 
-/** Where `npm install --global` puts the command `chronik`, instead of where this machine has its own. */
-export function globalEnvironment(folder) {
-  const installed = join(folder, "global");
+/** Returns an environment in which `npm install --global` installs `chronik` into the working directory. */
+export function globalEnvironment(directory) {
+  const installed = join(directory, "global");
   return {
     npm_config_audit: "false",
     npm_config_fund: "false",
@@ -13,10 +13,10 @@ export function globalEnvironment(folder) {
   };
 }
 
-/** Installs it there, unless somebody has. */
-export async function installCommand({ folder, tarball }) {
-  const environment = globalEnvironment(folder);
+/** Installs the command there unless it is already installed. */
+export async function installCommand({ directory, tarball }) {
+  const environment = globalEnvironment(directory);
   const isInstalled = existsSync(join(environment.npm_config_prefix, "bin/chronik"));
-  if (!isInstalled) await runCommand(`npm install --global ${tarball}`, folder, environment);
+  if (!isInstalled) await runCommand(`npm install --global ${tarball}`, directory, environment);
   return environment;
 }

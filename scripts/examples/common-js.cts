@@ -1,6 +1,6 @@
 import chronik = require("@chronik/server");
 
-/** What a module in CommonJS gets to see of the types. */
+/** Checks the types as seen from a CommonJS module. */
 export async function portOf(): Promise<number> {
   const kafka: chronik.RunningNode = await chronik.startNode();
   const { port } = kafka;

@@ -1,5 +1,5 @@
-// Has the files in deploy/ checked by the programs that they are for, as far as these need no server: a unit, a compose file, and manifests.
-// Tests of apps/server (test/deploy, test/kubernetes.integration.test.ts) try what the files say.
+// Validates the systemd unit, compose file and manifests in deploy/ with their own tools, as far as that needs no
+// server. Tests in apps/server (test/deploy, test/kubernetes.integration.test.ts) cover their behavior.
 import { spawnSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -8,13 +8,13 @@ import { runCommand } from "./steps.mjs";
 
 const TYPES = "kubernetes-models@5.1.0";
 
-export async function checkDeployFiles({ steps, folder, root }) {
+export async function checkDeployFiles({ steps, directory, root }) {
   const files = join(root, "deploy");
   await check({ steps, tool: "systemd-analyze", command: `systemd-analyze verify ${files}/chronik.service`, files });
   await check({ steps, tool: "docker-compose", command: "docker-compose --file compose.yaml config --quiet", files });
   await check({ steps, tool: "kubectl", command: "kubectl kustomize kubernetes", files });
-  await steps.try("deploy: the manifests have no field that Kubernetes does not know", async () => {
-    const project = join(folder, "manifests");
+  await steps.try("deploy: the manifests have no unknown fields", async () => {
+    const project = join(directory, "manifests");
     mkdirSync(project);
     const [{ resources }] = read(join(files, "kubernetes/kustomization.yaml"));
     const objects = resources.flatMap((file) => read(join(files, "kubernetes", file)));
@@ -26,10 +26,10 @@ export async function checkDeployFiles({ steps, folder, root }) {
   });
 }
 
-/** None of these commands speaks to a server. */
+/** None of these commands contacts a server. */
 async function check({ steps, tool, command, files }) {
   const name = `deploy: ${tool}`;
-  if (spawnSync(tool, ["--help"]).error !== undefined) return steps.notTried(name, "this machine does not have it");
+  if (spawnSync(tool, ["--help"]).error !== undefined) return steps.notTried(name, "not installed");
   await steps.try(name, () => runCommand(command, files));
 }
 
@@ -37,7 +37,7 @@ function read(file) {
   return parseAllDocuments(readFileSync(file, "utf8")).map((document) => document.toJS());
 }
 
-/** Types find a misspelled name, which schemas let pass. */
+/** Type checking catches misspelled fields that the schemas accept. */
 function asTypeScript(object, index) {
   const { apiVersion, kind } = object;
   return `import type { I${kind} } from "kubernetes-models/${apiVersion}/${kind}";

@@ -1,24 +1,26 @@
-// Only two things are different from what a reader of docs/first-hour.md has: the server comes from the packed tarball, and every port is a free one.
+// Follows docs/operations/first-cluster.md exactly, except that the server comes from the packed tarball and all ports
+// are free ones.
 import { mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { globalEnvironment } from "./command.mjs";
 import { followPage } from "./follow.mjs";
+import { TARBALL_IN_DOCS } from "./pack.mjs";
 import { freePorts } from "./ports.mjs";
 
-/** For clients, for nodes and for admins. */
+/** Kafka, Raft and admin ports. */
 const PORTS_OF_PAGE = ["9092", "9093", "9094", "9192", "9193", "9194", "9292", "9293", "9294"];
 
-export async function followFirstHour({ steps, folder, tarball, root }) {
-  const project = join(folder, "first-hour");
+export async function followFirstHour({ steps, directory, tarball, root }) {
+  const project = join(directory, "first-hour");
   mkdirSync(project);
   const ports = await freePorts(PORTS_OF_PAGE.length);
-  await steps.try("first-hour: docs/first-hour.md, word by word", async () => {
+  await steps.try("first-hour: docs/operations/first-cluster.md, word by word", async () => {
     try {
       await followPage({
-        page: join(root, "docs/first-hour.md"),
+        page: join(root, "docs/operations/first-cluster.md"),
         project,
-        environment: globalEnvironment(folder),
-        toOwn: (code) => exchange(code, PORTS_OF_PAGE, ports).replaceAll("@chronik/server", tarball),
+        environment: globalEnvironment(directory),
+        toOwn: (code) => exchange(code, PORTS_OF_PAGE, ports).replaceAll(TARBALL_IN_DOCS, tarball),
         asOnPage: (output) => exchange(output, ports, PORTS_OF_PAGE),
       });
     } catch (error) {
@@ -33,13 +35,13 @@ function exchange(text, from, to) {
   return text.replaceAll(/\b\d{4,5}\b/g, (number) => to[from.indexOf(number)] ?? number);
 }
 
-/** Those that the page has not stopped, since it was not followed to its end. */
+/** Kills nodes that are still running because the page was not completed. */
 function killNodes(project) {
   for (const name of readdirSync(project).filter((file) => file.endsWith(".pid"))) {
     try {
       process.kill(Number(readFileSync(join(project, name), "utf8")), "SIGKILL");
     } catch {
-      // It has ended.
+      // The process has already exited.
     }
   }
 }

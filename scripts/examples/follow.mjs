@@ -1,18 +1,19 @@
-// Follows a page word by word in an empty folder: writes its files, runs its commands, and compares what it says that they print.
+// Follows a documentation page in an empty directory: writes its files, runs its commands, and checks their output.
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { codeBlocks } from "./markdown.mjs";
 import { Terminal } from "./terminal.mjs";
 
-const asItIs = (text) => text;
+const identity = (text) => text;
 
 /**
- * @param options `sections`: the headings of those that are followed, by default all; `environment`: variables for all commands, to which `export` on the page adds; `toOwn` puts into code what is different here, and `asOnPage`
- * puts it back into what is printed; `onOutput`: called with what a command has printed that the page knows.
- * @throws Error where a command fails, or prints something else.
+ * @param options `sections`: headings of the sections to follow (default all). `environment`: variables for all
+ * commands, extended by `export` lines on the page. `toOwn`: adapts code to this host. `asOnPage`: reverses that in the
+ * output. `onOutput`: receives output that the page shows.
+ * @throws Error if a command fails or prints unexpected output.
  */
 export async function followPage(options) {
-  const { page, sections, project, environment, toOwn = asItIs, asOnPage = asItIs, onOutput = asItIs } = options;
+  const { page, sections, project, environment, toOwn = identity, asOnPage = identity, onOutput = identity } = options;
   const terminals = [];
   const blocks = codeBlocks(page).filter(({ heading }) => sections === undefined || sections.includes(heading));
   try {
@@ -34,12 +35,12 @@ export async function followPage(options) {
   }
 }
 
-/** `Save this as `order.mjs`:` stands above a file. */
+/** Extracts the file name from a line such as "Save this as `order.mjs`:". */
 function nameIn(above) {
   return /\bSave (?:this|it) as `([\w.-]+)`/.exec(above)?.[1];
 }
 
-/** What a shell would still know at the next command. */
+/** Returns the variables that the code exports for later commands. */
 export function exported(code, project) {
   const lines = [...code.matchAll(/^export (\w+)=(\S+)$/gm)];
   return Object.fromEntries(lines.map(([, name, value]) => [name, value.replaceAll("$PWD", project)]));

@@ -1,4 +1,4 @@
-// The recipe for a full disk in docs/operations.md: one of three nodes has a small disk, which somebody else fills.
+// Tests the procedure in docs/operations/full-disk.md: one of three nodes has a small disk, which another file fills.
 import { spawnSync } from "node:child_process";
 import { mkdirSync, rmSync, statfsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -10,14 +10,14 @@ const DISK_MIB = 256;
 const MIB = 1024 * 1024;
 const WAIT_MS_MAX = 5 * 60_000;
 
-export async function fillDisk({ steps, folder, environment }) {
+export async function fillDisk({ steps, directory, environment }) {
   const name = "operations: A disk is full";
-  const project = join(folder, "full-disk");
+  const project = join(directory, "full-disk");
   const disk = join(project, "disk");
   mkdirSync(disk, { recursive: true });
   const mounted = spawnSync("mount", ["-t", "tmpfs", "-o", `size=${DISK_MIB}m`, "tmpfs", disk], { encoding: "utf8" });
   if (mounted.status !== 0)
-    return steps.notTried(name, `a small disk cannot be mounted: ${mounted.stderr ?? mounted.error}`);
+    return steps.notTried(name, `cannot mount a small disk: ${mounted.stderr ?? mounted.error}`);
   try {
     await steps.try(name, () => fill({ project, disk, environment }));
   } finally {
@@ -33,18 +33,18 @@ async function fill({ project, disk, environment }) {
     await cluster.start((node) => (node === NODE ? join(disk, "data") : `data${node}`));
     await cluster.run("chronik topics create orders --partitions 3 --config min.insync.replicas=2");
     await cluster.run("echo before | chronik produce orders");
-    // All that is free but for 4 MiB, and then more records than fit.
+    // Fill all but 4 MiB, then produce more records than fit.
     const { bavail, bsize } = statfsSync(disk);
-    writeFileSync(join(disk, "of-somebody-else"), Buffer.alloc(bavail * bsize - 4 * MIB));
+    writeFileSync(join(disk, "filler"), Buffer.alloc(bavail * bsize - 4 * MIB));
     await cluster.run(`yes ${"x".repeat(1000)} | head -n 50000 | chronik produce orders`);
     await says("/readyz", "ready for fetch requests only: the disk is full");
     await says("/status", '"diskFull": true');
     await says("/in-sync", "replicas are not in sync");
     await cluster.run("echo meanwhile | chronik produce orders");
-    rmSync(join(disk, "of-somebody-else"));
+    rmSync(join(disk, "filler"));
     await says("/in-sync", "in sync: 3 replicas");
     const records = await cluster.run("chronik consume orders | grep -c -v xxx");
-    if (records.trim() !== "2") throw new Error(`of 2 records there are ${records}`);
+    if (records.trim() !== "2") throw new Error(`expected 2 records, found ${records}`);
   } catch (error) {
     throw new Error(`${error.message}\n${cluster.log(NODE).slice(-3000)}`);
   } finally {
@@ -55,7 +55,7 @@ async function fill({ project, disk, environment }) {
 async function until(what, condition) {
   const deadlineMs = performance.now() + WAIT_MS_MAX;
   while (!(await condition())) {
-    if (performance.now() > deadlineMs) throw new Error(`waited in vain until ${what}`);
+    if (performance.now() > deadlineMs) throw new Error(`timed out waiting until ${what}`);
     await sleep(200);
   }
 }

@@ -1,4 +1,4 @@
-// The README's installation from git: npm clones the last commit of this repository, and builds it with nothing but what the root package names.
+// Tests installation from git: npm clones the last commit and builds it with only the root package's dependencies.
 import { execFileSync } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -13,26 +13,26 @@ console.log((await node.records("greetings")).map(({ value }) => String(value)).
 await node.close();
 `;
 
-export async function installFromGit({ steps, folder, root }) {
+export async function installFromGit({ steps, directory, root }) {
   const name = "git: npm install @chronik/server@git+file:";
-  if (!isRepository(root)) return steps.notTried(name, "this folder is no repository that git may read");
-  const project = join(folder, "git");
+  if (!isRepository(root)) return steps.notTried(name, "this directory is not a readable git repository");
+  const project = join(directory, "git");
   mkdirSync(project);
   writeFileSync(join(project, "package.json"), JSON.stringify({ name: "from-git", private: true, type: "module" }));
   const isInstalled = await steps.try(name, () =>
     runCommand(`npm install --no-audit --no-fund "@chronik/server@git+${pathToFileURL(root)}"`, project),
   );
   if (!isInstalled) return;
-  await steps.try("git: a node starts, and keeps a record", async () => {
+  await steps.try("git: a node starts and stores a record", async () => {
     writeFileSync(join(project, "try.mjs"), PROGRAM);
     const printed = await runCommand("npx chronik --version && node try.mjs", project);
-    if (!printed.includes("hello")) throw new Error(`"hello" was expected:\n${printed}`);
+    if (!printed.includes("hello")) throw new Error(`expected "hello":\n${printed}`);
   });
 }
 
-function isRepository(folder) {
+function isRepository(directory) {
   try {
-    execFileSync("git", ["rev-parse", "HEAD"], { cwd: folder, stdio: "ignore" });
+    execFileSync("git", ["rev-parse", "HEAD"], { cwd: directory, stdio: "ignore" });
     return true;
   } catch {
     return false;

@@ -2,7 +2,9 @@ import { readFileSync } from "node:fs";
 
 const BLOCK = /^```(\w*)\n(.*?)^```$/gms;
 
-/** @returns The code blocks of a page in their order, each with its language, the line of text above it, and the heading of its section. */
+/**
+ * @returns A page's code blocks in order, each with its language, the preceding line of text, and its section heading.
+ */
 export function codeBlocks(file) {
   const page = readFileSync(file, "utf8");
   return [...page.matchAll(BLOCK)].map(({ 1: language, 2: code, index }) => {

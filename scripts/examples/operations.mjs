@@ -1,37 +1,42 @@
-// Follows recipes of docs/operations.md on a cluster of three nodes. The names of hosts, and the folder, are what differs from what the page has.
-// The comments on the page say what tries its other recipes.
-import { mkdirSync } from "node:fs";
+// Runs the commands of several pages in docs/operations on a three-node cluster. Only host names, ports and the data
+// directory differ from the pages. The "tried by" comments on the other pages name the tests that cover them.
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Cluster } from "./cluster.mjs";
 import { installCommand } from "./command.mjs";
 import { followPage } from "./follow.mjs";
 import { fillDisk } from "./full-disk.mjs";
 
-const SECTIONS = ["Is a node in sync?", "Back up and restore", "A node joins", "A node leaves"];
+/** The pages run in this order on the same cluster. */
+const PAGES = ["check-health", "backup-and-restore", "add-a-node", "remove-a-node"];
 
-export async function followOperations({ steps, folder, tarball, root }) {
-  const environment = await installCommand({ folder, tarball });
-  const project = join(folder, "operations");
+export async function followOperations({ steps, directory, tarball, root }) {
+  const environment = await installCommand({ directory, tarball });
+  const project = join(directory, "operations");
   mkdirSync(project);
-  await steps.try(`operations: ${SECTIONS.join(", ")}`, async () => {
+  await steps.try(`operations: ${PAGES.join(", ")}`, async () => {
     const cluster = await Cluster.prepare(project, environment);
     try {
       await cluster.start();
-      await follow(cluster, { project, page: join(root, "docs/operations.md") });
+      await follow(cluster, { project, root });
     } finally {
       await cluster.stop();
     }
   });
-  await fillDisk({ steps, folder, environment });
+  await fillDisk({ steps, directory, environment });
 }
 
-async function follow(cluster, { project, page }) {
-  // What the page takes for granted.
+async function follow(cluster, { project, root }) {
+  // The pages assume that this topic and this group exist.
   await cluster.run("chronik topics create orders --partitions 12");
   await cluster.run("seq 1000 | chronik produce orders");
   await cluster.run("chronik consume orders --group billing > before.txt");
-  // Before a topic is restored, somebody has deleted it.
+  // Delete the topic just before the page restores it.
   const toOwn = (code) => cluster.toOwn(code).replace("chronik topics create", "chronik topics delete orders\n$&");
-  await followPage({ page, sections: SECTIONS, project, environment: cluster.environment, toOwn });
+  // followPage stops the processes that a page started when it returns. Join the pages, so that the node that one page
+  // adds is still running when the next page removes it.
+  const page = join(project, "pages.md");
+  writeFileSync(page, PAGES.map((name) => readFileSync(join(root, `docs/operations/${name}.md`), "utf8")).join("\n"));
+  await followPage({ page, project, environment: cluster.environment, toOwn });
   await cluster.run("chronik consume orders > after.txt && sort before.txt > 1 && sort after.txt > 2 && cmp 1 2");
 }

@@ -1,6 +1,9 @@
 import { createServer } from "node:net";
 
-/** Four digits, as on the pages, so that tables look the same; and none that the system could give to another program while a node is away. */
+/**
+ * Returns four-digit ports, so that tables align as on the pages. They are below the ephemeral range, so the system
+ * cannot reassign one while its node is down.
+ */
 export async function freePorts(count) {
   const ports = new Set();
   while (ports.size < count) {

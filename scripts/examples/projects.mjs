@@ -1,4 +1,4 @@
-// The projects in `examples/`: each is installed with npm and tested by its own `npm test`; then each client is tried under its test runner.
+// Installs each project in `examples/` with npm and runs its `npm test`, then tests each client under its test runner.
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "../bootstrap.mjs";
@@ -6,7 +6,7 @@ import { codeBlocks } from "./markdown.mjs";
 import { runCommand } from "./steps.mjs";
 import { checkTypes } from "./types.mjs";
 
-/** The clients that are tried under each runner, with the versions that are. */
+/** The clients and versions tested under each runner. */
 const CLIENTS = {
   kafkajs: "2.2.4",
   "@platformatic/kafka": "1.35.0",
@@ -14,35 +14,38 @@ const CLIENTS = {
 };
 const CONFLUENT = "@confluentinc/kafka-javascript";
 
-/** Test runners end tests after some seconds. A busy machine may need more. */
-const PATIENCE = "--testTimeout=120000";
+/** The runners' default timeouts are too short for a busy machine. */
+const TIMEOUT_FLAG = "--testTimeout=120000";
 
 const RUNNERS = {
   vitest: {
-    patience: `${PATIENCE} --hookTimeout=120000`,
+    timeoutFlags: `${TIMEOUT_FLAG} --hookTimeout=120000`,
     importTest: 'import { test } from "vitest";',
-    command: `npx vitest run ${PATIENCE} clients/`,
+    command: `npx vitest run ${TIMEOUT_FLAG} clients/`,
   },
   jest: {
-    patience: PATIENCE,
+    timeoutFlags: TIMEOUT_FLAG,
     importTest: "",
-    // Two of the clients are ES modules alone, for which jest needs the flag.
-    command: `npx jest --detectOpenHandles ${PATIENCE} --testMatch "**/clients/*.test.mjs"`,
+    // Two of the clients are ESM-only, for which jest needs the flag.
+    command: `npx jest --detectOpenHandles ${TIMEOUT_FLAG} --testMatch "**/clients/*.test.mjs"`,
     environment: { NODE_OPTIONS: "--experimental-vm-modules" },
   },
   "node-test": {
-    patience: "",
+    timeoutFlags: "",
     importTest: 'import { test } from "node:test";',
     command: "node --test clients/",
   },
 };
 
-/** @returns What to do for each example, by its name. */
-export function exampleSteps({ folder, tarball, confluent }) {
+/** @returns The step function of each example, by name. */
+export function exampleSteps({ directory, tarball, confluent }) {
   const clients = Object.keys(CLIENTS).filter((name) => confluent || name !== CONFLUENT);
   return Object.fromEntries(
     Object.entries(RUNNERS).map(([name, runner]) => {
-      return [name, ({ steps }) => runExample({ name, runner, project: join(folder, name), tarball, clients, steps })];
+      return [
+        name,
+        ({ steps }) => runExample({ name, runner, project: join(directory, name), tarball, clients, steps }),
+      ];
     }),
   );
 }
@@ -54,7 +57,7 @@ async function runExample({ name, runner, project, tarball, clients, steps }) {
     await runCommand("npm install --no-audit --no-fund", project);
   });
   if (!isInstalled) return;
-  await steps.try(`${name}: npm test`, () => runCommand(`npm test -- ${runner.patience}`, project));
+  await steps.try(`${name}: npm test`, () => runCommand(`npm test -- ${runner.timeoutFlags}`, project));
   if (name === "vitest") {
     await checkTypes(steps, project);
     await runPage(steps, project, runner);
@@ -62,18 +65,20 @@ async function runExample({ name, runner, project, tarball, clients, steps }) {
   writeClientTests(project, runner, clients);
   await steps.try(`${name}: ${clients.join(", ")}`, () => runCommand(runner.command, project, runner.environment));
   if (!clients.includes(CONFLUENT)) {
-    steps.notTried(`${name}: ${CONFLUENT}`, "its native part is not in the npm registry; --confluent tries it");
+    steps.notTried(`${name}: ${CONFLUENT}`, "its native addon is not in the npm registry; use --confluent to test it");
   }
 }
 
-/** The examples of a page are one test file together. */
-async function runPage(steps, project, { patience }) {
-  const blocks = codeBlocks(join(root, "docs/testing.md")).filter(({ language }) => language === "js");
+/** Runs all examples of the page as one test file. */
+async function runPage(steps, project, { timeoutFlags }) {
+  const blocks = codeBlocks(join(root, "docs/testing/nodejs.md")).filter(({ language }) => language === "js");
   writeFileSync(join(project, "test/page.test.js"), blocks.map(({ code }) => code).join("\n"));
-  await steps.try("vitest: docs/testing.md", () => runCommand(`npx vitest run ${patience} test/page.test.js`, project));
+  await steps.try("vitest: docs/testing/nodejs.md", () =>
+    runCommand(`npx vitest run ${timeoutFlags} test/page.test.js`, project),
+  );
 }
 
-/** The server comes from the tarball, and the other clients are there as well. */
+/** Installs the server from the tarball, and adds the other clients. */
 function usePacked(project, tarball, clients) {
   const file = join(project, "package.json");
   const manifest = JSON.parse(readFileSync(file, "utf8"));
@@ -82,19 +87,19 @@ function usePacked(project, tarball, clients) {
   writeFileSync(file, JSON.stringify(manifest, null, 2));
 }
 
-/** One file for each client, so that they run side by side. */
+/** One file per client, so that they run in parallel. */
 function writeClientTests(project, { importTest }, clients) {
-  const folder = join(project, "clients");
-  mkdirSync(folder);
+  const directory = join(project, "clients");
+  mkdirSync(directory);
   for (const client of clients) {
     const name = client.replaceAll(/\W+/g, "-").replace(/^-/, "");
-    cpSync(join(root, "scripts/examples/clients", `${name}.mjs`), join(folder, `${name}.mjs`));
+    cpSync(join(root, "scripts/examples/clients", `${name}.mjs`), join(directory, `${name}.mjs`));
     const test = `${importTest}
 import { tryClient } from "./try-client.mjs";
 import * as client from "./${name}.mjs";
 test("${client}", () => tryClient(client));
 `;
-    writeFileSync(join(folder, `${name}.test.mjs`), test);
+    writeFileSync(join(directory, `${name}.test.mjs`), test);
   }
-  cpSync(join(root, "scripts/examples/clients/try-client.mjs"), join(folder, "try-client.mjs"));
+  cpSync(join(root, "scripts/examples/clients/try-client.mjs"), join(directory, "try-client.mjs"));
 }

@@ -1,5 +1,5 @@
-// Follows docs/security.md from top to bottom on three real nodes. Only host names, ports and paths differ from the
-// page. A code block that this script cannot follow is an error, so nothing on the page goes untested.
+// Follows docs/operations/security.md from top to bottom on three real nodes. Only host names, ports and paths differ
+// from the page. A code block that this script cannot follow is an error, so nothing on the page goes untested.
 import { mkdirSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { installCommand } from "./command.mjs";
@@ -22,16 +22,16 @@ const INSTRUCTIONS = {
   "# server.properties: remove on every node": (cluster, lines) => cluster.remove(lines),
 };
 
-export async function followSecurity({ steps, folder, tarball, root }) {
-  const project = join(folder, "security");
+export async function followSecurity({ steps, directory, tarball, root }) {
+  const project = join(directory, "security");
   mkdirSync(project);
-  const environment = await installCommand({ folder, tarball });
+  const environment = await installCommand({ directory, tarball });
   const hasTools = await steps.try("security: install Kafka's tools (needs Maven and Java 17)", async () => {
-    environment.PATH = [await installKafkaTools(join(folder, "kafka-tools")), environment.PATH].join(delimiter);
+    environment.PATH = [await installKafkaTools(join(directory, "kafka-tools")), environment.PATH].join(delimiter);
   });
   if (!hasTools) return;
   const cluster = await ConfiguredCluster.prepare(project, environment);
-  const blocks = codeBlocks(join(root, "docs/security.md"));
+  const blocks = codeBlocks(join(root, "docs/operations/security.md"));
   try {
     for (const heading of new Set(blocks.map((block) => block.heading))) {
       const section = blocks.filter((block) => block.heading === heading);

@@ -1,13 +1,13 @@
 import { spawn } from "node:child_process";
 import { text } from "node:stream/consumers";
 
-/** What was tried, and how it went. */
+/** Runs steps, prints each result, and counts them. */
 export class Steps {
   #passed = 0;
   #untried = 0;
   failed = 0;
 
-  /** @returns Whether `work` did not throw. */
+  /** @returns Whether `work` succeeded. */
   async try(name, work) {
     const startMs = performance.now();
     try {
@@ -32,14 +32,14 @@ export class Steps {
   }
 }
 
-/** A minute and more on a busy machine. What takes longer hangs. */
+/** Commands can take minutes on a busy machine. One that takes longer than this is hanging. */
 const COMMAND_MS_MAX = 15 * 60_000;
 
 /**
- * Runs a command as somebody at a terminal would, without this repository's own tools and settings.
+ * Runs a command as a user would, without this repository's tools and settings.
  *
  * @returns Its standard output, followed by its standard error.
- * @throws Error with both where it does not end with 0.
+ * @throws Error with both if it fails.
  */
 export async function runCommand(command, cwd, environment = {}) {
   const child = spawn(command, {
@@ -52,11 +52,11 @@ export async function runCommand(command, cwd, environment = {}) {
   const ended = new Promise((resolve) => child.once("close", (code, signal) => resolve(code ?? signal)));
   const [stdout, stderr, code] = await Promise.all([text(child.stdout), text(child.stderr), ended]);
   clearTimeout(timer);
-  if (code !== 0) throw new Error(`${command}\nended with ${code}\n${stdout}${stderr}`);
+  if (code !== 0) throw new Error(`${command}\nexited with code ${code}\n${stdout}${stderr}`);
   return stdout + stderr;
 }
 
-/** npm hands its own settings to whatever it runs, and would mistake this repository for the user's project. */
+/** Removes the settings that npm passes to scripts, which would make it treat this repository as the user's project. */
 export function userEnvironment(more) {
   const kept = Object.entries(process.env).filter(
     ([name]) => !/^npm_(?!config_(?!local_prefix|global_prefix|prefix))/.test(name),

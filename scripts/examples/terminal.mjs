@@ -2,10 +2,10 @@ import { spawn } from "node:child_process";
 import { userEnvironment } from "./steps.mjs";
 
 const WAIT_MS_MAX = 10 * 60_000;
-/** On a page it stands for whatever is printed there. */
+/** A wildcard in a page's expected output. */
 const ANYTHING = "…";
 
-/** One command that somebody has typed, and what it prints. */
+/** A running shell command and its output. */
 export class Terminal {
   output = "";
   #command;
@@ -15,7 +15,7 @@ export class Terminal {
 
   constructor(command, cwd, environment) {
     this.#command = command;
-    // A group of its own, as at a terminal: Ctrl-C reaches all of its processes.
+    // Use a separate process group, as a terminal does, so that Ctrl-C reaches all its processes.
     this.#child = spawn(command, {
       cwd,
       shell: true,
@@ -37,17 +37,17 @@ export class Terminal {
     });
   }
 
-  /** @throws Error where it did not end with 0. */
+  /** @throws Error if the command fails. */
   async ended() {
     const code = await this.#within(this.#end);
-    if (code !== 0) throw this.#error(`ended with ${code}`);
+    if (code !== 0) throw this.#error(`exited with code ${code}`);
   }
 
   /**
-   * Resolves when all of `expected` is there, whether the command goes on or not.
+   * Resolves when the output matches `expected`, even if the command keeps running.
    *
-   * @param asOnPage Puts in place what is different on a page.
-   * @throws Error where it prints something else, or ends with another code than 0.
+   * @param asOnPage Maps local details in the output to those on the page.
+   * @throws Error if the command exits without matching output.
    */
   async prints(expected, asOnPage) {
     const pattern = new RegExp(`^${expected.split(ANYTHING).map(escaped).join("[^]*")}$`);
@@ -57,10 +57,10 @@ export class Terminal {
     });
     const outcome = await this.#within(Promise.race([seen, this.#end]));
     if (outcome === "printed" || pattern.test(asOnPage(this.output).trim())) return;
-    throw this.#error(`ended with ${outcome}; the page says that it prints\n${expected}\nand it printed`);
+    throw this.#error(`exited with code ${outcome}; expected output:\n${expected}\nactual output:`);
   }
 
-  /** Ctrl-C. */
+  /** Sends Ctrl-C. */
   async interrupt() {
     if (this.#child.exitCode !== null || this.#child.signalCode !== null) return;
     process.kill(-this.#child.pid, "SIGINT");
@@ -70,7 +70,7 @@ export class Terminal {
   async #within(promise) {
     let timer;
     const late = new Promise((_resolve, reject) => {
-      timer = setTimeout(() => reject(this.#error("is still not done")), WAIT_MS_MAX);
+      timer = setTimeout(() => reject(this.#error("timed out")), WAIT_MS_MAX);
     });
     return Promise.race([promise, late]).finally(() => clearTimeout(timer));
   }

@@ -20,8 +20,9 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * A group with group.protocol=consumer, whose members come and go while records are sent. Each commits what it has read before it gives a partition up, so each record
- * has to come once: java -cp 'jars/*' ConsumerProtocol.java bootstrap-servers
+ * A group with group.protocol=consumer whose members join and leave while records are sent. Each commits before it
+ * releases a partition, so each record must arrive exactly once.
+ * Usage: java -cp 'jars/*' ConsumerProtocol.java bootstrap-servers
  */
 public class ConsumerProtocol {
   private static final String GROUP = "java-protocol";
@@ -36,7 +37,7 @@ public class ConsumerProtocol {
   private final KafkaProducer<String, String> producer;
   private final List<Member> members = new ArrayList<>();
   private final Map<TopicPartition, Member> owners = new HashMap<>();
-  /** How often each record has come. */
+  /** Delivery count of each record. */
   private final Map<String, Integer> received = new HashMap<>();
   private final Set<String> sent = new TreeSet<>();
   private final Set<String> topics = new TreeSet<>();
@@ -86,11 +87,11 @@ public class ConsumerProtocol {
     return member;
   }
 
-  /** All members go on, and records are sent meanwhile. */
+  /** Keeps all members polling while records are sent. */
   private void pollUntil(String what, BooleanSupplier condition) {
     long deadlineMs = System.currentTimeMillis() + TIMEOUT_MS;
     while (!condition.getAsBoolean()) {
-      if (System.currentTimeMillis() > deadlineMs) throw new IllegalStateException("waited in vain until " + what + ": " + owners);
+      if (System.currentTimeMillis() > deadlineMs) throw new IllegalStateException("timed out waiting until " + what + ": " + owners);
       for (String topic : topics) send(topic);
       for (Member member : members) member.poll();
     }

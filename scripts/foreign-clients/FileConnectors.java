@@ -18,12 +18,12 @@ import org.apache.kafka.connect.source.SourceConnector;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.source.SourceTask;
 
-/** Connectors for Kafka Connect: one writes the lines of a file to a topic, the other one those of a topic to a file. */
+/** Kafka Connect connectors: a source that writes a file's lines to a topic, and a sink that does the reverse. */
 public class FileConnectors {
   private static final ConfigDef SETTINGS =
       new ConfigDef().define("file", ConfigDef.Type.STRING, ConfigDef.Importance.HIGH, "the file");
 
-  /** So slow that there is time to kill it. */
+  /** Slow enough to leave time for a kill. */
   public static class Source extends SourceConnector {
     private Map<String, String> settings;
 

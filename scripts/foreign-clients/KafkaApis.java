@@ -3,7 +3,7 @@ import org.apache.kafka.common.message.ApiMessageType.ListenerType;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.ApiVersionsResponse;
 
-/** Prints, as JSON, what a broker of this version of Apache Kafka says to ApiVersions where it receives clients' metrics, too. */
+/** Prints this Apache Kafka version's ApiVersions response as JSON, with client metrics enabled. */
 public class KafkaApis {
     public static void main(String[] args) throws Exception {
         Properties about = new Properties();

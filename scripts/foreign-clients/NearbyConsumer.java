@@ -15,22 +15,23 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * A consumer of many partitions, in the rack of one node, where it is to read all of them, and to name none of them again while there is nothing new: java -cp 'jars/*'
- * NearbyConsumer.java bootstrap-servers rack node-id
+ * A consumer of many partitions in one node's rack. It must fetch all of them from that node, and its fetch session
+ * must not resend idle partitions.
+ * Usage: java -cp 'jars/*' NearbyConsumer.java bootstrap-servers rack node-id
  */
 public class NearbyConsumer {
   private static final String TOPIC = "java-nearby";
   private static final int PARTITIONS = 500;
   private static final int RECORDS = 5000;
   private static final int IDLE_REQUESTS = 5;
-  /** A fetch that named all of its partitions would have some 15,000. */
+  /** A full fetch request would have about 15,000 bytes. */
   private static final double IDLE_REQUEST_BYTES_MAX = 500;
   private static final long TIMEOUT_MS = 60_000;
 
   private final KafkaProducer<String, String> producer;
   private final KafkaConsumer<String, String> consumer;
   private final String node;
-  /** By partition: what has come from it. */
+  /** What was received, by partition. */
   private final Map<Integer, List<String>> received = new HashMap<>();
   private int count = 0;
 
@@ -85,12 +86,12 @@ public class NearbyConsumer {
   private void pollUntil(String what, java.util.function.BooleanSupplier condition) {
     long deadlineMs = System.currentTimeMillis() + TIMEOUT_MS;
     while (!condition.getAsBoolean()) {
-      if (System.currentTimeMillis() > deadlineMs) throw new IllegalStateException("waited in vain until " + what);
+      if (System.currentTimeMillis() > deadlineMs) throw new IllegalStateException("timed out waiting until " + what);
       poll();
     }
   }
 
-  /** Those that the node leads are read there, too, without being sent there. */
+  /** Partitions that the node leads are also read there, without a redirect. */
   private boolean isNearby() {
     for (PartitionInfo info : consumer.partitionsFor(TOPIC)) {
       if (info.leader() == null) return false;

@@ -27,7 +27,7 @@ import org.apache.kafka.common.security.oauthbearer.OAuthBearerTokenCallback;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** One record there and back with Apache Kafka's Java clients, for each line that comes in. secure_client.py tells what the lines say. */
+/** Produces and consumes one record with the Java clients per input line. secure_client.py documents the format. */
 public class SecureClient {
     private static final int MS_MAX = 10_000;
     private static final String MODULES = "org.apache.kafka.common.security.";
@@ -68,7 +68,7 @@ public class SecureClient {
             consumer.seek(partition, offset);
             var records = consumer.poll(Duration.ofMillis(MS_MAX)).records(partition);
             if (records.isEmpty()) throw new TimeoutException("no record came");
-            if (!records.get(0).value().equals(value)) throw new IllegalStateException("another record came back");
+            if (!records.get(0).value().equals(value)) throw new IllegalStateException("consumed a different record");
         }
     }
 
@@ -128,7 +128,7 @@ public class SecureClient {
         return "refused in the TLS handshake";
     }
 
-    /** Gives the token as it is. Kafka's own handlers look into it first, and would not send a bad one. */
+    /** Passes the token unchanged. Kafka's own handlers validate it first and would not send an invalid one. */
     public static class TokenGiver implements AuthenticateCallbackHandler {
         private String token;
 

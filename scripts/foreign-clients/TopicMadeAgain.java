@@ -16,7 +16,10 @@ import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** A default producer sends while its topic is deleted and made again: java -cp 'jars/*' TopicMadeAgain.java bootstrap-servers */
+/**
+ * A default producer sends while its topic is deleted and recreated.
+ * Usage: java -cp 'jars/*' TopicMadeAgain.java bootstrap-servers
+ */
 public class TopicMadeAgain {
   private static final int RUNS = 6;
 
@@ -56,7 +59,7 @@ public class TopicMadeAgain {
       try {
         created.get();
       } catch (ExecutionException error) {
-        // The producer's own question for the topic has made it.
+        // The producer's metadata request has already created the topic.
         if (!(error.getCause() instanceof TopicExistsException)) throw error;
       }
       again = sent;
@@ -98,7 +101,7 @@ public class TopicMadeAgain {
 
   private void check(int again, List<Integer> values) {
     if (!values.equals(new ArrayList<>(new TreeSet<>(values)))) {
-      throw new IllegalStateException("records are out of order, or there twice: " + values);
+      throw new IllegalStateException("records are out of order or duplicated: " + values);
     }
     for (int value = again; value < sent; value++) {
       if (!acked.contains(value)) throw new IllegalStateException(value + " was not acknowledged");

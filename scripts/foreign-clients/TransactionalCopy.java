@@ -20,11 +20,11 @@ import org.apache.kafka.common.serialization.IntegerDeserializer;
 import org.apache.kafka.common.serialization.IntegerSerializer;
 
 /**
- * Copies records from a topic to another in transactions, with the offsets that it has read.
+ * Copies records between topics in transactions that also commit the consumed offsets.
  *
  * <pre>
  * java -cp 'jars/*' TransactionalCopy.java bootstrap-servers die     writes the input, copies a part, and dies in a transaction
- * java -cp 'jars/*' TransactionalCopy.java bootstrap-servers finish  copies the rest, and checks that each record is there once
+ * java -cp 'jars/*' TransactionalCopy.java bootstrap-servers finish  copies the rest, and checks for exactly one copy
  * java -cp 'jars/*' TransactionalCopy.java bootstrap-servers fence   two producers with the same transactional id
  * </pre>
  */
@@ -39,7 +39,7 @@ public class TransactionalCopy {
 
   private final String bootstrap;
 
-  /** Java hides errors of other threads where it compiles the file itself, so they are printed here. */
+  /** Prints other threads' errors, which Java hides in source-file mode. */
   public static void main(String[] args) {
     try {
       new TransactionalCopy(args[0]).run(args[1]);
@@ -78,7 +78,7 @@ public class TransactionalCopy {
     }
   }
 
-  /** Every third transaction is aborted and done again. After so many transactions the process ends in an open one. */
+  /** Aborts and repeats every third transaction. After the given number, the process exits in an open one. */
   private void copy(int diesAfter) {
     try (var producer = producer(Map.of("transactional.id", "java-copy"));
         var consumer = consumer(Map.of("group.id", "java-copy", "max.poll.records", 10, "session.timeout.ms", 6000))) {
@@ -116,7 +116,7 @@ public class TransactionalCopy {
     return assigned.stream().allMatch(partition -> consumer.position(partition) == RECORDS / PARTITIONS);
   }
 
-  /** To what was committed last. */
+  /** Seeks back to the last committed offsets. */
   private static void goBack(KafkaConsumer<Integer, Integer> consumer) {
     var committed = consumer.committed(consumer.assignment());
     committed.forEach((partition, offset) -> consumer.seek(partition, offset == null ? 0 : offset.offset()));
@@ -174,7 +174,7 @@ public class TransactionalCopy {
     return new KafkaConsumer<>(all, new IntegerDeserializer(), new IntegerDeserializer());
   }
 
-  /** Up to the end that the isolation level has, partition by partition. */
+  /** Reads each partition to its end offset for the isolation level. */
   private List<Integer> read(String topic, String isolationLevel) {
     List<Integer> values = new ArrayList<>();
     try (var consumer = consumer(Map.of("isolation.level", isolationLevel))) {

@@ -24,8 +24,8 @@ import org.apache.kafka.streams.kstream.Produced;
  * Kafka Streams counts words, exactly once.
  *
  * <pre>
- * java -cp 'jars/*' WordCount.java bootstrap-servers folder write  writes the lines
- * java -cp 'jars/*' WordCount.java bootstrap-servers folder count  counts on where an earlier run ended, and checks each count
+ * java -cp 'jars/*' WordCount.java bootstrap-servers directory write  writes the lines
+ * java -cp 'jars/*' WordCount.java bootstrap-servers directory count  resumes counting, and checks each count
  * </pre>
  */
 public class WordCount {
@@ -33,15 +33,15 @@ public class WordCount {
   private static final String COUNTS = "streams-counts";
   private static final int PARTITIONS = 2;
   private static final int LINE_COUNT = 2000;
-  /** Each has one of ten words, and one that all have. */
+  /** Each line has one of ten words, and one word common to all lines. */
   private static final int WORD_COUNT = 2 * LINE_COUNT;
   private static final int SHOWN_EVERY = 400;
   private static final Duration WAIT = Duration.ofSeconds(150);
 
   private final String bootstrap;
-  private final Path folder;
+  private final Path directory;
 
-  /** Java hides errors of other threads where it compiles the file itself, so they are printed here. */
+  /** Prints other threads' errors, which Java hides in source-file mode. */
   public static void main(String[] args) {
     try {
       var count = new WordCount(args[0], Path.of(args[1]));
@@ -53,9 +53,9 @@ public class WordCount {
     }
   }
 
-  private WordCount(String bootstrap, Path folder) {
+  private WordCount(String bootstrap, Path directory) {
     this.bootstrap = bootstrap;
-    this.folder = folder;
+    this.directory = directory;
   }
 
   private void write() throws Exception {
@@ -86,7 +86,7 @@ public class WordCount {
   private static StreamsBuilder topology() {
     var builder = new StreamsBuilder();
     builder.<String, String>stream(LINES)
-        // So that there is time to kill something in the middle.
+        // Leave time for a kill in the middle of the run.
         .peek((key, line) -> sleep(4))
         .flatMapValues(line -> List.of(line.split(" ")))
         .groupBy((key, word) -> word)
@@ -101,16 +101,16 @@ public class WordCount {
     config.put("application.id", "streams-words");
     config.put("bootstrap.servers", bootstrap);
     config.put("processing.guarantee", "exactly_once_v2");
-    config.put("state.dir", folder.toString());
+    config.put("state.dir", directory.toString());
     config.put("default.key.serde", Serdes.StringSerde.class);
     config.put("default.value.serde", Serdes.StringSerde.class);
-    // Without a cache each count is written, so that one that is missing or there twice is seen.
+    // Without a cache every count is written, so a missing or duplicated one is visible.
     config.put("statestore.cache.max.bytes", 0);
     config.put("session.timeout.ms", 6000);
     return config;
   }
 
-  /** All counts of each word, in their order. Says how many there are from time to time. */
+  /** Reads all counts of each word in order, and prints progress periodically. */
   private Map<String, List<Long>> waitForCounts() {
     Map<String, Object> config = Map.of("bootstrap.servers", bootstrap, "isolation.level", "read_committed");
     Map<String, List<Long>> counts = new HashMap<>();

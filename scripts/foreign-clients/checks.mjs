@@ -4,16 +4,16 @@ const RUN_MS_MAX = 60_000;
 const OUTPUT_BYTES_MAX = 16 * 1024 * 1024;
 const SHOWN_LINES_MAX = 60;
 
-/** Runs checks one after the other, prints a line for each, and counts. */
+/** Runs checks sequentially, prints a line for each, and counts the results. */
 export class Checks {
   #signal;
   #print;
   #allNeeded;
   #ok = 0;
-  #notHere = 0;
+  #notInstalled = 0;
   failed = 0;
 
-  /** @param options.allNeeded A client that is not here is a failure. */
+  /** @param options.allNeeded Whether a missing client counts as a failure. */
   constructor({ signal, print, allNeeded = false }) {
     this.#signal = signal;
     this.#print = print;
@@ -21,8 +21,8 @@ export class Checks {
   }
 
   /**
-   * One check. `body` gets the function that runs a program, and throws where something is not as it should be. It may
-   * return words to add to the line.
+   * Runs one check. `body` receives a function that runs programs, and throws on failure. It may return a remark to
+   * print.
    */
   async check(client, what, body) {
     this.#signal.throwIfAborted();
@@ -39,15 +39,15 @@ export class Checks {
     }
   }
 
-  notHere(client, howToInstall) {
-    this.#notHere++;
+  notInstalled(client, howToInstall) {
+    this.#notInstalled++;
     if (this.#allNeeded) this.failed++;
-    this.#print(`not here  ${client}: ${howToInstall}`);
+    this.#print(`skipped   ${client}: ${howToInstall}`);
   }
 
   summary() {
-    if (this.#ok + this.failed === 0) return "clients: no foreign client is here, so nothing was checked";
-    return `clients: ${this.#ok} ok, ${this.failed} failed, ${this.#notHere} clients not here`;
+    if (this.#ok + this.failed === 0) return "clients: no third-party client is installed, so nothing was checked";
+    return `clients: ${this.#ok} ok, ${this.failed} failed, ${this.#notInstalled} clients not installed`;
   }
 
   async #run(runs, command, { input = "", timeoutMs = RUN_MS_MAX, anyExit = false, onOutput, signal } = {}) {
@@ -55,26 +55,26 @@ export class Checks {
     const result = await runProgram(command, { input, timeoutMs, onOutput, signal: AbortSignal.any(signals) });
     runs.push(result);
     if (result.error !== undefined) throw new Error(`cannot run ${command[0]}: ${result.error.message}`);
-    if (result.timedOut) throw new Error(`not done after ${timeoutMs / 1000} s`);
+    if (result.timedOut) throw new Error(`timed out after ${timeoutMs / 1000} s`);
     if (result.code !== 0 && !anyExit) throw new Error(`exit code ${result.code}`);
     return result;
   }
 }
 
-/** Whether a program can be run and says that all is well. */
+/** Whether a program runs and exits with code 0. */
 export async function works(command) {
   const signal = new AbortController().signal;
   const { code, error } = await runProgram(command, { input: "", timeoutMs: RUN_MS_MAX, signal });
   return error === undefined && code === 0;
 }
 
-/** @throws Error that shows both, where they differ. */
+/** @throws Error showing both values if they differ. */
 export function same(what, actual, expected) {
   const [left, right] = [JSON.stringify(actual), JSON.stringify(expected)];
   if (left !== right) throw new Error(`${what}: ${abridge(left)} instead of ${abridge(right)}`);
 }
 
-/** @throws Error where the text does not match. Returns the match. */
+/** Returns the match. @throws Error if the text does not match. */
 export function matches(what, text, pattern) {
   const match = pattern.exec(text);
   if (match === null) throw new Error(`${what}: nothing matches ${pattern}`);
@@ -86,8 +86,8 @@ export function linesOf(text) {
 }
 
 /**
- * Resolves when the program has ended, which a SIGKILL sees to once it has taken too long or all is given up.
- * `onOutput` gets what it has printed so far, and a function that kills it at once.
+ * Resolves when the program exits. It is killed on timeout or abort. `onOutput` receives the output so far and a
+ * function that kills the program.
  */
 function runProgram([program, ...args], { input, timeoutMs, signal, onOutput = () => {} }) {
   return new Promise((resolve) => {
@@ -108,7 +108,7 @@ function runProgram([program, ...args], { input, timeoutMs, signal, onOutput = (
       const timedOut = code === null && performance.now() - startedMs >= timeoutMs;
       resolve({ command: [program, ...args], code, error, timedOut, ...output });
     });
-    // A program that ends without reading all of its input is judged by its exit code.
+    // A program may exit without reading all its input. Only its exit code matters.
     child.stdin.on("error", () => {});
     child.stdin.end(input);
   });

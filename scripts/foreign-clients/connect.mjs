@@ -13,27 +13,35 @@ const CHRONIK = join(root, "apps/server/dist/chronik.js");
 const TOPIC = "connect-lines";
 const LINES = Array.from({ length: 2000 }, (_, index) => `line ${index}`);
 const KILLED_NODE = 2;
-/** For each thing that is waited for. */
+/** Timeout for each wait. */
 const WAIT_MS_MAX = 90_000;
 const PAUSE_MS = 200;
 
-/** Two workers copy a file to a topic, exactly once, and the topic to another file, while one of them and a node are killed. */
-export async function checkConnect(checks, { bootstrap, folder, libs, cluster, signal }) {
+/**
+ * Two workers copy a file to a topic exactly once, and the topic to another file, while one worker and a node are
+ * killed.
+ */
+export async function checkConnect(checks, { bootstrap, directory, libs, cluster, signal }) {
   if (libs === undefined || !(await works(["java", "-version"]))) {
-    return checks.notHere(CLIENT, "--kafka-libs, as for Apache Kafka's tools");
+    return checks.notInstalled(CLIENT, "--kafka-libs, as for Apache Kafka's tools");
   }
   if (!existsSync(libs) || !readdirSync(libs).some((name) => /^connect-runtime-.*\.jar$/.test(name))) {
-    return checks.notHere(CLIENT, `there is no connect-runtime jar in ${libs}; docs/clients.md tells how to get it`);
+    return checks.notInstalled(
+      CLIENT,
+      `no connect-runtime jar in ${libs}; docs/reference/clients.md explains how to get it`,
+    );
   }
   const { findFreePorts, waitFor } = await import("../../packages/chaos-cli/dist/index.js");
   await checks.check(CLIENT, "copies each line once, though a worker and a node are killed", async (run) => {
-    const own = join(folder, "connect");
+    const own = join(directory, "connect");
     const java = javaWith(libs, await compileConnectors(run, libs, join(own, "classes")));
     const firstPort = await findFreePorts(2);
-    const workers = [firstPort, firstPort + 1].map((port) => new Worker({ run, java, bootstrap, folder: own, port }));
-    const until = (what, ask) => waitFor({ what, timeoutMs: WAIT_MS_MAX, signal }, ask);
+    const workers = [firstPort, firstPort + 1].map(
+      (port) => new Worker({ run, java, bootstrap, directory: own, port }),
+    );
+    const until = (what, poll) => waitFor({ what, timeoutMs: WAIT_MS_MAX, signal }, poll);
     try {
-      await copyLines({ workers, cluster, folder: own, until });
+      await copyLines({ workers, cluster, directory: own, until });
     } finally {
       await Promise.all(workers.map((worker) => worker.kill()));
     }
@@ -44,27 +52,27 @@ export async function checkConnect(checks, { bootstrap, folder, libs, cluster, s
   });
 }
 
-async function copyLines({ workers, cluster, folder, until }) {
-  const [input, output] = [join(folder, "input.txt"), join(folder, "output.txt")];
+async function copyLines({ workers, cluster, directory, until }) {
+  const [input, output] = [join(directory, "input.txt"), join(directory, "output.txt")];
   writeFileSync(input, LINES.map((line) => `${line}\n`).join(""));
-  await Promise.all(workers.map((worker) => until("the workers to start", () => worker.ask("/connectors"))));
-  const [asked] = workers;
+  await Promise.all(workers.map((worker) => until("the workers to start", () => worker.request("/connectors"))));
+  const [firstWorker] = workers;
   const configure = (connector, settings) =>
-    until(`the connector ${connector}`, () => asked.ask(`/connectors/${connector}/config`, settings));
+    until(`the connector ${connector}`, () => firstWorker.request(`/connectors/${connector}/config`, settings));
   await configure("file-source", { "connector.class": "FileConnectors$Source", file: input, topic: TOPIC });
   await configure("file-sink", { "connector.class": "FileConnectors$Sink", file: output, topics: TOPIC });
   // A sink may write lines twice after a failure.
   const copied = () => new Set(existsSync(output) ? linesOf(readFileSync(output, "utf8")) : []).size;
   await until("the first lines", async () => copied() > 0 || undefined);
-  const { tasks } = await asked.ask("/connectors/file-source/status");
+  const { tasks } = await firstWorker.request("/connectors/file-source/status");
   const nodeKilled = cluster.kill([KILLED_NODE]);
   await workers.find(({ address }) => address === tasks[0].worker_id).kill();
   await nodeKilled;
-  if (copied() === LINES.length) throw new Error("all was copied before a worker was killed");
+  if (copied() === LINES.length) throw new Error("the copy finished before a worker was killed");
   await until("all lines", async () => copied() === LINES.length || undefined);
 }
 
-/** Compiles them to where Connect looks for plugins that name themselves. Returns the folder. */
+/** Compiles the connectors and registers them for ServiceLoader discovery. Returns the class directory. */
 async function compileConnectors(run, libs, classes) {
   const services = join(classes, "META-INF/services");
   mkdirSync(services, { recursive: true });
@@ -74,22 +82,22 @@ async function compileConnectors(run, libs, classes) {
   return classes;
 }
 
-/** A process of Kafka Connect in distributed mode. */
+/** A Kafka Connect worker process in distributed mode. */
 class Worker {
   #killer = new AbortController();
   #ended;
 
-  constructor({ run, java, bootstrap, folder, port }) {
+  constructor({ run, java, bootstrap, directory, port }) {
     this.address = `127.0.0.1:${port}`;
-    const file = join(folder, `worker-${port}.properties`);
+    const file = join(directory, `worker-${port}.properties`);
     writeFileSync(file, workerProperties({ bootstrap, address: this.address }));
     const { signal } = this.#killer;
     this.#ended = run(java(WORKER, file), { timeoutMs: 4 * WAIT_MS_MAX, signal }).catch(() => {});
   }
 
-  /** What its REST API answers; `settings` are put there. */
-  async ask(path, settings) {
-    // Not more often: a worker that starts is busy.
+  /** Calls the worker's REST API: PUT if `settings` is given, otherwise GET. */
+  async request(path, settings) {
+    // Limit the polling rate, since a starting worker is busy.
     await sleep(PAUSE_MS);
     const put = { method: "PUT", headers: { "content-type": "application/json" }, body: JSON.stringify(settings) };
     const response = await fetch(`http://${this.address}${path}`, settings && put);
@@ -116,7 +124,7 @@ function workerProperties({ bootstrap, address }) {
     "exactly.once.source.support": "enabled",
     listeners: `http://${address}`,
     "plugin.discovery": "service_load",
-    // A worker that was killed is missed soon.
+    // Detect a killed worker quickly.
     "session.timeout.ms": 6_000,
     "heartbeat.interval.ms": 1_000,
     "consumer.session.timeout.ms": 6_000,

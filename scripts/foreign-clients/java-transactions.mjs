@@ -4,11 +4,11 @@ import { linesOf, matches, same } from "./checks.mjs";
 
 const COPY = join(root, "scripts/foreign-clients/TransactionalCopy.java");
 const TRANSACTIONS = "org.apache.kafka.tools.TransactionsCommand";
-/** As the program calls them. */
+/** The names that the Java program uses. */
 const [ID, OUTPUT] = ["java-copy", "java-copy-out"];
 const PROGRAM_MS_MAX = 180_000;
 
-/** The transactions of a Java program that dies, seen and ended by kafka-transactions before the program comes back. */
+/** A Java program dies in a transaction, which kafka-transactions inspects and aborts before the program restarts. */
 export async function checkJavaTransactions({ check, command, java, bootstrap }) {
   const copy = (run, what) => run(java(COPY, bootstrap, what), { timeoutMs: PROGRAM_MS_MAX });
   const transactions = async (run, ...args) => (await run(command(TRANSACTIONS, ...args))).stdout;
@@ -40,7 +40,7 @@ export async function checkJavaTransactions({ check, command, java, bootstrap })
     const listed = await transactions(run, "list");
     if (/\sOngoing\s/.test(listed)) throw new Error("the transaction is still open");
   });
-  await check("the program that died comes back, and each record is copied once", async (run) => {
+  await check("the program restarts, and each record is copied once", async (run) => {
     await copy(run, "finish");
   });
 }

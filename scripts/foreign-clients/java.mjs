@@ -1,6 +1,8 @@
 import { delimiter, join } from "node:path";
 
-/** Commands that run a class of these jars, or a source file with them. `classes` are folders with classes of our own. */
+/**
+ * Returns a builder of commands that run a class or source file with these jars. `classes` are extra class directories.
+ */
 export function javaWith(libs, ...classes) {
   const path = [join(libs, "*"), ...classes].join(delimiter);
   return (main, ...args) => ["java", "-Xmx256m", "-XX:TieredStopAtLevel=1", "-cp", path, main, ...args];

@@ -6,20 +6,19 @@ import { javaWith } from "./java.mjs";
 import { checkJavaTransactions } from "./java-transactions.mjs";
 
 const CLIENT = "Apache Kafka";
-const HOW =
-  "--kafka-libs <folder of jars>, fetched with Maven as docs/clients.md says, and a Java of version 17 or later";
+const HOW = "install Java 17 or later, and pass --kafka-libs <directory> (see docs/reference/clients.md)";
 const TOPIC = "tools-topic";
 const GROUP = "tools-group";
 const RECORDS = Array.from({ length: 50 }, (_, index) => `record ${index}`);
-/** A Java program takes seconds to start where the machine is busy. */
+/** A JVM takes many seconds to start on a busy machine. */
 const JAVA_MS_MAX = 90_000;
 const PERFORMANCE_RECORDS = 20_000;
 
-/** Compiled by `java` itself. */
-const MADE_AGAIN = join(root, "scripts/foreign-clients/TopicMadeAgain.java");
+/** Source files that `java` compiles on launch. */
+const RECREATED_TOPIC = join(root, "scripts/foreign-clients/TopicMadeAgain.java");
 const NEARBY = join(root, "scripts/foreign-clients/NearbyConsumer.java");
 const CONSUMER_PROTOCOL = join(root, "scripts/foreign-clients/ConsumerProtocol.java");
-/** What this program printed when it was run last: a test compares a node with it. */
+/** `KNOWN_APIS` is this program's recorded output, which a test compares with a node. */
 const KAFKA_APIS = join(root, "scripts/foreign-clients/KafkaApis.java");
 const KNOWN_APIS = join(root, "packages/broker/src/testing/kafka-apis.json");
 const TOPICS = "org.apache.kafka.tools.TopicCommand";
@@ -43,16 +42,16 @@ const CLIENT_METRICS = "org.apache.kafka.tools.ClientMetricsCommand";
 const FEATURES = "org.apache.kafka.tools.FeatureCommand";
 const DELETE_RECORDS = "org.apache.kafka.tools.DeleteRecordsCommand";
 
-/** The command line tools of Apache Kafka, which are its Java clients. */
-export async function checkKafkaTools(checks, { bootstrap, folder, libs }) {
-  if (libs === undefined || !(await works(["java", "-version"]))) return checks.notHere(CLIENT, HOW);
+/** Tests Apache Kafka's command-line tools, and with them its Java clients. */
+export async function checkKafkaTools(checks, { bootstrap, directory: workDir, libs }) {
+  if (libs === undefined || !(await works(["java", "-version"]))) return checks.notInstalled(CLIENT, HOW);
   if (!existsSync(libs) || !readdirSync(libs).some((name) => /^kafka-tools-4\.4\..*\.jar$/.test(name))) {
-    throw new Error(`there is no kafka-tools-4.4 jar in ${libs}; docs/clients.md tells how to get it`);
+    throw new Error(`no kafka-tools-4.4 jar in ${libs}; docs/reference/clients.md explains how to get it`);
   }
   const java = javaWith(libs);
   const tools = {
     bootstrap,
-    folder,
+    directory: workDir,
     java,
     command: (main, ...args) => java(main, "--bootstrap-server", bootstrap, ...args),
     check: (what, body) =>
@@ -61,8 +60,8 @@ export async function checkKafkaTools(checks, { bootstrap, folder, libs }) {
   await checkApis(tools);
   await checkTopics(tools);
   await checkRecords(tools);
-  await tools.check("the Java producer, its topic deleted and made again", async (run) => {
-    await run(java(MADE_AGAIN, bootstrap));
+  await tools.check("the Java producer, with its topic deleted and recreated", async (run) => {
+    await run(java(RECREATED_TOPIC, bootstrap));
   });
   await tools.check("the Java consumer, 500 partitions with a session, read in its rack", async (run) => {
     await run(java(NEARBY, bootstrap, "rack-2", "2"));
@@ -86,7 +85,7 @@ export async function checkKafkaTools(checks, { bootstrap, folder, libs }) {
 }
 
 async function checkApis({ check, java }) {
-  await check("its APIs are those that Chronik is compared with", async (run) => {
+  await check("its APIs match the recorded list", async (run) => {
     const { stdout } = await run(java(KAFKA_APIS));
     same("APIs", JSON.parse(stdout).apis, JSON.parse(readFileSync(KNOWN_APIS, "utf8")).apis);
   });
@@ -104,8 +103,8 @@ async function checkTopics({ check, command }) {
     const upgraded = await run(command(FEATURES, "upgrade", "--feature", "transaction.version=2"));
     matches("the present version", upgraded.stdout, /transaction\.version was upgraded to 2/);
     const lower = ["downgrade", "--dry-run", "--feature", "transaction.version=1"];
-    const refused = await run(command(FEATURES, ...lower), { anyExit: true });
-    matches("the refusal", refused.stdout, /Can not downgrade .* transaction\.version stays at 2/);
+    const rejected = await run(command(FEATURES, ...lower), { anyExit: true });
+    matches("the rejection", rejected.stdout, /Can not downgrade .* transaction\.version stays at 2/);
   });
   await check("kafka-topics --create", (run) =>
     create(run, command, TOPIC, ["--partitions", "1", "--replication-factor", "3"]),
@@ -119,13 +118,13 @@ async function checkTopics({ check, command }) {
     matches("the topic", stdout, /PartitionCount: 1\s+ReplicationFactor: 3/);
     const isr = matches("the partition", stdout, /Isr: ([\d,]+)/)[1].split(",");
     same("in sync", isr.sort(), ["1", "2", "3"]);
-    // "N/A" where the node does not have DescribeTopicPartitions.
+    // The tool prints "N/A" if the node lacks DescribeTopicPartitions.
     matches("eligible leader replicas", stdout, /\tElr: *\t/);
   });
   for (const type of ["preferred", "unclean"]) {
     await check(`kafka-leader-election --election-type ${type}`, async (run) => {
       const which = ["--election-type", type, "--topic", TOPIC, "--partition", "0"];
-      matches("the answer", (await run(command(ELECTION, ...which))).stdout, /Valid replica already elected/);
+      matches("the response", (await run(command(ELECTION, ...which))).stdout, /Valid replica already elected/);
     });
   }
 }
@@ -181,7 +180,7 @@ async function checkGroups({ check, command }) {
   });
 }
 
-async function checkInsights({ check, command, folder, java }) {
+async function checkInsights({ check, command, directory: workDir, java }) {
   await check("kafka-configs --describe of a topic", async (run) => {
     const about = ["--describe", "--all", "--entity-type", "topics", "--entity-name", TOPIC];
     matches("a setting", (await run(command(CONFIGS, ...about))).stdout, /min\.insync\.replicas=2/);
@@ -190,7 +189,7 @@ async function checkInsights({ check, command, folder, java }) {
     const about = ["--describe", "--all", "--entity-type", "brokers", "--entity-name", "1"];
     matches("a setting", (await run(command(CONFIGS, ...about))).stdout, /default\.replication\.factor=3/);
   });
-  await check("kafka-configs --describe of users, clients and groups: there is nothing", async (run) => {
+  await check("kafka-configs --describe of users, clients and groups is empty", async (run) => {
     for (const type of ["users", "clients", "ips", "client-metrics"]) {
       same(type, linesOf((await run(command(CONFIGS, "--describe", "--entity-type", type))).stdout), []);
     }
@@ -199,9 +198,9 @@ async function checkInsights({ check, command, folder, java }) {
     matches("the group", (await run(command(ALL_GROUPS, "--list"))).stdout, new RegExp(`^${GROUP}\\s+Classic`, "m"));
     same("subscriptions", linesOf((await run(command(CLIENT_METRICS, "--list"))).stdout), []);
   });
-  await check("kafka-acls --list says that there is no authorizer", async (run) => {
+  await check("kafka-acls --list reports that there is no authorizer", async (run) => {
     const { stdout, stderr } = await run(command(ACLS, "--list"), { anyExit: true });
-    matches("the reason", stdout + stderr, /SecurityDisabledException: there is no authorizer here/);
+    matches("the reason", stdout + stderr, /SecurityDisabledException: there is no authorizer, so/);
   });
   await check("kafka-log-dirs --describe", async (run) => {
     const { stdout } = await run(command(LOG_DIRS, "--describe", "--topic-list", TOPIC));
@@ -213,7 +212,7 @@ async function checkInsights({ check, command, folder, java }) {
     if (new Set(sizes).size !== 1 || sizes[0] === 0) throw new Error(`the replicas have ${sizes} bytes`);
   });
   await check("kafka-dump-log of a segment of the running node", async (run) => {
-    const segment = join(folder, "node-1", `${TOPIC}-0`, "00000000000000000000.log");
+    const segment = join(workDir, "node-1", `${TOPIC}-0`, "00000000000000000000.log");
     const { stdout } = await run(java(DUMP, "--files", segment, "--print-data-log"));
     const payloads = [...stdout.matchAll(/payload: (.*)$/gm)].map((match) => match[1]);
     same("records", payloads, RECORDS);
@@ -221,11 +220,11 @@ async function checkInsights({ check, command, folder, java }) {
   });
 }
 
-/** A partition of its own moves from one node to another. */
-async function checkReassignments({ check, command, folder }) {
+/** Moves a dedicated partition from one node to another. */
+async function checkReassignments({ check, command, directory: workDir }) {
   const topic = "tools-moving";
   const [topics, plan, back] = ["topics-to-move", "reassignment", "way-back"].map((name) =>
-    join(folder, `${name}.json`),
+    join(workDir, `${name}.json`),
   );
   const reassign = (...args) => command(REASSIGN, ...args);
   const planned = ["--reassignment-json-file", plan];
@@ -238,28 +237,28 @@ async function checkReassignments({ check, command, folder }) {
   });
   await check("kafka-reassign-partitions --execute and --verify", async (run) => {
     const executed = await run(reassign("--execute", ...planned));
-    writeFileSync(back, matches("the way back", executed.stdout, /^\{"version".*$/m)[0]);
+    writeFileSync(back, matches("the rollback plan", executed.stdout, /^\{"version".*$/m)[0]);
     const { stdout } = await run(reassign("--verify", ...planned));
     matches("the reassignment", stdout, /Reassignment of partition tools-moving-0 is completed/);
     const described = await run(command(TOPICS, "--describe", "--topic", topic));
     matches("the replicas", described.stdout, /Replicas: 3,2\s/);
   });
-  await check("kafka-reassign-partitions --execute of the way back, which names folders", async (run) => {
+  await check("kafka-reassign-partitions --execute of the rollback plan, which lists log directories", async (run) => {
     await run(reassign("--execute", "--reassignment-json-file", back));
     const { stdout } = await run(reassign("--verify", "--reassignment-json-file", back));
     matches("the replica", stdout, /Reassignment of replica tools-moving-0-1 completed successfully/);
     const described = await run(command(TOPICS, "--describe", "--topic", topic));
     matches("the replicas", described.stdout, /Replicas: 1,2\s/);
   });
-  await check("kafka-reassign-partitions --list and --cancel, with nothing under way", async (run) => {
+  await check("kafka-reassign-partitions --list and --cancel, with no reassignment in progress", async (run) => {
     matches("the list", (await run(reassign("--list"))).stdout, /No partition reassignments found/);
     const { stdout } = await run(reassign("--cancel", ...planned));
-    matches("what was cancelled", stdout, /None of the specified partition reassignments are active/);
+    matches("the canceled reassignments", stdout, /None of the specified partition reassignments are active/);
   });
 }
 
-/** Node 3 loses its vote and gets it back. It holds replicas, so it is not let go. */
-async function checkMembers({ check, command, java, bootstrap, folder }) {
+/** Removes node 3 from the voters and adds it back. Unregistering it is rejected because it hosts replicas. */
+async function checkMembers({ check, command, java, bootstrap, directory: workDir }) {
   const describe = async (run) => {
     const { stdout } = await run(command(QUORUM, "describe", "--replication"));
     return [...stdout.matchAll(/^(\d)\s+(\S+)\s.*(Leader|Follower|Observer)\s*$/gm)].map(
@@ -283,9 +282,9 @@ async function checkMembers({ check, command, java, bootstrap, folder }) {
     const voter = ["--controller-id", "3", "--controller-directory-id", directory];
     await run(command(QUORUM, "remove-controller", ...voter));
     same("voters", votersOf(await describe(run)), ["1", "2"]);
-    const config = join(folder, "controller-3.properties");
+    const config = join(workDir, "controller-3.properties");
     const listener = "controller.listener.names=CONTROLLER\nlisteners=CONTROLLER://127.0.0.1:9192\n";
-    const log = `log.dirs=${join(folder, "node-3")}\n`;
+    const log = `log.dirs=${join(workDir, "node-3")}\n`;
     writeFileSync(config, `process.roles=broker,controller\nnode.id=3\n${listener}${log}`);
     await run(command(QUORUM, "--command-config", config, "add-controller"));
     same("voters", votersOf(await describe(run)), ["1", "2", "3"]);
@@ -294,11 +293,11 @@ async function checkMembers({ check, command, java, bootstrap, folder }) {
     const cluster = (...args) => java(CLUSTER, ...args, "--bootstrap-server", bootstrap);
     same("nodes", (await run(cluster("list-endpoints"))).stdout.match(/unfenced/g)?.length, 3);
     const { stdout, stderr } = await run(cluster("unregister", "--id", "3"), { anyExit: true });
-    matches("the refusal", stdout + stderr, /node 3 has replicas of \d+ partitions/);
+    matches("the rejection", stdout + stderr, /node 3 has replicas of \d+ partitions/);
   });
 }
 
-async function checkChanges({ check, command, folder }) {
+async function checkChanges({ check, command, directory: workDir }) {
   const topic = ["--entity-type", "topics", "--entity-name", TOPIC];
   await check("kafka-configs --alter of a topic", async (run) => {
     await run(command(CONFIGS, "--alter", ...topic, "--add-config", "retention.ms=86400000,segment.ms=3600000"));
@@ -324,7 +323,7 @@ async function checkChanges({ check, command, folder }) {
     same("what is left", linesOf(await credential()), []);
   });
   await check("kafka-delete-records", async (run) => {
-    const offsets = join(folder, "delete-records.json");
+    const offsets = join(workDir, "delete-records.json");
     writeFileSync(offsets, JSON.stringify({ version: 1, partitions: [{ topic: TOPIC, partition: 0, offset: 20 }] }));
     const { stdout } = await run(command(DELETE_RECORDS, "--offset-json-file", offsets));
     matches("the low watermark", stdout, new RegExp(`partition: ${TOPIC}-0\\s+low_watermark: 20`));

@@ -5,7 +5,7 @@ const WAIT_MS_MAX = 40_000;
 const [INPUT, OUTPUT, TAKEN_OVER] = ["kafkajs-in", "kafkajs-out", "kafkajs-taken-over"];
 const COPIERS = "kafkajs-copiers";
 
-/** Producers with a transactional id, and consumers that read only what was committed. */
+/** Tests transactional producers and read_committed consumers. */
 export async function checkKafkaJsTransactions(checks, kafka) {
   await checks.check("KafkaJS", "copies records and offsets in transactions, each of which is aborted first", () =>
     withClients([kafka.admin(), kafka.producer(), transactional(kafka, "kafkajs-copier")], async (...clients) => {
@@ -54,7 +54,7 @@ async function createTopics(admin, names) {
   await admin.createTopics({ topics: names.map((topic) => ({ topic, numPartitions: 1, replicationFactor: 3 })) });
 }
 
-/** Each batch of the input is copied twice, and the first time does not count. */
+/** Copies each input batch twice, and aborts the first transaction. */
 async function copyAll(kafka, producer) {
   const copy = async (batch, end) => {
     const transaction = await producer.transaction();
@@ -63,7 +63,7 @@ async function copyAll(kafka, producer) {
     await transaction.sendOffsets({ consumerGroupId: COPIERS, topics: [{ topic: INPUT, partitions }] });
     await transaction[end]();
   };
-  // Small enough for some batches.
+  // Small enough to split the input into several batches.
   const consumer = kafka.consumer({ groupId: COPIERS, maxBytesPerPartition: 1000 });
   await consume(consumer, INPUT, "all records to be copied", (done) => ({
     autoCommit: false,
@@ -75,7 +75,7 @@ async function copyAll(kafka, producer) {
   }));
 }
 
-/** What consumers that read only what was committed see before the record `end`. */
+/** Returns what a read_committed consumer sees before the record `end`. */
 async function readToEnd(kafka, topic) {
   const values = [];
   await consume(kafka.consumer({ groupId: `${topic}-readers` }), topic, `the end of ${topic}`, (done) => ({
@@ -88,13 +88,13 @@ async function readToEnd(kafka, topic) {
   return values;
 }
 
-/** Runs the consumer until what `start` returns has called `done`. */
+/** Runs the consumer until the handlers returned by `start` call `done`. */
 async function consume(consumer, topic, what, start) {
   await consumer.connect();
   try {
     await consumer.subscribe({ topic, fromBeginning: true });
     await new Promise((resolve, reject) => {
-      const timer = setTimeout(() => reject(new Error(`waited in vain for ${what}`)), WAIT_MS_MAX);
+      const timer = setTimeout(() => reject(new Error(`timed out waiting for ${what}`)), WAIT_MS_MAX);
       const done = () => {
         clearTimeout(timer);
         resolve();

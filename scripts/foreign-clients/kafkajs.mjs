@@ -7,14 +7,17 @@ const { Kafka, logLevel, Partitioners } = createRequire(join(root, "packages/cha
 const RUNS = 6;
 const READ_MS_MAX = 30_000;
 
-/** KafkaJS, which the chaos tests bring along. It never begins a new producer epoch: what it is refused once, it is refused for ever. */
+/**
+ * Tests KafkaJS, which the chaos package installs. It never bumps its producer epoch, so a rejected sequence is
+ * rejected forever.
+ */
 export async function checkKafkaJs(checks, { brokers }) {
   const kafka = new Kafka({ brokers, clientId: "foreign-clients", logLevel: logLevel.NOTHING });
-  await checks.check("KafkaJS", "idempotent producer, its topic deleted and made again", async () => {
+  await checks.check("KafkaJS", "idempotent producer, with its topic deleted and recreated", async () => {
     const admin = kafka.admin();
     await admin.connect();
     try {
-      for (let run = 0; run < RUNS; run++) await sendWhileMadeAgain(kafka, admin, run);
+      for (let run = 0; run < RUNS; run++) await sendWhileRecreated(kafka, admin, run);
     } finally {
       await admin.disconnect();
     }
@@ -22,8 +25,8 @@ export async function checkKafkaJs(checks, { brokers }) {
   await checkKafkaJsTransactions(checks, kafka);
 }
 
-/** With one replica the new topic may be on another node. */
-async function sendWhileMadeAgain(kafka, admin, run) {
+/** With one replica, the recreated topic may be on another node. */
+async function sendWhileRecreated(kafka, admin, run) {
   const topic = `kafkajs-again-${run}`;
   const create = () =>
     admin.createTopics({ topics: [{ topic, numPartitions: 1, replicationFactor: run % 2 === 0 ? 1 : 3 }] });
@@ -39,14 +42,14 @@ async function sendWhileMadeAgain(kafka, admin, run) {
   try {
     while (sent < 20) await send();
     await admin.deleteTopics({ topics: [topic] });
-    // Its producer may meet the gap between the two.
+    // The producer may send between the deletion and the creation.
     const [meanwhile] = await Promise.allSettled([run % 3 === 0 ? undefined : send(), create()]);
     if (meanwhile.status === "rejected") throw meanwhile.reason;
     const again = sent;
     while (sent < again + 30) await send();
     const values = await readAll(kafka, admin, topic);
     if (values.some((value, index) => index > 0 && value <= values[index - 1])) {
-      throw new Error(`records are out of order, or there twice: ${values}`);
+      throw new Error(`records are out of order or duplicated: ${values}`);
     }
     if (values.filter((value) => value >= again).length !== 30) throw new Error(`records are missing: ${values}`);
   } finally {
@@ -62,7 +65,10 @@ async function readAll(kafka, admin, topic) {
     await consumer.subscribe({ topic, fromBeginning: true });
     return await new Promise((resolve, reject) => {
       const values = [];
-      const timer = setTimeout(() => reject(new Error(`${values.length} of ${high} records came`)), READ_MS_MAX);
+      const timer = setTimeout(
+        () => reject(new Error(`received only ${values.length} of ${high} records`)),
+        READ_MS_MAX,
+      );
       consumer.run({
         eachMessage: async ({ message }) => {
           values.push(Number(message.value));

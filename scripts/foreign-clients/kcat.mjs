@@ -4,9 +4,9 @@ const CLIENT = "kcat";
 const CODECS = ["gzip", "snappy", "lz4", "zstd"];
 const RECORDS = Array.from({ length: 200 }, (_, index) => `record ${index} ${"of some length ".repeat(index % 20)}`);
 
-/** kcat, which is librdkafka. */
+/** Tests kcat, and with it librdkafka. */
 export async function checkKcat(checks, { bootstrap }) {
-  if (!(await works(["kcat", "-V"]))) return checks.notHere(CLIENT, "apt-get install kcat, or brew install kcat");
+  if (!(await works(["kcat", "-V"]))) return checks.notInstalled(CLIENT, "apt-get install kcat, or brew install kcat");
   const kcat = (...args) => ["kcat", "-b", bootstrap, "-m", "30", ...args];
   const check = (what, body) => checks.check(CLIENT, what, body);
   const produce = (run, topic, lines, ...args) =>
@@ -63,7 +63,7 @@ export async function checkKcat(checks, { bootstrap }) {
     const records = (await consume(run, "kcat-times", "-J")).map((line) => JSON.parse(line));
     const query = async (time) => {
       const { stdout } = await run(kcat("-Q", "-t", `kcat-times:0:${time}`));
-      return Number(matches("the answer", stdout, /kcat-times \[0\] offset (-?\d+)/)[1]);
+      return Number(matches("the response", stdout, /kcat-times \[0\] offset (-?\d+)/)[1]);
     };
     same("the beginning", await query(-2), 0);
     same("the end", await query(-1), 4);

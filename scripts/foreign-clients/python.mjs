@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { root } from "../bootstrap.mjs";
 import { works } from "./checks.mjs";
 
-/** Each check is one that the script beside this file can be asked for. */
+/** Each check is an argument for the Python script in this directory. */
 const CONFLUENT_KAFKA = {
   name: "confluent-kafka",
   install: "pip install confluent-kafka",
@@ -34,7 +34,7 @@ export const checkKafkaPython = (checks, target) => checkPythonClient(checks, ta
 
 async function checkPythonClient(checks, { bootstrap, python }, { name, install, probe, script, checks: names }) {
   if (!(await works([python, "-c", probe]))) {
-    return checks.notHere(name, `${install}; in a virtual environment, add --python <its python>`);
+    return checks.notInstalled(name, `${install}; in a virtual environment, add --python <its python>`);
   }
   const command = [python, "-B", join(root, "scripts/foreign-clients", script), bootstrap];
   for (const each of names) {

@@ -1,7 +1,7 @@
-"""One record there and back with confluent-kafka, for each line that comes in; each answer is a line: how it ended, a tab, and the client's words.
+"""Produces and consumes one record with confluent-kafka per input line.
 
-A line is a set of name=value, with tabs between them: bootstrap, protocol, topic, and what the connection needs of ca, certificate, key, mechanism,
-user, password and token.
+An input line has tab-separated name=value pairs: bootstrap, protocol, topic and, as needed, ca, certificate, key,
+mechanism, user, password and token. Each output line has the outcome, a tab, and the client's error message.
 """
 
 import sys
@@ -23,14 +23,14 @@ LIBRDKAFKA = {
 OUTCOMES = {
     "Unsupported SASL mechanism": "mechanism refused",
     "not valid in current SASL state": "illegal SASL state",
-    # It says the same of a certificate for another host.
+    # librdkafka reports a host name mismatch with the same message.
     "certificate verify failed": "server not trusted",
     " alert ": "refused in the TLS handshake",
 }
 
 
 class Failed(Exception):
-    """What went wrong first, as librdkafka says it."""
+    """The first error that librdkafka reported."""
 
 
 def main():
@@ -66,14 +66,14 @@ def there_and_back(case):
     if read[0].error() is not None:
         raise Failed(read[0].error())
     if read[0].value().decode() != value:
-        raise Failed("another record came back")
+        raise Failed("consumed a different record")
 
 
 def wait_for(answers, errors, poll):
     deadline = time.monotonic() + SECONDS_MAX
     while not answers:
         poll()
-        # That all brokers are down follows from what happened to each, which it does not tell.
+        # "All brokers are down" is only a consequence, and does not give the cause.
         for error in errors:
             if error.code() != KafkaError._ALL_BROKERS_DOWN:
                 raise Failed(error)

@@ -1,4 +1,4 @@
-"""confluent-kafka against a cluster: with_confluent_kafka.py <bootstrap servers> <check>. Ends with 0 where all is well."""
+"""Tests confluent-kafka: with_confluent_kafka.py <bootstrap servers> <check>. Exits with 0 on success."""
 
 import sys
 import time
@@ -48,7 +48,7 @@ def consumer(group, **config):
 
 
 def read(reader, count):
-    """So many records; then nothing more may come for a moment."""
+    """Reads the expected number of records, then checks briefly that no more arrive."""
     messages = []
     deadline = time.monotonic() + WAIT_S
     while len(messages) < count and time.monotonic() < deadline:
@@ -84,7 +84,7 @@ def produce_consume():
 
 
 def topic_made_again():
-    """A producer sends while its topic is deleted and made again. With one replica the new one may be on another node."""
+    """A producer sends while its topic is deleted and recreated, with one replica possibly on another node."""
     for count in range(6):
         replicas = [1, 3][count % 2]
         send_while_made_again(f"confluent-again-{count}", replicas)
@@ -111,7 +111,7 @@ def send_while_made_again(topic, replicas):
     try:
         create(topic, replicas=replicas)
     except KafkaException as error:
-        # The producer's own question for the topic has made it.
+        # The producer's metadata request has already created the topic.
         if error.args[0].code() != KafkaError.TOPIC_ALREADY_EXISTS:
             raise
     again = sent
@@ -125,7 +125,7 @@ def send_while_made_again(topic, replicas):
     _, end = reader.get_watermark_offsets(TopicPartition(topic, 0), timeout=WAIT_S)
     values = [int(message.value()) for message in read(reader, end)]
     reader.close()
-    assert values == sorted(set(values)), "records are out of order, or there twice"
+    assert values == sorted(set(values)), "records are out of order or duplicated"
     assert set(range(again, sent)) <= set(values), "acknowledged records are missing"
 
 
@@ -134,13 +134,13 @@ def group():
 
 
 def consumer_protocol():
-    """KIP-848. Who commits each record is given none twice."""
+    """KIP-848. A member that commits each record receives none twice."""
     values = share("confluent-protocol", **{"group.protocol": "consumer"})
     assert len(values) == 100, f"{len(values)} records instead of 100"
 
 
 def share(topic, **config):
-    """Two members share the partitions; a third that comes later goes on at the committed offsets. Returns what the two have read."""
+    """Two members share the partitions, and a later third resumes at their offsets. Returns what the two read."""
     create(topic, partitions=4)
     produce(topic, [(str(index), str(index)) for index in range(100)])
     members = f"{topic}-members"
@@ -209,7 +209,7 @@ def groups_admin():
 
 
 def transactions():
-    """Copies records and their offsets in transactions, of which every third is aborted and done again. Then another producer takes the id over."""
+    """Copies records and offsets in transactions, aborting and repeating every third. Then tests fencing."""
     client = create("confluent-in")
     create("confluent-out")
     values = [str(value).encode() for value in range(200)]
@@ -252,7 +252,7 @@ def transactional_producer():
 
 
 def take_over(first):
-    """What the first has open is aborted, and it can do nothing more."""
+    """The first producer's open transaction is aborted, and it is fenced."""
     first.begin_transaction()
     first.produce("confluent-out", value="left open")
     first.flush(WAIT_S)

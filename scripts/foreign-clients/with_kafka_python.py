@@ -1,4 +1,4 @@
-"""kafka-python against a cluster: with_kafka_python.py <bootstrap servers> <check>. Ends with 0 where all is well."""
+"""Tests kafka-python: with_kafka_python.py <bootstrap servers> <check>. Exits with 0 on success."""
 
 import sys
 import time

@@ -1,4 +1,4 @@
-// Planted: scripts/architecture.mjs must find each of these imports. Nothing else reads this folder.
+// Deliberate violations: scripts/architecture.mjs must detect each of these imports. Nothing else reads this directory.
 import { readFileSync } from "node:fs";
 import * as wal from "../../packages/wal/src/ports.ts";
 import { cycle } from "./cycle.ts";

@@ -1,4 +1,4 @@
-// Planted: reaches for sockets beside the port.
+// Deliberate violation: uses sockets without going through the port.
 import { connect } from "node:net";
 
 export const open = connect;

@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 
 const LIMIT_MS = 10 * 60_000;
 
-/** Runs a command that has to succeed; its output is shown only where it does not. */
+/** Runs a command that must succeed. Its output is shown only on failure. */
 export function command(name, args, options) {
   const { status, signal, stdout, stderr, error } = spawnSync(name, args, {
     encoding: "utf8",
@@ -11,6 +11,6 @@ export function command(name, args, options) {
     ...options,
   });
   if (error) throw new Error(`${name} ${args.join(" ")}: ${error.message}\n${stdout}${stderr}`);
-  if (status !== 0) throw new Error(`${name} ${args.join(" ")} ended with ${status ?? signal}\n${stdout}${stderr}`);
+  if (status !== 0) throw new Error(`${name} ${args.join(" ")} exited with ${status ?? signal}\n${stdout}${stderr}`);
   return stdout;
 }

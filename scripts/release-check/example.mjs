@@ -1,11 +1,11 @@
-// Runs what a README shows, in a project that has the package installed.
+// Runs a README's example in a project that has the package installed.
 import { spawn } from "node:child_process";
 import { rmSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { transformSync } from "esbuild";
 import { command } from "./command.mjs";
 
-/** Whatever free ports the machine has: the commands are run as they stand, beside whatever else runs. */
+/** Uses free ports, so that the commands can run unchanged alongside other processes. */
 const FREE_PORTS = {
   KAFKA_LISTENERS: "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
   KAFKA_CHRONIK_ADMIN_PORT: "0",
@@ -28,7 +28,7 @@ export async function runExample({ commands, program }, { project, bin }) {
   rmSync(join(project, ".chronik"), { recursive: true, force: true });
 }
 
-/** A node runs until it is told to stop: it has to become ready, and to end well. */
+/** Starts a node, waits until it is ready, and checks that it shuts down cleanly. */
 function serveAndStop(options) {
   return new Promise((resolve, reject) => {
     let output = "";
@@ -44,7 +44,7 @@ function serveAndStop(options) {
     node.stderr.on("data", read);
     node.on("error", reject);
     node.on("close", (code) =>
-      ready && code === 0 ? resolve() : reject(new Error(`chronik start ended with ${code}\n${output}`)),
+      ready && code === 0 ? resolve() : reject(new Error(`chronik start exited with code ${code}\n${output}`)),
     );
   });
 }

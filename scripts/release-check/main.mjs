@@ -1,5 +1,5 @@
-// Releases the packages to a registry of its own, installs each from there into an empty project, as its README says, and runs the
-// README's first example on every version of Node that is supported.
+// Publishes the packages to a local registry, installs each into an empty project as its README says, and runs the
+// README's first example on every supported Node.js version.
 import { fork } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -13,8 +13,10 @@ import { firstExample } from "./readme.mjs";
 import { installTools } from "./tools.mjs";
 
 const names = process.argv.slice(2);
-const folders = publicPackages().filter((folder) => names.length === 0 || names.includes(readManifest(folder).name));
-if (folders.length < names.length || folders.length === 0) {
+const directories = publicPackages().filter(
+  (directory) => names.length === 0 || names.includes(readManifest(directory).name),
+);
+if (directories.length < names.length || directories.length === 0) {
   console.error(
     `usage: npm run release:check -- [package …], each one of ${publicPackages()
       .map((one) => readManifest(one).name)
@@ -31,9 +33,9 @@ let passed = 0;
 let failed = 0;
 try {
   const [address] = await Promise.race([once(registry, "message"), once(registry, "exit")]);
-  if (typeof address !== "string") throw new Error("the registry did not start; its messages are above");
+  if (typeof address !== "string") throw new Error("the registry did not start; see the messages above");
   publish(address);
-  for (const folder of folders) await check(folder, address);
+  for (const directory of directories) await check(directory, address);
 } finally {
   registry.kill();
   rmSync(scratch, { recursive: true, force: true });
@@ -48,11 +50,11 @@ function publish(address) {
   command(process.execPath, [join(root, "scripts/release.mjs"), "--rehearse"], { cwd: root, env });
 }
 
-async function check(folder, address) {
-  const { name, version } = readManifest(folder);
+async function check(directory, address) {
+  const { name, version } = readManifest(directory);
   const project = join(scratch, name.split("/")[1]);
   try {
-    const example = firstExample(readFileSync(join(folder, "README.md"), "utf8"));
+    const example = firstExample(readFileSync(join(directory, "README.md"), "utf8"));
     mkdirSync(project);
     writeFileSync(join(project, "package.json"), JSON.stringify({ private: true }));
     const options = [

@@ -1,12 +1,12 @@
-// A registry on a free port of 127.0.0.1 for the packages of this repository. Tells its parent the address, and ends with it.
+// A local npm registry on a free port of 127.0.0.1. Sends its address to the parent process and exits with it.
 import { createRequire } from "node:module";
 import { join } from "node:path";
 
-const [verdaccio, folder] = process.argv.slice(2);
+const [verdaccio, directory] = process.argv.slice(2);
 const { runServer } = createRequire(import.meta.url)(verdaccio);
 const server = await runServer({
-  configPath: join(folder, "config.yaml"),
-  storage: join(folder, "storage"),
+  configPath: join(directory, "config.yaml"),
+  storage: join(directory, "storage"),
   auth: {},
   uplinks: {},
   packages: { "@chronik/*": { access: "$all", publish: "$all" } },

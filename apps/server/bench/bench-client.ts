@@ -7,17 +7,17 @@ import {
   type ResponseOf,
 } from "@chronik/kafka-protocol";
 
-/** A connection without a socket: one request at a time. */
+/** An in-process connection with one request in flight at a time. */
 export class BenchClient {
   readonly #session: ClientSession;
-  #answered: (frame: readonly Uint8Array[]) => void = () => {};
+  #onResponse: (frame: readonly Uint8Array[]) => void = () => {};
 
   constructor(broker: BrokerNode) {
     this.#session = broker.accept({
       listener: "PLAINTEXT",
       clientHost: "/127.0.0.1",
       write: (chunks) => {
-        this.#answered(chunks);
+        this.#onResponse(chunks);
         return true;
       },
       pause: () => {},
@@ -28,9 +28,9 @@ export class BenchClient {
     });
   }
 
-  /** The bytes may be sent again once there is an answer. */
-  send(request: Uint8Array, answered: (chunks: readonly Uint8Array[]) => void): void {
-    this.#answered = answered;
+  /** The request buffer may be reused once the response has arrived. */
+  send(request: Uint8Array, onResponse: (chunks: readonly Uint8Array[]) => void): void {
+    this.#onResponse = onResponse;
     this.#session.data(request);
   }
 

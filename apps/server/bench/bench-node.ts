@@ -11,7 +11,7 @@ export const TOPIC = "bench";
 const ignore = () => {};
 const LOGGER = { debug: ignore, info: ignore, warn: console.error, error: console.error };
 
-/** A node that is alone, with a topic of one partition. */
+/** A single-node cluster with a one-partition topic. */
 export class BenchNode {
   readonly #node: ChronikNode;
   readonly #broker: BrokerNode;
@@ -21,14 +21,14 @@ export class BenchNode {
     this.#broker = broker;
   }
 
-  static async start(folder: string): Promise<BenchNode> {
+  static async start(directory: string): Promise<BenchNode> {
     const overrides = [
       "listeners=PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
       "chronik.admin.port=0",
-      `log.dirs=${folder}/data`,
+      `log.dirs=${directory}/data`,
       "message.max.bytes=2000000",
     ];
-    const { config } = loadConfig({ file: undefined, environment: {}, overrides, flags: [], workingFolder: folder });
+    const { config } = loadConfig({ file: undefined, environment: {}, overrides, flags: [], workingDir: directory });
     let broker: BrokerNode | undefined;
     const node = new ChronikNode({
       config,
@@ -60,13 +60,13 @@ export class BenchNode {
     const client = this.connect();
     const body = { topics: [{ name: TOPIC }], allowAutoTopicCreation: true };
     for (let leader = -1; leader !== 1; ) {
-      const answer = await client.ask(metadata, 9, body);
-      leader = answer.topics[0]?.partitions[0]?.leaderId ?? -1;
+      const response = await client.ask(metadata, 9, body);
+      leader = response.topics[0]?.partitions[0]?.leaderId ?? -1;
     }
   }
 }
 
-/** The source as it is, without a build. */
+/** Starts the worker from source, so that no build is needed. */
 function startFromSource(): Worker {
   const entry = new URL("../src/adapters/records-worker.ts", import.meta.url).href;
   const load = `import(${JSON.stringify(import.meta.resolve("tsx/esm/api"))}).then(({ register }) => {

@@ -8,7 +8,7 @@ import { nodeDecompression } from "../src/adapters/decompression.ts";
 export const CODECS = ["none", "gzip", "snappy", "lz4", "zstd"] as const;
 export type Codec = (typeof CODECS)[number];
 
-/** What producers compress with; null where this machine cannot. */
+/** Returns the producer-side compression for a codec, or null if it is unavailable on this host. */
 export function compressionOf(codec: Codec): Compression | null {
   const compress = COMPRESS[codec];
   return compress === null ? null : { ...nodeDecompression, compress: (_codec, bytes) => compress(Buffer.from(bytes)) };
@@ -22,7 +22,7 @@ const COMPRESS: Readonly<Record<Codec, ((bytes: Buffer) => Uint8Array) | null>> 
   zstd: zstd(),
 };
 
-/** Node's own from 22.15 on; else the program's. */
+/** Uses the built-in zstd of Node.js 22.15 and later, or else the `zstd` program. */
 function zstd(): ((bytes: Buffer) => Uint8Array) | null {
   const { zstdCompressSync } = zlib as { readonly zstdCompressSync?: (bytes: Uint8Array) => Uint8Array };
   if (zstdCompressSync !== undefined) return zstdCompressSync;

@@ -1,9 +1,9 @@
 /*
- * What a node costs that a program or a test starts for a while:
+ * Measures the startup time and idle footprint of an embedded node:
  *
- *   npm run bench -- embed [--rounds 20] [--json]
+ * `npm run bench -- embed [--rounds 20] [--json]`
  *
- * Each start is in a process of its own, as in each file of a test suite, and in a new folder.
+ * Each start uses a new process and a new directory, like each file of a test suite.
  */
 import { type ChildProcess, fork, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
@@ -16,10 +16,10 @@ import type { EmbeddedStart } from "./embedded-start.ts";
 
 const HELP = `npm run bench -- embed [options]
 
-How long a node takes until it is ready, and what it takes while it is idle. Medians.
+Measure the median time until a node is ready, and its memory and disk usage while idle.
 
-  --rounds <n>   so many starts of each kind (default 20)
-  --json         one JSON document instead of the table`;
+  --rounds <n>   Starts of each kind (default 20)
+  --json         Print one JSON document instead of the table`;
 
 const { values } = parseArgs({
   options: {
@@ -30,7 +30,7 @@ const { values } = parseArgs({
 });
 
 const CHRONIK = fileURLToPath(import.meta.resolve("../dist/chronik.js"));
-/** By then a node has done what follows its start. */
+/** Time for a node's post-startup work to finish. */
 const SETTLED_MS = 2000;
 const BLOCK_BYTES = 512;
 const MB = 1_000_000;
@@ -46,7 +46,7 @@ async function embeddedStart(): Promise<EmbeddedStart> {
 function messageOf(child: ChildProcess): Promise<unknown> {
   return new Promise((resolve, reject) => {
     child.once("message", resolve);
-    child.once("exit", (code) => reject(new Error(`the process ended with ${code} before it said anything`)));
+    child.once("exit", (code) => reject(new Error(`the process exited with code ${code} before sending a message`)));
   });
 }
 
@@ -57,9 +57,9 @@ interface ProcessStart {
 }
 
 async function processStart(): Promise<ProcessStart> {
-  const folder = mkdtempSync(join(tmpdir(), "chronik-bench-"));
+  const directory = mkdtempSync(join(tmpdir(), "chronik-bench-"));
   const startMs = performance.now();
-  const flags = ["--supervised", "--port", "0", "--data", join(folder, "data")];
+  const flags = ["--supervised", "--port", "0", "--data", join(directory, "data")];
   const child = spawn(process.execPath, [CHRONIK, "start", ...flags], {
     stdio: ["ignore", "ignore", "inherit", "ipc"],
   });
@@ -67,21 +67,21 @@ async function processStart(): Promise<ProcessStart> {
     await messageOf(child);
     const readyMs = performance.now() - startMs;
     await new Promise((resolve) => setTimeout(resolve, SETTLED_MS));
-    return { readyMs, memoryMb: memoryOf(child.pid!) / MB, diskMb: diskOf(folder) / MB };
+    return { readyMs, memoryMb: memoryOf(child.pid!) / MB, diskMb: diskOf(directory) / MB };
   } finally {
     if (child.exitCode === null && child.kill()) await once(child, "exit");
-    rmSync(folder, { recursive: true });
+    rmSync(directory, { recursive: true });
   }
 }
 
-/** What lies in memory of the process, the program itself included. NaN where the system has no `ps`. */
+/** Returns the resident set size in bytes, or NaN if `ps` is unavailable. */
 function memoryOf(pid: number): number {
   return Number.parseInt(spawnSync("ps", ["-o", "rss=", "-p", String(pid)], { encoding: "utf8" }).stdout, 10) * 1024;
 }
 
-function diskOf(folder: string): number {
-  return readdirSync(folder, { recursive: true, encoding: "utf8" })
-    .map((name) => statSync(join(folder, name)).blocks * BLOCK_BYTES)
+function diskOf(directory: string): number {
+  return readdirSync(directory, { recursive: true, encoding: "utf8" })
+    .map((name) => statSync(join(directory, name)).blocks * BLOCK_BYTES)
     .reduce((sum, bytes) => sum + bytes, 0);
 }
 
@@ -104,7 +104,7 @@ async function run(): Promise<void> {
     "startNode() until the first record is acknowledged, ms": median(embedded.map(({ recordMs }) => recordMs)),
     "chronik start, from the start of the process until it is ready, ms": median(processes.map((one) => one.readyMs)),
     "memory of an idle process, MB": median(processes.map(({ memoryMb }) => memoryMb)),
-    "data folder of an idle node, MB": median(processes.map(({ diskMb }) => diskMb)),
+    "data directory of an idle node, MB": median(processes.map(({ diskMb }) => diskMb)),
   };
   if (values.json)
     console.log(JSON.stringify({ node: process.version, cpus: cpus().length, load: loadavg(), medians }));

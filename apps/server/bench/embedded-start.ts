@@ -1,9 +1,9 @@
-/** One start for `embed.ts`, which runs this as a process. */
+/** Child process of `embed.ts` that times one start. */
 import { encodeBatch, metadata, produce } from "@chronik/kafka-protocol";
 import { startNode } from "@chronik/server";
 import { AdminClient, expectSuccess } from "../test/admin-client.ts";
 
-/** Both from the call of `startNode` on. */
+/** Both times are measured from the call of `startNode`. */
 export interface EmbeddedStart {
   readonly readyMs: number;
   readonly recordMs: number;
@@ -11,12 +11,12 @@ export interface EmbeddedStart {
 
 const TOPIC = "first";
 
-/** As clients do it: the topic is made when its metadata is asked for. */
+/** Like a real client, creates the topic by requesting its metadata. */
 async function sendRecord(port: number): Promise<void> {
   const client = new AdminClient([{ host: "127.0.0.1", port }]);
-  const question = { topics: [{ name: TOPIC }], allowAutoTopicCreation: true };
-  let [topic] = (await client.ask(metadata, question)).topics;
-  while ((topic?.partitions[0]?.leaderId ?? -1) < 0) [topic] = (await client.ask(metadata, question)).topics;
+  const request = { topics: [{ name: TOPIC }], allowAutoTopicCreation: true };
+  let [topic] = (await client.ask(metadata, request)).topics;
+  while ((topic?.partitions[0]?.leaderId ?? -1) < 0) [topic] = (await client.ask(metadata, request)).topics;
   const records = encodeBatch({ records: [{ timestamp: Date.now(), key: null, value: Buffer.from("a record") }] });
   const topicData = [{ name: TOPIC, topicId: topic!.topicId, partitionData: [{ index: 0, records }] }];
   const { responses } = await client.ask(produce, { acks: -1, timeoutMs: 30_000, topicData });

@@ -1,9 +1,10 @@
 /*
- * What fetches cost the event loop:
+ * Measures the event loop cost of fetches:
  *
- *   npm run bench -- fetch [--partitions 10000] [--rounds 10] [--folder path] [--json]
+ * `npm run bench -- fetch [--partitions 10000] [--rounds 10] [--folder path] [--json]`
  *
- * One whole node on this machine's disk, from the bytes of the request to those of the answer, without sockets. What is fetched was written just before.
+ * Runs a complete node on the local disk, from request bytes to response bytes, without sockets. The fetched data was
+ * written just before.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { cpus, loadavg, tmpdir } from "node:os";
@@ -16,12 +17,12 @@ import { mainThreadUs } from "./measure.ts";
 
 const HELP = `npm run bench -- fetch [options]
 
-Main thread time of fetches: of a small batch, of a megabyte, and of many partitions without news.
+Measure the main thread time of fetching a small batch, a megabyte, and many idle partitions.
 
-  --partitions <n>   so many without news (default 10000)
-  --rounds <n>       of each; the least counts (default 10)
-  --folder <path>    where to write some 50 MB; removed at the end (default: the system's temporary folder)
-  --json             one JSON document instead of the table`;
+  --partitions <n>   Number of idle partitions (default 10000)
+  --rounds <n>       Rounds per case; the fastest is reported (default 10)
+  --folder <path>    Directory for about 50 MB of temporary data (default: the system's temporary directory)
+  --json             Print one JSON document instead of the table`;
 
 const { values } = parseArgs({
   options: {
@@ -37,7 +38,7 @@ const IDLE_TOPIC = "idle";
 const VERSION = 12;
 const BATCHES = 1500;
 const RECORDS = 10;
-/** What the system says of a thread's time is up to a few milliseconds old: a round has to take much longer. */
+/** The kernel's thread CPU time can be a few milliseconds stale, so a round must take much longer than that. */
 const SMALL_FETCHES = 6000;
 const LARGE_FETCHES = 150;
 const IDLE_FETCHES = 15;
@@ -46,8 +47,8 @@ const SESSION_FETCHES = 20_000;
 async function run(): Promise<void> {
   const rounds = Number(values.rounds);
   const partitions = Number(values.partitions);
-  const folder = mkdtempSync(join(values.folder, "chronik-bench-"));
-  const node = await BenchNode.start(folder);
+  const directory = mkdtempSync(join(values.folder, "chronik-bench-"));
+  const node = await BenchNode.start(directory);
   const client = node.connect();
   const measurements: { name: string; us: number }[] = [];
   const measure = (name: string, requests: readonly Uint8Array[]) =>
@@ -75,30 +76,27 @@ async function run(): Promise<void> {
     await measure("1 MiB", large);
     await createIdle(client, partitions);
     const idle = Array.from({ length: partitions }, () => 0);
+    await measure(`${partitions} idle partitions`, Array(IDLE_FETCHES).fill(request(idle, { topic: IDLE_TOPIC })));
     await measure(
-      `${partitions} partitions without news`,
-      Array(IDLE_FETCHES).fill(request(idle, { topic: IDLE_TOPIC })),
-    );
-    await measure(
-      "the same, which waits for 1 ms",
+      "the same with maxWaitMs=1",
       Array(IDLE_FETCHES).fill(request(idle, { topic: IDLE_TOPIC, maxWaitMs: 1 })),
     );
     const session = await Session.open(client, idle);
     await measureEach("the same with a session", SESSION_FETCHES, () => session.fetch(SESSION_FETCHES));
   } finally {
     await node.stop();
-    rmSync(folder, { recursive: true });
+    rmSync(directory, { recursive: true });
   }
   const environment = { node: process.version, cpu: cpus()[0]?.model, cores: cpus().length, load: loadavg()[0] };
   if (values.json) console.log(JSON.stringify({ environment, rounds, measurements }, undefined, 2));
   else {
-    console.log(`Node ${process.version}; µs of the main thread for each fetch, the least of ${rounds} rounds`);
+    console.log(`Node ${process.version}; main thread µs per fetch, best of ${rounds} rounds`);
     for (const { name, us } of measurements) console.log(`${name.padEnd(40)}${us.toLocaleString("en").padStart(10)}`);
   }
   process.exit(0);
 }
 
-/** A client that names its partitions once (KIP-227). */
+/** A fetch session client, which lists its partitions only once (KIP-227). */
 class Session {
   readonly #client: BenchClient;
   readonly #id: number;
@@ -121,10 +119,10 @@ class Session {
       const bytes = encoded(fetch, VERSION, { maxWaitMs: 0, minBytes: 1, ...fields });
       await new Promise<void>((resolve, reject) =>
         this.#client.send(bytes, (chunks) => {
-          // An error would be cheap, too.
+          // Check the error code, since an error response would be fast too.
           const { errorCode } = decoded(fetch, VERSION, chunks);
           if (errorCode === 0) resolve();
-          else reject(new Error(`the fetch was answered with error ${errorCode}`));
+          else reject(new Error(`the fetch failed with error ${errorCode}`));
         }),
       );
     }
@@ -162,10 +160,10 @@ async function createIdle(client: BenchClient, numPartitions: number): Promise<v
   const topics = [{ name: IDLE_TOPIC, numPartitions, replicationFactor: 1 }];
   await client.ask(createTopics, 7, { timeoutMs: 120_000, topics });
   for (let ready = 0; ready < numPartitions; ) {
-    const answer = await client.ask(metadata, 9, { topics: [{ name: IDLE_TOPIC }] });
-    ready = answer.topics[0]!.partitions.filter(({ leaderId }) => leaderId === 1).length;
+    const response = await client.ask(metadata, 9, { topics: [{ name: IDLE_TOPIC }] });
+    ready = response.topics[0]!.partitions.filter(({ leaderId }) => leaderId === 1).length;
   }
-  // Their folders are made a few at a time.
+  // Partition directories are created a few at a time.
   await new Promise((resolve) => setTimeout(resolve, numPartitions));
 }
 

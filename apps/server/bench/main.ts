@@ -1,10 +1,10 @@
 /*
- * What it costs a produce request that the records of its batch are read before they are taken:
+ * Measures the cost of validating a batch's records during a produce request:
  *
- *   npm run bench -- produce [--only text] [--rounds 7] [--folder path] [--json]
+ * `npm run bench -- produce [--only text] [--rounds 7] [--folder path] [--json]`
  *
- * One whole node on this machine's disk, from the bytes of the request to those of the answer, without sockets. Rounds with the reading take turns with
- * rounds without.
+ * Runs a complete node on the local disk, from request bytes to response bytes, without sockets. Rounds with and
+ * without validation alternate.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { cpus, loadavg, tmpdir } from "node:os";
@@ -26,21 +26,21 @@ const { values } = parseArgs({
 
 const HELP = `npm run bench -- produce [options]
 
-What reading the records of a batch costs a produce request, for small and large batches and for each codec.
+Measure the cost of record validation in a produce request, for small and large batches and each codec.
 
-  --only <text>      measurements whose name contains it, e.g. "zstd"
-  --rounds <n>       rounds with the reading, and as many without (default 7)
-  --folder <path>    where to write up to 3 GB, on the disk to measure; removed at the end (default: the system's temporary folder)
-  --json             one JSON document instead of the table`;
+  --only <text>      Run only measurements whose name contains this text, e.g. "zstd"
+  --rounds <n>       Rounds with validation, and as many without (default 7)
+  --folder <path>    Directory for up to 3 GB of temporary data (default: the system's temporary directory)
+  --json             Print one JSON document instead of the table`;
 
 interface Scenario {
   readonly name: string;
   readonly codec: Codec;
   readonly records: number;
   readonly recordBytes: number;
-  /** Requests under way at once. */
+  /** Concurrent requests. */
   readonly inFlight: number;
-  /** Requests in a round. */
+  /** Requests per round. */
   readonly requests: number;
 }
 
@@ -65,26 +65,27 @@ async function run(): Promise<void> {
   const measurements: object[] = [];
   if (!values.json) {
     console.log(
-      `Node ${environment.node}, ${environment.cores} × ${environment.cpu}; µs of a processor for each batch, the least of ${rounds} rounds`,
+      `Node ${environment.node}, ${environment.cores} × ${environment.cpu}; CPU µs per ` +
+        `batch, best of ${rounds} rounds`,
     );
     console.log(`${"".padEnd(24)}   batch    all threads: without, with        main thread: without, with`);
   }
   for (const scenario of chosen) {
     const compression = compressionOf(scenario.codec);
     if (compression === null) {
-      console.error(`${scenario.name}: not measured, for want of Node 22.15 or the program zstd`);
+      console.error(`${scenario.name}: skipped; requires Node.js 22.15 or the zstd program`);
       continue;
     }
     const load = loadavg()[0]!;
-    const folder = mkdtempSync(join(values.folder, "chronik-bench-"));
-    const node = await BenchNode.start(folder);
+    const directory = mkdtempSync(join(values.folder, "chronik-bench-"));
+    const node = await BenchNode.start(directory);
     try {
       const cost = await measure(node, { ...scenario, compression, rounds });
       measurements.push({ name: scenario.name, load, ...cost });
       if (!values.json) console.log(line(scenario.name, cost, load));
     } finally {
       await node.stop();
-      rmSync(folder, { recursive: true });
+      rmSync(directory, { recursive: true });
     }
   }
   if (values.json) console.log(JSON.stringify({ environment, rounds, measurements }, undefined, 2));

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { type Compression, encodeBatch, produce } from "@chronik/kafka-protocol";
-// Of the source, like the node: what is measured is left out by putting something else in its place.
+// Imported from source, like the node, so that validation can be replaced with a stub.
 import { BatchIntake } from "../../../packages/broker/src/partition/batch-intake.ts";
 import type { BenchClient } from "./bench-client.ts";
 import { decoded, encoded } from "./bench-client.ts";
@@ -17,9 +17,9 @@ export interface Load {
   readonly rounds: number;
 }
 
-/** What a batch takes of a processor. The least of all rounds: whatever else the machine does only adds to it. */
+/** CPU time per batch. The minimum over all rounds is used, since other load can only increase it. */
 interface Times {
-  /** Of all threads. */
+  /** Summed over all threads. */
   readonly processorUs: number;
   readonly mainThreadUs: number;
 }
@@ -34,8 +34,8 @@ const VERSION = 9;
 const WARM_UP_ROUNDS = 4;
 
 const read = BatchIntake.prototype.read;
-/** Believes the header, as if the records had been read. */
-const believe: typeof read = (_partition, { header }, _rules, done) => {
+/** A stub that trusts the batch header and skips validation. */
+const skipValidation: typeof read = (_partition, { header }, _rules, done) => {
   done({ ok: true, maxTimestamp: header.maxTimestamp });
 };
 
@@ -48,7 +48,7 @@ export async function measure(node: BenchNode, load: Load): Promise<Cost> {
   const times: { without: Times[]; with: Times[] } = { without: [], with: [] };
   for (let count = -WARM_UP_ROUNDS; count < load.rounds; count++) {
     for (const kind of count % 2 === 0 ? (["without", "with"] as const) : (["with", "without"] as const)) {
-      BatchIntake.prototype.read = kind === "with" ? read : believe;
+      BatchIntake.prototype.read = kind === "with" ? read : skipValidation;
       const round = await timed(() => produceAll(connections, load.requests));
       if (count >= 0) times[kind].push(round);
     }
@@ -56,17 +56,17 @@ export async function measure(node: BenchNode, load: Load): Promise<Cost> {
   return { batchBytes: batch.length, without: least(times.without), with: least(times.with) };
 
   async function timed(work: () => Promise<void>): Promise<Times> {
-    const processor = process.cpuUsage();
+    const cpu = process.cpuUsage();
     const mainThread = mainThreadUs();
     await work();
     const mainThreadEnd = mainThreadUs();
-    const { user, system } = process.cpuUsage(processor);
+    const { user, system } = process.cpuUsage(cpu);
     const perBatch = (us: number) => us / load.requests;
     return { processorUs: perBatch(user + system), mainThreadUs: perBatch(mainThreadEnd - mainThread) };
   }
 }
 
-/** How long the main thread has been on a processor. Linux has that in nanoseconds; elsewhere Node knows it from 23.9 on. */
+/** Returns the main thread's CPU time. Linux reports it in nanoseconds; other systems need Node.js 23.9 or later. */
 export function mainThreadUs(): number {
   if (process.platform === "linux") return Number(readFileSync("/proc/self/schedstat", "latin1").split(" ")[0]) / 1000;
   const { threadCpuUsage } = process as { readonly threadCpuUsage?: () => { user: number; system: number } };
@@ -74,7 +74,7 @@ export function mainThreadUs(): number {
   return usage === undefined ? Number.NaN : usage.user + usage.system;
 }
 
-/** Lines of a web server's log, as JSON: no two alike, and a tenth of their size when they are compressed. */
+/** Builds a batch of distinct JSON access log lines that compress to about a tenth of their size. */
 function batchOf({ codec, compression, records: count, recordBytes }: Load): Uint8Array {
   const timestamp = Date.now();
   const records = Array.from({ length: count }, (_, index) => {
@@ -85,19 +85,19 @@ function batchOf({ codec, compression, records: count, recordBytes }: Load): Uin
   return encodeBatch({ records, ...(codec !== "none" && { compression: { codec, with: compression } }) });
 }
 
-/** Each connection sends its request again as soon as it is answered. */
+/** Each connection resends its request as soon as the response arrives. */
 function produceAll(
   connections: readonly { client: BenchClient; request: Uint8Array }[],
   count: number,
 ): Promise<void> {
   return new Promise((resolve, reject) => {
     let unsent = count;
-    let unanswered = count;
+    let pending = count;
     const next = (client: BenchClient, request: Uint8Array) => {
       if (unsent-- <= 0) return;
       client.send(request, (chunks) => {
-        if (unanswered === count) requireAccepted(chunks, reject);
-        if (--unanswered === 0) resolve();
+        if (pending === count) requireAccepted(chunks, reject);
+        if (--pending === 0) resolve();
         else setImmediate(next, client, request);
       });
     };
@@ -106,8 +106,8 @@ function produceAll(
 }
 
 function requireAccepted(chunks: readonly Uint8Array[], reject: (error: Error) => void): void {
-  const answer = decoded(produce, VERSION, chunks).responses[0]!.partitionResponses[0]!;
-  if (answer.errorCode !== 0) reject(new Error(`error ${answer.errorCode}: ${answer.errorMessage}`));
+  const response = decoded(produce, VERSION, chunks).responses[0]!.partitionResponses[0]!;
+  if (response.errorCode !== 0) reject(new Error(`error ${response.errorCode}: ${response.errorMessage}`));
 }
 
 function least(times: readonly Times[]): Times {

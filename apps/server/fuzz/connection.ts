@@ -1,37 +1,37 @@
 import { connect, type Socket } from "node:net";
 
-/** One connection to a node, which sends whatever bytes it is given, and hands out whole frames. */
+/** A connection that sends arbitrary bytes and receives whole frames. */
 export class Connection {
   readonly #socket: Socket;
   #received = Buffer.alloc(0);
   #listener: ((frame: Buffer | null) => void) | null = null;
-  /** Requests without an answer. */
+  /** Number of requests in flight. */
   #open = 0;
   isClosed = false;
 
   constructor(port: number) {
     this.#socket = connect({ port, host: "127.0.0.1", noDelay: true });
     this.#socket.on("data", (bytes) => this.#receive(bytes));
-    // What broke it shows in the node's log, or in that it is closed.
+    // Errors surface in the node's log or as a closed connection.
     this.#socket.on("error", () => undefined);
     this.#socket.on("close", () => {
       this.isClosed = true;
-      this.#tell(null);
+      this.#notify(null);
     });
   }
 
-  /** Sends a frame. Resolves with the answer; with null where the node closes the connection; with "silent" where neither happens in time. */
+  /** Sends a frame. Resolves to the response, to null if the node closes the connection, or to "silent" on timeout. */
   ask(frame: Uint8Array, waitMs: number): Promise<Buffer | null | "silent"> {
     if (this.isClosed) return Promise.resolve(null);
-    const answer = this.#next(waitMs);
+    const response = this.#next(waitMs);
     const length = Buffer.alloc(4);
     length.writeInt32BE(frame.length);
     this.#open++;
     this.#socket.write(Buffer.concat([length, frame]));
-    return answer;
+    return response;
   }
 
-  /** Whether the last request, which was not answered in time, is answered by the end of this time, or the connection closed. */
+  /** Waits for a timed-out request. Returns whether a response arrived or the connection closed within `waitMs`. */
   async isSettled(waitMs: number): Promise<boolean> {
     return this.isClosed || this.#open === 0 || (await this.#next(waitMs)) !== "silent";
   }
@@ -47,9 +47,9 @@ export class Connection {
         this.#listener = null;
         resolve("silent");
       }, waitMs);
-      this.#listener = (answer) => {
+      this.#listener = (response) => {
         clearTimeout(timer);
-        resolve(answer);
+        resolve(response);
       };
     });
   }
@@ -61,10 +61,10 @@ export class Connection {
     const frame = this.#received.subarray(4, end);
     this.#received = this.#received.subarray(end);
     this.#open--;
-    this.#tell(frame);
+    this.#notify(frame);
   }
 
-  #tell(frame: Buffer | null): void {
+  #notify(frame: Buffer | null): void {
     const listener = this.#listener;
     this.#listener = null;
     listener?.(frame);

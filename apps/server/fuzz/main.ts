@@ -1,27 +1,25 @@
-/*
- * Sends a node requests that no client would send: `--help`.
- */
+/* A protocol fuzzer. See `--help`. */
 import { parseArgs } from "node:util";
 import { runSeed } from "./run.ts";
 
-const HELP = `Starts a node on a free port of 127.0.0.1, and sends it each version of each request, with odd and with broken content. The node has to go on
-serving another client, stay within its memory, and keep every turn of its event loop short.
+const HELP = `Start a node on a free port of 127.0.0.1 and send it unusual and malformed requests for every API version.
+The node must keep serving another client, stay within its memory limits, and never block its event loop for long.
 
   npm run fuzz -- [options]
 
-  --seed N      what is sent (default 1)
-  --minutes M   goes on with the next seeds for so long, each with a new node (default: one seed)
-  --slow-is-ok  tells of long turns, and does not fail for them: on a machine where others work, too
-  --help        this
+  --seed N      Seed for the generated requests (default 1)
+  --minutes M   Run successive seeds for this long, each with a new node (default: one seed)
+  --slow-is-ok  Report long event loop turns without failing, for shared machines
+  --help        Show this help
 
-Ends with 0: everything held; 1: something did not, and the seed is named; 2: wrong arguments.`;
+Exit codes: 0 passed; 1 failed (the seed is printed); 2 invalid arguments.`;
 
 process.exitCode = await main(process.argv.slice(2));
 
 async function main(args: readonly string[]): Promise<number> {
   const flags = parse(args);
   if (typeof flags === "string") {
-    console.error(`${flags}; --help tells more`);
+    console.error(`${flags}; see --help`);
     return 2;
   }
   if (flags.help) {
@@ -33,8 +31,8 @@ async function main(args: readonly string[]): Promise<number> {
   for (let seed = flags.seed; seed === flags.seed || (flags.minutes !== null && !isOver()); seed++) {
     try {
       const summary = await runSeed(seed, isOver);
-      const { requests, answered, closed, longestTurnMs, takenBytes, grownBytes, problems, slow } = summary;
-      const ends = `${answered} answered, ${closed} connections closed, ${requests - answered - closed} left waiting`;
+      const { requests, responses, closed, longestTurnMs, takenBytes, grownBytes, problems, slow } = summary;
+      const ends = `${responses} responses, ${closed} connections closed, ${requests - responses - closed} left waiting`;
       const memory = `${megabytes(takenBytes)} MB for one request, ${megabytes(grownBytes)} MB more in use`;
       const cost = `longest turn ${longestTurnMs.toFixed(1)} ms, ${memory}`;
       console.log(`seed ${seed}: ${requests} requests, ${ends}; ${cost}`);
@@ -42,7 +40,7 @@ async function main(args: readonly string[]): Promise<number> {
       const failures = flags.slowIsOk ? problems : [...problems, ...slow];
       if (failures.length > 0) throw new Error(failures.join("\n\n"));
     } catch (error) {
-      console.error(`FAILED: ${(error as Error).message}\nagain: npm run fuzz -- --seed ${seed}`);
+      console.error(`FAILED: ${(error as Error).message}\nreproduce: npm run fuzz -- --seed ${seed}`);
       return 1;
     }
   }
@@ -60,7 +58,7 @@ function megabytes(bytes: number): string {
   return (bytes / 1024 / 1024).toFixed(1);
 }
 
-/** What is wrong with them, where something is. */
+/** Returns the flags, or an error message. */
 function parse(args: readonly string[]): Flags | string {
   try {
     const options = {
@@ -71,8 +69,8 @@ function parse(args: readonly string[]): Flags | string {
     } as const;
     const { values } = parseArgs({ args: [...args], options });
     const [seed, minutes] = [Number(values.seed), values.minutes === undefined ? null : Number(values.minutes)];
-    if (!Number.isInteger(seed) || seed < 0) return `--seed takes a whole number, not "${values.seed}"`;
-    if (minutes !== null && !(minutes > 0)) return `--minutes takes a number above 0, not "${values.minutes}"`;
+    if (!Number.isInteger(seed) || seed < 0) return `--seed must be a non-negative integer, not "${values.seed}"`;
+    if (minutes !== null && !(minutes > 0)) return `--minutes must be a positive number, not "${values.minutes}"`;
     return { seed, minutes, slowIsOk: values["slow-is-ok"], help: values.help };
   } catch (error) {
     return (error as Error).message.split(/\. |\n/)[0]!;

@@ -3,17 +3,17 @@ import { fileURLToPath } from "node:url";
 import type { NodeMessage, Report } from "./node-under-test.ts";
 
 const PROGRAM = fileURLToPath(new URL("node-under-test.ts", import.meta.url));
-/** A request that makes a node take memory out of proportion to its size ends the process. */
+/** A small heap, so that a request that causes a disproportionate allocation crashes the process. */
 const HEAP_MB_MAX = 256;
-const ANSWER_MS_MAX = 120_000;
-/** On a busy machine it takes a while until all sources are read. */
+const REPORT_MS_MAX = 120_000;
+/** Loading the sources can be slow on a busy machine. */
 const START_MS_MAX = 180_000;
 
-/** A node in a process of its own, which can be asked how it fares. */
+/** A node in a child process that reports its event loop delay and memory usage. */
 export class NodeProcess {
   readonly #child: ChildProcess;
   readonly port: number;
-  /** Lines that the node logged as errors: there is no request that may cause one. */
+  /** Errors that the node logged. No request may cause one. */
   readonly errors: string[] = [];
 
   private constructor(child: ChildProcess, port: number) {
@@ -36,11 +36,11 @@ export class NodeProcess {
     }
   }
 
-  /** What has happened since the last report; "settle" collects garbage first. */
-  report(question: "now" | "settle" = "now"): Promise<Report> {
-    const answer = next(this.#child, "report", ANSWER_MS_MAX);
-    if (this.#child.connected) this.#child.send(question);
-    return answer;
+  /** Returns the measurements since the last report. "settle" collects garbage first. */
+  report(mode: "now" | "settle" = "now"): Promise<Report> {
+    const report = next(this.#child, "report", REPORT_MS_MAX);
+    if (this.#child.connected) this.#child.send(mode);
+    return report;
   }
 
   async end(): Promise<void> {
@@ -51,7 +51,7 @@ export class NodeProcess {
   }
 }
 
-/** Rejects where the process ends, or says nothing. */
+/** Waits for a message. Rejects if the process exits or the wait times out. */
 function next<Kind extends NodeMessage["kind"]>(
   child: ChildProcess,
   kind: Kind,
@@ -67,8 +67,8 @@ function next<Kind extends NodeMessage["kind"]>(
       if (message.kind === kind) settle(() => resolve(message as Extract<NodeMessage, { kind: Kind }>));
     };
     const onExit = (code: number | null, signal: string | null) =>
-      settle(() => reject(new Error(`the node's process ended with ${signal ?? `exit code ${code}`}`)));
-    const giveUp = () => settle(() => reject(new Error(`the node did not react for ${waitMs / 1000} s`)));
+      settle(() => reject(new Error(`the node exited with ${signal ?? `exit code ${code}`}`)));
+    const giveUp = () => settle(() => reject(new Error(`the node did not respond for ${waitMs / 1000} s`)));
     const timer = setTimeout(giveUp, waitMs);
     if (child.exitCode !== null || child.signalCode !== null) onExit(child.exitCode, child.signalCode);
     else child.on("message", onMessage).on("exit", onExit);

@@ -1,42 +1,42 @@
-/** A process of its own with one node in it, which tells `NodeProcess` how it fares. */
+/** The child process of `NodeProcess`: runs one node and reports measurements. */
 import { readFileSync } from "node:fs";
 import { startNode } from "@chronik/server";
 
-/** What the node's process says: first `port`, then a `report` for each question. */
+/** Messages to the parent: first `port`, then one `report` per request. */
 export type NodeMessage =
   | { readonly kind: "port"; readonly port: number }
   | { readonly kind: "error"; readonly message: string; readonly fields: unknown }
   | ({ readonly kind: "report" } & Report);
 
 export interface Report {
-  /** The longest turn of the event loop since the last report, in milliseconds of processor time. */
+  /** The longest event loop turn since the last report, in milliseconds of CPU time. */
   readonly turnMs: number;
-  /** What is in use, in the heap and in buffers outside of it. */
+  /** Current usage of the heap and external buffers. */
   readonly usedBytes: number;
-  /** The most of that since the last report, with what is garbage and not collected. */
+  /** Peak usage since the last report, including uncollected garbage. */
   readonly peakBytes: number;
 }
 
 const TICK_MS = 4;
 
 const watch = watchTurns();
-const tell = (message: NodeMessage) => process.send!(message);
+const send = (message: NodeMessage) => process.send!(message);
 const ignore = () => undefined;
-const error = (message: string, fields: unknown) => tell({ kind: "error", message, fields });
+const error = (message: string, fields: unknown) => send({ kind: "error", message, fields });
 const node = await startNode({ logger: { debug: ignore, info: ignore, warn: ignore, error } });
-process.on("message", (question) => {
-  if (question === "settle") (globalThis as { gc?: () => void }).gc!();
-  // The next tick of the watch comes first.
+process.on("message", (mode) => {
+  if (mode === "settle") (globalThis as { gc?: () => void }).gc!();
+  // Let the monitor tick once more first.
   setTimeout(() => {
-    tell({ kind: "report", ...watch.take(), usedBytes: usedBytes() });
+    send({ kind: "report", ...watch.take(), usedBytes: usedBytes() });
   }, TICK_MS);
 });
 process.on("disconnect", () => process.exit(1));
-tell({ kind: "port", port: node.port });
+send({ kind: "port", port: node.port });
 
 /**
- * Sees turns that keep a timer waiting, and what the node has in memory after each. Counts processor time where the system tells it: on a busy machine a turn
- * can take long because another process runs.
+ * Monitors turns that delay a timer, and memory usage after each. Uses CPU time if available, because on a busy machine
+ * other processes can lengthen a turn.
  */
 function watchTurns() {
   let longestMs = 0;
@@ -64,7 +64,7 @@ function usedBytes(): number {
   return heapUsed + arrayBuffers;
 }
 
-/** Of the thread that runs JavaScript; all time that passes where the system does not tell. */
+/** Returns the main thread's CPU time, or wall time if the system does not report it. */
 function threadCpuMs(): number {
   try {
     return Number(readFileSync(`/proc/self/task/${process.pid}/schedstat`, "utf8").split(" ")[0]) / 1e6;

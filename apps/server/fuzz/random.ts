@@ -1,4 +1,4 @@
-/** Numbers that a seed decides (mulberry32): the same seed, the same requests. */
+/** A seeded generator (mulberry32), so that the same seed produces the same requests. */
 export class SeededRandom {
   #state: number;
 
@@ -15,7 +15,7 @@ export class SeededRandom {
     return this.#next() < probability;
   }
 
-  /** One of the items; they must not be empty. */
+  /** Picks one item from a non-empty list. */
   pick<Item>(items: readonly Item[]): Item {
     return items[this.below(items.length)]!;
   }

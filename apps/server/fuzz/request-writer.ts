@@ -13,21 +13,21 @@ import {
 
 type FieldSpec = Fields[string];
 
-/** No request is larger: what a node may take for one is in proportion to it. */
+/** Maximum request size. The node's cost for a request must be proportional to its size. */
 const FRAME_BYTES_MAX = 64 * 1024;
 const REPEATED = [2, 10, 100, 1000, 20_000];
 const MANY = 500;
 const CLAIMED_COUNTS = [-2, -1, 0, 1, 1000, 2 ** 24, 2 ** 31 - 1];
 
-/** How often each kind of mistake is made, from 0 to 1, where it can be made. */
-interface Mistakes {
-  /** Values that the format allows, and hardly anybody sends. */
+/** Probability of each kind of mutation wherever it applies. */
+interface MutationRates {
+  /** Valid but unusual values. */
   readonly odd: number;
-  /** Lengths, counts and nulls that the format does not allow. */
+  /** Invalid lengths, counts and nulls. */
   readonly broken: number;
 }
 
-const MOODS: readonly Mistakes[] = [
+const MUTATION_PROFILES: readonly MutationRates[] = [
   { odd: 0, broken: 0 },
   { odd: 0.05, broken: 0 },
   { odd: 0.3, broken: 0 },
@@ -35,20 +35,20 @@ const MOODS: readonly Mistakes[] = [
 ];
 
 /**
- * One request, without the length in front of it: header and body by the schema of the API, from sound ones to such that are no request any more.
- * The same state of `random` and `known` gives the same bytes.
+ * Generates a request from the API's schema, without the length prefix. The result ranges from valid to malformed, and
+ * is determined by the state of `random` and `known`.
  */
 export function writeRequest(
   { api, version }: { readonly api: AnyApi; readonly version: number },
   known: KnownValues,
   random: SeededRandom,
-  mistakes: Mistakes = random.pick(MOODS),
+  rates: MutationRates = random.pick(MUTATION_PROFILES),
 ): Buffer {
-  const writer = new RequestWriter({ version, flexible: version >= api.flexibleFrom, mistakes, known, random });
+  const writer = new RequestWriter({ version, flexible: version >= api.flexibleFrom, mistakes: rates, known, random });
   writer.header(api.key);
   writer.struct(api.request.fields);
   const frame = writer.sink.copy();
-  if (mistakes.broken === 0) return frame;
+  if (rates.broken === 0) return frame;
   if (random.chance(0.2)) return frame.subarray(0, random.below(frame.length + 1));
   return random.chance(0.1) ? Buffer.concat([frame, Buffer.alloc(1 + random.below(100))]) : frame;
 }
@@ -57,20 +57,20 @@ class RequestWriter {
   readonly sink = new ByteSink();
   readonly #version: number;
   readonly #flexible: boolean;
-  readonly #mistakes: Mistakes;
+  readonly #rates: MutationRates;
   readonly #known: KnownValues;
   readonly #random: SeededRandom;
 
   constructor(request: {
     readonly version: number;
     readonly flexible: boolean;
-    readonly mistakes: Mistakes;
+    readonly mistakes: MutationRates;
     readonly known: KnownValues;
     readonly random: SeededRandom;
   }) {
     this.#version = request.version;
     this.#flexible = request.flexible;
-    this.#mistakes = request.mistakes;
+    this.#rates = request.mistakes;
     this.#known = request.known;
     this.#random = request.random;
   }
@@ -79,7 +79,7 @@ class RequestWriter {
     this.sink.int16(apiKey);
     this.sink.int16(this.#version);
     this.sink.int32(CORRELATION_ID);
-    // A client id has the old form in every version.
+    // The client id uses the non-compact encoding in every version.
     this.sink.int16(4);
     this.sink.raw(Buffer.from("fuzz"));
     if (this.#flexible) this.#unknownTags();
@@ -96,12 +96,12 @@ class RequestWriter {
     for (const [name, field] of tagged) this.#tagged(name, field);
   }
 
-  /** Its size goes in front of it, so it is written elsewhere first. */
+  /** A tagged field is preceded by its size, so it is encoded into a separate buffer first. */
   #tagged(name: string, field: FieldSpec): void {
     const writer = new RequestWriter({
       version: this.#version,
       flexible: this.#flexible,
-      mistakes: this.#mistakes,
+      mistakes: this.#rates,
       known: this.#known,
       random: this.#random,
     });
@@ -153,13 +153,13 @@ class RequestWriter {
     this.#sized(bytes.length, () => this.sink.raw(bytes), "int32");
   }
 
-  /** A few elements; now and then the same one again and again, or hundreds of others. */
+  /** Usually writes a few elements, but sometimes hundreds, or many copies of one. */
   #array(name: string, element: FieldSpec): void {
     const count = this.#isOdd() && this.#random.chance(0.3) ? MANY : this.#random.pick([0, 1, 1, 2, 3]);
     const writer = new RequestWriter({
       version: this.#version,
       flexible: this.#flexible,
-      mistakes: this.#mistakes,
+      mistakes: this.#rates,
       known: this.#known,
       random: this.#random,
     });
@@ -206,7 +206,7 @@ class RequestWriter {
     }
   }
 
-  /** A length or count in the form that this version has, and what it counts. Now and then it lies. */
+  /** Writes a length or count in this version's encoding, then the content. The length is sometimes wrong. */
   #sized(size: number, write: (size: number) => void, form: "int16" | "int32" | "uvarint"): void {
     const claimed = this.#isBroken() ? this.#random.pick(CLAIMED_COUNTS) : size;
     if (form === "uvarint") this.sink.uvarint(claimed);
@@ -221,11 +221,11 @@ class RequestWriter {
   }
 
   #isOdd(): boolean {
-    return this.#random.chance(this.#mistakes.odd);
+    return this.#random.chance(this.#rates.odd);
   }
 
   #isBroken(): boolean {
-    return this.#random.chance(this.#mistakes.broken);
+    return this.#random.chance(this.#rates.broken);
   }
 }
 

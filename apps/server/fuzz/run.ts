@@ -1,3 +1,7 @@
+/**
+ * Runs one fuzzing seed. Sends generated requests for every API version while a well-behaved client produces to the
+ * same node, and checks after each request for logged errors, long event loop turns and excessive memory use.
+ */
 import {
   type AnyApi,
   apis,
@@ -17,41 +21,43 @@ import { SteadyClient } from "./steady-client.ts";
 import { Transactions } from "./transactions.ts";
 import { KnownValues } from "./values.ts";
 
-/** Each version of each API gets so many requests. */
+/** Requests per version of each API. */
 const ROUNDS = 8;
-/** Some requests wait for something by right: the next one goes out on another connection then. */
-const PATIENCE_MS = 40;
+/** Some requests legitimately wait. After this time the next request uses a new connection. */
+const WAIT_MS = 40;
 const TURN_MS_MAX = 20;
-/** A turn that is only a little too long has to be so each time: it may have compiled code, or another process had the caches. */
+/**
+ * A turn below this limit must be slow repeatedly to count, since JIT compilation or cold caches can slow a single one.
+ */
 const SURELY_LONG_MS = 100;
 const REPETITIONS = 8;
-/** What a node may still have in use when all is over, beyond what it began with: topics, groups and records. */
+/** Memory that the node may retain at the end of a run, for topics, groups and records. */
 const GROWTH_BYTES_MAX = 64 * 1024 * 1024;
-/** What one request may take for a while, though it has 64 KB at most. */
+/** Temporary memory allowed for one request of at most 64 KB. */
 const TAKEN_BYTES_MAX = 64 * 1024 * 1024;
-/** So many requests on, transactions are opened anew: some have ended them. */
+/** Transactions are reopened after this many requests, because fuzzed requests end some of them. */
 const TRANSACTIONS_EVERY = 100;
-/** They wait for records, members or replicas, for as long as the request says. */
+/** APIs that may wait for records, members or replicas for as long as the request specifies. */
 const MAY_WAIT: readonly AnyApi[] = [fetch, joinGroup, syncGroup, produce];
-const ANSWER_MS_MAX = 60_000;
+const RESPONSE_MS_MAX = 60_000;
 const SHOWN_BYTES_MAX = 400;
 
 export interface RunSummary {
   readonly requests: number;
-  readonly answered: number;
+  readonly responses: number;
   readonly closed: number;
   readonly longestTurnMs: number;
   readonly grownBytes: number;
-  /** What the node did wrong and went on after, and at which request: the first of each kind. */
+  /** The first non-fatal problem of each kind, with the request that caused it. */
   readonly problems: readonly string[];
-  /** Which requests took too much of the processor on one turn. */
+  /** Requests that used too much CPU time in one turn. */
   readonly slow: readonly string[];
-  /** The most that one request took in memory. */
+  /** Peak memory used by a single request. */
   readonly takenBytes: number;
 }
 
-/** After which the node can be asked more. */
-class Misbehaviour extends Error {
+/** A non-fatal problem, after which the run continues. */
+class Violation extends Error {
   readonly kind: string;
   readonly isSlow: boolean;
 
@@ -68,9 +74,9 @@ interface Target {
 }
 
 /**
- * Starts a node, sends it what the seed says, and ends it.
+ * Starts a node, sends the requests of one seed, and stops it.
  *
- * @throws Error where the node did not go on, or did not serve another client.
+ * @throws Error if the node crashed or stopped serving the other client.
  */
 export async function runSeed(seed: number, until: () => boolean): Promise<RunSummary> {
   const node = await NodeProcess.start();
@@ -78,7 +84,7 @@ export async function runSeed(seed: number, until: () => boolean): Promise<RunSu
     const steady = new SteadyClient(node.port);
     await steady.start();
     const before = await node.report("settle");
-    const summary = await new Assault(node, seed).run(until);
+    const summary = await new FuzzRun(node, seed).run(until);
     await steady.finish();
     const grownBytes = (await node.report("settle")).usedBytes - before.usedBytes;
     if (grownBytes > GROWTH_BYTES_MAX) throw new Error(`the node kept ${megabytes(grownBytes)} MB in memory`);
@@ -88,20 +94,20 @@ export async function runSeed(seed: number, until: () => boolean): Promise<RunSu
   }
 }
 
-class Assault {
+class FuzzRun {
   readonly #node: NodeProcess;
   readonly #random: SeededRandom;
   readonly #known = new KnownValues();
   readonly #problems = new Map<string, string>();
   readonly #slow = new Map<string, string>();
-  /** Those that have not been answered yet. */
+  /** Requests still awaiting a response, by connection. */
   readonly #late = new Map<Connection, string>();
   #connection: Connection;
-  #answered = 0;
+  #responses = 0;
   #closed = 0;
   #longestTurnMs = 0;
   #takenBytes = 0;
-  /** After the last request. */
+  /** Memory usage after the previous request. */
   #usedBytes = Number.POSITIVE_INFINITY;
 
   constructor(node: NodeProcess, seed: number) {
@@ -118,11 +124,12 @@ class Assault {
       if (requests % TRANSACTIONS_EVERY === 0) await transactions.open();
       const target = targets[requests % targets.length]!;
       const frame = writeRequest(target, this.#known, this.#random);
-      const which = `request ${requests}, ${target.api.name} v${target.version}, ${frame.length} bytes: ${shown(frame)}`;
+      const which =
+        `request ${requests}, ${target.api.name} v${target.version}, ` + `${frame.length} bytes: ${shown(frame)}`;
       try {
         await this.#try(target, frame, which);
       } catch (error) {
-        if (!(error instanceof Misbehaviour))
+        if (!(error instanceof Violation))
           throw new Error(`${(error as Error).message}\nafter ${which}`, { cause: error });
         const found = error.isSlow ? this.#slow : this.#problems;
         if (!found.has(error.kind)) found.set(error.kind, `${error.message}\nafter ${which}`);
@@ -133,7 +140,7 @@ class Assault {
     await this.#awaitLate();
     return {
       requests,
-      answered: this.#answered,
+      responses: this.#responses,
       closed: this.#closed,
       longestTurnMs: this.#longestTurnMs,
       takenBytes: this.#takenBytes,
@@ -142,7 +149,7 @@ class Assault {
     };
   }
 
-  /** What a request costs is the least of several tries, where the first one cost too much. */
+  /** Sends a request. If it was too expensive, repeats it and uses the lowest cost. */
   async #try(target: Target, frame: Buffer, which: string): Promise<void> {
     let { turnMs, takenBytes } = await this.#send(target, frame, which);
     for (let again = 0; again < REPETITIONS && turnMs > TURN_MS_MAX && turnMs < SURELY_LONG_MS; again++) {
@@ -155,27 +162,30 @@ class Assault {
     this.#longestTurnMs = Math.max(this.#longestTurnMs, turnMs);
     this.#takenBytes = Math.max(this.#takenBytes, takenBytes);
     if (takenBytes > TAKEN_BYTES_MAX)
-      throw new Misbehaviour(`memory ${target.api.name}`, `the node took ${megabytes(takenBytes)} MB for it`);
+      throw new Violation(`memory ${target.api.name}`, `the node allocated ${megabytes(takenBytes)} MB`);
     if (turnMs > TURN_MS_MAX)
-      throw new Misbehaviour(target.api.name, `the node did nothing else for ${Math.round(turnMs)} ms`, true);
+      throw new Violation(target.api.name, `the node blocked its event loop for ${Math.round(turnMs)} ms`, true);
   }
 
-  /** Only some requests may wait for longer than it takes to handle them. */
+  /** Checks that every request outside `MAY_WAIT` eventually gets a response. */
   async #awaitLate(): Promise<void> {
-    const endMs = performance.now() + ANSWER_MS_MAX;
+    const endMs = performance.now() + RESPONSE_MS_MAX;
     for (const [connection, which] of this.#late) {
       if (!(await connection.isSettled(Math.max(0, endMs - performance.now()))))
-        this.#problems.set(`late ${which}`, `the node has not answered for ${ANSWER_MS_MAX / 1000} s\nafter ${which}`);
+        this.#problems.set(
+          `late ${which}`,
+          `the node did not respond within ${RESPONSE_MS_MAX / 1000} s\nafter ${which}`,
+        );
       connection.close();
     }
   }
 
-  /** Every version of every API that the node says it has. */
+  /** Returns every version of every API that the node advertises. */
   async #targets(): Promise<Target[]> {
     const body = { clientSoftwareName: "fuzz", clientSoftwareVersion: "1" };
     const request = encodeRequest({ api: apiVersions, version: 4, correlationId: 1, clientId: null, body });
     const frame = await this.#connection.ask(Buffer.concat(request).subarray(4), 10_000);
-    if (!(frame instanceof Buffer)) throw new Error("the node did not answer ApiVersions");
+    if (!(frame instanceof Buffer)) throw new Error("the node did not respond to ApiVersions");
     const { apiKeys } = decodeResponse({ api: apiVersions, version: 4, frame }).body;
     return apiKeys.flatMap(({ apiKey }) => {
       const api = apis.get(apiKey)!;
@@ -186,18 +196,18 @@ class Assault {
     });
   }
 
-  /** Returns how long the longest turn was, and how much more the node had in memory than before. */
+  /** Returns the longest turn and the memory growth during the request. */
   async #send({ api, version }: Target, frame: Buffer, which: string): Promise<{ turnMs: number; takenBytes: number }> {
     if (this.#connection.isClosed) this.#connection = new Connection(this.#node.port);
-    const answer = await this.#connection.ask(frame, PATIENCE_MS);
-    if (answer === null) this.#closed++;
-    else if (answer === "silent") this.#leave(api, which);
-    else this.#check(api, version, answer);
+    const response = await this.#connection.ask(frame, WAIT_MS);
+    if (response === null) this.#closed++;
+    else if (response === "silent") this.#leave(api, which);
+    else this.#check(api, version, response);
     const { turnMs, peakBytes, usedBytes } = await this.#node.report();
     const takenBytes = peakBytes - this.#usedBytes;
     this.#usedBytes = usedBytes;
     const [logged] = this.#node.errors.splice(0);
-    if (logged !== undefined) throw new Misbehaviour(`error ${api.name}`, `the node logged an error: ${logged}`);
+    if (logged !== undefined) throw new Violation(`error ${api.name}`, `the node logged an error: ${logged}`);
     return { turnMs, takenBytes };
   }
 
@@ -207,11 +217,11 @@ class Assault {
     this.#connection = new Connection(this.#node.port);
   }
 
-  #check(api: AnyApi, version: number, answer: Buffer): void {
-    this.#answered++;
-    if (answer.length < 4 || answer.readInt32BE(0) !== CORRELATION_ID)
-      throw new Error("the answer is to another request");
-    this.#known.learn(decodeResponse({ api, version, frame: answer }).body);
+  #check(api: AnyApi, version: number, response: Buffer): void {
+    this.#responses++;
+    if (response.length < 4 || response.readInt32BE(0) !== CORRELATION_ID)
+      throw new Error("the response has the wrong correlation id");
+    this.#known.learn(decodeResponse({ api, version, frame: response }).body);
   }
 }
 

@@ -9,14 +9,14 @@ import {
   type ResponseOf,
   readBatches,
 } from "@chronik/kafka-protocol";
-import { askFor } from "./ask-for.ts";
 import { Connection } from "./connection.ts";
+import { sendRequest } from "./send-request.ts";
 import { STEADY_TOPIC as TOPIC } from "./values.ts";
 
-/** On a busy machine others may run for seconds. */
-const ANSWER_MS_MAX = 60_000;
+/** Generous, because a busy machine can stall the node for seconds. */
+const RESPONSE_MS_MAX = 60_000;
 const PAUSE_MS = 20;
-/** What others may set for the whole node does not count for this topic. */
+/** Topic overrides, so that fuzzed node settings do not affect this topic. */
 const CONFIGS = {
   "min.insync.replicas": "1",
   "max.message.bytes": "1000000",
@@ -24,7 +24,7 @@ const CONFIGS = {
   "cleanup.policy": "delete",
 };
 
-/** Somebody else on the same node, who has to be served all the time. */
+/** A well-behaved client that the node must keep serving throughout the run. */
 export class SteadyClient {
   readonly #connection: Connection;
   #acknowledged = 0;
@@ -35,36 +35,36 @@ export class SteadyClient {
     this.#connection = new Connection(port);
   }
 
-  /** Makes its topic, and writes to it until {@link finish}. */
+  /** Creates the topic and produces to it until {@link finish}. */
   async start(): Promise<void> {
     const configs = Object.entries(CONFIGS).map(([name, value]) => ({ name, value }));
     const topic = { name: TOPIC, numPartitions: 1, replicationFactor: 1, assignments: [], configs };
-    const { topics } = await this.#ask(createTopics, { topics: [topic], timeoutMs: ANSWER_MS_MAX }, 7);
+    const { topics } = await this.#request(createTopics, { topics: [topic], timeoutMs: RESPONSE_MS_MAX }, 7);
     expectNone("CreateTopics", topics[0]!.errorCode);
-    this.#work = this.#produceOnAndOn();
-    // Told by `finish`.
+    this.#work = this.#produceLoop();
+    // `finish` reports the error.
     this.#work.catch(() => undefined);
   }
 
-  /** @throws Error where it was refused or left alone, or where a record is missing. */
+  /** @throws Error if a request failed or timed out, or a record is missing. */
   async finish(): Promise<void> {
     this.#ended = true;
     await this.#work;
     const found = await this.#readAll();
     const expected = Array.from({ length: this.#acknowledged }, (_, index) => `${index}`);
     if (found.join() !== expected.join()) {
-      throw new Error(`another client wrote ${expected.length} records and reads ${found.length}, or other ones`);
+      throw new Error(`another client wrote ${expected.length} records but read ${found.length}, or different ones`);
     }
     this.#connection.close();
   }
 
-  async #produceOnAndOn(): Promise<void> {
+  async #produceLoop(): Promise<void> {
     while (!this.#ended) {
       const records = encodeBatch({
         records: [{ timestamp: 0, key: null, value: Buffer.from(`${this.#acknowledged}`) }],
       });
       const topicData = [{ name: TOPIC, partitionData: [{ index: 0, records }] }];
-      const { responses } = await this.#ask(produce, { acks: -1, timeoutMs: ANSWER_MS_MAX, topicData }, 9);
+      const { responses } = await this.#request(produce, { acks: -1, timeoutMs: RESPONSE_MS_MAX, topicData }, 9);
       expectNone("Produce", responses[0]!.partitionResponses[0]!.errorCode);
       this.#acknowledged++;
       await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
@@ -76,9 +76,9 @@ export class SteadyClient {
     for (let fetchOffset = 0; fetchOffset < this.#acknowledged; fetchOffset = values.length) {
       const partitions = [{ partition: 0, fetchOffset, partitionMaxBytes: 1_000_000 }];
       const body = { maxWaitMs: 0, minBytes: 0, maxBytes: 1_000_000, topics: [{ topic: TOPIC, partitions }] };
-      const answered = (await this.#ask(fetch, body, 11)).responses[0]!.partitions[0]!;
-      expectNone("Fetch", answered.errorCode);
-      const bytes = answered.records ?? new Uint8Array(0);
+      const partition = (await this.#request(fetch, body, 11)).responses[0]!.partitions[0]!;
+      expectNone("Fetch", partition.errorCode);
+      const bytes = partition.records ?? new Uint8Array(0);
       if (bytes.length === 0) return values;
       for (const { position } of readBatches(bytes)) {
         for (const { value } of decodeRecords(bytes, position)) values.push(Buffer.from(value ?? []).toString());
@@ -87,12 +87,12 @@ export class SteadyClient {
     return values;
   }
 
-  async #ask<Api extends AnyApi>(api: Api, body: RequestInputOf<Api>, version: number): Promise<ResponseOf<Api>> {
-    const answer = await askFor(this.#connection, { api, version, body, waitMs: ANSWER_MS_MAX });
-    if (answer === null) throw new Error(`another client's connection was closed at ${api.name}`);
-    if (answer === "silent")
-      throw new Error(`another client's ${api.name} was not answered for ${ANSWER_MS_MAX / 1000} s`);
-    return answer;
+  async #request<Api extends AnyApi>(api: Api, body: RequestInputOf<Api>, version: number): Promise<ResponseOf<Api>> {
+    const response = await sendRequest(this.#connection, { api, version, body, waitMs: RESPONSE_MS_MAX });
+    if (response === null) throw new Error(`another client's connection was closed at ${api.name}`);
+    if (response === "silent")
+      throw new Error(`another client's ${api.name} got no response within ${RESPONSE_MS_MAX / 1000} s`);
+    return response;
   }
 }
 

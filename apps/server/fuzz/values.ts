@@ -2,21 +2,21 @@ import { encodeBatch } from "@chronik/kafka-protocol";
 import type { SeededRandom } from "./random.ts";
 
 const KNOWN_MAX = 8;
-/** Nobody else is to change it. */
+/** Fuzzed requests must not modify this topic. */
 export const STEADY_TOPIC = "steady";
 
-/** Names and numbers that mean something to the node, by what the names of fields end with. Its answers add to them. */
+/** Ids that are meaningful to the node, learned from its responses. */
 export class KnownValues {
   readonly topicIds: string[] = ["0".repeat(32)];
   readonly memberIds: string[] = [""];
   readonly producerIds: number[] = [-1, 0];
   readonly producerEpochs: number[] = [-1, 0, 1];
 
-  /** Keeps the ids that an answer names, wherever they are in it, except for those of the topic that another client works with. */
-  learn(answer: unknown): void {
-    if (typeof answer !== "object" || answer === null || ArrayBuffer.isView(answer)) return;
-    if ((answer as { name?: unknown }).name === STEADY_TOPIC) return;
-    for (const [name, value] of Object.entries(answer)) {
+  /** Collects ids from anywhere in a response, except those of the steady client's topic. */
+  learn(response: unknown): void {
+    if (typeof response !== "object" || response === null || ArrayBuffer.isView(response)) return;
+    if ((response as { name?: unknown }).name === STEADY_TOPIC) return;
+    for (const [name, value] of Object.entries(response)) {
       if (name === "topicId") keep(this.topicIds, value);
       else if (name === "memberId") keep(this.memberIds, value);
       else if (name === "producerId") keepLatest(this.producerIds, value);
@@ -30,7 +30,7 @@ function keep<Value>(values: Value[], value: unknown): void {
   if (values.length < KNOWN_MAX && !values.includes(value as Value)) values.push(value as Value);
 }
 
-/** Producers get new ids and epochs all the time. */
+/** Keeps recent values, because producer ids and epochs change constantly. */
 function keepLatest<Value>(values: Value[], value: unknown): void {
   keep(values, value);
   if (values.includes(value as Value)) return;
@@ -85,7 +85,7 @@ const ODD_TEXTS = [
   Buffer.alloc(32_767, "y"),
 ];
 
-/** What a field of this name holds, in a request that makes sense. */
+/** Returns a plausible value for a field with this name. */
 export function plausibleNumber(name: string, known: KnownValues, random: SeededRandom): number {
   if (/producerId/i.test(name)) return random.pick(known.producerIds);
   if (/producerEpoch/i.test(name)) return random.pick(known.producerEpochs);
@@ -109,7 +109,10 @@ export function oddText(random: SeededRandom): Uint8Array {
   return random.pick(ODD_TEXTS);
 }
 
-/** A batch of a few records, of a producer or of none; where it is to be odd, with some of its bytes changed, cut short, or doubled. */
+/**
+ * Returns a small batch, with or without a producer id. An odd batch has corrupted bytes and may be truncated or
+ * doubled.
+ */
 export function recordBatch(isOdd: boolean, known: KnownValues, random: SeededRandom): Uint8Array {
   const record = { timestamp: 1_700_000_000_000, key: Buffer.from("k"), value: Buffer.from("value") };
   const records = Array.from({ length: 1 + random.below(3) }, () => record);

@@ -3,7 +3,7 @@ import { framing } from "../../../packages/wal/test/kafka-batch.ts";
 import { openWal } from "./open-wal.ts";
 import { batchAt, PARTITIONS, topicIdOf } from "./records.ts";
 
-/** What a folder holds. */
+/** The contents of a recovered directory. */
 export interface Found {
   /** By partition. */
   readonly endOffsets: readonly number[];
@@ -11,30 +11,30 @@ export interface Found {
 }
 
 /**
- * Recovers a folder, reads everything in it, and closes it again.
+ * Recovers a directory, reads all its logs and closes it.
  *
- * @param acked By partition: durable up to here, as somebody was told.
- * @throws {Error} where something acknowledged is not there, or something is there that nobody appended
+ * @param acked The acknowledged end offset of each partition.
+ * @throws {Error} If acknowledged data is missing, or data is present that was never appended.
  */
-export async function check(folder: string, acked: readonly number[]): Promise<Found> {
+export async function check(directory: string, acked: readonly number[]): Promise<Found> {
   const failed = (error: WalError) => {
     throw error;
   };
-  const wal = openWal(folder, failed);
+  const wal = openWal(directory, failed);
   let batches = 0;
   const endOffsets = acked.map((endOffset, partition) => {
     const log = wal.partition({ topicId: topicIdOf(partition), partition });
     if (log === undefined) {
-      if (endOffset > 0) throw new Error(`partition ${partition} is gone, and ${endOffset} was acknowledged`);
+      if (endOffset > 0) throw new Error(`partition ${partition} is missing, but offset ${endOffset} was acknowledged`);
       return 0;
     }
     if (log.logEndOffset < endOffset) {
-      throw new Error(`partition ${partition} ends at ${log.logEndOffset}, and ${endOffset} was acknowledged`);
+      throw new Error(`partition ${partition} ends at ${log.logEndOffset}, but offset ${endOffset} was acknowledged`);
     }
     batches += readAll(log);
     return log.logEndOffset;
   });
-  if ([...wal.partitions()].length > PARTITIONS) throw new Error("there are partitions that nobody made");
+  if ([...wal.partitions()].length > PARTITIONS) throw new Error("found partitions that were never created");
   await new Promise<void>((resolve, reject) => wal.close((error) => (error ? reject(error) : resolve())));
   return { endOffsets, batches };
 }
@@ -48,7 +48,7 @@ function readAll(log: PartitionLog): number {
       const { sizeBytes } = framing.frame(bytes, at)!;
       const expected = batchAt(log.partition, offset).bytes;
       if (Buffer.compare(bytes.subarray(at, at + sizeBytes), expected) !== 0) {
-        throw new Error(`what is at offset ${offset} of partition ${log.partition} was never appended`);
+        throw new Error(`the batch at offset ${offset} of partition ${log.partition} was never appended`);
       }
       at += sizeBytes;
       offset++;

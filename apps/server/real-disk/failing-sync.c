@@ -1,6 +1,6 @@
 /*
- * Preloaded into a process: of its calls of fdatasync, the one whose number FAILING_SYNC gives, and all after it, fail with EIO and do
- * not reach the kernel. Those before do as they always did.
+ * An LD_PRELOAD shim. Call number FAILING_SYNC of fdatasync and all later calls fail with EIO without reaching the
+ * kernel. Earlier calls behave normally.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>

@@ -2,19 +2,19 @@ import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { CannotTry } from "./cannot-try.ts";
 import { check } from "./check.ts";
+import { UnsupportedHostError } from "./unsupported-host-error.ts";
 import { WriterProcess } from "./writer-process.ts";
 
 const MIB = 1024 * 1024;
 const DISK_MIB = 48;
 const BALLAST_MIB = 16;
-/** So that nothing is deleted from the front, and the disk fills. */
+/** Disables deletion of old segments, so that the disk fills up. */
 const ENDLESS = { LOG_BYTES_MAX: String(1024 * MIB) };
 
 type Kind = "tmpfs" | "ext4";
 
-/** A small file system fills under load; then there is room again. */
+/** Fills a small file system under load, then frees space again. */
 export async function fullDisk(kind: Kind): Promise<void> {
   const mounted = mount(kind);
   try {
@@ -24,51 +24,53 @@ export async function fullDisk(kind: Kind): Promise<void> {
   }
 }
 
-async function fill(kind: Kind, folder: string): Promise<void> {
-  const ballast = join(folder, "ballast");
-  const data = join(folder, "data");
+async function fill(kind: Kind, directory: string): Promise<void> {
+  const ballast = join(directory, "ballast");
+  const data = join(directory, "data");
   writeFileSync(ballast, Buffer.alloc(BALLAST_MIB * MIB, 1));
   const writer = new WriterProcess(data, ENDLESS);
   try {
-    await writer.until(({ refusals }) => refusals > 20, "the disk was full");
+    await writer.until(({ rejections }) => rejections > 20, "the disk was full");
     const atFull = writer.acks;
-    if (atFull === 0) throw new Error("the disk was full before anything was acknowledged: this proves nothing");
+    if (atFull === 0) throw new Error("inconclusive: the disk was full before anything was acknowledged");
     rmSync(ballast);
-    await writer.until(({ acks }) => acks > atFull + 50, "there was room again and it went on");
-    await writer.until(({ refusals, acks }) => refusals > 40 && acks > atFull + 50, "the disk was full again");
+    await writer.until(({ acks }) => acks > atFull + 50, "writes resumed after space was freed");
+    await writer.until(({ rejections, acks }) => rejections > 40 && acks > atFull + 50, "the disk was full again");
     await writer.kill();
-    // The recovery gets the room that it asks for: it must not depend on any.
+    // No space is freed first: recovery must work on a full disk.
     const { batches } = await check(data, writer.acked);
     console.log(
-      `full disk (${kind}): refused ${writer.refusals} times, went on by itself; ` +
-        `after kill -9 none of ${writer.acks} acknowledged batches was missing (${batches} read)`,
+      `full disk (${kind}): ${writer.rejections} appends rejected, resumed automatically; after kill -9 none of ` +
+        `${writer.acks} acknowledged batches was missing (${batches} read)`,
     );
   } finally {
     await writer.kill();
   }
 }
 
-/** @throws {CannotTry} where this machine does not let it be mounted */
+/** @throws {UnsupportedHostError} If the file system cannot be mounted on this host. */
 function mount(kind: Kind): { folder: string; remove(): void } {
   const parent = mkdtempSync(join(tmpdir(), "chronik-full-"));
-  const folder = join(parent, "disk");
+  const directory = join(parent, "disk");
   const image = join(parent, "image");
-  const unmount = () => execFileSync("umount", [folder], { stdio: "pipe" });
+  const unmount = () => execFileSync("umount", [directory], { stdio: "pipe" });
   try {
-    execFileSync("mkdir", [folder]);
+    execFileSync("mkdir", [directory]);
     if (kind === "tmpfs") {
-      execFileSync("mount", ["-t", "tmpfs", "-o", `size=${DISK_MIB}m`, "tmpfs", folder], { stdio: "pipe" });
+      execFileSync("mount", ["-t", "tmpfs", "-o", `size=${DISK_MIB}m`, "tmpfs", directory], { stdio: "pipe" });
     } else {
       execFileSync("truncate", ["-s", `${DISK_MIB}M`, image]);
       execFileSync("mkfs.ext4", ["-q", "-F", image], { stdio: "pipe" });
-      execFileSync("mount", ["-o", "loop", image, folder], { stdio: "pipe" });
+      execFileSync("mount", ["-o", "loop", image, directory], { stdio: "pipe" });
     }
   } catch (cause) {
     rmSync(parent, { recursive: true });
-    throw new CannotTry(`a ${kind} of ${DISK_MIB} MiB cannot be mounted here (${(cause as Error).message.trim()})`);
+    throw new UnsupportedHostError(
+      `a ${kind} of ${DISK_MIB} MiB cannot be mounted here (${(cause as Error).message.trim()})`,
+    );
   }
   return {
-    folder,
+    folder: directory,
     remove() {
       unmount();
       rmSync(parent, { recursive: true });

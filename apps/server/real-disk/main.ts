@@ -1,28 +1,25 @@
-/*
- * The write-ahead log on the machine's own disk, by the server's adapters, under what real disks and systems do: `--help`.
- */
+/* Tests the write-ahead log and the server's adapters against failures on a real disk. See `--help`. */
 import { parseArgs } from "node:util";
-import { CannotTry } from "./cannot-try.ts";
 import { failingSync } from "./failing-sync.ts";
 import { fullDisk } from "./full-disk.ts";
 import { killLoop } from "./kill-loop.ts";
+import { UnsupportedHostError } from "./unsupported-host-error.ts";
 
-const HELP = `Puts the write-ahead log on the machine's own disk to the proof.
+const HELP = `Test the write-ahead log against failures on a real disk.
 
-  npm run wal:disk -- [what] [options]
+  npm run wal:disk -- [check] [options]
 
-  kill         kill -9 under load, recover, compare, again and again in one folder
-  full         a small tmpfs, and a small ext4 on a loop device, fill under load and are given room again (needs root)
-  eio          fdatasync fails with EIO under load, and under a server that starts (needs a C compiler)
-  all          all of them (default)
+  kill         Repeatedly kill -9 under load, recover and verify the same directory
+  full         Fill a small tmpfs and a small ext4 loop device under load, then free space (needs root)
+  eio          Make fdatasync fail with EIO under load and during server startup (needs a C compiler)
+  all          Run all checks (default)
 
-  --kills N    so many (default 50)
-  --help       this
+  --kills N    Number of kills (default 50)
+  --help       Show this help
 
-Ends with 0: everything held; 1: something did not; 2: wrong arguments; 3: this machine does not allow one of them, and
-the others held.`;
+Exit codes: 0 passed; 1 failed; 2 invalid arguments; 3 a check cannot run on this host, and the others passed.`;
 
-const PROOFS = {
+const CHECKS = {
   kill: (kills: number) => [() => killLoop(kills)],
   full: () => [() => fullDisk("tmpfs"), () => fullDisk("ext4")],
   eio: () => [failingSync],
@@ -33,7 +30,7 @@ process.exitCode = await main(process.argv.slice(2));
 async function main(args: readonly string[]): Promise<number> {
   const flags = parse(args);
   if (typeof flags === "string") {
-    console.error(`${flags}; --help tells more`);
+    console.error(`${flags}; see --help`);
     return 2;
   }
   if (flags.help) {
@@ -41,14 +38,14 @@ async function main(args: readonly string[]): Promise<number> {
     return 0;
   }
   const { what, kills } = flags;
-  const proofs = what === "all" ? Object.values(PROOFS).flatMap((proof) => proof(kills)) : PROOFS[what](kills);
+  const checks = what === "all" ? Object.values(CHECKS).flatMap((check) => check(kills)) : CHECKS[what](kills);
   let code = 0;
-  for (const proof of proofs) {
+  for (const check of checks) {
     try {
-      await proof();
+      await check();
     } catch (error) {
-      if (error instanceof CannotTry) {
-        console.log(`NOT TRIED: ${error.message}`);
+      if (error instanceof UnsupportedHostError) {
+        console.log(`SKIPPED: ${error.message}`);
         code ||= 3;
       } else {
         console.error(`FAILED: ${(error as Error).stack}`);
@@ -60,21 +57,21 @@ async function main(args: readonly string[]): Promise<number> {
 }
 
 interface Flags {
-  readonly what: keyof typeof PROOFS | "all";
+  readonly what: keyof typeof CHECKS | "all";
   readonly kills: number;
   readonly help: boolean;
 }
 
-/** What is wrong with them, where something is. */
+/** Returns the flags, or an error message. */
 function parse(args: readonly string[]): Flags | string {
   try {
     const options = { kills: { type: "string" }, help: { type: "boolean", short: "h" } } as const;
     const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true });
     const [what = "all", ...rest] = positionals;
     const kills = Number(values.kills ?? "50");
-    if (rest.length > 0 || !(what === "all" || Object.hasOwn(PROOFS, what)))
-      return `"${positionals.join(" ")}" is not known`;
-    if (!(Number.isInteger(kills) && kills > 0)) return `--kills takes a whole number from 1 on, not "${values.kills}"`;
+    if (rest.length > 0 || !(what === "all" || Object.hasOwn(CHECKS, what)))
+      return `unknown check "${positionals.join(" ")}"`;
+    if (!(Number.isInteger(kills) && kills > 0)) return `--kills must be a positive integer, not "${values.kills}"`;
     return { what: what as Flags["what"], kills, help: values.help === true };
   } catch (error) {
     return (error as Error).message.split(/\. |\n/)[0]!;

@@ -5,15 +5,15 @@ import { nodeDisk } from "../src/adapters/node-disk.ts";
 import { nodeTimers } from "../src/adapters/node-timers.ts";
 import { OPTIONS } from "./records.ts";
 
-/** A write-ahead log on the machine's own file system, by the server's adapters. */
+/** Opens a write-ahead log on the real file system with the server's adapters. */
 export function openWal(
-  folder: string,
+  directory: string,
   onFailure: (error: WalError) => void,
   onPartitionFault: (log: PartitionLog, error: WalError) => void = (_, error) => onFailure(error),
 ): Wal {
   return Wal.open({
     disk: nodeDisk,
-    folder,
+    folder: directory,
     framing,
     timers: nodeTimers,
     defer: (callback) => nodeTimers.defer(callback),

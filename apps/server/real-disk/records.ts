@@ -5,7 +5,7 @@ export const PARTITIONS = 8;
 const PAYLOAD_BYTES_MAX = 6000;
 const KIB = 1024;
 
-/** Small, so that everything happens in a second: files roll, are released and used again, checkpoints come and go. */
+/** Small limits, so that file rolls, releases, recycling and checkpoints all happen within a second. */
 export const OPTIONS: Partial<WalOptions> = {
   checkpointBytes: 2048 * KIB,
   checkpointIntervalMs: 200,
@@ -19,14 +19,14 @@ export function topicIdOf(partition: number): string {
   return String(partition + 1).padStart(32, "0");
 }
 
-/** The batch that belongs at an offset: the same whoever asks. */
+/** Returns the deterministic batch for an offset. */
 export function batchAt(partition: number, offset: number): LogBatch {
-  const chance = Math.imul(offset * PARTITIONS + partition + 1, 0x9e3779b1) >>> 0;
+  const hash = Math.imul(offset * PARTITIONS + partition + 1, 0x9e3779b1) >>> 0;
   return makeBatch({
     baseOffset: offset,
     leaderEpoch: Math.floor(offset / 1000),
     maxTimestamp: offset,
-    payloadBytes: chance % PAYLOAD_BYTES_MAX,
-    fill: chance >>> 24,
+    payloadBytes: hash % PAYLOAD_BYTES_MAX,
+    fill: hash >>> 24,
   });
 }

@@ -7,25 +7,28 @@ import { PARTITIONS } from "./records.ts";
 const WRITER = fileURLToPath(new URL("writer.ts", import.meta.url));
 const WAIT_MS_MAX = 60_000;
 
-/** A process that appends, and everything that it has said. */
+/** A child process that appends, and the state that it has reported. */
 export class WriterProcess {
-  /** By partition: durable up to here, as it said. */
+  /** The acknowledged end offset of each partition. */
   readonly acked: number[] = new Array(PARTITIONS).fill(0);
   readonly ended: Promise<{ code: number | null; signal: string | null }>;
   acks = 0;
-  refusals = 0;
+  rejections = 0;
   /** Logs whose files could not be written. */
   offline = 0;
-  /** Why it failed; null while it has not said so. */
+  /** The reported failure, if any. */
   failure: string | null = null;
   errors = "";
   #ready = false;
   readonly #child: ChildProcess;
   readonly #waiting = new Set<() => void>();
 
-  /** @param environment Besides this process's own. @param wrapper A command that runs it. */
-  constructor(folder: string, environment: NodeJS.ProcessEnv = {}, wrapper: readonly string[] = []) {
-    const [command = "", ...args] = [...wrapper, process.execPath, ...process.execArgv, WRITER, folder];
+  /**
+   * @param environment Added to this process's environment.
+   * @param wrapper A command prefix to run the writer with.
+   */
+  constructor(directory: string, environment: NodeJS.ProcessEnv = {}, wrapper: readonly string[] = []) {
+    const [command = "", ...args] = [...wrapper, process.execPath, ...process.execArgv, WRITER, directory];
     this.#child = spawn(command, args, {
       stdio: ["ignore", "pipe", "pipe"],
       env: { ...process.env, ...environment },
@@ -33,19 +36,19 @@ export class WriterProcess {
     this.#child.stderr!.on("data", (text: Buffer) => {
       this.errors += text;
     });
-    createInterface({ input: this.#child.stdout! }).on("line", (line) => this.#heard(line));
+    createInterface({ input: this.#child.stdout! }).on("line", (line) => this.#onLine(line));
     this.ended = once(this.#child, "close").then(([code, signal]) => ({ code, signal }));
     void this.ended.then(() => this.#changed());
   }
 
-  /** Waits until something holds. Throws where the process ends before, or after a minute. */
+  /** Waits for a condition. Throws if the process exits first, or after a minute. */
   async until(condition: (writer: this) => boolean, what: string): Promise<void> {
     const deadline = performance.now() + WAIT_MS_MAX;
     while (!condition(this)) {
       if (this.#child.exitCode !== null || this.#child.signalCode !== null) {
-        throw new Error(`the writer ended before ${what}: ${this.failure ?? this.errors}`);
+        throw new Error(`the writer exited before ${what}: ${this.failure ?? this.errors}`);
       }
-      if (performance.now() > deadline) throw new Error(`no end of waiting until ${what}`);
+      if (performance.now() > deadline) throw new Error(`timed out waiting until ${what}`);
       await new Promise<void>((resolve) => {
         this.#waiting.add(resolve);
         setTimeout(resolve, 100);
@@ -62,10 +65,10 @@ export class WriterProcess {
     return this.ended;
   }
 
-  #heard(line: string): void {
+  #onLine(line: string): void {
     const [word, ...rest] = line.split(" ");
     if (word === "ready") this.#ready = true;
-    else if (word === "full") this.refusals++;
+    else if (word === "full") this.rejections++;
     else if (word === "offline") this.offline++;
     else if (word === "failed") this.failure = rest.join(" ");
     else if (word === "ack") {

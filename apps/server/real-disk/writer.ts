@@ -1,29 +1,29 @@
 /*
- * Appends to a write-ahead log until it is killed, and says on standard output what happens, a line at a time:
+ * Appends to a write-ahead log until killed, and prints one line per event:
  *
- *     ready
- *     ack <partition> <end offset>     durable up to there
- *     full <code>                      an append was refused for want of room; it goes on trying
- *     offline <partition> <message>    its files could not be written; the others go on
- *     failed <message>                 the log failed; the process ends with 1
+ * - `ready`
+ * - `ack <partition> <end offset>`: durable up to that offset
+ * - `full <code>`: an append was rejected because the disk is full; the writer keeps retrying
+ * - `offline <partition> <message>`: that log's files could not be written; the others continue
+ * - `failed <message>`: the WAL failed; the process exits with code 1
  */
 import { type PartitionLog, type Wal, WalError } from "@chronik/wal";
 import { openWal } from "./open-wal.ts";
 import { batchAt, PARTITIONS, topicIdOf } from "./records.ts";
 
 const IN_FLIGHT_MAX = 64;
-/** Beyond this the log is deleted from the front. */
+/** Above this size, the oldest records are deleted. */
 const LOG_BYTES_MAX = Number(process.env.LOG_BYTES_MAX ?? 512 * 1024);
 const FULL_PAUSE_MS = 20;
 
-const folder = process.argv[2]!;
-// A pipe takes it before this returns.
-const say = (line: string) => void process.stdout.write(`${line}\n`);
+const directory = process.argv[2]!;
+// Writes to a pipe are synchronous.
+const print = (line: string) => void process.stdout.write(`${line}\n`);
 let inFlight = 0;
 
-const wal = openWal(folder, fail, (log, error) => say(`offline ${log.partition} ${error.message}`));
+const wal = openWal(directory, fail, (log, error) => print(`offline ${log.partition} ${error.message}`));
 const logs = Array.from({ length: PARTITIONS }, (_, partition) => logOf(wal, partition));
-say("ready");
+print("ready");
 work();
 
 function logOf(owner: Wal, partition: number): PartitionLog {
@@ -40,7 +40,7 @@ function work(): void {
   if (full || online.length === 0) setTimeout(work, FULL_PAUSE_MS);
 }
 
-/** False where there is no room. */
+/** Returns false if the disk is full. */
 function append(log: PartitionLog): boolean {
   const { partition } = log;
   const batch = batchAt(partition, log.logEndOffset);
@@ -48,13 +48,13 @@ function append(log: PartitionLog): boolean {
     log.appendAsLeader([batch], (error) => {
       if (error) return fail(error);
       inFlight--;
-      say(`ack ${partition} ${batch.lastOffset + 1}`);
+      print(`ack ${partition} ${batch.lastOffset + 1}`);
       if (log.sizeBytes > LOG_BYTES_MAX) deleteFront(log);
       if (inFlight < IN_FLIGHT_MAX / 2) work();
     });
   } catch (error) {
     if (!(error instanceof WalError && error.code === "diskFull")) throw error;
-    say(`full ${error.code}`);
+    print(`full ${error.code}`);
     return false;
   }
   inFlight++;
@@ -67,6 +67,6 @@ function deleteFront(log: PartitionLog): void {
 }
 
 function fail(error: Error): void {
-  say(`failed ${error.message}`);
+  print(`failed ${error.message}`);
   process.exit(1);
 }

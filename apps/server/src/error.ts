@@ -9,8 +9,8 @@ export type ServerErrorCode =
   | "NODE_FAILED";
 
 /**
- * Why a node cannot start. The message is all that an operator gets to see, so it says in one sentence what is wrong and
- * what to do about it; a wrong configuration has one such line for each thing that is wrong.
+ * An error that prevents a node from starting. The operator sees only the message, so it must state the problem and the
+ * remedy. Configuration errors have one line per problem.
  */
 export class ServerError extends Error {
   override readonly name = "ServerError";
@@ -23,7 +23,7 @@ export class ServerError extends Error {
   }
 }
 
-/** The `code` of a system error (`EADDRINUSE`, …); undefined where it has none. */
+/** Returns the `code` of a system error, such as `EADDRINUSE`, or undefined. */
 export function systemErrorCode(error: unknown): string | undefined {
   if (typeof error !== "object" || error === null || !("code" in error)) return undefined;
   return typeof error.code === "string" ? error.code : undefined;

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 
-/** The package's own; source and bundle lie equally deep in it. */
+/** Returns the package version. The source file and the bundle are at the same depth below package.json. */
 export function readVersion(): string {
   const manifest: unknown = JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8"));
   return (manifest as { version: string }).version;

@@ -2,7 +2,7 @@ import { type AnyApi, errorInfo, type RequestInputOf, type ResponseOf } from "@c
 import type { Address } from "../src/config/endpoint.ts";
 import { askNode } from "./ask-node.ts";
 
-/** Asks the first of some nodes that can be reached, in the newest version. */
+/** Sends requests at the newest version to the first reachable node. */
 export class AdminClient {
   readonly #servers: readonly Address[];
 

@@ -8,9 +8,9 @@ import {
 } from "@chronik/kafka-protocol";
 import type { Address } from "../src/config/endpoint.ts";
 
-const ANSWER_MS_MAX = 30_000;
+const RESPONSE_MS_MAX = 30_000;
 
-/** Asks a node one question, on a connection of its own. */
+/** Sends one request on a new connection. */
 export function askNode<Api extends AnyApi>(
   { host, port }: Address,
   api: Api,
@@ -20,7 +20,7 @@ export function askNode<Api extends AnyApi>(
   return new Promise((resolve, reject) => {
     const socket = connect(port, host);
     let received = Buffer.alloc(0);
-    socket.setTimeout(ANSWER_MS_MAX, () => socket.destroy(new Error(`no answer within ${ANSWER_MS_MAX} ms`)));
+    socket.setTimeout(RESPONSE_MS_MAX, () => socket.destroy(new Error(`no response within ${RESPONSE_MS_MAX} ms`)));
     socket.on("error", reject);
     socket.on("close", () => reject(new Error("the node closed the connection")));
     socket.on("data", (bytes) => {

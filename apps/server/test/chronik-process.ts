@@ -8,7 +8,7 @@ import { INTEGRATION_WORKERS } from "./integration-workers.ts";
 const CHRONIK = fileURLToPath(new URL("../dist/chronik.js", import.meta.url));
 const WAIT_MS_MAX = 60_000;
 
-/** The built command, as a process of its own. */
+/** Runs the built CLI as a child process. */
 export class ChronikProcess {
   readonly #child: ChildProcess;
   readonly #exited: Promise<number | null>;
@@ -17,7 +17,7 @@ export class ChronikProcess {
 
   /** @param options `openFilesMax`: `ulimit -n`. */
   constructor(args: readonly string[], options: { cwd: string; env?: Record<string, string>; openFilesMax?: number }) {
-    if (!existsSync(CHRONIK)) throw new Error(`${CHRONIK} is not there: build the package first`);
+    if (!existsSync(CHRONIK)) throw new Error(`${CHRONIK} does not exist: build the package first`);
     const env = { ...process.env, ...options.env };
     const { openFilesMax } = options;
     const [program = "", ...rest] = [
@@ -48,28 +48,28 @@ export class ChronikProcess {
     this.#child.kill(signal);
   }
 
-  /** Nobody reads its standard output any more. */
+  /** Closes the read end of its stdout. */
   closeOutput(): void {
     this.#child.stdout?.destroy();
   }
 
-  /** The exit code; null where a signal ended it. */
+  /** Resolves with the exit code, or null if it was killed by a signal. */
   exited(): Promise<number | null> {
     return this.#exited;
   }
 
-  /** Resolves when standard output has had this. */
+  /** Resolves when stdout contains the text. */
   async prints(text: string | RegExp): Promise<void> {
     const has = () => (typeof text === "string" ? this.stdout.includes(text) : text.test(this.stdout));
     await eventually(`${text} in:\n${this.stdout}\n${this.stderr}`, () => Promise.resolve(has()));
   }
 }
 
-/** Resolves when the condition holds; throws where it takes too long. */
+/** Resolves when the condition holds. Throws on timeout. */
 export async function eventually(what: string, condition: () => Promise<boolean>): Promise<void> {
   const deadlineMs = performance.now() + WAIT_MS_MAX;
   while (!(await condition())) {
-    if (performance.now() > deadlineMs) throw new Error(`waited in vain for ${what}`);
+    if (performance.now() > deadlineMs) throw new Error(`timed out waiting for ${what}`);
     await sleep(20);
   }
 }
@@ -100,13 +100,13 @@ function parentOf(pid: string): number | undefined {
   }
 }
 
-/** Below the ports that systems give to outgoing connections. */
+/** Below the ephemeral port range. */
 const PORTS = { from: 11_000, count: 19_000 };
-/** Test files run side by side: each worker has ports of its own, or two could find the same ones free. */
+/** Test files run in parallel, so each worker has its own range. Otherwise two could pick the same free ports. */
 const PORTS_OF_WORKER = Math.floor(PORTS.count / INTEGRATION_WORKERS);
 const FIRST_PORT = PORTS.from + ((Number(process.env.VITEST_POOL_ID ?? 1) - 1) % INTEGRATION_WORKERS) * PORTS_OF_WORKER;
 
-/** A port that is free with two more, at this distance, and those 100 and 200 above. */
+/** Finds a base port such that three ports `step` apart are free, as are those 100 and 200 above them. */
 export async function findBasePort(step = 1): Promise<number> {
   for (;;) {
     const base = FIRST_PORT + Math.floor(Math.random() * (PORTS_OF_WORKER - 300));

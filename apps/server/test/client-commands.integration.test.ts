@@ -10,7 +10,7 @@ import type { ClusterFlags } from "../src/cli/client/with-cluster.ts";
 import { deleteGroupsCommand, describeGroupsCommand, resetGroup } from "../src/cli/groups/group-commands.ts";
 import { type ConsumeFlags, printRecords } from "../src/cli/records/consume.ts";
 import { Interruption } from "../src/cli/records/interruption.ts";
-import { PatientOutput } from "../src/cli/records/patient-output.ts";
+import { NonBlockingOutput } from "../src/cli/records/non-blocking-output.ts";
 import { type ProduceFlags, writeLines } from "../src/cli/records/produce.ts";
 import {
   alterTopic,
@@ -20,7 +20,7 @@ import {
   listTopics,
 } from "../src/cli/topics/topic-commands.ts";
 import { ChronikProcess, eventually, isAlive } from "./chronik-process.ts";
-import { RecordedOutput } from "./storage-folder.ts";
+import { RecordedOutput } from "./storage-directory.ts";
 
 const CHRONIK = fileURLToPath(new URL("../dist/chronik.js", import.meta.url));
 const START = ["start", "--port", "0", "--ephemeral", "--print", "json"];
@@ -58,7 +58,7 @@ async function readyOf(started: ChronikProcess): Promise<Ready> {
   return JSON.parse(started.stdout);
 }
 
-/** A command of its own, as users run it. */
+/** Runs a command as a separate process, as users do. */
 function command(words: string): ChronikProcess {
   return new ChronikProcess([...words.split(" "), "--bootstrap-server", ready.bootstrapServers], { cwd });
 }
@@ -74,7 +74,7 @@ async function write(topic: string, text: string, more: Partial<ProduceFlags> = 
 
 async function read(topic: string, more: Partial<ConsumeFlags> = {}): Promise<string> {
   let printed = "";
-  const output = new PatientOutput({
+  const output = new NonBlockingOutput({
     fd: 1,
     write: (_, bytes) => {
       printed += Buffer.from(bytes).toString();
@@ -94,7 +94,7 @@ async function group(name: string): Promise<object> {
 }
 
 describe("chronik start for tests", () => {
-  it("prints one line when it is ready and has its topics, and logs elsewhere", async () => {
+  it("prints one line when it is ready and its topics exist, and logs to stderr", async () => {
     expect(ready).toMatchObject({ pid: node.pid, bootstrapServers: expect.stringMatching(/^localhost:\d+$/) });
     expect(node.stdout.split("\n")).toHaveLength(2);
     expect(node.stderr).toContain("startup 7/7");
@@ -104,30 +104,30 @@ describe("chronik start for tests", () => {
     expect(output.lines).toEqual(["TOPIC   PARTITIONS  REPLICAS", "idle    1           1", "orders  3           1"]);
   });
 
-  it("ends with its parent, removes its data, and what a node that was killed has left", async () => {
+  it("exits with its parent, and removes its data and that of killed nodes", async () => {
     const killed = start();
     await readyOf(killed);
     const left = () => readdirSync(cwd).filter((name) => name.startsWith("chronik-ephemeral-"));
     expect(left()).toHaveLength(2);
     killed.signal("SIGKILL");
     await killed.exited();
-    // Its parent is a shell, which ends when it is ready.
+    // Its parent is a shell that exits once the node is ready.
     const words = [process.execPath, CHRONIK, ...START].map((word) => `'${word}'`).join(" ");
     const script = `${words} > line 2> log & while [ ! -s line ]; do sleep 0.05; done; cat line`;
     const { pid } = JSON.parse(await shell(script)) as Ready;
-    await eventually("the node to end", async () => !isAlive(pid));
+    await eventually("the node to exit", async () => !isAlive(pid));
     expect(left()).toHaveLength(1);
   });
 
-  it("says why it cannot make a topic, and prints nothing else", async () => {
-    const refused = start("--topic", "orders:1:3");
-    expect(await refused.exited()).toBe(1);
-    expect(refused.stdout).toBe("");
-    expect(refused.stderr).toMatch(/\nchronik: the topic orders cannot be made: replication factor 3 .*\n$/);
+  it("explains why it cannot create a topic, and prints nothing else", async () => {
+    const rejected = start("--topic", "orders:1:3");
+    expect(await rejected.exited()).toBe(1);
+    expect(rejected.stdout).toBe("");
+    expect(rejected.stderr).toMatch(/\nchronik: cannot create topic orders: replication factor 3 .*\n$/);
   });
 });
 
-describe("the commands that are clients", () => {
+describe("the client commands", () => {
   it("write and read records with keys, headers and each codec", async () => {
     const lines = "k1:one\nk2:two\n";
     for (const compression of ["none", "gzip", "snappy", "lz4", "zstd"] as const) {
@@ -141,7 +141,7 @@ describe("the commands that are clients", () => {
     expect(await read("copy", { json: true })).toBe(copied);
   });
 
-  it("write batches that a topic finds too large in smaller ones", async () => {
+  it("split batches that exceed the topic's size limit", async () => {
     const config = [{ name: "max.message.bytes", value: "1000" }];
     await createTopicsCommand(["narrow"], { ...flags, config }, new RecordedOutput());
     const lines = Array.from({ length: 500 }, (_, index) => `${index}\n`).join("");
@@ -153,7 +153,7 @@ describe("the commands that are clients", () => {
     expect(await read("narrow", { last: 1 })).toBe("ok\n");
   });
 
-  it("commit to a group what was printed, and nothing else", async () => {
+  it("commit exactly the offsets of the printed records", async () => {
     await write("shared", "1\n2\n3\n4\n5\n");
     expect(await read("shared", { group: "readers", maxMessages: 2 })).toBe("1\n2\n");
     expect(await group("readers")).toMatchObject({ partitions: [{ committed: 2, end: 5, lag: 3 }] });
@@ -164,30 +164,30 @@ describe("the commands that are clients", () => {
     await resetGroup("readers", { ...reset, yes: true }, new RecordedOutput());
     expect(await read("shared", { group: "readers" })).toBe("5\n");
     await deleteGroupsCommand(["readers"], flags, new RecordedOutput());
-    await expect(group("readers")).rejects.toThrow(/^there is no group readers/);
+    await expect(group("readers")).rejects.toThrow(/^group readers does not exist/);
   });
 
-  it("follow a topic until a signal ends them, and leave their group then", async () => {
+  it("follow a topic until a signal arrives, then leave their group", async () => {
     const follower = command("consume idle --follow --group followers");
     for (const value of ["first\n", "second\n"]) {
       await write("idle", value);
       await follower.prints(value);
     }
     const reset = { ...flags, to: { kind: "start" }, topic: [], yes: true } as const;
-    await expect(resetGroup("followers", reset, new RecordedOutput())).rejects.toThrow(/has members/);
+    await expect(resetGroup("followers", reset, new RecordedOutput())).rejects.toThrow(/has active members/);
     follower.signal("SIGINT");
-    // By the signal, and not with a code of its own: a shell that runs a script ends that, too.
+    // It exits by the signal and not with a code, so that a calling shell script stops too.
     expect([await follower.exited(), follower.stdout, follower.stderr]).toEqual([null, "first\nsecond\n", ""]);
     expect(await group("followers")).toMatchObject({ state: "Empty", partitions: [{ committed: 2, lag: 0 }] });
   });
 
-  it("end quietly when nobody reads on", async () => {
+  it("exit quietly when their output pipe is closed", async () => {
     await write("many", Array.from({ length: 50_000 }, (_, index) => `record ${index}\n`).join(""));
     const words = `'${process.execPath}' '${CHRONIK}' consume many --bootstrap-server ${ready.bootstrapServers}`;
     expect(await shell(`{ ${words} 2>&1; echo "code $?" > code; } | head -n 1; cat code`)).toBe("record 0\ncode 0\n");
   });
 
-  it("make, change, describe and delete topics", async () => {
+  it("create, alter, describe and delete topics", async () => {
     const output = new RecordedOutput();
     const config = [{ name: "retention.ms", value: "1000" }];
     await createTopicsCommand(["parts"], { ...flags, partitions: 2, config }, output);
@@ -202,17 +202,17 @@ describe("the commands that are clients", () => {
     expect(output.lines).toEqual([
       "created topic parts",
       "changed retention.ms of topic parts",
-      "topic parts has 3 partitions now",
-      "there is no topic copied; chronik topics list names those that there are",
+      "topic parts now has 3 partitions",
+      "topic copied does not exist; list the topics with chronik topics list",
       "deleted topic parts",
     ]);
   });
 
-  it("sign in where they have to, and a node makes its topics without that", async () => {
+  it("authenticate if required, while the node creates its own topics without credentials", async () => {
     const settings = [
       "listeners=SASL_PLAINTEXT://localhost:0,CONTROLLER://127.0.0.1:0",
       "sasl.enabled.mechanisms=SCRAM-SHA-256",
-      "chronik.founding.users=SCRAM-SHA-256=[name=alice,password=secret]",
+      "chronik.bootstrap.users=SCRAM-SHA-256=[name=alice,password=secret]",
     ];
     const words = ["--ephemeral", "--print", "json", "--admin-port", "0", "--topic", "guarded"];
     const args = ["start", ...words, ...settings.flatMap((setting) => ["--override", setting])];
@@ -228,17 +228,19 @@ describe("the commands that are clients", () => {
       return output.objects;
     };
     expect(await list("secret")).toEqual([{ topic: "guarded", partitions: 1, replicas: 1 }]);
-    await expect(list("wrong")).rejects.toThrow(/does not let this client in by SCRAM-SHA-256: .*see sasl.jaas.config/);
+    await expect(list("wrong")).rejects.toThrow(
+      /SCRAM-SHA-256 authentication with .* failed: .*check sasl.jaas.config/,
+    );
     guarded.signal("SIGKILL");
     await guarded.exited();
   });
 
-  it("say in one sentence on standard error what is wrong, and end with 1, or 2 for wrong usage", async () => {
+  it("print errors to stderr and exit with code 1, or 2 for usage errors", async () => {
     const unknown = command("consume nosuch");
     const mistyped = command("consume orders --from yesterday");
     expect([await unknown.exited(), unknown.stdout, unknown.stderr]).toEqual([
       ...[1, ""],
-      "chronik: there is no topic nosuch; chronik topics list names those that there are\n",
+      "chronik: topic nosuch does not exist; list the topics with chronik topics list\n",
     ]);
     expect([await mistyped.exited(), mistyped.stderr]).toEqual([2, expect.stringContaining("It must be start, end,")]);
     const asked = command("topics describe nosuch --json");
@@ -248,7 +250,7 @@ describe("the commands that are clients", () => {
       {
         error: "REFUSED",
         kafkaError: "UNKNOWN_TOPIC_OR_PARTITION",
-        message: expect.stringMatching(/^there is no topic/),
+        message: expect.stringMatching(/^topic \S+ does not exist/),
       },
     ]);
     expect([await misspelled.exited(), misspelled.stdout, JSON.parse(misspelled.stderr)]).toEqual([
@@ -256,11 +258,11 @@ describe("the commands that are clients", () => {
       { error: "USAGE", message: "unknown option '--nosuch'" },
     ]);
     const admin = { bootstrapServer: [{ host: "localhost", port: Number(new URL(ready.adminUrl).port) }] };
-    await expect(read("orders", admin)).rejects.toThrow(/^localhost:\d+ does not answer as a Kafka server does/);
+    await expect(read("orders", admin)).rejects.toThrow(/^localhost:\d+ sent an invalid Kafka response/);
   });
 });
 
-/** What a script prints. */
+/** Returns the output of a shell script. */
 async function shell(script: string): Promise<string> {
   return (await promisify(execFile)("sh", ["-c", script], { cwd, env: { ...process.env, TMPDIR: cwd } })).stdout;
 }

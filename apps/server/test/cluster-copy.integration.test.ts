@@ -15,7 +15,7 @@ const JOINER = 3;
 const NODES = [...VOTERS, JOINER];
 const WAIT = { timeout: 30_000 };
 
-/** Where a cluster keeps its data and listens. */
+/** The directories and ports of a cluster. */
 interface Site {
   readonly directory: string;
   readonly basePort: number;
@@ -86,7 +86,9 @@ afterEach(async () => {
   rmSync(cwd, { recursive: true });
 });
 
-it("starts a copy as docs/operations.md describes, isolated from the original", { tags: "long" }, async () => {
+it("starts a copy as docs/operations/copy-a-cluster.md describes, isolated from the original", {
+  tags: "long",
+}, async () => {
   const clusterId = "orders-drill";
   expect(await chronik("fork", "production/1", "--cluster-id", clusterId).exited()).toBe(1);
   for (const node of NODES) expect(await chronik("fork", `copy/${node}`, "--cluster-id", clusterId).exited()).toBe(0);
@@ -121,7 +123,7 @@ it("keeps a copy that was not forked away from the stored addresses", { tags: "l
   await expectProductionIntact();
 });
 
-it("rejects a second process with the id of a running node, and tells it what to do", { tags: "long" }, async () => {
+it("rejects a second process with the id of a running node, and explains the fix", { tags: "long" }, async () => {
   const duplicate = start(copy, JOINER, { peers: production });
   await duplicate.prints(/ERROR.*another node with this id is running\. Stop this process/);
   expect(duplicate.stdout).not.toContain(READY);

@@ -16,7 +16,7 @@ afterEach(async () => {
   const pids = childrenOf(cluster);
   cluster?.signal("SIGKILL");
   await cluster?.exited();
-  await eventually("the nodes to end", async () => !pids.some(isAlive));
+  await eventually("the nodes to exit", async () => !pids.some(isAlive));
   rmSync(cwd, { recursive: true });
 });
 
@@ -26,7 +26,7 @@ async function start(...args: string[]): Promise<ChronikProcess> {
   return cluster;
 }
 
-it("runs three nodes, says where, and stops them cleanly; the next start is of the same cluster", async () => {
+it("runs three nodes, prints their addresses, stops cleanly, and restarts as the same cluster", async () => {
   const chronik = await start();
   expect(chronik.stdout).toContain(
     `bootstrap servers: 127.0.0.1:${base},127.0.0.1:${base + 1},127.0.0.1:${base + 2}\n`,
@@ -36,7 +36,7 @@ it("runs three nodes, says where, and stops them cleanly; the next start is of t
   const before = ids();
   const pids = childrenOf(chronik);
   expect(pids).toHaveLength(3);
-  // As a terminal does, twice over: the whole group, and a wrapper that passes it on.
+  // Like a terminal plus a forwarding wrapper, so each node gets the signal twice.
   for (const pid of pids) process.kill(pid, "SIGINT");
   chronik.signal("SIGINT");
   chronik.signal("SIGINT");
@@ -48,15 +48,15 @@ it("runs three nodes, says where, and stops them cleanly; the next start is of t
   expect(await again.exited()).toBe(0);
 });
 
-it("tells of a node that was killed, and the others go on", async () => {
+it("reports a killed node and keeps the others running", async () => {
   const chronik = await start();
   const [first, ...others] = childrenOf(chronik);
   process.kill(first!, "SIGKILL");
-  await chronik.prints(/node \d has ended \(signal SIGKILL\); still running: \d, \d/);
+  await chronik.prints(/node \d exited \(signal SIGKILL\); still running: \d, \d/);
   expect(others.every(isAlive)).toBe(true);
-  const killed = Number(/node (\d) has ended/.exec(chronik.stdout + chronik.stderr)![1]);
+  const killed = Number(/node (\d) exited/.exec(chronik.stdout + chronik.stderr)![1]);
   const witness = killed === 1 ? 2 : 1;
-  await eventually("another node to tell of it in its timeline", async () => {
+  await eventually("another node to show it in its timeline", async () => {
     const response = await fetch(`http://127.0.0.1:${base + 199 + witness}/api/timeline`);
     const { nodes, events } = (await response.json()) as Timeline;
     expect(nodes).toEqual([1, 2, 3]);
@@ -66,11 +66,11 @@ it("tells of a node that was killed, and the others go on", async () => {
   expect(await chronik.exited()).toBe(1);
 });
 
-it("leaves no node behind when it is killed itself", async () => {
+it("leaves no orphans when it is killed", async () => {
   const chronik = await start();
   const pids = childrenOf(chronik);
   expect(pids).toHaveLength(3);
   chronik.signal("SIGKILL");
   await chronik.exited();
-  await eventually("the nodes to end", async () => !pids.some(isAlive));
+  await eventually("the nodes to exit", async () => !pids.some(isAlive));
 });

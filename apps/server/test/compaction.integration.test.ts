@@ -23,11 +23,11 @@ afterEach(async () => {
   rmSync(cwd, { recursive: true });
 });
 
-/** Bytes in the segments of the topic; the cleaner may remove one between the list and its size. */
+/** Returns the size of the topic's segments. The cleaner may delete one between the listing and the stat. */
 function storedBytes(): number {
-  const folder = join(cwd, "data", `${TOPIC}-0`);
-  const segments = readdirSync(folder).filter((name) => name.endsWith(".log"));
-  const sizes = segments.map((name) => statSync(join(folder, name), { throwIfNoEntry: false })?.size ?? 0);
+  const directory = join(cwd, "data", `${TOPIC}-0`);
+  const segments = readdirSync(directory).filter((name) => name.endsWith(".log"));
+  const sizes = segments.map((name) => statSync(join(directory, name), { throwIfNoEntry: false })?.size ?? 0);
   return sizes.reduce((sum, size) => sum + size, 0);
 }
 
@@ -45,7 +45,7 @@ async function start(base: number): Promise<void> {
 }
 
 describe("a compacted topic", () => {
-  it("shrinks to the last value of each key, which a restart changes nothing about", async () => {
+  it("shrinks to the last value of each key, and stays that way after a restart", async () => {
     const base = await findBasePort();
     await start(base);
     const client = new KafkaClient(base);
@@ -59,7 +59,7 @@ describe("a compacted topic", () => {
       });
       expect(await client.produceAll(TOPIC, records)).toBe(0);
     }
-    // The files of the cleaned segments come with a checkpoint, which a clean stop makes for certain.
+    // Cleaned segments are installed at a checkpoint, which a clean shutdown guarantees.
     chronik!.signal("SIGTERM");
     expect(await chronik!.exited()).toBe(0);
     await start(base);

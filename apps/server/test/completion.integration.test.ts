@@ -11,31 +11,33 @@ const CHRONIK = fileURLToPath(new URL("../dist/chronik.js", import.meta.url));
 
 const SHELL_MS_MAX = 100_000;
 
-let folder: string;
+let directory: string;
 let node: ChronikProcess;
 let servers: string;
 beforeAll(async () => {
-  folder = mkdtempSync(join(tmpdir(), "chronik-completion-"));
-  writeFileSync(join(folder, "chronik"), `#!/bin/sh\nexec '${process.execPath}' '${CHRONIK}' "$@"\n`, { mode: 0o755 });
-  writeFileSync(join(folder, "server.properties"), "");
+  directory = mkdtempSync(join(tmpdir(), "chronik-completion-"));
+  writeFileSync(join(directory, "chronik"), `#!/bin/sh\nexec '${process.execPath}' '${CHRONIK}' "$@"\n`, {
+    mode: 0o755,
+  });
+  writeFileSync(join(directory, "server.properties"), "");
   const words = ["--port", "0", "--ephemeral", "--print", "json", "--topic", "orders", "--topic", "payments"];
-  node = new ChronikProcess(["start", ...words], { cwd: folder, env: { TMPDIR: folder } });
+  node = new ChronikProcess(["start", ...words], { cwd: directory, env: { TMPDIR: directory } });
   await node.prints("\n");
   servers = JSON.parse(node.stdout).bootstrapServers;
 });
 afterAll(async () => {
   node.signal("SIGKILL");
   await node.exited();
-  rmSync(folder, { recursive: true });
+  rmSync(directory, { recursive: true });
 });
 
 async function run(shell: string, args: readonly string[], script: string): Promise<string> {
-  const env = { ...process.env, HOME: folder, PATH: `${folder}:${process.env.PATH}` };
-  return (await promisify(execFile)(shell, [...args, "-c", script], { cwd: folder, env, timeout: SHELL_MS_MAX }))
+  const env = { ...process.env, HOME: directory, PATH: `${directory}:${process.env.PATH}` };
+  return (await promisify(execFile)(shell, [...args, "-c", script], { cwd: directory, env, timeout: SHELL_MS_MAX }))
     .stdout;
 }
 
-/** A shell that is not there cannot be tried: the title of the test says how it comes there. */
+/** Tests for a missing shell are skipped. Their titles name the package to install. */
 const isInstalled = (shell: string) => spawnSync(shell, ["--version"]).error === undefined;
 
 it.runIf(isInstalled("bash"))(
@@ -69,7 +71,7 @@ it.runIf(isInstalled("fish"))(
 it.runIf(isInstalled("zsh"))(
   "zsh completes topics of the cluster, options and files (needs the package zsh)",
   async () => {
-    // These belong to the completion system of a terminal: here they print what they are told.
+    // Stubs for zsh's completion system, which print their arguments.
     const describe = `_describe() { print -rl -- "\${(@)\${(@P)2}%%:*}" }`;
     const system = `compdef() {}; _files() { print files }; ${describe}`;
     const complete = (...words: string[]) => {

@@ -19,7 +19,7 @@ afterEach(async () => {
   rmSync(cwd, { recursive: true });
 });
 
-it("large compressed batches are read on a thread of the built server, and refused where they are broken", async () => {
+it("the built server validates large compressed batches on a thread and rejects corrupt ones", async () => {
   const base = await findBasePort();
   const ports = ["--port", `${base}`, "--raft-port", `${base + 100}`, "--admin-port", `${base + 200}`];
   chronik = new ChronikProcess(["start", ...ports, "--data", join(cwd, "data")], { cwd });

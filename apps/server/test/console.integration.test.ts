@@ -17,11 +17,11 @@ afterEach(async () => {
   rmSync(cwd, { recursive: true });
 });
 
-it("a node that was just started shows its cluster to a browser, and ends while somebody looks", async () => {
+it("a new node serves the console, and shuts down while a browser is connected", async () => {
   const base = await findBasePort();
   const ports = ["--port", `${base}`, "--raft-port", `${base + 100}`, "--admin-port", `${base + 200}`];
   chronik = new ChronikProcess(["start", ...ports, "--data", join(cwd, "data"), "--topic", "orders:3"], { cwd });
-  await chronik.prints("made the topic orders");
+  await chronik.prints("created topic orders");
   const browser = new Browser(`http://127.0.0.1:${base + 200}`);
 
   const isBuilt = existsSync(new URL("../dist/console/index.html", import.meta.url));

@@ -15,7 +15,7 @@ function decode(frame: Uint8Array): unknown {
 }
 
 describe("the requests of npm run fuzz", () => {
-  it("can be read where no mistake is made, so that they reach the handlers of every API", () => {
+  it("decode if they are not mutated, so that they reach the handler of every API", () => {
     const random = new SeededRandom(1);
     for (const target of TARGETS) {
       for (let round = 0; round < 5; round++) {
@@ -25,7 +25,7 @@ describe("the requests of npm run fuzz", () => {
     }
   });
 
-  it("are refused for no other reason than their format where there are mistakes, and often not at all", () => {
+  it("are rejected only for their format if mutated, and often not at all", () => {
     const random = new SeededRandom(2);
     let readable = 0;
     for (const target of TARGETS) {

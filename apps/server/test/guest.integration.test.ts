@@ -15,8 +15,8 @@ interface Seen {
   readonly changed: string[];
 }
 
-/** @returns What the program says of itself, all that it printed, and its exit code. */
-async function runGuestOf<Said>(program: string, ...how: string[]) {
+/** @returns The program's report, its output and its exit code. */
+async function runGuestOf<Report>(program: string, ...how: string[]) {
   const TMPDIR = mkdtempSync(join(tmpdir(), "guest-"));
   const host = fork(programNamed(program), how, {
     stdio: ["ignore", "pipe", "pipe", "ipc"],
@@ -24,17 +24,17 @@ async function runGuestOf<Said>(program: string, ...how: string[]) {
     env: { ...process.env, TMPDIR },
   });
   try {
-    const said: Said[] = [];
-    host.on("message", (message) => said.push(message as Said));
+    const report: Report[] = [];
+    host.on("message", (message) => report.push(message as Report));
     const [[exitCode], ...printed] = await Promise.all([once(host, "close"), text(host.stdout!), text(host.stderr!)]);
-    return { seen: said[0], printed, exitCode };
+    return { seen: report[0], printed, exitCode };
   } finally {
     host.kill("SIGKILL");
     rmSync(TMPDIR, { recursive: true });
   }
 }
 
-test.each(["import", "require"])("a program that runs Kafka inside itself is afterwards as it was: %s", async (how) => {
+test.each(["import", "require"])("embedding Kafka leaves the host process unchanged: %s", async (how) => {
   const { seen, printed, exitCode } = await runGuestOf<Seen>("host", how);
   expect(printed).toEqual(["", ""]);
   expect(exitCode).toBe(0);
@@ -42,7 +42,7 @@ test.each(["import", "require"])("a program that runs Kafka inside itself is aft
   expect(seen?.changed).toEqual([]);
 });
 
-test("a test that stops the clock does not stop its broker", async () => {
+test("fake timers in a test do not stall its broker", async () => {
   const { seen, printed, exitCode } = await runGuestOf("frozen");
   expect(printed).toEqual(["", ""]);
   expect(exitCode).toBe(0);

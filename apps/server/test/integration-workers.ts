@@ -1,2 +1,2 @@
-/** So many files of integration tests run at a time. */
+/** Number of integration test files that run in parallel. */
 export const INTEGRATION_WORKERS = 3;

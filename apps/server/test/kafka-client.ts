@@ -16,7 +16,7 @@ export interface KeyedRecord {
   readonly value: string;
 }
 
-/** As much of a Kafka client as a test needs: one connection per request, partition 0 only. */
+/** A minimal Kafka client for tests: one connection per request, partition 0 only. */
 export class KafkaClient {
   readonly #port: number;
 
@@ -24,18 +24,18 @@ export class KafkaClient {
     this.#port = port;
   }
 
-  /** Asks for the topic, which creates it. True when it has a leader. */
+  /** Requests the topic's metadata, which creates it. Returns whether it has a leader. */
   async findTopic(topic: string): Promise<boolean> {
     const { topics } = await this.#ask(metadata, { topics: [{ name: topic }], allowAutoTopicCreation: true }, 9);
     return topics[0]?.partitions[0]?.leaderId === 1;
   }
 
-  /** One batch of one record; the error code. */
+  /** Produces one record and returns the error code. */
   produce(topic: string, value: string): Promise<number> {
     return this.produceAll(topic, [{ key: null, value }]);
   }
 
-  /** One batch, compressed or not; the error code. */
+  /** Produces one batch, optionally compressed, and returns the error code. */
   async produceAll(
     topic: string,
     given: readonly KeyedRecord[],
@@ -60,7 +60,7 @@ export class KafkaClient {
     return responses[0]!.partitionResponses[0]!.errorCode;
   }
 
-  /** All that can be read; an error code where the node refuses. */
+  /** Returns the values of one fetch, or the error code. */
   async consume(topic: string): Promise<string[] | number> {
     const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 10_000_000 }];
     const body = { maxWaitMs: 0, minBytes: 0, maxBytes: 10_000_000, topics: [{ topic, partitions }] };
@@ -73,7 +73,7 @@ export class KafkaClient {
     );
   }
 
-  /** All records from the start on, however many answers that takes. */
+  /** Returns all records, using as many fetches as needed. */
   async consumeAll(topic: string): Promise<KeyedRecord[]> {
     const consumed: KeyedRecord[] = [];
     for (let fetchOffset = 0; ; ) {

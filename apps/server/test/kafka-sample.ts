@@ -7,7 +7,7 @@ import { brotliDecompressSync } from "node:zlib";
 /** Written by Apache Kafka 4.4: `npm run clients -- import --sample <this file>`. */
 const SAMPLE = fileURLToPath(new URL("kafka-folder.json.br", import.meta.url));
 
-/** A data folder of a Kafka broker that was stopped, to be changed at will, with room beside it. */
+/** A writable copy of the data directory of a stopped Kafka broker, inside a scratch directory. */
 export class KafkaSample {
   readonly #parent = mkdtempSync(join(tmpdir(), "chronik-kafka-"));
   readonly path = join(this.#parent, "kafka");
@@ -21,7 +21,7 @@ export class KafkaSample {
     }
   }
 
-  /** A path beside the folder. */
+  /** Returns a path next to the data directory. */
   beside(name: string): string {
     return join(this.#parent, name);
   }

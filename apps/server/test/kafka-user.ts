@@ -4,7 +4,7 @@ import type { RunningKafka } from "../src/embedded/types.ts";
 import { AdminClient, expectSuccess } from "./admin-client.ts";
 import { KafkaClient } from "./kafka-client.ts";
 
-/** Somebody who uses one running Kafka, with KafkaJS. Topics have one partition. */
+/** A KafkaJS client of a running Kafka. Topics have one partition. */
 export class KafkaUser {
   readonly admin: Admin;
   readonly producer: Producer;
@@ -18,7 +18,7 @@ export class KafkaUser {
     this.#client = new AdminClient(brokers.map((each) => ({ host: "127.0.0.1", port: Number(each.split(":")[1]) })));
   }
 
-  /** Does something as a new user, who is gone afterwards. */
+  /** Runs `work` with a new client and disconnects it afterwards. */
   static async of<Result>(
     kafka: Pick<RunningKafka, "brokers">,
     work: (user: KafkaUser) => Promise<Result>,
@@ -32,7 +32,7 @@ export class KafkaUser {
     }
   }
 
-  /** Joins a group, and resolves when it is in. */
+  /** Joins a group and resolves once it is a member. */
   async join(groupId: string, topic: string): Promise<Consumer> {
     const consumer = this.#kafka.consumer({ groupId, maxWaitTimeInMs: 100 });
     const joined = new Promise((resolve) => consumer.on(consumer.events.GROUP_JOIN, resolve));
@@ -53,17 +53,17 @@ export class KafkaUser {
     return new KafkaClient(leader.port).consume(topic);
   }
 
-  /** As a consumer does it that assigns partitions to itself. */
+  /** Commits like a consumer with manually assigned partitions. */
   async commit(groupId: string, topic: string, committedOffset: number): Promise<void> {
     // Waits for the group's coordinator.
     await this.committed(groupId, topic);
     const { topics } = await this.#client.ask(metadata, { topics: [{ name: topic }] });
-    const asked = { keyType: 0, coordinatorKeys: [groupId] };
-    const { coordinators } = await this.#client.ask(findCoordinator, asked);
+    const request = { keyType: 0, coordinatorKeys: [groupId] };
+    const { coordinators } = await this.#client.ask(findCoordinator, request);
     const partitions = [{ partitionIndex: 0, committedOffset, committedMetadata: null }];
     const body = { groupId, memberId: "", topics: [{ topicId: topics[0]!.topicId, partitions }] };
-    const answer = await new AdminClient(coordinators).ask(offsetCommit, body);
-    expectSuccess(answer.topics[0]!.partitions[0]!);
+    const response = await new AdminClient(coordinators).ask(offsetCommit, body);
+    expectSuccess(response.topics[0]!.partitions[0]!);
   }
 
   /** The offset that a group has committed. */

@@ -6,16 +6,16 @@ import { eventually, findBasePort } from "./chronik-process.ts";
 import { StatefulSet } from "./deploy/stateful-set.ts";
 import { SteadyProducer } from "./steady-producer.ts";
 
-/** Each pod starts twice, one after the other. */
+/** Each pod starts twice, sequentially. */
 const LONG = { tags: "long", timeout: 600_000 };
 
-let folder: string;
+let directory: string;
 let pods: StatefulSet;
 let producers: readonly SteadyProducer[];
 
 beforeEach(async () => {
-  folder = mkdtempSync(join(tmpdir(), "chronik-kubernetes-"));
-  pods = new StatefulSet(folder, await findBasePort());
+  directory = mkdtempSync(join(tmpdir(), "chronik-kubernetes-"));
+  pods = new StatefulSet(directory, await findBasePort());
   for (const ordinal of pods.ordinals) pods.create(ordinal);
   await Promise.all(pods.ordinals.map((ordinal) => pods.becomesReady(ordinal)));
   // Each pod leads one of the topics.
@@ -25,7 +25,7 @@ beforeEach(async () => {
 });
 afterEach(async () => {
   await Promise.all([...producers.map((producer) => producer.stop()), pods.killAll()]);
-  rmSync(folder, { recursive: true });
+  rmSync(directory, { recursive: true });
 });
 
 async function moreRecords(): Promise<void> {
@@ -42,7 +42,7 @@ async function expectAllRecords(): Promise<void> {
   }
 }
 
-it("an upgrade restarts every pod, and no partition is without a leader, and no record is lost", LONG, async () => {
+it("an upgrade restarts every pod without offline partitions or lost records", LONG, async () => {
   expect(await pods.rollingUpdate()).toEqual([0, 0, 0]);
   await moreRecords();
   await expectAllRecords();
@@ -50,7 +50,7 @@ it("an upgrade restarts every pod, and no partition is without a leader, and no 
   expect(pods.log).not.toContain("partition offline");
 });
 
-it("the preStop hook keeps a pod that is needed until the one that crashed is back and in sync", LONG, async () => {
+it("the preStop hook holds a needed pod until the crashed one is back in sync", LONG, async () => {
   await pods.kill(2, "SIGKILL");
   await eventually("pod 0 to be needed", async () => (await pods.ask(0, CAN_STOP)).status === 503);
   let isLetGo = false;
@@ -58,7 +58,7 @@ it("the preStop hook keeps a pod that is needed until the one that crashed is ba
     isLetGo = true;
     return status;
   });
-  await eventually("the log to say so", async () => pods.log.includes("somebody waits to stop this node"));
+  await eventually("the log message", async () => pods.log.includes("a /can-stop request is waiting"));
   await moreRecords();
   expect(isLetGo).toBe(false);
   pods.create(2);

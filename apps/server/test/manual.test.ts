@@ -22,7 +22,7 @@ function pages(): string[] {
     readdirSync(join(ROOT, group)).map((name) => join(group, name)),
   );
   const readmes = ["", "deploy", ...packages]
-    .map((folder) => join(folder, "README.md"))
+    .map((directory) => join(directory, "README.md"))
     .filter((path) => existsSync(join(ROOT, path)));
   const manual = readdirSync(join(ROOT, "docs"), { recursive: true, encoding: "utf8" });
   const isPage = (path: string) => path.endsWith(".md") && !path.startsWith("api");
@@ -35,17 +35,19 @@ describe("the manual", () => {
   });
 
   it("has recipes for contributors that name files that there are", () => {
-    const path = "docs/contributing.md";
+    const path = "docs/internals/contributing.md";
     const code = inlineCode({ path, text: readFileSync(join(ROOT, path), "utf8") });
     const files = code.filter((text) => /^[\w-]+\/[\w./-]+\.(ts|mjs|md|proto)$/.test(text));
-    const folders = ["", "packages/broker", "packages/broker/src"];
+    const directories = ["", "packages/broker", "packages/broker/src"];
     expect(files.length).toBeGreaterThan(15);
-    expect(files.filter((file) => !folders.some((folder) => existsSync(join(ROOT, folder, file))))).toEqual([]);
+    expect(files.filter((file) => !directories.some((directory) => existsSync(join(ROOT, directory, file))))).toEqual(
+      [],
+    );
   });
 
   it.each([
     ["[a page](gone.md)", "there is no docs/gone.md"],
-    ["[a place](LIMITS.md#gone)", "docs/LIMITS.md has no heading for #gone"],
+    ["[a place](reference/limits.md#gone)", "docs/reference/limits.md has no heading for #gone"],
     ["`npm run gone`", "there is no npm run gone"],
     ["`npm run sim -- --gone 1`", "npm run sim does not know --gone"],
     ["`npm run prove gone`", "there is no npm run gone"],

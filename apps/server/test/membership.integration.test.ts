@@ -16,8 +16,8 @@ const nodes = new Map<number, ChronikProcess>();
 const ports = new Map<number, number>();
 beforeEach(async () => {
   cwd = mkdtempSync(join(tmpdir(), "chronik-membership-"));
-  const [founders, others] = [await findBasePort(), await findBasePort()];
-  for (const node of [1, 2, 3]) ports.set(node, founders + node - 1);
+  const [initialVoters, others] = [await findBasePort(), await findBasePort()];
+  for (const node of [1, 2, 3]) ports.set(node, initialVoters + node - 1);
   for (const node of [4, 5]) ports.set(node, others + node - 4);
 });
 afterEach(async () => {
@@ -38,7 +38,7 @@ async function start(node: number, ...how: string[]): Promise<void> {
   await chronik.prints("startup 7/7");
 }
 
-/** `chronik member …`, asked of one node; what it said. */
+/** Runs `chronik member …` against one node and returns its output. */
 async function member(
   via: number,
   ...args: string[]
@@ -53,7 +53,7 @@ const membersOf = (via: number) => withCluster({ bootstrapServer: [server(via)] 
 const rolesOf = (members: readonly Member[]) =>
   members.map(({ nodeId, role }) => `${nodeId} ${role === "leader" ? "voter" : role}`);
 
-it("grows from three nodes to five and shrinks again, and a producer loses nothing", { tags: "long" }, async () => {
+it("grows from three nodes to five and shrinks again without losing records", { tags: "long" }, async () => {
   const voters = [1, 2, 3].map((node) => `${node}@${raftAddress(node)}`).join(",");
   await Promise.all([1, 2, 3].map((node) => start(node, "--voters", voters)));
   const producer = new SteadyProducer([1, 2, 3].map(server), "orders");
@@ -63,17 +63,17 @@ it("grows from three nodes to five and shrinks again, and a producer loses nothi
   for (const node of [4, 5]) {
     expect(await member(node, "promote", String(node))).toMatchObject({
       code: 0,
-      stdout: expect.stringContaining(`node ${node} is a voter now`),
+      stdout: expect.stringContaining(`node ${node} is now a voter`),
     });
   }
   const client = new AdminClient([server(4)]);
   expect(rolesOf(await membersOf(4))).toEqual(["1 voter", "2 voter", "3 voter", "4 voter", "5 voter"]);
 
-  // What the new ones hold keeps them in the cluster, until it is gone.
+  // The new nodes cannot be removed while they hold replicas.
   const other = new SteadyProducer([4, 5].map(server), "temporary");
   await other.start([4, 5]);
-  const refused = await member(1, "remove", "5");
-  expect(refused).toMatchObject({
+  const rejected = await member(1, "remove", "5");
+  expect(rejected).toMatchObject({
     code: 1,
     stderr: expect.stringMatching(/replicas of 1 partitions.*\n {2}temporary-0/),
   });
@@ -84,7 +84,7 @@ it("grows from three nodes to five and shrinks again, and a producer loses nothi
   const before = producer.acknowledged;
   for (const node of [5, 4]) {
     expect(await member(node, "remove", String(node))).toMatchObject({ code: 0 });
-    // It hears that it was removed, and ends.
+    // The node learns that it was removed and exits.
     expect(await nodes.get(node)!.exited()).toBe(1);
     expect(nodes.get(node)!.stdout).toContain("this node was removed from the cluster");
   }
@@ -94,7 +94,7 @@ it("grows from three nodes to five and shrinks again, and a producer loses nothi
   expect(await producer.consume()).toEqual(Array.from({ length: producer.acknowledged }, (_, value) => value));
 });
 
-it("replaces a node whose disk was lost, with nothing to do but to start it", async () => {
+it("replaces a node that lost its disk by simply restarting it", async () => {
   const voters = [1, 2, 3].map((node) => `${node}@${raftAddress(node)}`).join(",");
   await Promise.all([1, 2, 3].map((node) => start(node, "--voters", voters)));
   nodes.get(3)!.signal("SIGKILL");
@@ -104,10 +104,12 @@ it("replaces a node whose disk was lost, with nothing to do but to start it", as
   await expect
     .poll(async () => rolesOf(await membersOf(1)), { timeout: 30_000 })
     .toEqual(["1 voter", "2 voter", "3 voter"]);
-  expect([1, 2].map((node) => nodes.get(node)!.stdout).join()).toContain("it has come back with another data folder");
+  expect([1, 2].map((node) => nodes.get(node)!.stdout).join()).toContain(
+    "it has come back with another data directory",
+  );
 });
 
-it("finds a node that was started at another address, and its folder counts", { tags: "long" }, async () => {
+it("finds a node that restarted at another address, and keeps its data", { tags: "long" }, async () => {
   const voters = [1, 2, 3].map((node) => `${node}@${raftAddress(node)}`).join(",");
   await Promise.all([1, 2, 3].map((node) => start(node, "--voters", voters)));
   const producer = new SteadyProducer([1, 2].map(server), "orders");
@@ -116,7 +118,7 @@ it("finds a node that was started at another address, and its folder counts", { 
   expect(await nodes.get(3)!.exited()).toBe(0);
   ports.set(3, ports.get(4)!);
   await start(3, "--join", `${raftAddress(1)},${raftAddress(2)}`);
-  // One that has been told the old address finds it, too.
+  // A node that is configured with the old address also finds it.
   nodes.get(1)!.signal("SIGTERM");
   expect(await nodes.get(1)!.exited()).toBe(0);
   await start(1, "--voters", voters);

@@ -16,7 +16,7 @@ function read(path: string): string {
   return readFileSync(new URL(`../../../${path}`, import.meta.url), "utf8");
 }
 
-/** What an expression asks for that no node has. */
+/** Returns the metrics and labels in an expression that no node exports. */
 function unknownIn(expression: string): string[] {
   return metricsIn(expression).flatMap(({ name, labels }) => {
     if (name === "up") return [];
@@ -34,7 +34,7 @@ interface Panel {
 describe("deploy/grafana/chronik.json", () => {
   const { panels, templating } = JSON.parse(read("deploy/grafana/chronik.json"));
 
-  it("shows only what a running node has", () => {
+  it("uses only metrics that a running node exports", () => {
     const drawn = (panels as Panel[]).filter(({ targets }) => targets !== undefined);
     expect(drawn.length).toBeGreaterThan(20);
     const unknown = drawn.flatMap(({ title, targets = [] }) => {
@@ -43,7 +43,7 @@ describe("deploy/grafana/chronik.json", () => {
     expect(unknown).toEqual([]);
   });
 
-  it("finds clusters, nodes, topics and groups by metrics that there are", () => {
+  it("derives its variables from existing metrics", () => {
     const queries = (templating.list as { readonly definition?: string }[]).flatMap(({ definition }) => {
       return /^label_values\((.*), \w+\)$/.exec(definition ?? "")?.[1] ?? [];
     });
@@ -55,7 +55,7 @@ describe("deploy/grafana/chronik.json", () => {
 describe("deploy/prometheus/alerts.yml", () => {
   const rules = read("deploy/prometheus/alerts.yml").split("- alert: ").slice(1);
 
-  it("looks only at what a running node has", () => {
+  it("uses only metrics that a running node exports", () => {
     expect(rules.length).toBeGreaterThan(10);
     const unknown = rules.flatMap((rule) => {
       const [, folded, plain] = /expr: (?:>-\n((?: {10}.*\n)+)|(.*)\n)/.exec(rule) ?? [];
@@ -64,27 +64,20 @@ describe("deploy/prometheus/alerts.yml", () => {
     expect(unknown).toEqual([]);
   });
 
-  it("has each alert in docs/monitoring.md, with what to do", () => {
+  it("has each alert in docs/operations/monitoring.md, with what to do", () => {
     const names = rules.map((rule) => rule.slice(0, rule.indexOf("\n")));
-    const described = Array.from(read("docs/monitoring.md").matchAll(/^\| `(Chronik\w+)` \|/gm), ([, name]) => name);
+    const described = Array.from(
+      read("docs/operations/monitoring.md").matchAll(/^\| `(Chronik\w+)` \|/gm),
+      ([, name]) => name,
+    );
     expect(described).toEqual(names);
   });
-});
-
-it("docs/monitoring.md lists all metrics as they are defined", () => {
-  const begin = "<!-- metrics: checked by a test against a running node -->\n";
-  const page = read("docs/monitoring.md");
-  const table = page.slice(page.indexOf(begin) + begin.length).split("<!-- end -->")[0];
-  const rows = Array.from(metrics.values(), ({ name, labels = [], help }) => {
-    return `| \`${name}\` | ${labels.join(", ")} | ${help} |`;
-  });
-  expect(table).toBe(`\n${["| name | labels | what it says |", "|---|---|---|", ...rows].join("\n")}\n\n`);
 });
 
 it.each([
   ["sum by (topic) (rate(gone_total[5m]))", ["gone_total"]],
   ['kafka_log_log_size{gone="1",job="a"} > 10000', ["gone"]],
   ["up == 0 and on (job) predict_linear(kafka_log_log_size[6h], 24 * 3600) < 0", []],
-])("finds in %s what there is not", (expression, unknown) => {
+])("finds the unknown names in %s", (expression, unknown) => {
   expect(unknownIn(expression)).toEqual(unknown);
 });

@@ -21,7 +21,7 @@ afterEach(async () => {
   const pids = childrenOf(nodes);
   nodes?.signal("SIGKILL");
   await nodes?.exited();
-  await eventually("the nodes to end", async () => !pids.some(isAlive));
+  await eventually("the nodes to exit", async () => !pids.some(isAlive));
   rmSync(cwd, { recursive: true });
 });
 
@@ -32,7 +32,7 @@ function pidOf(nodeId: number): number {
   return childrenOf(nodes).find(isIt)!;
 }
 
-/** Who leads each partition. */
+/** Returns the leader of each partition. */
 async function leaders(): Promise<number[]> {
   const client = new AdminClient([{ host: "127.0.0.1", port: portOf(3) }]);
   const { topics } = await client.ask(metadata, { topics: [{ name: TOPIC }], allowAutoTopicCreation: false });
@@ -40,7 +40,7 @@ async function leaders(): Promise<number[]> {
   return partitions.map(({ leaderId }) => leaderId);
 }
 
-it("start --nodes runs several nodes, starts one again that was killed, and stops all", async () => {
+it("start --nodes runs several nodes, restarts a killed one, and stops them all", async () => {
   const listeners = `listeners=PLAINTEXT://localhost:${base},CONTROLLER://127.0.0.1:${base + 100}`;
   const flags = ["--override", listeners, "--admin-port", String(base + 200), "--topic", `${TOPIC}:6`];
   nodes = new ChronikProcess(["start", "--nodes", "3", ...flags], { cwd });
@@ -51,9 +51,9 @@ it("start --nodes runs several nodes, starts one again that was killed, and stop
 
   const leader = led[0]!;
   const client = new KafkaClient(portOf(leader));
-  await eventually("the leader to take a record", async () => (await client.produce(TOPIC, "kept")) === 0);
+  await eventually("the leader to accept a record", async () => (await client.produce(TOPIC, "kept")) === 0);
   process.kill(pidOf(leader), "SIGKILL");
-  await nodes.prints(`node ${leader} has ended (signal SIGKILL), and starts again in 1 s`);
+  await nodes.prints(`node ${leader} exited (signal SIGKILL) and restarts in 1 s`);
   const starts = () => nodes!.stdout.match(new RegExp(`^\\[${leader}\\] .* node is ready`, "gm"))?.length;
   await eventually("the node to come back", async () => starts() === 2);
   await eventually("the record to be read", async () => String(await client.consume(TOPIC)) === "kept");

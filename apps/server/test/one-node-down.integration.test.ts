@@ -54,7 +54,7 @@ async function create(client: AdminClient, name: string, replicationFactor = -1)
   return topic;
 }
 
-/** How many replicas each partition has, and how many are in sync. */
+/** Returns the replica count and ISR size of each partition. */
 async function replicas(client: AdminClient, name: string): Promise<string> {
   const { topics } = await client.ask(metadata, { topics: [{ name }], allowAutoTopicCreation: false });
   const counts = topics[0]!.partitions.map(({ replicaNodes, isrNodes }) => `${replicaNodes.length}/${isrNodes.length}`);
@@ -74,8 +74,8 @@ async function coordinator(client: AdminClient): Promise<AdminClient> {
 async function commit(client: AdminClient, topicId: string, committedOffset: number): Promise<void> {
   const topics = [{ topicId, partitions: [{ partitionIndex: 0, committedOffset }] }];
   await eventually(`the commit of ${committedOffset}`, async () => {
-    const answer = await (await coordinator(client)).ask(offsetCommit, { groupId: GROUP, topics });
-    return answer.topics[0]!.partitions[0]!.errorCode === errorCodes.NONE;
+    const response = await (await coordinator(client)).ask(offsetCommit, { groupId: GROUP, topics });
+    return response.topics[0]!.partitions[0]!.errorCode === errorCodes.NONE;
   });
 }
 
@@ -119,29 +119,25 @@ it(
   },
 );
 
-it(
-  "has three replicas of what is new once it has grown from one node to three, and of the committed offsets",
-  LONG,
-  async () => {
-    await start(1);
-    const client = new AdminClient(servers(1));
-    const before = await create(client, "before");
-    expect(before).toMatchObject({ errorCode: 0, replicationFactor: 1 });
-    await commit(client, before!.topicId, 7);
-    expect(await replicas(client, OFFSETS_TOPIC)).toBe("1/1");
+it("replicates new topics and the offsets topic three times after growing from one node to three", LONG, async () => {
+  await start(1);
+  const client = new AdminClient(servers(1));
+  const before = await create(client, "before");
+  expect(before).toMatchObject({ errorCode: 0, replicationFactor: 1 });
+  await commit(client, before!.topicId, 7);
+  expect(await replicas(client, OFFSETS_TOPIC)).toBe("1/1");
 
-    await Promise.all([2, 3].map((node) => start(node, "--join", raftAddress(1))));
-    await becomes(client, OFFSETS_TOPIC, "3/3");
-    expect(await create(client, "after")).toMatchObject({ errorCode: 0, replicationFactor: 3 });
-    expect(await replicas(client, "before")).toBe("1/1");
-    expect(await committed(client, before!.topicId)).toBe(7);
+  await Promise.all([2, 3].map((node) => start(node, "--join", raftAddress(1))));
+  await becomes(client, OFFSETS_TOPIC, "3/3");
+  expect(await create(client, "after")).toMatchObject({ errorCode: 0, replicationFactor: 3 });
+  expect(await replicas(client, "before")).toBe("1/1");
+  expect(await committed(client, before!.topicId)).toBe(7);
 
-    // Who takes replicas away on purpose is not contradicted.
-    const partitions = [{ partitionIndex: 0, replicas: [2, 1] }];
-    const topics = [{ name: OFFSETS_TOPIC, partitions }];
-    await client.ask(alterPartitionReassignments, { topics, timeoutMs: 30_000 });
-    // It is looked for such partitions every second.
-    await sleep(3000);
-    expect(await replicas(client, OFFSETS_TOPIC)).toBe("2/2,3/3");
-  },
-);
+  // A deliberate reduction of replicas is not undone.
+  const partitions = [{ partitionIndex: 0, replicas: [2, 1] }];
+  const topics = [{ name: OFFSETS_TOPIC, partitions }];
+  await client.ask(alterPartitionReassignments, { topics, timeoutMs: 30_000 });
+  // The check for such partitions runs every second.
+  await sleep(3000);
+  expect(await replicas(client, OFFSETS_TOPIC)).toBe("2/2,3/3");
+});

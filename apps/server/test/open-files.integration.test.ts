@@ -34,7 +34,7 @@ async function start(port: number): Promise<ChronikProcess> {
   return chronik;
 }
 
-it("a node goes on with more clients and partitions than it may open files for, and starts again", async () => {
+it("a node keeps running and restarts with more clients and partitions than its file limit allows", async () => {
   const port = await findBasePort();
   const chronik = await start(port);
   const client = new KafkaClient(port);
@@ -48,12 +48,12 @@ it("a node goes on with more clients and partitions than it may open files for, 
   }
   await chronik.prints(/new client connections have to wait: max.connections and ulimit -n allow \d+ connections/);
   for (const socket of sockets.splice(0)) socket.destroy();
-  await eventually("a place", async () => (await client.produce("t", "after").catch(() => -1)) === 0);
+  await eventually("a connection slot", async () => (await client.produce("t", "after").catch(() => -1)) === 0);
 
   chronik.signal("SIGKILL");
   await chronik.exited();
   const again = await start(port);
   expect(await client.consume("t")).toEqual(["before", "after"]);
-  await again.prints(/this process may open too few files: .* Set ulimit -n to \d+ or more/);
+  await again.prints(/the open file limit is too low: .* Set ulimit -n to \d+ or more/);
   expect(chronik.stdout + again.stdout).not.toMatch(/offline|disk is full|EMFILE/);
 });

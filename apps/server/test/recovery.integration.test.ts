@@ -11,7 +11,7 @@ import { SteadyProducer } from "./steady-producer.ts";
 
 const RAFT_PORT_ABOVE = 100;
 const READY = "startup 7/7";
-/** Of ElectLeaders. */
+/** The election type of ElectLeaders. */
 const UNCLEAN = 1;
 
 let cwd: string;
@@ -31,7 +31,7 @@ afterEach(async () => {
 const server = (node: number) => ({ host: "127.0.0.1", port: basePort + node - 1 });
 const raftAddress = (node: number) => `127.0.0.1:${server(node).port + RAFT_PORT_ABOVE}`;
 
-/** Always with the same configuration. */
+/** Always uses the same configuration. */
 function start(node: number): ChronikProcess {
   const voters = [1, 2, 3].map((voter) => `${voter}@${raftAddress(voter)}`).join(",");
   const listeners = `listeners=PLAINTEXT://127.0.0.1:${server(node).port},CONTROLLER://${raftAddress(node)}`;
@@ -62,7 +62,7 @@ async function runningCluster(): Promise<SteadyProducer> {
   await producer.start([1, 2, 3]);
   await expect.poll(() => producer.acknowledged, { timeout: 30_000 }).toBeGreaterThan(100);
   await producer.stop();
-  // The leader says so once; by then node 3 has it, too, as it hears of commits.
+  // The leader logs this once. By then node 3 has learned of the commit too.
   await expect
     .poll(() => [...nodes.values()].some(({ stdout }) => /directory ids of nodes .*3.* are stored/.test(stdout)), {
       timeout: 30_000,
@@ -80,36 +80,36 @@ async function expectWhole(producer: SteadyProducer): Promise<void> {
   expect(await producer.consume()).toEqual(Array.from({ length: producer.acknowledged }, (_, value) => value));
 }
 
-it("goes on from the last node that has its disk, and the others join by themselves", { tags: "long" }, async () => {
+it("recovers from the last node with a disk, and the others rejoin automatically", { tags: "long" }, async () => {
   const producer = await runningCluster();
   const lone = new SteadyProducer([1, 2, 3].map(server), "lone");
   await lone.start([1]);
   await lone.stop();
   await stop("SIGKILL", 1, 2);
   loseDisks(1, 2);
-  // As if it took long to recover what it has.
+  // Simulates a slow recovery.
   nodes.get(3)!.signal("SIGSTOP");
   const emptied = [1, 2].map(start);
   await Promise.all(emptied.map((node) => node.prints("3 (starting)")));
   nodes.get(3)!.signal("SIGCONT");
   await Promise.all(emptied.map((node) => node.prints("waits to join that cluster again")));
-  await nodes.get(3)!.prints(/nodes 1, 2 came back with empty data folders.*chronik member recover/);
+  await nodes.get(3)!.prints(/nodes 1, 2 came back with empty data directories.*chronik member recover/);
 
-  expect(await recover(3)).toMatchObject({ code: 1, said: expect.stringContaining("a node runs in") });
+  expect(await recover(3)).toMatchObject({ code: 1, said: expect.stringContaining("is in use by a running node") });
   await stop("SIGTERM", 3);
-  const { code, said } = await recover(3);
+  const { code, said: output } = await recover(3);
   expect(code).toBe(0);
-  expect(said).toContain("Nodes 1, 2 must never be started with the old data folder again");
-  expect(said).toContain("nobody would lead, since this node has no replica: 1 (lone-0)");
-  expect(said).toContain("Nothing was changed");
+  expect(output).toContain("Nodes 1, 2 must never be started with the old data directory again");
+  expect(output).toContain("would be offline because this node has no replica: 1 (lone-0)");
+  expect(output).toContain("Dry run: nothing was changed");
   expect(await recover(3, "--yes")).toMatchObject({
     code: 0,
-    said: expect.stringContaining("Node 3 is the only voter now"),
+    said: expect.stringContaining("Node 3 is now the only voter"),
   });
   start(3);
   await expectWhole(producer);
 
-  // What was on the lost disks alone begins again, empty, once somebody asks for that.
+  // Partitions that existed only on the lost disks restart empty after an unclean election.
   const client = new AdminClient([server(3)]);
   const leader = async () =>
     (await client.ask(metadata, { topics: [{ name: "lone" }] })).topics[0]?.partitions[0]?.leaderId;
@@ -120,7 +120,7 @@ it("goes on from the last node that has its disk, and the others join by themsel
   expect(await lone.consume()).toEqual([]);
 });
 
-it("tells two clusters apart that have one id, and goes back to the one that has the data", {
+it("distinguishes two clusters with the same id, and returns to the one with the data", {
   tags: "long",
 }, async () => {
   const producer = await runningCluster();
@@ -128,8 +128,8 @@ it("tells two clusters apart that have one id, and goes back to the one that has
   loseDisks(1, 2);
   await Promise.all([1, 2].map((node) => start(node).prints(READY)));
   start(3);
-  const said = /two clusters have the id test/;
-  await Promise.all([1, 2, 3].map((node) => nodes.get(node)!.prints(said)));
+  const output = /two clusters have the id test/;
+  await Promise.all([1, 2, 3].map((node) => nodes.get(node)!.prints(output)));
   expect(nodes.get(3)!.stdout).not.toContain(READY);
 
   await stop("SIGTERM", 1, 2, 3);
@@ -140,11 +140,11 @@ it("tells two clusters apart that have one id, and goes back to the one that has
   await expectWhole(producer);
 });
 
-it("names the survivor that has the most, and none is needed where a majority has its disks", async () => {
+it("names the most up-to-date survivor, and is unnecessary if a majority has its disks", async () => {
   await runningCluster();
   await stop("SIGTERM", 1, 2, 3);
-  const { said } = await recover(2, "--json");
-  writeFileSync(join(cwd, "node2.json"), said);
+  const { said: output } = await recover(2, "--json");
+  writeFileSync(join(cwd, "node2.json"), output);
   expect(await recover(3, "--compare", "node2.json", "--yes")).toMatchObject({
     code: 1,
     said: expect.stringContaining("nodes 2, 3 are a majority of the voters 1, 2, 3: start them"),

@@ -17,7 +17,7 @@ afterEach(async () => {
   rmSync(cwd, { recursive: true });
 });
 
-it("records that are too old are deleted, from the disk too, and stay so after kill -9", async () => {
+it("deletes expired records from disk, and they stay deleted after kill -9", async () => {
   const base = await findBasePort();
   const start = async () => {
     const settings = ["log.retention.ms=500", "log.retention.check.interval.ms=100"];
@@ -30,10 +30,10 @@ it("records that are too old are deleted, from the disk too, and stay so after k
   const client = new KafkaClient(base);
   await start();
   await eventually("a leader", () => client.findTopic("old"));
-  // Its timestamp is the beginning of 1970.
+  // Its timestamp is the Unix epoch.
   expect(await client.produce("old", "gone")).toBe(errorCodes.NONE);
   await eventually("the deletion", async () => (await client.consume("old")) === errorCodes.OFFSET_OUT_OF_RANGE);
-  await eventually("the end of its segment", async () => segments().join() === "00000000000000000001.log");
+  await eventually("its segment to be deleted", async () => segments().join() === "00000000000000000001.log");
   chronik?.signal("SIGKILL");
   await chronik?.exited();
   await start();

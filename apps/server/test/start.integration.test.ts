@@ -25,7 +25,7 @@ function run(args: readonly string[], env: Record<string, string> = {}): Chronik
   return chronik;
 }
 
-/** Runs a command that does not get far; its exit code and what it says on standard error. */
+/** Runs a command that fails early, and returns its exit code and stderr. */
 async function fails(args: readonly string[], env?: Record<string, string>): Promise<[number | null, string]> {
   const chronik = run(args, env);
   return [await chronik.exited(), chronik.stderr];
@@ -47,14 +47,14 @@ describe("chronik", () => {
     for (const word of ["start", "cluster", "localhost:9092", "KAFKA_*"]) expect(help.stdout).toContain(word);
   });
 
-  it("suggests a command for one that it does not know", async () => {
-    const said = "error: unknown command 'strat'\n(Did you mean start?)\n(--help shows how it is used)\n";
-    expect(await fails(["strat"])).toEqual([1, said]);
+  it("suggests a command for an unknown one", async () => {
+    const expected = "error: unknown command 'strat'\n(Did you mean start?)\n(add --help for usage)\n";
+    expect(await fails(["strat"])).toEqual([1, expected]);
   });
 });
 
 describe("chronik start", () => {
-  it("says everything that is wrong with its configuration, one sentence a line", async () => {
+  it("reports every configuration problem on its own line", async () => {
     expect(await fails(["start", "--override", "authorizer.class.name=x"], { KAFKA_NUM_PARTITIONS: "many" })).toEqual([
       1,
       expect.stringMatching(
@@ -63,7 +63,7 @@ describe("chronik start", () => {
     ]);
   });
 
-  it("serves clients, says so in seven steps and over HTTP, and ends with 0 on SIGTERM", async () => {
+  it("logs seven startup steps, reports readiness over HTTP, and exits with code 0 on SIGTERM", async () => {
     const { base, flags } = await ports();
     const chronik = run(["start", ...flags]);
     await chronik.prints("startup 7/7");
@@ -78,9 +78,9 @@ describe("chronik start", () => {
     expect(chronik.stderr).toBe("");
   });
 
-  it("founds a cluster from the server.properties of an Apache Kafka download", async () => {
+  it("bootstraps a cluster from the server.properties of an Apache Kafka download", async () => {
     const { base } = await ports();
-    // On ports and a folder of the test's, and on loopback only.
+    // Use the test's ports and directory, and bind to loopback only.
     const text = KAFKA_SERVER_PROPERTIES.replace(/(:\/\/|localhost):909([23])/g, (_, before: string, port: string) => {
       return `${before}${before === "localhost" ? "" : "localhost"}:${port === "2" ? base : base + 100}`;
     }).replace("/tmp/kraft-combined-logs", join(cwd, "logs"));
@@ -91,21 +91,21 @@ describe("chronik start", () => {
     expect(await chronik.exited()).toBe(0);
   });
 
-  it("starts beside another one with --port 0, on ports of its own that it names", async () => {
+  it("runs next to another node with --port 0, and prints its ephemeral ports", async () => {
     const nodes = ["a", "b"].map((data) => run(["start", "--port", "0", "--data", data]));
     const ready = /node is ready: PLAINTEXT:\/\/localhost:(\d+) peers=(\d+) admin=(\d+)/;
     for (const node of nodes) await node.prints(ready);
     const ports = nodes.flatMap((node) => ready.exec(node.stdout)!.slice(1));
     expect(new Set(ports).size).toBe(6);
     expect((await fetch(`http://127.0.0.1:${ports[2]}/readyz`)).status).toBe(200);
-    // Nobody who closes a terminal means them.
+    // Closing a terminal must not stop the nodes.
     for (const node of nodes) node.signal("SIGHUP");
     for (const node of nodes) node.signal("SIGTERM");
     for (const node of nodes) expect(await node.exited()).toBe(0);
     expect(nodes[0]!.stdout).toContain("stopping: SIGTERM");
   });
 
-  it("starts again after kill -9, from the same folder", async () => {
+  it("restarts from the same directory after kill -9", async () => {
     const { flags } = await ports();
     const first = run(["start", ...flags]);
     await first.prints("startup 7/7");
@@ -117,14 +117,15 @@ describe("chronik start", () => {
     expect(await second.exited()).toBe(0);
   });
 
-  it("refuses a folder in use, of another node, of another cluster, and a port that is taken", async () => {
+  it("rejects a directory that is in use or belongs to another node or cluster, and a port in use", async () => {
     const { base, flags } = await ports();
     const holder = run(["start", ...flags]);
     await holder.prints("startup 7/7");
-    const folder = join(cwd, ".chronik/node-1");
+    const directory = join(cwd, ".chronik/node-1");
     expect(await fails(["start", ...flags])).toEqual([
       1,
-      `chronik: the data folder ${folder} is in use by process ${holder.pid}; stop it, or choose another folder with log.dirs (--data)\n`,
+      `chronik: the data directory ${directory} is in use by process ${holder.pid}; stop it, or choose another ` +
+        "directory with log.dirs (--data)\n",
     ]);
     expect(await fails(["start", "--node-id", "2", "--port", `${base}`, "--admin-port", "0"])).toEqual([
       1,
@@ -134,16 +135,17 @@ describe("chronik start", () => {
     ]);
     holder.signal("SIGTERM");
     await holder.exited();
-    expect(await fails(["start", ...flags, "--node-id", "2", "--data", folder])).toEqual([
+    expect(await fails(["start", ...flags, "--node-id", "2", "--data", directory])).toEqual([
       1,
-      `chronik: the data folder ${folder} belongs to node 1, and this is node 2; set node.id=1, or choose another folder with log.dirs (--data)\n`,
+      `chronik: the data directory ${directory} belongs to node 1, but this is node 2; set node.id=1, or choose ` +
+        "another directory with log.dirs (--data)\n",
     ]);
     const [code, sentence] = await fails(["start", ...flags, "--cluster-id", "other"]);
     expect(code).toBe(1);
-    expect(sentence).toMatch(/belongs to cluster [\w-]{22}, and cluster\.id is other; correct cluster\.id/);
+    expect(sentence).toMatch(/belongs to cluster [\w-]{22}, but cluster\.id is other; correct cluster\.id/);
   });
 
-  it("waits for a leader without one, says on /readyz what it is at, and can be stopped", async () => {
+  it("waits for a leader, reports that on /readyz, and can be stopped", async () => {
     const { base, flags } = await ports();
     const voters = `1@127.0.0.1:${base + 100},2@127.0.0.1:${base + 101},3@127.0.0.1:${base + 102}`;
     const chronik = run(["start", ...flags, "--voters", voters, "--cluster-id", "c"]);
@@ -154,7 +156,7 @@ describe("chronik start", () => {
     expect(await chronik.exited()).toBe(0);
   });
 
-  it("logs JSON, one object a line, where asked to", async () => {
+  it("logs one JSON object per line if requested", async () => {
     const { flags } = await ports();
     const chronik = run(["start", ...flags, "--log-format", "json"]);
     await chronik.prints("startup 7/7");
@@ -166,7 +168,7 @@ describe("chronik start", () => {
   });
 });
 
-it("garbage on the Kafka port ends that connection and no other", async () => {
+it("garbage on the Kafka port closes only that connection", async () => {
   const { base, flags } = await ports();
   const chronik = run(["start", ...flags]);
   await chronik.prints("startup 7/7");
@@ -182,12 +184,12 @@ it("garbage on the Kafka port ends that connection and no other", async () => {
   await new Promise((resolve) => rude.once("close", resolve));
   // ApiVersions v0, correlation id 7, no client id.
   polite.write(Buffer.from("0000000a0012000000000007ffff", "hex"));
-  let answer = Buffer.alloc(0);
+  let response = Buffer.alloc(0);
   polite.on("data", (bytes) => {
-    answer = Buffer.concat([answer, bytes]);
+    response = Buffer.concat([response, bytes]);
   });
-  await eventually("an answer", async () => answer.length >= 10);
-  expect(answer.readInt32BE(4)).toBe(7);
+  await eventually("a response", async () => response.length >= 10);
+  expect(response.readInt32BE(4)).toBe(7);
   expect(politeEnded).toBe(false);
   polite.destroy();
 });

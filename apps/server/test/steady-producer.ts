@@ -16,7 +16,7 @@ import { AdminClient } from "./admin-client.ts";
 
 const RETRY_MS = 50;
 
-/** An idempotent producer that writes the numbers from 0 on to one partition, one at a time, until each is acknowledged. */
+/** An idempotent producer that writes 0, 1, 2, … to one partition, retrying each until it is acknowledged. */
 export class SteadyProducer {
   acknowledged = 0;
   readonly #anyNode: AdminClient;
@@ -29,7 +29,7 @@ export class SteadyProducer {
     this.#topic = topic;
   }
 
-  /** Makes the topic, on these nodes, and begins. */
+  /** Creates the topic on these nodes and starts producing. */
   async start(brokerIds: readonly number[]): Promise<void> {
     const assignments = [{ partitionIndex: 0, brokerIds }];
     const topic = { name: this.#topic, numPartitions: -1, replicationFactor: -1, assignments };
@@ -39,12 +39,12 @@ export class SteadyProducer {
     this.#running = this.#run({ producerId, producerEpoch });
   }
 
-  /** A cluster that has just begun may have none yet, and says to ask again. */
+  /** A new cluster may not have producer ids yet and returns a retriable error. */
   async #identity(): Promise<{ producerId: number; producerEpoch: number }> {
     for (;;) {
-      const answer = await this.#anyNode.ask(initProducerId, { transactionalId: null, transactionTimeoutMs: 0 });
-      if (answer.errorCode === errorCodes.NONE) return answer;
-      if (!errorInfo(answer.errorCode)?.retriable) throw new Error(`no producer id: error ${answer.errorCode}`);
+      const response = await this.#anyNode.ask(initProducerId, { transactionalId: null, transactionTimeoutMs: 0 });
+      if (response.errorCode === errorCodes.NONE) return response;
+      if (!errorInfo(response.errorCode)?.retriable) throw new Error(`no producer id: error ${response.errorCode}`);
       await sleep(RETRY_MS);
     }
   }
@@ -54,7 +54,7 @@ export class SteadyProducer {
     await this.#running;
   }
 
-  /** All that can be read, in order. */
+  /** Returns all values in order. */
   async consume(): Promise<number[]> {
     const { client, topicId } = await this.#leader();
     const values: number[] = [];
@@ -90,7 +90,7 @@ export class SteadyProducer {
     const { brokers, topics } = await this.#anyNode.ask(metadata, { topics: [{ name: this.#topic }] });
     const topic = topics[0];
     const leader = brokers.find(({ nodeId }) => nodeId === topic?.partitions[0]?.leaderId);
-    if (topic === undefined || leader === undefined) throw new Error("nobody leads the partition");
+    if (topic === undefined || leader === undefined) throw new Error("the partition has no leader");
     return { client: new AdminClient([leader]), topicId: topic.topicId };
   }
 }

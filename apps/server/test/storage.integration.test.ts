@@ -27,7 +27,7 @@ function run(...args: string[]): ChronikProcess {
   return chronik;
 }
 
-/** The exit code of a command, and what it prints. */
+/** Returns the exit code and output of a command. */
 async function ends(...args: string[]): Promise<[number | null, string]> {
   const chronik = run(...args);
   return [await chronik.exited(), chronik.stdout + chronik.stderr];
@@ -45,22 +45,22 @@ async function stopNode(node: ChronikProcess): Promise<void> {
   expect(await node.exited()).toBe(0);
 }
 
-it("damage is found, told, put into quarantine, and repaired", async () => {
+it("detects, reports, quarantines and repairs corruption", async () => {
   const client = new KafkaClient(port);
   let node = await startNode();
   await eventually("a leader", () => client.findTopic("orders"));
   for (let number = 0; number < 10; number++) expect(await client.produce("orders", `value ${number}`)).toBe(0);
 
-  // The node runs: everything can be looked at, and nothing repaired.
+  // While the node runs, inspection works but repair does not.
   const [dumped, dump] = await ends("log", "dump", "data", "--partition", "orders-0", "--records");
   expect([dumped, dump.match(/^baseOffset/gm)?.length]).toEqual([0, 10]);
   expect(dump).toContain('payload: "value 9"');
-  expect(await ends("log", "verify", "data")).toEqual([0, expect.stringContaining("1 logs are sound\n")]);
+  expect(await ends("log", "verify", "data")).toEqual([0, expect.stringContaining("1 logs are intact\n")]);
   expect((await ends("journal", "verify", "data"))[0]).toBe(0);
   expect((await ends("journal", "dump", "data"))[1]).toMatch(/orders-0 append offsets: 9\.\.9/);
   expect(await ends("log", "repair", "data", "--partition", "orders-0", "--yes")).toEqual([
     1,
-    expect.stringMatching(/^chronik: a node runs in .*; stop it\n$/),
+    expect.stringMatching(/^chronik: .* is in use by a running node; stop it before repairing a log\n$/),
   ]);
   await stopNode(node);
 
@@ -70,20 +70,20 @@ it("damage is found, told, put into quarantine, and repaired", async () => {
   bytes[Number(position) + 70]! ^= 1;
   writeFileSync(segment, bytes);
   const place = `byte ${position} of ${segment}`;
-  expect(await ends("log", "verify", "data")).toEqual([1, expect.stringContaining(`DAMAGED: ${place}`)]);
+  expect(await ends("log", "verify", "data")).toEqual([1, expect.stringContaining(`CORRUPT: ${place}`)]);
 
   node = await startNode();
   const outOfService = [errorCodes.NOT_LEADER_OR_FOLLOWER, errorCodes.KAFKA_STORAGE_ERROR];
   expect(outOfService).toContain(await client.consume("orders"));
-  await node.prints(new RegExp(`partition quarantined: ${segment} is damaged at byte ${position}`));
+  await node.prints(new RegExp(`partition quarantined: ${segment} is corrupt at byte ${position}`));
   await stopNode(node);
 
   const [dry, plan] = await ends("log", "repair", "data", "--partition", "orders-0");
   expect([dry, plan]).toEqual([0, expect.stringContaining("LOST: 4 offsets (6 to 9)")]);
-  expect(plan).toContain("Nothing was changed");
+  expect(plan).toContain("Dry run: nothing was changed");
   expect(await ends("log", "repair", "data", "--partition", "orders-0", "--yes")).toEqual([
     0,
-    expect.stringContaining("orders-0 ends at offset 6 now"),
+    expect.stringContaining("orders-0 now ends at offset 6"),
   ]);
   expect((await ends("log", "verify", "data"))[0]).toBe(0);
   expect(readFileSync(join(cwd, `data/damaged/orders-0/00000000000000000000.log.${position}`))).toEqual(
@@ -92,22 +92,25 @@ it("damage is found, told, put into quarantine, and repaired", async () => {
 
   node = await startNode();
   const left = [0, 1, 2, 3, 4, 5].map((number) => `value ${number}`);
-  await eventually("the partition to be led", async () => Array.isArray(await client.consume("orders")));
+  await eventually("the partition to have a leader", async () => Array.isArray(await client.consume("orders")));
   expect(await client.consume("orders")).toEqual(left);
   expect(await client.produce("orders", "new")).toBe(0);
   expect(await client.consume("orders")).toEqual([...left, "new"]);
   await stopNode(node);
 });
 
-it("wrong usage ends with 2, and says what is right", async () => {
-  expect(await ends("log", "dump", "nowhere")).toEqual([2, `chronik: there is no folder ${join(cwd, "nowhere")}\n`]);
-  expect(await ends("journal", "verify", ".")).toEqual([2, expect.stringContaining("is neither a data folder")]);
+it("usage errors exit with code 2 and explain the fix", async () => {
+  expect(await ends("log", "dump", "nowhere")).toEqual([
+    2,
+    `chronik: directory ${join(cwd, "nowhere")} does not exist\n`,
+  ]);
+  expect(await ends("journal", "verify", ".")).toEqual([2, expect.stringContaining("is neither a data directory")]);
   expect((await ends("log", "repair", "."))[0]).toBe(2);
-  expect(await ends("log", "dump", ".", "--offsets", "9..3")).toEqual([2, expect.stringContaining("like 100..200")]);
+  expect(await ends("log", "dump", ".", "--offsets", "9..3")).toEqual([2, expect.stringContaining("such as 100..200")]);
   expect((await ends("log", "dump", "--help"))[0]).toBe(0);
 });
 
-it("a reader that goes away ends a dump without an error", async () => {
+it("a dump ends without an error when its reader disconnects", async () => {
   const client = new KafkaClient(port);
   const node = await startNode();
   await eventually("a leader", () => client.findTopic("orders"));

@@ -15,12 +15,12 @@ interface Span {
   readonly endTimeUnixNano: string;
 }
 
-/** Takes what OpenTelemetry sends as JSON. */
+/** Receives OTLP/JSON exports. */
 class Receiver {
   readonly #server: Server;
   readonly metrics = new Set<string>();
   readonly spans: Span[] = [];
-  /** Of the resource. */
+  /** The resource attributes. */
   attributes: Record<string, unknown> = {};
 
   constructor() {
@@ -42,7 +42,7 @@ class Receiver {
     this.#server.closeAllConnections();
   }
 
-  // biome-ignore lint/suspicious/noExplicitAny: what of OTLP's messages is looked at is said here.
+  // biome-ignore lint/suspicious/noExplicitAny: this method spells out the OTLP fields that it reads.
   #take({ resourceMetrics = [], resourceSpans = [] }: any): void {
     for (const { resource, scopeMetrics = [], scopeSpans = [] } of [...resourceMetrics, ...resourceSpans]) {
       for (const { key, value } of resource.attributes) this.attributes[key] = Object.values(value)[0];
@@ -65,7 +65,7 @@ afterEach(async () => {
   rmSync(cwd, { recursive: true });
 });
 
-it("sends metrics and traces where the variables of OpenTelemetry say", async () => {
+it("exports metrics and traces to the endpoint in the OTEL_* variables", async () => {
   const base = await findBasePort();
   const env = {
     OTEL_EXPORTER_OTLP_ENDPOINT: await receiver.listen(),
@@ -77,12 +77,12 @@ it("sends metrics and traces where the variables of OpenTelemetry say", async ()
   };
   const flags = ["--port", `${base}`, "--raft-port", `${base + 100}`, "--admin-port", `${base + 200}`];
   chronik = new ChronikProcess(["start", ...flags, "--topic", "orders"], { cwd, env });
-  await chronik.prints("telemetry is sent by OpenTelemetry");
+  await chronik.prints("exporting telemetry with OpenTelemetry");
   const records = encodeBatch({ records: [{ timestamp: 1, key: null, value: Buffer.from("tea") }] });
   const topicData = [{ name: "orders", partitionData: [{ index: 0, records }] }];
   const address = { host: "127.0.0.1", port: base };
-  const answer = await askNode(address, produce, { acks: -1, timeoutMs: 30_000, topicData }, 9);
-  expect(answer.responses[0]?.partitionResponses[0]?.errorCode).toBe(0);
+  const response = await askNode(address, produce, { acks: -1, timeoutMs: 30_000, topicData }, 9);
+  expect(response.responses[0]?.partitionResponses[0]?.errorCode).toBe(0);
   const names = [
     "chronik.broker.records.in",
     "kafka_server_brokertopicmetrics_messagesin_total",
@@ -97,7 +97,7 @@ it("sends metrics and traces where the variables of OpenTelemetry say", async ()
     "service.instance.id": "1",
     "deployment.environment.name": "test",
   });
-  // Secrets may stand in the command line.
+  // The command line may contain secrets.
   expect(Object.keys(receiver.attributes).filter((name) => name.startsWith("process."))).toEqual([]);
   expect(receiver.spans.map(({ name }) => name).sort()).toEqual(["Produce", "append", "replicate", "sync"]);
   expect(new Set(receiver.spans.map(({ traceId }) => traceId)).size).toBe(1);
@@ -107,17 +107,17 @@ it("sends metrics and traces where the variables of OpenTelemetry say", async ()
   }
 });
 
-it("goes on without a receiver, says so, and ends in time", async () => {
+it("warns and keeps running without a collector, and exits promptly", async () => {
   const base = await findBasePort();
   const env = {
-    // Nobody listens there: it was free, with its neighbors.
+    // Nothing listens on this port: it was found free together with the base port.
     OTEL_EXPORTER_OTLP_METRICS_ENDPOINT: `http://127.0.0.1:${base + 2}/v1/metrics`,
     OTEL_METRIC_EXPORT_INTERVAL: "200",
     OTEL_METRIC_EXPORT_TIMEOUT: "200",
   };
   const flags = ["--port", `${base}`, "--raft-port", `${base + 100}`, "--admin-port", `${base + 200}`];
   chronik = new ChronikProcess(["start", ...flags], { cwd, env });
-  await chronik.prints("OpenTelemetry reports a problem");
+  await chronik.prints("OpenTelemetry reported a problem");
   expect((await fetch(`http://127.0.0.1:${base + 200}/readyz`)).status).toBe(200);
   chronik.signal("SIGTERM");
   expect(await chronik.exited()).toBe(0);

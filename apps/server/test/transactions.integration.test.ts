@@ -27,7 +27,7 @@ afterEach(async () => {
   rmSync(cwd, { recursive: true });
 });
 
-/** What a consumer of its own has read of a topic so far. */
+/** Starts a consumer and returns the growing list of values that it has read. */
 async function consume(topic: string, { readUncommitted }: { readUncommitted: boolean }): Promise<readonly string[]> {
   const values: string[] = [];
   const consumer = kafka.consumer({ groupId: `${topic}-${readUncommitted}`, readUncommitted, maxWaitTimeInMs: 100 });
@@ -44,7 +44,7 @@ async function transactionalProducer(transactionalId: string) {
   return producer;
 }
 
-it("consumers with read_committed see the transactions that were committed, whole, and others see all", async () => {
+it("read_committed consumers see only whole committed transactions, and others see everything", async () => {
   const admin = kafka.admin();
   await admin.connect();
   const topics = ["orders", "payments"].map((topic) => ({ topic, numPartitions: 2 }));
@@ -68,12 +68,12 @@ it("consumers with read_committed see the transactions that were committed, whol
   await send("b", "abort");
   await send("c", "commit");
   await producer.disconnect();
-  await eventually("what was committed", async () => committed.every((values) => values.length >= 4));
+  await eventually("the committed records", async () => committed.every((values) => values.length >= 4));
   for (const values of committed) expect([...values].sort()).toEqual(["a0", "a1", "c0", "c1"]);
   expect([...all].sort()).toEqual(["a0", "a1", "b0", "b1", "c0", "c1"]);
 });
 
-it("offsets count when the transaction that they belong to is committed, and not when it is aborted", async () => {
+it("transactional offsets apply on commit and not on abort", async () => {
   const admin = kafka.admin();
   await admin.connect();
   await admin.createTopics({ topics: ["in", "other"].map((topic) => ({ topic })) });
@@ -82,7 +82,7 @@ it("offsets count when the transaction that they belong to is committed, and not
     return found!.partitions[0]!.offset;
   };
   const commitOffset = async (topic: string, offset: string, end: "commit" | "abort") => {
-    // One each: KafkaJS gives up where the transaction before is still being ended.
+    // One producer per transaction, because KafkaJS fails if the previous transaction is still completing.
     const producer = await transactionalProducer(`copier of ${topic} ${offset}`);
     const transaction = await producer.transaction();
     const topics = [{ topic, partitions: [{ partition: 0, offset }] }];
@@ -95,13 +95,13 @@ it("offsets count when the transaction that they belong to is committed, and not
   await eventually("the offset", async () => (await committed("in")) === "5");
   await commitOffset("in", "9", "abort");
   await commitOffset("other", "7", "commit");
-  // Its marker is behind that of the transaction before.
+  // Its marker follows that of the previous transaction.
   await eventually("the other offset", async () => (await committed("other")) === "7");
   expect(await committed("in")).toBe("5");
   await admin.disconnect();
 });
 
-it("a producer with the same transactional id takes over, and what the one before left open is aborted", async () => {
+it("a producer with the same transactional id fences the old one and aborts its open transaction", async () => {
   const values = await consume("t", { readUncommitted: false });
   const first = await transactionalProducer("single");
   const left = await first.transaction();
@@ -117,7 +117,7 @@ it("a producer with the same transactional id takes over, and what the one befor
   await second.disconnect();
 });
 
-it("`chronik consume` says which partitions have records that wait for a transaction", async () => {
+it("`chronik consume` reports partitions with records in an open transaction", async () => {
   const producer = await transactionalProducer("slow");
   const transaction = await producer.transaction();
   await transaction.send({ topic: "t", messages: [{ value: "undecided" }] });
@@ -127,7 +127,7 @@ it("`chronik consume` says which partitions have records that wait for a transac
     expect(await reader.exited()).toBe(0);
     return { stdout: reader.stdout, stderr: reader.stderr };
   };
-  const note = "chronik: records of t-0 are not read yet: they wait until a transaction ends\n";
+  const note = "chronik: some records of t-0 are held back until an open transaction completes\n";
   expect(await read()).toEqual({ stdout: "", stderr: note });
   await transaction.commit();
   await eventually("the end of the transaction", async () => (await read()).stderr === "");

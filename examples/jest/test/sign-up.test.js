@@ -16,14 +16,14 @@ afterAll(async () => {
   await kafka.close();
 });
 
-test("a new user is a record under their id", async () => {
+test("publishes a record keyed by the user's id", async () => {
   await signUp(producer, { id: "1", mail: "ada@example.org" });
   const [record] = await kafka.records("sign-ups");
   expect(record.key).toBe("1");
   expect(JSON.parse(record.value)).toEqual({ id: "1", mail: "ada@example.org" });
 });
 
-test("who cannot reach Kafka's topic hears of it", async () => {
+test("fails if the producer is not authorized for the topic", async () => {
   kafka.failNext("Produce", "TOPIC_AUTHORIZATION_FAILED");
   await expect(signUp(producer, { id: "2", mail: "bob@example.org" })).rejects.toThrow("Not authorized");
 });

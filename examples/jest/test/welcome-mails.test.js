@@ -18,7 +18,7 @@ afterEach(async () => {
   await kafka.close();
 });
 
-test("each new user gets one mail", async () => {
+test("sends one email to each new user", async () => {
   await kafka.produce("sign-ups", ['{ "mail": "ada@example.org" }', '{ "mail": "bob@example.org" }']);
   await kafka.untilConsumed("welcome-mails");
   expect(sendMail.mock.calls).toEqual([["ada@example.org"], ["bob@example.org"]]);

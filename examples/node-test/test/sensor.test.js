@@ -16,13 +16,13 @@ after(async () => {
   await kafka.close();
 });
 
-test("a sensor reports under its name", async () => {
+test("publishes readings keyed by the sensor's name", async () => {
   await sensor.report(21);
   const [{ key, value }] = await kafka.records("temperatures");
   assert.deepEqual({ key, value }, { key: "roof", value: "21" });
 });
 
-test("a report gets there though the leader has changed", async () => {
+test("retries a reading after a leader change", async () => {
   kafka.failNext("Produce", "NOT_LEADER_OR_FOLLOWER");
   await sensor.report(22);
   const records = await kafka.records("temperatures");

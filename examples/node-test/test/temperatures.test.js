@@ -17,7 +17,7 @@ after(async () => {
   await kafka.close();
 });
 
-test("the highest temperature counts", async () => {
+test("keeps the highest temperature", async () => {
   const records = ["18.5", "21", "19"].map((value) => ({ key: "roof", value }));
   await kafka.produce("temperatures", records);
   await kafka.untilConsumed("temperatures");

@@ -1,12 +1,12 @@
 import type { Consumer, Kafka } from "kafkajs";
 
-/** Adds up what each customer has ordered. */
+/** Sums the order amounts of each customer. */
 export class OrderTotals {
   readonly #totals = new Map<string, number>();
   readonly #consumer: Consumer;
 
   constructor(kafka: Kafka) {
-    // `stop` waits for the last fetch, which takes up to that long.
+    // `stop` waits for the fetch in flight, so keep the fetch wait short.
     this.#consumer = kafka.consumer({ groupId: "order-totals", maxWaitTimeInMs: 500 });
   }
 

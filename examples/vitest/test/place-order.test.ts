@@ -17,13 +17,13 @@ afterAll(async () => {
   await kafka.close();
 });
 
-test("an order is a record under its customer", async () => {
+test("publishes an order keyed by its customer", async () => {
   await placeOrder(producer, "ada", 500);
   expect(await kafka.records("orders")).toMatchObject([{ key: "ada", value: "500" }]);
 });
 
-test("an order that is worth nothing is not sent", async () => {
+test("rejects an order without a positive amount", async () => {
   const before = await kafka.records("orders");
-  await expect(placeOrder(producer, "ada", 0)).rejects.toThrow("worth something");
+  await expect(placeOrder(producer, "ada", 0)).rejects.toThrow("must be positive");
   expect(await kafka.records("orders")).toEqual(before);
 });

@@ -1,7 +1,7 @@
 import { startBroker } from "@chronik/broker/node";
 import { Kafka, logLevel } from "kafkajs";
 
-const broker = await startBroker({ folder: "data" }); // On a free port of this machine, unless you say `port`.
+const broker = await startBroker({ dataDir: "data" }); // Listens on a free local port unless you pass `port`.
 
 const kafka = new Kafka({ brokers: [broker.bootstrapServer], logLevel: logLevel.ERROR });
 const producer = kafka.producer();

@@ -6,19 +6,20 @@ const node = new BrokerNode({
   ports: nodePorts(),
   options: oneNodeOptions({
     clusterId: "example",
-    dataFolder: resolve("node"), // No other process may use it.
-    directoryId: "example-folder", // Stays with the folder, and goes with it.
+    dataDir: resolve("node"), // Must not be shared with another process.
+    directoryId: "example-directory", // Identifies the directory for as long as it exists.
     incarnation: nodeRandom.uuid(),
   }),
   onFatal: (error) => {
-    throw error; // Nothing is acknowledged any more: end the process.
+    throw error; // The node no longer acknowledges writes: exit the process.
   },
 });
-node.recover(); // Journals and partition logs; throws where they cannot be read.
-node.startRaft(); // From now on hand over what peers say: onRaftMessage, onReplicationMessage, onPeerConnection, onQuestion.
+node.recover(); // Recovers journals and partition logs. Throws if they cannot be read.
+// From here on, forward peer traffic to onRaftMessage, onReplicationMessage, onPeerConnection and onQuestion.
+node.startRaft();
 node.whenLeaderKnown(() => {
   node.register([{ listener: "PLAINTEXT", host: "localhost", port: 9092 }], () => {
-    console.log("ready"); // Every connection that you accept becomes a session: node.accept(connection).
+    console.log("ready"); // Pass each accepted client connection to node.accept(connection).
     node.shutdown(() => {});
   });
 });

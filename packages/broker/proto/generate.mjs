@@ -1,6 +1,6 @@
 // Compiles metadata.proto into static ESM code without reflection, and its declarations.
 //
-//   node proto/generate.mjs [output folder]
+//   node proto/generate.mjs [output directory]
 //
 // The code is committed; a test compiles it again and compares, so the two cannot drift apart.
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -17,16 +17,16 @@ const options = [
   ["--target", "static-module", "--wrap", "esm", "--force-number"],
   // The runtime comes through src/metadata/protobuf.ts, where 64-bit fields are plain numbers.
   ["--dependency", "../protobuf.ts"],
-  // Generated code finds its types through a named root that the whole process shares: this one is ours alone.
+  // Generated code looks up its types in a process-wide named root, so the name must be unique.
   ["--root", "chronik_metadata_v1"],
   ["create", "verify", "convert", "delimited", "typeurl", "service"].map((unused) => `--no-${unused}`),
 ].flat();
 
-/** Writes metadata.js and metadata.d.ts into `folder`. */
-export async function generate(folder) {
-  mkdirSync(folder, { recursive: true });
-  const code = join(folder, "metadata.js");
-  const declarations = join(folder, "metadata.d.ts");
+/** Writes metadata.js and metadata.d.ts into `directory`. */
+export async function generate(directory) {
+  mkdirSync(directory, { recursive: true });
+  const code = join(directory, "metadata.js");
+  const declarations = join(directory, "metadata.d.ts");
   // Declarations are read from the comments of the code; the code that ships has none.
   await promisify(pbjs.main)([...options, "--out", code, source]);
   await promisify(pbts.main)(["--out", declarations, code]);

@@ -1,19 +1,19 @@
-/** What went wrong in a broker, outside of any request. Codes are only ever added. */
+/** Codes of broker failures that are not tied to a request. Codes are never removed or renamed. */
 export type BrokerErrorCode =
-  /** A journal can neither write nor sync any more. */
+  /** A journal can no longer write or sync. */
   | "storageFailed"
-  /** The metadata log cannot be applied, or Raft has found its own log to contradict itself. */
+  /** The metadata log cannot be applied, or Raft found its log inconsistent. */
   | "metadataFailed"
   /** Another process has registered as this node. */
   | "replaced"
-  /** The node was removed from the cluster for good. */
+  /** The node was permanently removed from the cluster. */
   | "removed"
   /** See {@link ForgottenError}. */
   | "forgotten"
-  /** The data folder is in use, or another node's. */
+  /** The data directory is in use or belongs to another node. */
   | "folderNotUsable";
 
-/** Ends the node: it acknowledges nothing from here on. */
+/** A fatal error. The node acknowledges nothing after it. */
 export class BrokerError extends Error {
   override readonly name = "BrokerError";
   readonly code: BrokerErrorCode;
@@ -26,11 +26,12 @@ export class BrokerError extends Error {
 }
 
 /**
- * The node's data folder has forgotten something that the cluster relies on: the end of the metadata log with this node's votes, or, as an older copy,
- * everything since. Under its present id it has no place in the cluster. Under another one it is let in again like a new disk, and keeps what it has.
+ * The data directory has lost state that the cluster relies on: the end of the metadata log with this node's votes or,
+ * if it is an older copy, everything since. The node cannot rejoin with its current directory id. With a new id it is
+ * admitted like a node with a new disk, and keeps its remaining data.
  */
 export class ForgottenError extends BrokerError {
-  /** Whether the logs of partitions are as they were, so that only the metadata log has to come from the others. */
+  /** Whether the partition logs are intact, so that only the metadata log must be fetched again. */
   readonly keepsLogs: boolean;
 
   constructor(message: string, { keepsLogs, cause }: { readonly keepsLogs: boolean; readonly cause?: unknown }) {

@@ -1,6 +1,7 @@
 export { connectionIncarnation } from "./cluster/quorum/incarnation.ts";
 export { runBatchJob } from "./compaction/batch-job.ts";
 export * from "./config/index.ts";
+export type { AnswerRoom, ConnectionLife, SignIn, SignInExchange, SignInStep } from "./deprecated.ts";
 export { BrokerError, type BrokerErrorCode, ForgottenError } from "./errors.ts";
 export * from "./inspect/index.ts";
 export { FEATURE_LEVEL } from "./metadata/feature-level.ts";

@@ -1,20 +1,20 @@
 import type { NodeId } from "@chronik/raft-core";
 
-/** Wants to know of some produce requests how long each step takes. */
+/** Samples produce requests to trace the duration of each step. */
 export interface ProduceTracer {
-  /** Whether the request that has just come is one of them. Asked for each, so it has to cost next to nothing. */
+  /** Whether to trace the request that just arrived. Called for every request, so it must be cheap. */
   wants(): boolean;
-  /** Called later, once for each. */
+  /** Called later, once per traced request. */
   traced(trace: ProduceTrace): void;
 }
 
-/** A produce request that is over. All times are those of `Clock.monotonicMs`. */
+/** A completed produce request. All times come from `Clock.monotonicMs`. */
 export interface ProduceTrace {
   readonly clientId: string | null;
   readonly acks: number;
   readonly beganMs: number;
   readonly answeredMs: number;
-  /** What was appended for it; of many batches the first ones. */
+  /** The appended batches; only the first ones if there are many. */
   readonly batches: readonly TracedBatch[];
 }
 
@@ -24,13 +24,13 @@ export interface TracedBatch {
   readonly recordCount: number;
   readonly sizeBytes: number;
   readonly appendedMs: number;
-  /** When it was on the disk here; null where that was not to be, or took too long. */
+  /** When the batch was synced locally; null if that was not required or took too long. */
   readonly durableMs: number | null;
-  /** The same of all in-sync replicas. */
+  /** The same for all in-sync replicas. */
   readonly replicatedMs: number | null;
 }
 
-/** Structured, one line an event. */
+/** A structured logger, with one line per event. */
 export interface Logger {
   debug(message: string, fields?: LogFields): void;
   info(message: string, fields?: LogFields): void;
@@ -40,17 +40,20 @@ export interface Logger {
 
 export type LogFields = Readonly<Record<string, unknown>>;
 
-/** Something that happened to the cluster or to one of its nodes. The log has a line about most of them, in the same words. */
+/** An event in the cluster or on one of its nodes. Most events are also logged, with the same message. */
 export interface ClusterEvent {
   readonly kind: "process" | "election" | "leader" | "isr" | "fencing" | "disk";
-  /** Whom it is about. Null: the cluster as a whole. */
+  /** The node concerned; null for the whole cluster. */
   readonly node: NodeId | null;
-  /** `begins`: this state lasts until an event of the same kind and node `ends` it. Default: it is over at once. */
+  /** `begins` starts a state that lasts until an event of the same kind and node `ends` it. Default: instantaneous. */
   readonly phase?: "begins" | "ends";
   readonly message: string;
-  /** To be called, if at all, before the listener returns. */
+  /** Must not be called after the listener has returned. */
   readonly fields: () => LogFields;
 }
 
-/** Hears what happens, for a timeline. There can be tens of thousands at once. It must not throw, and not ask the node for anything. */
+/**
+ * Receives cluster events, for a timeline. There can be tens of thousands at once. Must not throw or call into the
+ * node.
+ */
 export type ClusterEventListener = (event: ClusterEvent) => void;

@@ -12,23 +12,29 @@ import type { ClusterEventListener, Logger, ProduceTracer } from "./monitoring-p
 
 export type * from "./monitoring-ports.ts";
 
-/** Two clocks: nothing about consistency depends on the wall clock (it stamps records and ages segments). */
+/**
+ * A monotonic clock and a wall clock. Consistency never depends on the wall clock, which only timestamps records and
+ * ages segments.
+ */
 export interface Clock {
-  /** Milliseconds since an arbitrary start; never goes back. May have a fraction. */
+  /** Milliseconds since an arbitrary start, possibly fractional. Never decreases. */
   monotonicMs(): number;
-  /** Milliseconds since the Unix epoch, whole. */
+  /** Whole milliseconds since the Unix epoch. */
   nowMs(): number;
 }
 
 /** The node's event loop. */
 export interface Timers {
-  /** Calls back once after `delayMs`; 0 means on a later turn. */
+  /** Calls back once after `delayMs`; 0 means in a later event loop turn. */
   set(delayMs: number, callback: () => void): TimerHandle;
-  /** Calls back once when what this turn does is done, before any timer: where a turn's work is gathered into one write. */
+  /**
+   * Calls back once at the end of the current event loop turn, before any timer. Used to batch a turn's work into one
+   * write.
+   */
   defer(callback: () => void): void;
 }
 
-/** Where every random choice comes from, so that a run can be replayed from its seed. */
+/** The source of all randomness, so that a run can be replayed from its seed. */
 export interface Random {
   /** An integer in `[0, bound)`. */
   below(bound: number): number;
@@ -36,57 +42,60 @@ export interface Random {
   uuid(): string;
 }
 
-/** Where other nodes reach a node. */
+/** The address at which other nodes reach a node. */
 export interface Address {
   readonly host: string;
   readonly port: number;
 }
 
-/** The network between nodes. Incoming messages and connection events are handed to the node by its owner. */
+/** The network between nodes. The node's owner passes incoming messages and connection events to the node. */
 export interface PeerNetwork {
   readonly raft: RaftNetwork;
   readonly replication: ReplicationNetwork;
-  /** Whom to be connected with, and where they are: connections to others end, and those that stay the same stay. */
+  /** Sets the peers and their addresses. Connections to other nodes are closed, and unchanged ones are kept. */
   setPeers(peers: ReadonlyMap<NodeId, Address>): void;
   /**
-   * Tells the others with every Raft message, from now on, to which cluster this node belongs: what they hand to `BrokerNode.onRaftMessage`. A
-   * network that cannot say it does without.
+   * Sets the cluster instance id to send with every Raft message; the receiver passes it to `BrokerNode.onRaftMessage`.
+   * Optional for networks that cannot carry it.
    */
   setBirth?(birth: number): void;
-  /** Tells the others, whenever it connects, how often this node has opened its data folder. Called before anything is sent. */
+  /**
+   * Sets the number of times this node has opened its data directory, to send in every handshake. Called before
+   * anything is sent.
+   */
   setDirectoryStarts?(starts: number): void;
   /** Sets the registered process of each node, which takes precedence over another process with the same node id. */
   setRegisteredIncarnations?(incarnations: ReadonlyMap<NodeId, number>): void;
   /**
-   * Asks whoever listens at an address, who need not be a peer: there, `BrokerNode.onQuestion` answers. `done` is called once, later, with
-   * the answer or with why there is none, whose `code` is `handshakeTimeout` where somebody listens and does not answer; not at all where the
-   * network was closed.
+   * Sends a peer request to any address, where `BrokerNode.onQuestion` handles it. Calls `done` once, asynchronously,
+   * with the response or an error, and never after the network is closed. The error's `code` is `handshakeTimeout` if
+   * the address accepts the connection but does not respond.
    *
-   * @param options With `moreFollow` the network may keep what it needs for the next question to the same address, and the question may have up to
-   * 1 MB.
+   * @param options With `moreFollow`, the network may keep the connection for further requests, and a request may be up
+   * to 1 MB.
    */
   ask(
     address: Address,
-    question: Uint8Array,
+    request: Uint8Array,
     done: (result: Uint8Array | Error) => void,
     options?: { readonly moreFollow?: boolean; readonly timeoutMs?: number },
   ): void;
 }
 
-/** A connection between two nodes came up or broke. Told by the owner of the {@link PeerNetwork}. */
+/** A connection between two nodes opened or closed. Reported by the owner of the {@link PeerNetwork}. */
 export interface PeerConnectionEvent {
   readonly node: NodeId;
   readonly channel: "raft" | "replication";
-  /** Who dialled: messages flow from the dialer to the acceptor. */
+  /** Which side dialed. Messages flow from the dialer to the acceptor. */
   readonly direction: "outgoing" | "incoming";
   readonly state: "up" | "down";
-  /** The process life on the other end; see `connectionIncarnation`. */
+  /** The incarnation at the other end; see `connectionIncarnation`. */
   readonly incarnation: number;
-  /** The highest feature level that the node on the other end can read. Comes with incoming connections; 0 where it is not said. */
+  /** The highest feature level that the other node supports. Set for incoming connections; 0 if not sent. */
   readonly featureLevel?: number;
-  /** The data folder of the node on the other end. Comes with incoming connections; empty where it is not said. */
+  /** The other node's directory id. Set for incoming connections; empty if not sent. */
   readonly directoryId?: string;
-  /** How often that node has opened it. Comes with incoming connections; 0 where it is not said. */
+  /** Number of times that node has opened its data directory. Set for incoming connections; 0 if not sent. */
   readonly directoryStarts?: number;
 }
 
@@ -97,40 +106,45 @@ export interface ClientConnection {
   /** The peer's address, e.g. `/127.0.0.1`, as Kafka shows it in group descriptions. */
   readonly clientHost: string;
   /**
-   * Queues the chunks, in order, and keeps reference to them until they are written out. False: more is queued than the
-   * connection's limit; `ClientSession.drained` follows.
+   * Queues the chunks in order and references them until they are written. Returns false if the connection's limit is
+   * exceeded; `ClientSession.drained` then follows.
    */
   write(chunks: readonly Uint8Array[]): boolean;
-  /** Who the client is by its certificate, as in `RequestOrigin.principal`. Default: nobody in particular. */
+  /** The principal from the client's certificate, as in `RequestOrigin.principal`. Default: anonymous. */
   readonly principal?: string;
-  /** The process itself asks: it may do everything. Never for what comes over a network. Default: false. */
+  /** Marks an in-process client, which is allowed everything. Never set it for a network connection. Default: false. */
   readonly isOwn?: boolean;
-  /** Clients of this listener sign in before anything else. Default: they need not. */
-  readonly signIn?: SignIn;
+  /** Requires clients of this listener to authenticate first. Default: no authentication. */
+  readonly signIn?: SaslProvider;
   /** Called once, when the client first completes SASL authentication. */
   authenticated?(): void;
-  /** How many bytes of what was written the client has taken. Default: nobody knows, and none is closed for taking nothing. */
+  /** Number of written bytes that the client has read. Default: unknown, and stalled clients are not closed. */
   readonly takenBytes?: number;
-  /** Stops, and resumes, the calls to `ClientSession.data`. */
+  /** Pauses and resumes the calls to `ClientSession.data`. */
   pause(): void;
   resume(): void;
-  /** Ends the connection; `ClientSession.closed` follows. `reason` is for the log, also where that is called from `closed`. */
+  /**
+   * Closes the connection; `ClientSession.closed` follows. `reason` is logged, even if this is called from `closed`.
+   */
   close(reason: string): void;
-  /** The same, at once: the client does not read, and what waits for it is dropped. Default: `close`. */
+  /** Closes the connection immediately and discards queued data, for a client that does not read. Default: `close`. */
   abort?(reason: string): void;
 }
 
-/** Finds out who clients are (SASL). */
-export interface SignIn {
-  /** Kafka's names of the mechanisms that clients can choose from, e.g. `SCRAM-SHA-256`. */
+/** Authenticates clients with SASL. */
+export interface SaslProvider {
+  /** The enabled mechanisms by Kafka name, e.g. `SCRAM-SHA-256`. */
   readonly mechanisms: readonly string[];
-  /** @param mechanism One of them. */
-  begin(mechanism: string, credentials: Credentials): SignInExchange;
-  /** The largest request in bytes of a client that has not signed in. Default: 512 KB. */
+  /**
+   * Starts an exchange.
+   * @param mechanism One of {@link mechanisms}.
+   */
+  begin(mechanism: string, credentials: Credentials): SaslExchange;
+  /** Maximum request size in bytes before authentication. Default: 512 KB. */
   readonly requestBytesMax?: number;
-  /** How long a client waits until it hears that it has failed, and is disconnected. Default: 100 ms. */
+  /** Delay before a failed authentication is reported and the client disconnected. Default: 100 ms. */
   readonly failureDelayMs?: number;
-  /** After how long a client has to sign in again (KIP-368). Default, and where that is 0: never. */
+  /** Time after which a client must re-authenticate (KIP-368). 0, the default, means never. */
   sessionMsMax?(mechanism: string): number;
   /**
    * Whether the listener's configuration no longer has a user who authenticated with this mechanism. The broker then
@@ -139,49 +153,52 @@ export interface SignIn {
   isUserRemoved?(mechanism: string, user: string): boolean;
 }
 
-/** One client signs in. */
-export interface SignInExchange {
-  /** Takes what the client says next. `done` is called once, now or later, and never again after one that ends the exchange. */
-  next(message: Uint8Array, done: (step: SignInStep) => void): void;
+/** The authentication exchange of one client. */
+export interface SaslExchange {
+  /** Processes the client's next message. Calls `done` once, possibly synchronously. No step follows a final one. */
+  next(message: Uint8Array, done: (step: SaslStep) => void): void;
 }
 
-export type SignInStep =
+export type SaslStep =
   | {
       readonly kind: "goesOn";
       readonly answer: Uint8Array;
-      /** The client has failed, and hears so from the answer, in the mechanism's own words. This is for the log, as in `refused`. */
+      /**
+       * Set if authentication has failed and the response reports that in the mechanism's own format. Used for logging,
+       * as in `refused`.
+       */
       readonly failure?: string;
     }
   | {
       readonly kind: "signedIn";
       readonly answer: Uint8Array;
       readonly principal: string;
-      /** When what the client showed ends, as of `Clock.nowMs`. Default: it does not. */
+      /** When the client's credential expires, by `Clock.nowMs`. Default: never. */
       readonly endsAtMs?: number;
-      /** Such a client gets no tokens of its own. */
+      /** Set if the client used a delegation token. Such a client cannot create tokens. */
       readonly hasDelegationToken?: true;
       /** The delegation token that the client used. The broker closes the connection when the token is removed. */
       readonly delegationTokenId?: string;
     }
   | {
       readonly kind: "refused";
-      /** For the client. Says nothing that helps to guess. */
+      /** The message for the client. Must not help it guess credentials. */
       readonly reason: string;
-      /** Who it was, and what was wrong, without anything secret. Default: `reason`. */
+      /** The user and the cause, without secrets. Default: `reason`. */
       readonly log?: string;
-      /** It is not the client's fault: it is disconnected without a word, so that it tries again. */
+      /** Set if the failure is not the client's fault. It is disconnected without a response, so that it retries. */
       readonly mayRetry?: true;
     };
 
-/** What the cluster's metadata says of users. */
+/** The credentials in the cluster metadata. */
 export interface Credentials {
   /** @param mechanism `SCRAM-SHA-256` or `SCRAM-SHA-512`. */
   scram(mechanism: string, user: string): ScramCredential | undefined;
-  /** Undefined where it has expired, too. */
+  /** Returns undefined for an unknown or expired token. */
   delegationToken(tokenId: string): DelegationTokenSecret | undefined;
 }
 
-/** What RFC 5802 has a server keep in place of a password. */
+/** What a server stores instead of a password, as defined by RFC 5802. */
 export interface ScramCredential {
   readonly salt: Uint8Array;
   readonly iterations: number;
@@ -190,14 +207,14 @@ export interface ScramCredential {
 }
 
 export interface DelegationTokenSecret {
-  /** Whom it stands for, e.g. `User:alice`. */
+  /** The principal that the token represents, e.g. `User:alice`. */
   readonly owner: string;
-  /** What its holder uses as a password, in base64. */
+  /** The token's password, in base64. */
   readonly hmac: string;
   readonly expiresAtMs: number;
 }
 
-/** What passwords, and what stands in their place, are checked and made with. */
+/** Hash functions for credentials and delegation tokens. */
 export interface Hashing {
   /** HMAC (RFC 2104). */
   hmac(hash: HashName, key: Uint8Array, message: Uint8Array): Uint8Array;
@@ -208,29 +225,35 @@ export type HashName = "sha256" | "sha512";
 
 /** The broker's side of one client connection. */
 export interface ClientSession {
-  /** Bytes as they came, any fragmentation. The session may keep views into them: the caller must not write to them again. */
+  /**
+   * Passes received bytes, in any fragmentation. The session may keep views of them, so the caller must not reuse the
+   * buffer.
+   */
   data(bytes: Uint8Array): void;
-  /** What is missing of a large request, if one is arriving. Bytes that are read into its start, and handed to `data` as a view of it, are not copied. */
+  /**
+   * Returns the unfilled part of a large request that is arriving, if any. Bytes that are read into its start and
+   * passed to `data` as a view of it are not copied.
+   */
   receiveBuffer?(): Uint8Array | null;
   drained(): void;
   closed(): void;
 }
 
-/** Checks the records of compressed batches on other threads, since decompressing them takes long. */
+/** Validates the records of compressed batches on worker threads, because decompression is slow. */
 export interface RecordsReader {
   /**
-   * What `checkBatchRecords` says. `done` is called once, in any order among calls.
+   * Runs `checkBatchRecords`. Calls `done` once; calls may complete in any order.
    *
    * @param batch Must not change until `done`.
    */
   read(batch: Uint8Array, header: BatchHeader, rules: RecordRules, done: (report: RecordsReport) => void): void;
 }
 
-/** Compresses batches anew, on other threads, for topics that say how their batches are stored (`compression.type`). */
+/** Recompresses batches on worker threads, for topics that set `compression.type`. */
 export interface BatchRecompressor {
   /**
-   * What `recompressBatch` makes of a whole batch. `done` is called once, later, in any order among calls; with null where its records cannot be
-   * decompressed: whoever reads them next says why.
+   * Runs `recompressBatch` on a whole batch. Calls `done` once, asynchronously; calls may complete in any order. The
+   * result is null if the records cannot be decompressed, which the following validation reports.
    *
    * @param batch Must not change until `done`.
    */
@@ -239,20 +262,20 @@ export interface BatchRecompressor {
 
 export interface CompressionTarget {
   readonly codec: CompressionCodec;
-  /** As Kafka's `compression.<codec>.level`. What codecs do not have is ignored. */
+  /** As Kafka's `compression.<codec>.level`. Ignored by codecs without levels. */
   readonly level: number;
 }
 
-/** What is to be done with one whole batch of a log that is compacted. Can be sent to another thread. */
+/** A compaction job for one whole batch. Can be sent to a worker thread. */
 export interface BatchJob {
   readonly batch: Uint8Array;
-  /** In shared memory. Nobody else uses it until the job is done. */
+  /** In shared memory, and used exclusively by the job until it is done. */
   readonly keys: KeyTable;
-  /** Null to learn the batch's keys; else by what its records stay or go. */
+  /** Null to collect the batch's keys; otherwise the rules for cleaning it. */
   readonly rules: JobRules | null;
 }
 
-/** The last offset of each key, in a part of a log. */
+/** The last offset of each key in a range of a log. */
 export interface KeyTable {
   readonly hashKey: HashKey;
   readonly words: Int32Array;
@@ -260,121 +283,127 @@ export interface KeyTable {
   readonly size: number;
 }
 
-/** Random words that nobody outside of the process knows. */
+/** A random hash key that is secret to the process. */
 export type HashKey = readonly [number, number, number, number];
 
-/** By what the records of a batch stay or go. */
+/** Determines which records of a batch are retained. */
 export interface JobRules {
-  /** Exclusive: what comes after stays as it is. */
+  /** Records at or after this offset are left unchanged. */
   readonly endOffset: number;
-  /** What a tombstone's time is compared with; −Infinity where none may be over. */
+  /** The time against which tombstones expire; −Infinity if none may expire. */
   readonly nowMs: number;
-  /** From when on the time of a tombstone runs that is met first. */
+  /** The start of the retention period for tombstones that are seen for the first time. */
   readonly stampMs: number;
   readonly deleteRetentionMs: number;
-  /** Whether all replicas have what this one has: else one of them might never hear of a tombstone that goes. */
+  /** Whether all replicas have caught up. Otherwise one of them could miss a removed tombstone. */
   readonly tombstonesMayGo: boolean;
   /** Whether a batch without records has to keep its header. */
   readonly needsHeader: boolean;
 }
 
 export interface BatchJobResult {
-  /** Of the table. */
+  /** Number of keys in the table. */
   readonly keyCount: number;
-  /** False where the records cannot be decoded. */
+  /** False if the records cannot be decoded. */
   readonly readable: boolean;
-  /** Null where nothing of the batch stays. */
+  /** Null if nothing of the batch is retained. */
   readonly cleaned: Uint8Array | "same" | null;
 }
 
-/** Does jobs on another thread, one at a time. */
+/** Runs jobs on a worker thread, one at a time. */
 export interface BatchJobRunner {
-  /** `done` is called once, later. The batch may be used again then. */
+  /** Calls `done` once, asynchronously. The batch may then be reused. */
   run(job: BatchJob, done: (result: BatchJobResult) => void): void;
 }
 
-/** A client's connection, for what lasts as long as it does. */
-export interface ConnectionLife {
+/** The lifetime of a client connection, for state that is tied to it. */
+export interface ConnectionLifetime {
   readonly isOver: boolean;
-  /** Are called once, when it is over. */
-  readonly atEnd: Set<(connection: ConnectionLife) => void>;
+  /** Callbacks that are called once when the connection closes. */
+  readonly atEnd: Set<(connection: ConnectionLifetime) => void>;
 }
 
-/** Whose request it is, and where it came from. */
+/** The principal and source of a request. */
 export interface RequestOrigin {
-  /** As Kafka writes it in ACLs: `User:` and a name. */
+  /** In Kafka's ACL format: `User:` and a name. */
   readonly principal: string;
   /** As in `ClientConnection.clientHost`. */
   readonly clientHost: string;
   readonly listener: string;
 }
 
-/** What a client may have now. Whatever goes beyond its quota makes it wait after the answer. */
+/** A client's quota for one request. Exceeding it throttles the client after the response. */
 export interface RequestQuota {
-  /** The most that one fetch is to bring. */
+  /** Maximum bytes that one fetch should return. */
   readonly fetchedBytesMax: number;
-  /** Counts what a fetch is about to bring. False: that is too much for now, and it is to bring nothing. */
+  /** Charges the bytes that a fetch is about to return. If it returns false, the fetch must return no records. */
   takeFetched(bytes: number): boolean;
-  /** Whether partitions count that are made or removed. */
+  /** Whether partition creations and deletions are limited. */
   readonly limitsMutations: boolean;
-  /** Counts them before it is done. False: there were too many, and it must not be done. */
+  /** Charges partition mutations in advance. If it returns false, they must not be performed. */
   takeMutations(partitions: number): boolean;
 }
 
-/** What a handler may know of where its request came from. */
+/** What a handler knows about its request's client and connection. */
 export interface RequestContext extends RequestOrigin {
   readonly apiVersion: number;
   readonly clientId: string | null;
-  /** Present where the client has a quota for what the request does. */
+  /** Present if the client has a quota for this kind of request. */
   readonly quota?: RequestQuota;
-  /** The client has signed in with one. Default: it has not. */
+  /** Whether the client authenticated with a delegation token. Default: false. */
   readonly hasDelegationToken?: boolean;
   /** As in `ClientConnection.isOwn`. */
   readonly isOwn?: boolean;
-  /** For Fetch, whose sessions remember topics: whether the client may read one, by its name. Absent where it may read all. */
+  /** Whether the client may read a topic. For Fetch, whose sessions remember topics. Absent if it may read all. */
   mayRead?(topic: string): boolean;
-  /** For ConsumerGroupHeartbeat, whose regular expressions find topics: whether the client may know of one, by its name. Absent where it may know all. */
+  /**
+   * Whether the client may describe a topic. For the regular expressions of ConsumerGroupHeartbeat. Absent if it may
+   * describe all.
+   */
   maySee?(topic: string): boolean;
-  /** Default: nothing is kept for the connection from one request to the next. */
-  readonly connection?: ConnectionLife;
-  /** Memory for the records that the client is sent. Default: there is enough. */
-  readonly room?: AnswerRoom;
-  /** For Fetch, which waits for new records: called when it does so no longer. How long that took says nothing of the node. Default: nobody asks. */
+  /** Default: no per-connection state is kept between requests. */
+  readonly connection?: ConnectionLifetime;
+  /** The memory budget for records in the response. Default: unlimited. */
+  readonly room?: ResponseMemoryBudget;
+  /** Called when a Fetch stops waiting for records, so that latency metrics can exclude the wait. */
   woken?(): void;
-  /** Ends the connection: the only way to report the failure of a request that gets no response. */
+  /** Closes the connection: the only way to report the failure of a request that gets no response. */
   close(reason: string): void;
 }
 
-/** What one connection may take of the memory that the answers of all have in common. */
-export interface AnswerRoom {
-  /** So many bytes may be read for the client now; `Infinity` where there is enough. */
+/** One connection's share of the response memory pool. */
+export interface ResponseMemoryBudget {
+  /** Number of bytes that may be read for the client now; `Infinity` if memory is not short. */
   readonly bytesMax: number;
-  /** For whoever needs more: `proceed` is called later, once, unless the connection ends before. Then up to `turnBytesMax` are there, or a larger batch. */
+  /**
+   * Waits for more memory. Calls `proceed` once, asynchronously, unless the connection closes first. Up to
+   * `turnBytesMax`, or one larger batch, is then available.
+   */
   wait(proceed: () => void): void;
   readonly turnBytesMax: number;
 }
 
-/** A request that has been decoded, and not been handled. */
+/** A request that has been decoded but not handled yet. */
 export interface InterceptedRequest {
   readonly api: AnyApi;
-  /** May have views of memory that changes when the request is handled, and afterwards. */
+  /** May contain views of memory that changes during and after handling. */
   readonly body: unknown;
   readonly context: RequestContext;
-  /** The name of a topic that the request has the id of. */
+  /** Resolves a topic id in the request to its name. */
   topicName(topicId: string): string | undefined;
-  /** Does what the request asks for; `answer` gets the response, or null where there is to be none. */
+  /** Handles the request normally. The callback gets the response, or null if there is none. */
   handle(answer: (response: unknown) => void): void;
-  /** To be called at most once, now or later, with a response of the API, or null for none. */
+  /** Sends a response of the API, or none for null. Call it at most once, now or later. */
   respond(response: unknown): void;
 }
 
-/** Decides what becomes of each request of a client. */
+/** Intercepts each client request before it is handled. */
 export type InterceptRequest = (request: InterceptedRequest) => void;
 
-/** Kafka's kinds of resources that ACLs are about. */
+/** Kafka's ACL resource types. */
 export type ResourceType = "cluster" | "topic" | "group" | "transactionalId" | "delegationToken" | "user";
 
-/** Kafka's operations on them. */
+/** Kafka's ACL operations. */
 export type ResourceOperation =
   | "read"
   | "write"
@@ -390,71 +419,75 @@ export type ResourceOperation =
   | "describeTokens"
   | "twoPhaseCommit";
 
-/** Says who may do what. It is asked while a request is handled, so it answers at once, from what it knows. */
+/** Authorizes operations. It is called during request handling, so it must decide synchronously. */
 export interface Authorizer {
-  /** @param name The cluster's is `kafka-cluster`. */
+  /** @param name The resource name; `kafka-cluster` for the cluster. */
   allows(client: RequestOrigin, operation: ResourceOperation, type: ResourceType, name: string): boolean;
-  /** Whether there may be any resource of this type that the client may do this with. */
+  /** Whether the client may be allowed this operation on any resource of the type. */
   allowsAny(client: RequestOrigin, operation: ResourceOperation, type: ResourceType): boolean;
-  /** For the log: why it does not allow this. Default: it does not say. */
+  /** Explains a denial, for the log. Optional. */
   reason?(client: RequestOrigin, operation: ResourceOperation, type: ResourceType, name: string): string;
 }
 
-/** What listeners have that changes while the node runs: their certificates, and the users of PLAIN. Names are as in `listener.name.ssl.ssl.keystore.location`. */
+/**
+ * Dynamic listener settings: certificates and PLAIN users. Names have the form
+ * `listener.name.ssl.ssl.keystore.location`.
+ */
 export interface ListenerSettings {
   /** Returns why setting this name would not take effect, or null if it would. Default: every name takes effect. */
   whyIneffective?(name: string): string | null;
-  /** Calls back once, later, with why the listeners cannot have these, or with null where they can. Nothing changes yet. */
+  /** Validates settings without applying them. Calls back once, asynchronously, with the problem or null. */
   check(settings: ReadonlyMap<string, string>, done: (problem: string | null) => void): void;
-  /** These hold from now on, over those that the node was started with. Files are read again, even where the settings are the same. */
+  /** Applies these settings over the startup configuration. Files are reread even if the settings are unchanged. */
   use(settings: ReadonlyMap<string, string>): void;
 }
 
-/** Lets time pass for clients, and for what they have stored, that does not pass for the node itself. */
+/** Simulated time that passes for clients and their data, but not for the node itself. */
 export interface ClientTime {
-  /** All of it so far, in whole milliseconds: grows, and never shrinks. */
+  /** Total skipped time in whole milliseconds. Never decreases. */
   readonly skippedMs: number;
-  /** For the sessions of group members. They fire when so much time has passed, skipped time included. */
+  /** Timers for group member sessions, which include skipped time. */
   readonly timers: Timers;
-  /** For looking, every so often, for what is too old. They may fire sooner than they were set for. */
+  /** Timers for periodic expiration checks, which may fire early. */
   readonly looks: Timers;
-  /** The time by which records are old that are kept for `ageMs`; `nowMs` is what the node takes it for. */
+  /** Returns the time that determines the age of records retained for `ageMs`, given the node's own time `nowMs`. */
   recordsNowMs(nowMs: number, ageMs: number): number;
 }
 
-/** Everything a node touches outside of itself. */
+/** All of a node's external dependencies. */
 export interface BrokerPorts {
   readonly clock: Clock;
   readonly timers: Timers;
   readonly random: Random;
   readonly disk: Disk;
-  /** A buffer of so many bytes, for what is read from the disk and received from clients; its contents may be anything. Default: a new `Uint8Array`. */
+  /** Allocates a possibly uninitialized buffer for disk reads and client requests. Default: a new `Uint8Array`. */
   readonly allocate?: (sizeBytes: number) => Uint8Array;
   readonly network: PeerNetwork;
-  /** For the records of small produced batches, and those that a look-up by time or compaction has to decode. */
+  /** Decompresses small produced batches, and batches that timestamp lookups or compaction decode. */
   readonly decompression: Decompression;
-  /** For those of large produced batches. Default: {@link decompression}, on the turn of the request. */
+  /** Validates large produced batches. Default: {@link decompression}, on the event loop. */
   readonly recordsReader?: RecordsReader;
-  /** Default: batches are stored as they came. */
+  /** Default: batches are stored as produced. */
   readonly recompressor?: BatchRecompressor;
-  /** For batches that compaction has much to do with. Default: they are worked on here. */
+  /** Runs expensive compaction jobs. Default: they run on the event loop. */
   readonly compactionThread?: BatchJobRunner;
-  /** For what compaction leaves of a compressed batch: every client reads gzip. Neither keeps nor changes its argument. */
+  /**
+   * Compresses what compaction retains of a compressed batch; every client supports gzip. Must neither keep nor modify
+   * its argument.
+   */
   readonly gzip: (bytes: Uint8Array) => Uint8Array;
   readonly logger: Logger;
-  /**
-   * Hears of what the whole cluster agrees on, and not only of what the log of this node tells. Default: nobody listens.
-   */
+  /** Receives events for the whole cluster, including those that this node does not log. Default: none. */
   readonly onEvent?: ClusterEventListener;
-  /** Default: users get neither SCRAM credentials nor delegation tokens here. */
+  /** Default: SCRAM credentials and delegation tokens are unavailable. */
   readonly hashing?: Hashing;
   /** Default: every request is handled. */
   readonly intercept?: InterceptRequest;
-  /** Default: everybody may do everything. */
+  /** Default: everything is allowed. */
   readonly authorizer?: Authorizer;
   /** Default: no request is traced. */
   readonly produceTracer?: ProduceTracer;
-  /** Default: nobody acts on them. */
+  /** Default: dynamic listener settings have no effect. */
   readonly listenerSettings?: ListenerSettings;
   /** Default: {@link clock} and {@link timers}. */
   readonly clientTime?: ClientTime;

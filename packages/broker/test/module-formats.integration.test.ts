@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 
-/** What is built, of this package and of those that it depends on. */
+/** The built modules of this package and its dependencies. */
 const MODULES = [
   "@chronik/broker",
   "@chronik/broker/node",
@@ -21,7 +21,7 @@ const MODULES = [
   "@chronik/wal/testing",
 ];
 
-/** What a module exports, and whether `require` and `import` give one and the same. */
+/** A module's exports, and whether `require` and `import` return the same instance. */
 type Found = Record<string, { required: string[]; imported: string[]; isOne: boolean }>;
 
 function load(...flags: string[]): Found {
@@ -33,7 +33,7 @@ function load(...flags: string[]): Found {
     };
     Promise.all(process.argv.slice(1).map(find)).then((all) => console.log(JSON.stringify(Object.fromEntries(all))));`;
   const cwd = fileURLToPath(new URL("..", import.meta.url));
-  // Without the conditions that these tests run with.
+  // Clear the export conditions that these tests run with.
   const env = { ...process.env, NODE_OPTIONS: "" };
   return JSON.parse(
     execFileSync(process.execPath, [...flags, "-e", script, ...MODULES], { cwd, env, encoding: "utf8" }),
@@ -49,7 +49,7 @@ test("a process that requires and imports a package has one instance of it", () 
   }
 });
 
-test("what cannot require ES modules gets the same exports as CommonJS", () => {
+test("a runtime that cannot require ES modules gets the same exports as CommonJS", () => {
   for (const [name, { required, imported, isOne }] of Object.entries(load("--no-experimental-require-module"))) {
     expect(required.filter((key) => key !== "__esModule").sort(), name).toEqual(imported.toSorted());
     expect(isOne, name).toBe(false);

@@ -11,7 +11,7 @@ import {
 } from "@chronik/wal/testing";
 import { openRaftLog as open } from "../src/cluster/raft/raft-log.ts";
 
-/** How often things were come by that a run should not do without. */
+/** How often each situation that a run must cover was reached. */
 export interface RaftLogReached {
   hardState: number;
   conflict: number;
@@ -26,9 +26,9 @@ export function nothingReached(): RaftLogReached {
 }
 
 /**
- * The log of Raft at work on a simulated disk: entries, hard states, suffixes that conflict, compactions, and snapshots
- * of a leader that replace everything. At every boundary of the disk it is crashed: it must be the log as it was after one of
- * the writes, and not after one that came before the last acknowledged.
+ * Exercises the Raft log on a simulated disk: entries, hard states, conflicting suffixes, compactions and leader
+ * snapshots. The disk is crashed at every boundary. The recovered log must equal the state after some write that is no
+ * earlier than the last acknowledged one.
  */
 export class RaftLogWorld implements CrashSubject {
   readonly explorer: CrashExplorer;
@@ -37,11 +37,11 @@ export class RaftLogWorld implements CrashSubject {
   readonly #random: SeededRandom;
   readonly #scheduler: SimScheduler;
   #model = new LogMirror();
-  /** What the log looked like after so many writes. */
+  /** The log's fingerprint after each write. */
   readonly #history: string[];
   #acknowledged = 0;
-  /** Changes with every restart: what an earlier life acknowledges does not count. */
-  #life = 0;
+  /** Incremented on every restart, so that acknowledgments of an earlier incarnation are ignored. */
+  #incarnation = 0;
   #log: DurableRaftLog;
   #term = 1;
   #failure: Error | null = null;
@@ -56,7 +56,7 @@ export class RaftLogWorld implements CrashSubject {
     this.disk.syncFolderNow("/");
     this.#history = [fingerprint(this.#model)];
     this.disk.onBoundary = () => {
-      // Kept for later, where no code under test can take it for an error of the disk.
+      // Rethrown later, so that the code under test cannot mistake it for a disk error.
       try {
         if (!this.#failure) this.#crashHere();
       } catch (error) {
@@ -80,7 +80,7 @@ export class RaftLogWorld implements CrashSubject {
 
   recover(disk: SimDisk, scheduler: SimScheduler): CrashRecovery {
     const log = openRaftLog(disk, scheduler);
-    return { digest: fingerprint(log), goOn: () => goOn(log) };
+    return { digest: fingerprint(log), goOn: () => resume(log) };
   }
 
   requireAllowed(digest: string): void {
@@ -91,9 +91,9 @@ export class RaftLogWorld implements CrashSubject {
     this.#model.write(write);
     this.#history.push(fingerprint(this.#model));
     const number = this.#history.length - 1;
-    const life = this.#life;
+    const incarnation = this.#incarnation;
     this.#log.append(write, (error) => {
-      if (life !== this.#life) return;
+      if (incarnation !== this.#incarnation) return;
       if (error !== null) throw error;
       if (this.#acknowledged !== number - 1) throw new Error("acknowledged out of order");
       this.#acknowledged = number;
@@ -110,12 +110,12 @@ export class RaftLogWorld implements CrashSubject {
     const hardState = { term: this.#term, vote: random.below(4), commit: random.below(last + 1) };
     const compaction = random.chance(0.15) ? this.#compaction() : undefined;
     if (compaction !== undefined) return { hardState, entries: [], compaction };
-    // What a snapshot holds is committed, and never replaced.
+    // Entries in a snapshot are committed and never replaced.
     const replaceable = Math.max(first, (this.#model.snapshot()?.index ?? 0) + 1);
     const from = random.chance(0.2) ? replaceable + random.below(last - replaceable + 2) : last + 1;
     const sizeMax = random.pick([20, 20, 200, 3000]);
-    const entries = Array.from({ length: random.below(4) }, (_, place) => ({
-      index: from + place,
+    const entries = Array.from({ length: random.below(4) }, (_, position) => ({
+      index: from + position,
       term: this.#term,
       kind: random.pick(["command", "noop"] as const),
       data: new Uint8Array(random.below(sizeMax)).fill(random.below(256)),
@@ -145,7 +145,7 @@ export class RaftLogWorld implements CrashSubject {
   #restart(): void {
     this.reached.restart++;
     if (this.#random.chance(0.5)) this.disk.restart(this.#random.seed());
-    this.#life++;
+    this.#incarnation++;
     this.#scheduler.clear();
     this.disk.restartProcess();
     this.#log = openRaftLog(this.disk, this.#scheduler);
@@ -156,7 +156,7 @@ export class RaftLogWorld implements CrashSubject {
   }
 
   #crashHere(): void {
-    if (this.disk.list(RAFT_FOLDER).some((name) => Number.parseInt(name, 10) > 4)) this.reached.recycle++;
+    if (this.disk.list(RAFT_DIRECTORY).some((name) => Number.parseInt(name, 10) > 4)) this.reached.recycle++;
     this.explorer.explore(this.disk);
   }
 
@@ -167,12 +167,12 @@ export class RaftLogWorld implements CrashSubject {
   }
 }
 
-export const RAFT_FOLDER = "/data/raft";
+export const RAFT_DIRECTORY = "/data/raft";
 
 export function openRaftLog(disk: SimDisk, scheduler: SimScheduler): DurableRaftLog {
   return open({
     disk,
-    folder: RAFT_FOLDER,
+    folder: RAFT_DIRECTORY,
     defer: scheduler.defer,
     timers: scheduler.timers,
     onFailure: (error) => {
@@ -183,8 +183,8 @@ export function openRaftLog(disk: SimDisk, scheduler: SimScheduler): DurableRaft
   });
 }
 
-/** A new term, and an entry of it. */
-function goOn(log: DurableRaftLog): () => string {
+/** Starts a new term and appends an entry. */
+function resume(log: DurableRaftLog): () => string {
   const term = log.hardState().term + 1;
   let acknowledged = false;
   const write = {
@@ -206,7 +206,7 @@ function goOn(log: DurableRaftLog): () => string {
   };
 }
 
-/** A log in memory that holds the same. */
+/** Copies a log into memory. */
 function copyOf(log: LogReader): LogMirror {
   const copy = new LogMirror();
   const snapshot = log.snapshot();
@@ -230,7 +230,7 @@ function copyOf(log: LogReader): LogMirror {
   return copy;
 }
 
-/** Everything that can be read of a log, short. */
+/** A short digest of everything readable in a log. */
 export function fingerprint(log: LogReader): string {
   const from = log.firstIndex();
   const entries = log.entries({ from, to: log.lastIndex() + 1, bytesMax: Number.POSITIVE_INFINITY });

@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
 import { readmeExample } from "../../../readme-example.ts";
 
-test("the first example in the README runs, on a new folder and on the one that it left", async () => {
+test("the first README example runs on a new directory and on an existing one", async () => {
   const example = readmeExample(import.meta.url, "greetings.ts");
   expect(example.inReadme[0]).toBe(example.code);
   expect(await example.run(2)).toEqual(["hello\n", "hello\n"]);
 });
 
-test("the example with ports of one's own runs", async () => {
+test("the README example with custom ports runs", async () => {
   const example = readmeExample(import.meta.url, "own-ports.ts");
   expect(example.inReadme[1]).toBe(example.code);
   expect(await example.run(2)).toEqual(["ready\n", "ready\n"]);

@@ -1,4 +1,4 @@
-// Writes what Apache Kafka answers with each set of ACLs; see src/handlers/authorization/testing/generated/README.md.
+// Records Apache Kafka's responses under each set of ACLs; see src/handlers/authorization/testing/generated/README.md.
 import { once } from "node:events";
 import { writeFileSync } from "node:fs";
 import { connect, type Socket } from "node:net";
@@ -23,7 +23,7 @@ import { OPEN_ID, SECRET_ID } from "../src/handlers/authorization/testing/case.t
 import { aclsFor, outcomeOf, SETTINGS, titledCases } from "../src/handlers/authorization/testing/kafka-codes.ts";
 
 const OUTPUT = new URL("../src/handlers/authorization/testing/generated/kafka-4.4.0.json", import.meta.url);
-const ANSWER_MS_MAX = 20_000;
+const RESPONSE_MS_MAX = 20_000;
 const ALL_ACLS = {
   ...{ resourceTypeFilter: 1, resourceNameFilter: null, patternTypeFilter: 1 },
   ...{ principalFilter: null, hostFilter: null, operation: 1, permissionType: 1 },
@@ -46,7 +46,7 @@ class Client {
     this.#socket.write(Buffer.concat(encodeRequest(request)));
     let received = Buffer.alloc(0);
     while (received.length < 4 || received.length < 4 + received.readInt32BE()) {
-      const [bytes] = await once(this.#socket, "data", { signal: AbortSignal.timeout(ANSWER_MS_MAX) });
+      const [bytes] = await once(this.#socket, "data", { signal: AbortSignal.timeout(RESPONSE_MS_MAX) });
       received = Buffer.concat([received, bytes]);
     }
     return decodeResponse({ api, version, frame: received.subarray(4) }).body as ResponseOf<Api>;
@@ -57,7 +57,7 @@ class Client {
   }
 }
 
-/** A new node has none until somebody asks. */
+/** A new broker has no coordinators until a client looks for them. */
 async function findCoordinators(admin: Client): Promise<void> {
   for (const keyType of [0, 1]) {
     for (let isKnown = false; !isKnown; ) {
@@ -67,7 +67,7 @@ async function findCoordinators(admin: Client): Promise<void> {
   }
 }
 
-/** There are the topics `open` and `secret`, and no others but Kafka's own; hands over their ids. */
+/** Ensures that `open` and `secret` are the only non-internal topics, and returns their ids. */
 async function prepareTopics(admin: Client): Promise<ReadonlyMap<string, string>> {
   const wanted = ["open", "secret"];
   const topics = wanted.map((name) => ({ name, numPartitions: 1, replicationFactor: 1 }));
@@ -88,15 +88,15 @@ async function prepareAcls(admin: Client, acls: readonly Acl[]): Promise<void> {
   await admin.ask(deleteAcls, { filters: [ALL_ACLS] });
   const creations = acls.map(({ patternType, ...acl }) => ({ ...acl, resourcePatternType: patternType }));
   const { results } = await admin.ask(createAcls, { creations });
-  const refused = results.find(({ errorCode }) => errorCode !== 0);
-  if (refused !== undefined) throw new Error(refused.errorMessage ?? "an ACL was refused");
+  const rejected = results.find(({ errorCode }) => errorCode !== 0);
+  if (rejected !== undefined) throw new Error(rejected.errorMessage ?? "an ACL was rejected");
   for (;;) {
     const { resources } = await admin.ask(describeAcls, ALL_ACLS);
     if (resources.flatMap((resource) => resource.acls).length === acls.length) return;
   }
 }
 
-/** The same with other texts in some places. */
+/** Returns a deep copy with the given strings replaced. */
 function translated(value: unknown, texts: ReadonlyMap<unknown, string>): unknown {
   if (Array.isArray(value)) return value.map((item) => translated(item, texts));
   if (typeof value !== "object" || value === null || ArrayBuffer.isView(value)) return texts.get(value) ?? value;
@@ -104,7 +104,8 @@ function translated(value: unknown, texts: ReadonlyMap<unknown, string>): unknow
 }
 
 const [clientPort, adminPort] = process.argv.slice(2).map(Number);
-if (!clientPort || !adminPort) throw new Error("which ports? See the README beside the recorded file");
+if (!clientPort || !adminPort)
+  throw new Error("expected a client port and an admin port; see the README beside the recorded file");
 const admin = new Client(adminPort);
 await admin.ask(saslHandshake, { mechanism: "PLAIN" });
 const { errorMessage } = await admin.ask(saslAuthenticate, { authBytes: Buffer.from("\0admin\0admin") });
@@ -126,9 +127,9 @@ for (const [title, one] of titledCases()) {
       [secret, SECRET_ID],
     ]);
     const client = new Client(clientPort);
-    const answer = await client.ask(one.api, translated(one.request, there) as never, one.version);
+    const response = await client.ask(one.api, translated(one.request, there) as never, one.version);
     client.close();
-    outcomes[setting] = outcomeOf(translated(answer, back));
+    outcomes[setting] = outcomeOf(translated(response, back));
   }
   lines.push(`${JSON.stringify(title)}: ${JSON.stringify(outcomes)}`);
   console.log(title);

@@ -4,40 +4,40 @@ import { Cluster } from "../src/cluster.ts";
 import { cpuMsOf, memoryBytesOf, sumOf } from "./figures.ts";
 import { KafkaCluster, kafkaVersion } from "./kafka-cluster.ts";
 
-/** What gets the load. */
+/** A system under load. */
 export interface Target {
   readonly name: string;
   readonly bootstrapServers: readonly string[];
-  /** Of all its processes, since they started. NaN where the system does not tell. */
+  /** Total CPU time of its processes since they started, or NaN if unavailable. */
   readonly cpuMs: () => number;
-  /** What its processes have had at most, one added to the other. NaN where the system does not tell. */
+  /** Sum of the peak memory of its processes, or NaN if unavailable. */
   readonly memoryBytes: () => number;
 }
 
 export interface BenchCluster extends Target {
   readonly start: () => Promise<unknown>;
-  /** Leaves no process behind. */
+  /** Stops all processes. */
   readonly stop: () => Promise<unknown>;
 }
 
 export interface BenchClusterOptions {
-  /** A folder in it gets data and logs. */
-  readonly folder: string;
+  /** Data and logs go into a subdirectory of this one. */
+  readonly directory: string;
   readonly nodeCount: number;
-  /** What a node is configured to be beside its addresses, each as name=value. */
+  /** Node settings other than addresses, each as name=value. */
   readonly settings: readonly string[];
   readonly signal: AbortSignal;
 }
 
-/** @param path Of another build; undefined for that of this checkout. */
+/** @param path Path of another build. Defaults to this checkout's. */
 export async function prepareChronik(
-  { folder, settings, ...options }: BenchClusterOptions,
+  { directory, settings, ...options }: BenchClusterOptions,
   { name, path }: { readonly name: string; readonly path?: string | undefined } = { name: "Chronik" },
 ): Promise<BenchCluster> {
   const cluster = await Cluster.prepare({
     ...options,
     chronik: findChronik(path),
-    folder: join(folder, name.replaceAll(" ", "-")),
+    directory: join(directory, name.replaceAll(" ", "-")),
     basePort: undefined,
     overrides: () => settings,
   });
@@ -54,9 +54,9 @@ export async function prepareChronik(
   };
 }
 
-/** @param libs Apache Kafka's jars. */
+/** @param libs Directory of Apache Kafka's jars. */
 export async function prepareKafka(libs: string, options: BenchClusterOptions): Promise<BenchCluster> {
-  const kafka = await KafkaCluster.prepare({ ...options, libs, folder: join(options.folder, "kafka") });
+  const kafka = await KafkaCluster.prepare({ ...options, libs, directory: join(options.directory, "kafka") });
   return {
     name: `Apache Kafka ${kafkaVersion(libs)}`,
     bootstrapServers: kafka.bootstrapServers,

@@ -1,66 +1,66 @@
 import { connect as connectTcp, type Socket } from "node:net";
 import { connect as connectTls } from "node:tls";
 
-/** Enough that neither side waits for the other. */
+/** Enough to keep both sides busy. */
 const IN_FLIGHT = 4;
 const READ_BYTES = 256 * 1024;
 
-export interface Door {
+export interface Endpoint {
   readonly host: string;
   readonly port: number;
-  /** The authority of the server's certificate; undefined for a listener without TLS. */
+  /** The CA of the server's certificate, or undefined for a plaintext listener. */
   readonly ca: string | undefined;
 }
 
-/** Something to ask for as often as possible. */
+/** An endless source of encoded requests. */
 export interface Requests {
   next(): Buffer;
 }
 
-/** Some requests are always under way, until there are to be no more. @throws Error where the connection breaks. */
+/** Keeps several requests in flight while `shouldContinue` returns true. @throws Error if the connection breaks. */
 export function exchange(
-  { host, port, ca }: Door,
+  { host, port, ca }: Endpoint,
   requests: Requests,
-  goesOn: (requestCount: number) => boolean,
+  shouldContinue: (requestCount: number) => boolean,
 ): Promise<{ sent: number; received: number }> {
   const bytes = { sent: 0, received: 0 };
   let count = 0;
-  let underWay = 0;
-  const answers = new Answers();
+  let inFlight = 0;
+  const responses = new ResponseCounter();
   const receive = (length: number, chunk: Uint8Array) => {
     bytes.received += length;
-    underWay -= answers.countIn(chunk.subarray(0, length));
+    inFlight -= responses.countIn(chunk.subarray(0, length));
     send();
     return true;
   };
-  // Without it, Node.js makes a buffer for each piece, which costs a client more than it costs the server to send it.
+  // Reuse one buffer. Otherwise Node.js allocates per chunk, which costs the client more than sending costs the server.
   const onread = { buffer: Buffer.alloc(READ_BYTES), callback: receive };
   const to = { host, port, onread };
   const socket: Socket = ca === undefined ? connectTcp(to) : connectTls({ ...to, ca });
   let send = () => {};
   const done = new Promise<typeof bytes>((resolve, reject) => {
     send = () => {
-      for (; underWay < IN_FLIGHT && goesOn(count); underWay++, count++) {
+      for (; inFlight < IN_FLIGHT && shouldContinue(count); inFlight++, count++) {
         const request = requests.next();
         bytes.sent += request.length;
         socket.write(request);
       }
-      if (underWay === 0) resolve(bytes);
+      if (inFlight === 0) resolve(bytes);
     };
     socket.once(ca === undefined ? "connect" : "secureConnect", () => send());
     socket.on("error", reject);
-    socket.on("close", () => reject(new Error("the server has closed a connection")));
+    socket.on("close", () => reject(new Error("the server closed a connection")));
   });
   return done.finally(() => socket.destroy());
 }
 
-/** Counts responses, and keeps none of their bytes. */
-class Answers {
-  /** Of the response that is coming in; undefined until its length is there. */
+/** Counts responses without keeping their bytes. */
+class ResponseCounter {
+  /** Remaining bytes of the current response. Undefined until its length has arrived. */
   #missing: number | undefined;
   #head = Buffer.alloc(0);
 
-  /** How many end in these bytes. */
+  /** Returns the number of responses that end in this chunk. */
   countIn(chunk: Uint8Array): number {
     let count = 0;
     for (let at = 0; at < chunk.length; ) {

@@ -5,9 +5,9 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 
 const STOP_MS_MAX = 15_000;
-/** 16 bytes in base64, as Kafka wants it. */
+/** 16 bytes in Base64, as Kafka requires. */
 const CLUSTER_ID = "YmVuY2gtY2x1c3Rlci0wMA";
-/** What Kafka's own scripts start a node with. */
+/** The JVM flags of Kafka's start scripts. */
 const JAVA_FLAGS = [
   "-Xms1g",
   "-Xmx1g",
@@ -19,22 +19,22 @@ const JAVA_FLAGS = [
 ];
 
 export interface KafkaNodeOptions {
-  /** Apache Kafka's jars. */
+  /** Directory of Apache Kafka's jars. */
   readonly libs: string;
   /** Its configuration file and its log go here. */
-  readonly folder: string;
-  /** Of those files. */
+  readonly directory: string;
+  /** Base name of those files. */
   readonly name: string;
   /** The text of its `server.properties`. */
   readonly properties: string;
-  /** What `kafka-storage format` is told beside that, such as the first users. */
+  /** Extra arguments for `kafka-storage format`, such as bootstrap users. */
   readonly format?: readonly string[];
-  /** What Java is told beside what Kafka's own scripts say. */
+  /** Extra JVM flags. */
   readonly javaFlags?: readonly string[];
   readonly signal: AbortSignal;
 }
 
-/** A process of Apache Kafka with a new data folder. */
+/** An Apache Kafka process with a freshly formatted data directory. */
 export class KafkaNode {
   readonly #child: ChildProcess;
 
@@ -42,16 +42,16 @@ export class KafkaNode {
     this.#child = child;
   }
 
-  /** Resolves when the process is there, which does not serve clients yet. */
+  /** Resolves when the process has been spawned, before it serves clients. */
   static async start(options: KafkaNodeOptions): Promise<KafkaNode> {
-    const { libs, folder, name, properties, format = [], javaFlags = [], signal } = options;
-    mkdirSync(folder, { recursive: true });
-    const config = join(folder, `${name}.properties`);
+    const { libs, directory, name, properties, format = [], javaFlags = [], signal } = options;
+    mkdirSync(directory, { recursive: true });
+    const config = join(directory, `${name}.properties`);
     writeFileSync(config, properties, { mode: 0o600 });
     const classPath = ["-cp", join(libs, "*")];
     const formatting = ["kafka.tools.StorageTool", "format", "-t", CLUSTER_ID, "-c", config, ...format];
     await promisify(execFile)("java", [...classPath, ...formatting], { signal });
-    const log = openSync(join(folder, `${name}.log`), "a");
+    const log = openSync(join(directory, `${name}.log`), "a");
     const args = [...JAVA_FLAGS, ...javaFlags, ...classPath, "kafka.Kafka", config];
     const child = spawn("java", args, { stdio: ["ignore", log, log] });
     closeSync(log);
@@ -62,7 +62,7 @@ export class KafkaNode {
     return this.#child.pid;
   }
 
-  /** Resolves when the process is gone, which it has some seconds for. */
+  /** Resolves when the process has exited. Kills it after a grace period. */
   async stop(): Promise<void> {
     const child = this.#child;
     if (child.exitCode !== null || child.signalCode !== null) return;

@@ -1,10 +1,10 @@
 /*
- * Chronik beside Apache Kafka on this machine, both at their defaults:
+ * Compares Chronik with Apache Kafka on this machine, both with default settings:
  *
- *   npm run bench -- kafka --kafka-libs <folder of jars>
+ * `npm run bench -- kafka --kafka-libs <directory>`
  *
- * All servers of a kind are up together, and have the load in turn: whatever else the machine does hits all of them. Chronik syncs to the disk before it
- * answers, and Apache Kafka does not.
+ * The servers run side by side and receive the load in turn, so background noise affects all of them. Chronik syncs to
+ * disk before it responds, and Apache Kafka does not.
  */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { cpus, loadavg, tmpdir } from "node:os";
@@ -20,8 +20,8 @@ import {
   type Target,
 } from "./bench-cluster.ts";
 import { cpuMsOf, memoryBytesOf, watchSteal } from "./figures.ts";
-import { inFolder } from "./in-folder.ts";
-import { CASES, type Case, type Surroundings, type Tools } from "./kafka/cases.ts";
+import { inTempDir } from "./in-temp-dir.ts";
+import { type BenchContext, CASES, type Case, type Tools } from "./kafka/cases.ts";
 import { bareDisk, NullBroker } from "./kafka/ceilings.ts";
 import { plot } from "./kafka/plot.ts";
 import { formatTable, summarize, type Turn } from "./kafka/summary.ts";
@@ -29,22 +29,22 @@ import { untilServing } from "./until-serving.ts";
 
 const HELP = `npm run bench -- kafka [options]
 
-How fast Chronik is, and Apache Kafka beside it; and a null broker, which does the least that a Node.js program must do.
+Compare Chronik with Apache Kafka, and with a null broker that does the minimum a Node.js broker must do.
 
-  --kafka-libs <folder>  the jars of Apache Kafka, which docs/clients.md tells how to get; they need Java 17.
-                         Without them there is only Chronik, and no case that needs Kafka's tools
-  --rdkafka <program>    librdkafka's rdkafka_performance, which "make examples" builds in its source
-  --only <text>          cases whose name contains the text
-  --seconds <n>          how long each load lasts (default 5)
-  --rounds <n>           rounds that count, after one that does not (default 3)
-  --folder <path>        where data goes (default: a temporary folder)
-  --keep                 keep data and logs; they stay anyway after an error
-  --json                 one JSON document instead of the table
-  --plot <file.svg>      draw the medians, too`;
+  --kafka-libs <dir>     Apache Kafka's jars, which need Java 17 (see docs/reference/clients.md).
+                         Without them, Kafka and the cases that use its tools are skipped
+  --rdkafka <program>    Path of rdkafka_performance, built by "make examples" in librdkafka
+  --only <text>          Run only cases whose name contains this text
+  --seconds <n>          Duration of each load (default 5)
+  --rounds <n>           Measured rounds, after one warm-up round (default 3)
+  --folder <path>        Directory for data (default: a temporary directory)
+  --keep                 Keep data and logs (always kept after an error)
+  --json                 Print one JSON document instead of the table
+  --plot <file.svg>      Also plot the medians`;
 
 const READY_MS_MAX = 120_000;
 const MANY_PARTITIONS = 1000;
-/** Records are soon deleted, or the disk would be full. */
+/** Short retention, so that the disk does not fill up. */
 const PRODUCED = { "segment.bytes": 64 * 1024 * 1024, "retention.bytes": 64 * 1024 * 1024 } as const;
 
 const { values } = parseArgs({
@@ -63,7 +63,7 @@ const { values } = parseArgs({
 });
 
 interface Server extends Target {
-  /** What the names of its topics end with, beyond those of the cases. */
+  /** Appended to the topic names of the cases. */
   readonly suffix?: string;
   stop(): Promise<unknown>;
 }
@@ -72,31 +72,32 @@ interface Server extends Target {
 interface Started {
   readonly name: string;
   readonly nodes: number;
-  /** Of its largest topic. */
+  /** Partition count of its largest topic. */
   readonly partitions: number;
-  /** From the start of the first process until the topics were there. */
+  /** Time from starting the first process until the topics existed. */
   readonly readyMs: number;
-  /** Of all nodes together, at most. */
+  /** Sum of the nodes' peak memory. */
   readonly memoryBytes: number;
 }
 
 async function run(): Promise<void> {
   const tools: Tools = { libs: values["kafka-libs"], rdkafka: values.rdkafka };
-  if (tools.libs === undefined) console.error("without --kafka-libs there is no Apache Kafka to compare with");
+  if (tools.libs === undefined) console.error("skipping Apache Kafka: --kafka-libs was not given");
   const isRoot = process.getuid?.() === 0;
   const chosen = CASES.filter(({ name, needs, needsRoot }) => {
     const isWanted = name.includes(values.only) && (needs === undefined || tools[needs] !== undefined);
-    if (isWanted && needsRoot && !isRoot) console.error(`only root can measure: ${name}`);
+    if (isWanted && needsRoot && !isRoot) console.error(`skipped, requires root: ${name}`);
     return isWanted && (isRoot || !needsRoot);
   });
-  if (chosen.length === 0) throw new Error(`no case is left; there are: ${CASES.map(({ name }) => name).join("; ")}`);
-  await inFolder({ parent: values.folder, keep: values.keep }, async (folder, signal) => {
-    const surroundings = { ...tools, seconds: Number(values.seconds), signal };
-    const diskBytesPerS = await bareDisk(folder, surroundings.seconds);
+  if (chosen.length === 0)
+    throw new Error(`no case matches; available cases: ${CASES.map(({ name }) => name).join("; ")}`);
+  await inTempDir({ parent: values.folder, keep: values.keep }, async (directory, signal) => {
+    const context = { ...tools, seconds: Number(values.seconds), signal };
+    const diskBytesPerS = await bareDisk(directory, context.seconds);
     const turns: Turn[] = [];
     const clusters: Started[] = [];
     for (const [index, cases] of byCluster(chosen).entries()) {
-      const measured = await measure(cases, join(folder, `${index + 1}`), surroundings);
+      const measured = await measure(cases, join(directory, `${index + 1}`), context);
       turns.push(...measured.turns);
       clusters.push(...measured.clusters);
     }
@@ -108,32 +109,36 @@ async function run(): Promise<void> {
     for (const { name, nodes, partitions, readyMs, memoryBytes } of clusters) {
       const seconds = (readyMs / 1000).toFixed(1);
       console.log(
-        `${name}, ${nodes === 1 ? "1 node" : `${nodes} nodes`}, ${partitions} partitions: has its topics ${seconds} s after its start, and took ${megabytes(memoryBytes)}`,
+        `${name}, ${nodes === 1 ? "1 node" : `${nodes} nodes`}, ${partitions} partitions: topics ready after ` +
+          `${seconds} s, peak memory ${megabytes(memoryBytes)}`,
       );
     }
   });
 }
 
-/** The cases that can share their clusters. One with many partitions takes processor time while it is idle, so it is up for its own case only. */
+/**
+ * Groups the cases that can share clusters. A cluster with many partitions uses CPU while idle, so it runs only for its
+ * own case.
+ */
 function byCluster(cases: readonly Case[]): Case[][] {
   const keyOf = ({ nodes, topic }: Case) => `${nodes} ${topic.partitions >= MANY_PARTITIONS}`;
   return Array.from(new Set(cases.map(keyOf)), (key) => cases.filter((each) => keyOf(each) === key));
 }
 
-/** The order turns round each time. */
+/** Reverses the order of the servers in each round. */
 async function measure(
   cases: readonly Case[],
-  place: string,
-  surroundings: Surroundings,
+  directory: string,
+  context: BenchContext,
 ): Promise<{ turns: Turn[]; clusters: Started[] }> {
   const servers: Server[] = [];
   const started: (Omit<Started, "memoryBytes"> & { readonly cluster: BenchCluster })[] = [];
   const turns: Turn[] = [];
   try {
-    const { libs, signal } = surroundings;
+    const { libs, signal } = context;
     const { nodes } = cases[0]!;
     const partitions = Math.max(...cases.map(({ topic }) => topic.partitions));
-    const options = { folder: place, nodeCount: nodes, settings: settingsFor(nodes), signal };
+    const options = { directory, nodeCount: nodes, settings: settingsFor(nodes), signal };
     const chronik = await prepareChronik({ ...options, settings: ["min.insync.replicas=1", ...options.settings] });
     const start = async (cluster: BenchCluster, suffixes: readonly string[]) => {
       const startMs = performance.now();
@@ -146,20 +151,20 @@ async function measure(
       await start(kafka, ["", FLUSHED]);
       servers.push({ ...kafka, name: `${kafka.name}, flushed`, suffix: FLUSHED, stop: async () => {} });
     }
-    if (cases.some(({ hasCeiling }) => hasCeiling)) servers.push(await startNullBroker(place));
+    if (cases.some(({ hasCeiling }) => hasCeiling)) servers.push(await startNullBroker(directory));
     for (let round = 0; round <= Number(values.rounds); round++) {
       for (const each of cases) {
         const able = servers.filter(({ name, suffix }) => {
           return (each.hasCeiling || name !== NULL_BROKER) && (each.isFlushed || suffix === undefined);
         });
         for (const server of round % 2 === 0 ? able : able.toReversed()) {
-          surroundings.signal.throwIfAborted();
-          const turn = await takeTurn(each, server, surroundings);
+          context.signal.throwIfAborted();
+          const turn = await takeTurn(each, server, context);
           if (round > 0) turns.push(turn);
         }
       }
     }
-    // The first one of a case is what the others are compared with.
+    // The first contender of a case is the baseline.
     turns.sort((a, b) => rankOf(servers, a) - rankOf(servers, b));
     const clusters = started.map(({ cluster, ...rest }) => ({ ...rest, memoryBytes: cluster.memoryBytes() }));
     return { turns, clusters };
@@ -172,10 +177,10 @@ function rankOf(servers: readonly Server[], { contender }: Turn): number {
   return servers.findIndex(({ name }) => name === contender);
 }
 
-async function takeTurn(each: Case, server: Server, surroundings: Surroundings): Promise<Turn> {
+async function takeTurn(each: Case, server: Server, context: BenchContext): Promise<Turn> {
   const cpuMs = server.cpuMs();
   const stolen = watchSteal();
-  const { value, bytes } = await each.run(server, surroundings, `${each.topic.name}${server.suffix ?? ""}`);
+  const { value, bytes } = await each.run(server, context, `${each.topic.name}${server.suffix ?? ""}`);
   const cpuSPerGb = (server.cpuMs() - cpuMs) / 1000 / (bytes / 1e9);
   return { case: each.name, contender: server.name, value, cpuSPerGb, stolen: stolen() };
 }
@@ -188,12 +193,12 @@ function settingsFor(nodes: number): string[] {
   ];
 }
 
-/** Syncs each batch before it answers: what Apache Kafka does with `flush.messages=1`. */
+/** Suffix of topics with `flush.messages=1`, which makes Apache Kafka sync each batch before responding. */
 const FLUSHED = "-flushed";
 
 /** Each topic of the cases, once for each suffix. */
 function topicsOf(cases: readonly Case[], suffixes: readonly string[]): ITopicConfig[] {
-  // Several cases can have the same one.
+  // Several cases can share a topic.
   const flushed = new Set(cases.filter(({ isFlushed }) => isFlushed).map(({ topic }) => topic.name));
   const topics = new Map(cases.map((each) => [each.topic.name, each]));
   return [...topics.values()].flatMap(({ topic, nodes }) =>
@@ -208,11 +213,11 @@ function topicsOf(cases: readonly Case[], suffixes: readonly string[]): ITopicCo
   );
 }
 
-/** Resolves when it serves clients, and has the topics. */
+/** Resolves when the cluster serves clients and has the topics. */
 async function startWithTopics(
   cluster: BenchCluster,
   topics: ITopicConfig[],
-  { folder, signal }: BenchClusterOptions,
+  { directory, signal }: BenchClusterOptions,
 ): Promise<BenchCluster> {
   try {
     await cluster.start();
@@ -221,15 +226,15 @@ async function startWithTopics(
     throw error;
   }
   const broker = cluster.bootstrapServers[0]!;
-  return untilServing(cluster, { broker, topics, folder, signal, timeoutMs: READY_MS_MAX });
+  return untilServing(cluster, { broker, topics, directory, signal, timeoutMs: READY_MS_MAX });
 }
 
 const NULL_BROKER = "null broker";
 
-async function startNullBroker(folder: string): Promise<Server> {
-  mkdirSync(folder, { recursive: true });
-  const broker = await NullBroker.start(folder);
-  const { host, port } = broker.door;
+async function startNullBroker(directory: string): Promise<Server> {
+  mkdirSync(directory, { recursive: true });
+  const broker = await NullBroker.start(directory);
+  const { host, port } = broker.endpoint;
   return {
     name: NULL_BROKER,
     bootstrapServers: [`${host}:${port}`],

@@ -1,30 +1,30 @@
 /*
- * What TLS costs: throughput with it over throughput without, of Chronik and of Apache Kafka beside it:
+ * Measures the ratio of TLS to plaintext throughput for Chronik and Apache Kafka:
  *
- *   npm run bench -- tls --kafka-libs <folder of jars>
+ * `npm run bench -- tls --kafka-libs <directory>`
  *
- * Both servers are up all the time, and have the load in turn, with and without TLS: whatever else the machine does hits all of them.
+ * Both servers run throughout and receive the load in turn, so background noise affects all measurements.
  */
 import { cpus, loadavg } from "node:os";
 import { parseArgs } from "node:util";
-import { inFolder } from "./in-folder.ts";
+import { inTempDir } from "./in-temp-dir.ts";
 import { load, store, type Work } from "./tls/load.ts";
 import { type BenchServer, type Setup, startChronik, startKafka } from "./tls/servers.ts";
 import { formatTable, summarize, type Turn } from "./tls/summary.ts";
 
 const HELP = `npm run bench -- tls [options]
 
-Throughput with TLS over throughput without: records of 100 kB, produced with acks=all, and read from the page cache.
+Compare TLS and plaintext throughput for 100 kB records, produced with acks=all and read from the page cache.
 
-  --kafka-libs <folder>  the jars of Apache Kafka, which docs/clients.md tells how to get; they need Java 17.
-                         Without them there is only Chronik
-  --connections <n>      so many at a time, each with a topic of its own (default 4)
-  --seconds <n>          how long each load lasts; there are four for each server in a round (default 3)
-  --rounds <n>           rounds that count (default 9)
-  --warm-up <n>          seconds of each load in a round before them, which does not count: Java encrypts slowly until it has
-                         compiled what does it (default 10)
-  --keep                 keep data and logs; they stay anyway after an error
-  --json                 one JSON document instead of the table`;
+  --kafka-libs <dir>     Apache Kafka's jars, which need Java 17 (see docs/reference/clients.md).
+                         Without them, only Chronik is measured
+  --connections <n>      Concurrent connections, each with its own topic (default 4)
+  --seconds <n>          Duration of each load; a round has four per server (default 3)
+  --rounds <n>           Measured rounds (default 9)
+  --warm-up <n>          Seconds per load in the warm-up round; Java encrypts slowly before JIT compilation
+                         (default 10)
+  --keep                 Keep data and logs (always kept after an error)
+  --json                 Print one JSON document instead of the table`;
 
 const { values } = parseArgs({
   options: {
@@ -39,10 +39,10 @@ const { values } = parseArgs({
   },
 });
 
-async function run(folder: string, signal: AbortSignal): Promise<void> {
+async function run(directory: string, signal: AbortSignal): Promise<void> {
   const names = (what: string) => Array.from({ length: Number(values.connections) }, (_, index) => `${what}-${index}`);
   const setup: Setup = {
-    folder,
+    directory,
     topics: { produced: names("produced"), consumed: names("consumed") },
     signal,
   };
@@ -51,7 +51,7 @@ async function run(folder: string, signal: AbortSignal): Promise<void> {
     servers.push(await startChronik(setup));
     const libs = values["kafka-libs"];
     if (libs !== undefined) servers.push(await startKafka(libs, setup));
-    else console.error("without --kafka-libs there is no Apache Kafka to compare with: this measures Chronik alone");
+    else console.error("measuring only Chronik: --kafka-libs was not given");
     const turns = await measure(servers, setup);
     const summary = summarize(turns);
     if (values.json) console.log(JSON.stringify({ cpus: cpus().length, load: loadavg(), summary, turns }));
@@ -61,9 +61,9 @@ async function run(folder: string, signal: AbortSignal): Promise<void> {
   }
 }
 
-/** The order turns round each time. */
+/** Reverses the order of the servers in each round. */
 async function measure(servers: readonly BenchServer[], setup: Setup): Promise<Turn[]> {
-  for (const server of servers) await store(server.doors.plain, setup.topics.consumed);
+  for (const server of servers) await store(server.endpoints.plain, setup.topics.consumed);
   const turns: Turn[] = [];
   for (let round = 0; round <= Number(values.rounds); round++) {
     const order = round % 2 === 1 ? servers : servers.toReversed();
@@ -85,10 +85,15 @@ async function takeTurn(
   { topics }: Setup,
   { seconds, isPlainFirst }: { seconds: number; isPlainFirst: boolean },
 ): Promise<Turn> {
-  const once = async (door: "plain" | "tls") => {
+  const once = async (listener: "plain" | "tls") => {
     const cpuMs = server.cpuMs();
     const startMs = performance.now();
-    const speed = await load(server.doors[door], work, work === "produce" ? topics.produced : topics.consumed, seconds);
+    const speed = await load(
+      server.endpoints[listener],
+      work,
+      work === "produce" ? topics.produced : topics.consumed,
+      seconds,
+    );
     const megabytes = (speed * (performance.now() - startMs)) / 1e9;
     return { speed, cpuMs: (server.cpuMs() - cpuMs) / megabytes };
   };
@@ -106,4 +111,4 @@ async function takeTurn(
 }
 
 if (values.help) console.log(HELP);
-else await inFolder({ keep: values.keep }, run);
+else await inTempDir({ keep: values.keep }, run);

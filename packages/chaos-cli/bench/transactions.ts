@@ -1,15 +1,15 @@
 /*
- * Transactions of Chronik beside those of Apache Kafka:
+ * Compares the transaction throughput of Chronik and Apache Kafka:
  *
- *   npm run bench -- transactions --kafka-libs <folder of jars>
+ * `npm run bench -- transactions --kafka-libs <directory>`
  *
- * Both clusters are up all the time, and have the load in turn: whatever else the machine does hits both.
+ * Both clusters run throughout and receive the load in turn, so background noise affects both.
  */
 import { cpus, loadavg } from "node:os";
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { type BenchCluster, prepareChronik, prepareKafka, type Target } from "./bench-cluster.ts";
-import { inFolder } from "./in-folder.ts";
+import { inTempDir } from "./in-temp-dir.ts";
 import { javaLoad } from "./transactions/java-load.ts";
 import { kafkajsLoad } from "./transactions/kafkajs-load.ts";
 import type { Load, Turn } from "./transactions/load.ts";
@@ -17,19 +17,18 @@ import { formatTable, summarize } from "./transactions/summary.ts";
 
 const HELP = `npm run bench -- transactions [options]
 
-Transactions a second, each of 100 records of 100 B: Chronik, and Apache Kafka beside it.
+Compare the transactions per second of Chronik and Apache Kafka, with 100 records of 100 B per transaction.
 
-  --kafka-libs <folder>  the jars of Apache Kafka, which docs/clients.md tells how to get; they need Java 17.
-                         Without them there is only Chronik, with KafkaJS for a client
-  --against <chronik.js> another build of Chronik as well
-  --nodes <n>            nodes of each cluster (default 3)
-  --producers <n,...>    so many at a time, each with a transaction of its own (default 1,8)
-  --seconds <n>          how long a cluster has the load before it is the other's turn (default 5)
-  --rounds <n>           so many turns of each (default 10)
-  --warm-up <n>          seconds of a turn before them, which does not count: the compilers of both sides
-                         need some thousand transactions (default 30)
-  --keep                 keep the nodes' data and logs; they stay anyway after an error
-  --json                 one JSON document instead of the table`;
+  --kafka-libs <dir>     Apache Kafka's jars, which need Java 17 (see docs/reference/clients.md).
+                         Without them, only Chronik is measured, with KafkaJS as the client
+  --against <chronik.js> Also measure another build of Chronik
+  --nodes <n>            Nodes per cluster (default 3)
+  --producers <n,...>    Concurrent transactional producers (default 1,8)
+  --seconds <n>          Duration of each cluster's turn (default 5)
+  --rounds <n>           Measured turns per cluster (default 10)
+  --warm-up <n>          Seconds of warm-up; both JIT compilers need a few thousand transactions (default 30)
+  --keep                 Keep data and logs (always kept after an error)
+  --json                 Print one JSON document instead of the table`;
 
 const { values } = parseArgs({
   options: {
@@ -48,8 +47,8 @@ const { values } = parseArgs({
 
 const REPLICAS_MAX = 3;
 
-async function run(folder: string, signal: AbortSignal): Promise<void> {
-  const clusters = await prepareClusters(folder, signal);
+async function run(directory: string, signal: AbortSignal): Promise<void> {
+  const clusters = await prepareClusters(directory, signal);
   try {
     await Promise.all(clusters.map((cluster) => cluster.start()));
     const turns = await measure(clusters, signal);
@@ -61,20 +60,20 @@ async function run(folder: string, signal: AbortSignal): Promise<void> {
   }
 }
 
-/** Chronik first: the others are compared with it. */
-async function prepareClusters(folder: string, signal: AbortSignal): Promise<BenchCluster[]> {
+/** Chronik comes first because it is the baseline. */
+async function prepareClusters(directory: string, signal: AbortSignal): Promise<BenchCluster[]> {
   const { against, "kafka-libs": libs } = values;
-  const options = { folder, nodeCount: Number(values.nodes), settings: settings(), signal };
+  const options = { directory, nodeCount: Number(values.nodes), settings: settings(), signal };
   const clusters = [await prepareChronik(options)];
   if (against !== undefined) {
     clusters.push(await prepareChronik(options, { name: "the other Chronik", path: resolve(against) }));
   }
   if (libs !== undefined) clusters.push(await prepareKafka(libs, options));
-  else console.error("without --kafka-libs there is no Apache Kafka to compare with: this measures Chronik alone");
+  else console.error("measuring only Chronik: --kafka-libs was not given");
   return clusters;
 }
 
-/** The same for all nodes: Kafka's defaults, as far as there are nodes enough. */
+/** Settings for all nodes: Kafka's defaults, limited by the number of nodes. */
 function settings(): string[] {
   const replicas = Math.min(REPLICAS_MAX, Number(values.nodes));
   const inSync = Math.max(1, replicas - 1);
@@ -102,4 +101,4 @@ function measure(clusters: readonly Target[], signal: AbortSignal): Promise<Turn
 }
 
 if (values.help) console.log(HELP);
-else await inFolder({ keep: values.keep }, run);
+else await inTempDir({ keep: values.keep }, run);

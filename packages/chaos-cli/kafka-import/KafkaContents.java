@@ -29,10 +29,10 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
- * Gives a cluster topics of all kinds, and prints what a cluster has.
+ * Fills a cluster with topics of many kinds, or dumps its contents.
  *
  * <pre>
- * java -cp 'jars/*' KafkaContents.java bootstrap-servers fill 2000       so many records in each topic
+ * java -cp 'jars/*' KafkaContents.java bootstrap-servers fill 2000       this many records in each topic
  * java -cp 'jars/*' KafkaContents.java bootstrap-servers dump file.txt   topics, records, and committed offsets
  * </pre>
  */
@@ -44,12 +44,12 @@ public class KafkaContents {
   private static final int TRANSACTIONS = 8;
   private static final Duration POLL = Duration.ofMillis(200);
   private static final long WAIT_MS = 120_000;
-  /** Long ago, so that nothing here depends on when it was written. */
+  /** A fixed time in the past, so that the contents are reproducible. */
   private static final long FIRST_TIMESTAMP = 1_700_000_000_000L;
 
   private final String bootstrap;
 
-  /** Java hides errors of other threads where it compiles the file itself, so they are printed here. */
+  /** Prints other threads' errors, which Java hides in source-file mode. */
   public static void main(String[] args) {
     try {
       KafkaContents contents = new KafkaContents(args[0]);
@@ -106,12 +106,12 @@ public class KafkaContents {
     }
   }
 
-  /** Half of it into a segment of its own, and waits until Kafka has compacted that: then the log has gaps. */
+  /** Writes half of the records to their own segment and waits for compaction, which leaves offset gaps. */
   private void writeCompacted() throws Exception {
     try (var producer = producer("batch.size", 200)) {
       for (int i = 0; i < 2 * COMPACTED_RECORDS; i++) {
         if (i == COMPACTED_RECORDS) producer.flush();
-        // The second half is later by more than a segment may span.
+        // A timestamp jump forces the second half into a new segment.
         int at = i < COMPACTED_RECORDS ? i : i + 10_000;
         producer.send(record(COMPACTED, 0, at, bytes("key " + i % KEYS), i % 9 == 0 ? null : bytes("value " + i)));
       }
@@ -201,7 +201,7 @@ public class KafkaContents {
     return groups;
   }
 
-  /** Where each partition begins and ends, and its records; of compacted topics only the last record of each key. */
+  /** Dumps each partition's offset range and records; for compacted topics, only each key's last record. */
   private List<String> read(String isolation, List<TopicPartition> partitions) {
     Map<String, Object> settings = settings("isolation.level", isolation);
     var lines = new TreeMap<String, List<String>>();
@@ -229,7 +229,7 @@ public class KafkaContents {
     var all = new ArrayList<String>();
     lines.values().forEach(all::addAll);
     all.addAll(latest.values());
-    // The range is none of the records that the caller may count.
+    // The range line is not a record, so the caller must not count it.
     return partitions.size() > 1 ? all : all.subList(1, all.size());
   }
 

@@ -16,8 +16,9 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * An idempotent producer, a transactional one and a consumer group that run on while another server takes the place of theirs. It prints a line once they have begun;
- * a line on standard input ends them. Then each record has to be in the log once, each transaction whole, and the group has to have seen every record.
+ * Runs an idempotent producer, a transactional producer and a consumer group while their broker is replaced. Prints a
+ * line once they have started, and stops them on a line from standard input. Then checks that each record is in the
+ * log once, each transaction is complete, and the group has seen every record.
  *
  * <pre>java -cp 'jars/*' LivingClients.java bootstrap-servers</pre>
  */
@@ -25,7 +26,7 @@ public class LivingClients {
   private static final int BEGUN_AFTER = 200;
   private static final int PER_TRANSACTION = 3;
   private static final Duration POLL = Duration.ofMillis(200);
-  /** Longer than any server is away. */
+  /** Longer than any broker downtime. */
   private static final int PATIENCE_MS = 600_000;
 
   private final String bootstrap;

@@ -1,7 +1,7 @@
 /*
- * A real Apache Kafka is filled, stopped and imported, and Chronik takes its place at the same address, while clients go on:
+ * Fills a real Apache Kafka, stops and imports it, and starts Chronik at the same address while clients keep running:
  *
- *   npm run clients -- import --kafka-libs <folder of jars>
+ * `npm run clients -- import --kafka-libs <directory>`
  */
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -18,12 +18,12 @@ import { findFreePorts } from "../src/free-ports.ts";
 import { waitFor } from "../src/wait-for.ts";
 import { writeSample } from "./sample.ts";
 
-const HELP = `npm run clients -- import --kafka-libs <folder> [options]
+const HELP = `npm run clients -- import --kafka-libs <dir> [options]
 
-  --kafka-libs <folder>  the jars of Apache Kafka, which docs/clients.md tells how to get
-  --crash                kill the broker, rather than stop it
-  --sample <file>        only write a small data folder of Kafka's into this file, for tests
-  --keep                 keep data and logs; they stay anyway where something differs`;
+  --kafka-libs <dir>     Apache Kafka's jars (see docs/reference/clients.md)
+  --crash                Kill the broker instead of shutting it down
+  --sample <file>        Only archive a small Kafka log directory in this file, for tests
+  --keep                 Keep data and logs (always kept after a mismatch)`;
 
 const HOST = "127.0.0.1";
 const READY_MS_MAX = 300_000;
@@ -41,20 +41,21 @@ const { values: flags } = parseArgs({
 });
 const abort = new AbortController();
 const { signal } = abort;
-for (const name of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(name, () => abort.abort(new Error(`ended by ${name}`)));
+for (const name of ["SIGINT", "SIGTERM", "SIGHUP"])
+  process.on(name, () => abort.abort(new Error(`interrupted by ${name}`)));
 
-interface Place {
+interface Setup {
   readonly libs: string;
-  readonly folder: string;
+  readonly directory: string;
   readonly kafkaData: string;
   readonly address: string;
   readonly properties: string;
 }
 
-async function makePlace(libs: string, folder: string): Promise<Place> {
+async function createSetup(libs: string, directory: string): Promise<Setup> {
   const port = await findFreePorts(2);
   const address = `${HOST}:${port}`;
-  const kafkaData = join(folder, "kafka-data");
+  const kafkaData = join(directory, "kafka-data");
   const properties = `
 process.roles=broker,controller
 node.id=1
@@ -70,15 +71,15 @@ group.initial.rebalance.delay.ms=0
 log.cleaner.backoff.ms=200
 log.initial.task.delay.ms=500
 `;
-  return { libs, folder, kafkaData, address, properties };
+  return { libs, directory, kafkaData, address, properties };
 }
 
-async function startKafka({ libs, folder, kafkaData, address, properties }: Place): Promise<KafkaNode> {
+async function startKafka({ libs, directory, kafkaData, address, properties }: Setup): Promise<KafkaNode> {
   const text = `${properties}log.dirs=${kafkaData}\n`;
-  const node = await KafkaNode.start({ libs, folder, name: "kafka", properties: text, signal });
+  const node = await KafkaNode.start({ libs, directory, name: "kafka", properties: text, signal });
   const admin = new Kafka({ brokers: [address], logLevel: logLevel.NOTHING, retry: { retries: 0 } }).admin();
   try {
-    const what = `Kafka to serve clients; its log is in ${folder}`;
+    const what = `Kafka to serve clients; its log is in ${directory}`;
     await waitFor({ what, timeoutMs: READY_MS_MAX, signal }, async () => {
       await admin.connect();
       return (await admin.describeCluster()).brokers.length > 0 || undefined;
@@ -97,72 +98,73 @@ function java(libs: string, program: string, ...args: readonly string[]): [strin
   return ["java", ["-Xmx256m", "-XX:TieredStopAtLevel=1", "-cp", join(libs, "*"), source, ...args]];
 }
 
-async function contents({ libs, address }: Place, ...args: readonly string[]): Promise<void> {
+async function contents({ libs, address }: Setup, ...args: readonly string[]): Promise<void> {
   await promisify(execFile)(...java(libs, "KafkaContents.java", address, ...args), { signal });
 }
 
-async function makeSample(place: Place, file: string): Promise<void> {
-  const kafka = await startKafka(place);
+async function makeSample(setup: Setup, file: string): Promise<void> {
+  const kafka = await startKafka(setup);
   try {
-    await contents(place, "fill", String(RECORDS.few));
+    await contents(setup, "fill", String(RECORDS.few));
   } finally {
     await kafka.stop();
   }
-  console.log(`${file}: ${writeSample(place.kafkaData, file)} bytes`);
+  console.log(`${file}: ${writeSample(setup.kafkaData, file)} bytes`);
 }
 
-/** The `import` of this checkout. @throws Error where it ends with another code than 0. */
+/** Runs this checkout's `chronik import`. @throws Error if it exits with a nonzero code. */
 function runImport(kafkaData: string, data: string): Promise<{ readonly stdout: string }> {
   const [program, ...args] = findChronik(undefined);
   return promisify(execFile)(program!, [...args, "import", kafkaData, "--data", data], { signal });
 }
 
-/** @throws Error where a broker that runs is not noticed. */
-async function requireRefusal({ kafkaData, folder }: Place): Promise<void> {
-  const refusal = await runImport(kafkaData, join(folder, "refused")).then(
+/** @throws Error if the import does not detect the running broker. */
+async function requireRejection({ kafkaData, directory }: Setup): Promise<void> {
+  const rejection = await runImport(kafkaData, join(directory, "refused")).then(
     () => "it was imported",
     (error: Error) => error.message,
   );
-  if (!refusal.includes("Kafka runs in")) throw new Error(`the import of a running broker was not refused: ${refusal}`);
+  if (!rejection.includes("Kafka is running in"))
+    throw new Error(`the import of a running broker was not rejected: ${rejection}`);
 }
 
-/** Whether all is as it was. */
-async function change(place: Place): Promise<boolean> {
-  const { folder, kafkaData, libs, address } = place;
-  const kafka = await startKafka(place);
+/** Migrates the broker. Returns whether all data is unchanged and the clients succeeded. */
+async function migrate(setup: Setup): Promise<boolean> {
+  const { directory, kafkaData, libs, address } = setup;
+  const kafka = await startKafka(setup);
   let clients: ChildProcess | undefined;
   try {
-    await contents(place, "fill", String(RECORDS.many));
-    await contents(place, "dump", join(folder, "kafka.txt"));
-    await requireRefusal(place);
-    console.log("Kafka is filled, and is not imported while it runs");
+    await contents(setup, "fill", String(RECORDS.many));
+    await contents(setup, "dump", join(directory, "kafka.txt"));
+    await requireRejection(setup);
+    console.log("Kafka is filled, and the import is rejected while it runs");
     clients = spawn(...java(libs, "LivingClients.java", address), { stdio: ["pipe", "pipe", "inherit"], signal });
     clients.stdout!.setEncoding("utf8");
     const [line] = await once(clients.stdout!, "data", { signal });
-    if (!String(line).startsWith("begun")) throw new Error(`clients did not begin: ${line}`);
+    if (!String(line).startsWith("begun")) throw new Error(`the clients did not start: ${line}`);
     if (flags.crash) process.kill(kafka.pid!, "SIGKILL");
   } finally {
     await kafka.stop();
   }
-  const data = join(folder, "chronik-data");
+  const data = join(directory, "chronik-data");
   const imported = await runImport(kafkaData, data);
   console.log(imported.stdout);
-  const chronik = await startChronikNode(folder, `${place.properties}log.dirs=${data}\n`);
+  const chronik = await startChronikNode(directory, `${setup.properties}log.dirs=${data}\n`);
   try {
     clients.stdout!.on("data", (text) => process.stdout.write(text));
     clients.stdin!.end("\n");
     const [code] = await once(clients, "exit");
-    await contents(place, "dump", join(folder, "chronik.txt"));
-    return isSame(folder) && code === 0;
+    await contents(setup, "dump", join(directory, "chronik.txt"));
+    return isSame(directory) && code === 0;
   } finally {
     await chronik.stop(STOP_MS_MAX);
   }
 }
 
-/** What the living clients have written came later. */
-function isSame(folder: string): boolean {
+/** Compares the dumps, ignoring records that the live clients wrote after the first one. */
+function isSame(directory: string): boolean {
   const [before, after] = ["kafka.txt", "chronik.txt"].map((name) =>
-    readFileSync(join(folder, name), "utf8")
+    readFileSync(join(directory, name), "utf8")
       .split("\n")
       .filter((line) => !line.includes("living")),
   );
@@ -178,16 +180,16 @@ function isSame(folder: string): boolean {
 
 async function main(): Promise<boolean> {
   const libs = flags["kafka-libs"];
-  if (libs === undefined) throw new Error(`name the jars of Apache Kafka with --kafka-libs\n\n${HELP}`);
-  const folder = mkdtempSync(join(tmpdir(), "chronik-import-"));
+  if (libs === undefined) throw new Error(`specify Apache Kafka's jars with --kafka-libs\n\n${HELP}`);
+  const directory = mkdtempSync(join(tmpdir(), "chronik-import-"));
   let passed = false;
   try {
-    const place = await makePlace(libs, folder);
-    if (flags.sample !== undefined) await makeSample(place, flags.sample);
-    passed = flags.sample !== undefined || (await change(place));
+    const setup = await createSetup(libs, directory);
+    if (flags.sample !== undefined) await makeSample(setup, flags.sample);
+    passed = flags.sample !== undefined || (await migrate(setup));
   } finally {
-    if (passed && !flags.keep) rmSync(folder, { recursive: true });
-    else console.log(`data and logs are in ${folder}`);
+    if (passed && !flags.keep) rmSync(directory, { recursive: true });
+    else console.log(`data and logs are in ${directory}`);
   }
   return passed;
 }

@@ -1,7 +1,7 @@
 import { addressOf, type ListenerName, MECHANISMS, type Mechanism, type ServerPlan } from "./listeners.ts";
 import { type Materials, USER } from "./materials.ts";
 
-/** What a client is told, beside where the server is. */
+/** Client settings other than the server address. */
 interface Settings {
   readonly protocol: "PLAINTEXT" | "SSL" | "SASL_PLAINTEXT" | "SASL_SSL";
   readonly ca?: string;
@@ -26,31 +26,35 @@ export function makeCases(materials: Materials): Case[] {
   return [...casesOfTls(materials), ...casesOfSasl(materials)];
 }
 
-/** The line that the clients' programs read. */
+/** Encodes a case as an input line for the client programs. */
 export function toLine({ listener, settings }: Case, plan: ServerPlan): string {
   const fields = Object.entries({ bootstrap: addressOf(plan, listener), topic: TOPIC, ...settings });
   return fields.map(([name, value]) => `${name}=${value}`).join("\t");
 }
 
-function casesOfTls({ trusted, otherAuthority, client, expiredClient, strangeClient }: Materials): Case[] {
+function casesOfTls({ trusted, otherCa, client, expiredClient, untrustedClient }: Materials): Case[] {
   const tls = { protocol: "SSL", ca: trusted } as const;
-  const shows = ({ certificate, key }: Materials["client"]) => ({ ...tls, certificate, key });
+  const withCertificate = ({ certificate, key }: Materials["client"]) => ({ ...tls, certificate, key });
   const versions = [
     { by: "", listener: "CERTIFICATES" },
-    { by: ", by TLS 1.2", listener: "CERTIFICATES_TLS12" },
+    { by: " with TLS 1.2", listener: "CERTIFICATES_TLS12" },
   ] as const;
   return [
     { name: "no TLS", listener: "OPEN", settings: { protocol: "PLAINTEXT" } },
-    { name: "no TLS, where the server wants it", listener: "TLS", settings: { protocol: "PLAINTEXT" } },
+    { name: "plaintext client, TLS listener", listener: "TLS", settings: { protocol: "PLAINTEXT" } },
     { name: "TLS", listener: "TLS", settings: tls },
-    { name: "TLS, where the server has none", listener: "OPEN", settings: tls },
-    { name: "TLS, the server's authority unknown", listener: "TLS", settings: { ...tls, ca: otherAuthority } },
-    { name: "TLS, the certificate of another host", listener: "OTHER_HOST", settings: tls },
+    { name: "TLS client, plaintext listener", listener: "OPEN", settings: tls },
+    { name: "TLS, untrusted server CA", listener: "TLS", settings: { ...tls, ca: otherCa } },
+    { name: "TLS, host name mismatch", listener: "OTHER_HOST", settings: tls },
     ...versions.flatMap(({ by, listener }) => [
-      { name: `client certificate${by}`, listener, settings: shows(client) },
+      { name: `client certificate${by}`, listener, settings: withCertificate(client) },
       { name: `client certificate${by}: none`, listener, settings: tls },
-      { name: `client certificate${by}: of an unknown authority`, listener, settings: shows(strangeClient) },
-      { name: `client certificate${by}: expired`, listener, settings: shows(expiredClient) },
+      {
+        name: `client certificate${by}: untrusted CA`,
+        listener,
+        settings: withCertificate(untrustedClient),
+      },
+      { name: `client certificate${by}: expired`, listener, settings: withCertificate(expiredClient) },
     ]),
   ];
 }
@@ -72,9 +76,9 @@ function casesOfSasl(materials: Materials): Case[] {
   const alice = { protocol: "SASL_PLAINTEXT", user: USER.name, password: USER.password } as const;
   return [
     ...cases,
-    { name: "a mechanism that is off", listener: "ONLY_PLAIN", settings: { ...alice, mechanism: "SCRAM-SHA-512" } },
-    { name: "nobody signs in, where the server wants it", listener: "SASL", settings: { protocol: "PLAINTEXT" } },
-    { name: "PLAIN, where nobody has to sign in", listener: "OPEN", settings: { ...alice, mechanism: "PLAIN" } },
+    { name: "disabled mechanism", listener: "ONLY_PLAIN", settings: { ...alice, mechanism: "SCRAM-SHA-512" } },
+    { name: "no SASL, SASL listener", listener: "SASL", settings: { protocol: "PLAINTEXT" } },
+    { name: "PLAIN, listener without SASL", listener: "OPEN", settings: { ...alice, mechanism: "PLAIN" } },
   ];
 }
 
@@ -83,7 +87,7 @@ function credentialsFor(mechanism: Mechanism, { tokens }: Materials): Record<str
     return {
       right: { token: tokens.good },
       expired: { token: tokens.expired },
-      "signed by a stranger": { token: tokens.forged },
+      "signed with an unknown key": { token: tokens.forged },
       unsigned: { token: tokens.unsigned },
       "for another audience": { token: tokens.forOthers },
     };

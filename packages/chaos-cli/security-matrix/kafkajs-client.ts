@@ -1,4 +1,4 @@
-/* One record there and back with KafkaJS, for each line that comes in. secure_client.py tells what the lines say. */
+/* Produces and consumes one record with KafkaJS for each input line. secure_client.py documents the line format. */
 import { readFileSync } from "node:fs";
 import { createInterface } from "node:readline";
 import type { ConnectionOptions } from "node:tls";
@@ -11,15 +11,15 @@ type Fields = Readonly<Record<string, string>>;
 
 for await (const line of createInterface({ input: process.stdin })) {
   const fields = Object.fromEntries(line.split("\t").map((field) => field.split(/=(.*)/s, 2)));
-  const [outcome, words] = await within({ what: "KafkaJS", timeoutMs: 2 * MS_MAX }, thereAndBack(fields)).then(
+  const [outcome, words] = await within({ what: "KafkaJS", timeoutMs: 2 * MS_MAX }, roundTrip(fields)).then(
     () => ["ok", ""],
-    (error: Error) => judge(error),
+    (error: Error) => classify(error),
   );
   console.log(`${outcome}\t${words!.replaceAll(/\s+/g, " ")}`);
 }
 process.exit();
 
-async function thereAndBack(fields: Fields): Promise<void> {
+async function roundTrip(fields: Fields): Promise<void> {
   const kafka = new Kafka(settings(fields));
   const topic = fields.topic!;
   const value = `${performance.timeOrigin + performance.now()}`;
@@ -27,8 +27,8 @@ async function thereAndBack(fields: Fields): Promise<void> {
   let offset: string;
   try {
     await producer.connect();
-    const [answer] = await producer.send({ topic, messages: [{ partition: 0, value }] });
-    offset = answer!.baseOffset!;
+    const [result] = await producer.send({ topic, messages: [{ partition: 0, value }] });
+    offset = result!.baseOffset!;
   } finally {
     await producer.disconnect();
   }
@@ -37,7 +37,7 @@ async function thereAndBack(fields: Fields): Promise<void> {
     await consumer.connect();
     await consumer.subscribe({ topic });
     const message = await readOne(consumer, { topic, offset });
-    if (message.value?.toString() !== value) throw new Error("another record came back");
+    if (message.value?.toString() !== value) throw new Error("consumed a different record");
   } finally {
     await consumer.disconnect();
   }
@@ -75,8 +75,8 @@ function saslOptions({ mechanism, user, password, token }: Fields): SASLOptions 
   return { mechanism: mechanism!.toLowerCase() as "plain", username: user!, password: password! };
 }
 
-/** KafkaJS tells TLS errors in the words of Node.js and OpenSSL. */
-function judge(error: Error): [outcome: string, words: string] {
+/** Classifies an error. KafkaJS passes on the TLS messages of Node.js and OpenSSL. */
+function classify(error: Error): [outcome: string, words: string] {
   const words = `${error.name}: ${error.message}`;
   const outcomes: readonly [RegExp, string][] = [
     [/KafkaJSSASLAuthenticationError/, "authentication failed"],

@@ -9,7 +9,7 @@ export const MECHANISMS = ["PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "OAUTHBEAR
 const MODULES = "org.apache.kafka.common.security";
 const CONTROLLER = "CONTROLLER";
 
-/** What each listener asks of clients. */
+/** The security protocol of each listener. */
 const LISTENERS = {
   OPEN: "PLAINTEXT",
   TLS: "SSL",
@@ -27,7 +27,7 @@ const NAMES = Object.keys(LISTENERS) as ListenerName[];
 export const PORT_COUNT = NAMES.length + 1;
 
 export interface ServerPlan {
-  readonly folder: string;
+  readonly directory: string;
   /** The first of {@link PORT_COUNT} free ports. */
   readonly basePort: number;
   readonly materials: Materials;
@@ -37,13 +37,13 @@ export function addressOf({ basePort }: Pick<ServerPlan, "basePort">, listener: 
   return `${HOST}:${basePort + NAMES.indexOf(listener)}`;
 }
 
-/** A `server.properties` file that Apache Kafka and Chronik both start from. */
+/** Returns a `server.properties` that works for both Apache Kafka and Chronik. */
 export function serverProperties(plan: ServerPlan): string {
   const controller = `${HOST}:${plan.basePort + NAMES.length}`;
   const lines = [
     "process.roles=broker,controller",
     "node.id=1",
-    `log.dirs=${join(plan.folder, "data")}`,
+    `log.dirs=${join(plan.directory, "data")}`,
     `listeners=${NAMES.map((name) => `${name}://${addressOf(plan, name)}`).join(",")},${CONTROLLER}://${controller}`,
     `listener.security.protocol.map=${NAMES.map((name) => `${name}:${LISTENERS[name]}`).join(",")},${CONTROLLER}:PLAINTEXT`,
     `controller.listener.names=${CONTROLLER}`,

@@ -1,7 +1,7 @@
 /*
- * Clients of others sign in and use TLS in every way, right and wrong, at Chronik and at Apache Kafka:
+ * Tests third-party clients with every valid and invalid SASL and TLS setup against Chronik and Apache Kafka:
  *
- *   npm run clients -- security --kafka-libs <folder of jars>
+ * `npm run clients -- security --kafka-libs <directory>`
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -11,22 +11,30 @@ import { kafkaVersion } from "../bench/kafka-cluster.ts";
 import { type Case, makeCases, toLine } from "./cases.ts";
 import { CLIENTS, type ClientName, HOW_TO_INSTALL, runClient } from "./clients.ts";
 import { makeMaterials } from "./materials.ts";
-import { asTable, type ClientOutcomes, compare, type Difference, type Outcomes, readKept, record } from "./outcomes.ts";
+import {
+  asTable,
+  type ClientOutcomes,
+  compare,
+  type Difference,
+  type Outcomes,
+  readRecording,
+  record,
+} from "./outcomes.ts";
 import { type Server, startChronik, startKafka } from "./servers.ts";
 
 const HELP = `npm run clients -- security [options]
 
-Each client produces and consumes a record with each mechanism, with and without TLS, and with right and wrong credentials and
-certificates. How that ends has to be the same at Chronik as at Apache Kafka.
+Each client produces and consumes a record with each mechanism, with and without TLS, and with valid and invalid
+credentials and certificates. Every outcome must be the same with Chronik as with Apache Kafka.
 
-  --only <client>        try this one, which must be here; may be given more than once. One of
+  --only <client>        Test only this client, which must be installed (repeatable). One of
                          ${Object.keys(CLIENTS).join(", ")}
-  --kafka-libs <folder>  the jars of Apache Kafka, which docs/clients.md tells how to get: tries its Java client, too, and
-                         compares with this Kafka. Without them, what Kafka did when it was last recorded counts
-  --record               try Apache Kafka alone, and record what it does
-  --python <program>     a Python that can import confluent_kafka (default: python3)
-  --verbose              print how each case ended, in the client's own words
-  --keep                 keep data, logs and certificates; they stay anyway where something differs`;
+  --kafka-libs <dir>     Apache Kafka's jars (see docs/reference/clients.md). Adds the Java client and compares
+                         with this Kafka instead of the recorded outcomes
+  --record               Test only Apache Kafka and record its outcomes
+  --python <program>     A Python that can import confluent_kafka (default: python3)
+  --verbose              Print the outcome of each case with the client's error message
+  --keep                 Keep data, logs and certificates (always kept after a mismatch)`;
 
 const NAMES = Object.keys(CLIENTS) as ClientName[];
 type Programs = ReadonlyMap<ClientName, readonly [string, ...string[]]>;
@@ -45,63 +53,63 @@ const { values: flags } = parseArgs({
 });
 const abort = new AbortController();
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) {
-  process.on(signal, () => abort.abort(new Error(`ended by ${signal}`)));
+  process.on(signal, () => abort.abort(new Error(`interrupted by ${signal}`)));
 }
 
 async function main(): Promise<boolean> {
   const libs = flags["kafka-libs"];
   if (flags.record && libs === undefined)
-    throw new Error("--record needs Apache Kafka: name its jars with --kafka-libs");
-  const folder = mkdtempSync(join(tmpdir(), "chronik-security-"));
+    throw new Error("--record needs Apache Kafka: pass its jars with --kafka-libs");
+  const directory = mkdtempSync(join(tmpdir(), "chronik-security-"));
   let passed = false;
   try {
-    passed = await runIn(folder, libs);
+    passed = await runIn(directory, libs);
   } finally {
-    if (passed && !flags.keep) rmSync(folder, { recursive: true });
-    else console.log(`data, logs and certificates are in ${folder}`);
+    if (passed && !flags.keep) rmSync(directory, { recursive: true });
+    else console.log(`data, logs and certificates are in ${directory}`);
   }
   return passed;
 }
 
-async function runIn(folder: string, libs: string | undefined): Promise<boolean> {
-  const programs = await findPrograms(folder, libs);
-  const materials = await makeMaterials(join(folder, "materials"));
+async function runIn(directory: string, libs: string | undefined): Promise<boolean> {
+  const programs = await findPrograms(directory, libs);
+  const materials = await makeMaterials(join(directory, "materials"));
   const cases = makeCases(materials);
   const start = { materials, signal: abort.signal };
-  let expected = readKept();
+  let expected = readRecording();
   if (libs !== undefined) {
     const server = `Apache Kafka ${kafkaVersion(libs)}`;
     const results = await tryServer(
-      await startKafka(libs, { ...start, folder: join(folder, "kafka") }),
+      await startKafka(libs, { ...start, directory: join(directory, "kafka") }),
       cases,
       programs,
     );
     if (flags.record) {
       record(server, results);
-      console.log(`recorded what ${server} does: ${cases.length} cases, ${programs.size} clients`);
+      console.log(`recorded the outcomes of ${server}: ${cases.length} cases, ${programs.size} clients`);
       return true;
     }
     expected = { server, outcomes: asTable(results) };
   }
-  const chronik = await startChronik({ ...start, folder: join(folder, "chronik") });
+  const chronik = await startChronik({ ...start, directory: join(directory, "chronik") });
   return judge(await tryServer(chronik, cases, programs), expected);
 }
 
-/** @throws Error where a client is not here that has to be. */
-async function findPrograms(folder: string, libs: string | undefined): Promise<Programs> {
+/** @throws Error if a requested client is not installed. */
+async function findPrograms(directory: string, libs: string | undefined): Promise<Programs> {
   const unknown = flags.only?.find((name) => !Object.hasOwn(CLIENTS, name));
-  if (unknown !== undefined) throw new Error(`there is no client ${unknown}; there are ${NAMES.join(", ")}`);
+  if (unknown !== undefined) throw new Error(`unknown client ${unknown}; available clients: ${NAMES.join(", ")}`);
   const programs = new Map<ClientName, readonly [string, ...string[]]>();
   for (const name of NAMES.filter((each) => flags.only?.includes(each) ?? true)) {
-    const program = await CLIENTS[name]({ python: flags.python, libs, folder });
+    const program = await CLIENTS[name]({ python: flags.python, libs, directory });
     if (program !== undefined) programs.set(name, program as [string, ...string[]]);
-    else if (flags.only === undefined) console.log(`not here  ${name}: ${HOW_TO_INSTALL[name]}`);
-    else throw new Error(`${name} is not here: ${HOW_TO_INSTALL[name]}`);
+    else if (flags.only === undefined) console.log(`skipped  ${name}: ${HOW_TO_INSTALL[name]}`);
+    else throw new Error(`${name} is not installed: ${HOW_TO_INSTALL[name]}`);
   }
   return programs;
 }
 
-/** All clients at once: they wait most of the time. Stops the server in the end. */
+/** Runs all clients concurrently, since they mostly wait, and then stops the server. */
 async function tryServer(server: Server, cases: readonly Case[], programs: Programs): Promise<Results> {
   console.log(`${server.name}: ${cases.length} cases with ${[...programs.keys()].join(", ")}`);
   try {
@@ -109,7 +117,7 @@ async function tryServer(server: Server, cases: readonly Case[], programs: Progr
     const results = [...programs].map(async ([client, program]): Promise<[ClientName, ClientOutcomes]> => {
       const outcomes = await runClient(program, {
         lines,
-        logFile: join(server.plan.folder, `${client}.log`),
+        logFile: join(server.plan.directory, `${client}.log`),
         signal: abort.signal,
       });
       if (flags.verbose) {
@@ -129,7 +137,7 @@ function judge(results: Results, { server, outcomes }: { server: string; outcome
   const differences = [...results].flatMap(([client, of]) => compare(client, of, outcomes));
   for (const difference of differences) console.log(format(difference));
   const count = [...results.values()].reduce((sum, { size }) => sum + size, 0);
-  console.log(`${count - differences.length} of ${count} outcomes are those of ${server}`);
+  console.log(`${count - differences.length} of ${count} outcomes match ${server}`);
   return count > 0 && differences.length === 0;
 }
 

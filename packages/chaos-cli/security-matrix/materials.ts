@@ -1,7 +1,7 @@
 import { generateKeyPairSync, type KeyObject, sign } from "node:crypto";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { Authority, type KeyPair } from "../src/security/certificates.ts";
+import { CertificateAuthority, type KeyPair } from "../src/security/certificates.ts";
 
 export const HOST = "127.0.0.1";
 export const AUDIENCE = "kafka";
@@ -17,28 +17,31 @@ export interface KeyFiles {
   readonly keyStore: string;
 }
 
-/** Certificates and tokens, good and bad, for servers and clients. */
+/** Valid and invalid certificates and tokens for servers and clients. */
 export interface Materials {
-  /** The authority that servers and clients trust. */
+  /** The CA that servers and clients trust. */
   readonly trusted: string;
-  readonly otherAuthority: string;
+  readonly otherCa: string;
   readonly server: KeyFiles;
-  /** Its certificate is for a name that nobody connects to. */
+  /** A certificate for a different host name. */
   readonly otherHost: KeyFiles;
   readonly client: KeyFiles;
   readonly expiredClient: KeyFiles;
-  /** Signed by the other authority. */
-  readonly strangeClient: KeyFiles;
-  /** The public key of those who sign tokens, as a JSON Web Key Set. */
+  /** Signed by the other CA. */
+  readonly untrustedClient: KeyFiles;
+  /** The token issuer's public key, as a JSON Web Key Set. */
   readonly jwks: string;
   readonly tokens: Readonly<Record<"good" | "expired" | "forged" | "unsigned" | "forOthers", string>>;
 }
 
-export async function makeMaterials(folder: string): Promise<Materials> {
-  mkdirSync(folder, { recursive: true });
-  const [authority, other] = await Promise.all([Authority.create("Authority"), Authority.create("Another authority")]);
+export async function makeMaterials(directory: string): Promise<Materials> {
+  mkdirSync(directory, { recursive: true });
+  const [ca, other] = await Promise.all([
+    CertificateAuthority.create("Authority"),
+    CertificateAuthority.create("Another authority"),
+  ]);
   const write = (name: string, text: string) => {
-    const path = join(folder, name);
+    const path = join(directory, name);
     writeFileSync(path, text, { mode: 0o600 });
     return path;
   };
@@ -48,13 +51,13 @@ export async function makeMaterials(folder: string): Promise<Materials> {
     keyStore: write(`${name}-keystore.pem`, `${key}${certificate}\n`),
   });
   return {
-    trusted: write("authority.pem", authority.certificate),
-    otherAuthority: write("other-authority.pem", other.certificate),
-    server: keep("server", await authority.issue({ name: "server", hosts: [HOST, "localhost"] })),
-    otherHost: keep("other-host", await authority.issue({ name: "other-host", hosts: ["kafka.example"] })),
-    client: keep("client", await authority.issue({ name: "client" })),
-    expiredClient: keep("expired-client", await authority.issue({ name: "client", days: -1 })),
-    strangeClient: keep("strange-client", await other.issue({ name: "client" })),
+    trusted: write("authority.pem", ca.certificate),
+    otherCa: write("other-authority.pem", other.certificate),
+    server: keep("server", await ca.issue({ name: "server", hosts: [HOST, "localhost"] })),
+    otherHost: keep("other-host", await ca.issue({ name: "other-host", hosts: ["kafka.example"] })),
+    client: keep("client", await ca.issue({ name: "client" })),
+    expiredClient: keep("expired-client", await ca.issue({ name: "client", days: -1 })),
+    untrustedClient: keep("strange-client", await other.issue({ name: "client" })),
     ...makeTokens(write),
   };
 }
@@ -72,12 +75,12 @@ function makeTokens(write: (name: string, text: string) => string): Pick<Materia
       expired: makeToken(expired, known!.privateKey),
       forged: makeToken(claims, unknown!.privateKey),
       unsigned: makeToken(claims, undefined),
-      forOthers: makeToken({ ...claims, aud: "somebody else" }, known!.privateKey),
+      forOthers: makeToken({ ...claims, aud: "other-audience" }, known!.privateKey),
     },
   };
 }
 
-/** A JSON Web Token; without a key, one of `alg: none`. */
+/** Creates a JSON Web Token. Without a key, it uses `alg: none`. */
 function makeToken(claims: object, key: KeyObject | undefined): string {
   const header = key === undefined ? { alg: "none" } : { alg: "RS256", kid: "key-1" };
   const signed = [header, claims].map((part) => Buffer.from(JSON.stringify(part)).toString("base64url")).join(".");

@@ -4,10 +4,10 @@ import type { ClientName, Outcome } from "./clients.ts";
 
 const FILE = fileURLToPath(new URL("./kafka-outcomes.json", import.meta.url));
 
-/** How each case ended for each client: by the case's name, then by the client's. */
+/** Outcomes by case name, then by client name. */
 export type Outcomes = Readonly<Record<string, Readonly<Partial<Record<ClientName, string>>>>>;
 
-/** One client's outcomes, by the case's name. */
+/** One client's outcomes by case name. */
 export type ClientOutcomes = ReadonlyMap<string, Outcome>;
 
 export interface Difference {
@@ -17,21 +17,21 @@ export interface Difference {
   readonly actual: Outcome;
 }
 
-interface Kept {
-  /** Who gave these outcomes. */
+interface Recording {
+  /** The server that produced these outcomes. */
   readonly server: string;
   readonly outcomes: Outcomes;
 }
 
-/** The outcomes that Apache Kafka gave when they were last recorded. */
-export function readKept(): Kept {
-  if (!existsSync(FILE)) return { server: "nobody", outcomes: {} };
-  return JSON.parse(readFileSync(FILE, "utf8")) as Kept;
+/** Reads the recorded outcomes of Apache Kafka. */
+export function readRecording(): Recording {
+  if (!existsSync(FILE)) return { server: "none", outcomes: {} };
+  return JSON.parse(readFileSync(FILE, "utf8")) as Recording;
 }
 
-/** Clients that were not tried keep what they have. Cases that are no more go. */
+/** Updates the recorded outcomes. Keeps those of clients that were not run, and drops cases that no longer exist. */
 export function record(server: string, results: ReadonlyMap<ClientName, ClientOutcomes>): void {
-  const { outcomes: before } = readKept();
+  const { outcomes: before } = readRecording();
   const cases = [...results.values()].flatMap((outcomes) => [...outcomes.keys()]);
   const outcomes = Object.fromEntries(
     [...new Set(cases)].map((name) => {
@@ -39,7 +39,7 @@ export function record(server: string, results: ReadonlyMap<ClientName, ClientOu
       return [name, { ...before[name], ...Object.fromEntries(now) }];
     }),
   );
-  writeFileSync(FILE, `${JSON.stringify({ server, outcomes } satisfies Kept, null, 2)}\n`);
+  writeFileSync(FILE, `${JSON.stringify({ server, outcomes } satisfies Recording, null, 2)}\n`);
 }
 
 export function asTable(results: ReadonlyMap<ClientName, ClientOutcomes>): Outcomes {
@@ -50,7 +50,7 @@ export function asTable(results: ReadonlyMap<ClientName, ClientOutcomes>): Outco
   return table;
 }
 
-/** Where a client's outcomes are not those of the table. A case that the table does not have is different, too. */
+/** Returns the outcomes that differ from the table. A case that is missing from the table counts as a difference. */
 export function compare(client: ClientName, outcomes: ClientOutcomes, table: Outcomes): Difference[] {
   return [...outcomes].flatMap(([name, actual]) => {
     const expected = table[name]?.[client] ?? "nothing: it is not in the table";

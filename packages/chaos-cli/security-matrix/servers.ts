@@ -10,7 +10,7 @@ import { type Materials, USER } from "./materials.ts";
 const READY_MS_MAX = 300_000;
 const STOP_MS_MAX = 15_000;
 
-/** As both servers are told the first users. */
+/** Bootstrap users, in the format that both servers accept. */
 const SCRAM_USERS = ["SCRAM-SHA-256", "SCRAM-SHA-512"].map(
   (mechanism) => `${mechanism}=[name=${USER.name},password=${USER.password}]`,
 );
@@ -22,16 +22,16 @@ export interface Server {
 }
 
 interface Start {
-  readonly folder: string;
+  readonly directory: string;
   readonly materials: Materials;
   readonly signal: AbortSignal;
 }
 
-export async function startKafka(libs: string, { folder, materials, signal }: Start): Promise<Server> {
-  const plan = { folder, materials, basePort: await findFreePorts(PORT_COUNT) };
+export async function startKafka(libs: string, { directory, materials, signal }: Start): Promise<Server> {
+  const plan = { directory, materials, basePort: await findFreePorts(PORT_COUNT) };
   const node = await KafkaNode.start({
     libs,
-    folder,
+    directory,
     name: "kafka",
     properties: serverProperties(plan),
     format: SCRAM_USERS.flatMap((user) => ["--add-scram", user]),
@@ -41,19 +41,19 @@ export async function startKafka(libs: string, { folder, materials, signal }: St
   return whenReady({ name: "Apache Kafka", plan, stop: () => node.stop() }, signal);
 }
 
-export async function startChronik({ folder, materials, signal }: Start): Promise<Server> {
-  const plan = { folder, materials, basePort: await findFreePorts(PORT_COUNT) };
+export async function startChronik({ directory, materials, signal }: Start): Promise<Server> {
+  const plan = { directory, materials, basePort: await findFreePorts(PORT_COUNT) };
   const node = await startChronikNode(
-    folder,
+    directory,
     `${serverProperties(plan)}chronik.founding.users=${SCRAM_USERS.join(",")}\n`,
   );
   return whenReady({ name: "Chronik", plan, stop: () => node.stop(STOP_MS_MAX) }, signal);
 }
 
-/** Makes the topic that all cases use. */
+/** Creates the topic that all cases use. */
 function whenReady(server: Server, signal: AbortSignal): Promise<Server> {
   const { plan } = server;
   const topics = [{ topic: TOPIC, numPartitions: 1, replicationFactor: 1 }];
   const broker = addressOf(plan, "OPEN");
-  return untilServing(server, { broker, topics, folder: plan.folder, timeoutMs: READY_MS_MAX, signal });
+  return untilServing(server, { broker, topics, directory: plan.directory, timeoutMs: READY_MS_MAX, signal });
 }

@@ -2,7 +2,7 @@ import type { Producer } from "kafkajs";
 import { makeRecord } from "./record.ts";
 import type { AckedRecord } from "./verdict.ts";
 
-/** Sends numbered records one after the other, and remembers which were acknowledged. */
+/** Sends numbered records sequentially and remembers which were acknowledged. */
 export class AckedProducer {
   readonly #producer: Producer;
   readonly #topic: string;
@@ -20,14 +20,14 @@ export class AckedProducer {
     return this.#acked;
   }
 
-  /** Sends the next `count` records in one request, acks=all. @throws Error where KafkaJS cannot have them acknowledged. */
+  /** Sends the next `count` records in one request with acks=all. @throws Error if they are not acknowledged. */
   async send(count: number): Promise<void> {
     const first = this.#nextId;
     this.#nextId += count;
     const messages = Array.from({ length: count }, (_, index) => makeRecord(first + index, this.#run));
-    const [answer] = await this.#producer.send({ topic: this.#topic, acks: -1, messages });
-    if (answer === undefined || answer.errorCode !== 0)
-      throw new Error(`error ${answer?.errorCode} for a produce request`);
-    for (let id = first; id < first + count; id++) this.#acked.push({ id, partition: answer.partition });
+    const [result] = await this.#producer.send({ topic: this.#topic, acks: -1, messages });
+    if (result === undefined || result.errorCode !== 0)
+      throw new Error(`error ${result?.errorCode} for a produce request`);
+    for (let id = first; id < first + count; id++) this.#acked.push({ id, partition: result.partition });
   }
 }

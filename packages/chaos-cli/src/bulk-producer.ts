@@ -2,21 +2,21 @@ import { connect, type Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { encodeProduceRequest, readProduceResponse } from "./produce.ts";
 
-/** Requests under way at a time: enough that a leader never waits for the next one. */
+/** Enough in-flight requests that the leader never waits for the next one. */
 const IN_FLIGHT = 5;
 const RECONNECT_MS = 50;
 
 export interface BulkProducerOptions {
   readonly topic: string;
-  /** Of one record, the only one of its request. */
+  /** Size of the single record in each request. */
   readonly valueBytes: number;
-  /** Where the leader of the first partition is now. */
+  /** Returns the address of the first partition's current leader. */
   readonly leader: () => Promise<{ readonly host: string; readonly port: number }>;
 }
 
 /**
- * Produces to one partition as fast as the cluster acknowledges (acks=all), and costs next to nothing itself: every request is the same
- * bytes. So what it measures is the cluster, also where both share a machine. A request that got no answer is not sent again.
+ * Produces to one partition with acks=all as fast as the cluster acknowledges. Every request is the same buffer, so the
+ * client's cost is negligible even if it shares the machine. Failed requests are not retried.
  */
 export class BulkProducer {
   readonly #options: BulkProducerOptions;
@@ -31,12 +31,12 @@ export class BulkProducer {
     this.#done = this.#run();
   }
 
-  /** Of records' values. */
+  /** Total size of the acknowledged record values. */
   get ackedBytes(): number {
     return this.#ackedBytes;
   }
 
-  /** Resolves when nothing is under way any more. */
+  /** Resolves when no request is in flight. */
   stop(): Promise<void> {
     this.#stopping = true;
     return this.#done;
@@ -47,16 +47,16 @@ export class BulkProducer {
       try {
         await this.#produce(connect(await this.#options.leader()));
       } catch {
-        // The leader has died or changed: it is looked for again.
+        // The leader died or changed, so look it up again.
         await sleep(RECONNECT_MS);
       }
     }
   }
 
-  /** Until it is told to stop. @throws Error where the connection breaks, or a request is refused. */
+  /** Produces until stopped. @throws Error if the connection breaks or a request is rejected. */
   #produce(socket: Socket): Promise<void> {
     const ended = new Promise<void>((resolve, reject) => {
-      let answers = Buffer.alloc(0);
+      let received = Buffer.alloc(0);
       let inFlight = 0;
       const send = () => {
         for (; inFlight < IN_FLIGHT && !this.#stopping; inFlight++) socket.write(this.#request);
@@ -66,10 +66,14 @@ export class BulkProducer {
       socket.on("error", reject);
       socket.on("close", () => reject(new Error("the connection was closed")));
       socket.on("data", (chunk: Buffer) => {
-        answers = Buffer.concat([answers, chunk]);
-        for (let answer = readProduceResponse(answers); answer !== null; answer = readProduceResponse(answers)) {
-          answers = answers.subarray(answer.sizeBytes);
-          if (answer.errorCode !== 0) return reject(new Error(`error ${answer.errorCode}`));
+        received = Buffer.concat([received, chunk]);
+        for (
+          let response = readProduceResponse(received);
+          response !== null;
+          response = readProduceResponse(received)
+        ) {
+          received = received.subarray(response.sizeBytes);
+          if (response.errorCode !== 0) return reject(new Error(`error ${response.errorCode}`));
           this.#ackedBytes += this.#options.valueBytes;
           inFlight--;
         }

@@ -5,27 +5,27 @@ import { fileURLToPath } from "node:url";
 /** A program and its first arguments. */
 export type Command = readonly [program: string, ...args: string[]];
 
-/** Where the server's bundle lies, seen from this package in a checkout. Source and bundle lie equally deep in it. */
+/** Path of the server bundle in a checkout. This package's source and bundle are at the same depth. */
 const IN_CHECKOUT = fileURLToPath(new URL("../../../apps/server/dist/chronik.js", import.meta.url));
 
 /**
- * How to run `chronik`: the path that is given, else that of this checkout, else `chronik` on PATH.
+ * Finds the `chronik` command: the given path, then this checkout's build, then PATH.
  *
- * @throws Error that says what to do.
+ * @throws Error if there is none.
  */
 export function findChronik(
   given: string | undefined,
-  surroundings: { checkout: string; path: string } = { checkout: IN_CHECKOUT, path: process.env.PATH ?? "" },
+  locations: { checkout: string; path: string } = { checkout: IN_CHECKOUT, path: process.env.PATH ?? "" },
 ): Command {
   if (given !== undefined) {
     if (existsSync(given)) return commandOf(resolve(given));
-    throw new Error(`there is no ${given}: name the path of a chronik command, or of its chronik.js`);
+    throw new Error(`${given} does not exist: specify the path of a chronik command or its chronik.js`);
   }
-  if (existsSync(surroundings.checkout)) return commandOf(surroundings.checkout);
-  for (const folder of surroundings.path.split(delimiter)) {
-    if (folder !== "" && existsSync(join(folder, "chronik"))) return [join(folder, "chronik")];
+  if (existsSync(locations.checkout)) return commandOf(locations.checkout);
+  for (const directory of locations.path.split(delimiter)) {
+    if (directory !== "" && existsSync(join(directory, "chronik"))) return [join(directory, "chronik")];
   }
-  throw new Error("there is no chronik command: build the server (npm run build), or name one with --chronik");
+  throw new Error("chronik command not found: build the server (npm run build), or specify it with --chronik");
 }
 
 function commandOf(path: string): Command {

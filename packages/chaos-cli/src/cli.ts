@@ -34,10 +34,10 @@ const ELECTION_RUNS = 20;
 const KILLS_BY_DEFAULT = 10;
 const SCALE_NODES = 5;
 const SCALE_PARTITIONS = 1000;
-/** Of nine nodes. */
+/** Three ports for each of at most nine nodes. */
 const PORTS_MAX = 27;
 const COUNT_MAX = 999_999;
-const SECURE = ["--secure", "nodes show each other certificates, and clients use TLS and sign in (SCRAM)"] as const;
+const SECURE = ["--secure", "Use mutual TLS between nodes, and TLS with SCRAM authentication for clients"] as const;
 const CROWD = { idle: 5000, slow: 500, deaf: 1500, steady: 20 } as const;
 
 interface ChosenFaults {
@@ -47,11 +47,11 @@ interface ChosenFaults {
 
 const KILLS = [
   "--kills <count>",
-  "how many processes to kill by kill -9; other faults come on top",
+  "Kill this many processes with SIGKILL, in addition to other faults",
   parseCount,
   KILLS_BY_DEFAULT,
 ] as const;
-const SEED = ["--seed <number>", "chooses the faults (default: another one each time)", parseCount] as const;
+const SEED = ["--seed <number>", "Seed the choice of faults (default: random)", parseCount] as const;
 
 function chooseFaults({ kills, seed = 1 + Math.floor(Math.random() * COUNT_MAX) }: ChosenFaults) {
   return { kills, seed };
@@ -59,54 +59,78 @@ function chooseFaults({ kills, seed = 1 + Math.floor(Math.random() * COUNT_MAX) 
 
 function createProgram(): Command {
   const program = new Command("chronik-chaos")
-    .description(
-      "Kills and starts nodes of a Chronik cluster, and sees through Kafka clients whether it does what it promises.",
-    )
-    .version(readVersion(), "-V, --version", "print the version")
+    .description("Inject faults into a Chronik cluster and verify its guarantees through Kafka clients.")
+    .version(readVersion(), "-V, --version", "Print the version")
+    .helpOption("-h, --help", "Show help")
+    .helpCommand("help [command]", "Show help for a command")
     .showSuggestionAfterError();
-  verb(program, "failover", "kill -9 the leader of a topic between two batches of records")
-    .option("--stop", "let it stand still for a while (SIGSTOP) instead")
+  verb(program, "failover", "Kill a partition leader between two batches of records")
+    .option("--stop", "Suspend the leader with SIGSTOP instead")
     .option(...SECURE)
     .action((flags: Flags & { stop?: true }) => main(flags.stop ? stoppedLeader : failover, flags));
-  verb(program, "cold", "kill -9 all three nodes at once under load, and start them again")
+  verb(program, "cold", "Kill all three nodes at once under load, then restart them")
     .option(...SECURE)
     .action((flags: Flags) => main(cold, flags));
-  verb(program, "catch-up", "kill -9 a follower under load, and start it again after a while")
-    .option("--seconds <seconds>", "for how long the follower is down", parseCount, DOWN_SECONDS)
-    .option("--gigabytes <count>", "until it lacks so much; measures what its return costs producers", parseAmount)
+  verb(program, "catch-up", "Kill a follower under load and restart it later")
+    .option("--seconds <seconds>", "Keep the follower down for this long", parseCount, DOWN_SECONDS)
+    .option(
+      "--gigabytes <count>",
+      "Keep it down until it lags by this much, and measure the impact of its return on producers",
+      parseAmount,
+    )
     .action((flags: Flags & { seconds: number; gigabytes?: number }) =>
       main(flags.gigabytes === undefined ? catchUp(flags.seconds) : bulkCatchUp(flags.gigabytes), flags),
     );
-  verb(program, "elections", "start three fresh nodes, and time how long they take to elect", ELECTION_RUNS).action(
+  verb(program, "elections", "Start three new nodes and time their first election", ELECTION_RUNS).action(
     (flags: Flags) => main(elections, flags),
   );
-  verb(program, "soak", "kill, stop and restart nodes at random, under producers, and read everything back")
+  verb(program, "soak", "Kill, suspend and restart nodes at random under load, then verify all records")
     .option(...KILLS)
     .option(...SEED)
     .option(...SECURE)
     .action((flags: Flags & ChosenFaults) => main(soak(chooseFaults(flags)), flags));
-  verb(program, "transactions", "kill nodes and producers in the middle of transactions, and read everything back")
+  verb(program, "transactions", "Kill nodes and producers during transactions, then verify all records")
     .option(...KILLS)
     .option(...SEED)
     .action((flags: Flags & ChosenFaults) => main(transactions(chooseFaults(flags)), flags));
-  verb(program, "rolling", "restart one node after the other, under producers, as for an upgrade")
-    .option("--rounds <count>", "how often each node is restarted", parseCount, 1)
+  verb(program, "rolling", "Restart the nodes one at a time under load, as in an upgrade")
+    .option("--rounds <count>", "Restart each node this many times", parseCount, 1)
     .option(...SECURE)
     .option(
       "--from <path>",
-      "the chronik command of an earlier version: the nodes run that until they are restarted",
+      "Upgrade from this earlier chronik command, which each node runs until its restart",
       parseChronik,
     )
     .action((flags: Flags & RollingOptions) => main(rolling(flags), flags));
-  verb(program, "scale", "make many partitions, see what they cost when idle, and kill -9 a node that leads some")
-    .option("--nodes <count>", "how many nodes", parseNodes, SCALE_NODES)
-    .option("--partitions <count>", "how many partitions, of three replicas each", parseCount, SCALE_PARTITIONS)
+  verb(program, "scale", "Create many partitions, measure their idle cost, then kill a leader")
+    .option("--nodes <count>", "Run this many nodes", parseNodes, SCALE_NODES)
+    .option(
+      "--partitions <count>",
+      "Create this many partitions, with three replicas each",
+      parseCount,
+      SCALE_PARTITIONS,
+    )
     .action((flags: Flags & { nodes: number; partitions: number }) => main(scale(flags), flags));
-  verb(program, "crowd", "see whether honest clients notice thousands that are idle, slow or do not read")
-    .option("--idle <count>", "how many connections are idle", parseCount, CROWD.idle)
-    .option("--slow <count>", "how many send a request a few bytes at a time", parseCount, CROWD.slow)
-    .option("--deaf <count>", "how many ask for records and do not read them", parseCount, CROWD.deaf)
-    .option("--steady <count>", "how many read what they asked for slowly, but steadily", parseCount, CROWD.steady)
+  verb(program, "crowd", "Measure the impact of thousands of idle, slow and stalled connections on normal clients")
+    .option("--idle <count>", "Open this many idle connections", parseCount, CROWD.idle)
+    .option(
+      "--slow <count>",
+      "Open this many connections that send a request a few bytes at a time",
+      parseCount,
+      CROWD.slow,
+    )
+    .option(
+      "--deaf <count>",
+      "Open this many connections that fetch records but never read them",
+      parseCount,
+      CROWD.deaf,
+    )
+    .option(
+      "--steady <count>",
+      "Open this many connections that read responses slowly but steadily",
+      parseCount,
+      CROWD.steady,
+    )
     .action((flags: Flags & CrowdSizes) => main(crowd(flags), flags));
   return program;
 }
@@ -115,22 +139,26 @@ function verb(program: Command, name: string, description: string, runs = 1): Co
   return program
     .command(name)
     .description(description)
-    .option("--runs <count>", "how often, each time with a new cluster", parseCount, runs)
-    .option("--base-port <port>", "first of three ports for each node in a row (default: free ones)", parsePort)
-    .option("--data <folder>", "where the nodes' data go (default: a temporary folder)")
-    .option("--keep", "keep the data of runs that pass, too")
-    .option("--report <file>", "write a page that shows what happened, on one time axis (HTML)")
-    .option("--json", "print the report as JSON on standard output, everything else on standard error")
-    .option("--chronik <path>", "the chronik command (default: that of this checkout, else on PATH)")
-    .option("--verbose", "show what KafkaJS logs");
+    .option("--runs <count>", "Run this many times, each with a new cluster", parseCount, runs)
+    .option(
+      "--base-port <port>",
+      "Use consecutive ports from this one, three per node (default: free ports)",
+      parsePort,
+    )
+    .option("--data <directory>", "Store node data in this directory (default: a temporary directory)")
+    .option("--keep", "Also keep the data of passing runs")
+    .option("--report <file>", "Write an HTML timeline of the run")
+    .option("--json", "Print the report as JSON on standard output, and everything else on standard error")
+    .option("--chronik <path>", "Use this chronik command (default: this checkout's build, then PATH)")
+    .option("--verbose", "Show KafkaJS logs");
 }
 
-/** Runs the scenario; exit code 0 where every run passed, else 1. */
+/** Runs the scenario. The exit code is 0 if every run passed, otherwise 1. */
 async function main(scenario: Scenario, flags: Flags): Promise<void> {
   const output = flags.json ? process.stderr : process.stdout;
   const abort = new AbortController();
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
-    process.on(signal, () => abort.abort(new Error(`ended by ${signal}`)));
+    process.on(signal, () => abort.abort(new Error(`interrupted by ${signal}`)));
   }
   const options: RunnerOptions = {
     runs: flags.runs,
@@ -152,7 +180,7 @@ async function main(scenario: Scenario, flags: Flags): Promise<void> {
     process.stderr.write(`chronik-chaos: ${(error as Error).message}\n`);
     process.exitCode = 1;
   }
-  // KafkaJS may still be trying to reach nodes that are gone.
+  // KafkaJS may still be retrying connections to stopped nodes.
   process.exit();
 }
 
@@ -185,7 +213,7 @@ function parsePort(text: string): number {
   throw new InvalidArgumentError("It must be a whole number from 1 to 65509.");
 }
 
-/** The package's own; source and bundle lie equally deep in it. */
+/** Reads this package's version. The source and the bundle are at the same depth. */
 function readVersion(): string {
   const manifest: unknown = JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8"));
   return (manifest as { version: string }).version;

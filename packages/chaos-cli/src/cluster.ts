@@ -1,6 +1,7 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import type { Command } from "./chronik-command.ts";
+import { type WithFolder, withDirectory } from "./deprecated.ts";
 import { findFreePorts } from "./free-ports.ts";
 import { type ClusterMetadata, fetchClusterMetadata, fetchTopicMetadata, type PartitionMetadata } from "./metadata.ts";
 import { NodeProcess } from "./node-process.ts";
@@ -10,25 +11,28 @@ import type { ClusterSecurity } from "./security/cluster-security.ts";
 import { waitFor, within } from "./wait-for.ts";
 import type { Address } from "./wire.ts";
 
-/** What is done to a node. */
+/** A lifecycle action applied to a node. */
 export type NodeFate = "started" | "killed" | "stopped" | "paused" | "resumed";
 
-export interface ClusterOptions {
+export interface CurrentClusterOptions {
   readonly chronik: Command;
   /** The nodes' data and logs go here. */
-  readonly folder: string;
+  readonly directory: string;
   /** Default 3. */
   readonly nodeCount?: number | undefined;
-  /** First of three ports for each node in a row: all for Kafka, all for Raft, all for admin. Undefined: free ones. */
+  /** First of three consecutive ports per node: all Kafka ports, then Raft, then admin. Undefined picks free ports. */
   readonly basePort: number | undefined;
-  /** What a node is configured to be beside that, each as name=value. Default: nothing. */
+  /** Extra settings for a node, each as name=value. */
   readonly overrides?: ((nodeId: number) => readonly string[]) | undefined;
-  /** Nodes show each other certificates, and clients use TLS and sign in. Default: nobody does. */
+  /** Whether to use mutual TLS between nodes, and TLS with SASL for clients. Default false. */
   readonly secure?: boolean | undefined;
-  /** Hears of it when it is done. Default: nobody does. */
+  /** Called for each lifecycle action. */
   readonly onFate?: ((nodeId: number, fate: NodeFate) => void) | undefined;
   readonly signal: AbortSignal;
 }
+
+/** Options of {@link Cluster.prepare}. */
+export type ClusterOptions = CurrentClusterOptions | WithFolder<CurrentClusterOptions>;
 
 interface Ports {
   readonly kafka: number;
@@ -36,7 +40,7 @@ interface Ports {
   readonly admin: number;
 }
 
-/** Of a cluster of the usual size. */
+/** Node ids of a default cluster. */
 export const NODE_IDS = [1, 2, 3] as const;
 const PORTS_PER_NODE = 3;
 const HOST = "127.0.0.1";
@@ -45,42 +49,43 @@ const STOP_MS_MAX = 15_000;
 const METADATA_MS_MAX = 500;
 const SYNC_MS_MAX = 60_000;
 
-/** What is wanted of something that is asked about again and again. */
-interface Wanted<Answer> {
+/** A condition to poll for. */
+interface Wanted<Value> {
   readonly what: string;
   readonly timeoutMs: number;
-  is(answer: Answer): boolean;
+  is(value: Value): boolean;
 }
 
-/** Three nodes, or more, as processes, each of which can be killed and started again. */
+/** A cluster of three or more node processes that can be killed, suspended and restarted individually. */
 export class Cluster {
-  readonly #options: ClusterOptions;
+  readonly #options: CurrentClusterOptions;
   readonly #ports: ReadonlyMap<number, Ports>;
   readonly #processes = new Map<number, NodeProcess>();
   readonly #clusterId = `chaos-${process.pid}`;
   readonly #security: ClusterSecurity | undefined;
   #chronik: Command;
 
-  private constructor(options: ClusterOptions, ports: ReadonlyMap<number, Ports>, security?: ClusterSecurity) {
+  private constructor(options: CurrentClusterOptions, ports: ReadonlyMap<number, Ports>, security?: ClusterSecurity) {
     this.#options = options;
     this.#security = security;
     this.#chronik = options.chronik;
     this.#ports = ports;
   }
 
-  /** Finds ports; starts nothing yet. */
-  static async prepare(options: ClusterOptions): Promise<Cluster> {
-    mkdirSync(options.folder, { recursive: true });
+  /** Allocates ports without starting any node. */
+  static async prepare(given: ClusterOptions): Promise<Cluster> {
+    const options = withDirectory<CurrentClusterOptions>(given);
+    mkdirSync(options.directory, { recursive: true });
     const count = options.nodeCount ?? NODE_IDS.length;
     const base = options.basePort ?? (await findFreePorts(PORTS_PER_NODE * count));
     const ports = assignPorts(base, count);
     if (!options.secure) return new Cluster(options, ports);
-    // What makes certificates takes a while to load.
+    // The certificate library is slow to load.
     const { secure } = await import("./security/cluster-security.ts");
-    return new Cluster(options, ports, await secure(join(options.folder, "certificates"), [...ports.keys()], HOST));
+    return new Cluster(options, ports, await secure(join(options.directory, "certificates"), [...ports.keys()], HOST));
   }
 
-  /** What clients need; undefined where they need nothing. */
+  /** Client credentials, or undefined for a plaintext cluster. */
   get clientSecurity(): ClientSecurity | undefined {
     return this.#security?.client;
   }
@@ -93,12 +98,12 @@ export class Cluster {
     return [...this.#ports.values()].map(({ kafka }) => `${HOST}:${kafka}`);
   }
 
-  /** Where a node serves clients. */
+  /** Returns a node's client address. */
   address(nodeId: number): Address {
     return { host: HOST, port: this.#ports.get(nodeId)!.kafka, security: this.#security?.client };
   }
 
-  /** Nodes run this from their next start on; by default, the one of the options again. */
+  /** Sets the command that nodes run from their next start. Defaults to the one in the options. */
   install(chronik: Command = this.#options.chronik): void {
     this.#chronik = chronik;
   }
@@ -106,9 +111,9 @@ export class Cluster {
   /** Starts these nodes, and resolves when all of them serve clients. */
   async start(nodeIds: readonly number[] = this.nodeIds): Promise<void> {
     this.#options.signal.throwIfAborted();
-    const { folder } = this.#options;
+    const { directory } = this.#options;
     const started = nodeIds.map((nodeId) => {
-      const logFile = join(folder, `node-${nodeId}.log`);
+      const logFile = join(directory, `node-${nodeId}.log`);
       const node = new NodeProcess({ nodeId, command: this.#command(nodeId), logFile });
       this.#processes.set(nodeId, node);
       this.#options.onFate?.(nodeId, "started");
@@ -118,56 +123,56 @@ export class Cluster {
     await within({ ...limit, signal: this.#options.signal }, Promise.all(started.map((node) => node.ready())));
   }
 
-  /** kill -9. The signal is sent before this returns; it resolves when the processes are gone. */
+  /** Sends SIGKILL synchronously, and resolves when the processes have exited. */
   async kill(nodeIds: readonly number[] = this.nodeIds): Promise<void> {
     const nodes = this.#running(nodeIds, "killed");
     await Promise.all(nodes.map((node) => node.kill()));
   }
 
-  /** Stops these nodes as an operator would (SIGTERM); resolves with those that did not stop cleanly, in words. */
+  /** Stops these nodes with SIGTERM. Returns a description of each node that did not shut down cleanly. */
   async stop(nodeIds: readonly number[] = this.nodeIds): Promise<string[]> {
     const nodes = this.#running(nodeIds, "stopped");
     const ends = await Promise.all(nodes.map(async (node) => ({ node, how: await node.stop(STOP_MS_MAX) })));
     return ends.filter(({ how }) => how !== "exit code 0").map(({ node, how }) => `node ${node.nodeId} (${how})`);
   }
 
-  /** SIGSTOP: the process stands still, and its connections stay open. */
+  /** Suspends a node with SIGSTOP. Its connections stay open. */
   pause(nodeId: number): void {
     this.#processes.get(nodeId)?.signal("SIGSTOP");
     this.#options.onFate?.(nodeId, "paused");
   }
 
-  /** SIGCONT. */
+  /** Resumes a node with SIGCONT. */
   resume(nodeId: number): void {
     this.#processes.get(nodeId)?.signal("SIGCONT");
     this.#options.onFate?.(nodeId, "resumed");
   }
 
-  /** Those of these nodes that run, and to which this is about to happen. */
+  /** Returns those of the nodes that are running, and reports the action for each. */
   #running(nodeIds: readonly number[], fate: NodeFate): NodeProcess[] {
     const nodes = nodeIds.flatMap((nodeId) => this.#processes.get(nodeId) ?? []).filter((node) => node.isRunning);
     for (const { nodeId } of nodes) this.#options.onFate?.(nodeId, fate);
     return nodes;
   }
 
-  /** What the node's present process has used; undefined where the system does not tell, or it does not run. */
+  /** Returns the resource usage of the node's current process, or undefined if it is unavailable. */
   usage(nodeId: number): ProcessUsage | undefined {
     const pid = this.#processes.get(nodeId)?.pid;
     return pid === undefined ? undefined : readProcessUsage(pid);
   }
 
-  /** Leaves no process behind. */
+  /** Kills all processes. */
   async killAll(): Promise<void> {
     await Promise.all([...this.#processes.values()].map((node) => node.kill()));
   }
 
-  /** What each node says about the cluster, by node id. @throws Error where one of them does not answer. */
+  /** Fetches each node's view of the cluster, ordered by node id. @throws Error if a node does not respond. */
   async views(): Promise<ClusterMetadata[]> {
     const timeoutMs = METADATA_MS_MAX;
     return Promise.all(this.nodeIds.map((nodeId) => fetchClusterMetadata(this.address(nodeId), { timeoutMs })));
   }
 
-  /** What one node says about a topic's partitions. */
+  /** Fetches one node's view of a topic's partitions. */
   async partitions(topic: string, nodeId: number): Promise<readonly PartitionMetadata[]> {
     const options = { topic, timeoutMs: METADATA_MS_MAX };
     const { errorCode, partitions } = await fetchTopicMetadata(this.address(nodeId), options);
@@ -175,32 +180,32 @@ export class Cluster {
     return partitions;
   }
 
-  /** What one node says about the first partition of a topic. */
+  /** Fetches one node's view of a topic's first partition. */
   async partition(topic: string, nodeId: number): Promise<PartitionMetadata> {
     return (await this.partitions(topic, nodeId))[0]!;
   }
 
-  /** Waits until some running node says about the first partition of a topic what is wanted. */
+  /** Waits until some running node's view of the topic's first partition meets the condition. */
   async waitForPartition(topic: string, wanted: Wanted<PartitionMetadata>): Promise<PartitionMetadata> {
     const is = ([first]: readonly PartitionMetadata[]) => first !== undefined && wanted.is(first);
     return (await this.waitForPartitions(topic, { ...wanted, is }))[0]!;
   }
 
-  /** Waits until some running node says about a topic's partitions what is wanted. */
+  /** Waits until some running node's view of the topic's partitions meets the condition. */
   waitForPartitions(
     topic: string,
     wanted: Wanted<readonly PartitionMetadata[]>,
   ): Promise<readonly PartitionMetadata[]> {
     return waitFor({ ...wanted, signal: this.#options.signal }, async () => {
-      const answers = this.#awake().map((nodeId) => this.partitions(topic, nodeId));
-      for (const view of await Promise.allSettled(answers)) {
+      const views = this.#awake().map((nodeId) => this.partitions(topic, nodeId));
+      for (const view of await Promise.allSettled(views)) {
         if (view.status === "fulfilled" && wanted.is(view.value)) return view.value;
       }
       return undefined;
     });
   }
 
-  /** Waits until every partition has a leader and all its replicas in sync, and every node that runs knows it. */
+  /** Waits until every running node reports a leader and a full ISR for every partition. */
   async waitForSync(topic: string): Promise<readonly PartitionMetadata[]> {
     const limits = { timeoutMs: SYNC_MS_MAX, signal: this.#options.signal };
     return waitFor({ what: `all replicas of ${topic} to be in sync`, ...limits }, async () => {
@@ -213,14 +218,14 @@ export class Cluster {
     return [...this.#processes.values()].filter((node) => node.isAwake).map(({ nodeId }) => nodeId);
   }
 
-  /** The Raft term that a node says it is in, on its admin listener. */
+  /** Reads a node's Raft term from its admin listener. */
   async raftTerm(nodeId: number): Promise<number> {
     const term = (await this.#status(nodeId)).raft?.term;
-    if (typeof term !== "number") throw new Error(`node ${nodeId} says no term on its admin listener`);
+    if (typeof term !== "number") throw new Error(`node ${nodeId} reports no term on its admin listener`);
     return term;
   }
 
-  /** What all nodes can read of the metadata, as a node says on its admin listener; undefined from versions that do not know of it. */
+  /** Reads the cluster's metadata feature level from a node's admin listener. Undefined for versions without one. */
   async featureLevel(nodeId: number): Promise<number | undefined> {
     return (await this.#status(nodeId)).featureLevel;
   }
@@ -238,13 +243,13 @@ export class Cluster {
     const overrides = [
       `node.id=${nodeId}`,
       `cluster.id=${this.#clusterId}`,
-      `log.dirs=${join(this.#options.folder, `node-${nodeId}`)}`,
+      `log.dirs=${join(this.#options.directory, `node-${nodeId}`)}`,
       `listeners=${this.#security === undefined ? "PLAINTEXT" : "CLIENTS"}://${HOST}:${kafka},CONTROLLER://${HOST}:${raft}`,
       `controller.quorum.voters=${voters.join(",")}`,
       `chronik.admin.port=${admin}`,
       "default.replication.factor=3",
       "min.insync.replicas=2",
-      // Nobody else joins the groups here: no need to wait for them.
+      // The groups here have a single member, so there is no need to wait for others.
       "group.initial.rebalance.delay.ms=0",
       ...(this.#security?.settings(nodeId) ?? []),
       ...(this.#options.overrides?.(nodeId) ?? []),

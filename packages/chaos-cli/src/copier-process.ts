@@ -1,12 +1,13 @@
-// One producer of the scenario `transactions`, as a process that can be killed. Its options are the first argument, and it talks to whoever started it.
+// A producer of the `transactions` scenario, in its own process so that it can be killed. Takes its options as the
+// first argument and reports to its parent over IPC.
 import { Copier, type CopierOptions } from "./transactions/copier.ts";
 
-let heard = Promise.resolve();
-const copier = new Copier(JSON.parse(process.argv[2]!) as CopierOptions, (told) => {
-  heard = new Promise((resolve) => process.send?.(told, () => resolve()));
+let delivered = Promise.resolve();
+const copier = new Copier(JSON.parse(process.argv[2]!) as CopierOptions, (message) => {
+  delivered = new Promise((resolve) => process.send?.(message, () => resolve()));
 });
 process.on("message", () => copier.stop());
 process.on("disconnect", () => process.exit(1));
 await copier.run();
-await heard;
+await delivered;
 process.exit(0);

@@ -1,4 +1,5 @@
-// The crowd of the scenario `crowd`, as a process of its own: what it costs is not to delay those who measure. Its options are the first argument.
+// The connections of the `crowd` scenario, in their own process so that they do not delay the measuring clients. Takes
+// its options as the first argument.
 import { Crowd, type CrowdOptions } from "./crowd/crowd.ts";
 
 const crowd = new Crowd();

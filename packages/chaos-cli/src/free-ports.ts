@@ -2,24 +2,24 @@ import { createServer } from "node:net";
 
 const HOST = "127.0.0.1";
 /**
- * Where to look. Below the ports that systems give to outgoing connections (from 32768 on Linux, 49152 elsewhere): such a
- * connection could take a node's port while the node is down, or even connect to itself.
+ * The search range is below the ephemeral ports (from 32768 on Linux, 49152 elsewhere). Otherwise an outgoing
+ * connection could take the port of a node that is down, or even connect to itself.
  */
 const BASE_MIN = 10_240;
 const BASE_MAX = 32_000;
 const ATTEMPTS_MAX = 100;
 
 /**
- * The first of so many ports in a row that are free now.
+ * Finds `count` consecutive free ports and returns the first.
  *
- * @throws Error where none are found.
+ * @throws Error if there are none.
  */
 export async function findFreePorts(count: number): Promise<number> {
   for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
     const base = BASE_MIN + Math.floor(Math.random() * (BASE_MAX - count - BASE_MIN));
     if (await areFree(base, count)) return base;
   }
-  throw new Error(`found no ${count} free ports in a row; name the first of some with --base-port`);
+  throw new Error(`found no ${count} consecutive free ports; specify the first port with --base-port`);
 }
 
 async function areFree(base: number, count: number): Promise<boolean> {

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { IdSet } from "./id-set.ts";
 
-it("holds each number once, also far apart", () => {
+it("holds each number once, including distant ones", () => {
   const ids = new IdSet();
   for (const id of [100_000, 0, 7, 8, 7]) ids.add(id);
   expect([...ids]).toEqual([0, 7, 8, 100_000]);
@@ -9,7 +9,7 @@ it("holds each number once, also far apart", () => {
   expect([ids.has(7), ids.has(9), ids.has(10_000_000)]).toEqual([true, false, false]);
 });
 
-it("a copy stays what it was", () => {
+it("a copy is independent of the original", () => {
   const ids = new IdSet();
   ids.add(1);
   const copy = ids.copy();

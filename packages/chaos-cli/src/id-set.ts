@@ -1,6 +1,9 @@
 const BYTES_MIN = 1024;
 
-/** Whole numbers from 0, a bit each: millions of records are counted, and an object for each would take a hundred times as much. */
+/**
+ * A bit set of non-negative integers. Runs track millions of records, and an object for each would need a hundred times
+ * the memory.
+ */
 export class IdSet {
   #bits = new Uint8Array(BYTES_MIN);
   #size = 0;
@@ -27,7 +30,7 @@ export class IdSet {
     return copy;
   }
 
-  /** Ascending. */
+  /** Iterates in ascending order. */
   *[Symbol.iterator](): Generator<number> {
     for (let id = 0; id < this.#bits.length * 8; id++) if (this.has(id)) yield id;
   }

@@ -15,8 +15,8 @@ import type { ConsumedRecord } from "./verdict.ts";
 import { waitFor } from "./wait-for.ts";
 
 /**
- * Tries again every 50 ms and never gives up before the scenario does, so that the times measured are the cluster's, not
- * those of the client's back-off (by default KafkaJS waits 300 ms, twice as long each time, and gives up after five).
+ * Retries every 50 ms for longer than any scenario lasts, so that measured times reflect the cluster and not the
+ * client's backoff. By default KafkaJS waits 300 ms, doubles that each time, and gives up after five retries.
  */
 const RETRY: RetryOptions = {
   initialRetryTime: 50,
@@ -27,36 +27,36 @@ const RETRY: RetryOptions = {
 };
 const REQUEST_MS_MAX = 10_000;
 const CONNECT_MS_MAX = 1000;
-/** For producers that must get past a node that stands still, with its connections open. */
-const IMPATIENT_REQUEST_MS_MAX = 1000;
-/** KafkaJS looks for another leader after an error that says so, but not after a request that was never answered. */
-const IMPATIENT_METADATA_MS_MAX = 500;
+/** Request timeout for producers that must get past a suspended node whose connections stay open. */
+const SHORT_REQUEST_MS_MAX = 1000;
+/** KafkaJS refreshes metadata after a leadership error, but not after a request timeout. */
+const SHORT_METADATA_MS_MAX = 500;
 const CONSUME_MS_MAX = 60_000;
-/** Beyond that time, a consumer has to read so many records a second. */
+/** Extends that timeout in proportion to the number of records. */
 const CONSUMED_PER_SECOND_MIN = 5000;
 
 export interface KafkaClientOptions {
   readonly bootstrapServers: string[];
-  /** Shows what KafkaJS logs, on standard error. */
+  /** Prints KafkaJS logs to standard error. */
   readonly verbose: boolean;
-  /** Where clients use TLS and sign in, which this one does with SCRAM. */
+  /** TLS settings and SCRAM credentials, for a secure cluster. */
   readonly security?: ClientSecurity | undefined;
-  /** Hears how many records of a request were acknowledged, and how long that took with all that KafkaJS tried. Default: nobody does. */
+  /** Called for each acknowledged request with its record count and its latency including retries. */
   readonly onAcked?: ((records: number, tookMs: number) => void) | undefined;
-  /** Hears how many records consumers were given. */
+  /** Called with the number of records that consumers received. */
   readonly onRead?: ((records: number) => void) | undefined;
   readonly signal: AbortSignal;
 }
 
-/** What producers were told before their records were acknowledged. */
+/** Errors that producers retried before their records were acknowledged. */
 export interface ProducerErrors {
-  /** How often each error came, by KafkaJS's words for it. */
+  /** Counts by KafkaJS error message. */
   readonly counts: ReadonlyMap<string, number>;
-  /** The most errors that one request met. */
+  /** The largest number of errors for a single request. */
   readonly inARowMax: number;
 }
 
-/** KafkaJS, set up for chaos. */
+/** Wraps KafkaJS with the retry and timeout settings that chaos scenarios need, and counts producer errors. */
 export class KafkaClient {
   readonly #kafka: Kafka;
   readonly #errorCounts = new Map<string, number>();
@@ -73,29 +73,29 @@ export class KafkaClient {
     return { counts: this.#errorCounts, inARowMax: this.#errorsInARowMax };
   }
 
-  /** A topic, by default of one partition on three nodes; resolves when it has leaders. */
+  /** Creates a topic (by default one partition with three replicas) and waits for its leaders. */
   createTopic(topic: string, numPartitions = 1, replicationFactor = 3): Promise<void> {
     const topics = [{ topic, numPartitions, replicationFactor }];
     return this.#administer(async (admin) => void (await admin.createTopics({ topics, waitForLeaders: true })));
   }
 
-  /** Idempotent, one request at a time, so that retries can neither duplicate nor reorder. */
+  /** Creates an idempotent producer with one request in flight, so that retries can neither duplicate nor reorder. */
   producer(): Promise<Producer> {
     return this.#connectProducer(this.#kafka, {});
   }
 
   /**
-   * The same, but asks again after a second without an answer.
+   * Like `producer`, but with a request timeout of one second.
    *
-   * @param bootstrapServers where it finds the cluster; by default any node. KafkaJS asks only nodes that it has a connection to who
-   * leads, and keeps one that does not answer: to get past a leader that stands still, it has to begin at another node.
+   * @param bootstrapServers Defaults to all nodes. KafkaJS fetches metadata only over existing connections and keeps
+   * unresponsive ones, so to get past a suspended leader it must bootstrap from another node.
    */
   impatientProducer(bootstrapServers = this.#options.bootstrapServers): Promise<Producer> {
-    const kafka = this.#connect(bootstrapServers, IMPATIENT_REQUEST_MS_MAX);
-    return this.#connectProducer(kafka, { metadataMaxAge: IMPATIENT_METADATA_MS_MAX });
+    const kafka = this.#connect(bootstrapServers, SHORT_REQUEST_MS_MAX);
+    return this.#connectProducer(kafka, { metadataMaxAge: SHORT_METADATA_MS_MAX });
   }
 
-  /** One record in a transaction. Resolves with null, or with why there is none, in KafkaJS's words. */
+  /** Commits one record in a transaction. Resolves to null on success, or to the KafkaJS error message. */
   async tryTransaction(topic: string): Promise<string | null> {
     const producer = this.#kafka.producer({ transactionalId: `${topic}-producer`, maxInFlightRequests: 1 });
     try {
@@ -124,7 +124,7 @@ export class KafkaClient {
     return onAcked === undefined ? producer : timed(producer, onAcked);
   }
 
-  /** A member of a group, not yet running. */
+  /** Creates a connected consumer that is not running yet. */
   async consumer(groupId: string): Promise<Consumer> {
     const consumer = this.#kafka.consumer({ groupId, allowAutoTopicCreation: false, maxWaitTimeInMs: 100 });
     await consumer.connect();
@@ -132,7 +132,7 @@ export class KafkaClient {
     return consumer;
   }
 
-  /** The offset that a group has committed; −1 where there is none. */
+  /** Returns a group's committed offset, or −1 if there is none. */
   committedOffset(topic: string, groupId: string): Promise<number> {
     return this.#administer(async (admin) => {
       const [offsets] = await admin.fetchOffsets({ groupId, topics: [topic] });
@@ -140,7 +140,7 @@ export class KafkaClient {
     });
   }
 
-  /** Reads the topic from its beginning to its present end as a group of its own. Also what it should not hold. */
+  /** Reads the whole topic with a new group, including records that should not be there. */
   async consumeAll(topic: string, run: string): Promise<ConsumedRecord[]> {
     const consumed: ConsumedRecord[] = [];
     await this.read({ topic, run, from: new Map() }, (record) => consumed.push(record));
@@ -148,12 +148,12 @@ export class KafkaClient {
   }
 
   /**
-   * Reads the topic from these offsets of its partitions (else from 0) to its present end or a little further, as a group of
-   * its own. Each offset is told once, ascending within its partition. Resolves with where to go on.
+   * Reads the topic with a new group, from the given offsets (default 0) to at least its current end. Reports each
+   * offset once, in order within its partition. Resolves to the next offsets.
    */
   async read(
     { topic, run, from }: { topic: string; run: string; from: ReadonlyMap<number, number> },
-    tell: (record: ConsumedRecord) => void,
+    onRecord: (record: ConsumedRecord) => void,
   ): Promise<Map<number, number>> {
     const ends = await this.#endOffsets(topic);
     const next = new Map([...ends.keys()].map((partition) => [partition, from.get(partition) ?? 0]));
@@ -164,11 +164,11 @@ export class KafkaClient {
         this.#options.onRead?.(messages.length);
         for (const message of messages) {
           const offset = Number(message.offset);
-          // What is delivered again is in the log once all the same.
+          // A redelivery is not a duplicate in the log.
           if (offset < next.get(partition)!) continue;
           next.set(partition, offset + 1);
           const record = readRecord(message, run);
-          tell({ id: record?.id ?? -1, partition, offset, intact: record?.intact ?? false });
+          onRecord({ id: record?.id ?? -1, partition, offset, intact: record?.intact ?? false });
         }
       },
     });
@@ -183,7 +183,7 @@ export class KafkaClient {
     return next;
   }
 
-  /** The offset after the last record that consumers may see, of each partition. */
+  /** Returns the high watermark of each partition. */
   #endOffsets(topic: string): Promise<Map<number, number>> {
     return this.#administer(async (admin) => {
       const partitions = await admin.fetchTopicOffsets(topic);
@@ -191,11 +191,11 @@ export class KafkaClient {
     });
   }
 
-  async #administer<Answer>(ask: (admin: Admin) => Promise<Answer>): Promise<Answer> {
+  async #administer<Result>(work: (admin: Admin) => Promise<Result>): Promise<Result> {
     const admin = this.#kafka.admin();
     await admin.connect();
     try {
-      return await ask(admin);
+      return await work(admin);
     } finally {
       await admin.disconnect();
     }
@@ -222,7 +222,7 @@ export class KafkaClient {
     this.#errorsInARowMax = Math.max(this.#errorsInARowMax, retryCount + 1);
   }
 
-  /** Ends every client. */
+  /** Disconnects all clients. */
   async close(): Promise<void> {
     await Promise.allSettled(this.#disconnects.map((disconnect) => disconnect()));
   }
@@ -231,9 +231,9 @@ export class KafkaClient {
 function timed(producer: Producer, onAcked: (records: number, tookMs: number) => void): Producer {
   const send: Producer["send"] = async (record) => {
     const sentMs = performance.now();
-    const answers = await producer.send(record);
+    const results = await producer.send(record);
     onAcked(record.messages.length, performance.now() - sentMs);
-    return answers;
+    return results;
   };
   return { ...producer, send };
 }

@@ -1,9 +1,9 @@
 import type { AckedProducer } from "./acked-producer.ts";
 
-/** Records of one request: small, so that many requests are acknowledged, and one is always under way. */
+/** Small requests, so that many are acknowledged and one is always in flight. */
 const RECORDS_PER_REQUEST = 5;
 
-/** Produces without a pause until told to stop. */
+/** Produces continuously until stopped. */
 export class Load {
   readonly #producer: AckedProducer;
   readonly #done: Promise<void>;
@@ -18,13 +18,13 @@ export class Load {
     });
   }
 
-  /** How many records have been acknowledged so far. @throws Error where one could not be had acknowledged. */
+  /** Returns the number of acknowledged records. @throws Error if a request failed permanently. */
   countAcked(): number {
     if (this.#error !== undefined) throw this.#error;
     return this.#producer.acked.length;
   }
 
-  /** Resolves when what is under way is acknowledged. @throws Error where a record could not be had acknowledged. */
+  /** Resolves when the in-flight request is acknowledged. @throws Error if a request failed permanently. */
   stop(): Promise<void> {
     this.#stopping = true;
     return this.#done;

@@ -9,7 +9,7 @@ afterEach(() => {
   server?.close();
 });
 
-/** A Metadata v7 response, by hand: one broker, topic "t" with partitions 1 and 0. */
+/** A manually encoded Metadata v7 response: one broker, and topic "t" with partitions 1 and 0. */
 const RESPONSE = Buffer.from(
   [
     "00000001 00000000", // correlation id, throttle time
@@ -25,7 +25,7 @@ const RESPONSE = Buffer.from(
   "hex",
 );
 
-/** By hand, too: nodes 3 and 1 are alive, nobody leads, no topic was asked about. */
+/** Nodes 3 and 1 are alive, there is no controller, and no topic was requested. */
 const NO_LEADER = Buffer.from(
   [
     "00000001 00000000", // correlation id, throttle time
@@ -37,10 +37,10 @@ const NO_LEADER = Buffer.from(
   "hex",
 );
 
-async function serve(answer: (socket: Socket, request: Buffer) => void): Promise<{ host: string; port: number }> {
+async function serve(response: (socket: Socket, request: Buffer) => void): Promise<{ host: string; port: number }> {
   const opened = createServer((socket) => {
     sockets.push(socket);
-    socket.once("data", (request: Buffer) => answer(socket, request));
+    socket.once("data", (request: Buffer) => response(socket, request));
   });
   server = opened;
   await new Promise<void>((resolve) => opened.listen(0, "127.0.0.1", resolve));
@@ -69,7 +69,7 @@ it("encodes the request", () => {
   );
 });
 
-it("asks about no topic, where only the cluster is of interest", () => {
+it("requests no topics for cluster metadata", () => {
   expect(encodeMetadataRequest([]).subarray(-5).toString("hex")).toBe("0000000000");
 });
 
@@ -85,19 +85,19 @@ it("decodes leaders, epochs, replicas and ISR, by partition", () => {
   ]);
 });
 
-it("refuses a response that ends too early or belongs to another request", () => {
+it("rejects a truncated response or a wrong correlation id", () => {
   for (const length of [4, 8, 40, RESPONSE.length - 1]) {
     expect(() => decodeMetadataResponse(RESPONSE.subarray(0, length))).toThrow();
   }
   const other = Buffer.from(RESPONSE);
   other[3] = 9;
-  expect(() => decodeMetadataResponse(other)).toThrow("the response belongs to another request");
+  expect(() => decodeMetadataResponse(other)).toThrow("the response has the wrong correlation id");
 });
 
 describe("fetchTopicMetadata", () => {
   const options = { topic: "t", timeoutMs: 2000 };
 
-  it("asks over TCP, and takes an answer that comes in pieces", async () => {
+  it("sends the request over TCP and reassembles a fragmented response", async () => {
     const broker = await serve((socket, request) => {
       expect(request).toEqual(encodeMetadataRequest(["t"]));
       const bytes = framed(RESPONSE);
@@ -107,27 +107,27 @@ describe("fetchTopicMetadata", () => {
     expect((await fetchTopicMetadata(broker, options)).partitions[0]?.leaderEpoch).toBe(7);
   });
 
-  it("fails where the broker does not speak of the topic", async () => {
+  it("fails if the response lacks the topic", async () => {
     const broker = await serve((socket) => socket.write(framed(NO_LEADER)));
-    await expect(fetchTopicMetadata(broker, options)).rejects.toThrow("the response holds no topic");
+    await expect(fetchTopicMetadata(broker, options)).rejects.toThrow("the response contains no topic");
   });
 
-  it("fails where nobody listens, nobody answers, the connection ends, or the answer makes no sense", async () => {
+  it("fails on a refused connection, a timeout, an early close or a malformed response", async () => {
     const silent = await serve(() => {});
-    await expect(fetchTopicMetadata(silent, { topic: "t", timeoutMs: 50 })).rejects.toThrow("no answer within 50 ms");
+    await expect(fetchTopicMetadata(silent, { topic: "t", timeoutMs: 50 })).rejects.toThrow("no response within 50 ms");
     server?.close();
     const rude = await serve((socket) => socket.end());
-    await expect(fetchTopicMetadata(rude, options)).rejects.toThrow("closed before the answer");
+    await expect(fetchTopicMetadata(rude, options)).rejects.toThrow("closed before the response");
     server?.close();
     const mad = await serve((socket) => socket.write(Buffer.from("7fffffff", "hex")));
-    await expect(fetchTopicMetadata(mad, options)).rejects.toThrow("makes no sense");
+    await expect(fetchTopicMetadata(mad, options)).rejects.toThrow("invalid response");
     server?.close();
     for (const socket of sockets.splice(0)) socket.destroy();
     await expect(fetchTopicMetadata(mad, options)).rejects.toThrow("ECONNREFUSED");
   });
 });
 
-it("fetchClusterMetadata asks who is alive and who leads", async () => {
+it("fetchClusterMetadata returns the live brokers and the controller", async () => {
   const broker = await serve((socket, request) => {
     expect(request).toEqual(encodeMetadataRequest([]));
     socket.write(framed(NO_LEADER));

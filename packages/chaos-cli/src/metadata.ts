@@ -1,9 +1,9 @@
-import { type Address, ask, encodeRequest, encodeString, Reader } from "./wire.ts";
+import { type Address, encodeRequest, encodeString, Reader, sendRequest } from "./wire.ts";
 
-/** What the cluster says about a partition, in the Kafka protocol. */
+/** A partition as reported in a Metadata response. */
 export interface PartitionMetadata {
   readonly partition: number;
-  /** Kafka error code; 0 where there is none, 5 while there is no leader. */
+  /** Kafka error code: 0 on success, 5 while there is no leader. */
   readonly errorCode: number;
   /** Node id; −1 for none. */
   readonly leader: number;
@@ -17,28 +17,28 @@ export interface TopicMetadata {
   readonly partitions: readonly PartitionMetadata[];
 }
 
-/** What a broker says about the cluster. */
+/** One broker's view of the cluster. */
 export interface ClusterMetadata {
-  /** Of the brokers that are alive, ascending. */
+  /** Ids of the live brokers, in ascending order. */
   readonly brokerIds: readonly number[];
-  /** The leader of the metadata log; −1 where the broker knows of none. */
+  /** The metadata leader, or −1 if the broker knows of none. */
   readonly controllerId: number;
 }
 
-/** A Metadata response: the cluster, and the topics that were asked about. */
+/** A Metadata response: the cluster and the requested topics. */
 export interface MetadataResponse extends ClusterMetadata {
   readonly topics: readonly TopicMetadata[];
 }
 
 const METADATA_KEY = 3;
-/** The first version with leader epochs (KIP-320), and not yet of the flexible kind. */
+/** The first version with leader epochs (KIP-320). It is not a flexible version. */
 const METADATA_VERSION = 7;
 
 /**
- * Asks one broker about one topic. KafkaJS does not show leader epochs, and a client that caches or retries would hide
- * what is being looked at here, so this speaks the protocol itself.
+ * Fetches one topic's metadata from one broker. Uses the protocol directly, because KafkaJS does not expose leader
+ * epochs, and caching or retries would hide the state under test.
  *
- * @throws Error where the broker cannot be reached, or does not answer in time.
+ * @throws Error if the broker is unreachable or times out.
  */
 export async function fetchTopicMetadata(
   broker: Address,
@@ -46,14 +46,14 @@ export async function fetchTopicMetadata(
 ): Promise<TopicMetadata> {
   const { topics } = await fetchMetadata(broker, [options.topic], options.timeoutMs);
   const [topic] = topics;
-  if (topic === undefined) throw new Error("the response holds no topic");
+  if (topic === undefined) throw new Error("the response contains no topic");
   return topic;
 }
 
 /**
- * Asks one broker which brokers there are, and who leads the metadata log.
+ * Fetches the live brokers and the metadata leader from one broker.
  *
- * @throws Error where the broker cannot be reached, or does not answer in time.
+ * @throws Error if the broker is unreachable or times out.
  */
 export async function fetchClusterMetadata(
   broker: Address,
@@ -64,10 +64,10 @@ export async function fetchClusterMetadata(
 }
 
 async function fetchMetadata(broker: Address, topics: readonly string[], timeoutMs: number): Promise<MetadataResponse> {
-  return decodeMetadataResponse(await ask(broker, encodeMetadataRequest(topics), timeoutMs));
+  return decodeMetadataResponse(await sendRequest(broker, encodeMetadataRequest(topics), timeoutMs));
 }
 
-/** The request, its length in front. The topics are not created; where none is named, the answer holds none. */
+/** Encodes a length-prefixed request that does not create topics. An empty list requests no topics. */
 export function encodeMetadataRequest(topics: readonly string[]): Buffer {
   const topicCount = Buffer.alloc(4);
   topicCount.writeInt32BE(topics.length);
@@ -76,7 +76,7 @@ export function encodeMetadataRequest(topics: readonly string[]): Buffer {
   return encodeRequest({ key: METADATA_KEY, version: METADATA_VERSION }, body);
 }
 
-/** The response without its length. @throws Error where it is another's, or ends too early. */
+/** Decodes a response without its length prefix. @throws Error if it is truncated or has the wrong correlation id. */
 export function decodeMetadataResponse(bytes: Buffer): MetadataResponse {
   const reader = Reader.ofResponse(bytes);
   reader.int32(); // throttle_time_ms

@@ -5,11 +5,11 @@ import type { Command } from "./chronik-command.ts";
 export interface NodeProcessOptions {
   readonly nodeId: number;
   readonly command: Command;
-  /** Where its output goes; appended to. */
+  /** The node's output is appended to this file. */
   readonly logFile: string;
 }
 
-/** One run of one node, from its start to its end. */
+/** One process of a node, from spawn to exit. */
 export class NodeProcess {
   readonly nodeId: number;
   readonly #child: ChildProcess;
@@ -22,7 +22,7 @@ export class NodeProcess {
     this.nodeId = nodeId;
     const [program, ...args] = command;
     const log = openSync(logFile, "a");
-    // The IPC channel brings the word that the node is ready; and the node stops when the channel's other end is gone.
+    // The node reports readiness over the IPC channel, and stops if the channel closes.
     this.#child = spawn(program, args, { stdio: ["ignore", log, log, "ipc"] });
     closeSync(log);
     this.#ended = new Promise((resolve) => {
@@ -32,18 +32,18 @@ export class NodeProcess {
     void this.#ended.then(() => {
       this.#isRunning = false;
     });
-    const said = new Promise<void>((resolve) => this.#child.once("message", () => resolve()));
+    const reported = new Promise<void>((resolve) => this.#child.once("message", () => resolve()));
     this.#ready = Promise.race([
-      said,
+      reported,
       this.#ended.then((how) => {
-        throw new Error(`node ${nodeId} ended before it was ready (${how}); its log: ${logFile}`);
+        throw new Error(`node ${nodeId} exited before it was ready (${how}); its log: ${logFile}`);
       }),
     ]);
-    // Whoever asks gets the error; nobody has to ask.
+    // Avoid an unhandled rejection. Callers of `ready` still get the error.
     this.#ready.catch(() => {});
   }
 
-  /** Undefined where it could not be started. */
+  /** Undefined if the process could not be spawned. */
   get pid(): number | undefined {
     return this.#child.pid;
   }
@@ -52,26 +52,26 @@ export class NodeProcess {
     return this.#isRunning;
   }
 
-  /** Whether it runs, and does not stand still (SIGSTOP). */
+  /** Whether the process is running and not suspended by SIGSTOP. */
   get isAwake(): boolean {
     return this.#isRunning && !this.#isPaused;
   }
 
-  /** Resolves when the node says that it serves clients. @throws Error where it ends before that. */
+  /** Resolves when the node reports that it serves clients. @throws Error if it exits first. */
   ready(): Promise<void> {
     return this.#ready;
   }
 
-  /** kill -9, by process id. Resolves when the process is gone. */
+  /** Sends SIGKILL. Resolves when the process has exited. */
   async kill(): Promise<void> {
     this.signal("SIGKILL");
     await this.#ended;
   }
 
-  /** Asks it to stop, kills it where it takes too long. Resolves with how it ended. */
+  /** Sends SIGTERM, then SIGKILL after the timeout. Resolves to a description of the exit. */
   async stop(stopMsMax: number): Promise<string> {
     this.signal("SIGTERM");
-    // One that stands still would never see it.
+    // A suspended process would never handle the signal.
     this.signal("SIGCONT");
     const timer = setTimeout(() => this.signal("SIGKILL"), stopMsMax);
     const how = await this.#ended;

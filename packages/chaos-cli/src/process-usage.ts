@@ -1,18 +1,18 @@
 import { readFileSync } from "node:fs";
 
-/** Of `utime` and `stime`: Linux has told user space 100 a second on every architecture for decades (USER_HZ). */
+/** Unit of `utime` and `stime`. USER_HZ has been 100 on Linux for decades. */
 const MS_PER_CLOCK_TICK = 10;
 const BYTES_PER_KB = 1024;
 
-/** What a process has used since its start. */
+/** A process's resource usage since it started. */
 export interface ProcessUsage {
-  /** All its threads, in user and kernel mode. */
+  /** User and kernel time of all threads. */
   readonly cpuMs: number;
   readonly residentBytes: number;
   readonly residentBytesPeak: number;
 }
 
-/** Asks Linux; undefined on other systems, and where there is no such process. */
+/** Reads usage from `/proc`. Returns undefined on systems other than Linux, or if the process does not exist. */
 export function readProcessUsage(pid: number): ProcessUsage | undefined {
   try {
     return parseProcessUsage(readFileSync(`/proc/${pid}/stat`, "utf8"), readFileSync(`/proc/${pid}/status`, "utf8"));
@@ -21,9 +21,9 @@ export function readProcessUsage(pid: number): ProcessUsage | undefined {
   }
 }
 
-/** @param stat and `status`: the files of these names in /proc/<pid>; see proc(5). */
+/** Parses the contents of `/proc/<pid>/stat` and `/proc/<pid>/status`; see proc(5). */
 export function parseProcessUsage(stat: string, status: string): ProcessUsage {
-  // The second field is the program's name, in parentheses, and may hold anything.
+  // The second field is the program name in parentheses, and may contain any character.
   const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
   const [userTicks, systemTicks] = [Number(fields[11]), Number(fields[12])];
   const bytes = (name: string) => Number(new RegExp(`^${name}:\\s+(\\d+) kB$`, "m").exec(status)?.[1]) * BYTES_PER_KB;

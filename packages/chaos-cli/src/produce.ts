@@ -1,17 +1,17 @@
 import { CORRELATION_ID } from "./wire.ts";
 
-/** The first version with the record batches of today, and not yet of the flexible kind. */
+/** A version that uses record batches (magic 2) and is not flexible. */
 const PRODUCE_VERSION = 7;
 const PRODUCE_KEY = 0;
 const ACKS_ALL = -1;
 const TIMEOUT_MS = 30_000;
-/** Of a batch, up to the place from which on its checksum counts; see Kafka's record format, version 2. */
+/** Position in a batch at which the checksummed bytes start (record format version 2). */
 const CHECKED_FROM = 21;
 const BATCH_HEADER_BYTES = 61;
 /** Kafka's polynomial (CRC-32C), reflected. */
 const POLYNOMIAL = 0x82f63b78;
 
-/** A Produce request for the first partition, its length in front, with one record whose value is `valueBytes` of no meaning. */
+/** Encodes a length-prefixed Produce request for partition 0, with one record of `valueBytes` filler bytes. */
 export function encodeProduceRequest(topic: string, valueBytes: number): Buffer {
   const batch = encodeBatch(Buffer.alloc(valueBytes, "chronik "));
   const head = [int16(PRODUCE_KEY), int16(PRODUCE_VERSION), int32(CORRELATION_ID), string("chronik-chaos")];
@@ -21,14 +21,14 @@ export function encodeProduceRequest(topic: string, valueBytes: number): Buffer 
   return Buffer.concat([int32(body.length), body]);
 }
 
-export interface ProduceAnswer {
+export interface ProduceResult {
   readonly errorCode: number;
-  /** Its length in front included. */
+  /** Includes the length prefix. */
   readonly sizeBytes: number;
 }
 
-/** The first response in what has come, with one topic and partition; null while it is not whole. */
-export function readProduceResponse(bytes: Buffer): ProduceAnswer | null {
+/** Reads the first single-partition response in the buffer. Returns null if it is incomplete. */
+export function readProduceResponse(bytes: Buffer): ProduceResult | null {
   if (bytes.length < 4 || bytes.length < 4 + bytes.readInt32BE(0)) return null;
   const topicAt = 4 + 4 + 4;
   const partitionAt = topicAt + 2 + bytes.readInt16BE(topicAt) + 4;
@@ -50,7 +50,7 @@ function encodeBatch(value: Buffer): Buffer {
   return batch;
 }
 
-/** Bit by bit: it is done once. */
+/** A bitwise implementation is fast enough, since each request is encoded once. */
 function crc32c(bytes: Buffer): number {
   let crc = 0xffffffff;
   for (const byte of bytes) {
@@ -60,7 +60,7 @@ function crc32c(bytes: Buffer): number {
   return ~crc >>> 0;
 }
 
-/** Zigzag, in groups of seven bits. */
+/** Encodes a zigzag varint. */
 function varint(value: number): Buffer {
   const bytes: number[] = [];
   let rest = ((value << 1) ^ (value >> 31)) >>> 0;

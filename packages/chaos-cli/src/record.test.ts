@@ -16,22 +16,22 @@ function delivered(id: number, change: Partial<KafkaMessage> = {}): KafkaMessage
 }
 
 describe("readRecord", () => {
-  it("knows every record that makeRecord makes", () => {
+  it("recognizes every record that makeRecord creates", () => {
     for (let id = 0; id < 20; id++) expect(readRecord(delivered(id), "r")).toEqual({ id, intact: true });
   });
 
-  it("makes records with and without keys and headers", () => {
+  it("creates records with and without keys and headers", () => {
     const records = Array.from({ length: 12 }, (_, id) => makeRecord(id, "r"));
     expect(new Set(records.map(({ key, headers }) => `${key !== null} ${headers !== undefined}`)).size).toBe(4);
   });
 
-  it("sees that a key or a header has changed", () => {
+  it("detects a changed key or header", () => {
     expect(readRecord(delivered(6, { key: null }), "r")).toEqual({ id: 6, intact: false });
     expect(readRecord(delivered(6, { headers: {} }), "r")).toEqual({ id: 6, intact: false });
     expect(readRecord(delivered(1, { key: Buffer.from("k") }), "r")).toEqual({ id: 1, intact: false });
   });
 
-  it("does not know what is not this run's", () => {
+  it("ignores records of other runs", () => {
     expect(readRecord(delivered(1), "other")).toBeUndefined();
     expect(readRecord(delivered(1, { value: null }), "r")).toBeUndefined();
     expect(readRecord(delivered(1, { value: Buffer.from("record x") }), "r")).toBeUndefined();

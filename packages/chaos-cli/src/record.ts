@@ -1,11 +1,11 @@
 import type { KafkaMessage, Message } from "kafkajs";
 
-/** Every so manyeth record has a key, every so manyeth has headers, so that both kinds cross the failover. */
+/** Only some records have keys or headers, so that every combination is exercised during a failover. */
 const KEY_EVERY = 2;
 const HEADERS_EVERY = 3;
 const VALUE = /^record (\d+) of run ([\w-]+)$/;
 
-/** The record with this number, the same every time it is made. */
+/** Returns the deterministic record with this id. */
 export function makeRecord(id: number, run: string, partition = 0): Message & { value: string; partition: number } {
   return {
     partition,
@@ -15,7 +15,7 @@ export function makeRecord(id: number, run: string, partition = 0): Message & { 
   };
 }
 
-/** Which record this is, and whether it is what was sent; undefined where it is none of this run's. */
+/** Returns a record's id and whether it is intact, or undefined if it is not from this run. */
 export function readRecord(message: KafkaMessage, run: string): { id: number; intact: boolean } | undefined {
   const match = VALUE.exec(message.value?.toString() ?? "");
   if (match === null || match[2] !== run) return undefined;

@@ -9,34 +9,34 @@ export class Steps {
     this.#print = options.print;
   }
 
-  /** The next step is done, or about to be; `[2/7] …`. */
+  /** Prints the next step as `[2/7] …`. */
   step(line: string): void {
     this.#done++;
     this.#print(`[${this.#done}/${this.#count}] ${line}`);
   }
 
-  /** How far the step is that is under way. */
+  /** Prints progress within the current step. */
   progress(line: string): void {
     this.#print(`      ${line}`);
   }
 }
 
-/** What one run of a scenario came to. */
+/** The result of one run of a scenario. */
 export interface RunResult {
   readonly passed: boolean;
-  /** In a sentence. */
+  /** A one-sentence description of the result. */
   readonly summary: string;
-  /** The time the scenario is about, in milliseconds; null where it did not get that far. */
+  /** The scenario's main measurement in milliseconds, or null if the run failed before it. */
   readonly tookMs: number | null;
-  /** Whatever else is worth keeping of this run, for `--json`. */
+  /** Scenario-specific data for `--json`. */
   readonly details: Readonly<Record<string, unknown>>;
 }
 
-/** What all runs came to. */
+/** The combined result of all runs. */
 export interface Report {
   readonly scenario: string;
   readonly passed: boolean;
-  /** What `tookMs` measures, in words. */
+  /** A description of what `tookMs` measures. */
   readonly measure: string;
   readonly medianMs: number | null;
   readonly worstMs: number | null;
@@ -56,7 +56,7 @@ export function makeReport(scenario: string, measure: string, runs: readonly Run
   };
 }
 
-/** One line over all runs. */
+/** Summarizes all runs in one line. */
 export function formatReport({ passed, runs, measure, medianMs, worstMs }: Report): string {
   const passes = runs.filter((run) => run.passed).length;
   const times =
@@ -68,7 +68,7 @@ export function ms(value: number): string {
   return `${Math.round(value)} ms`;
 }
 
-/** The middle value, or the mean of the two middle ones; null of none. */
+/** Returns the median, or null for an empty list. */
 export function median(values: readonly number[]): number | null {
   const sorted = [...values].sort((a, b) => a - b);
   const upper = sorted[sorted.length >> 1];

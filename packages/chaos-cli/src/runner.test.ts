@@ -6,16 +6,16 @@ import type { RunResult } from "./report.ts";
 import { type RunnerOptions, runScenario } from "./runner.ts";
 import type { RunContext, Scenario } from "./scenario/scenario.ts";
 
-let folder: string;
+let directory: string;
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), "chaos-runner-"));
+  directory = mkdtempSync(join(tmpdir(), "chaos-runner-"));
 });
-afterEach(() => rmSync(folder, { recursive: true }));
+afterEach(() => rmSync(directory, { recursive: true }));
 
-/** Stands in for chronik: ready at once, writes down its process id, stops when it is told to. */
+/** A fake chronik that is ready immediately, records its pid, and exits on SIGTERM. */
 const FAKE = `
-  const folder = process.argv.find((each) => each.startsWith("log.dirs=")).slice("log.dirs=".length);
-  require("node:fs").writeFileSync(folder + ".pid", String(process.pid));
+  const directory = process.argv.find((each) => each.startsWith("log.dirs=")).slice("log.dirs=".length);
+  require("node:fs").writeFileSync(directory + ".pid", String(process.pid));
   process.on("SIGTERM", () => process.exit(Number(process.env.FAKE_EXIT ?? 0)));
   process.on("disconnect", () => process.exit(0));
   setInterval(() => {}, 1000);
@@ -29,13 +29,13 @@ function scenario(run: (context: RunContext) => Promise<RunResult>): Scenario {
 const PASSED: RunResult = { passed: true, summary: "fine", tookMs: 5, details: {} };
 
 function start(run: Scenario | Scenario["run"], options: Partial<RunnerOptions> = {}, script = FAKE) {
-  const chronik = join(folder, "chronik.cjs");
+  const chronik = join(directory, "chronik.cjs");
   writeFileSync(chronik, script);
   const lines: string[] = [];
   const report = runScenario(typeof run === "function" ? scenario(run) : run, {
     runs: 1,
     basePort: undefined,
-    data: join(folder, "data"),
+    data: join(directory, "data"),
     keep: false,
     chronik,
     verbose: false,
@@ -56,17 +56,19 @@ function isAlive(pidFile: string): boolean {
 }
 
 describe("runScenario", () => {
-  it("refuses to fill the disk, and leaves nothing there", async () => {
+  it("rejects a run that would fill the disk, and leaves nothing behind", async () => {
     const fake = { ...scenario(() => Promise.resolve(PASSED)), diskBytes: Number.MAX_SAFE_INTEGER };
-    const data = join(folder, "data");
+    const data = join(directory, "data");
     const options = { runs: 1, basePort: undefined, data, keep: false, chronik: process.execPath, verbose: false };
     const running = runScenario(fake, { ...options, print: () => {}, signal: new AbortController().signal });
-    await expect(running).rejects.toThrow(/^fake takes about 9007199 GB, and \d+ GB are free at .*: ask for less/);
+    await expect(running).rejects.toThrow(
+      /^fake needs about 9007199 GB, but only \d+ GB are free at .*: use a smaller size/,
+    );
     expect(existsSync(join(data, "fake-1"))).toBe(false);
   });
 
-  it("writes a page about all runs, and refuses before the first one where it could not", async () => {
-    const page = join(folder, "run.html");
+  it("writes one report for all runs, and fails before the first run if it cannot", async () => {
+    const page = join(directory, "run.html");
     const run = async ({ cluster }: RunContext) => {
       await cluster.start();
       await cluster.kill([2]);
@@ -83,17 +85,17 @@ describe("runScenario", () => {
       { node: 2, kind: "fault" },
       { node: 2, kind: "fault" },
     ]);
-    const refused = start(run, { report: join(folder, "missing", "run.html") });
-    await expect(refused.report).rejects.toThrow("its folder does not exist");
-    expect(refused.lines).toEqual([]);
+    const rejected = start(run, { report: join(directory, "missing", "run.html") });
+    await expect(rejected.report).rejects.toThrow("its directory does not exist");
+    expect(rejected.lines).toEqual([]);
   });
 
-  it("runs with nodes of its own each time, and removes what a passed run leaves", async () => {
+  it("uses new nodes for each run, and removes the data of passing runs", async () => {
     const pids: string[] = [];
     const { report, lines } = start(
       async ({ cluster, steps }) => {
         await cluster.start();
-        const path = join(folder, "data", `fake-${pids.length + 1}`, "node-2.pid");
+        const path = join(directory, "data", `fake-${pids.length + 1}`, "node-2.pid");
         expect(isAlive(path)).toBe(true);
         pids.push(readFileSync(path, "utf8"));
         steps.step("started");
@@ -112,11 +114,11 @@ describe("runScenario", () => {
       "passed: 2 of 2 runs; time: median 5 ms, worst 5 ms",
     ]);
     expect(pids[0]).not.toBe(pids[1]);
-    expect(existsSync(join(folder, "data", "fake-1"))).toBe(false);
+    expect(existsSync(join(directory, "data", "fake-1"))).toBe(false);
   });
 
-  it("kills a node by its id, starts it again, and leaves none behind when it fails", async () => {
-    const pid = (nodeId: number) => join(folder, "data/fake-1", `node-${nodeId}.pid`);
+  it("kills and restarts a node by id, and leaves no process after a failure", async () => {
+    const pid = (nodeId: number) => join(directory, "data/fake-1", `node-${nodeId}.pid`);
     const { report, lines } = start(async ({ cluster }) => {
       await cluster.start();
       const first = readFileSync(pid(1), "utf8");
@@ -128,20 +130,20 @@ describe("runScenario", () => {
       throw new Error("no leader");
     });
     expect(await report).toMatchObject({ passed: false, medianMs: null });
-    expect(lines).toEqual(["FAILED: no leader", `data and logs are in ${join(folder, "data/fake-1")}`]);
+    expect(lines).toEqual(["FAILED: no leader", `data and logs are in ${join(directory, "data/fake-1")}`]);
     expect([1, 2, 3].map((nodeId) => isAlive(pid(nodeId)))).toEqual([false, false, false]);
-    expect(readFileSync(join(folder, "data/fake-1/node-1.log"), "utf8")).toBe("fake node\nfake node\n");
+    expect(readFileSync(join(directory, "data/fake-1/node-1.log"), "utf8")).toBe("fake node\nfake node\n");
   });
 
-  it("keeps the data where it is told to", async () => {
+  it("keeps the data with --keep", async () => {
     const { report } = start(async () => PASSED, { keep: true });
     await report;
-    expect(existsSync(join(folder, "data/fake-1"))).toBe(true);
+    expect(existsSync(join(directory, "data/fake-1"))).toBe(true);
     const again = start(async () => PASSED);
-    await expect(again.report).rejects.toThrow(/fake-1 exists already; choose another --data, or remove it/);
+    await expect(again.report).rejects.toThrow(/fake-1 already exists; choose another --data, or remove it/);
   });
 
-  it("says that a node ended before it was ready, and where its log is", async () => {
+  it("reports a node that exits before it is ready, with the path of its log", async () => {
     const { report, lines } = start(
       async ({ cluster }) => {
         await cluster.start();
@@ -151,10 +153,10 @@ describe("runScenario", () => {
       "process.exit(3)",
     );
     await report;
-    expect(lines[0]).toMatch(/^FAILED: node \d ended before it was ready \(exit code 3\); its log: .*node-\d\.log$/);
+    expect(lines[0]).toMatch(/^FAILED: node \d exited before it was ready \(exit code 3\); its log: .*node-\d\.log$/);
   });
 
-  it("does not pass where a node did not stop cleanly at the end", async () => {
+  it("fails if a node does not shut down cleanly at the end", async () => {
     const { report, lines } = start(
       async ({ cluster }) => {
         await cluster.start();
@@ -167,26 +169,26 @@ describe("runScenario", () => {
     expect(lines[0]).toMatch(/^FAILED: fine; did not stop cleanly at the end: node 1 \(exit code 1\), node 2/);
   });
 
-  it("ends a run that takes too long, and says so", async () => {
+  it("aborts and reports a run that times out", async () => {
     const endless = { ...scenario(() => new Promise<never>(() => {})), minutesMax: 0.001 };
     const { report, lines } = start(endless);
     expect(await report).toMatchObject({ passed: false });
-    expect(lines[0]).toBe("FAILED: not over after 0.001 minutes; --verbose shows what KafkaJS is waiting for");
+    expect(lines[0]).toBe("FAILED: timed out after 0.001 minutes; --verbose shows what KafkaJS is waiting for");
   });
 
-  it("ends when asked to, without a process left, whatever the scenario waits for", async () => {
+  it("aborts on request and leaves no process, whatever the scenario is waiting for", async () => {
     const abort = new AbortController();
     const { report, lines } = start(
       async ({ cluster }) => {
         await cluster.start();
-        abort.abort(new Error("ended by SIGINT"));
+        abort.abort(new Error("interrupted by SIGINT"));
         return new Promise<never>(() => {});
       },
       { signal: abort.signal, runs: 5 },
     );
     expect((await report).runs).toHaveLength(1);
-    expect(lines).toContain("FAILED: ended by SIGINT");
-    expect([1, 2, 3].map((nodeId) => isAlive(join(folder, "data/fake-1", `node-${nodeId}.pid`)))).toEqual([
+    expect(lines).toContain("FAILED: interrupted by SIGINT");
+    expect([1, 2, 3].map((nodeId) => isAlive(join(directory, "data/fake-1", `node-${nodeId}.pid`)))).toEqual([
       false,
       false,
       false,

@@ -1,3 +1,7 @@
+/**
+ * Runs a scenario one or more times. Each run gets a new cluster, directory and time limit, and all its processes are
+ * killed however it ends. The data of a failed run is kept for diagnosis.
+ */
 import { existsSync, mkdirSync, mkdtempSync, rmSync, statfsSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
@@ -9,31 +13,31 @@ import { formatReport, makeReport, type Report, type RunResult, Steps } from "./
 import type { Scenario } from "./scenario/scenario.ts";
 import { RunRecorder } from "./timeline/run-recorder.ts";
 
-/** Of one run, where the scenario says nothing else. */
+/** Default time limit of one run. */
 const MINUTES_MAX = 5;
 
 export interface RunnerOptions {
   readonly runs: number;
   readonly basePort: number | undefined;
-  /** Parent of the runs' data; undefined: a temporary folder. */
+  /** Parent directory for the runs' data. Undefined uses a temporary directory. */
   readonly data: string | undefined;
-  /** Leaves the data of runs that passed, too. */
+  /** Also keeps the data of passing runs. */
   readonly keep: boolean;
   readonly chronik: string | undefined;
   readonly verbose: boolean;
-  /** The nodes show each other certificates, and clients use TLS and sign in. Default: nobody does. */
+  /** Whether to use mutual TLS between nodes, and TLS with SASL for clients. Default false. */
   readonly secure?: boolean | undefined;
-  /** Where a page is written that shows what happened in all runs (HTML). Default: nowhere. */
+  /** Path of an HTML timeline of all runs. By default none is written. */
   readonly report?: string | undefined;
   readonly print: (line: string) => void;
-  /** Ends the run that is under way, and begins no other. */
+  /** Aborts the current run and skips the remaining ones. */
   readonly signal: AbortSignal;
 }
 
 /**
- * Runs a scenario as often as asked, each time with a new cluster. No process is left when it resolves.
+ * Runs a scenario the requested number of times, each with a new cluster. No process is left when it resolves.
  *
- * @throws {Error} that says what to do, before anything runs: there is no `chronik`, or the report could not be written
+ * @throws {Error} Before anything runs, if `chronik` is not found or the report cannot be written.
  */
 export async function runScenario(scenario: Scenario, options: RunnerOptions): Promise<Report> {
   const chronik = findChronik(options.chronik);
@@ -42,15 +46,21 @@ export async function runScenario(scenario: Scenario, options: RunnerOptions): P
   const runs: RunResult[] = [];
   for (let index = 1; index <= options.runs && !options.signal.aborted; index++) {
     if (options.runs > 1) options.print(`run ${index} of ${options.runs}`);
-    const folder = makeFolder(options.data, `${scenario.name}-${index}`);
-    requireRoom(folder, scenario);
-    const result = await runOnce(scenario, { ...options, chronik, folder, recorder, run: `${process.pid}-${index}` });
-    recorder?.runEnded(folder, result.passed || options.signal.aborted ? null : result.summary);
+    const directory = createRunDir(options.data, `${scenario.name}-${index}`);
+    requireFreeSpace(directory, scenario);
+    const result = await runOnce(scenario, {
+      ...options,
+      chronik,
+      directory,
+      recorder,
+      run: `${process.pid}-${index}`,
+    });
+    recorder?.runEnded(directory, result.passed || options.signal.aborted ? null : result.summary);
     options.print(`${result.passed ? "passed" : "FAILED"}: ${result.summary}`);
-    // A run that was ended says nothing about the cluster.
+    // The data of an aborted run is not useful for diagnosis.
     const worthKeeping = options.keep || !(result.passed || options.signal.aborted);
-    if (worthKeeping) options.print(`data and logs are in ${folder}`);
-    else rmSync(folder, { recursive: true });
+    if (worthKeeping) options.print(`data and logs are in ${directory}`);
+    else rmSync(directory, { recursive: true });
     runs.push(result);
   }
   const report = makeReport(scenario.name, scenario.measure, runs);
@@ -64,16 +74,16 @@ export async function runScenario(scenario: Scenario, options: RunnerOptions): P
 
 interface OneRun extends Pick<RunnerOptions, "basePort" | "verbose" | "secure" | "print" | "signal"> {
   readonly chronik: ReturnType<typeof findChronik>;
-  readonly folder: string;
+  readonly directory: string;
   readonly recorder: RunRecorder | undefined;
   readonly run: string;
 }
 
-/** Ends the run as failed where it takes longer than its scenario may. */
+/** Runs the scenario once, and fails it if it exceeds its time limit. */
 async function runOnce(scenario: Scenario, options: OneRun): Promise<RunResult> {
   const { minutesMax = MINUTES_MAX } = scenario;
   const limit = new AbortController();
-  const late = new Error(`not over after ${minutesMax} minutes; --verbose shows what KafkaJS is waiting for`);
+  const late = new Error(`timed out after ${minutesMax} minutes; --verbose shows what KafkaJS is waiting for`);
   const timer = setTimeout(() => limit.abort(late), minutesMax * 60_000);
   try {
     return await runToEnd(scenario, { ...options, signal: AbortSignal.any([options.signal, limit.signal]) });
@@ -83,10 +93,10 @@ async function runOnce(scenario: Scenario, options: OneRun): Promise<RunResult> 
 }
 
 async function runToEnd(scenario: Scenario, options: OneRun): Promise<RunResult> {
-  const { signal, chronik, folder, basePort, verbose, secure, run, print, recorder } = options;
+  const { signal, chronik, directory, basePort, verbose, secure, run, print, recorder } = options;
   const { onFate, onAcked, onRead } = recorder ?? {};
   const { nodeCount, overrides = [] } = scenario;
-  const setup = { chronik, folder, basePort, nodeCount, overrides: () => overrides, secure, onFate, signal };
+  const setup = { chronik, directory, basePort, nodeCount, overrides: () => overrides, secure, onFate, signal };
   const cluster = await Cluster.prepare(setup);
   const { bootstrapServers, clientSecurity: security } = cluster;
   const client = new KafkaClient({ bootstrapServers, verbose, security, onAcked, onRead, signal });
@@ -108,7 +118,7 @@ function notStopped(result: RunResult, unclean: readonly string[]): string {
   return `${result.summary}; did not stop cleanly at the end: ${unclean.join(", ")}`;
 }
 
-/** The scenario's result, or the abort's reason as soon as there is one: what KafkaJS waits for may never come. */
+/** Rejects as soon as the signal aborts, because KafkaJS may wait forever. */
 function abortable<Value>(promise: Promise<Value>, signal: AbortSignal): Promise<Value> {
   return new Promise((resolve, reject) => {
     const abort = () => reject(signal.reason as Error);
@@ -118,21 +128,22 @@ function abortable<Value>(promise: Promise<Value>, signal: AbortSignal): Promise
   });
 }
 
-/** @throws {Error} where the scenario would fill the disk */
-function requireRoom(folder: string, { name, diskBytes = 0 }: Scenario): void {
-  const { bavail, bsize } = statfsSync(folder);
+/** @throws {Error} If the scenario would fill the disk. */
+function requireFreeSpace(directory: string, { name, diskBytes = 0 }: Scenario): void {
+  const { bavail, bsize } = statfsSync(directory);
   if (bavail * bsize >= diskBytes) return;
-  rmSync(folder, { recursive: true });
+  rmSync(directory, { recursive: true });
   const [needed, free] = [diskBytes, bavail * bsize].map((bytes) => `${Math.floor(bytes / 1e9)} GB`);
   throw new Error(
-    `${name} takes about ${needed}, and ${free} are free at ${folder}: ask for less, or choose another --data`,
+    `${name} needs about ${needed}, but only ${free} are free at ${directory}: use a smaller ` +
+      "size, or choose another --data",
   );
 }
 
-function makeFolder(parent: string | undefined, name: string): string {
+function createRunDir(parent: string | undefined, name: string): string {
   if (parent === undefined) return mkdtempSync(join(tmpdir(), `chronik-chaos-${name}-`));
-  const folder = resolve(parent, name);
-  if (existsSync(folder)) throw new Error(`${folder} exists already; choose another --data, or remove it`);
-  mkdirSync(folder, { recursive: true });
-  return folder;
+  const directory = resolve(parent, name);
+  if (existsSync(directory)) throw new Error(`${directory} already exists; choose another --data, or remove it`);
+  mkdirSync(directory, { recursive: true });
+  return directory;
 }

@@ -5,7 +5,7 @@ import { readRecord } from "./record.ts";
 import { Traffic } from "./traffic.ts";
 import type { ConsumedRecord } from "./verdict.ts";
 
-/** A topic in memory, that loses or doubles what it is told to, and answers as if nothing had happened. */
+/** An in-memory topic that loses or duplicates selected records but still acknowledges them. */
 class FakeTopic {
   readonly log: ConsumedRecord[][] = [[], []];
   readonly lose = new Set<number>();
@@ -26,8 +26,8 @@ class FakeTopic {
   client(): KafkaClient {
     return {
       impatientProducer: async () => ({ send: this.#produce }) as unknown as Producer,
-      read: async ({ from }: { from: ReadonlyMap<number, number> }, tell: (record: ConsumedRecord) => void) => {
-        for (const [partition, log] of this.log.entries()) log.slice(from.get(partition) ?? 0).forEach(tell);
+      read: async ({ from }: { from: ReadonlyMap<number, number> }, onRecord: (record: ConsumedRecord) => void) => {
+        for (const [partition, log] of this.log.entries()) log.slice(from.get(partition) ?? 0).forEach(onRecord);
         return new Map(this.log.map((log, partition) => [partition, log.length]));
       },
     } as unknown as KafkaClient;
@@ -45,7 +45,7 @@ async function start(topic: FakeTopic): Promise<Traffic> {
 }
 
 describe("Traffic", () => {
-  it("finds everything where nothing went wrong, bit by bit and as a whole", async () => {
+  it("passes an intact topic, both incrementally and in a full read", async () => {
     const running = await start(new FakeTopic());
     for (let round = 0; round < 3; round++) {
       await running.flows();
@@ -56,7 +56,7 @@ describe("Traffic", () => {
     expect(verdict.acked).toBeGreaterThanOrEqual(40);
   });
 
-  it("finds what is lost and what is doubled, on either way", async () => {
+  it("detects lost and duplicated records in both kinds of read", async () => {
     const topic = new FakeTopic();
     topic.lose.add(3);
     topic.double.add(4);
@@ -66,13 +66,13 @@ describe("Traffic", () => {
     expect(await running.close()).toMatchObject(findings);
   });
 
-  it("fails where a request is refused", async () => {
+  it("fails if a request is rejected", async () => {
     const topic = new FakeTopic();
     topic.errorCode = 87;
     await expect(start(topic)).rejects.toThrow("error 87 for a produce request");
   });
 
-  it("says how long a partition has acknowledged nothing, since it was last asked", async () => {
+  it("reports the longest acknowledgment gap since the last call", async () => {
     const running = await start(new FakeTopic());
     const firstMs = running.takeLongestGapMs();
     await running.flows();

@@ -1,5 +1,5 @@
 import type { KafkaClient } from "./kafka-client.ts";
-import { Lane } from "./lane.ts";
+import { PartitionProducer } from "./partition-producer.ts";
 import { Acks, Audit, type Verdict } from "./verdict.ts";
 import { waitFor } from "./wait-for.ts";
 
@@ -12,16 +12,20 @@ export interface TrafficOptions {
   readonly signal: AbortSignal;
 }
 
-/** A producer for each partition of a topic, and what has been read back of what they were promised. */
+/** Runs one producer per partition of a topic, and verifies the acknowledged records by reading them back. */
 export class Traffic {
   readonly #client: KafkaClient;
   readonly #options: TrafficOptions;
   readonly #acks: Acks;
-  readonly #lanes: readonly Lane[];
+  readonly #lanes: readonly PartitionProducer[];
   readonly #audit = new Audit();
   #read: ReadonlyMap<number, number> = new Map();
 
-  private constructor(client: KafkaClient, options: TrafficOptions, parts: { acks: Acks; lanes: readonly Lane[] }) {
+  private constructor(
+    client: KafkaClient,
+    options: TrafficOptions,
+    parts: { acks: Acks; lanes: readonly PartitionProducer[] },
+  ) {
     this.#client = client;
     this.#options = options;
     this.#acks = parts.acks;
@@ -32,21 +36,23 @@ export class Traffic {
     const acks = new Acks();
     const partitions = Array.from({ length: options.partitionCount }, (_, partition) => partition);
     const producers = await Promise.all(partitions.map(() => client.impatientProducer()));
-    const lanes = producers.map((producer, partition) => new Lane(producer, { ...options, partition, acks }));
+    const lanes = producers.map(
+      (producer, partition) => new PartitionProducer(producer, { ...options, partition, acks }),
+    );
     return new Traffic(client, options, { acks, lanes });
   }
 
-  /** Records that the cluster has acknowledged. */
+  /** Number of acknowledged records. */
   get ackedCount(): number {
     return this.#acks.count;
   }
 
-  /** The longest time in which some partition acknowledged nothing, since this was last asked. */
+  /** Returns the longest gap in any partition's acknowledgments since the last call. */
   takeLongestGapMs(): number {
     return Math.max(...this.#lanes.map((lane) => lane.takeLongestGapMs()));
   }
 
-  /** Resolves when every partition has acknowledged something new. @throws Error where a record could not be had acknowledged. */
+  /** Resolves when every partition has acknowledged a new request. @throws Error if a request failed permanently. */
   async flows(): Promise<void> {
     const before = this.#lanes.map((lane) => lane.ackCount);
     const wait = new AbortController();
@@ -54,11 +60,11 @@ export class Traffic {
     const flowing = waitFor({ what: "every partition to acknowledge something new", ...limits }, async () =>
       this.#lanes.every((lane, index) => lane.ackCount > before[index]!) ? true : undefined,
     );
-    // A lane that fails is not waited for.
+    // Fail as soon as a producer does.
     await Promise.race([flowing, this.#done()]).finally(() => wait.abort());
   }
 
-  /** Reads what has come since the last time, while more is produced. */
+  /** Verifies the records written since the last audit, while production continues. */
   async audit(): Promise<Verdict> {
     const acks = this.#acks.copy();
     const { topic, run } = this.#options;
@@ -66,7 +72,7 @@ export class Traffic {
     return this.#audit.verdict(acks);
   }
 
-  /** Ends the load, and reads everything from the beginning. */
+  /** Stops the load and verifies the whole topic. */
   async close(): Promise<Verdict> {
     this.abandon();
     await this.#done();
@@ -76,7 +82,7 @@ export class Traffic {
     return audit.verdict(this.#acks);
   }
 
-  /** Begins no further request. */
+  /** Stops sending new requests. */
   abandon(): void {
     for (const lane of this.#lanes) lane.stop();
   }

@@ -1,38 +1,38 @@
 import { IdSet } from "./id-set.ts";
 
-/** A record as the producer knows it, once the cluster has acknowledged it. */
+/** A record that the cluster acknowledged. */
 export interface AckedRecord {
-  /** Number of the record in the order of sending, from 0. Stands in its value. */
+  /** Position of the record in send order, from 0. It is encoded in the value. */
   readonly id: number;
   readonly partition: number;
 }
 
-/** A record as a consumer got it. */
+/** A record as a consumer received it. */
 export interface ConsumedRecord extends AckedRecord {
   readonly offset: number;
-  /** Key, headers and value are what was sent. */
+  /** Whether the key, headers and value match what was sent. */
   readonly intact: boolean;
 }
 
-/** What became of the records that the cluster acknowledged. */
+/** The result of comparing consumed records with acknowledged ones. */
 export interface Verdict {
   readonly passed: boolean;
   readonly acked: number;
-  /** Of the acknowledged records, how many were read at all. */
+  /** Number of acknowledged records that were read at least once. */
   readonly distinct: number;
-  /** Acknowledged, and not read. */
+  /** Acknowledged but not read. */
   readonly missing: readonly number[];
   /** Read more than once. */
   readonly duplicated: readonly number[];
   /** Read after a record of the same partition that was sent later. */
   readonly outOfOrder: readonly number[];
-  /** Read, with another key, header or value than it was sent with. */
+  /** Corrupt records, whose key, headers or value differ from what was sent. */
   readonly damaged: readonly number[];
-  /** Read, in another partition than the acknowledgement named. */
+  /** Read from a different partition than the acknowledgment named. */
   readonly misplaced: readonly number[];
 }
 
-/** What the cluster has acknowledged. */
+/** The ids of acknowledged records, by partition. */
 export class Acks {
   readonly #partitions = new Map<number, IdSet>();
 
@@ -48,7 +48,7 @@ export class Acks {
     return this.#partitions;
   }
 
-  /** Only what has been acknowledged by now. */
+  /** Returns a snapshot. */
   copy(): Acks {
     const copy = new Acks();
     for (const [partition, ids] of this.#partitions) copy.#partitions.set(partition, ids.copy());
@@ -57,8 +57,8 @@ export class Acks {
 }
 
 /**
- * Judges what was read against what was acknowledged: each acknowledged record exactly once, in the order of sending within
- * its partition. A record that was sent but never acknowledged may be there or not, but at most once and in order, too.
+ * Checks that each acknowledged record is read exactly once, in send order within its partition. An unacknowledged
+ * record may be absent, but if present it must also be unique and in order.
  */
 export class Audit {
   readonly #seen = new IdSet();
@@ -68,12 +68,12 @@ export class Audit {
   readonly #outOfOrder: number[] = [];
   readonly #damaged: number[] = [];
 
-  /** To be told of each offset once, ascending within a partition. A record that nobody sent has the id −1. */
+  /** Call once per offset, in order within each partition. A record that no producer sent has the id −1. */
   read({ id, partition, intact }: ConsumedRecord): void {
     if (!intact) this.#damaged.push(id);
     if (id < 0) return;
     const largest = this.#largest.get(partition) ?? -1;
-    // A repeated one is a duplicate, and not out of order as well.
+    // Count a repeated record only as a duplicate, not also as out of order.
     if (this.#seen.has(id)) this.#duplicated.push(id);
     else if (id < largest) this.#outOfOrder.push(id);
     this.#largest.set(partition, Math.max(largest, id));
@@ -100,7 +100,7 @@ export class Audit {
   }
 }
 
-/** {@link Audit} of records that are all there, in whatever order they were delivered. */
+/** Verifies a complete list of consumed records, in any delivery order, against the acknowledged ones. */
 export function judge(acked: readonly AckedRecord[], consumed: readonly ConsumedRecord[]): Verdict {
   const acks = new Acks();
   for (const record of acked) acks.add(record);
@@ -109,7 +109,7 @@ export function judge(acked: readonly AckedRecord[], consumed: readonly Consumed
   return audit.verdict(acks);
 }
 
-/** `100 distinct of 100`, and where that is not all, which records are the trouble. */
+/** Formats a verdict as `100 distinct of 100`, followed by the ids of any problem records. */
 export function formatVerdict(verdict: Verdict): string {
   const troubles = (["missing", "duplicated", "outOfOrder", "damaged", "misplaced"] as const)
     .filter((trouble) => verdict[trouble].length > 0)
@@ -121,12 +121,12 @@ const WORDS = {
   missing: "missing",
   duplicated: "duplicated",
   outOfOrder: "out of order",
-  damaged: "damaged",
+  damaged: "corrupt",
   misplaced: "in the wrong partition",
 } as const;
 const RANGES_MAX = 10;
 
-/** Ids as ranges, so that a thousand lost in a row are one word: `3, 7-9`. */
+/** Formats ids as ranges, such as `3, 7-9`. */
 export function formatIds(ids: readonly number[]): string {
   const ranges: [number, number][] = [];
   for (const id of ascending(ids)) {

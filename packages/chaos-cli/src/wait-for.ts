@@ -9,18 +9,18 @@ export interface Wait {
 }
 
 /**
- * Asks again and again until there is an answer.
+ * Polls until the callback returns a value other than undefined.
  *
- * @throws Error that names what was waited for, and the last thing that went wrong.
+ * @throws Error on timeout, naming what was awaited and the last error.
  */
-export async function waitFor<Answer>(options: Wait, ask: () => Promise<Answer | undefined>): Promise<Answer> {
+export async function waitFor<Result>(options: Wait, poll: () => Promise<Result | undefined>): Promise<Result> {
   const deadlineMs = performance.now() + options.timeoutMs;
   let lastError: unknown;
   for (;;) {
     options.signal?.throwIfAborted();
     try {
-      const answer = await ask();
-      if (answer !== undefined) return answer;
+      const result = await poll();
+      if (result !== undefined) return result;
       lastError = undefined;
     } catch (error) {
       lastError = error;
@@ -29,13 +29,16 @@ export async function waitFor<Answer>(options: Wait, ask: () => Promise<Answer |
     await sleep(POLL_MS);
   }
   const why = lastError instanceof Error ? ` (${lastError.message})` : "";
-  throw new Error(`waited ${options.timeoutMs / 1000} s in vain for ${options.what}${why}`);
+  throw new Error(`timed out after ${options.timeoutMs / 1000} s waiting for ${options.what}${why}`);
 }
 
-/** The promise's value; an error where it takes too long, or is given up. */
+/** Adds a timeout and an abort signal to a promise. */
 export function within<Value>({ what, timeoutMs, signal }: Wait, promise: Promise<Value>): Promise<Value> {
   return new Promise((resolve, reject) => {
-    const timer = setTimeout(() => reject(new Error(`waited ${timeoutMs / 1000} s in vain for ${what}`)), timeoutMs);
+    const timer = setTimeout(
+      () => reject(new Error(`timed out after ${timeoutMs / 1000} s waiting for ${what}`)),
+      timeoutMs,
+    );
     const giveUp = () => reject(signal?.reason as Error);
     signal?.addEventListener("abort", giveUp, { once: true });
     promise.then(resolve, reject).finally(() => {

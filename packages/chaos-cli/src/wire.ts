@@ -1,22 +1,26 @@
+/**
+ * A minimal Kafka client for the requests that KafkaJS cannot make, or would cache or retry. Supports only non-flexible
+ * API versions.
+ */
 import type { Socket } from "node:net";
 import { type ClientSecurity, openSocket } from "./security/client-security.ts";
 
-/** Where a node serves clients. */
+/** A node's client address. */
 export interface Address {
   readonly host: string;
   readonly port: number;
-  /** Where clients use TLS and sign in. */
+  /** Set if the listener uses TLS and SASL. */
   readonly security?: ClientSecurity | undefined;
 }
 
-/** Of every request: responses come in the order of the requests, and so one number does for all. */
+/** Responses arrive in request order, so all requests can share one correlation id. */
 export const CORRELATION_ID = 1;
 const CLIENT_ID = "chronik-chaos";
 const SASL_HANDSHAKE = { key: 17, version: 1 } as const;
 const SASL_AUTHENTICATE = { key: 36, version: 0 } as const;
 const RESPONSE_BYTES_MAX = 16 * 1024 * 1024;
 
-/** A request of an older, non-flexible version, its length in front. */
+/** Encodes a length-prefixed request of a non-flexible version. */
 export function encodeRequest(
   api: { readonly key: number; readonly version: number },
   body: readonly Buffer[],
@@ -39,25 +43,25 @@ export function encodeString(text: string): Buffer {
 }
 
 /**
- * Sends one request on a connection of its own, and resolves with the response, without its length.
+ * Sends one request on a new connection. Resolves to the response without its length prefix.
  *
- * @throws Error where the broker cannot be reached, or does not answer in time.
+ * @throws Error if the broker is unreachable or times out.
  */
-export async function ask(broker: Address, request: Buffer, timeoutMs: number): Promise<Buffer> {
+export async function sendRequest(broker: Address, request: Buffer, timeoutMs: number): Promise<Buffer> {
   const { host, port, security } = broker;
   const socket = openSocket(host, port, security);
-  // Whoever waits for an answer hears of it.
+  // `exchange` reports errors.
   socket.on("error", () => {});
   try {
-    if (security !== undefined) await signIn(socket, security, timeoutMs);
+    if (security !== undefined) await authenticate(socket, security, timeoutMs);
     return await exchange(socket, request, timeoutMs);
   } finally {
     socket.destroy();
   }
 }
 
-/** By the mechanism PLAIN. @throws Error where the node does not let this user in. */
-async function signIn(socket: Socket, { user, password }: ClientSecurity, timeoutMs: number): Promise<void> {
+/** Authenticates with SASL/PLAIN. @throws Error if the node rejects the user. */
+async function authenticate(socket: Socket, { user, password }: ClientSecurity, timeoutMs: number): Promise<void> {
   const token = Buffer.from(`\0${user}\0${password}`);
   const size = Buffer.alloc(4);
   size.writeInt32BE(token.length);
@@ -67,11 +71,11 @@ async function signIn(socket: Socket, { user, password }: ClientSecurity, timeou
   ];
   for (const request of requests) {
     const errorCode = Reader.ofResponse(await exchange(socket, request, timeoutMs)).int16();
-    if (errorCode !== 0) throw new Error(`the node does not let ${user} in (error ${errorCode})`);
+    if (errorCode !== 0) throw new Error(`authentication of ${user} failed (error ${errorCode})`);
   }
 }
 
-/** Sends a request and reads the one response, without its length. */
+/** Sends a request and reads its response without the length prefix. */
 function exchange(socket: Socket, request: Buffer, timeoutMs: number): Promise<Buffer> {
   return new Promise((resolve, reject) => {
     let received = Buffer.alloc(0);
@@ -81,12 +85,12 @@ function exchange(socket: Socket, request: Buffer, timeoutMs: number): Promise<B
       settle();
     };
     const fail = (error: Error) => done(() => reject(error));
-    const timer = setTimeout(() => fail(new Error(`no answer within ${timeoutMs} ms`)), timeoutMs);
-    const onClose = () => fail(new Error("the connection was closed before the answer"));
+    const timer = setTimeout(() => fail(new Error(`no response within ${timeoutMs} ms`)), timeoutMs);
+    const onClose = () => fail(new Error("the connection was closed before the response"));
     const onData = (chunk: Buffer) => {
       received = Buffer.concat([received, chunk]);
       const size = received.length < 4 ? 0 : received.readInt32BE(0);
-      if (size < 0 || size > RESPONSE_BYTES_MAX) return fail(new Error(`an answer of ${size} bytes makes no sense`));
+      if (size < 0 || size > RESPONSE_BYTES_MAX) return fail(new Error(`invalid response size of ${size} bytes`));
       const response = readFrame(received);
       if (response !== undefined) done(() => resolve(response));
     };
@@ -95,7 +99,7 @@ function exchange(socket: Socket, request: Buffer, timeoutMs: number): Promise<B
   });
 }
 
-/** The first response in what has come, without its length; undefined while it is not whole. */
+/** Returns the first frame without its length prefix, or undefined if it is incomplete. */
 export function readFrame(received: Buffer): Buffer | undefined {
   const size = received.length < 4 ? Number.POSITIVE_INFINITY : received.readInt32BE(0);
   return received.length < 4 + size ? undefined : received.subarray(4, 4 + size);
@@ -110,10 +114,10 @@ export class Reader {
     this.#bytes = bytes;
   }
 
-  /** Stands behind the response's head. @throws Error where it is another's. */
+  /** Returns a reader positioned after the response header. @throws Error if the correlation id is wrong. */
   static ofResponse(bytes: Buffer): Reader {
     const reader = new Reader(bytes);
-    if (reader.int32() !== CORRELATION_ID) throw new Error("the response belongs to another request");
+    if (reader.int32() !== CORRELATION_ID) throw new Error("the response has the wrong correlation id");
     return reader;
   }
 
@@ -133,7 +137,7 @@ export class Reader {
     return this.#bytes.readBigInt64BE(this.#advance(8));
   }
 
-  /** Null where its length is −1. */
+  /** Returns null if the length is −1. */
   bytes(): Buffer | null {
     const length = this.int32();
     if (length < 0) return null;
@@ -141,7 +145,7 @@ export class Reader {
     return this.#bytes.subarray(start, start + length);
   }
 
-  /** Null where its length is −1. */
+  /** Returns null if the length is −1. */
   string(): string | null {
     const length = this.int16();
     if (length < 0) return null;
@@ -159,7 +163,7 @@ export class Reader {
   #advance(count: number): number {
     const start = this.#position;
     this.#position += count;
-    if (this.#position > this.#bytes.length) throw new Error("the response ends too early");
+    if (this.#position > this.#bytes.length) throw new Error("the response is truncated");
     return start;
   }
 }

@@ -21,7 +21,7 @@ async function findBasePort(): Promise<number> {
 }
 
 async function run(...args: string[]) {
-  if (!existsSync(CLI)) throw new Error(`${CLI} is not there: build the package first`);
+  if (!existsSync(CLI)) throw new Error(`${CLI} does not exist: build the package first`);
   const basePort = String(await findBasePort());
   const child = spawn(process.execPath, [CLI, ...args, "--base-port", basePort], { stdio: ["ignore", "pipe", "pipe"] });
   const output = { stdout: "", stderr: "" };
@@ -35,7 +35,7 @@ async function run(...args: string[]) {
   return { child, output, exited };
 }
 
-it("a leader's death loses, doubles and reorders nothing", async () => {
+it("killing a leader does not lose, duplicate or reorder records", async () => {
   const { output, exited } = await run("failover", "--json");
   const code = await exited;
   expect(output.stderr).toContain("[7/7]");
@@ -46,23 +46,23 @@ it("a leader's death loses, doubles and reorders nothing", async () => {
   expect(code).toBe(0);
 });
 
-// The seed has a coordinator, a producer and a leader of a partition killed. Each time everything has to flow again, which takes a busy machine long.
-it("killed in the middle of transactions, nodes and producers leave each whole or absent", async () => {
+// This seed kills a coordinator, a producer and a partition leader. Recovery after each is slow on a busy machine.
+it("transactions stay atomic when nodes and producers are killed", async () => {
   const { output, exited } = await run("transactions", "--kills", "3", "--seed", "99", "--json");
   const code = await exited;
-  expect(output.stderr).toContain("there, whole and once");
+  expect(output.stderr).toContain("transactions complete and unique");
   const report = JSON.parse(output.stdout) as Report;
   expect(report).toMatchObject({ scenario: "transactions", passed: true, runs: [{ passed: true }] });
   expect(code).toBe(0);
 }, 300_000);
 
-it("ended half way, it says so, fails, and leaves no node behind", async () => {
+it("an interrupted run reports the signal, fails, and leaves no node running", async () => {
   const { child, output, exited } = await run("failover");
   while (!output.stdout.includes("[2/7]")) await sleep(20);
   const ports = [...output.stdout.matchAll(/127\.0\.0\.1:(\d+)/g)].map((match) => Number(match[1]));
   expect(ports).toHaveLength(3);
   child.kill("SIGINT");
   expect(await exited).toBe(1);
-  expect(output.stdout).toContain("FAILED: ended by SIGINT");
+  expect(output.stdout).toContain("FAILED: interrupted by SIGINT");
   for (const port of ports) await expect(fetch(`http://127.0.0.1:${port}/`)).rejects.toThrow();
 });

@@ -4,7 +4,7 @@ import { formatTable, summarize, type Turn } from "../bench/kafka/summary.ts";
 
 const CASE = { name: "requests <of> 1 MB", unit: "MB/s" } as unknown as Parameters<typeof summarize>[0][number];
 
-test("each contender has the median of its rounds, beside the first one", () => {
+test("each contender's median is compared with the first contender's", () => {
   const turn = (contender: string, value: number): Turn => ({
     case: CASE.name,
     contender,
@@ -27,7 +27,7 @@ test("each contender has the median of its rounds, beside the first one", () => 
   expect(widths[1]).toBe(2 * widths[0]!);
 });
 
-test("a figure is marked where the host of the machine took the processors away", () => {
+test("a result with high CPU steal is flagged", () => {
   const rows = summarize([CASE], [{ case: CASE.name, contender: "ours", value: 1, cpuSPerGb: 2, stolen: 0.4 }]);
-  expect(formatTable(rows)).toContain("the host took 40 % of the processors");
+  expect(formatTable(rows)).toContain("40 % CPU steal");
 });

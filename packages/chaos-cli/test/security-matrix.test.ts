@@ -2,25 +2,25 @@ import { expect, test } from "vitest";
 import { makeCases } from "../security-matrix/cases.ts";
 import { CLIENTS, type ClientName } from "../security-matrix/clients.ts";
 import type { Materials } from "../security-matrix/materials.ts";
-import { compare, readKept } from "../security-matrix/outcomes.ts";
+import { compare, readRecording } from "../security-matrix/outcomes.ts";
 
 const FILES = { certificate: "", key: "", keyStore: "" };
 const MATERIALS: Materials = {
-  ...{ trusted: "", otherAuthority: "", jwks: "" },
-  ...{ server: FILES, otherHost: FILES, client: FILES, expiredClient: FILES, strangeClient: FILES },
+  ...{ trusted: "", otherCa: "", jwks: "" },
+  ...{ server: FILES, otherHost: FILES, client: FILES, expiredClient: FILES, untrustedClient: FILES },
   tokens: { good: "", expired: "", forged: "", unsigned: "", forOthers: "" },
 };
 
-test("it is known how each case ends for each client at Apache Kafka", () => {
+test("an Apache Kafka outcome is recorded for every case and client", () => {
   const names = makeCases(MATERIALS).map(({ name }) => name);
-  const { outcomes } = readKept();
+  const { outcomes } = readRecording();
   expect(Object.keys(outcomes)).toEqual([...new Set(names)]);
   for (const [name, byClient] of Object.entries(outcomes)) {
     expect(Object.keys(byClient).sort(), name).toEqual(Object.keys(CLIENTS).sort());
   }
 });
 
-test("an outcome that is another one, or that nobody expects, is a difference", () => {
+test("a changed or unrecorded outcome is a difference", () => {
   const client: ClientName = "kafkajs";
   const ok = { outcome: "ok", words: "" };
   const outcomes = new Map(["same", "other", "new"].map((name) => [name, ok]));

@@ -6,7 +6,7 @@ function turn(target: string, transactionsPerSecond: number): Turn {
   return { target, producers: 1, transactionsPerSecond, medianMs: 1000 / transactionsPerSecond, cpuMs: 2 };
 }
 
-test("clusters are compared round by round, so that a busy moment hits both sides of a ratio", () => {
+test("clusters are compared round by round, so that background load affects both sides of a ratio", () => {
   const turns = [
     ...[turn("ours", 100), turn("theirs", 50)],
     ...[turn("theirs", 5), turn("ours", 10)],

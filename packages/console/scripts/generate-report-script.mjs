@@ -1,8 +1,9 @@
-// Bundles src/timeline/report-script.ts into one string that reports contain, since they open from disk, without a server beside them.
+// Bundles src/timeline/report-script.ts into a string that reports embed, because they are opened from disk without a
+// server.
 //
-//   node scripts/generate-report-script.mjs [output folder]
+// Usage: `node scripts/generate-report-script.mjs [output directory]`
 //
-// The result is committed, so that programs that write reports need no bundler; a test bundles it again and compares.
+// The result is committed, so that programs that write reports need no bundler. A test checks that it is up to date.
 import { createHash } from "node:crypto";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
@@ -10,7 +11,7 @@ import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 
 const home = dirname(dirname(fileURLToPath(import.meta.url)));
-const folder = resolve(process.argv[2] ?? join(home, "src/timeline/generated"));
+const directory = resolve(process.argv[2] ?? join(home, "src/timeline/generated"));
 
 const { outputFiles } = await build({
   entryPoints: [join(home, "src/timeline/report-script.ts")],
@@ -25,9 +26,9 @@ const { outputFiles } = await build({
 const script = outputFiles[0].text.trim();
 const hash = createHash("sha256").update(script).digest("base64");
 
-mkdirSync(folder, { recursive: true });
+mkdirSync(directory, { recursive: true });
 writeFileSync(
-  join(folder, "report-script.ts"),
+  join(directory, "report-script.ts"),
   `// Made by scripts/generate-report-script.mjs.
 export const REPORT_SCRIPT: string = ${JSON.stringify(script)};
 /** For a Content-Security-Policy. */

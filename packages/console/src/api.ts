@@ -1,22 +1,23 @@
 /**
- * What the console's page asks the node that serves it for: JSON under `/api/`. A failure answers with its HTTP status and {@link ApiError}.
+ * The JSON API under `/api/` between the console's page and its node. A failure has an HTTP error status and an
+ * {@link ApiError} body.
  *
- * Names, keys and values come from strangers: the page shows them as text.
+ * Names, keys and values are untrusted, so the page renders them only as text.
  */
 import type { Timeline } from "./timeline/timeline.ts";
 
 export interface ApiError {
-  /** One or two sentences for the viewer, with what to do. */
+  /** A message for the viewer, including the remedy. */
   readonly error: string;
-  /** Whether signing in with another user could help. */
+  /** Whether signing in as another user could help. */
   readonly signIn?: boolean;
-  /** The admin port wants its token first; see {@link AdminToken}. */
+  /** An access token is required first. See {@link AdminToken}. */
   readonly needsToken?: boolean;
 }
 
 /**
- * `POST /api/token`, where everything else answers 401 with `needsToken`: from then on the browser's session has it. Answers with {@link Session}.
- * Needs no `csrfToken`, since nobody has one yet.
+ * The body of `POST /api/token`, which is needed if other routes return 401 with `needsToken`. Adds the token to the
+ * browser's session and returns a {@link Session}. Requires no `csrfToken`, because the browser has none yet.
  */
 export interface AdminToken {
   /** `chronik.console.token` or `chronik.admin.token` of the node. */
@@ -24,22 +25,22 @@ export interface AdminToken {
 }
 
 /**
- * `GET /api/session`; `POST /api/session` with {@link SignIn} signs in, `DELETE` signs out. All three answer with a session, whose `csrfToken` is the one to
- * use from then on.
+ * `GET /api/session` reads the session, `POST` with {@link SignIn} signs in, and `DELETE` signs out. All three return
+ * the session with the `csrfToken` to use from then on.
  */
 export interface Session {
   readonly version: string;
   readonly nodeId: number;
   readonly clusterId: string;
-  /** Whether listeners ask for a user; the viewer does everything as this one. */
+  /** Whether the node requires authentication. The viewer then acts as that Kafka user. */
   readonly needsSignIn: boolean;
-  /** Kafka's principal, such as `User:ada`; null while nobody has signed in. */
+  /** The Kafka principal, such as `User:ada`. Null before sign-in. */
   readonly principal: string | null;
-  /** To be sent back in the header `x-chronik-console` with everything that is not a `GET`. */
+  /** Must be sent in the `x-chronik-console` header of every request other than `GET`. */
   readonly csrfToken: string;
-  /** How the node lets viewers sign in. */
+  /** The SASL mechanisms available to viewers. */
   readonly mechanisms: readonly SignIn["mechanism"][];
-  /** Why the console cannot show anything of this node, with what to change; null where it can. */
+  /** Why the console cannot query this node and what to change, or null. */
   readonly problem: string | null;
 }
 
@@ -69,13 +70,13 @@ export interface Overview {
     readonly underMinIsr: number;
     readonly offline: number;
   };
-  /** Of the node that answers, over the last seconds. */
+  /** The throughput of the responding node over the last few seconds. */
   readonly rates: { readonly recordsInPerS: number; readonly bytesInPerS: number; readonly bytesOutPerS: number };
 }
 
-/** `GET /api/topics?search=&offset=&limit=`, by name; 100 at most. */
+/** `GET /api/topics?search=&offset=&limit=`: up to 100 topics, sorted by name. */
 export interface TopicList {
-  /** That match. */
+  /** Number of matching topics. */
   readonly total: number;
   readonly topics: readonly {
     readonly name: string;
@@ -87,64 +88,67 @@ export interface TopicList {
   }[];
 }
 
-/** `GET /api/topics/<name>?offset=&limit=`, with its partitions by number; 1000 at most, which is the default. */
+/** `GET /api/topics/<name>?offset=&limit=`: a topic with up to 1000 partitions (the default), in order. */
 export interface TopicDetails {
   readonly name: string;
   readonly topicId: string;
-  /** Of all. */
+  /** The total, regardless of paging. */
   readonly partitionCount: number;
   readonly partitions: readonly {
     readonly partition: number;
-    /** Null while it has none. */
+    /** Null if the partition has no leader. */
     readonly leader: number | null;
     readonly replicas: readonly number[];
     readonly isr: readonly number[];
-    /** Null where the leader does not say. */
+    /** Null if the leader did not respond. */
     readonly startOffset: string | null;
     readonly endOffset: string | null;
   }[];
   readonly configs: readonly ConfigEntry[];
-  /** Why there are no configurations: the viewer may see the topic, and not these. */
+  /** Set if the viewer may describe the topic but not its configuration. */
   readonly configsDenied: string | null;
 }
 
-/** `GET /api/configs/broker/<id>` answers with a list of these. */
+/** `GET /api/configs/broker/<id>` returns an array of these. */
 export interface ConfigEntry {
   readonly name: string;
-  /** Null for what is secret. */
+  /** Null for sensitive settings. */
   readonly value: string | null;
   readonly source: "topic" | "dynamic" | "static" | "default";
   readonly documentation: string | null;
 }
 
 /**
- * `GET /api/topics/<name>/records?partition=&offset=&timestamp=&search=&cursor=&limit=`; 50 without `limit`, 200 at most.
+ * `GET /api/topics/<name>/records?partition=&offset=&timestamp=&search=&cursor=&limit=`: 50 records by default, at most
+ * 200.
  *
- * The newest ones without `offset` and `timestamp`, of all partitions without `partition`. With `search`, those with the text in key, value or headers, among
- * as many as the node reads in one second: from the newest back, or from `offset` or `timestamp` on. `cursor` is `older` or `newer` of another answer, and
- * stands in the place of `partition`, `offset` and `timestamp`.
+ * Without `offset` and `timestamp`, returns the newest records. Without `partition`, reads all partitions. `search`
+ * matches text in the key, value or headers of as many records as the node reads in one second, backward from the end
+ * or forward from `offset` or `timestamp`. `cursor` is `older` or `newer` of a previous response, and replaces
+ * `partition`, `offset` and `timestamp`.
  *
- * `GET /api/topics/<name>/follow?partition=&search=&cursor=` sends new ones as server-sent events: each has one {@link RecordView}. The event `skipped` has
- * {@link Skipped}. The event `end` has {@link ApiError}, and is the last one: the topic is gone, say. Close the `EventSource` then, or it begins anew.
+ * `GET /api/topics/<name>/follow?partition=&search=&cursor=` streams new records as server-sent events, one
+ * {@link RecordView} each. The event `skipped` carries {@link Skipped}. The final event `end` carries an
+ * {@link ApiError}, for example if the topic was deleted. Close the `EventSource` then, or it reconnects.
  */
 export interface RecordList {
-  /** By time. */
+  /** Ordered by timestamp. */
   readonly records: readonly RecordView[];
-  /** Where to go on, by partition; offsets are decimal text, since they can exceed a number. */
+  /** The next offset of each partition. Offsets are decimal strings, because they can exceed a JavaScript number. */
   readonly next: Readonly<Record<string, string>>;
-  /** How many were read for it. */
+  /** Number of records scanned. */
   readonly scanned: number;
-  /** Nothing is left in the direction in which was read: back for the newest ones, else forward. */
+  /** No records remain in the read direction: backward for the newest records, otherwise forward. */
   readonly isAtEnd: boolean;
-  /** The `cursor` for those before these; null where there are none. Also where a search goes on that went back. */
+  /** The `cursor` for earlier records, or null if there are none. Also continues a backward search. */
   readonly older: string | null;
-  /** The `cursor` for those behind these, also for those that are still to come. */
+  /** The `cursor` for later records, including future ones. */
   readonly newer: string;
-  /** Of how many partitions these are. Of a topic with very many, only those with the newest records are read together. */
+  /** Number of partitions read. If a topic has very many, only those with the newest records are read. */
   readonly partitionsRead: number;
 }
 
-/** More records came than can be read by anybody; `count` were left out. */
+/** Records arrived faster than they can be shown, and `count` were omitted. */
 export interface Skipped {
   readonly count: number;
 }
@@ -160,14 +164,14 @@ export interface RecordView {
 
 /** `GET /api/topics/<name>/records/<partition>/<offset>/value` (or `/key`) downloads all bytes. */
 export interface Content {
-  /** All of it, in bytes; the text may be its beginning only. */
+  /** The full size in bytes. `text` may be only a prefix. */
   readonly sizeBytes: number;
   readonly encoding: "json" | "text" | "base64";
   /** 4 KiB at most. */
   readonly text: string;
 }
 
-/** `POST /api/topics/<name>/records`; answers with {@link Produced}. */
+/** The body of `POST /api/topics/<name>/records`, which returns {@link Produced}. */
 export interface ProduceRecord {
   readonly partition?: number;
   readonly key: string | null;
@@ -180,21 +184,23 @@ export interface Produced {
   readonly offset: string;
 }
 
-/** `GET /api/groups?search=&offset=&limit=`, by id; 100 at most. */
+/** `GET /api/groups?search=&offset=&limit=`: up to 100 groups, sorted by id. */
 export interface GroupList {
   readonly total: number;
   readonly groups: readonly { readonly groupId: string; readonly type: string; readonly state: string }[];
 }
 
-/** `GET /api/groups/<id>?offset=&limit=`, with its offsets by topic and partition; 1000 at most, which is the default. */
+/**
+ * `GET /api/groups/<id>?offset=&limit=`: a group with up to 1000 offsets (the default), sorted by topic and partition.
+ */
 export interface GroupDetails {
   readonly groupId: string;
   readonly type: string;
   readonly state: string;
   readonly coordinator: number;
-  /** Of all offsets. */
+  /** The total, regardless of paging. */
   readonly offsetCount: number;
-  /** Of all offsets; null where none is known. */
+  /** The sum over all offsets, or null if no lag is known. */
   readonly totalLag: string | null;
   readonly members: readonly {
     readonly memberId: string;
@@ -208,10 +214,10 @@ export interface GroupDetails {
     readonly committed: string;
     readonly end: string | null;
     readonly lag: string | null;
-    /** Who reads it now. */
+    /** The member that the partition is assigned to. */
     readonly memberId: string | null;
   }[];
 }
 
-/** `GET /api/timeline?from=&to=` (since 1970, in ms; default: the last 15 minutes), of all nodes that answer. */
+/** `GET /api/timeline?from=&to=`, in milliseconds since the Unix epoch. Default: the last 15 minutes. */
 export type ClusterTimeline = Timeline;

@@ -4,7 +4,7 @@ import { heading, visitors } from "./visit.ts";
 
 const visit = visitors();
 
-test("the admin token comes first, then the view that the address names", async () => {
+test("asks for the admin token, then shows the requested view", async () => {
   const { page } = await visit("#/topics", { prepare: ({ state }) => Object.assign(state, { needsToken: true }) });
   await heading(page, "Access token").waitFor();
   await page.getByLabel("Token").fill("wrong");
@@ -33,7 +33,7 @@ test("users sign in and out", async () => {
   expect(await page.getByRole("link", { name: "billing" }).count()).toBe(0);
 });
 
-test("a node that asks anew for its token gets it, and the page goes on", async () => {
+test("asks for the token again if the node requires it, then continues", async () => {
   const { page, mock } = await visit("#/");
   await heading(page, "All partitions are in sync").waitFor();
   mock.state.needsToken = true;

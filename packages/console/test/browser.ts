@@ -4,7 +4,7 @@ import { type Browser, chromium } from "playwright-core";
 
 const NAMES = ["chromium", "chromium-browser", "google-chrome-stable", "google-chrome"];
 
-/** The browser looks up and reaches nothing but this machine, also not what it would like to know for itself. */
+/** Blocks all name resolution and traffic except to loopback, including the browser's own background requests. */
 const FLAGS = [
   "--disable-quic",
   "--no-first-run",
@@ -18,13 +18,15 @@ export function openBrowser(): Promise<Browser> {
   return chromium.launch({ executablePath: findChromium(), args: FLAGS });
 }
 
-/** `CHROMIUM` names one; else it is the first on PATH. */
+/** Returns `CHROMIUM` if it is set, or else the first browser on PATH. */
 function findChromium(): string {
   if (process.env.CHROMIUM !== undefined) return process.env.CHROMIUM;
-  const folders = (process.env.PATH ?? "").split(delimiter);
-  const found = NAMES.flatMap((name) => folders.map((folder) => join(folder, name))).find(isProgram);
+  const directories = (process.env.PATH ?? "").split(delimiter);
+  const found = NAMES.flatMap((name) => directories.map((directory) => join(directory, name))).find(isProgram);
   if (found !== undefined) return found;
-  throw new Error(`None of ${NAMES.join(", ")} is on PATH. Debian: apt-get install chromium. Or name one in CHROMIUM.`);
+  throw new Error(
+    `None of ${NAMES.join(", ")} is on PATH. Install one (Debian: apt-get install chromium) or set CHROMIUM.`,
+  );
 }
 
 function isProgram(file: string): boolean {

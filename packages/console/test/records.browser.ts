@@ -8,7 +8,7 @@ const visit = visitors();
 const orders = TOPICS[0]!;
 const FIRST = 'tbody tr:first-child a[class="row-link"]';
 
-test("records are read page by page, back from the newest and on from a place", async () => {
+test("pages backward from the newest record and forward from a position", async () => {
   const { page } = await visit("#/topics/orders");
   const rows = page.locator("tbody tr");
   await page.getByRole("link", { name: "5:399" }).waitFor();
@@ -16,28 +16,28 @@ test("records are read page by page, back from the newest and on from a place", 
   await page.getByRole("button", { name: "More" }).click();
   await expect.poll(() => rows.count()).toBe(200);
 
-  await page.getByLabel("From").selectOption("an offset on");
+  await page.getByRole("combobox", { name: "Show" }).selectOption("From an offset");
   await page.getByLabel("Partition", { exact: true }).fill("2");
   await page.getByLabel("Offset", { exact: true }).fill("120");
   await page.keyboard.press("Enter");
   await expect.poll(() => page.locator(FIRST).textContent()).toBe("2:120");
   expect(page.url()).toMatch(/partition=2.*offset=120/);
 
-  await page.getByLabel("From").selectOption("a time on");
+  await page.getByRole("combobox", { name: "Show" }).selectOption("From a time");
   await page.getByLabel("Time", { exact: true }).fill("2026-12-24T06:30:00");
   await expect.poll(() => page.url()).toContain("time=2026-12-24T06%3A30%3A00Z");
   await expect.poll(() => page.locator(FIRST).textContent()).toBe("2:219");
 });
 
-test("a search says how much it has read", async () => {
+test("a search reports how many records it scanned", async () => {
   const { page } = await visit("#/topics/orders?from=oldest");
   await page.getByRole("searchbox", { name: "Search records" }).fill("Trieste");
-  await page.getByText(/^\d+ records found among 100\.$/).waitFor();
+  await page.getByText(/^\d+ records found in 100 scanned\.$/).waitFor();
   await page.getByRole("button", { name: "More" }).click();
-  await page.getByText(/^\d+ records found among 200\.$/).waitFor();
+  await page.getByText(/^\d+ records found in 200 scanned\.$/).waitFor();
 });
 
-test("a record opens beside the list, by pointer, by keyboard and by its address", async () => {
+test("opens a record by click, by keyboard and by address", async () => {
   const { page } = await visit("#/topics/orders");
   await page.getByRole("link", { name: "5:399" }).click();
   await record(page, "5:399").waitFor();
@@ -53,7 +53,7 @@ test("a record opens beside the list, by pointer, by keyboard and by its address
   await record(page, "1:17").getByText(orderText(1, 17)).waitFor();
 });
 
-test("keys, values and headers from strangers are text, with all their digits and bytes", async () => {
+test("renders untrusted keys, values and headers as text, with all digits and bytes", async () => {
   const { page, go } = await visit("#/topics/odd?record=0:0");
   await record(page, "0:0").getByText(MARKUP).first().waitFor();
   expect(await record(page, "0:0").getByText(MARKUP).count()).toBe(4);
@@ -67,9 +67,9 @@ test("keys, values and headers from strangers are text, with all their digits an
   await record(page, "0:2").getByText("0000  00 01 63 68 72 6f 6e 69  ..chroni").waitFor();
 });
 
-test("50 MB are downloaded, and never laid out", async () => {
+test("downloads a 50 MB value without rendering it", async () => {
   const { page } = await visit("#/topics/odd?record=0:4");
-  await page.getByText("The beginning of 50 MB").waitFor();
+  await page.getByText("Showing the beginning of 50 MB").waitFor();
   expect(await page.getByRole("button", { name: "Show all" }).count()).toBe(0);
   const [download] = await Promise.all([
     page.waitForEvent("download"),
@@ -79,12 +79,12 @@ test("50 MB are downloaded, and never laid out", async () => {
   expect((await readFile(await download.path())).length).toBe(HUGE_BYTES);
 });
 
-test("who follows sees new records, and they wait while one reads", async () => {
+test("following shows new records, and buffers them while the viewer is reading", async () => {
   const { page, mock } = await visit("#/topics/orders");
   await page.getByRole("button", { name: "Follow" }).click();
   await page.getByText("Following new records.").waitFor();
   expect(page.url()).toContain("live=1");
-  const arrives = (offset: number) => mock.tell("message", recordAt(orders, 1, offset));
+  const arrives = (offset: number) => mock.emit("message", recordAt(orders, 1, offset));
   arrives(400);
   await page.getByRole("link", { name: "1:400" }).waitFor();
   expect(await page.locator(FIRST).textContent()).toBe("1:400");
@@ -104,30 +104,30 @@ test("who follows sees new records, and they wait while one reads", async () => 
   await expect.poll(() => page.locator(FIRST).textContent()).toBe("1:403");
   expect(await page.evaluate(() => scrollY)).toBe(0);
 
-  mock.tell("skipped", { count: 1200 });
-  await page.getByText("1,200 came too fast to be shown.").waitFor();
-  mock.tell("end", { error: "The topic is gone." });
+  mock.emit("skipped", { count: 1200 });
+  await page.getByText("1,200 skipped because they arrived too fast.").waitFor();
+  mock.emit("end", { error: "The topic is gone." });
   await page.getByText("The topic is gone.").waitFor();
   await page.getByRole("button", { name: "Follow" }).click();
   await expect.poll(() => mock.followerCount).toBe(0);
 });
 
-test("a record is written, and what was typed stays when it is refused", async () => {
+test("produces a record, and keeps the input if it is rejected", async () => {
   const { page, mock } = await visit("#/topics/quiet");
-  await page.getByRole("button", { name: "Write a record" }).click();
-  const dialog = page.getByRole("dialog", { name: "Write to quiet" });
+  await page.getByRole("button", { name: "Produce a record" }).click();
+  const dialog = page.getByRole("dialog", { name: "Produce to quiet" });
   await dialog.getByRole("textbox", { name: "Key" }).fill("ada");
   await dialog.getByLabel("Value", { exact: true }).fill("refuse");
   await dialog.getByLabel("Headers").fill("no equals sign");
-  await dialog.getByRole("button", { name: "Write" }).click();
-  await dialog.getByText("A header is like name=value, and this one is not: no equals sign").waitFor();
+  await dialog.getByRole("button", { name: "Produce" }).click();
+  await dialog.getByText("Headers must have the form name=value: no equals sign").waitFor();
   await dialog.getByLabel("Headers").fill("by=sea");
-  await dialog.getByRole("button", { name: "Write" }).click();
+  await dialog.getByRole("button", { name: "Produce" }).click();
   await dialog.getByText("The record is too large.").waitFor();
   await dialog.getByLabel("Value", { exact: true }).fill("tea");
-  // As after a restart of the node.
+  // Simulates a restart of the node.
   mock.state.session = { ...mock.state.session, csrfToken: "another" };
-  await dialog.getByRole("button", { name: "Write" }).click();
+  await dialog.getByRole("button", { name: "Produce" }).click();
   await dialog.getByRole("link", { name: "partition 0, offset 0" }).click();
   await record(page, "0:0").getByText("tea").waitFor();
   expect(mock.state.written).toMatchObject([{ key: { text: "ada" }, value: { text: "tea" } }]);

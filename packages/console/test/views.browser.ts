@@ -4,7 +4,7 @@ import { heading, visitors } from "./visit.ts";
 
 const visit = visitors();
 
-test("the cluster's state is the first thing that the page says, and stays true", async () => {
+test("shows the cluster's health first and keeps it up to date", async () => {
   const { page, mock } = await visit("#/");
   await heading(page, "All partitions are in sync").waitFor();
   await page.getByRole("link", { name: "billing" }).waitFor();
@@ -14,7 +14,7 @@ test("the cluster's state is the first thing that the page says, and stays true"
   await heading(page, "2 partitions are offline").waitFor();
 });
 
-test("nothing moves while figures come", async () => {
+test("the layout does not shift when data updates", async () => {
   const { page, mock } = await visit("#/");
   await page.getByText("1,260").waitFor();
   await page.evaluate(() => {
@@ -28,21 +28,21 @@ test("nothing moves while figures come", async () => {
   mock.state.overview = { ...overview, rates: { recordsInPerS: 1_204_511, bytesInPerS: 3, bytesOutPerS: 9e9 } };
   await page.getByText("1,204,511/s").waitFor();
   mock.state.isBroken = true;
-  await page.getByText("These are the last figures").first().waitFor();
+  await page.getByText("Showing the last known data").first().waitFor();
   expect(await page.evaluate(() => (window as unknown as { moved: number }).moved)).toBe(0);
 });
 
-test("a node that fails and comes back is shown again without a reload", async () => {
+test("recovers without a reload when a failed node comes back", async () => {
   const { page, mock } = await visit("#/topics");
   await page.getByRole("link", { name: "orders" }).waitFor();
   mock.state.isBroken = true;
-  await page.getByText("The node is stopping. These are the last figures.").waitFor();
+  await page.getByText("The node is stopping. Showing the last known data.").waitFor();
   expect(await page.getByRole("link", { name: "orders" }).isVisible()).toBe(true);
   mock.state.isBroken = false;
-  await page.getByText("These are the last figures").waitFor({ state: "detached" });
+  await page.getByText("Showing the last known data").waitFor({ state: "detached" });
 });
 
-test("topics are searched, and the address says what is shown", async () => {
+test("searches topics and reflects the search in the address", async () => {
   const { page } = await visit("#/");
   await heading(page, "All partitions are in sync").waitFor();
   await page.keyboard.press("/");
@@ -63,7 +63,7 @@ test("topics are searched, and the address says what is shown", async () => {
   await page.getByRole("link", { name: "orders" }).waitFor();
 });
 
-test("ten thousand partitions are a short page", async () => {
+test("renders only the visible rows of ten thousand partitions", async () => {
   const { page } = await visit("#/topics/wide/partitions");
   const table = page.getByRole("table", { name: "Partitions of wide" });
   await table.getByRole("link", { name: "0", exact: true }).waitFor();
@@ -77,15 +77,15 @@ test("ten thousand partitions are a short page", async () => {
   expect(page.url()).toContain("from=1000");
 });
 
-test("the records of ten thousand partitions begin with the newest", async () => {
+test("shows the newest records of a topic with ten thousand partitions", async () => {
   const { page } = await visit("#/topics/wide");
-  await page.getByText("These are the 100 partitions with the newest records.").waitFor();
+  await page.getByText("Showing the 100 partitions with the newest records.").waitFor();
   await page.getByLabel("Partition", { exact: true }).fill("9999");
   await page.keyboard.press("Enter");
   await page.getByRole("link", { name: "9999:2" }).waitFor();
 });
 
-test("the address of a timeline shows the moment that somebody looks at", async () => {
+test("a timeline's address preserves the visible range", async () => {
   const { page, mock } = await visit("#/timeline");
   await page.getByRole("button", { name: "Zoom in" }).click();
   await expect.poll(() => page.url()).toMatch(/from=\d+&to=\d+&shows=\d+-\d+$/);
@@ -95,12 +95,12 @@ test("the address of a timeline shows the moment that somebody looks at", async 
   await page.getByRole("button", { name: "Zoom in" }).waitFor();
   expect(page.url()).toBe(address);
   await page.getByRole("link", { name: "15 minutes" }).click();
-  // The drawing has told what it shows by then, and the address has stayed.
+  // By now the drawing has reported its range, and the address must be unchanged.
   await page.getByText("2 events").waitFor();
   expect(page.url()).toMatch(/#\/timeline$/);
 });
 
-test("a group shows how far each member lags behind", async () => {
+test("shows the lag of each group member", async () => {
   const { page } = await visit("#/groups/billing");
   const members = page.getByRole("table", { name: "Members" });
   await members.getByRole("row", { name: /billing-2 .* 420/ }).waitFor();
@@ -109,16 +109,16 @@ test("a group shows how far each member lags behind", async () => {
   expect(page.url()).toContain("member=member-1");
 });
 
-test("settings are searched, and secrets are not shown", async () => {
+test("searches settings and hides sensitive values", async () => {
   const { page } = await visit("#/settings");
   await page.getByRole("searchbox", { name: "Search settings" }).fill("number.3");
   await page.getByText("11 settings").waitFor();
-  await page.getByText("secret", { exact: true }).waitFor();
+  await page.getByText("sensitive", { exact: true }).waitFor();
   await page.getByRole("link", { name: "Node 2" }).click();
   await expect.poll(() => page.url()).toContain("#/settings/2?search=number.3");
 });
 
-test("where nothing is, the page says what to do", async () => {
+test("empty views explain what to do", async () => {
   const { page, go, mock } = await visit("#/topics", {
     prepare: ({ state }) => Object.assign(state, { hasTopics: false }),
   });
@@ -131,10 +131,10 @@ test("where nothing is, the page says what to do", async () => {
   await go("#/topics/gone");
   await page.getByText("There is no topic gone.").waitFor();
   await go("#/nonsense");
-  await heading(page, "Nothing here").waitFor();
+  await heading(page, "Page not found").waitFor();
 });
 
-test("names from strangers are text", async () => {
+test("renders untrusted names as text", async () => {
   const { page, go } = await visit("#/groups");
   await page.getByRole("link", { name: MARKUP }).click();
   await heading(page, `${MARKUP}/../?#`).waitFor();

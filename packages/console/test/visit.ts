@@ -3,22 +3,22 @@ import { afterAll, beforeAll, expect, onTestFinished } from "vitest";
 import { openBrowser } from "./browser.ts";
 import { MockServer } from "./mock/server.ts";
 
-/** Waits end with what they wait for. This only ends a test that hangs. */
+/** Tests wait for conditions. This timeout only stops a test that hangs. */
 const TIMEOUT_MS = 120_000;
 
 export interface Visit {
   readonly page: Page;
   readonly mock: MockServer;
-  /** Shows another view, as whoever types an address. */
+  /** Navigates to another view, as if the address were typed. */
   readonly go: (hash: string) => Promise<void>;
 }
 
 interface Wanted extends BrowserContextOptions {
-  /** Before the page comes. */
+  /** Runs before the page loads. */
   readonly prepare?: (mock: MockServer) => void;
 }
 
-/** A visitor for each test of a file, with a cluster and a browser session of their own. */
+/** Returns a function that opens the page with a separate mock cluster and browser session for each test. */
 export function visitors(): (hash: string, wanted?: Wanted) => Promise<Visit> {
   let browser: Browser;
   beforeAll(async () => {

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { crc32c, crc32cConcat } from "./index.ts";
 
 describe("crc32cConcat", () => {
-  test("is the CRC of the parts one after the other", () => {
+  test("equals the CRC of the concatenated parts", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 600 }), fc.double({ min: 0, max: 1, noNaN: true }), (bytes, at) => {
         const cut = Math.floor(bytes.length * at);
@@ -25,7 +25,7 @@ describe("crc32cConcat", () => {
     }
   });
 
-  test("sizes that no buffer has, as parts of parts", () => {
+  test("is associative for sizes larger than any buffer", () => {
     const half = 2 ** 31;
     const [first, second] = [0x12345678, 0x9abcdef0];
     const once = crc32cConcat(first, 0, half);

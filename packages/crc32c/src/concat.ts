@@ -1,21 +1,24 @@
 import { POLYNOMIAL_REVERSED } from "./slicing.ts";
 
 /*
- * A CRC is linear: that of two parts together is that of the first, moved on over as many zero bytes as the second has, plus that of
- * the second. To move on over 2^k zero bytes is a matrix of 32 × 32 bits, each of which is the one before squared (Mark
- * Adler's `crc32_combine` in zlib).
+ * CRCs are linear: the CRC of a concatenation is the CRC of the first part, advanced over as many zero bytes as the
+ * second part has, XOR the CRC of the second part. Advancing over 2^k zero bytes is a 32 × 32 bit matrix, and each
+ * matrix is the square of the previous one (Mark Adler's `crc32_combine` in zlib).
  */
 
-/** `moves[k * 128 + at * 16 + four]`: where a CRC goes over 2^k zero bytes that has only these four bits, the `at`th from the end. */
+/**
+ * `moves[k * 128 + at * 16 + four]` is the result of advancing over 2^k zero bytes a CRC whose only nonzero nibble is
+ * `four`, at nibble position `at` (0 is the least significant).
+ */
 const moves = buildMoves();
 
 /**
- * The CRC-32C of two parts one after the other, from the CRCs of each, without looking at their bytes. It takes some 0.1 µs,
- * whatever the sizes are.
+ * Returns the CRC-32C of two concatenated parts from their CRCs, without reading their bytes. Takes about 0.1 µs for
+ * any size.
  *
- * @param first The CRC-32C of the first part; 0 where that is empty.
+ * @param first The CRC-32C of the first part, or 0 if it is empty.
  * @param second The CRC-32C of the second part.
- * @param secondBytes Size of the second part, a whole number below 2³².
+ * @param secondBytes Size of the second part, an integer below 2³².
  * @returns An unsigned 32-bit integer.
  */
 export function crc32cConcat(first: number, second: number, secondBytes: number): number {
@@ -53,7 +56,7 @@ function buildMoves(): Int32Array {
   return built;
 }
 
-/** Notes where a CRC of one bit goes, in all entries that have the bit. */
+/** XORs the advanced value of a single-bit CRC into every table entry that has that bit set. */
 function setBit(table: Int32Array, from: number, bit: number, moved: number): void {
   const entries = from + (bit >>> 2) * 16;
   for (let four = 0; four < 16; four++) if ((four >>> (bit & 3)) & 1) table[entries + four]! ^= moved;

@@ -38,7 +38,7 @@ describe("crc32c", () => {
     );
   });
 
-  test("they agree at every length around the switch from one to the other", () => {
+  test("they agree at every length around the native threshold", () => {
     const bytes = Uint8Array.from({ length: 220 }, (_, i) => i * 31);
     for (let length = 180; length <= bytes.length; length++) {
       const part = bytes.subarray(0, length);
@@ -47,7 +47,7 @@ describe("crc32c", () => {
     }
   });
 
-  test("a seed continues where the part before ended", () => {
+  test("a seed continues the CRC of the preceding bytes", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 600 }), fc.double({ min: 0, max: 1, noNaN: true }), (bytes, at) => {
         const cut = Math.floor(bytes.length * at);

@@ -2,10 +2,10 @@ import { crc32cSlicing } from "./slicing.ts";
 
 export { crc32cConcat } from "./concat.ts";
 
-/** From this many bytes on, hardware instructions win over the cost of the call into native code. */
+/** Input size at which hardware instructions outweigh the cost of the native call. */
 const NATIVE_BYTES_MIN = 200;
 
-/** What is needed of Node.js: who compiles this need not have its types. */
+/** Declared here so that the package compiles without the Node.js types. */
 declare const process: {
   getBuiltinModule(name: "node:module"): {
     createRequire(from: string): (name: "@node-rs/crc32") => { crc32c: Crc32c };
@@ -14,7 +14,7 @@ declare const process: {
 
 type Crc32c = (bytes: Uint8Array, seed: number) => number;
 
-/** In JavaScript where the library's binary for this platform was not installed: right as well, and several times slower. */
+/** Falls back to JavaScript, which is several times slower, if no binary is installed for this platform. */
 const crc32cLong = native() ?? crc32cSlicing;
 
 function native(): Crc32c | null {
@@ -27,11 +27,11 @@ function native(): Crc32c | null {
 }
 
 /**
- * The CRC-32C (Castagnoli; RFC 3720, appendix B.4) of `bytes`.
+ * Returns the CRC-32C (Castagnoli; RFC 3720, appendix B.4) of `bytes`.
  *
- * @param bytes Only read, and not kept.
- * @param seed The CRC-32C of the bytes before these, to go on from; 0 to start. `crc32c(b, crc32c(a))` is the CRC of `a`
- *   followed by `b`.
+ * @param bytes The input. It is neither modified nor retained.
+ * @param seed The CRC-32C of the preceding bytes, or 0 to start. `crc32c(b, crc32c(a))` is the CRC of `a` followed by
+ * `b`.
  * @returns An unsigned 32-bit integer.
  */
 export function crc32c(bytes: Uint8Array, seed = 0): number {

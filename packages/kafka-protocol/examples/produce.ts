@@ -10,7 +10,7 @@ import {
   produce,
 } from "@chronik/kafka-protocol";
 
-// A client writes a request: the chunks are the frame, length included.
+// The client encodes a request. The chunks form the frame, including its length prefix.
 const value = new TextEncoder().encode("hello");
 const records = encodeBatch({ records: [{ timestamp: 1_700_000_000_000, key: null, value }] });
 const request = encodeRequest({
@@ -21,13 +21,13 @@ const request = encodeRequest({
   body: { acks: -1, timeoutMs: 1000, topicData: [{ name: "greetings", partitionData: [{ index: 0, records }] }] },
 });
 
-// A broker has received it, and has taken the four bytes of the length off.
+// The broker receives it and strips the 4-byte length prefix.
 const frame = Buffer.concat(request).subarray(4);
 const header = decodeRequest(frame); // { apiKey: 0, apiVersion: 12, correlationId: 1, clientId: "example", … }
 const body = decodeRequestBody(produce, frame, header); // a ProduceRequest
 
-// It answers. Fields that are left out have Kafka's defaults.
-const answer: ProduceResponseInput = {
+// The broker responds. Omitted fields get Kafka's defaults.
+const responseBody: ProduceResponseInput = {
   responses: body.topicData.map((topic) => ({
     name: topic.name,
     partitionResponses: topic.partitionData.map(({ index }) => ({ index, errorCode: errorCodes.NONE, baseOffset: 42 })),
@@ -37,9 +37,9 @@ const response = encodeResponse({
   api: produce,
   version: header.apiVersion,
   correlationId: header.correlationId,
-  body: answer,
+  body: responseBody,
 });
 
-const answered = decodeResponse({ api: produce, version: 12, frame: Buffer.concat(response).subarray(4) });
-const [topic] = answered.body.responses;
+const decoded = decodeResponse({ api: produce, version: 12, frame: Buffer.concat(response).subarray(4) });
+const [topic] = decoded.body.responses;
 console.log(topic?.name, topic?.partitionResponses[0]?.baseOffset); // greetings 42

@@ -6,20 +6,20 @@ import { apiVersions } from "./messages/api-versions.ts";
 import { joinGroup } from "./messages/join-group.ts";
 import { produce } from "./messages/produce.ts";
 
-describe("the table of versions", () => {
-  test("is sorted by key, and claims what is declared", () => {
+describe("advertised versions", () => {
+  test("are sorted by key and match the declarations", () => {
     expect(advertisedVersions([joinGroup, apiVersions])).toEqual([
       { apiKey: 11, minVersion: 0, maxVersion: 9 },
       { apiKey: 18, minVersion: 0, maxVersion: 5 },
     ]);
   });
 
-  test("claims Produce from 0 on, which no codec implements", () => {
+  test("include Produce v0, which no codec implements", () => {
     expect(advertisedVersions([produce])).toEqual([{ apiKey: 0, minVersion: 0, maxVersion: 13 }]);
     expect(() => produce.request.decode(new Uint8Array(20), 2)).toThrow("no version 2");
   });
 
-  test("travels in every version of the response", () => {
+  test("round-trip in every version of the response", () => {
     const apiKeys = advertisedVersions(apis.values());
     for (let version = 0; version <= 4; version++) {
       const chunks = encodeResponse({ api: apiVersions, version, correlationId: 1, body: { apiKeys } });
@@ -29,7 +29,7 @@ describe("the table of versions", () => {
   });
 });
 
-test("an unknown version of ApiVersions is answered in version 0, with its own range alone", () => {
+test("an unknown ApiVersions version gets a v0 response with only the ApiVersions range", () => {
   const bytes = apiVersions.response.encode(unsupportedApiVersions(), 0);
   expect([...bytes]).toEqual([0, 35, 0, 0, 0, 1, 0, 18, 0, 0, 0, 5]);
 });

@@ -1,10 +1,10 @@
-/** What is peculiar about ApiVersions: what is advertised, what an unknown version of it is answered, what it checks. */
+/** Special cases of ApiVersions: the advertised ranges, the response to an unknown version, and request validation. */
 import type { AnyApi } from "./api.ts";
 import { errorCodes } from "./errors.ts";
 import { type ApiVersionsResponseInput, apiVersions } from "./messages/api-versions.ts";
 import { produce } from "./messages/produce.ts";
 
-/** The versions of one API that a broker claims, both inclusive. */
+/** The inclusive range of versions that a broker advertises for one API. */
 export interface ApiVersionRange {
   readonly apiKey: number;
   readonly minVersion: number;
@@ -12,10 +12,10 @@ export interface ApiVersionRange {
 }
 
 /**
- * The table that a broker answers ApiVersions with, for the APIs that it handles, by key.
+ * Returns the version ranges to advertise for the APIs that a broker handles, sorted by key.
  *
- * Produce is claimed from version 0 on although it begins at 3, as Kafka does: without that, librdkafka silently sends
- * everything uncompressed (KAFKA-18659). Reject 0 to 2 where they are used after all.
+ * Like Kafka, this advertises Produce from version 0 although the codecs start at 3. Otherwise librdkafka silently
+ * disables compression (KAFKA-18659). The broker must reject requests that use versions 0 to 2.
  */
 export function advertisedVersions(handled: Iterable<AnyApi>): ApiVersionRange[] {
   const ranges = Array.from(handled, (api) => ({
@@ -27,16 +27,16 @@ export function advertisedVersions(handled: Iterable<AnyApi>): ApiVersionRange[]
 }
 
 /**
- * The answer to an ApiVersions request of a version that the broker does not have. It is to be encoded as version 0,
- * and says only which versions of ApiVersions there are; the client then asks again (KIP-511).
+ * Returns the response to an ApiVersions request with an unsupported version. Encode it as version 0. It lists only the
+ * supported versions of ApiVersions, so that the client can retry with one of them (KIP-511).
  */
 export function unsupportedApiVersions(): ApiVersionsResponseInput {
   return { errorCode: errorCodes.UNSUPPORTED_VERSION, apiKeys: advertisedVersions([apiVersions]) };
 }
 
 /**
- * Whether a client may call its software, or the version of that, by this name in ApiVersions (KIP-511): letters, digits,
- * dots and dashes, and a letter or digit at both ends. Others are answered INVALID_REQUEST.
+ * Returns whether `text` is a valid client software name or version (KIP-511): letters, digits, dots and dashes,
+ * starting and ending with a letter or digit. A broker responds to other values with INVALID_REQUEST.
  */
 export function isClientSoftwareText(text: string): boolean {
   return /^[A-Za-z0-9](?:[A-Za-z0-9.-]*[A-Za-z0-9])?$/.test(text);

@@ -10,21 +10,23 @@ export interface ApiDefinition<Request extends Fields = Fields, Response extends
   /** The versions that request and response are defined for, both inclusive. */
   readonly versionMin: number;
   readonly versionMax: number;
-  /** The first version with flexible headers, compact types and tagged fields (KIP-482); Infinity where there is none. */
+  /**
+   * The first version with flexible headers, compact types and tagged fields (KIP-482), or Infinity if there is none.
+   */
   readonly flexibleFrom: number;
   readonly request: Codec<Request>;
   readonly response: Codec<Response>;
 }
 
-/** Any API, for tables of them. */
+/** An API of any type, for use in collections. */
 // biome-ignore lint/suspicious/noExplicitAny: the fields are invariant, and a table needs one type for all.
 export type AnyApi = ApiDefinition<any, any>;
 
-/** A decoded request of an API: every field is there. */
+/** A decoded request. Every field is present. */
 export type RequestOf<Api> = Api extends ApiDefinition<infer Request, infer _Response> ? Infer<Request> : never;
 /** A decoded response. */
 export type ResponseOf<Api> = Api extends ApiDefinition<infer _Request, infer Response> ? Infer<Response> : never;
-/** A request to encode: fields may be left out, for their defaults. */
+/** A request to encode. Omitted fields get their defaults. */
 export type RequestInputOf<Api> = Api extends ApiDefinition<infer Request, infer _> ? InferInput<Request> : never;
 /** A response to encode. */
 export type ResponseInputOf<Api> = Api extends ApiDefinition<infer _, infer Response> ? InferInput<Response> : never;
@@ -39,7 +41,7 @@ export interface ApiDeclaration<Request extends Fields, Response extends Fields>
   readonly response: Response;
 }
 
-/** Declares an API; `request` and `response` are fields in the words of `schema/field.ts`. */
+/** Declares an API. Build `request` and `response` with the field constructors, such as `int32` and `array`. */
 export function defineApi<const Request extends Fields, const Response extends Fields>(
   declaration: ApiDeclaration<Request, Response>,
 ): ApiDefinition<Request, Response> {

@@ -65,5 +65,5 @@ const declared: readonly AnyApi[] = [
   messages.removeRaftVoter,
 ];
 
-/** Every API that this package knows, by key. That an API is here does not mean that a broker serves it. */
+/** All declared APIs, by key. A broker does not necessarily serve all of them. */
 export const apis: ReadonlyMap<number, AnyApi> = new Map(declared.map((api) => [api.key, api]));

@@ -1,6 +1,6 @@
 /**
- * What consumers of the classic protocol put into JoinGroup and SyncGroup. To a broker both are opaque; clients and tools
- * read them.
+ * The payloads that classic consumers embed in JoinGroup and SyncGroup. They are opaque to the broker; clients and
+ * tools decode them.
  */
 import { array, bytes, type Fields, type Infer, int32, string } from "./schema/field.ts";
 import { PREFIX_BYTES, readPrefix, type Versioned, VersionedCodec } from "./schema/versioned.ts";
@@ -10,8 +10,8 @@ const topicPartitions = { topic: string(), partitions: array({ of: int32() }) };
 const VERSION_MAX = 3;
 
 /**
- * As Kafka reads them: what says that it is newer is read like the newest version known, and what comes behind is let pass. The members of some clients
- * count versions of their own.
+ * Like Kafka, decodes an unknown newer version as the latest known one and ignores trailing bytes. Some clients use
+ * their own version numbers.
  */
 class ConsumerProtocolCodec<F extends Fields> extends VersionedCodec<F> {
   override decode(bytes: Uint8Array): Versioned<Infer<F>> {
@@ -20,7 +20,7 @@ class ConsumerProtocolCodec<F extends Fields> extends VersionedCodec<F> {
   }
 }
 
-/** What a member wants to consume, and (from version 1 on, KIP-429) what it has already. */
+/** A member's subscribed topics and, from version 1 (KIP-429), the partitions that it owns. */
 export const consumerProtocolSubscription = new ConsumerProtocolCodec({
   name: "ConsumerProtocolSubscription",
   versions: "0-3",
@@ -34,7 +34,7 @@ export const consumerProtocolSubscription = new ConsumerProtocolCodec({
   },
 });
 
-/** What the group's leader gives a member. */
+/** The partitions that the group leader assigns to a member. */
 export const consumerProtocolAssignment = new ConsumerProtocolCodec({
   name: "ConsumerProtocolAssignment",
   versions: "0-3",

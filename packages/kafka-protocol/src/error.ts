@@ -1,16 +1,16 @@
-/** What a {@link ProtocolError} is about. Codes are only ever added. */
+/** The cause of a {@link ProtocolError}. Codes are never removed. */
 export type ProtocolErrorCode =
-  /** The bytes end before the message does. */
+  /** The input ends before the message is complete. */
   | "TRUNCATED"
-  /** The message ends before the bytes do. */
+  /** Bytes remain after the end of the message. */
   | "TRAILING_BYTES"
   /** A length, a count or a size that is negative, too large, or disagrees with what it covers. */
   | "INVALID_LENGTH"
-  /** A variable-length integer that goes on for too long or does not fit its type. */
+  /** A variable-length integer that is too long or overflows its type. */
   | "INVALID_VARINT"
-  /** More elements in one message than a reader is willing to hold. */
+  /** The message has more array elements than the reader's limit. */
   | "LIMIT_EXCEEDED"
-  /** Null where this version of the message does not allow it. */
+  /** A null value that this version of the message does not allow. */
   | "UNEXPECTED_NULL"
   /** A number (or UUID) to encode that its wire type cannot hold. */
   | "OUT_OF_RANGE"
@@ -20,14 +20,14 @@ export type ProtocolErrorCode =
   | "UNSUPPORTED_VERSION"
   /** A record batch whose contents contradict its header. */
   | "INVALID_BATCH"
-  /** A record batch compressed in a way that cannot be undone. */
+  /** A record batch that cannot be decompressed. */
   | "COMPRESSION_FAILED"
-  /** Bytes that are not what was written: their checksum does not match. */
+  /** The data does not match its checksum. */
   | "CHECKSUM_MISMATCH";
 
 /**
- * The one error this package throws. Whatever bytes a decoder is given, it returns a value or throws this; an encoder
- * throws it for a value that the version cannot carry. It is never worth retrying with the same input.
+ * The only error type that this package throws. For any input, a decoder either returns a value or throws this error.
+ * An encoder throws it for a value that the version cannot represent. Retrying with the same input never helps.
  */
 export class ProtocolError extends Error {
   override readonly name = "ProtocolError";

@@ -7,7 +7,7 @@ test("codes are literals", () => {
   expectTypeOf<"UNKNOWN_TOPIC_ID">().toExtend<ErrorName>();
 });
 
-test("every code from -1 to 135 has a name, a message and nothing else by its number", () => {
+test("every code from -1 to 135 has a name and a message", () => {
   const names = new Set<string>();
   for (let code = -1; code <= 135; code++) {
     const info = errorInfo(code);
@@ -25,7 +25,7 @@ test("codes that Kafka does not define are unknown", () => {
   expect(errorInfo(136)).toBeNull();
 });
 
-test("clients try again after some errors and not after others", () => {
+test("only some errors are retriable", () => {
   const retriable = (name: ErrorName) => errorInfo(errorCodes[name])!.retriable;
   expect(retriable("NOT_LEADER_OR_FOLLOWER")).toBe(true);
   expect(retriable("COORDINATOR_LOAD_IN_PROGRESS")).toBe(true);

@@ -17,7 +17,7 @@ import { saslHandshake } from "./messages/sasl-handshake.ts";
 
 const code = (code: string) => expect.objectContaining({ name: "ProtocolError", code });
 
-/** The chunks in one piece, without the length, which is checked. */
+/** Concatenates the chunks, then checks and strips the length prefix. */
 function payload(chunks: Uint8Array[]): Uint8Array {
   const whole = Uint8Array.from(chunks.flatMap((chunk) => [...chunk]));
   expect(new DataView(whole.buffer).getInt32(0)).toBe(whole.length - 4);
@@ -60,7 +60,7 @@ describe("requests", () => {
     expect(decodeRequestBody(heartbeat, frame, header).groupId).toBe("g");
   });
 
-  test("an unknown key leaves the rest alone", () => {
+  test("decoding stops after the correlation id if the API key is unknown", () => {
     expect(decodeRequest(Uint8Array.of(3, 231, 0, 1, 0, 0, 0, 5))).toEqual({
       apiKey: 999,
       apiVersion: 1,
@@ -71,20 +71,20 @@ describe("requests", () => {
     });
   });
 
-  test("an unknown version of ApiVersions has a header all the same, so that it can be answered", () => {
+  test("the header of an unknown ApiVersions version is decoded, so that the broker can respond", () => {
     const header = decodeRequest(Uint8Array.of(0, 18, 0, 99, 0, 0, 0, 5, 0, 1, 0x61, 0));
     expect(header).toMatchObject({ api: apiVersions, apiVersion: 99, correlationId: 5, clientId: "a" });
     expect(() => decodeRequestBody(apiVersions, new Uint8Array(20), header)).toThrow(code("UNSUPPORTED_VERSION"));
   });
 
-  test("a header that is cut off is refused", () => {
+  test("a truncated header is rejected", () => {
     const frame = Uint8Array.of(0, 12, 0, 4, 0, 0, 0, 9, 0, 1, 0x61, 1, 5, 1, 1);
     for (let length = 0; length < frame.length; length++) {
       expect(() => decodeRequest(frame.subarray(0, length)), `${length}`).toThrow(code("TRUNCATED"));
     }
   });
 
-  test("bytes behind a request's body are let pass, fewer than its body are not", () => {
+  test("trailing bytes after a request body are ignored, but a truncated body is rejected", () => {
     const body = { groupId: "g", generationId: 1, memberId: "m" };
     const frame = payload(encodeRequest({ api: heartbeat, version: 0, correlationId: 1, clientId: null, body }));
     const longer = Uint8Array.from([...frame, 1, 0, 0]);
@@ -93,7 +93,7 @@ describe("requests", () => {
     expect(() => decodeRequestBody(heartbeat, shorter, decodeRequest(shorter))).toThrow(/Heartbeat request v0/);
   });
 
-  test("a request that cannot be encoded leaves nothing in the way of the next", () => {
+  test("a failed encode does not affect the next request", () => {
     const bad = {
       api: heartbeat,
       version: 0,
@@ -124,7 +124,7 @@ describe("responses", () => {
     expect(decodeResponse({ api: apiVersions, version: 4, frame }).body.errorCode).toBe(35);
   });
 
-  test("large records are among the chunks by reference", () => {
+  test("large records are included by reference", () => {
     const records = new Uint8Array(100_000).fill(5);
     const chunks = encodeResponse({
       api: fetch,
@@ -156,9 +156,9 @@ describe("responses", () => {
   });
 });
 
-describe("both ends", () => {
+describe("round trip", () => {
   test.each([...apis.values()].map((api) => [api.name, api] as const))(
-    "%s travels in all its versions",
+    "%s round-trips in all its versions",
     (_name, api) => {
       for (let version = api.versionMin; version <= api.versionMax; version++) {
         const frame = payload(encodeRequest({ api, version, correlationId: 3, clientId: "c", body: {} }));
@@ -168,9 +168,9 @@ describe("both ends", () => {
           api.request.decode(api.request.encode({}, version), version),
         );
 
-        const answer = payload(encodeResponse({ api, version, correlationId: 3, body: {} }));
-        expect(decodeCorrelationId(answer)).toBe(3);
-        expect(decodeResponse({ api, version, frame: answer }).correlationId).toBe(3);
+        const decodedResponse = payload(encodeResponse({ api, version, correlationId: 3, body: {} }));
+        expect(decodeCorrelationId(decodedResponse)).toBe(3);
+        expect(decodeResponse({ api, version, frame: decodedResponse }).correlationId).toBe(3);
       }
     },
   );

@@ -1,9 +1,10 @@
 /**
- * Requests and responses as they travel: a length, a header, a body.
+ * Request and response framing: a length, a header and a body.
  *
- * Request header v1 is key, version, correlation id and client id; v2, for flexible versions, adds tagged fields, but
- * keeps the client id non-compact. Response header v0 is the correlation id; v1, for flexible versions, adds tagged fields.
- * ApiVersions always answers with v0, because the client cannot know yet what the broker speaks (KIP-511).
+ * Request header v1 is key, version, correlation id and client id. Header v2, for flexible versions, adds tagged fields
+ * but keeps the client id non-compact. Response header v0 is the correlation id; v1, for flexible versions, adds tagged
+ * fields. ApiVersions always uses response header v0, because the client does not yet know which versions the broker
+ * supports (KIP-511).
  */
 import type { AnyApi, ApiDefinition } from "./api.ts";
 import { apis } from "./apis.ts";
@@ -20,9 +21,9 @@ export interface RequestHeader {
   readonly apiVersion: number;
   readonly correlationId: number;
   readonly clientId: string | null;
-  /** The API of that key; null where this package knows none, and then `clientId` is null and `bodyOffset` meaningless. */
+  /** The API for `apiKey`. Null if the key is unknown; `clientId` is then null and `bodyOffset` is meaningless. */
   readonly api: AnyApi | null;
-  /** Where the body starts in the frame. It reaches to the frame's end. */
+  /** Offset of the body, which extends to the end of the frame. */
   readonly bodyOffset: number;
 }
 
@@ -50,15 +51,15 @@ export interface ResponseFrame<Response extends Fields> {
   // biome-ignore lint/suspicious/noExplicitAny: the request plays no part in a response.
   readonly api: ApiDefinition<any, Response>;
   readonly version: number;
-  /** What follows the length. */
+  /** The frame without its length prefix. */
   readonly frame: Uint8Array;
 }
 
 /**
- * The header of the request in `frame`, which is what follows the length. The version may be one that the API does not
- * have: whether to answer that or to hang up is the broker's business.
+ * Decodes the request header from `frame`, which excludes the length prefix. The version is not validated: the broker
+ * decides whether to respond to an unsupported version or to disconnect.
  *
- * @throws ProtocolError where the frame is too short for its header.
+ * @throws ProtocolError if the frame is too short for its header.
  */
 export function decodeRequest(frame: Uint8Array): RequestHeader {
   const reader = new Reader(frame);
@@ -75,10 +76,10 @@ export function decodeRequest(frame: Uint8Array): RequestHeader {
 }
 
 /**
- * The body of the request whose header {@link decodeRequest} gave. Bytes behind it are let pass, as Kafka does: librdkafka
- * 2.16 sends three with Metadata v13.
+ * Decodes the request body that follows a header from {@link decodeRequest}. Like Kafka, it ignores trailing bytes:
+ * librdkafka 2.16 sends three with Metadata v13.
  *
- * @throws ProtocolError where the rest of the frame does not begin with such a body, or the API lacks the version.
+ * @throws ProtocolError if the body is malformed or the version is unsupported.
  */
 export function decodeRequestBody<Request extends Fields>(
   // biome-ignore lint/suspicious/noExplicitAny: the response plays no part in a request.
@@ -90,16 +91,16 @@ export function decodeRequestBody<Request extends Fields>(
 }
 
 /**
- * A whole response frame, length included, as chunks to be written in order. Large records are among them by reference:
- * leave them alone until the chunks have been written. The other chunks are the caller's.
+ * Encodes a response frame, including the length prefix, as chunks to write in order. Large records are included by
+ * reference and must not be modified until they are written. The caller owns the other chunks.
  *
- * @throws ProtocolError where this version cannot carry the body.
+ * @throws ProtocolError if this version cannot represent the body.
  */
 export function encodeResponse<Response extends Fields>(message: ResponseMessage<Response>): Uint8Array[] {
   const { api, version } = message;
   const writer = sharedWriter;
   try {
-    writer.int32(0); // The length, once the rest is there.
+    writer.int32(0); // Length placeholder.
     writer.int32(message.correlationId);
     if (responseHeaderIsFlexible(api, version)) writer.uvarint(0);
     api.response.write(writer, message.body, version);
@@ -110,15 +111,15 @@ export function encodeResponse<Response extends Fields>(message: ResponseMessage
 }
 
 /**
- * A whole request frame, like {@link encodeResponse}.
+ * Encodes a request frame. See {@link encodeResponse}.
  *
- * @throws ProtocolError where this version cannot carry the body.
+ * @throws ProtocolError if this version cannot represent the body.
  */
 export function encodeRequest<Request extends Fields>(message: RequestMessage<Request>): Uint8Array[] {
   const { api, version } = message;
   const writer = sharedWriter;
   try {
-    writer.int32(0); // The length, once the rest is there.
+    writer.int32(0); // Length placeholder.
     writer.int16(api.key);
     writer.int16(version);
     writer.int32(message.correlationId);
@@ -131,15 +132,15 @@ export function encodeRequest<Request extends Fields>(message: RequestMessage<Re
   }
 }
 
-/** The correlation id of the response in `frame`, which is what follows the length: it tells what the rest is. */
+/** Reads the correlation id of a response frame (without length prefix), to match it with its request. */
 export function decodeCorrelationId(frame: Uint8Array): number {
   return new Reader(frame).int32();
 }
 
 /**
- * The response in a frame whose API and version are known from its correlation id.
+ * Decodes a response frame. The caller knows the API and version from the correlation id.
  *
- * @throws ProtocolError where the frame is not exactly one such response.
+ * @throws ProtocolError if the frame is not exactly one such response.
  */
 export function decodeResponse<Response extends Fields>(
   response: ResponseFrame<Response>,
@@ -155,7 +156,7 @@ function responseHeaderIsFlexible(api: AnyApi, version: number): boolean {
   return version >= api.flexibleFrom && api.key !== apiVersions.key;
 }
 
-/** Ends the message and puts its length into the four bytes at its start. */
+/** Finishes the message and fills in its 4-byte length prefix. */
 function takeFrame(writer: Writer): Uint8Array[] {
   const length = writer.bytesWritten - LENGTH_BYTES;
   const chunks = writer.take();

@@ -1,6 +1,6 @@
 /**
- * How fast the messages of the hot paths are encoded and decoded: `node --conditions=source --import tsx
- * src/messages.bench.ts`. Prints nanoseconds per message; not run by the tests.
+ * Benchmarks the codecs of the hot paths: `node --conditions=source --import tsx src/messages.bench.ts`. Prints
+ * nanoseconds per message. The tests do not run it.
  */
 
 import { decodeRequest, decodeRequestBody, encodeRequest, encodeResponse } from "./frame.ts";
@@ -14,7 +14,7 @@ import { decodeRecords } from "./records/record.ts";
 
 const BATCH_MILLISECONDS = 400;
 
-/** Keeps results alive, so that no work is optimised away. */
+/** Keeps results alive, so that no work is optimized away. */
 let sink: unknown;
 
 function measure(name: string, work: () => unknown): void {

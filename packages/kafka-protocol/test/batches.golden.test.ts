@@ -116,7 +116,7 @@ test.each(plain.map((batch) => [batch.name, batch] as const))("%s, is encoded to
   expect(toHex(encoded)).toBe(golden.hex);
 });
 
-test("a batch stamped with the time of its append is Java's, byte for byte", () => {
+test("a batch stamped with the log append time matches Java's, byte for byte", () => {
   const golden = goldenBatches.find(({ header }) => header.logAppendTime)!;
   const record = (timestamp: number, [key, value]: string) => ({ timestamp, key: encode(key!), value: encode(value!) });
   const { producerId, producerEpoch, baseSequence, partitionLeaderEpoch, maxTimestamp } = golden.header;
@@ -145,7 +145,7 @@ test("the markers that end transactions are Java's, byte for byte", () => {
   ]);
 });
 
-test("one after the other, they are walked in order", () => {
+test("concatenated batches are iterated in order", () => {
   const log = Uint8Array.from(goldenBatches.flatMap((batch) => [...fromHex(batch.hex)]));
   expect([...readBatches(log)].map(({ header }) => header.crc)).toEqual(goldenBatches.map(({ header }) => header.crc));
 });

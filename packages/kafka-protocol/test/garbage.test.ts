@@ -9,19 +9,19 @@ vi.setConfig({ testTimeout: 60_000 });
 
 const vectors = goldenVectors.filter((vector) => codecs.has(vector.message));
 
-/** Long messages are cut at about this many places. */
-const CUTS_MAX = 120;
+/** Long messages are truncated at about this many positions. */
+const TRUNCATIONS_MAX = 120;
 
 const { stackTraceLimit } = Error;
 beforeAll(() => {
-  // Hundreds of thousands of errors are made here, and nobody looks at their stacks.
+  // This test creates hundreds of thousands of errors and does not need their stacks.
   Error.stackTraceLimit = 0;
 });
 afterAll(() => {
   Error.stackTraceLimit = stackTraceLimit;
 });
 
-/** What decoding throws; null where it does not. */
+/** Returns the error that decoding throws, or null. */
 function failure(message: string, version: number, bytes: Uint8Array): unknown {
   try {
     codecs.get(message)!.decode(bytes, version);
@@ -31,33 +31,34 @@ function failure(message: string, version: number, bytes: Uint8Array): unknown {
   }
 }
 
-describe("damaged messages", () => {
-  test("cut off anywhere, every message is refused", () => {
+describe("corrupt messages", () => {
+  test("every message is rejected if truncated at any position", () => {
     for (const { message, version, bytes } of vectors) {
-      const step = Math.ceil(bytes.length / CUTS_MAX);
+      const step = Math.ceil(bytes.length / TRUNCATIONS_MAX);
       for (let length = 0; length < bytes.length; length += step) {
         const error = failure(message, version, bytes.subarray(0, length));
-        if (!(error instanceof ProtocolError)) throw new Error(`${message} v${version} cut at ${length}: ${error}`);
+        if (!(error instanceof ProtocolError))
+          throw new Error(`${message} v${version} truncated at ${length}: ${error}`);
       }
     }
   });
 
-  test("with something behind it, every message is refused", () => {
+  test("every message is rejected if it has trailing bytes", () => {
     for (const { message, version, bytes } of vectors) {
       const error = failure(message, version, Uint8Array.of(...bytes, 0));
       expect(error, `${message} v${version}`).toMatchObject({ code: "TRAILING_BYTES" });
     }
   });
 
-  test("with bits flipped, a message decodes or is refused, and nothing else happens", () => {
+  test("a message with flipped bits either decodes or throws a ProtocolError", () => {
     fc.assert(
       fc.property(
         fc.constantFrom(...vectors.filter((vector) => vector.bytes.length > 0)),
         fc.array(fc.nat(), { minLength: 1, maxLength: 4 }),
         ({ message, version, bytes }, bits) => {
-          const damaged = bytes.slice();
-          for (const bit of bits) damaged[(bit >> 3) % bytes.length]! ^= 1 << (bit & 7);
-          const error = failure(message, version, damaged);
+          const corrupted = bytes.slice();
+          for (const bit of bits) corrupted[(bit >> 3) % bytes.length]! ^= 1 << (bit & 7);
+          const error = failure(message, version, corrupted);
           expect(error === null || error instanceof ProtocolError).toBe(true);
         },
       ),
@@ -65,7 +66,7 @@ describe("damaged messages", () => {
     );
   });
 
-  test("any bytes at all decode or are refused", () => {
+  test("arbitrary bytes either decode or are rejected", () => {
     const versions = [...codecs].flatMap(([name, codec]) =>
       Array.from({ length: codec.versions.max - codec.versions.min + 1 }, (_, i) => ({
         name,

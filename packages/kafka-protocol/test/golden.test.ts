@@ -50,7 +50,7 @@ describe("what Kafka's Java library writes", () => {
     }
   });
 
-  test.each(messages)("%s encodes to the same bytes from the fields that its version has alone", (message) => {
+  test.each(messages)("%s encodes to the same bytes from only the fields of its version", (message) => {
     const codec = codecs.get(message)!;
     for (const { version, json, bytes } of byMessage.get(message)!) {
       const decoded = codec.decode(bytes, version);
@@ -60,7 +60,7 @@ describe("what Kafka's Java library writes", () => {
     }
   });
 
-  test.each(messages)("%s is refused or written without the same fields in versions that lack some", (message) => {
+  test.each(messages)("%s is rejected or loses the same fields in versions that lack some", (message) => {
     const codec = codecs.get(message)!;
     for (const { version, bytes, others } of byMessage.get(message)!) {
       const decoded = codec.decode(bytes, version);
@@ -72,7 +72,7 @@ describe("what Kafka's Java library writes", () => {
     }
   });
 
-  test("there is one for every version of every message", () => {
+  test("covers every version of every message", () => {
     for (const [name, codec] of codecs) {
       const versions = new Set(byMessage.get(name)?.map((vector) => vector.version));
       const expected = Array.from(
@@ -86,7 +86,7 @@ describe("what Kafka's Java library writes", () => {
     }
   });
 
-  test.each([...keyCodecs.keys()])("%s is found behind its kind", (message) => {
+  test.each([...keyCodecs.keys()])("%s follows its record type", (message) => {
     const { codec, kind } = keyCodecs.get(message)!;
     for (const { json, bytes } of byMessage.get(message)!) {
       const key = Uint8Array.of(0, kind, ...bytes);

@@ -5,16 +5,16 @@ import type { Load } from "./load.ts";
 export const NODES: readonly NodeId[] = [1, 2, 3];
 export const LEADER: NodeId = 1;
 
-/** As the message loop has it by default: without compaction a long run would measure the garbage collector. */
+/** The message loop's defaults. Without compaction, a long run would measure the garbage collector. */
 const SNAPSHOT_INTERVAL_ENTRIES = 10_000;
 const SNAPSHOT_KEEP_ENTRIES = 1_000;
 const EMPTY = new Uint8Array(0);
 
-/** One server, and what it is driven by. */
+/** One server and its driver. */
 export interface Member {
   /** Makes it the leader. */
   campaign(): void;
-  /** Takes the messages, then the proposals that its clients have for it, and does everything that follows. */
+  /** Steps the messages, submits the clients' proposals, and processes all resulting work. */
   turn(inbox: readonly Message[], load: Load | undefined): void;
 }
 
@@ -22,11 +22,11 @@ export interface MemberOptions {
   readonly id: NodeId;
   readonly log: InstantLog;
   readonly send: (message: Message) => void;
-  /** The state machine has been handed so many commands. */
+  /** Called with the number of commands applied to the state machine. */
   readonly onApplied: (count: number) => void;
 }
 
-/** As a careful owner drives a node: everything that has come goes in, then what is to be done comes out once. */
+/** Drives a RawNode efficiently: steps all input first, then processes the resulting work once. */
 export class RawMember implements Member {
   readonly #options: MemberOptions;
   readonly #node: RawNode;
@@ -52,7 +52,7 @@ export class RawMember implements Member {
   #propose(load: Load | undefined): void {
     for (let data = load?.next(this.#options.id); data !== undefined; data = load?.next(this.#options.id)) {
       const result = this.#node.propose([data]);
-      if (!result.ok) throw new Error(`refused: ${result.reason}`);
+      if (!result.ok) throw new Error(`rejected: ${result.reason}`);
     }
   }
 
@@ -81,7 +81,7 @@ export class RawMember implements Member {
   }
 }
 
-/** Through the message loop, whose owner makes one call for each message and proposal, which acts at once. */
+/** Drives a MessageLoop with one call per message and proposal. */
 export class LoopMember implements Member {
   readonly #options: MemberOptions;
   protected readonly loop: MessageLoop;
@@ -118,7 +118,7 @@ export class LoopMember implements Member {
     for (const message of inbox) this.loop.step(message);
     for (let data = load?.next(id); data !== undefined; data = load?.next(id)) {
       const result = this.loop.propose([data]);
-      if (!result.ok) throw new Error(`refused: ${result.reason}`);
+      if (!result.ok) throw new Error(`rejected: ${result.reason}`);
     }
   }
 
@@ -127,14 +127,14 @@ export class LoopMember implements Member {
   }
 }
 
-/** Through the message loop, whose owner hands over together what has come. */
+/** Drives a MessageLoop with all pending input in one batch. */
 export class BatchMember extends LoopMember {
   protected override handOver(inbox: readonly Message[], load: Load | undefined): void {
     this.loop.batch(() => super.handOver(inbox, load));
   }
 }
 
-/** Three servers that hand each other their messages, in turn. */
+/** Three servers that take turns processing each other's messages. */
 export class Group {
   /** Messages sent so far. */
   sent = 0;
@@ -156,7 +156,7 @@ export class Group {
     this.#settle();
   }
 
-  /** Until the state machines of all have been handed `count` more proposals. */
+  /** Runs until every state machine has applied `count` more proposals. */
   run(count: number): { leaderMs: number; allMs: number; cpuMs: number } {
     this.#load.extend(count);
     const cpuBefore = process.cpuUsage();

@@ -1,8 +1,8 @@
 import { type Entry, type HardState, LogMirror, type LogWrite, type RaftLog, type Snapshot } from "@chronik/raft-core";
 
 /**
- * A log that costs as little as one can: in memory, and durable as soon as its owner calls {@link complete}, which is never
- * from inside `append`. Reads are answered by the same {@link LogMirror} that a log on a disk uses.
+ * A minimal in-memory log. Writes become durable when the owner calls {@link complete}, never within `append`. Reads
+ * use the same {@link LogMirror} as a disk-backed log.
  */
 export class InstantLog implements RaftLog {
   readonly #mirror = new LogMirror();
@@ -37,7 +37,7 @@ export class InstantLog implements RaftLog {
     this.#waiting.push(done);
   }
 
-  /** False: nothing waited. */
+  /** Completes the pending writes. Returns false if there were none. */
   complete(): boolean {
     const waiting = this.#waiting;
     if (waiting.length === 0) return false;
@@ -47,10 +47,10 @@ export class InstantLog implements RaftLog {
   }
 }
 
-/** How often the state machine asked its log something, by method. */
+/** Number of log reads, by method. */
 export type ReadCounts = Record<"firstIndex" | "lastIndex" | "term" | "entries", number>;
 
-/** Counts what it is asked, in `counts`, which several logs may share. */
+/** Counts reads in `counts`, which several logs may share. */
 export class CountingLog extends InstantLog {
   readonly #counts: ReadCounts;
 

@@ -1,11 +1,11 @@
 import type { NodeId } from "@chronik/raft-core";
 
-/** Different buffers, so that no proposal is the one before it; made before anything is timed. */
+/** Distinct buffers, so that consecutive proposals differ. They are allocated before timing starts. */
 const PAYLOAD_COUNT = 1024;
 
 /**
- * A closed loop of clients: `inFlight` proposals are outstanding at any time, each a call of its own, and the next one goes
- * out when the leader's state machine has been handed an earlier one.
+ * A closed-loop workload: `inFlight` proposals are outstanding at any time, each in its own call. The next one is sent
+ * when the leader applies an earlier one.
  */
 export class Load {
   readonly #inFlight: number;
@@ -19,18 +19,18 @@ export class Load {
     this.#payloads = Array.from({ length: PAYLOAD_COUNT }, () => new Uint8Array(payloadBytes));
   }
 
-  /** So many proposals more. */
+  /** Adds `count` proposals to the workload. */
   extend(count: number): void {
     this.#target += count;
   }
 
-  /** The next proposal; undefined where all clients wait for an answer. `leader`: who answers. */
+  /** Returns the next proposal, or undefined if all clients are waiting for `leader` to respond. */
   next(leader: NodeId): Uint8Array | undefined {
     if (this.#proposed >= this.#target || this.#proposed - this.#appliedBy(leader) >= this.#inFlight) return undefined;
     return this.#payloads[this.#proposed++ % PAYLOAD_COUNT];
   }
 
-  /** A node's state machine has been handed `count` more proposals. */
+  /** Records that a node has applied `count` more proposals. */
   applied(node: NodeId, count: number): void {
     this.#applied.set(node, this.#appliedBy(node) + count);
   }

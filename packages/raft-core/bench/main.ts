@@ -1,9 +1,9 @@
 /*
- * How many proposals three servers commit in one process, on one core, without a network or a disk:
+ * Measures the commit rate of three servers in one process, on one core, without a network or a disk:
  *
- *   npm run bench -- raft [--only text] [--rounds 7] [--round-ms 300] [--json]
+ * `npm run bench -- raft [--only text] [--rounds 7] [--round-ms 300] [--json]`
  *
- * It measures the built package (`dist`). `--only` takes the scenarios whose name, as it is printed, contains the text.
+ * It measures the built package (`dist`). `--only` selects the scenarios whose printed name contains the text.
  */
 import { cpus } from "node:os";
 import { parseArgs } from "node:util";
@@ -21,12 +21,12 @@ const { values } = parseArgs({
 
 const HELP = `npm run bench -- raft [options]
 
-Committed proposals per second of three servers in one process, on one core, without a network or a disk.
+Measure the commit rate of three servers in one process, on one core, without a network or a disk.
 
-  --only <text>      scenarios whose name contains it, e.g. "256 x 0 B"
-  --rounds <n>       rounds that count, after three that do not (default 7)
-  --round-ms <ms>    about how long one takes (default 300)
-  --json             one JSON document instead of the table`;
+  --only <text>      Run only scenarios whose name contains the text, e.g. "256 x 0 B"
+  --rounds <n>       Measure n rounds after three warm-up rounds (default 7)
+  --round-ms <ms>    Set the approximate duration of a round (default 300)
+  --json             Print one JSON document instead of the table`;
 
 function run(): void {
   const rounds = { count: countOf("rounds"), ms: countOf("round-ms") };

@@ -26,23 +26,23 @@ interface Spread {
 }
 
 export interface Measurement extends Scenario {
-  /** Until the leader's state machine had been handed the proposals of a round, and until all three had. */
+  /** Rates until the leader, and until all three servers, had applied the proposals of a round. */
   readonly commitsPerSecond: Spread;
   readonly commitsByAllPerSecond: Spread;
-  /** Of the median round, by the clock. All three servers' work together, since they share one core. */
+  /** Wall-clock time in the median round. It covers all three servers, because they share one core. */
   readonly nanosecondsPerCommit: number;
-  /** The same in time that the process ran, its helper threads (garbage collector, compiler) included. Less sensitive to neighbours. */
+  /** Process CPU time, including the garbage collector and compiler threads. Less sensitive to other load. */
   readonly cpuNanosecondsPerCommit: number;
-  /** By all three servers together. */
+  /** Totals over all three servers. */
   readonly perCommit: ReadCounts & { readonly messages: number; readonly allocatedBytes: number };
 }
 
-/** Proposals in the runs that count and that sample allocations, which nothing is timed in. */
+/** Number of proposals in the untimed runs that count reads and sample allocations. */
 const COUNTED = 20_000;
 const SAMPLED = 100_000;
 /** Rounds before the first that counts. */
 const WARM_UP_ROUNDS = 3;
-/** One allocation in so many bytes is sampled: some thousands in a run. */
+/** Heap sampling interval, which gives a few thousand samples per run. */
 const SAMPLING_INTERVAL_BYTES = 16_384;
 
 export function measure(scenario: Scenario, rounds: { count: number; ms: number }): Measurement {
@@ -68,7 +68,7 @@ function groupOf({ driver, inFlight, payloadBytes }: Scenario, createLog: () => 
   return new Group(new Load(inFlight, payloadBytes), DRIVERS[driver]!, createLog);
 }
 
-/** In a run of its own, so that counting disturbs no time. */
+/** Counts in a separate run, so that counting does not affect the timings. */
 function count(scenario: Scenario): ReadCounts & { messages: number } {
   const counts: ReadCounts = { firstIndex: 0, lastIndex: 0, term: 0, entries: 0 };
   const group = groupOf(scenario, () => new CountingLog(counts));
@@ -85,8 +85,8 @@ function count(scenario: Scenario): ReadCounts & { messages: number } {
 }
 
 /**
- * What V8 allocated meanwhile, collected or not: estimated by its sampling heap profiler, whose samples are scaled to what
- * they stand for. Heap sizes between collections would miss everything that dies young.
+ * Estimates the bytes allocated during `action` with V8's sampling heap profiler, including collected objects.
+ * Comparing heap sizes would miss short-lived objects.
  */
 function allocatedBytes(action: () => void): number {
   const session = new Session();

@@ -32,7 +32,7 @@ for (const id of NODES) {
   loop.start();
 }
 
-/** Lets time pass, a tick every millisecond, until the condition holds. */
+/** Ticks every millisecond until the condition holds. */
 async function until(condition: () => boolean): Promise<void> {
   while (!condition()) {
     for (const loop of loops.values()) loop.tick();
@@ -49,7 +49,7 @@ const add = (amount: number) => {
 
 await until(() => add(40) === true);
 await until(() => [...counters.values()].every(({ value }) => value === 40));
-leader()?.stop(); // one of three dies; the others elect another leader
+leader()?.stop(); // The other two nodes elect a new leader.
 await until(() => add(2) === true);
 const survivors = () => NODES.filter((id) => loops.get(id)?.running);
 await until(() => survivors().every((id) => counters.get(id)?.value === 42));

@@ -1,13 +1,13 @@
 import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
 
-/** What the command line asks for. */
+/** The parsed command line. */
 export interface Arguments {
   readonly mode: "fuzz" | "planted" | "hashes" | "help";
   readonly from: number;
   /** Undefined: as many as `minutes` allow. */
   readonly seeds: number | undefined;
-  /** One seed, again. */
+  /** A single seed to replay. */
   readonly seed: number | undefined;
   readonly minutes: number | undefined;
   readonly chaosMs: number;
@@ -21,47 +21,47 @@ export interface Arguments {
   readonly historyAlone: boolean;
 }
 
-/** What is wrong with the command line, in one sentence. */
+/** An invalid command line. */
 export class UsageError extends Error {}
 
 const FUZZ_SEEDS = 100;
-const PLANTED_SEEDS = 1_000;
+const BUGS_SEEDS = 1_000;
 const HASHES_SEEDS = 20;
 
-export const FUZZ_HELP = `Runs simulated Raft groups from seed to seed, and checks every invariant after every step.
+export const FUZZ_HELP = `Run simulated Raft groups over a range of seeds, and check every invariant after every step.
 
   npm run raft:fuzz -- [options]
 
-  --seeds N          so many seeds (default ${FUZZ_SEEDS})
-  --from S           the first of them (default 1)
-  --minutes M        go on for so long, instead of --seeds
-  --jobs J           processes that share the seeds (default: one per core)
-  --seed S           this seed alone, and its hash
-  --ms T             simulated milliseconds of faults in each scenario (default 3000)
-  --walks W          walks without time that go before each scenario (default 25)
-  --recoveries R     groups that lose their quorum and are recovered before each scenario (default 5)
-  --twice            every seed twice: both runs must be equal
-  --hashes           print the hash of every seed's run (default ${HASHES_SEEDS} seeds)
-  --across-nodes V   with these versions of Node, e.g. 20,22,24: the hashes must be equal
-  --history-alone    check reads by what clients heard alone, not by their index as well
-  --help             this
+  --seeds N          Run N seeds (default ${FUZZ_SEEDS})
+  --from S           Start at seed S (default 1)
+  --minutes M        Run for M minutes instead of --seeds
+  --jobs J           Use J worker processes (default: one per core)
+  --seed S           Run only this seed and print its hash
+  --ms T             Inject faults for T simulated milliseconds per scenario (default 3000)
+  --walks W          Run W untimed random walks before each scenario (default 25)
+  --recoveries R     Run R quorum recoveries before each scenario (default 5)
+  --twice            Run every seed twice and require identical runs
+  --hashes           Print the hash of every seed's run (default ${HASHES_SEEDS} seeds)
+  --across-nodes V   Compare the hashes across these Node versions, e.g. 20,22,24
+  --history-alone    Check reads against the client history only, not their read index
+  --help             Show this help
 
-A seed that fails is run again, and its last events are printed with the command that does so. With 1000 seeds
-or more, a state of the list of marks that no run reached is a failure too.
-Ends with 0: everything held; 1: something did not; 2: wrong arguments; 130: interrupted.`;
+A failing seed is replayed, and its last events are printed with the command to reproduce it. With 1000 seeds
+or more, a coverage mark that no run reached is a failure too.
+Exit code: 0 on success, 1 on a failure, 2 for invalid arguments, 130 if interrupted.`;
 
-export const PLANTED_HELP = `Plants one bug after the other into Raft, and shows that the simulation finds each of them.
+export const BUGS_HELP = `Inject bugs into Raft one at a time, and check that the simulation catches each of them.
 
   npm run raft:bugs -- [options]
 
-  --only TEXT        only the bugs whose name contains it
-  --seeds N          so many seeds for each; the first that catches it ends its row (default ${PLANTED_SEEDS})
-  --from S           the first of them (default 1)
-  --jobs J           rows that run at the same time (default: one per core)
-  --ms T, --walks W, --recoveries R, --history-alone   as of raft:fuzz
-  --help             this
+  --only TEXT        Inject only the bugs whose name contains TEXT
+  --seeds N          Try up to N seeds per bug (default ${BUGS_SEEDS})
+  --from S           Start at seed S (default 1)
+  --jobs J           Test J bugs in parallel (default: one per core)
+  --ms T, --walks W, --recoveries R, --history-alone   See raft:fuzz
+  --help             Show this help
 
-Ends with 0: every bug was caught; 1: one was missed; 2: wrong arguments.`;
+Exit code: 0 if every bug was caught, 1 if one was missed, 2 for invalid arguments.`;
 
 /** @throws {UsageError} */
 export function parseArguments(argv: readonly string[]): Arguments {
@@ -70,17 +70,17 @@ export function parseArguments(argv: readonly string[]): Arguments {
   const across = values["across-nodes"];
   const hashes = values.hashes === true || across !== undefined;
   if (values.seed !== undefined && (values.seeds !== undefined || values.minutes !== undefined)) {
-    throw new UsageError("--seed is one seed alone: it does not go with --seeds or --minutes");
+    throw new UsageError("--seed cannot be combined with --seeds or --minutes");
   }
   if (values.seeds !== undefined && values.minutes !== undefined) {
     throw new UsageError("--seeds and --minutes exclude each other");
   }
   if (hashes && values.minutes !== undefined) throw new UsageError("--hashes needs --seeds, not --minutes");
   if (hashes && values.twice) throw new UsageError("--hashes and --twice exclude each other");
-  for (const name of planted ? FUZZ_ONLY : PLANTED_ONLY) {
+  for (const name of planted ? FUZZ_ONLY : BUGS_ONLY) {
     if (values[name] !== undefined) throw new UsageError(`--${name} belongs to ${planted ? "raft:fuzz" : "raft:bugs"}`);
   }
-  const fallback = planted ? PLANTED_SEEDS : hashes ? HASHES_SEEDS : FUZZ_SEEDS;
+  const fallback = planted ? BUGS_SEEDS : hashes ? HASHES_SEEDS : FUZZ_SEEDS;
   const seed = values.seed === undefined ? undefined : integer("seed", values.seed, 0, SEED_MAX);
   const seeds = values.minutes === undefined ? integer("seeds", values.seeds ?? `${fallback}`, 1, SEED_MAX) : undefined;
   return {
@@ -102,7 +102,7 @@ export function parseArguments(argv: readonly string[]): Arguments {
 
 const SEED_MAX = 1_000_000_000;
 const FUZZ_ONLY = ["seed", "minutes", "twice", "hashes", "across-nodes"] as const;
-const PLANTED_ONLY = ["only"] as const;
+const BUGS_ONLY = ["only"] as const;
 
 function parse(argv: readonly string[]) {
   try {
@@ -127,7 +127,7 @@ function parse(argv: readonly string[]) {
       },
     }).values;
   } catch (error) {
-    // Its first sentence says what; the rest is about escaping.
+    // Keep only the first sentence; the rest is about escaping.
     const message = error instanceof Error ? error.message : String(error);
     throw new UsageError(message.split(/\. |\n/)[0]!);
   }

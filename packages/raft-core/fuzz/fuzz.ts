@@ -2,71 +2,71 @@ import { fileURLToPath } from "node:url";
 import { bundle, hunt, plantAll, WorkerPool } from "@chronik/testkit/proofs";
 import type { SeedOptions, SeedResult } from "../test/simulation/run-seed.ts";
 import type { Arguments } from "./arguments.ts";
-import { NOT_PLANTABLE, PLANTED_BUGS } from "./planted-bugs.ts";
+import { INJECTED_BUGS, NOT_INJECTABLE } from "./planted-bugs.ts";
 import { Tally } from "./tally.ts";
 import { timeline } from "./timeline.ts";
-import type { Answer, Order } from "./worker.ts";
+import type { SeedJob, SeedReply } from "./worker.ts";
 
-/** What the processes of a pool run. */
+/** The script that the pool's worker processes run. */
 export const WORKER = fileURLToPath(new URL("worker.ts", import.meta.url));
 const PROGRESS_MS = 5_000;
-/** A seed takes some 30 ms, and more on a busy machine; one that takes this long goes in circles. */
+/** A seed normally takes about 30 ms. One that takes this long is stuck in a loop. */
 const SEED_MS_MAX = 120_000;
 
-/** Runs many seeds, or one again. Returns the exit code. */
-export async function fuzz(wanted: Arguments): Promise<number> {
+/** Runs a range of seeds, or replays one. Returns the exit code. */
+export async function fuzz(args: Arguments): Promise<number> {
   const { file, remove } = await bundle(WORKER);
   try {
-    return await new Fuzzing(wanted, file).run();
+    return await new Fuzzing(args, file).run();
   } finally {
     remove();
   }
 }
 
-/** Plants the bugs, and prints what became of each. Returns the exit code. */
-export async function plant(wanted: Arguments): Promise<number> {
-  const options = seedOptionsOf(wanted);
-  const code = await plantAll(PLANTED_BUGS, wanted, (bug) =>
-    hunt<Order, Answer>(bug, {
+/** Injects each bug and prints whether it was caught. Returns the exit code. */
+export async function injectBugs(args: Arguments): Promise<number> {
+  const options = seedOptionsOf(args);
+  const code = await plantAll(INJECTED_BUGS, args, (bug) =>
+    hunt<SeedJob, SeedReply>(bug, {
       worker: WORKER,
-      orders: Array.from({ length: wanted.seeds! }, (_, at) => ({ seed: wanted.from + at, options })),
-      orderMsMax: SEED_MS_MAX,
+      tasks: Array.from({ length: args.seeds! }, (_, at) => ({ seed: args.from + at, options })),
+      taskMsMax: SEED_MS_MAX,
       failureOf: ({ result: { seed, failure } }) => failure && `seed ${seed}, ${failure.part}: ${failure.message}`,
     }),
   );
-  if (wanted.only === "")
-    for (const { name, why } of NOT_PLANTABLE) console.log(`not plantable  ${name}\n          ${why}`);
+  if (args.only === "")
+    for (const { name, why } of NOT_INJECTABLE) console.log(`not injectable  ${name}\n          ${why}`);
   return code;
 }
 
 class Fuzzing {
-  readonly #wanted: Arguments;
+  readonly #args: Arguments;
   readonly #file: string;
   readonly #tally = new Tally();
-  readonly #differing: Answer[] = [];
+  readonly #differing: SeedReply[] = [];
   readonly #startMs = performance.now();
   #next: number;
-  /** Seeds from here on are not begun: one before has failed. */
+  /** Exclusive upper bound of the seeds to start. It is lowered when a seed fails. */
   #end: number;
   #interrupted = false;
   #lastHash = "";
 
-  constructor(wanted: Arguments, file: string) {
-    this.#wanted = wanted;
+  constructor(args: Arguments, file: string) {
+    this.#args = args;
     this.#file = file;
-    this.#next = wanted.from;
-    this.#end = wanted.seeds === undefined ? Number.POSITIVE_INFINITY : wanted.from + wanted.seeds;
+    this.#next = args.from;
+    this.#end = args.seeds === undefined ? Number.POSITIVE_INFINITY : args.from + args.seeds;
   }
 
   async run(): Promise<number> {
-    const { jobs, twice, minutes, seeds } = this.#wanted;
-    const options = seedOptionsOf(this.#wanted);
-    const pool = new WorkerPool<Order, Answer>({
+    const { jobs, twice, minutes, seeds } = this.#args;
+    const options = seedOptionsOf(this.#args);
+    const pool = new WorkerPool<SeedJob, SeedReply>({
       file: this.#file,
       jobs: Math.min(jobs, seeds ?? jobs),
-      orderMsMax: SEED_MS_MAX,
+      taskMsMax: SEED_MS_MAX,
       next: () => (this.#next < this.#end ? { seed: this.#next++, options, twice } : undefined),
-      onAnswer: (_, answer) => this.#count(answer),
+      onResult: (_, reply) => this.#count(reply),
       onLost: ({ seed }, why) => this.#count({ result: lost(seed, why) }),
     });
     const interrupt = () => {
@@ -86,12 +86,12 @@ class Fuzzing {
     return this.#conclude();
   }
 
-  #count(answer: Answer): void {
-    const { result, otherHash } = answer;
+  #count(reply: SeedReply): void {
+    const { result, otherHash } = reply;
     this.#tally.add(result);
     this.#lastHash = result.hash;
-    if (otherHash !== undefined) this.#differing.push(answer);
-    // Seeds before this one are still finished, so that always the first one that fails is told.
+    if (otherHash !== undefined) this.#differing.push(reply);
+    // Earlier seeds still finish, so that the lowest failing seed is always the one reported.
     if (result.failure !== undefined || otherHash !== undefined) this.#endAt(result.seed);
   }
 
@@ -103,21 +103,21 @@ class Fuzzing {
     const tally = this.#tally;
     const failed = tally.failures.sort((a, b) => a.seed - b.seed)[0];
     const differs = this.#differing.sort((a, b) => a.result.seed - b.result.seed)[0];
-    if (failed !== undefined) await this.#tell(failed);
+    if (failed !== undefined) await this.#report(failed);
     else if (differs !== undefined) {
       const { result, otherHash } = differs;
-      console.log(`seed ${result.seed} is not the same run twice: ${result.hash}, then ${otherHash}`);
+      console.log(`seed ${result.seed} is not deterministic: ${result.hash}, then ${otherHash}`);
     }
     this.#summarize();
     if (failed !== undefined || differs !== undefined) return 1;
     if (this.#interrupted) return 130;
-    if (tally.lostSight) console.log(`not reached: ${tally.unreached.join(", ")}`);
-    return tally.lostSight ? 1 : 0;
+    if (tally.hasCoverageGap) console.log(`not reached: ${tally.unreached.join(", ")}`);
+    return tally.hasCoverageGap ? 1 : 0;
   }
 
   #summarize(): void {
     const { seeds, failures, simulatedMs, undecided } = this.#tally;
-    const { seed, from, twice } = this.#wanted;
+    const { seed, from, twice } = this.#args;
     const seconds = (performance.now() - this.#startMs) / 1000;
     if (this.#interrupted) console.log("interrupted; so far:");
     if (seed !== undefined && failures.length === 0 && !this.#interrupted) {
@@ -136,8 +136,8 @@ class Fuzzing {
     else console.log(this.#tally.describeMarks());
   }
 
-  /** Runs the seed again with its story, and prints it. */
-  async #tell(failed: SeedResult): Promise<void> {
+  /** Replays the seed with event recording and prints the timeline. */
+  async #report(failed: SeedResult): Promise<void> {
     const again = failed.failure!.part === "process" ? failed : await this.#record(failed.seed);
     const failure = again.failure ?? failed.failure!;
     console.log(`seed ${failed.seed}, ${failure.part}: ${failure.stack}`);
@@ -147,18 +147,18 @@ class Fuzzing {
     if (failure.events.length > 0) {
       console.log(`the last events of each node (time, node, what):\n${timeline(failure.events)}`);
     }
-    console.log(`hash ${failed.hash}\nrun it again: ${replayCommand(failed.seed, this.#wanted)}`);
+    console.log(`hash ${failed.hash}\nrun it again: ${replayCommand(failed.seed, this.#args)}`);
   }
 
   async #record(seed: number): Promise<SeedResult> {
-    const orders: Order[] = [{ seed, options: seedOptionsOf(this.#wanted), recording: true }];
+    const orders: SeedJob[] = [{ seed, options: seedOptionsOf(this.#args), recording: true }];
     let again: SeedResult | undefined;
-    const pool = new WorkerPool<Order, Answer>({
+    const pool = new WorkerPool<SeedJob, SeedReply>({
       file: this.#file,
       jobs: 1,
-      orderMsMax: SEED_MS_MAX,
+      taskMsMax: SEED_MS_MAX,
       next: () => orders.shift(),
-      onAnswer: (_, { result }) => {
+      onResult: (_, { result }) => {
         again = result;
       },
       onLost: (_, why) => {
@@ -172,12 +172,12 @@ class Fuzzing {
   #progress(): void {
     const seconds = (performance.now() - this.#startMs) / 1000;
     const { seeds } = this.#tally;
-    const of = this.#wanted.seeds === undefined ? "" : ` of ${this.#wanted.seeds}`;
+    const of = this.#args.seeds === undefined ? "" : ` of ${this.#args.seeds}`;
     process.stderr.write(`${seeds}${of} seeds, ${(seeds / seconds).toFixed(1)} seeds/s, ${seconds.toFixed(0)} s\n`);
   }
 }
 
-/** The process ended over the seed. */
+/** The result for a seed whose worker process died. */
 function lost(seed: number, why: string): SeedResult {
   const failure = { part: "process", message: why, stack: why, events: [] };
   return { seed, hash: "", marks: [], simulatedMs: 0, history: "unknown", failure };

@@ -2,12 +2,12 @@ import { spawn } from "node:child_process";
 import { bundle } from "@chronik/testkit/proofs";
 import type { Arguments } from "./arguments.ts";
 import { seedOptionsOf, WORKER } from "./fuzz.ts";
-import type { HashesOrder } from "./worker.ts";
+import type { HashesJob } from "./worker.ts";
 
-/** Prints the hash of every seed's run; on several versions of Node, and then they must be equal. Returns the exit code. */
+/** Prints the hash of each seed's run, or compares the hashes across Node versions. Returns the exit code. */
 export async function hashes(wanted: Arguments): Promise<number> {
   const { file, remove } = await bundle(WORKER);
-  const order: HashesOrder = { from: wanted.from, count: wanted.seeds!, options: seedOptionsOf(wanted) };
+  const order: HashesJob = { from: wanted.from, count: wanted.seeds!, options: seedOptionsOf(wanted) };
   try {
     if (wanted.acrossNodes === undefined) {
       for (const line of await output(process.execPath, [file, JSON.stringify(order)])) console.log(line);
@@ -19,7 +19,7 @@ export async function hashes(wanted: Arguments): Promise<number> {
   }
 }
 
-async function compare(versions: readonly number[], file: string, order: HashesOrder): Promise<number> {
+async function compare(versions: readonly number[], file: string, order: HashesJob): Promise<number> {
   const runs: { version: string; lines: readonly string[] }[] = [];
   for (const major of versions) {
     const node = ["-y", "-p", `node@${major}`, "node"];
@@ -36,7 +36,7 @@ async function compare(versions: readonly number[], file: string, order: HashesO
       console.log(`${first!.version}: ${line}, ${version}: ${lines[at] ?? "nothing"}`);
     }
   }
-  console.log(differences === 0 ? "every seed is the same run on all of them" : `${differences} runs differ`);
+  console.log(differences === 0 ? "every seed has the same hash on all versions" : `${differences} runs differ`);
   return differences === 0 ? 0 : 1;
 }
 
@@ -51,7 +51,7 @@ function output(command: string, args: readonly string[]): Promise<readonly stri
     child.on("error", reject);
     child.on("close", (code, signal) => {
       if (code === 0) resolve(text.trimEnd().split("\n"));
-      else reject(new Error(`${command} ${args.slice(0, 4).join(" ")} ended with ${signal ?? code}`));
+      else reject(new Error(`${command} ${args.slice(0, 4).join(" ")} exited with ${signal ?? code}`));
     });
   });
 }

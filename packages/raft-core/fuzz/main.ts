@@ -1,8 +1,6 @@
-/*
- * Runs simulated groups from seed to seed, or shows that the simulation sees bugs that are planted: `--help` tells how.
- */
-import { type Arguments, FUZZ_HELP, PLANTED_HELP, parseArguments, UsageError } from "./arguments.ts";
-import { fuzz, plant } from "./fuzz.ts";
+/* Entry point of `raft:fuzz` and `raft:bugs`. See `--help`. */
+import { type Arguments, BUGS_HELP, FUZZ_HELP, parseArguments, UsageError } from "./arguments.ts";
+import { fuzz, injectBugs } from "./fuzz.ts";
 import { hashes } from "./hashes.ts";
 
 process.exitCode = await main(process.argv.slice(2));
@@ -14,15 +12,15 @@ async function main(argv: readonly string[]): Promise<number> {
     wanted = parseArguments(argv);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    console.error(`${error.message}; --help tells more`);
+    console.error(`${error.message}; see --help`);
     return 2;
   }
   switch (wanted.mode) {
     case "help":
-      console.log(planted ? PLANTED_HELP : FUZZ_HELP);
+      console.log(planted ? BUGS_HELP : FUZZ_HELP);
       return 0;
     case "planted":
-      return plant(wanted);
+      return injectBugs(wanted);
     case "hashes":
       return hashes(wanted);
     case "fuzz":

@@ -1,10 +1,12 @@
 import { MARKS, type Mark } from "../test/simulation/marks.ts";
 import type { SeedResult } from "../test/simulation/run-seed.ts";
 
-/** From so many seeds on, a mark that was not reached is a failure: the generator has lost sight of something. */
+/**
+ * With at least this many seeds, an unreached coverage mark is a failure: the generator no longer covers that state.
+ */
 export const SEEDS_FOR_EVERY_MARK = 1_000;
 
-/** What a run over many seeds has come to so far. */
+/** Running totals over many seeds. */
 export class Tally {
   seeds = 0;
   undecided = 0;
@@ -31,8 +33,8 @@ export class Tally {
     return (Object.keys(MARKS) as Mark[]).filter((mark) => !this.#marks.has(mark));
   }
 
-  /** Whether so few marks cannot be chance. */
-  get lostSight(): boolean {
+  /** Whether a coverage mark is unreached although enough seeds have run. */
+  get hasCoverageGap(): boolean {
     return this.seeds >= SEEDS_FOR_EVERY_MARK && this.unreached.length > 0;
   }
 

@@ -1,6 +1,6 @@
 import type { TraceEvent } from "../test/simulation/trace.ts";
 
-/** The last events of every node, one line each, in the order in which they happened: time, node, what. */
+/** Formats the last events of every node in chronological order, one per line. */
 export function timeline(events: readonly TraceEvent[]): string {
   const timeWidth = String(events.at(-1)?.at ?? 0).length;
   const lines = events.map(({ at, node, text }) => {

@@ -2,40 +2,40 @@ import { serve } from "@chronik/testkit/worker";
 import { runSeed, type SeedOptions, type SeedResult } from "../test/simulation/run-seed.ts";
 
 /*
- * Runs seeds, as a process of its own. Under a parent it takes them over IPC; started by hand, as on another version of Node,
- * it prints the hashes of the seeds that its one argument names.
+ * Worker process that runs seeds. With a parent, it receives them over IPC. Started directly, for example on another
+ * Node version, it prints the hashes of the seeds named in its argument.
  */
 
-/** What the parent asks for. */
-export interface Order {
+/** A job from the parent process. */
+export interface SeedJob {
   readonly seed: number;
   readonly options: SeedOptions;
-  /** With a story of what happened. */
+  /** Record the events of the run. */
   readonly recording?: boolean;
-  /** A second time, to compare. */
+  /** Run the seed twice and compare the hashes. */
   readonly twice?: boolean;
 }
 
-export interface Answer {
+export interface SeedReply {
   readonly result: SeedResult;
-  /** The hash of the second run, where it differs. */
+  /** The hash of the second run, if it differs. */
   readonly otherHash?: string;
 }
 
-export interface HashesOrder {
+export interface HashesJob {
   readonly from: number;
   readonly count: number;
   readonly options: SeedOptions;
 }
 
 if (process.send !== undefined) {
-  serve(carryOut);
+  serve(runJob);
 } else if (process.argv[2] !== undefined) {
-  const { from, count, options } = JSON.parse(process.argv[2]) as HashesOrder;
+  const { from, count, options } = JSON.parse(process.argv[2]) as HashesJob;
   for (let seed = from; seed < from + count; seed++) console.log(`${seed} ${runSeed(seed, options).hash}`);
 }
 
-function carryOut({ seed, options, recording = false, twice = false }: Order): Answer {
+function runJob({ seed, options, recording = false, twice = false }: SeedJob): SeedReply {
   const result = runSeed(seed, options, recording);
   if (!twice) return { result };
   const { hash } = runSeed(seed, options, recording);

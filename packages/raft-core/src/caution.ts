@@ -5,12 +5,16 @@ export interface LogEnd {
 }
 
 /**
- * What binds a server that may have forgotten the end of its log and its last vote, since an older copy of its disk was put back. With its help a server
- * could be elected that lacks what was committed, or two in one term. So it goes by what others know.
+ * Voting restrictions for a server whose disk was restored from an older copy, and which may therefore have lost the
+ * tail of its log and its last vote. Without them it could help elect a leader that lacks committed entries, or two
+ * leaders in one term. The bounds come from the other servers.
  */
 export interface Caution {
-  /** Only a log that reaches this far is elected with this server's vote, its own included. Null: none, until it is known how far the others' go. */
+  /**
+   * The server votes only for a log that is at least this up to date, including its own. Null means that it votes for
+   * no candidate until the other servers' logs are known.
+   */
   readonly least: LogEnd | null;
-  /** It votes in none of the terms up to this one: it may have done so before. */
+  /** The server does not vote in any term up to this one, because it may already have done so. */
   readonly term: number;
 }

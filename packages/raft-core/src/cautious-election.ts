@@ -9,7 +9,7 @@ export function setCaution(core: RaftCore, caution: Caution | null): void {
   if (core.vote === NO_NODE && caution.term === core.term) core.setVote(core.id);
 }
 
-/** Whether a server with such a log may be elected with this one's help. */
+/** Returns whether this server's {@link Caution} allows it to vote for a candidate with the given log. */
 export function mayElect({ caution }: RaftCore, { lastTerm, lastIndex }: LogEnd): boolean {
   if (caution === null) return true;
   const { least } = caution;

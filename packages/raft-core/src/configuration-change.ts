@@ -12,34 +12,41 @@ import {
 import type { NodeId } from "./entry.ts";
 
 /**
- * - `addVoter`: a new member, or a learner that is promoted
- * - `addWitness`: a new member, whose node is started with the option `witness`
- * - `addLearner`: a new member, or a voter that is demoted
- * - `remove`: nothing is sent to it any more
+ * One membership change.
+ *
+ * - `addVoter`: adds a voter or promotes a learner
+ * - `addWitness`: adds a witness; the node must be started with the `witness` option
+ * - `addLearner`: adds a learner or demotes a voter
+ * - `remove`: removes a member, which then receives no more messages
  */
 export interface MemberChange {
   readonly kind: "addVoter" | "addWitness" | "addLearner" | "remove";
   readonly node: NodeId;
-  /** See {@link MemberIdentity}. Of a new member, or of one that has none yet. Default: none; who has one keeps it. */
+  /**
+   * See {@link MemberIdentity}. Set it for a new member or one that has none yet. If omitted, a member keeps its
+   * identity.
+   */
   readonly identity?: string;
 }
 
 /**
- * - `auto`: at once where at most one voter changes, else through a joint configuration that is left by itself
+ * How a membership change is carried out.
+ *
+ * - `auto`: directly if at most one voter changes, otherwise like `jointAuto`
  * - `jointAuto`: through a joint configuration that the leader leaves as soon as it is committed
- * - `jointExplicit`: the joint configuration stays until it is left on request
+ * - `jointExplicit`: through a joint configuration that stays until the application leaves it
  */
 export type Transition = "auto" | "jointAuto" | "jointExplicit";
 
-/** The configuration that `changes` lead to; undefined where they are not possible. The given one must not be joint. */
+/** Applies `changes` to a non-joint configuration. Returns undefined if they are invalid. */
 export function changeConfiguration(
   configuration: Configuration,
   changes: readonly MemberChange[],
   transition: Transition,
 ): Configuration | undefined {
   if (isJoint(configuration) || changes.length === 0) return undefined;
-  const simple = outcomeOf(configuration, changes);
-  if (turnsWitness(configuration, changes) || changesIdentity(configuration, changes)) return undefined;
+  const simple = applyChanges(configuration, changes);
+  if (changesWitnessRole(configuration, changes) || changesIdentity(configuration, changes)) return undefined;
   // Majorities of two sets that differ in one member overlap (thesis, section 4.1); others need both (section 4.3).
   const joint = transition !== "auto" || differences(configuration.voters, simple.voters) > 1;
   const next = joint ? enterJoint(configuration, simple, transition !== "jointExplicit") : simple;
@@ -47,11 +54,11 @@ export function changeConfiguration(
 }
 
 /**
- * Whether a member would become a witness, or cease to be one. It has to be removed, that be committed, and come back with an
- * empty disk: what it holds is of one kind, and who counts it must know which.
+ * Returns whether a member would switch between witness and full member. That requires a committed removal and a rejoin
+ * with an empty disk, because the two kinds store different logs and the leader must know which it counts.
  */
-export function turnsWitness(configuration: Configuration, changes: readonly MemberChange[]): boolean {
-  const after = outcomeOf(configuration, changes);
+export function changesWitnessRole(configuration: Configuration, changes: readonly MemberChange[]): boolean {
+  const after = applyChanges(configuration, changes);
   const remaining = new Set(membersOf(after));
   return membersOf(configuration).some(
     (id) => remaining.has(id) && isWitness(configuration, id) !== isWitness(after, id),
@@ -59,11 +66,11 @@ export function turnsWitness(configuration: Configuration, changes: readonly Mem
 }
 
 /**
- * Whether a member would become one with another storage. It has to be removed, and that be committed: what is known of it, its
- * votes and how much of the log it holds, is known of the old one. Who has no identity may be given the one that it had all along.
+ * Returns whether a member's storage identity would change. That requires a committed removal first, because its known
+ * votes and match index belong to the old storage. A member without an identity may be given one.
  */
 export function changesIdentity(configuration: Configuration, changes: readonly MemberChange[]): boolean {
-  const after = outcomeOf(configuration, changes);
+  const after = applyChanges(configuration, changes);
   const remaining = new Set(membersOf(after));
   return membersOf(configuration).some((id) => {
     const identity = identityOf(configuration, id);
@@ -71,8 +78,8 @@ export function changesIdentity(configuration: Configuration, changes: readonly 
   });
 }
 
-/** What the changes lead to one after the other, be it valid or not. */
-function outcomeOf(configuration: Configuration, changes: readonly MemberChange[]): Configuration {
+/** Applies the changes in order, without validating the result. */
+function applyChanges(configuration: Configuration, changes: readonly MemberChange[]): Configuration {
   const voters = new Set(configuration.voters);
   const learners = new Set(configuration.learners);
   const witnesses = new Set(configuration.witnesses);
@@ -90,7 +97,7 @@ function outcomeOf(configuration: Configuration, changes: readonly MemberChange[
   return withIdentities({ ...members, votersOutgoing, learnersNext, autoLeave }, identities);
 }
 
-/** C_new alone; undefined where the configuration is not joint. */
+/** Returns C_new, or undefined if the configuration is not joint. */
 export function leaveJoint(configuration: Configuration): Configuration | undefined {
   if (!isJoint(configuration)) return undefined;
   const { voters } = configuration;
@@ -100,7 +107,7 @@ export function leaveJoint(configuration: Configuration): Configuration | undefi
   return withIdentities(alone, identityMap(configuration));
 }
 
-/** A voter of C_old that is to be a learner goes on voting in C_old, and becomes one when that is left. */
+/** A voter that is being demoted keeps voting in C_old, and becomes a learner when the joint configuration is left. */
 function enterJoint(old: Configuration, target: Configuration, autoLeave: boolean): Configuration {
   const witnesses = sorted(new Set([...old.witnesses, ...target.witnesses]));
   const joint = { ...target, votersOutgoing: old.voters, witnesses, autoLeave };
@@ -114,7 +121,7 @@ function identityMap({ identities }: Configuration): Map<NodeId, string> {
   return new Map(identities?.map(({ node, identity }) => [node, identity]));
 }
 
-/** Of the identities, those of its members. */
+/** Attaches the identities that belong to members of the configuration. */
 function withIdentities(configuration: Configuration, identities: ReadonlyMap<NodeId, string>): Configuration {
   const { identities: _, ...members } = configuration;
   const own = membersOf(configuration).flatMap((node): MemberIdentity[] => {

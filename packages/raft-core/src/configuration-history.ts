@@ -9,11 +9,11 @@ interface Item {
 }
 
 /**
- * Which configuration holds at which index. A server uses the latest one in its log, committed or not (thesis, section
- * 4.1); it goes back where the entry is truncated, and a snapshot is given the one of its own index, never a later
- * one that might still be undone.
+ * Tracks the configuration in effect at each index. A server uses the latest one in its log, committed or not (thesis,
+ * section 4.1), and reverts if that entry is truncated. A snapshot gets the configuration at its own index, never a
+ * later one that might still be undone.
  *
- * Invariant: indexes grow; there is always a first item, which holds for everything at and below the start of the log.
+ * Invariant: indexes increase, and there is always a first item, which covers everything up to the start of the log.
  */
 export class ConfigurationHistory {
   #items: Item[];
@@ -26,7 +26,7 @@ export class ConfigurationHistory {
     return this.#items.at(-1)!.configuration;
   }
 
-  /** Index of the entry that holds {@link latest}; 0 where it did not come from the log. */
+  /** Index of the entry that holds {@link latest}, or 0 if it did not come from the log. */
   get latestIndex(): number {
     return this.#items.at(-1)!.index;
   }
@@ -44,7 +44,10 @@ export class ConfigurationHistory {
     return encodeConfiguration(this.at(index));
   }
 
-  /** Takes the configurations in `entries`, which replace everything from the first one's index on. True: the latest changed. */
+  /**
+   * Records the configurations in `entries`, which replace everything from their first index. Returns whether the
+   * latest configuration changed.
+   */
   append(entries: readonly Entry[]): boolean {
     const first = entries[0];
     if (first === undefined) return false;
@@ -59,18 +62,18 @@ export class ConfigurationHistory {
     return changed;
   }
 
-  /** What holds before the log says anything about it. */
+  /** Sets the configuration that applies until the log contains one. */
   begin(initial: Configuration): void {
-    invariant(this.latestIndex === 0, "what the log says counts");
+    invariant(this.latestIndex === 0, "a configuration in the log takes precedence over the initial one");
     this.#items = [{ index: 0, configuration: initial }];
   }
 
-  /** A snapshot takes the place of everything before. */
+  /** Replaces the whole history with a snapshot's configuration. */
   reset(index: number, configuration: Configuration): void {
     this.#items = [{ index, configuration }];
   }
 
-  /** Forgets what held below `index`, which is compacted. */
+  /** Drops the configurations that were superseded at or before `index`. */
   compact(index: number): void {
     while (this.#items.length > 1 && this.#items[1]!.index <= index) this.#items.shift();
   }

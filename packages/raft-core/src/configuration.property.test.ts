@@ -16,10 +16,10 @@ import {
 import {
   changeConfiguration,
   changesIdentity,
+  changesWitnessRole,
   leaveJoint,
   type MemberChange,
   type Transition,
-  turnsWitness,
 } from "./configuration-change.ts";
 
 const node = fc.oneof(fc.integer({ min: 1, max: 6 }), fc.constant(Number.MAX_SAFE_INTEGER), fc.constant(300));
@@ -36,8 +36,8 @@ const change = fc.record<MemberChange>({
 const changes = fc.array(change, { minLength: 1, maxLength: 5 });
 const transition = fc.constantFrom<Transition>("auto", "jointAuto", "jointExplicit");
 
-describe("a change of members", () => {
-  test("leads, directly or through a joint configuration, to what its changes say one after the other", () => {
+describe("a membership change", () => {
+  test("applies its changes in order, directly or through a joint configuration", () => {
     fc.assert(
       fc.property(simple, changes, transition, (before, list, how) => {
         const role = new Map<number, string>();
@@ -53,7 +53,7 @@ describe("a change of members", () => {
         const turns = [...was].some(
           ([id, is]) => role.has(id) && (is === "addWitness") !== (role.get(id) === "addWitness"),
         );
-        expect(turnsWitness(before, list)).toBe(turns);
+        expect(changesWitnessRole(before, list)).toBe(turns);
         if (turns || wanted("addVoter").length === 0 || wanted("addWitness").length > wanted("addVoter").length) {
           expect(next).toBeUndefined();
           return;
@@ -80,14 +80,14 @@ describe("a change of members", () => {
     );
   });
 
-  test("every quorum has a member that is no witness, at each step", () => {
+  test("every quorum includes a full member, at each step", () => {
     fc.assert(
       fc.property(simple, changes, transition, (before, list, how) => {
         const next = changeConfiguration(before, list, how);
         if (next === undefined) return;
         for (const step of [before, next, leaveJoint(next) ?? next]) {
           for (const set of subsets(membersOf(step))) {
-            if (decides(step, set)) expect(set.some((id) => isVoter(step, id) && !isWitness(step, id))).toBe(true);
+            if (isQuorum(step, set)) expect(set.some((id) => isVoter(step, id) && !isWitness(step, id))).toBe(true);
           }
         }
       }),
@@ -95,9 +95,9 @@ describe("a change of members", () => {
     );
   });
 
-  test("nobody turns from a witness into a full member or back, not even by leaving and joining at once", () => {
+  test("no member switches between witness and full member, even by leaving and joining in one change", () => {
     const before = configurationOf({ voters: [1, 2, 3], learners: [4], witnesses: [3] })!;
-    const refused: MemberChange[][] = [
+    const rejected: MemberChange[][] = [
       [{ kind: "addVoter", node: 3 }],
       [{ kind: "addLearner", node: 3 }],
       [{ kind: "addWitness", node: 2 }],
@@ -107,8 +107,8 @@ describe("a change of members", () => {
         { kind: "addVoter", node: 3 },
       ],
     ];
-    for (const list of refused) {
-      expect(turnsWitness(before, list)).toBe(true);
+    for (const list of rejected) {
+      expect(changesWitnessRole(before, list)).toBe(true);
       expect(changeConfiguration(before, list, "auto")).toBeUndefined();
     }
     const after = changeConfiguration(before, [{ kind: "remove", node: 3 }], "auto")!;
@@ -116,7 +116,7 @@ describe("a change of members", () => {
     expect(changeConfiguration(after, [{ kind: "addVoter", node: 3 }], "auto")?.voters).toEqual([1, 2, 3]);
   });
 
-  test("a witness that is replaced through a joint configuration goes on voting in C_old", () => {
+  test("a witness that is replaced through a joint configuration keeps voting in C_old", () => {
     const before = configurationOf({ voters: [1, 2, 3], witnesses: [3] })!;
     const list: MemberChange[] = [
       { kind: "remove", node: 3 },
@@ -127,7 +127,7 @@ describe("a change of members", () => {
     expect(leaveJoint(joint)).toEqual(configurationOf({ voters: [1, 2, 4], witnesses: [4] }));
   });
 
-  test("a member keeps its identity through every change, and gets another one only once it has been removed", () => {
+  test("a member keeps its identity through every change until it is removed", () => {
     const add = (kind: MemberChange["kind"], identity?: string): MemberChange =>
       identity === undefined ? { kind, node: 4 } : { kind, node: 4, identity };
     const learner = changeConfiguration(
@@ -146,12 +146,12 @@ describe("a change of members", () => {
     const without = changeConfiguration(learner, [add("remove")], "auto")!;
     expect(without).toEqual(configurationOf({ voters: [1, 2, 3] }));
     expect(identityOf(changeConfiguration(without, [add("addLearner", "disk-b")], "auto")!, 4)).toBe("disk-b");
-    // One that was there before there were identities is no other member for being given its own.
+    // A member that predates identities may be given one without being removed.
     const named = changeConfiguration(without, [{ kind: "addVoter", node: 3, identity: "disk-c" }], "auto")!;
     expect([named.voters, named.votersOutgoing, identityOf(named, 3)]).toEqual([[1, 2, 3], [], "disk-c"]);
   });
 
-  test("is direct only where asked for and at most one voter changes", () => {
+  test("is direct only with the auto transition and if at most one voter changes", () => {
     const three = configurationOf({ voters: [1, 2, 3], learners: [4] })!;
     const add = (id: number): MemberChange => ({ kind: "addVoter", node: id });
     expect(changeConfiguration(three, [add(4)], "auto")).toEqual(configurationOf({ voters: [1, 2, 3, 4] }));
@@ -184,7 +184,7 @@ describe("a change of members", () => {
 });
 
 describe("the encoding", () => {
-  test("gives back what it was given", () => {
+  test("round-trips", () => {
     fc.assert(
       fc.property(simple, changes, transition, (before, list, how) => {
         const configuration = changeConfiguration(before, list, how) ?? before;
@@ -199,12 +199,12 @@ describe("the encoding", () => {
     expect(decodeConfiguration(Uint8Array.of(1, 0, 3, 1, 2, 3, 0, 1, 172, 2, 0))).toEqual(plain);
     const withWitness = configurationOf({ voters: [1, 2, 3], witnesses: [3] })!;
     expect([...encodeConfiguration(withWitness)]).toEqual([2, 0, 3, 1, 2, 3, 0, 0, 0, 1, 3]);
-    // The same without its witness is to be written as version 1, and only so.
+    // Without the witness, version 1 is the only valid encoding.
     expect(decodeConfiguration(Uint8Array.of(2, 0, 3, 1, 2, 3, 0, 0, 0, 0))).toBeUndefined();
     expect(decodeConfiguration(Uint8Array.of(3, 0, 3, 1, 2, 3, 0, 0, 0, 1, 3))).toBeUndefined();
   });
 
-  test("is version 3 where there is an identity", () => {
+  test("is version 3 if there is an identity", () => {
     const change: MemberChange = { kind: "addLearner", node: 300, identity: "aB" };
     const configuration = changeConfiguration(configurationOf({ voters: [1] })!, [change], "auto")!;
     const bytes = [3, 0, 1, 1, 0, 1, 172, 2, 0, 0, 1, 172, 2, 2, 97, 66];
@@ -215,26 +215,26 @@ describe("the encoding", () => {
   });
 
   test.each([
-    ["none at all", [3, 0, 1, 1, 0, 0, 0, 0, 0]],
-    ["that of no member", [3, 0, 1, 1, 0, 0, 0, 0, 1, 2, 1, 97]],
+    ["an empty list", [3, 0, 1, 1, 0, 0, 0, 0, 0]],
+    ["one of a non-member", [3, 0, 1, 1, 0, 0, 0, 0, 1, 2, 1, 97]],
     ["an empty one", [3, 0, 1, 1, 0, 0, 0, 0, 1, 1, 0]],
-    ["one with a blank", [3, 0, 1, 1, 0, 0, 0, 0, 1, 1, 1, 32]],
-    ["two of one member", [3, 0, 1, 1, 0, 0, 0, 0, 2, 1, 1, 97, 1, 1, 98]],
-  ])("takes for identities not %s", (_, bytes) => {
+    ["one with a space", [3, 0, 1, 1, 0, 0, 0, 0, 1, 1, 1, 32]],
+    ["two for one member", [3, 0, 1, 1, 0, 0, 0, 0, 2, 1, 1, 97, 1, 1, 98]],
+  ])("rejects invalid identities: %s", (_, bytes) => {
     expect(decodeConfiguration(Uint8Array.from(bytes))).toBeUndefined();
   });
 
   test.each([
-    ["who is no voter", [2, 0, 2, 1, 2, 0, 0, 0, 1, 3]],
-    ["who is a learner", [2, 0, 2, 1, 2, 0, 1, 3, 0, 1, 3]],
-    ["who becomes a learner", [2, 0, 1, 1, 2, 1, 2, 0, 1, 2, 1, 2]],
-    ["more than there are full voters", [2, 0, 3, 1, 2, 3, 0, 0, 0, 2, 2, 3]],
+    ["that is not a voter", [2, 0, 2, 1, 2, 0, 0, 0, 1, 3]],
+    ["that is a learner", [2, 0, 2, 1, 2, 0, 1, 3, 0, 1, 3]],
+    ["that becomes a learner", [2, 0, 1, 1, 2, 1, 2, 0, 1, 2, 1, 2]],
+    ["majority", [2, 0, 3, 1, 2, 3, 0, 0, 0, 2, 2, 3]],
     ["alone in C_old", [2, 0, 2, 1, 2, 1, 2, 0, 0, 1, 2]],
-  ])("takes no witness %s", (_, bytes) => {
+  ])("rejects a witness %s", (_, bytes) => {
     expect(decodeConfiguration(Uint8Array.from(bytes))).toBeUndefined();
   });
 
-  test("takes no other bytes for a configuration, and never throws", () => {
+  test("rejects all other bytes, and never throws", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 30 }), (bytes) => {
         const configuration = decodeConfiguration(bytes);
@@ -248,20 +248,20 @@ describe("the encoding", () => {
 });
 
 /** Whether these members are a majority of each half. */
-function decides(configuration: Configuration, set: readonly number[]): boolean {
+function isQuorum(configuration: Configuration, set: readonly number[]): boolean {
   return [configuration.voters, configuration.votersOutgoing].every(
     (half) => half.length === 0 || half.filter((id) => set.includes(id)).length * 2 > half.length,
   );
 }
 
-/** Tries every pair of sets of members that decide, before and after. */
+/** Tries every pair of quorums, one from before and one from after the change. */
 function overlap(a: Configuration, b: Configuration): boolean {
   const ids = [...new Set([...membersOf(a), ...membersOf(b)])].filter((id) => isVoter(a, id) || isVoter(b, id));
-  // Two disjoint deciding sets exist exactly where some set decides in one and its complement in the other.
+  // Two disjoint quorums exist exactly if some set is a quorum in one and its complement is a quorum in the other.
   return !subsets(ids).some(
     (set) =>
-      decides(a, set) &&
-      decides(
+      isQuorum(a, set) &&
+      isQuorum(
         b,
         ids.filter((id) => !set.includes(id)),
       ),

@@ -1,42 +1,44 @@
 import type { NodeId } from "./entry.ts";
 
 /**
- * Who the members are (thesis, chapter 4). Node ids are sorted and appear once in a list.
+ * The members of a group (thesis, chapter 4). Each list of node ids is sorted and free of duplicates.
  *
- * Invariants: there is a voter; learners are no voters; `learnersNext` is part of `votersOutgoing`; unless the
- * configuration is joint (`votersOutgoing` is not empty), `learnersNext` is empty and `autoLeave` false. Witnesses are
- * voters that do not become learners, and at most half of the voters in each half: so no majority consists of witnesses,
- * and what is committed is on the disk of a member that has its bytes, also when the leader that wrote it is removed.
+ * Invariants: there is at least one voter; learners are not voters; `learnersNext` is a subset of `votersOutgoing`;
+ * unless the configuration is joint (`votersOutgoing` is not empty), `learnersNext` is empty and `autoLeave` is false.
+ * Witnesses are voters that are not being demoted, and make up at most half of each voter set. Every majority therefore
+ * includes a full member, which has the data of each committed entry even if the leader that wrote it is removed.
  */
 export interface Configuration {
-  /** Who votes; in a joint configuration, C_new. */
+  /** The voters. In a joint configuration, C_new. */
   readonly voters: readonly NodeId[];
   /** C_old while the configuration is joint; else empty. */
   readonly votersOutgoing: readonly NodeId[];
-  /** Who receives the log, and counts nowhere (thesis, section 4.2.1). */
+  /** Members that receive the log but count toward no quorum (thesis, section 4.2.1). */
   readonly learners: readonly NodeId[];
   /** Voters of C_old that become learners when it is left. */
   readonly learnersNext: readonly NodeId[];
   /** Those of `voters` and `votersOutgoing` that keep indexes and terms and no payloads, and never lead. */
   readonly witnesses: readonly NodeId[];
-  /** The leader leaves the joint configuration by itself as soon as it is committed. */
+  /** Whether the leader leaves the joint configuration automatically once it is committed. */
   readonly autoLeave: boolean;
-  /** Members that were added with an identity, in ascending order. Absent where there are none. */
+  /** The identities of the members that have one, by ascending node id. Absent if there are none. */
   readonly identities?: readonly MemberIdentity[];
 }
 
 /**
- * Which storage a member is (KIP-853 has directory ids for it): a node that comes back under its id with another one has forgotten
- * its votes and what it acknowledged. The group only remembers identities, from the moment on from which the member counts. Who
- * hands over messages has to know whose they are, and to drop those of another identity than {@link identityOf} says.
+ * Identifies a member's storage, like the directory ids of KIP-853. A node that returns with the same id but different
+ * storage has lost its votes and acknowledged entries. The group only records identities, starting when the member
+ * first counts. The application must drop messages from a sender whose identity differs from {@link identityOf}.
  */
 export interface MemberIdentity {
   readonly node: NodeId;
-  /** 1 to 64 characters of ASCII, none of them blank. */
+  /** 1 to 64 printable ASCII characters, without spaces. */
   readonly identity: string;
 }
 
-/** Of a node that is to join a group and has not heard of its members: it waits for a leader, and does not campaign. */
+/**
+ * The configuration of a joining node that does not know the members yet. It waits for a leader and does not campaign.
+ */
 export const NO_MEMBERS: Configuration = {
   voters: [],
   votersOutgoing: [],
@@ -46,7 +48,7 @@ export const NO_MEMBERS: Configuration = {
   autoLeave: false,
 };
 
-/** The most members that any list may have: a bound for what a peer's bytes can make us hold. */
+/** Maximum length of a member list. It bounds the memory that a peer's message can make this node allocate. */
 export const MEMBERS_MAX = 1024;
 
 /** Whether the node has a vote, in either half of a joint configuration. */
@@ -58,7 +60,7 @@ export function isWitness(configuration: Configuration, id: NodeId): boolean {
   return configuration.witnesses.includes(id);
 }
 
-/** Undefined for a member that was added without one, and for who is none. */
+/** Returns a member's storage identity, or undefined if it has none or is not a member. */
 export function identityOf({ identities }: Configuration, id: NodeId): string | undefined {
   return identities?.find(({ node }) => node === id)?.identity;
 }
@@ -67,7 +69,7 @@ export function isJoint(configuration: Configuration): boolean {
   return configuration.votersOutgoing.length > 0;
 }
 
-/** Everybody who receives the log, in ascending order. */
+/** Returns all nodes that receive the log, in ascending order. */
 export function membersOf(configuration: Configuration): readonly NodeId[] {
   return sorted(new Set([...configuration.voters, ...configuration.votersOutgoing, ...configuration.learners]));
 }
@@ -76,7 +78,7 @@ export function sorted(ids: Iterable<NodeId>): NodeId[] {
   return [...ids].sort((a, b) => a - b);
 }
 
-/** A configuration of voters, some of them witnesses, and learners, sorted. Undefined where it would break an invariant. */
+/** Builds a sorted configuration. Returns undefined if it would violate an invariant. */
 export function configurationOf(members: {
   voters: Iterable<NodeId>;
   learners?: Iterable<NodeId>;
@@ -123,11 +125,11 @@ function hasValidIdentities(configuration: Configuration): boolean {
 }
 
 /**
- * Layout: one byte of version, one byte of flags (bit 0: auto-leave), then four lists (voters, outgoing, learners,
- * learners next), each a count and its ids. Numbers are base-128, least significant group first. Version 2 has a fifth list,
- * the witnesses; version 3 has that too, and then the identities: their count, and of each the node, the length and the
- * characters. What has neither is always written as version 1, and so on, so that nodes and logs that know no other agree about its
- * bytes.
+ * Encodes a configuration. The layout is a version byte, a flags byte (bit 0: auto-leave), and four lists (voters,
+ * outgoing, learners, learners next), each a count followed by its ids. Numbers are base-128 varints, least significant
+ * group first. Version 2 adds a fifth list, the witnesses. Version 3 also adds the identities: a count, then the node,
+ * length and characters of each. The lowest sufficient version is always used, so that older nodes and logs agree on
+ * the bytes.
  */
 export function encodeConfiguration(configuration: Configuration): Uint8Array {
   const { witnesses, identities, autoLeave } = configuration;
@@ -142,7 +144,7 @@ export function encodeConfiguration(configuration: Configuration): Uint8Array {
   return Uint8Array.from(bytes);
 }
 
-/** Undefined where the bytes are no valid configuration; never throws. */
+/** Decodes a configuration. Returns undefined if the bytes are invalid; never throws. */
 export function decodeConfiguration(bytes: Uint8Array): Configuration | undefined {
   const version = bytes[0];
   if (version === undefined || version < 1 || version > 3) return undefined;
@@ -155,7 +157,7 @@ export function decodeConfiguration(bytes: Uint8Array): Configuration | undefine
     lists.push(ids);
   }
   const [voters = [], votersOutgoing = [], learners = [], learnersNext = [], witnesses = []] = lists;
-  // There is one way to write a configuration.
+  // Each configuration has exactly one encoding.
   if (version === 2 && witnesses.length === 0) return undefined;
   const identities = version === 3 ? readIdentities(bytes, cursor) : undefined;
   if (version === 3 && identities === undefined) return undefined;
@@ -172,7 +174,7 @@ interface Cursor {
 
 const IDENTITY = /^[!-~]{1,64}$/;
 
-/** What every version has. */
+/** The lists that every encoding version has. */
 function listsOf(configuration: Configuration): readonly Ids[] {
   return [configuration.voters, configuration.votersOutgoing, configuration.learners, configuration.learnersNext];
 }

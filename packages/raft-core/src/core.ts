@@ -15,16 +15,15 @@ import type { ReadResult, Refused, Role } from "./status.ts";
 import { traceAppended, traceConfiguration, traceMessage, traceState } from "./tracer.ts";
 
 /**
- * The state of one server (Raft paper, figure 2), and the few ways in which it changes. What makes it change is in
- * the files named after each concept: election, replication, following, snapshot-transfer, membership, read-index,
- * leadership-transfer.
+ * The state of one server (Raft paper, figure 2) and its primitive transitions. The rules that trigger them are in one
+ * file per concept: election, replication, following, snapshot-transfer, membership, read-index, leadership-transfer.
  *
  * Invariants:
- * - `term` never falls; `vote` changes once in a term, from nobody to somebody
- * - `commit` never falls, and is at most the log's last index; nothing at or below it is ever truncated
+ * - `term` never decreases; `vote` is set at most once per term
+ * - `commit` never decreases and is at most the log's last index; nothing at or below it is ever truncated
  * - `applied <= applying <= commit`
- * - `leading` is present exactly where `role` is "leader"
- * - a message that promises something leaves only when stable storage has it
+ * - `leading` is present exactly when `role` is "leader"
+ * - a message is sent only after the state that it promises is on stable storage
  */
 export class RaftCore {
   readonly id: NodeId;
@@ -36,32 +35,32 @@ export class RaftCore {
   term: number;
   vote: NodeId;
   commit: number;
-  /** Up to where committed entries were handed out. */
+  /** Highest committed index handed to the application. */
   applying: number;
-  /** Up to where the owner says it applied them. */
+  /** Highest index that the application has reported as applied. */
   applied: number;
 
   role: Role = "follower";
   leader: NodeId = NO_NODE;
   leading: Leading | undefined;
-  /** Who answered this candidate, and how. */
+  /** The votes that this candidate has received, by voter. */
   votes = new Map<NodeId, boolean>();
-  /** This election was asked for by the leader. */
+  /** Whether the leader requested this election for a leadership transfer. */
   electionIsTransfer = false;
   electionElapsedTicks = 0;
   electionTimeoutTicks = 0;
   /**
-   * So many ticks an earlier life may still be bound by what it promised a leader: not to vote for another one. Leases rest on it
-   * (thesis, section 6.4.1), and a restart does not know whom it heard, or when.
+   * Remaining ticks for which a previous incarnation's promise not to vote may still be binding. Leases depend on that
+   * promise (thesis, section 6.4.1), and a restarted node does not know when it last heard from a leader.
    */
   promisedTicks: number;
 
-  /** See {@link Caution}. Null: nothing binds it but Raft's own rules. */
+  /** Additional voting restrictions, or null. See {@link Caution}. */
   caution: Caution | null = null;
 
-  /** A snapshot that arrives in pieces. */
+  /** The snapshot being received in chunks. */
   receiver: SnapshotReceiver | undefined;
-  /** A snapshot that the state machine is to be given. */
+  /** A snapshot waiting to be restored into the state machine. */
   restoring: Snapshot | undefined;
   readonly forwardedReads: ForwardedReads;
   readResults: ReadResult[] = [];
@@ -78,7 +77,7 @@ export class RaftCore {
     this.term = hardState.term;
     this.vote = hardState.vote;
     const snapshot = options.log.snapshot();
-    // Who was never in any term has promised nothing.
+    // A node that is still in term 0 has made no promise.
     this.promisedTicks = options.lease !== undefined && hardState.term > 0 ? options.electionTimeoutTicks : 0;
     this.commit = Math.max(hardState.commit, snapshot?.index ?? 0);
     this.applied = 0;
@@ -95,26 +94,28 @@ export class RaftCore {
   }
 
   /**
-   * Whether this server may campaign. One that a configuration removes still may until that configuration is committed:
-   * its log may be the only one that can win (thesis, section 4.2.2). It then counts neither its own vote nor its log. A
-   * witness never may: it could not hand on what is committed.
+   * Whether this server may campaign. A server that is being removed still may until the removal is committed, because
+   * its log may be the only one that can win (thesis, section 4.2.2). It then counts neither its own vote nor its own
+   * log. A witness never may, because it could not replicate committed entries.
    */
   get promotable(): boolean {
     if (this.options.witness || isWitness(this.configuration, this.id)) return false;
     return isVoter(this.configuration, this.id) || isVoter(this.history.at(this.commit), this.id);
   }
 
-  /** An entry of the leader's own term is committed: only then does it know which earlier ones are (section 8). */
+  /**
+   * Whether an entry of the leader's own term is committed. Only then does it know the true commit index (section 8).
+   */
   get committedInTerm(): boolean {
     return this.leading !== undefined && this.commit >= this.leading.noopIndex;
   }
 
-  /** Whatever a message says, it tells the term: it leaves when term and vote as they are now are on stable storage. */
+  /** Sends a message once the current term and vote are on stable storage, because every message carries the term. */
   send(message: Message): void {
     this.#sendAfter(this.log.pipeline.hardStateSeq, message);
   }
 
-  /** For what promises the log up to `index` as well: leaves when that is durable too. */
+  /** Like {@link send}, but also waits until the log is durable up to `index`. */
   sendAfterDurable(index: number, message: Message): void {
     const { pipeline } = this.log;
     const dueSeq = this.log.writeDue || pipeline.hardStateDue ? pipeline.issuedSeq + 1 : pipeline.issuedSeq;
@@ -163,7 +164,7 @@ export class RaftCore {
 
   setVote(id: NodeId): void {
     if (this.vote === id) return;
-    invariant(this.vote === NO_NODE, "one vote in a term");
+    invariant(this.vote === NO_NODE, "a node votes at most once per term");
     this.vote = id;
     this.log.pipeline.hardStateChanged();
   }
@@ -175,7 +176,7 @@ export class RaftCore {
     if (this.leading !== undefined) traceState(this, "Commit");
   }
 
-  /** The leader's way into the log: new entries of its own term. Returns the first index. */
+  /** Appends new entries in the leader's own term. Returns the first index. */
   appendNew(kind: EntryKind, data: readonly Uint8Array[]): number {
     const first = this.log.lastIndex + 1;
     this.appendEntries(data.map((bytes, at) => ({ index: first + at, term: this.term, kind, data: bytes })));
@@ -183,9 +184,9 @@ export class RaftCore {
     return first;
   }
 
-  /** Every way into the log. What is there from the first entry's index on goes. */
+  /** The only path by which entries enter the log. Truncates existing entries from the first new index. */
   appendEntries(entries: readonly Entry[]): void {
-    invariant(entries[0]!.index > this.commit, "what is committed stays");
+    invariant(entries[0]!.index > this.commit, "committed entries are never truncated");
     if (entries[0]!.index <= this.log.lastIndex) this.outbox.retract(entries[0]!.index);
     this.log.append(entries);
     if (this.history.append(entries)) this.leading?.track(this.configuration, this.log.lastIndex + 1, this.options);
@@ -196,14 +197,14 @@ export class RaftCore {
   }
 
   #enterTerm(term: number): void {
-    invariant(term >= this.term, "terms never fall");
+    invariant(term >= this.term, "the term never decreases");
     if (term === this.term) return;
     this.term = term;
     this.vote = NO_NODE;
     this.log.pipeline.hardStateChanged();
   }
 
-  /** Forgets what belongs to the role or to the leader that was followed. */
+  /** Clears the state that belongs to the current role or leader. */
   #leave(): void {
     for (const read of this.leading?.reads.drain() ?? []) {
       if (read.from === this.id) this.readResults.push({ ok: false, readId: read.readId, reason: "leadershipLost" });
@@ -225,7 +226,7 @@ export class RaftCore {
   }
 
   #sendAfter(seq: number, message: Message): void {
-    invariant(message.to !== this.id, "nobody sends to itself");
+    invariant(message.to !== this.id, "a node never sends to itself");
     traceMessage(this, "Send", message);
     if (seq <= this.log.pipeline.durableSeq) this.outbox.send(message);
     else this.outbox.withhold(seq, message);
@@ -249,7 +250,7 @@ export class RaftCore {
     return history;
   }
 
-  /** A configuration in the log may be about an earlier life of this id; the initial one is about this node. */
+  /** Checks only the initial configuration: one in the log may describe an earlier node with the same id. */
   #checkInitialKind(): void {
     if (this.history.latestIndex > 0 || !membersOf(this.configuration).includes(this.id)) return;
     if (isWitness(this.configuration, this.id) === this.options.witness) return;
@@ -257,8 +258,8 @@ export class RaftCore {
     throw new RaftError(
       "RAFT_OPTIONS_INVALID",
       witness
-        ? `node ${id} is a witness, and not one of "witnesses"`
-        : `node ${id} is one of "witnesses", and no witness`,
+        ? `node ${id} has the "witness" option but is not listed in "witnesses"`
+        : `node ${id} is listed in "witnesses" but lacks the "witness" option`,
     );
   }
 

@@ -6,22 +6,23 @@ import type { PreVoteRequest, PreVoteResponse, VoteRequest, VoteResponse } from 
 import { quorumVotes } from "./quorum.ts";
 
 /*
- * Elections (section 5.2, restricted by 5.4.1), with the pre-vote of the thesis, section 9.6: nobody raises the term
- * before a quorum says that it would vote. And with its section 4.2.3: who hears a leader answers no candidate,
- * unless that leader sent it. A vote, given or asked for, leaves when term and vote are on stable storage.
+ * Leader election (section 5.2, with the restriction of 5.4.1). With pre-vote (thesis, section 9.6), a node increments
+ * its term only after a quorum has agreed to vote for it. A node that has recently heard from a leader ignores
+ * candidates, except during a leadership transfer (thesis, section 4.2.3). Votes and vote requests are sent only after
+ * term and vote are on stable storage.
  */
 
-/** One tick of a server that does not lead. */
+/** Advances the election timer of a server that is not the leader. */
 export function tickElection(core: RaftCore): void {
   core.electionElapsedTicks++;
   if (core.promisedTicks > 0) core.promisedTicks--;
   if (core.electionElapsedTicks < core.electionTimeoutTicks) return;
   if (core.promotable) preCampaign(core);
-  // Nobody tells a learner that the leader which added it has lost that entry, and with it the learner.
+  // A learner is not notified if the entry that added it is lost, so it must forget a silent leader on its own.
   else core.leader = NO_NODE;
 }
 
-/** Asks whether an election could be won. */
+/** Starts a pre-vote to find out whether an election could be won. */
 export function preCampaign(core: RaftCore): void {
   if (core.role === "leader" || !core.promotable || !mayElect(core, core.log)) return;
   core.becomePreCandidate();
@@ -38,7 +39,7 @@ export function preCampaign(core: RaftCore): void {
   recordVote(core, core.id, true);
 }
 
-/** Stands for election in a new term. `transfer`: the leader asked for it. */
+/** Starts an election in a new term. `transfer` is true if the leader requested it. */
 export function campaign(core: RaftCore, transfer: boolean): void {
   if (core.role === "leader" || !core.promotable) return;
   core.becomeCandidate(transfer);
@@ -55,14 +56,14 @@ export function campaign(core: RaftCore, transfer: boolean): void {
   }
 }
 
-/** A candidate's vote for itself counts when it is on stable storage, as anybody else's does. */
+/** Counts a candidate's own vote once it is on stable storage, like any other vote. */
 export function countOwnVote(core: RaftCore): void {
   const { pipeline } = core.log;
   if (core.role !== "candidate" || core.votes.has(core.id)) return;
   if (pipeline.durableSeq >= pipeline.hardStateSeq) recordVote(core, core.id, true);
 }
 
-/** Whether a leader is heard, so that candidates that it did not send are not answered (thesis, section 4.2.3). */
+/** Returns whether a leader was heard recently, in which case candidates are ignored (thesis, section 4.2.3). */
 export function hearsLeader(core: RaftCore): boolean {
   if (core.promisedTicks > 0) return true;
   return core.leader !== NO_NODE && core.electionElapsedTicks < core.options.electionTimeoutTicks;
@@ -74,13 +75,16 @@ export function handlePreVoteRequest(core: RaftCore, message: PreVoteRequest): v
     kind: "preVoteResponse",
     from: core.id,
     to: message.from,
-    // A refusal tells the term that the candidate has to catch up with.
+    // A rejection carries the term that the candidate must catch up with.
     term: granted ? message.term : core.term,
     granted,
   });
 }
 
-/** `message.term` is the own term by now. Learners vote too: they may have been promoted without knowing (etcd #10998). */
+/**
+ * Requires `message.term` to be the current term. Learners vote too, because they may have been promoted without
+ * knowing it (etcd #10998).
+ */
 export function handleVoteRequest(core: RaftCore, message: VoteRequest): void {
   const free = core.vote === message.from || (core.vote === NO_NODE && core.leader === NO_NODE);
   const granted = free && isUpToDate(core, message);
@@ -93,7 +97,7 @@ export function handleVoteRequest(core: RaftCore, message: VoteRequest): void {
 
 export function handlePreVoteResponse(core: RaftCore, message: PreVoteResponse): void {
   if (core.role !== "preCandidate") return;
-  // A grant is for the term asked for; one from an earlier try at a lower term is none.
+  // A grant is valid only for the requested term. Ignore one from an earlier attempt.
   if (message.granted && message.term !== core.term + 1) return;
   recordVote(core, message.from, message.granted);
 }
@@ -102,7 +106,7 @@ export function handleVoteResponse(core: RaftCore, message: VoteResponse): void 
   if (core.role === "candidate") recordVote(core, message.from, message.granted);
 }
 
-/** The first answer of a voter is the one that counts. */
+/** Only the first response of each voter counts. */
 function recordVote(core: RaftCore, from: NodeId, granted: boolean): void {
   if (core.votes.has(from) || !isVoter(core.configuration, from)) return;
   core.votes.set(from, granted);
@@ -112,7 +116,10 @@ function recordVote(core: RaftCore, from: NodeId, granted: boolean): void {
   else if (result === "won") core.becomeLeader();
 }
 
-/** Section 5.4.1: the later last term wins, then the longer log. Whoever knows no members is to join a group, and has no part in founding one. */
+/**
+ * Section 5.4.1: the later last term wins, then the longer log. A node without a configuration is joining an existing
+ * group and takes no part in bootstrapping one.
+ */
 function isUpToDate(core: RaftCore, candidate: { lastLogIndex: number; lastLogTerm: number }): boolean {
   const { lastTerm, lastIndex } = core.log;
   if (candidate.lastLogIndex === 0 && core.configuration === NO_MEMBERS) return false;

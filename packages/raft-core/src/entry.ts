@@ -1,17 +1,16 @@
 /** A node of the Raft group: a positive integer, unique in the cluster. */
 export type NodeId = number;
 
-/** "Nobody": no vote cast, no leader known. Never a valid {@link NodeId}. */
+/** Means that no vote was cast or no leader is known. Never a valid {@link NodeId}. */
 export const NO_NODE = 0;
 
 /**
- * One slot of the replicated log (Raft paper, section 5.3).
+ * One entry of the replicated log (Raft paper, section 5.3).
  *
  * - `command`: opaque bytes for the state machine
- * - `noop`: what a new leader appends to commit entries of earlier terms (section 5.4.2); never shown to the state machine
- * - `configuration`: who the members are from here on (thesis, section 4.1); `data` is an encoded `Configuration`; never
- *   shown to the state machine
- * - `omitted`: a command of which only index and term are known, and `data` is empty: what a witness holds in its place
+ * - `noop`: appended by a new leader to commit entries of earlier terms (section 5.4.2); never applied
+ * - `configuration`: an encoded `Configuration` that takes effect at this index (thesis, section 4.1); never applied
+ * - `omitted`: a witness's placeholder for a command, with index and term but empty `data`
  */
 export interface Entry {
   /** Position in the log; the first entry has index 1. */
@@ -22,18 +21,18 @@ export interface Entry {
   readonly data: Uint8Array;
 }
 
-/** What entries without data share. */
+/** The empty payload shared by all entries without data. */
 export const NO_DATA = new Uint8Array(0);
 
 /** What an entry is for; see {@link Entry}. */
 export type EntryKind = "command" | "noop" | "configuration" | "omitted";
 
-/** What a server must have on stable storage before it answers any RPC (Raft paper, figure 2). */
+/** The state that a server must persist before it responds to any RPC (Raft paper, figure 2). */
 export interface HardState {
   readonly term: number;
-  /** Who got this server's vote in `term`; {@link NO_NODE} where nobody did. */
+  /** The candidate that this server voted for in `term`, or {@link NO_NODE}. */
   readonly vote: NodeId;
-  /** The highest index known to be committed. May lag behind without harm. */
+  /** The highest index known to be committed. It may safely be stale. */
   readonly commit: number;
 }
 
@@ -43,13 +42,10 @@ export interface Snapshot {
   readonly index: number;
   /** The term of the entry at `index`. */
   readonly term: number;
-  /** Who the members were at `index`: an encoded `Configuration`. */
+  /** The encoded `Configuration` at `index`. */
   readonly configuration: Uint8Array;
-  /** What the state machine wrote. Not to be changed any more. */
+  /** The serialized state machine. Must not be modified. */
   readonly data: Uint8Array;
-  /**
-   * A witness's snapshot: `data` is empty because it was left out, not because the state machine wrote nothing. Nobody can be
-   * restored from it.
-   */
+  /** Set on a witness's snapshot, whose `data` was omitted. No state machine can be restored from it. */
   readonly dataOmitted?: true;
 }

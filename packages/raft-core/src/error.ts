@@ -1,10 +1,10 @@
 /**
- * Why this package fails. Append-only: a code is never given another meaning.
+ * Error codes of this package. A code never changes its meaning.
  *
- * - `RAFT_OPTIONS_INVALID`: the options contradict themselves or each other
- * - `RAFT_LOG_INVALID`: what stable storage holds cannot be a Raft log; the node must not take part
- * - `RAFT_INVARIANT_BROKEN`: a bug, here or in a port; the node must stop
- * - `RAFT_STORAGE_FAILED`: a write to stable storage failed, which is final
+ * - `RAFT_OPTIONS_INVALID`: the options are invalid or inconsistent
+ * - `RAFT_LOG_INVALID`: stable storage does not hold a valid Raft log; the node must not participate
+ * - `RAFT_INVARIANT_BROKEN`: a bug in this package or in a port; the node must stop
+ * - `RAFT_STORAGE_FAILED`: a write to stable storage failed, which is fatal
  * - `RAFT_STATE_MACHINE_FAILED`: the state machine threw
  */
 export type RaftErrorCode =
@@ -14,7 +14,7 @@ export type RaftErrorCode =
   | "RAFT_STORAGE_FAILED"
   | "RAFT_STATE_MACHINE_FAILED";
 
-/** The one error class of this package. None of them goes away by trying again, so `retriable` is false. */
+/** The only error class of this package. Retrying never helps, so `retriable` is false. */
 export class RaftError extends Error {
   readonly code: RaftErrorCode;
   readonly retriable = false;
@@ -26,7 +26,7 @@ export class RaftError extends Error {
   }
 }
 
-/** An assertion that stays on. `message` names the invariant. */
+/** An assertion that is also enabled in production. `message` states the invariant. */
 export function invariant(condition: boolean, message: string): asserts condition {
   if (!condition) throw new RaftError("RAFT_INVARIANT_BROKEN", message);
 }

@@ -4,8 +4,8 @@ import type { AppendRequest, HeartbeatRequest } from "./message.ts";
 import { mayHold } from "./witness.ts";
 
 /*
- * The follower's side of log replication (section 5.3). `message.term` is the own term, and its sender is known to lead
- * it. Every rule is idempotent in (term, index): messages may come twice, late, or in any order.
+ * The follower's side of log replication (section 5.3). The caller has checked that the sender is the leader of the
+ * current term. Every rule is idempotent in (term, index), because messages may be duplicated, delayed or reordered.
  */
 
 export function handleAppendRequest(core: RaftCore, message: AppendRequest): void {
@@ -14,7 +14,7 @@ export function handleAppendRequest(core: RaftCore, message: AppendRequest): voi
     core.refused.conflicting++;
     return;
   }
-  // The start of the message may be compacted away here; what is committed agrees anyway (openraft #511).
+  // The start of the message may already be compacted here, but committed entries always match (openraft #511).
   if (message.prevLogIndex < core.commit) {
     accept(core, message, core.commit);
     return;
@@ -33,13 +33,13 @@ export function handleAppendRequest(core: RaftCore, message: AppendRequest): voi
     core.appendEntries(entries);
   }
   const lastNew = message.prevLogIndex + message.entries.length;
-  // Only up to what is known to agree: behind it there may be a tail that the leader does not have.
+  // Commit only the prefix that is known to match: the log may have a tail that the leader does not have.
   core.commitTo(Math.min(message.leaderCommit, lastNew));
   accept(core, message, lastNew);
 }
 
 export function handleHeartbeatRequest(core: RaftCore, message: HeartbeatRequest): void {
-  // The leader believes that this log holds more than it does: storage lost something, so nothing here is to be trusted.
+  // The leader believes that this log is longer than it is. Storage has lost data, so the log cannot be trusted.
   if (message.leaderCommit > core.log.lastIndex) core.refused.conflicting++;
   else core.commitTo(message.leaderCommit);
   core.send({
@@ -64,7 +64,7 @@ function accept(core: RaftCore, message: AppendRequest, matchIndex: number): voi
   });
 }
 
-/** With a hint: the last index that may still agree, given that the leader's terms before this one are no higher. */
+/** Rejects with a hint: the last index that may still match, given that the leader's earlier terms are no higher. */
 function reject(core: RaftCore, message: AppendRequest): void {
   const from = Math.min(message.prevLogIndex, core.log.lastIndex);
   const hint = core.log.lastIndexOfTermAtMost(from, message.prevLogTerm);
@@ -80,7 +80,7 @@ function reject(core: RaftCore, message: AppendRequest): void {
   });
 }
 
-/** Position of the first entry that the log here does not have; a shorter or equal message truncates nothing. */
+/** Returns the position of the first entry that is not in the log. A message without new entries truncates nothing. */
 function firstDifference(core: RaftCore, entries: readonly Entry[]): number | undefined {
   const at = entries.findIndex((entry) => core.log.term(entry.index) !== entry.term);
   return at === -1 ? undefined : at;

@@ -1,47 +1,48 @@
 import type { Random } from "./ports.ts";
 
-/** Where in all possible ids a life of a node begins, and how far it is from there to where another may begin. */
-const LIVES = 2 ** 32;
-const READS_PER_LIFE = 2 ** 20;
+/** The id space is divided into ranges, and each incarnation of a node starts at a random one. */
+const ID_RANGES = 2 ** 32;
+const IDS_PER_RANGE = 2 ** 20;
 
 interface ForwardedRead {
-  /** The owner's own number for it. */
+  /** The application's id for the read. */
   readonly readId: number;
   ticks: number;
 }
 
 /**
- * Reads that this follower asked its leader for.
+ * Tracks the reads that this follower has forwarded to its leader.
  *
- * Question and answer carry an id of their own. It begins at random in every life of the node: an answer to an earlier life may come
- * late, from the same leader in the same term, and must not be taken for one to a read that began after it was given.
+ * Request and response carry their own id, which starts at a random value in each incarnation. A delayed response to an
+ * earlier incarnation can come from the same leader in the same term, and must not satisfy a read that began after the
+ * response was sent.
  */
 export class ForwardedReads {
   readonly #waiting = new Map<number, ForwardedRead>();
   #lastId: number;
 
   constructor(random: Random) {
-    this.#lastId = random.below(LIVES) * READS_PER_LIFE;
+    this.#lastId = random.below(ID_RANGES) * IDS_PER_RANGE;
   }
 
   get count(): number {
     return this.#waiting.size;
   }
 
-  /** Returns the id to ask under. */
+  /** Registers a read and returns the id for its request. */
   add(readId: number): number {
     this.#waiting.set(++this.#lastId, { readId, ticks: 0 });
     return this.#lastId;
   }
 
-  /** The read that was asked under `id`, which waits no longer; undefined where none does. */
-  answered(id: number): number | undefined {
+  /** Removes and returns the read with request id `id`, or undefined if there is none. */
+  resolve(id: number): number | undefined {
     const read = this.#waiting.get(id);
     this.#waiting.delete(id);
     return read?.readId;
   }
 
-  /** One tick. Returns the reads that have waited for `ticksMax`, and do not wait any more. */
+  /** Advances one tick. Removes and returns the reads that have waited for `ticksMax`. */
   tick(ticksMax: number): number[] {
     const late: number[] = [];
     for (const [id, read] of this.#waiting) {
@@ -52,7 +53,7 @@ export class ForwardedReads {
     return late;
   }
 
-  /** Everything that waits, to be told that it waits in vain. */
+  /** Removes and returns all pending reads, so that the caller can fail them. */
   drain(): number[] {
     const reads = [...this.#waiting.values()].map(({ readId }) => readId);
     this.#waiting.clear();

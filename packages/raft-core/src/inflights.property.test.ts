@@ -9,7 +9,7 @@ const operation = fc.oneof(
   fc.record({ kind: fc.constant("clear" as const) }),
 );
 
-test("the window is what was added and is not acknowledged, whatever the order", () => {
+test("the window holds exactly the unacknowledged appends, in any order of events", () => {
   fc.assert(
     fc.property(limits, fc.array(operation, { maxLength: 60 }), ({ countMax, bytesMax }, operations) => {
       const window = new Inflights({ countMax, bytesMax });

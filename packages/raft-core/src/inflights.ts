@@ -1,6 +1,6 @@
 import { invariant } from "./error.ts";
 
-/** One append on its way to a follower. */
+/** One in-flight append. */
 interface Flight {
   /** The last index in it. */
   readonly lastIndex: number;
@@ -8,10 +8,10 @@ interface Flight {
 }
 
 /**
- * The appends sent to one follower and not acknowledged yet: a window, limited in count and bytes. The limit in bytes is
- * soft by one message: what begins below it is sent whole.
+ * A sliding window of the unacknowledged appends to one follower, limited in count and bytes. The byte limit is soft: a
+ * message that starts below it is sent whole.
  *
- * Invariant: last indexes grow from the oldest flight to the newest.
+ * Invariant: last indexes increase from the oldest append to the newest.
  */
 export class Inflights {
   readonly #countMax: number;

@@ -6,11 +6,11 @@ import type { Leading } from "./leading.ts";
 import type { TimeoutNowRequest } from "./message.ts";
 
 /*
- * Leadership transfer (thesis, section 3.10): the leader takes no more proposals, brings one follower's log up to its
- * own, and tells it to campaign at once. Where that does not happen within an election timeout, it goes on leading.
+ * Leadership transfer (thesis, section 3.10). The leader stops accepting proposals, brings the target up to date, and
+ * tells it to campaign immediately. If that takes longer than an election timeout, the leader aborts the transfer.
  */
 
-/** Whether the transfer began. That it succeeded shows in another node's leadership. */
+/** Whether the transfer started. It has succeeded once the target becomes leader. */
 export type TransferResult =
   | { readonly ok: true }
   | { readonly ok: false; readonly reason: "notLeader" | "notVoter" | "witness" | "stopped" };
@@ -24,20 +24,20 @@ export function transferLeadership(core: RaftCore, to: NodeId): TransferResult {
   if (isWitness(core.configuration, to)) return { ok: false, reason: "witness" };
   leading.transferee = to;
   leading.transferElapsedTicks = 0;
-  // Its election will not wait for the followers' promise that the lease rests on.
+  // The target's election bypasses the followers' promise on which the lease depends.
   leading.reads.endLease();
   if (progress.match < core.log.lastIndex) progress.appendDue = true;
   advanceTransfer(core, leading, to);
   return { ok: true };
 }
 
-/** `from` has acknowledged something: if it is the one to take over and has everything, it is told to. */
+/** Called after an acknowledgment from `from`. Sends TimeoutNow if it is the target and has caught up. */
 export function advanceTransfer(core: RaftCore, leading: Leading, from: NodeId): void {
   if (leading.transferee !== from || leading.progress.get(from)?.match !== core.log.lastIndex) return;
   core.send({ kind: "timeoutNowRequest", from: core.id, to: from, term: core.term });
 }
 
-/** No pre-vote: the leader knows that it is time. */
+/** Campaigns without a pre-vote, because the leader requested the election. */
 export function handleTimeoutNowRequest(core: RaftCore, message: TimeoutNowRequest): void {
   if (core.role === "follower" && (core.leader === message.from || core.leader === NO_NODE)) campaign(core, true);
 }

@@ -6,11 +6,11 @@ import { Progress } from "./progress.ts";
 import { ReadQueue } from "./read-queue.ts";
 
 /**
- * What a server holds only while it leads, and forgets when it does not (Raft paper, figure 2: volatile state on
- * leaders). Its own log is not in `progress`: what counts for itself is what its own storage has acknowledged.
+ * Volatile state on leaders (Raft paper, figure 2). The leader itself is not in `progress`: its own match index is what
+ * its storage has acknowledged.
  */
 export class Leading {
-  /** The entry it appended when it was elected: what proves that earlier entries are committed (section 5.4.2). */
+  /** Index of the entry appended on election. Committing it also commits all earlier entries (section 5.4.2). */
   readonly noopIndex: number;
   /** Every other member, by ascending id. */
   progress = new Map<NodeId, Progress>();
@@ -19,7 +19,7 @@ export class Leading {
   uncommittedBytes = 0;
   heartbeatElapsedTicks = 0;
   heartbeatRound = 0;
-  /** Who is to take over; {@link NO_NODE} mostly. */
+  /** The target of a leadership transfer, or {@link NO_NODE}. */
   transferee: NodeId = NO_NODE;
   transferElapsedTicks = 0;
 
@@ -28,7 +28,9 @@ export class Leading {
     this.reads = new ReadQueue(options.lease, options.pendingReadsMax);
   }
 
-  /** Tracks exactly the members of `configuration`. A new one counts as just heard, to have time to answer. */
+  /**
+   * Tracks exactly the members of `configuration`. A new member counts as recently active, so it has time to respond.
+   */
   track(configuration: Configuration, next: number, options: ResolvedOptions): void {
     const { inflightCountMax, inflightBytesMax } = options;
     const progress = new Map<NodeId, Progress>();

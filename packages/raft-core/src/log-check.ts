@@ -2,12 +2,13 @@ import { RaftError } from "./error.ts";
 import type { LogReader } from "./ports.ts";
 import { mayHold } from "./witness.ts";
 
-const A_WITNESS = "a witness, and this node is none";
-/** Read at a time, in bytes of data. */
+const A_WITNESS = "a witness, but this node is a full member";
+/** Maximum payload bytes per read. */
 const CHECK_BYTES_MAX = 1024 * 1024;
 
 /**
- * What storage holds at start. A log that contradicts itself must neither vote nor lead: its node does not start.
+ * Validates the stored log at startup. A node with an inconsistent log must neither vote nor lead, so it does not
+ * start.
  *
  * @throws {RaftError} `RAFT_LOG_INVALID`
  */
@@ -18,7 +19,7 @@ export function checkLog(reader: LogReader): void {
   }
   const first = reader.firstIndex();
   const last = reader.lastIndex();
-  if (first < 1 || last < first - 1) throw invalid(`log from ${first} to ${last}`);
+  if (first < 1 || last < first - 1) throw invalid(`invalid log range from ${first} to ${last}`);
   if (commit > last) throw invalid(`commit ${commit} is beyond the last index ${last}: entries were lost`);
   checkSnapshot(reader, first, last);
   let previousTerm = reader.term(first - 1);
@@ -26,15 +27,15 @@ export function checkLog(reader: LogReader): void {
   for (let index = first; index <= last; index++) {
     const entryTerm = reader.term(index);
     if (entryTerm === undefined || entryTerm < previousTerm || entryTerm > term) {
-      throw invalid(`entry ${index} has term ${entryTerm} behind ${previousTerm} in term ${term}`);
+      throw invalid(`entry ${index} has term ${entryTerm} after term ${previousTerm}; the current term is ${term}`);
     }
     previousTerm = entryTerm;
   }
 }
 
 /**
- * Whether the log holds payloads or, on a witness, none: a node whose log is of the other kind would count as what it is not.
- * What `checkLog` takes for granted is taken for granted here.
+ * Checks that the log has payloads on a full member and none on a witness. Otherwise the node would be counted as the
+ * wrong kind. Requires a log that passed `checkLog`.
  *
  * @throws {RaftError} `RAFT_LOG_INVALID`
  */
@@ -42,7 +43,8 @@ export function checkLogIsOfKind(reader: LogReader, witness: boolean): void {
   const snapshot = reader.snapshot();
   if (snapshot !== undefined && (snapshot.dataOmitted === true) !== witness) {
     throw invalid(
-      `the snapshot at ${snapshot.index} is one of ${witness ? "a full member, not of a witness" : A_WITNESS}`,
+      `the snapshot at ${snapshot.index} belongs to ` +
+        `${witness ? "a full member, but this node is a witness" : A_WITNESS}`,
     );
   }
   const end = reader.lastIndex() + 1;
@@ -51,7 +53,7 @@ export function checkLogIsOfKind(reader: LogReader, witness: boolean): void {
     if (entries.length === 0) throw invalid(`entry ${from} cannot be read`);
     const foreign = entries.find(({ kind }) => !mayHold(witness, kind));
     if (foreign !== undefined) {
-      const whose = witness ? "a command, which no witness holds" : `omitted: this is the log of ${A_WITNESS}`;
+      const whose = witness ? "a command, but this node is a witness" : `omitted: this is the log of ${A_WITNESS}`;
       throw invalid(`entry ${foreign.index} is ${whose}`);
     }
     from += entries.length;
@@ -61,11 +63,12 @@ export function checkLogIsOfKind(reader: LogReader, witness: boolean): void {
 function checkSnapshot(reader: LogReader, first: number, last: number): void {
   const snapshot = reader.snapshot();
   if (snapshot === undefined) {
-    if (first > 1) throw invalid(`entries before ${first} are gone and no snapshot stands for them`);
+    if (first > 1) throw invalid(`entries before ${first} are missing and no snapshot covers them`);
     return;
   }
   const { index, term } = snapshot;
-  if (index < first - 1 || index > last) throw invalid(`snapshot at ${index} beside a log from ${first} to ${last}`);
+  if (index < first - 1 || index > last)
+    throw invalid(`snapshot at ${index} is outside the log from ${first} to ${last}`);
   if (reader.term(index) !== term) throw invalid(`the log's term at ${index} is not the snapshot's ${term}`);
 }
 

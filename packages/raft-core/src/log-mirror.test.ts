@@ -30,21 +30,21 @@ function termsOf(log: LogMirror): (number | undefined)[] {
 }
 
 describe("LogMirror", () => {
-  test("an empty one begins behind index 0", () => {
+  test("an empty mirror starts after index 0", () => {
     const mirror = new LogMirror();
     expect([mirror.firstIndex(), mirror.lastIndex(), mirror.term(0), mirror.term(1)]).toEqual([1, 0, 0, undefined]);
     expect(mirror.hardState()).toEqual({ term: 0, vote: 0, commit: 0 });
     expect(mirror.entries({ from: 1, to: 5, bytesMax: 9 })).toEqual([]);
   });
 
-  test("entries replace what is there from their first index on", () => {
+  test("entries overwrite the log from their first index", () => {
     const mirror = mirrorOf(1, 1, 1);
     mirror.write({ entries: [entry(2, 2)] });
     expect(termsOf(mirror)).toEqual([1, 2]);
     expect(mirror.hardState()).toEqual(hardState);
   });
 
-  test("a read gives at least one entry, then what fits", () => {
+  test("a read returns at least one entry, and more if they fit", () => {
     const mirror = new LogMirror();
     mirror.write({ entries: [entry(1, 1, 10), entry(2, 1, 3), entry(3, 1, 3)] });
     const read = (from: number, to: number, bytesMax: number) =>
@@ -59,7 +59,7 @@ describe("LogMirror", () => {
     ]);
   });
 
-  test("own compaction drops the head and keeps the tail", () => {
+  test("local compaction drops the head and keeps the tail", () => {
     const mirror = mirrorOf(1, 1, 2, 2);
     mirror.write({ entries: [], compaction: { snapshot: snapshot(3, 2), keepFrom: 3 } });
     expect([mirror.firstIndex(), mirror.lastIndex(), mirror.term(1), mirror.term(2)]).toEqual([3, 4, undefined, 1]);
@@ -68,7 +68,7 @@ describe("LogMirror", () => {
     expect([mirror.firstIndex(), termsOf(mirror), mirror.term(4)]).toEqual([5, [3], 2]);
   });
 
-  test("a snapshot from elsewhere takes the place of everything", () => {
+  test("an installed snapshot replaces the whole log", () => {
     const mirror = mirrorOf(1, 1);
     mirror.write({ entries: [entry(10, 3)], compaction: { snapshot: snapshot(9, 2) } });
     expect([mirror.firstIndex(), termsOf(mirror), mirror.term(9), mirror.term(2)]).toEqual([10, [3], 2, undefined]);
@@ -76,7 +76,7 @@ describe("LogMirror", () => {
 
   test.each([
     { name: "a gap", write: { entries: [entry(4, 1)] } },
-    { name: "entries that jump", write: { entries: [entry(3, 1), entry(5, 1)] } },
+    { name: "non-contiguous entries", write: { entries: [entry(3, 1), entry(5, 1)] } },
     {
       name: "a snapshot of another term",
       write: { entries: [], compaction: { snapshot: snapshot(2, 9), keepFrom: 2 } },
@@ -89,7 +89,7 @@ describe("LogMirror", () => {
     expect(() => mirrorOf(1, 1).write(write)).toThrowError(expect.objectContaining({ code: "RAFT_INVARIANT_BROKEN" }));
   });
 
-  test("begins anew from one write", () => {
+  test("can be rebuilt from one write", () => {
     const mirror = mirrorOf(1, 1, 2, 2);
     const copy = () => {
       const next = new LogMirror();
@@ -104,7 +104,7 @@ describe("LogMirror", () => {
 });
 
 describe("MemoryLog", () => {
-  test("is read at once, durable when completed, in order", () => {
+  test("is readable immediately and durable on completion, in order", () => {
     const log = new MemoryLog();
     const done: string[] = [];
     log.append({ entries: [entry(1, 1)] }, () => done.push("first"));
@@ -116,7 +116,7 @@ describe("MemoryLog", () => {
     expect([log.durable.lastIndex(), done]).toEqual([2, ["first", "second"]]);
   });
 
-  test("schedules its own completion where told how", () => {
+  test("completes automatically if given a scheduler", () => {
     const tasks: (() => void)[] = [];
     const log = new MemoryLog({ schedule: (task) => tasks.push(task) });
     const done: (Error | null)[] = [];
@@ -126,7 +126,7 @@ describe("MemoryLog", () => {
     expect(done).toEqual([null]);
   });
 
-  test("a failing one tells the error and keeps nothing", () => {
+  test("a failed write reports the error and is not stored", () => {
     const log = new MemoryLog();
     const errors: (Error | null)[] = [];
     log.fail(new Error("full"));
@@ -136,9 +136,10 @@ describe("MemoryLog", () => {
     expect(log.crash().lastIndex()).toBe(0);
   });
 
-  test("a crash may leave writes that nobody was told of", () => {
+  test("a crash may keep writes that were never acknowledged", () => {
     const log = new MemoryLog();
-    for (const index of [1, 2, 3]) log.append({ entries: [entry(index, 1)] }, () => expect.fail("nobody is told"));
+    for (const index of [1, 2, 3])
+      log.append({ entries: [entry(index, 1)] }, () => expect.fail("the callback must not be called"));
     expect(log.crash(2).lastIndex()).toBe(2);
     expect(() => new MemoryLog().crash(1)).toThrow("only what was written");
   });

@@ -3,11 +3,11 @@ import { invariant } from "./error.ts";
 import type { Compaction, LogReader, LogWrite } from "./ports.ts";
 
 /**
- * The part of a log that is in memory: everything from the last snapshot on. A {@link RaftLog} adapter keeps one, applies
- * each write to it in `append` and answers all reads from it; what it recovers from disk it replays as writes.
+ * The in-memory part of a log: everything since the last snapshot. A {@link RaftLog} adapter applies each write to its
+ * mirror in `append` and serves all reads from it. On startup it replays the recovered data as writes.
  *
- * Invariants: entries are contiguous from `firstIndex()` on; entries and bytes are shared with whoever wrote them, and
- * never changed.
+ * Invariants: entries are contiguous from `firstIndex()`; entries and their bytes are shared with the writer and never
+ * modified.
  */
 export class LogMirror implements LogReader {
   #hardState: HardState = { term: 0, vote: NO_NODE, commit: 0 };
@@ -53,7 +53,7 @@ export class LogMirror implements LogReader {
     return this.#entries.slice(start, stop);
   }
 
-  /** Takes effect at once: compaction, then entries, then the hard state. */
+  /** Applies a write immediately: compaction, then entries, then the hard state. */
   write(write: LogWrite): void {
     if (write.compaction !== undefined) this.#compact(write.compaction);
     const first = write.entries[0];
@@ -70,8 +70,8 @@ export class LogMirror implements LogReader {
   }
 
   /**
-   * Everything that matters as one write to an empty mirror: how a {@link RaftLog} adapter begins a new file. Entries that
-   * were kept although the snapshot covers them are left out.
+   * Returns the current state as one write to an empty mirror, with which a {@link RaftLog} adapter can start a new
+   * file. Retained entries that the snapshot covers are omitted.
    */
   toWrite(): LogWrite {
     const hardState = this.#hardState;
@@ -88,8 +88,11 @@ export class LogMirror implements LogReader {
       this.#baseTerm = snapshot.term;
       return;
     }
-    invariant(this.term(snapshot.index) === snapshot.term, "a snapshot of the own log agrees with it");
-    invariant(keepFrom >= this.firstIndex() && keepFrom <= snapshot.index + 1, "compaction keeps what has no snapshot");
+    invariant(this.term(snapshot.index) === snapshot.term, "a local snapshot matches the log");
+    invariant(
+      keepFrom >= this.firstIndex() && keepFrom <= snapshot.index + 1,
+      "compaction keeps all entries after the snapshot",
+    );
     this.#baseTerm = this.term(keepFrom - 1)!;
     this.#entries.splice(0, keepFrom - 1 - this.#baseIndex);
     this.#baseIndex = keepFrom - 1;

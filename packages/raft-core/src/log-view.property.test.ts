@@ -4,9 +4,7 @@ import type { Entry } from "./entry.ts";
 import { LogMirror } from "./log-mirror.ts";
 import { LogView } from "./log-view.ts";
 
-/*
- * Against a log that is one array: what is handed to storage, what is still pending and what replaces what must not show.
- */
+/* Compares the view with a plain array. Whether an entry is stored or pending must not be observable. */
 
 const operation = fc.oneof(
   { weight: 4, arbitrary: fc.record({ kind: fc.constant("append" as const), back: fc.nat(3), count: fc.nat(4) }) },
@@ -24,8 +22,8 @@ function entryOf(index: number, term: number): Entry {
   return { index, term, kind: "command", data: new Uint8Array((index * 7 + term) % 5) };
 }
 
-/** As the port says it: one if there is one, then as many as fit. */
-function dumbEntries({ entries }: Model, range: { from: number; to: number; bytesMax: number }): Entry[] {
+/** The port's contract: the first entry if there is one, then as many as fit. */
+function modelEntries({ entries }: Model, range: { from: number; to: number; bytesMax: number }): Entry[] {
   const wanted = entries.slice(1).filter(({ index }) => index >= range.from && index < range.to);
   let count = Math.min(1, wanted.length);
   const fits = (number: number) =>
@@ -45,7 +43,7 @@ function compare(view: LogView, model: Model): void {
     for (let to = from; to <= last + 2; to++) {
       for (const bytesMax of [0, 5, 1_000]) {
         const range = { from, to, bytesMax };
-        expect(view.entries(range)).toEqual(dumbEntries(model, range));
+        expect(view.entries(range)).toEqual(modelEntries(model, range));
       }
     }
   }
@@ -61,7 +59,7 @@ test("the log reads the same wherever its entries are", () => {
       for (const step of operations) {
         const base = model.entries[0]!.index;
         if (step.kind === "append") {
-          // What a snapshot covers is committed, and stays.
+          // Entries that a snapshot covers are committed and never truncated.
           const from = Math.max((view.snapshot?.index ?? 0) + 1, view.lastIndex + 1 - step.back);
           if (from <= view.lastIndex) term++;
           const entries = Array.from({ length: step.count + 1 }, (_, at) => entryOf(from + at, term));

@@ -6,22 +6,22 @@ import type { Compaction, LogReader, LogWrite } from "./ports.ts";
 import { WritePipeline } from "./write-pipeline.ts";
 
 /**
- * The log as the state machine of this node sees it: what was handed to storage (read through {@link LogReader}), and
- * behind it the entries that the next write will carry.
+ * The log as Raft sees it: the entries handed to storage (read through {@link LogReader}), followed by the pending
+ * entries of the next write.
  *
- * Invariants: indexes have no gap; terms never fall; pending entries begin where what storage keeps of its own ends;
- * a pending snapshot replaces everything that storage holds.
+ * Invariants: indexes are contiguous; terms never decrease; pending entries start where the retained part of storage
+ * ends; a pending snapshot replaces everything in storage.
  */
 export class LogView {
   readonly pipeline: WritePipeline;
   readonly #reader: LogReader;
-  /** For the next write. Where `#pending[0].index` is in storage, it replaces storage's tail. */
+  /** Entries for the next write. If `#pending[0].index` is already in storage, they replace its tail. */
   #pending: Entry[] = [];
-  /** For the next write: came from a leader, the log begins anew behind it. */
+  /** A snapshot from the leader for the next write. The log restarts after it. */
   #installed: Snapshot | undefined;
-  /** For the next write: taken here, the log loses its head. */
+  /** A local snapshot for the next write, which drops the head of the log. */
   #compaction: Compaction | undefined;
-  /** What storage must hold once the last write was handed over. */
+  /** The last index that storage must report once it has received the latest write. */
   #handedOverLastIndex: number;
 
   constructor(reader: LogReader) {
@@ -93,7 +93,7 @@ export class LogView {
     }
   }
 
-  /** The log begins anew behind a snapshot from the leader. */
+  /** Replaces the log with a snapshot from the leader. */
   install(snapshot: Snapshot): void {
     this.pipeline.truncatedFrom(1);
     this.#pending = [];
@@ -112,7 +112,10 @@ export class LogView {
     return this.#pending.length > 0 || this.#installed !== undefined || this.#compaction !== undefined;
   }
 
-  /** The next write, with the hard state where that changed. From here on the caller owes it to storage before it calls anything else. */
+  /**
+   * Returns the next write, with the hard state if it changed. The caller must hand it to storage before any other
+   * call.
+   */
   take(hardState: HardState | undefined): LogWrite {
     this.#handedOverLastIndex = this.lastIndex;
     const write: Mutable<LogWrite> = { entries: this.#pending };
@@ -125,18 +128,18 @@ export class LogView {
     return write;
   }
 
-  /** Up to where storage was given the log as it is now. */
+  /** The highest index up to which the current log has been handed to storage. */
   get writtenIndex(): number {
     if (this.#installed !== undefined) return 0;
     return this.#pending.length > 0 ? this.#pending[0]!.index - 1 : this.lastIndex;
   }
 
-  /** Where the log ended when the last write was taken. */
+  /** The last index at the time of the latest `take`. */
   get handedOverLastIndex(): number {
     return this.#handedOverLastIndex;
   }
 
-  /** The contract between `take` and storage. */
+  /** Asserts that the latest write from `take` has been handed to storage. */
   assertHandedOver(): void {
     invariant(
       this.#reader.lastIndex() === this.#handedOverLastIndex,
@@ -145,8 +148,8 @@ export class LogView {
   }
 
   /**
-   * The largest index `<= index` whose term here is `<= term`, or unknown: where a log that has `term` at `index` may
-   * still agree with this one (section 5.3).
+   * Returns the largest index `<= index` whose term is `<= term` or unknown. It is the last position at which a log
+   * that has `term` at `index` may still match this one (section 5.3).
    */
   lastIndexOfTermAtMost(index: number, term: number): { index: number; term: number } {
     for (let at = index; at > 0; at--) {

@@ -2,10 +2,10 @@ import { type Configuration, encodeConfiguration, isJoint, isVoter, isWitness } 
 import {
   changeConfiguration,
   changesIdentity,
+  changesWitnessRole,
   leaveJoint,
   type MemberChange,
   type Transition,
-  turnsWitness,
 } from "./configuration-change.ts";
 import type { RaftCore } from "./core.ts";
 import { NO_NODE, type NodeId } from "./entry.ts";
@@ -13,17 +13,17 @@ import type { Leading } from "./leading.ts";
 import { replicate } from "./replication.ts";
 
 /*
- * Membership changes (thesis, chapter 4). A configuration is an entry in the log, and is in force from the moment it
- * is appended. One at a time: none is taken before the last one is committed, and none before the
- * leader has committed an entry of its own term (the flaw of the first published algorithm, Ongaro 2015).
+ * Membership changes (thesis, chapter 4). A configuration is a log entry and takes effect when it is appended. Changes
+ * happen one at a time: the leader accepts none until the previous one is committed, or until it has committed an entry
+ * of its own term (the flaw in the originally published algorithm, Ongaro 2015).
  */
 
-/** `index`: of the entry that holds the new configuration; the change is settled when that is committed. */
+/** The result of a membership change. The change is final once the entry at `index` is committed. */
 export type MembershipResult =
   | { readonly ok: true; readonly index: number }
   | { readonly ok: false; readonly reason: MembershipRefusal };
 
-/** Why a change was not taken. Nothing has changed then. */
+/** Why a membership change was rejected. A rejected change has no effect. */
 export type MembershipRefusal =
   | "notLeader"
   /** Nothing of this term is committed yet; try again. */
@@ -34,13 +34,13 @@ export type MembershipRefusal =
   | "joint"
   /** There is no joint configuration to leave. */
   | "notJoint"
-  /** Leaves no voter, or more witnesses than full voters, or names no member. */
+  /** The change is empty, leaves no voter, or leaves more witnesses than full voters. */
   | "invalid"
-  /** A member would become a witness or cease to be one: it must be removed first, and that be committed. */
+  /** A member would switch between witness and full member. Its removal must be committed first. */
   | "witness"
-  /** A member would get another identity: it must be removed first, and that be committed. */
+  /** A member's identity would change. Its removal must be committed first. */
   | "identity"
-  /** Leadership is being handed over. */
+  /** A leadership transfer is in progress. */
   | "transferring"
   /** The message loop has stopped. */
   | "stopped";
@@ -50,22 +50,25 @@ export function changeMembership(
   changes: readonly MemberChange[],
   transition: Transition,
 ): MembershipResult {
-  const refusal = refusalNow(core);
+  const refusal = rejectionReason(core);
   if (refusal !== undefined) return { ok: false, reason: refusal };
   if (isJoint(core.configuration)) return { ok: false, reason: "joint" };
-  if (turnsWitness(core.configuration, changes)) return { ok: false, reason: "witness" };
+  if (changesWitnessRole(core.configuration, changes)) return { ok: false, reason: "witness" };
   if (changesIdentity(core.configuration, changes)) return { ok: false, reason: "identity" };
   return append(core, changeConfiguration(core.configuration, changes, transition));
 }
 
 export function leaveJointMembership(core: RaftCore): MembershipResult {
-  const refusal = refusalNow(core);
+  const refusal = rejectionReason(core);
   if (refusal !== undefined) return { ok: false, reason: refusal };
   if (!isJoint(core.configuration)) return { ok: false, reason: "notJoint" };
   return append(core, leaveJoint(core.configuration));
 }
 
-/** The commit may have moved: a leader leaves a joint configuration, and steps down where it is no voter any more. */
+/**
+ * Called when the commit index may have advanced. The leader leaves a committed joint configuration, and steps down if
+ * it is no longer a voter.
+ */
 export function followCommittedConfiguration(core: RaftCore, leading: Leading): void {
   if (core.history.latestIndex > core.commit) return;
   const { configuration } = core;
@@ -74,14 +77,14 @@ export function followCommittedConfiguration(core: RaftCore, leading: Leading): 
     return;
   }
   if (isVoter(configuration, core.id)) return;
-  // The others learn first that the change is committed: of two, the one that stays could not find out alone (etcd #10563).
+  // Send the commit index first: in a group of two, the remaining node could not learn it alone (etcd #10563).
   replicate(core, leading);
   const successor = mostAdvanced(core, leading);
   if (successor !== NO_NODE) core.send({ kind: "timeoutNowRequest", from: core.id, to: successor, term: core.term });
   core.becomeFollower(core.term, NO_NODE);
 }
 
-function refusalNow(core: RaftCore): MembershipRefusal | undefined {
+function rejectionReason(core: RaftCore): MembershipRefusal | undefined {
   if (core.leading === undefined) return "notLeader";
   if (core.leading.transferee !== NO_NODE) return "transferring";
   if (!core.committedInTerm) return "notReady";

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { MemoryLog } from "./memory-log.ts";
 import { type RaftLogUnderTest, raftLogCompliance } from "./testing/index.ts";
 
-/** `survivorsMax`: how many writes that nobody was told of a power cut leaves on the disk. */
+/** `survivorsMax` is the number of unacknowledged writes that survive a power failure. */
 function memoryLog(survivorsMax: number): RaftLogUnderTest {
   let log = new MemoryLog();
   return {
@@ -18,11 +18,11 @@ function memoryLog(survivorsMax: number): RaftLogUnderTest {
   };
 }
 
-describe.each([0, 1, 99])("a MemoryLog of which up to %i unfinished writes survive", (survivorsMax) => {
+describe.each([0, 1, 99])("a MemoryLog in which up to %i unfinished writes survive", (survivorsMax) => {
   test.each(raftLogCompliance(() => memoryLog(survivorsMax)))("$name", ({ run }) => run());
 });
 
-describe("the compliance suite sees", () => {
+describe("the compliance suite detects", () => {
   type Wrong = (right: RaftLogUnderTest, log: MemoryLog) => Partial<RaftLogUnderTest["log"]>;
   const broken: readonly [string, Wrong][] = [
     ["done from inside append", () => ({ append: (_, done) => done(null) })],
@@ -34,7 +34,7 @@ describe("the compliance suite sees", () => {
       }),
     ],
     [
-      "a suffix that stays",
+      "a suffix that is not truncated",
       (_, log) => ({
         append: (write, done) =>
           log.append({ ...write, entries: write.entries.filter(({ index }) => index > log.lastIndex()) }, done),

@@ -9,8 +9,8 @@ interface Waiting {
 }
 
 /**
- * A {@link RaftLog} without a disk, for tests and examples. What was written can be read at once, and is lost by a
- * {@link crash} unless its write was completed before: by hand with {@link complete}, or by `schedule`.
+ * An in-memory {@link RaftLog} for tests and examples. A write is readable immediately, but a {@link crash} loses it
+ * unless it was completed, either manually with {@link complete} or through `schedule`.
  */
 export class MemoryLog implements RaftLog {
   readonly #visible = new LogMirror();
@@ -19,7 +19,10 @@ export class MemoryLog implements RaftLog {
   #waiting: Waiting[] = [];
   #failure: Error | undefined;
 
-  /** `schedule` is called once per write with what completes it, and must not call that before it returns, e.g. `queueMicrotask`. */
+  /**
+   * `schedule` (for example `queueMicrotask`) receives a task that completes each write. It must not run the task
+   * synchronously.
+   */
   constructor(options: { schedule?: (task: () => void) => void } = {}) {
     this.#schedule = options.schedule;
   }
@@ -60,12 +63,15 @@ export class MemoryLog implements RaftLog {
     return this.#waiting.length;
   }
 
-  /** What a crash would leave. */
+  /** The state that would survive a crash. */
   get durable(): LogMirror {
     return this.#durable;
   }
 
-  /** Makes the oldest writes durable, all by default, and tells their writers. After {@link fail} it tells the error. */
+  /**
+   * Makes the oldest `count` writes durable (all by default) and calls their callbacks. After {@link fail}, the
+   * callbacks receive the error.
+   */
   complete(count: number = this.#waiting.length): void {
     for (const { write, done } of this.#waiting.splice(0, count)) {
       if (this.#failure === undefined) this.#durable.write(write);
@@ -79,8 +85,8 @@ export class MemoryLog implements RaftLog {
   }
 
   /**
-   * Power is lost, after the oldest `survivors` of the waiting writes have reached the disk unseen. Returns the log as it
-   * is found afterwards; this one never answers again.
+   * Simulates a power failure in which the oldest `survivors` pending writes reached the disk unacknowledged. Returns
+   * the recovered log. This instance never completes those writes.
    */
   crash(survivors = 0): MemoryLog {
     invariant(survivors <= this.#waiting.length, "only what was written survives");

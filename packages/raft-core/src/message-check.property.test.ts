@@ -5,9 +5,7 @@ import { MemoryLog } from "./memory-log.ts";
 import type { Message } from "./message.ts";
 import { RawNode } from "./raw-node.ts";
 
-/*
- * etcd-io/raft #17081 and its kin: whatever a peer sends, a server neither throws nor goes back on what it promised.
- */
+/* See etcd-io/raft #17081 and similar bugs: no message from a peer may make a server throw or break a promise. */
 
 const number = fc.oneof(
   fc.nat(6),
@@ -89,7 +87,7 @@ const step = fc.oneof(
   { weight: 1, arbitrary: fc.constant("propose" as const) },
 );
 
-test.each([false, true])("no message makes a server throw, or its term or commit fall; witness: %s", (witness) => {
+test.each([false, true])("no message makes a server throw or lowers its term or commit; witness: %s", (witness) => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 80 }), (steps) => {
       const log = new MemoryLog();
@@ -121,7 +119,7 @@ test.each([false, true])("no message makes a server throw, or its term or commit
   );
 });
 
-test("what is refused is counted by reason", () => {
+test("rejected messages are counted by reason", () => {
   const node = new RawNode({ id: 1, voters: [1, 2, 3], random: { below: () => 0 }, log: new MemoryLog() });
   node.step({ kind: "timeoutNowRequest", from: 2, to: 3, term: 1 });
   node.step({ kind: "timeoutNowRequest", from: 1, to: 1, term: 1 });

@@ -3,16 +3,16 @@ import { type Entry, NO_NODE, type NodeId } from "./entry.ts";
 import type { Message } from "./message.ts";
 
 /*
- * A peer's bytes may say anything. What is let through here can be believed to be one server's honest state, or
- * at least cannot break an invariant of this one; nothing behind this check throws because of a message.
+ * Validates messages from peers. A message that passes cannot break an invariant of this server, so no later code
+ * throws because of a message's contents.
  */
 
-/** Whether the message is for `id` and from somebody else. */
+/** Returns whether the message is addressed to `id` and comes from another node. */
 export function isAddressedTo(message: Message, id: NodeId): boolean {
   return message.to === id && message.from !== id && message.from !== NO_NODE && isCount(message.from);
 }
 
-/** Whether the message agrees with itself. */
+/** Returns whether the message is internally consistent. */
 export function isWellFormed(message: Message): boolean {
   if (!isCount(message.term)) return false;
   switch (message.kind) {
@@ -61,7 +61,7 @@ export function isWellFormed(message: Message): boolean {
   }
 }
 
-/** A log's terms never fall, and a leader's log holds nothing of a later term than its own. */
+/** Terms in a log never decrease, and a leader's log has no entry of a term later than its own. */
 function areConsecutive(
   entries: readonly Entry[],
   after: { prevLogIndex: number; prevLogTerm: number; term: number },

@@ -61,7 +61,7 @@ function settle(log: MemoryLog): void {
 }
 
 describe("MessageLoop", () => {
-  test("a single voter elects itself when started; ready comes when its own noop is applied", () => {
+  test("a single voter elects itself on start and is ready once its noop is applied", () => {
     const { log, loop, events } = setUp(1, [1]);
     loop.start();
     expect(loop.status().role).toBe("candidate");
@@ -90,7 +90,7 @@ describe("MessageLoop", () => {
     expect(loop.status()).toMatchObject({ commit: 4, applied: 4 });
   });
 
-  test("the basic status is a part of the status", () => {
+  test("the basic status is a subset of the status", () => {
     const { loop, log } = leader();
     loop.propose([bytesOf("a")]);
     const basic = loop.basicStatus();
@@ -109,7 +109,7 @@ describe("MessageLoop", () => {
     expect(loop.basicStatus()).toMatchObject({ commit: 2, applied: 2, durableIndex: 2 });
   });
 
-  test("calls back into it take effect at once, wherever they come from", () => {
+  test("re-entrant calls take effect immediately", () => {
     const { loop, log, machine } = leader();
     machine.onApply = (text) => {
       if (text === "a") expect(loop.propose([bytesOf("b")])).toMatchObject({ ok: true, firstIndex: 3 });
@@ -140,7 +140,7 @@ describe("MessageLoop", () => {
     expect(machines.map(({ values }) => values)).toEqual([["a"], ["a"], ["a"]]);
   });
 
-  test("nothing that promises is sent before the disk is done", () => {
+  test("no promise is sent before its write is durable", () => {
     const { loop, log, sent } = setUp(2, [1, 2, 3]);
     loop.start();
     loop.step({ kind: "voteRequest", from: 1, to: 2, term: 1, lastLogIndex: 0, lastLogTerm: 0, transfer: false });
@@ -149,7 +149,7 @@ describe("MessageLoop", () => {
     expect(sent).toEqual([{ kind: "voteResponse", from: 2, to: 1, term: 1, granted: true }]);
   });
 
-  test("a failed write is final: it is told once, and nothing is sent or acknowledged any more", () => {
+  test("a failed write is fatal: it is reported once, and nothing more is sent or acknowledged", () => {
     const { loop, log, sent, events, machine } = setUp(2, [1, 2, 3]);
     loop.start();
     log.fail(new Error("EIO"));
@@ -191,7 +191,7 @@ describe("MessageLoop", () => {
     expect(failures).toMatchObject([{ code: "RAFT_INVARIANT_BROKEN", cause: { message: "oops" } }]);
   });
 
-  test("stop in the middle of what it does: no port is called again", () => {
+  test("no port is called after a stop in the middle of processing", () => {
     const { loop, log, machine } = leader();
     machine.onApply = () => loop.stop();
     loop.propose([bytesOf("a"), bytesOf("b")]);
@@ -204,7 +204,7 @@ describe("MessageLoop", () => {
     for (const action of [() => loop.campaign(), () => loop.forgetLeader(), () => loop.reportUnreachable(2)]) action();
   });
 
-  test("what a batch calls takes effect at once; what follows is written and sent together, when it ends", () => {
+  test("calls in a batch take effect immediately, and their output is written and sent at the end", () => {
     const writes: number[] = [];
     const disk = new MemoryLog();
     const append = disk.append.bind(disk);
@@ -232,7 +232,7 @@ describe("MessageLoop", () => {
     expect(machine.values).toEqual(["a", "b"]);
   });
 
-  test("what a batch throws is the caller's; what it called before is done", () => {
+  test("an error in a batch reaches the caller, and earlier calls are processed", () => {
     const { loop, log, machine } = leader();
     const fails = () => {
       loop.propose([bytesOf("a")]);
@@ -244,22 +244,22 @@ describe("MessageLoop", () => {
     expect(loop.running).toBe(true);
   });
 
-  test("a batch on a loop that does not run calls no port", () => {
+  test("a batch on a stopped loop calls no port", () => {
     const { loop, log, sent } = setUp(1, [1, 2]);
-    const refusals: unknown[] = [];
+    const rejections: unknown[] = [];
     const act = () => {
-      refusals.push(loop.propose([bytesOf("a")]));
+      rejections.push(loop.propose([bytesOf("a")]));
       loop.campaign();
     };
     loop.batch(act);
     loop.start();
     loop.stop();
     loop.batch(act);
-    expect(refusals).toEqual(Array(2).fill({ ok: false, reason: "stopped" }));
+    expect(rejections).toEqual(Array(2).fill({ ok: false, reason: "stopped" }));
     expect([log.waitingCount, sent]).toEqual([0, []]);
   });
 
-  test("a failure within a batch stops the loop, and what came before it is not done", () => {
+  test("a failure within a batch stops the loop and drops the batch's earlier work", () => {
     const { loop, log, sent, events } = setUp(1, [1, 2]);
     loop.start();
     expect(() =>
@@ -272,12 +272,12 @@ describe("MessageLoop", () => {
     expect([log.waitingCount, sent, events]).toMatchObject([0, [], [{ code: "RAFT_INVARIANT_BROKEN" }]]);
   });
 
-  test("is started once", () => {
+  test("can be started only once", () => {
     const { loop } = leader();
     expect(() => loop.start()).toThrow("started once");
   });
 
-  test("members that change are told", () => {
+  test("reports membership changes", () => {
     const seen: [readonly number[], number][] = [];
     const { loop } = leader({ onConfiguration: ({ learners }, index) => seen.push([learners, index]) });
     loop.changeMembership([{ kind: "addLearner", node: 7 }]);
@@ -286,7 +286,7 @@ describe("MessageLoop", () => {
 });
 
 describe("reads", () => {
-  test("are answered when the state machine has caught up", () => {
+  test("complete when the state machine has caught up", () => {
     const { loop, log } = leader();
     const outcomes: ReadOutcome[] = [];
     loop.readIndex((outcome) => outcomes.push(outcome));
@@ -297,7 +297,7 @@ describe("reads", () => {
     expect(outcomes[1]).toEqual({ ok: true, readIndex: 2 });
   });
 
-  test("on a follower wait for what is confirmed to be applied", () => {
+  test("on a follower wait until the read index is applied", () => {
     const { loop, log, sent, machine } = setUp(2, [1, 2, 3]);
     loop.start();
     const outcomes: ReadOutcome[] = [];
@@ -326,7 +326,7 @@ describe("reads", () => {
     expect(machine.values).toEqual(["a"]);
   });
 
-  test("are refused when the loop stops, each once", () => {
+  test("each fail exactly once when the loop stops", () => {
     const { loop, log } = setUp(2, [1, 2, 3]);
     loop.start();
     loop.step({ kind: "heartbeatRequest", from: 1, to: 2, term: 1, leaderCommit: 0, round: 1 });
@@ -342,7 +342,7 @@ describe("reads", () => {
 });
 
 describe("snapshots", () => {
-  test("are taken after so many entries, and the log keeps a tail", () => {
+  test("are taken at the configured interval, and the log keeps a tail", () => {
     const { loop, log, machine } = leader({ snapshotIntervalEntries: 4, snapshotKeepEntries: 2 });
     for (const text of ["a", "b", "c", "d"]) {
       loop.propose([bytesOf(text)]);
@@ -369,7 +369,7 @@ describe("snapshots", () => {
     expect([propose("d"), bench.machine.values]).toEqual([5, ["a", "b", "c", "d"]]);
   });
 
-  test("a state machine without them never compacts, and takes no log that needs them", () => {
+  test("a state machine without them never compacts, and rejects a log that needs them", () => {
     const bare = { apply: () => {} };
     const { loop, log } = leader({ stateMachine: bare, snapshotIntervalEntries: 1 });
     loop.propose([bytesOf("a")]);
@@ -383,7 +383,7 @@ describe("snapshots", () => {
     );
   });
 
-  test("one from the leader takes the place of everything; without restore the loop stops", () => {
+  test("one from the leader replaces all state; without restore the loop stops", () => {
     for (const restorable of [true, false]) {
       const bare = { apply: () => {} };
       const { loop, machine, events } = setUp(2, [1, 2, 3], restorable ? {} : { stateMachine: bare });

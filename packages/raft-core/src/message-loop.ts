@@ -13,36 +13,37 @@ import type { ReadIndexRefusal } from "./read-index.ts";
 import type { BasicStatus, Leadership, ProposeResult, ReadResult, Status } from "./status.ts";
 import { type ReadCallback, WaitingReads } from "./waiting-reads.ts";
 
-/** What a {@link MessageLoop} drives, over which ports, and whom it tells. */
+/** The node options, ports and callbacks of a {@link MessageLoop}. */
 export interface MessageLoopOptions {
   readonly node: Omit<RaftOptions, "log">;
   readonly log: RaftLog;
   readonly network: RaftNetwork;
-  /** Must be there, unless the node is a witness: that has none, and takes its snapshots without. */
+  /** Required, except on a witness, which must not have one. */
   readonly stateMachine?: StateMachine;
-  /** A snapshot is taken after so many applied entries, where the state machine can. Default 10,000. */
+  /** Number of applied entries between snapshots, if the state machine supports them. Default 10,000. */
   readonly snapshotIntervalEntries?: number;
-  /** So many entries before a snapshot stay in the log, for followers that are a little behind. Default 1,000. */
+  /** Number of entries retained before a snapshot, for followers that lag slightly. Default 1,000. */
   readonly snapshotKeepEntries?: number;
-  /** Role, term, known leader or readiness changed. Called after what the change brought along was sent and applied. */
+  /** Called when role, term, leader or readiness changes, after the resulting messages are sent and entries applied. */
   readonly onLeadership?: (leadership: Leadership) => void;
-  /** Another configuration is in force; it is settled only when the entry at `index` is applied. */
+  /** Called when a new configuration takes effect. It is final only once the entry at `index` is applied. */
   readonly onConfiguration?: (configuration: Configuration, index: number) => void;
   /**
-   * Storage or state machine failed, or an invariant broke. The loop has stopped: it sends, applies and acknowledges
-   * nothing any more. Called once.
+   * Called once if storage or the state machine fails or an invariant is broken. The loop has then stopped: it no
+   * longer sends, applies or acknowledges anything.
    */
   readonly onFailure?: (error: RaftError) => void;
 }
 
 /**
- * Drives a {@link RawNode} over its ports. Reacts to everything at once and has no timers: the owner calls {@link tick}.
+ * Drives a {@link RawNode} over its ports. It processes every input immediately and has no timers: the application
+ * calls {@link tick}.
  *
- * Synchronous and re-entrant: a port or callback may call back into the loop; the call takes effect at once, and what
- * follows from it is done by the round that is under way.
+ * The loop is synchronous and re-entrant. A port or callback may call back into it; the call takes effect immediately,
+ * and the processing round already in progress handles its output.
  *
- * Invariants: a write is handed to the log before anything else of its Ready is done; after {@link stop} or a failure
- * no port is called again.
+ * Invariants: a Ready's write is handed to the log before the rest of that Ready is processed; no port is called after
+ * {@link stop} or a failure.
  */
 export class MessageLoop {
   readonly #options: MessageLoopOptions;
@@ -52,18 +53,22 @@ export class MessageLoop {
   readonly #snapshotIntervalEntries: number;
   readonly #snapshotKeepEntries: number;
   #state: "created" | "running" | "stopped" = "created";
-  /** What follows from a call is done by somebody further up the stack. */
+  /** True while a caller further up the stack is responsible for processing Readys. */
   #draining = false;
   #applied = 0;
   #snapshotIndex: number;
   #snapshotState: "none" | "preparing" | "prepared" = "none";
 
-  /** @throws {RaftError} `RAFT_OPTIONS_INVALID`, or `RAFT_LOG_INVALID` where the log contradicts itself */
+  /** @throws {RaftError} `RAFT_OPTIONS_INVALID`, or `RAFT_LOG_INVALID` if the log is inconsistent */
   constructor(options: MessageLoopOptions) {
     const { log } = options;
     const stateMachine = stateMachineOf(options);
     const snapshots = [stateMachine.snapshot, stateMachine.restore].filter((method) => method !== undefined).length;
-    if (snapshots === 1) throw new RaftError("RAFT_OPTIONS_INVALID", "snapshot and restore belong together");
+    if (snapshots === 1)
+      throw new RaftError(
+        "RAFT_OPTIONS_INVALID",
+        "the state machine must implement both snapshot and restore, or neither",
+      );
     if (snapshots === 0 && log.snapshot() !== undefined) {
       throw new RaftError(
         "RAFT_OPTIONS_INVALID",
@@ -78,7 +83,10 @@ export class MessageLoop {
     this.#snapshotIndex = log.snapshot()?.index ?? 0;
   }
 
-  /** Restores the state machine and applies what is known to be committed. A single voter campaigns without waiting, unless a lease binds it. */
+  /**
+   * Restores the state machine and applies the entries known to be committed. A single voter campaigns immediately,
+   * unless a lease prevents it.
+   */
   start(): void {
     invariant(this.#state === "created", "a loop is started once");
     this.#state = "running";
@@ -88,58 +96,63 @@ export class MessageLoop {
     });
   }
 
-  /** Time passes: one tick. To be called at even intervals; a late one delays elections, and nothing else. */
+  /** Advances the logical clock by one tick. Call it at regular intervals; a late tick only delays elections. */
   tick(): void {
     if (this.#state === "running") this.#guard(() => this.#node.tick());
   }
 
-  /** A message from a peer. Any bytes may be in it. */
+  /** Processes a message from a peer. The message may be malformed. */
   step(message: Message): void {
     if (this.#state === "running") this.#guard(() => this.#node.step(message));
   }
 
   /**
-   * Proposes commands, at least one, which are kept and not copied. Taken together or not at all; committed only when
-   * the state machine sees them, which may never happen where leadership is lost.
+   * Proposes one or more commands, which are retained without copying. They are accepted all together or not at all. A
+   * command is known to be committed only when it is applied, which may never happen if leadership is lost.
    */
   propose(data: readonly Uint8Array[]): ProposeResult {
-    return this.#ask(() => this.#node.propose(data));
+    return this.#call(() => this.#node.propose(data));
   }
 
   /**
-   * Calls back as soon as the state machine may be read linearizably, or with the reason why it may not. Exactly
-   * once, possibly before this returns.
+   * Calls back when the state machine can be read linearizably, or with the reason why it cannot. The callback runs
+   * exactly once, possibly before this method returns.
    */
   readIndex(callback: ReadCallback): void {
     const readId = this.#reads.add(callback);
-    const result = this.#ask<{ ok: boolean; reason?: ReadIndexRefusal }>(() => this.#node.readIndex(readId));
-    if (!result.ok) this.#reads.refuse(readId, result.reason ?? "stopped");
+    const result = this.#call<{ ok: boolean; reason?: ReadIndexRefusal }>(() => this.#node.readIndex(readId));
+    if (!result.ok) this.#reads.reject(readId, result.reason ?? "stopped");
   }
 
   /** As {@link RawNode.transferLeadership}. */
   transferLeadership(to: NodeId): TransferResult {
-    return this.#ask(() => this.#node.transferLeadership(to));
+    return this.#call(() => this.#node.transferLeadership(to));
   }
 
   /** As {@link RawNode.changeMembership}. */
   changeMembership(changes: readonly MemberChange[], transition: Transition = "auto"): MembershipResult {
-    return this.#ask(() => this.#node.changeMembership(changes, transition));
+    return this.#call(() => this.#node.changeMembership(changes, transition));
   }
 
   /** As {@link RawNode.leaveJoint}. */
   leaveJoint(): MembershipResult {
-    return this.#ask(() => this.#node.leaveJoint());
+    return this.#call(() => this.#node.leaveJoint());
   }
 
-  /** As {@link RawNode.setFounders}. */
-  setFounders(voters: readonly NodeId[]): boolean {
+  /** As {@link RawNode.setInitialVoters}. */
+  setInitialVoters(voters: readonly NodeId[]): boolean {
     let isSet = false;
     if (this.#state === "running") {
       this.#guard(() => {
-        isSet = this.#node.setFounders(voters);
+        isSet = this.#node.setInitialVoters(voters);
       });
     }
     return isSet;
+  }
+
+  /** @deprecated Use {@link setInitialVoters}. */
+  setFounders(voters: readonly NodeId[]): boolean {
+    return this.setInitialVoters(voters);
   }
 
   /** As {@link RawNode.campaign}. */
@@ -163,9 +176,9 @@ export class MessageLoop {
   }
 
   /**
-   * For an owner that has gathered several messages or proposals: the calls that `action` makes on this loop take effect at
-   * once, and what follows from all of them is done together when it returns, in one write and few messages. What `action`
-   * throws is thrown on after that, and is no failure of the loop.
+   * Runs `action` as a batch. Its calls on this loop take effect immediately, but their output is processed together
+   * when it returns, in one write and few messages. An error from `action` is rethrown afterwards and does not stop the
+   * loop.
    */
   batch(action: () => void): void {
     if (this.#draining) {
@@ -181,11 +194,11 @@ export class MessageLoop {
     }
   }
 
-  /** Nothing more is sent, applied or answered; reads that wait are refused. */
+  /** Stops the loop. Nothing more is sent or applied, and pending reads fail. */
   stop(): void {
     if (this.#state === "stopped") return;
     this.#state = "stopped";
-    this.#reads.refuseAll("stopped");
+    this.#reads.rejectAll("stopped");
   }
 
   /** Between {@link start} and {@link stop} or a failure. */
@@ -193,17 +206,17 @@ export class MessageLoop {
     return this.#state === "running";
   }
 
-  /** As {@link RawNode.basicStatus}; also of a loop that has stopped. */
+  /** See {@link RawNode.basicStatus}. Also works after the loop has stopped. */
   basicStatus(): BasicStatus {
     return this.#node.basicStatus();
   }
 
-  /** As {@link RawNode.status}; also of a loop that has stopped. */
+  /** See {@link RawNode.status}. Also works after the loop has stopped. */
   status(): Status {
     return this.#node.status();
   }
 
-  #ask<R extends { readonly ok: boolean }>(action: () => R): R | { readonly ok: false; readonly reason: "stopped" } {
+  #call<R extends { readonly ok: boolean }>(action: () => R): R | { readonly ok: false; readonly reason: "stopped" } {
     let result: R | undefined;
     if (this.#state === "running") {
       this.#guard(() => {
@@ -213,7 +226,7 @@ export class MessageLoop {
     return result ?? { ok: false, reason: "stopped" };
   }
 
-  /** Does it, and everything that follows. Whatever is thrown below is a failure of this node, not of the caller. */
+  /** Runs `action` and processes its output. Any error is a failure of this node and does not reach the caller. */
   #guard(action: () => void): void {
     try {
       action();
@@ -244,7 +257,7 @@ export class MessageLoop {
       this.#options.network.send(message);
     }
     this.#apply(ready);
-    this.#answerReads(ready.reads);
+    this.#completeReads(ready.reads);
     if (ready.configuration !== undefined && this.#state === "running") {
       this.#options.onConfiguration?.(ready.configuration.configuration, ready.configuration.index);
     }
@@ -298,10 +311,10 @@ export class MessageLoop {
     }
   }
 
-  #answerReads(results: readonly ReadResult[]): void {
+  #completeReads(results: readonly ReadResult[]): void {
     for (const result of results) {
       if (result.ok) this.#reads.confirm(result.readId, result.readIndex, this.#applied);
-      else this.#reads.refuse(result.readId, result.reason);
+      else this.#reads.reject(result.readId, result.reason);
     }
   }
 
@@ -312,7 +325,7 @@ export class MessageLoop {
   }
 }
 
-/** A witness follows the log to its end and does nothing with it but compact it. */
+/** A witness applies nothing; it only compacts its log. */
 const WITNESS_STATE_MACHINE: StateMachine = { apply: () => {}, snapshot: () => NO_DATA, restore: () => {} };
 
 function stateMachineOf({ node, stateMachine }: MessageLoopOptions): StateMachine {
@@ -321,5 +334,5 @@ function stateMachineOf({ node, stateMachine }: MessageLoopOptions): StateMachin
     throw new RaftError("RAFT_OPTIONS_INVALID", "a witness has no state machine");
   }
   if (stateMachine !== undefined) return stateMachine;
-  throw new RaftError("RAFT_OPTIONS_INVALID", "a node that is no witness has a state machine");
+  throw new RaftError("RAFT_OPTIONS_INVALID", "stateMachine is required unless the node is a witness");
 }

@@ -1,10 +1,10 @@
 import type { Entry, NodeId } from "./entry.ts";
 
 /**
- * What servers say to each other: one type per kind.
+ * The messages that servers exchange, one type per kind.
  *
- * Every message names its sender, its addressee and the sender's term. `term` in a pre-vote is the term that the
- * sender would campaign in (thesis, section 9.6), not the one it is in.
+ * Every message carries its sender, its recipient and the sender's term. In a pre-vote, `term` is the term in which the
+ * sender would campaign (thesis, section 9.6), not its current term.
  */
 export type Message =
   | PreVoteRequest
@@ -28,35 +28,39 @@ interface Envelope {
   readonly term: number;
 }
 
-/** Asks whether an election could be won, without raising anybody's term (thesis, section 9.6). */
+/** Asks whether an election could be won, without incrementing any term (thesis, section 9.6). */
 export interface PreVoteRequest extends Envelope {
   readonly kind: "preVoteRequest";
   readonly lastLogIndex: number;
   readonly lastLogTerm: number;
 }
 
-/** A grant carries the term that was asked about; a refusal the sender's own, for a candidate that is behind. */
+/** A grant carries the requested term. A rejection carries the sender's term, so that a stale candidate catches up. */
 export interface PreVoteResponse extends Envelope {
   readonly kind: "preVoteResponse";
   readonly granted: boolean;
 }
 
-/** RequestVote (section 5.2). Leaves when the candidate's new term and its vote for itself are on stable storage. */
+/** RequestVote (section 5.2). Sent once the candidate's new term and its own vote are on stable storage. */
 export interface VoteRequest extends Envelope {
   readonly kind: "voteRequest";
   readonly lastLogIndex: number;
   readonly lastLogTerm: number;
-  /** The leader asked for this election: it counts even where that leader is still heard (thesis, section 4.2.3). */
+  /**
+   * The leader requested this election, so voters respond even if they recently heard from it (thesis, section 4.2.3).
+   */
   readonly transfer: boolean;
 }
 
-/** Leaves when the vote is on stable storage. */
+/** Sent once the vote is on stable storage. */
 export interface VoteResponse extends Envelope {
   readonly kind: "voteResponse";
   readonly granted: boolean;
 }
 
-/** AppendEntries. Without entries it probes the log (section 5.3); it is never the heartbeat, which has its own kind. */
+/**
+ * AppendEntries. Without entries it probes the log (section 5.3); it is never the heartbeat, which has its own kind.
+ */
 export interface AppendRequest extends Envelope {
   readonly kind: "appendRequest";
   readonly prevLogIndex: number;
@@ -65,19 +69,24 @@ export interface AppendRequest extends Envelope {
   readonly leaderCommit: number;
 }
 
-/** The answer to an append, and to the last piece of a snapshot. */
+/** The response to an append, and to the last chunk of a snapshot. */
 export interface AppendResponse extends Envelope {
   readonly kind: "appendResponse";
   /** True: everything up to `matchIndex` is durable here and equals the leader's log. */
   readonly accepted: boolean;
-  /** Accepted: the last index that matches. Rejected: the `prevLogIndex` that did not match (identifies the request). */
+  /**
+   * Accepted: the last index that matches. Rejected: the `prevLogIndex` that did not match (identifies the request).
+   */
   readonly matchIndex: number;
-  /** Rejected: the follower's best guess of where the logs may agree, and the term there (section 5.3, fast backtracking). */
+  /**
+   * Rejected: the follower's best guess of where the logs may agree, and the term there (section 5.3, fast
+   * backtracking).
+   */
   readonly hintIndex: number;
   readonly hintTerm: number;
 }
 
-/** The leader lives, and asks whether it still leads. Carries no entries and does not check the log. */
+/** Asserts and confirms leadership. Carries no entries and does not check the log. */
 export interface HeartbeatRequest extends Envelope {
   readonly kind: "heartbeatRequest";
   /** min(commit, match of the addressee): never beyond what the addressee is known to have. */
@@ -86,10 +95,10 @@ export interface HeartbeatRequest extends Envelope {
   readonly round: number;
 }
 
-/** The sender follows the leader, as of that round. */
+/** Confirms that the sender followed the leader in that round. */
 export interface HeartbeatResponse extends Envelope {
   readonly kind: "heartbeatResponse";
-  /** The round that is answered: what confirms leadership for reads that began before it (thesis, section 6.4). */
+  /** The acknowledged round. It confirms leadership for reads that began before it (thesis, section 6.4). */
   readonly round: number;
 }
 
@@ -99,7 +108,7 @@ export interface ProposeRequest extends Envelope {
   readonly data: readonly Uint8Array[];
 }
 
-/** One piece of a snapshot (thesis, section 5.3). Pieces are sent one at a time, in order. */
+/** One chunk of a snapshot (thesis, section 5.3). Chunks are sent one at a time, in order. */
 export interface InstallSnapshotRequest extends Envelope {
   readonly kind: "installSnapshotRequest";
   readonly snapshotIndex: number;
@@ -108,14 +117,16 @@ export interface InstallSnapshotRequest extends Envelope {
   readonly configuration: Uint8Array;
   /** Size of the whole snapshot's data. */
   readonly totalBytes: number;
-  /** Where in it `data` belongs, in bytes. */
+  /** Byte offset of `data` within the snapshot. */
   readonly offset: number;
   readonly data: Uint8Array;
-  /** For a witness: the snapshot has data, and it is not sent. `totalBytes` is 0. */
+  /** Set if the recipient is a witness, which is not sent the snapshot's data. `totalBytes` is then 0. */
   readonly dataOmitted?: true;
 }
 
-/** Asks for the next piece. The end of an installation is told by an {@link AppendResponse} with the snapshot's index. */
+/**
+ * Requests the next chunk. A completed installation is reported by an {@link AppendResponse} with the snapshot's index.
+ */
 export interface InstallSnapshotResponse extends Envelope {
   readonly kind: "installSnapshotResponse";
   readonly snapshotIndex: number;
@@ -129,14 +140,14 @@ export interface TimeoutNowRequest extends Envelope {
   readonly kind: "timeoutNowRequest";
 }
 
-/** A follower asks from which index on a read is linearizable (thesis, section 6.4). May be lost. */
+/** A follower's request for a read index (thesis, section 6.4). May be lost. */
 export interface ReadIndexRequest extends Envelope {
   readonly kind: "readIndexRequest";
-  /** The asker's own number for it, which no other life of that node uses. */
+  /** The requester's id for the read, unique across its incarnations. */
   readonly readId: number;
 }
 
-/** The read is linearizable once the asker has applied everything up to `readIndex`. */
+/** The read is linearizable once the requester has applied everything up to `readIndex`. */
 export interface ReadIndexResponse extends Envelope {
   readonly kind: "readIndexResponse";
   readonly readId: number;

@@ -1,2 +1,2 @@
-/** For building step by step what is read-only once it is handed out. */
+/** Removes `readonly`, for building a value step by step. */
 export type Mutable<T> = { -readonly [K in keyof T]: T[K] };

@@ -3,10 +3,10 @@ import { MemoryLog } from "./memory-log.ts";
 import { type RaftOptions, resolveOptions } from "./options.ts";
 
 const given: RaftOptions = { id: 2, voters: [1, 2, 3], log: new MemoryLog(), random: { below: () => 0 } };
-const refused = (message: string) => expect.objectContaining({ code: "RAFT_OPTIONS_INVALID", message });
+const rejected = (message: string) => expect.objectContaining({ code: "RAFT_OPTIONS_INVALID", message });
 
 describe("resolveOptions", () => {
-  test("what is not given, or given as undefined, has its default", () => {
+  test("omitted and undefined options get their defaults", () => {
     const lease = { clock: { nowMs: () => 0 }, durationMs: 5 };
     const undefinedTicks = { heartbeatTicks: undefined } as unknown as Partial<RaftOptions>;
     const resolved = resolveOptions({ ...given, ...undefinedTicks, learners: [4], inflightCountMax: 7, lease });
@@ -18,9 +18,9 @@ describe("resolveOptions", () => {
 
   test.each([
     [{ id: 0 }, "id 0 is not a positive integer"],
-    [{ voters: [], learners: [4] }, "voters [] and learners [4] are not two sets of positive integers apart"],
-    [{ learners: [3] }, "voters [1,2,3] and learners [3] are not two sets of positive integers apart"],
-    [{ witnesses: [1, 2] }, "witnesses [1,2] are not at most half of the voters [1,2,3]"],
+    [{ voters: [], learners: [4] }, "voters [] and learners [4] must be disjoint sets of positive integers"],
+    [{ learners: [3] }, "voters [1,2,3] and learners [3] must be disjoint sets of positive integers"],
+    [{ witnesses: [1, 2] }, "witnesses [1,2] must be at most half of the voters [1,2,3]"],
     [{ outstandingWritesMax: 0 }, "outstandingWritesMax is 0: not an integer of at least 1"],
     [{ electionDelayTicks: -1 }, "electionDelayTicks is -1: not an integer of at least 0"],
     [{ appendBytesMax: 1.5 }, "appendBytesMax is 1.5: not an integer of at least 1"],
@@ -28,6 +28,6 @@ describe("resolveOptions", () => {
     [{ heartbeatTicks: 10 }, "heartbeatTicks must be less than electionTimeoutTicks"],
     [{ lease: { clock: { nowMs: () => 0 }, durationMs: 0 } }, "lease.durationMs must be positive"],
   ])("refuses %j", (wrong, message) => {
-    expect(() => resolveOptions({ ...given, ...wrong })).toThrowError(refused(message));
+    expect(() => resolveOptions({ ...given, ...wrong })).toThrowError(rejected(message));
   });
 });

@@ -4,51 +4,60 @@ import type { NodeId } from "./entry.ts";
 import { RaftError } from "./error.ts";
 import type { LogReader, MonotonicClock, RaftTrace, Random } from "./ports.ts";
 
-/** How a node takes part. Times are in ticks: the owner decides how long one is, and calls `tick`. */
+/** The options of one node. Times are in ticks: the application chooses the length of a tick and calls `tick`. */
 export interface RaftOptions {
   readonly id: NodeId;
-  /** The voters of a new group. Once the log holds a configuration, that one counts. A node that joins a running group names nobody. */
+  /**
+   * The initial voters of a new group. A configuration in the log takes precedence. Empty for a node that joins an
+   * existing group.
+   */
   readonly voters: readonly NodeId[];
   /** The learners of a new group. Default: none. */
   readonly learners?: readonly NodeId[];
   /** Which of `voters` are witnesses. Default: none. */
   readonly witnesses?: readonly NodeId[];
   /**
-   * This node is a witness: it votes and acknowledges, its log holds no payloads, it has no state machine and never leads.
-   * For the life of its storage. Default false.
+   * Makes this node a witness: it votes and acknowledges entries, but stores no payloads, has no state machine and
+   * never leads. Fixed for the lifetime of its storage. Default false.
    */
   readonly witness?: boolean;
   readonly log: LogReader;
   readonly random: Random;
-  /** A follower that hears no leader for between one and two of these campaigns; a leader without a quorum steps down after one. Default 10. */
+  /**
+   * A follower campaigns after one to two times this many ticks without a leader. A leader steps down after this many
+   * ticks without a quorum. Default 10.
+   */
   readonly electionTimeoutTicks?: number;
-  /** How often a leader is heard. Default 1. */
+  /** Interval between the leader's heartbeats. Default 1. */
   readonly heartbeatTicks?: number;
-  /** Election priority: this many ticks are added to every election timeout, so that nodes with fewer go first. Default 0. */
+  /**
+   * Election priority: this many ticks are added to every election timeout, so that nodes with fewer go first. Default
+   * 0.
+   */
   readonly electionDelayTicks?: number;
-  /** Payload of one append message; one entry always fits. Default 1 MiB. */
+  /** Maximum payload of one append message. A single entry is always sent. Default 1 MiB. */
   readonly appendBytesMax?: number;
-  /** One command. Default 8 MiB. */
+  /** Maximum size of one command. Default 8 MiB. */
   readonly entryBytesMax?: number;
-  /** Commands proposed and not committed; past it proposals are refused. Default 64 MiB. */
+  /** Maximum size of uncommitted commands. Further proposals are rejected. Default 64 MiB. */
   readonly uncommittedBytesMax?: number;
-  /** Committed entries handed out at a time. Default 4 MiB. */
+  /** Maximum size of the committed entries in one Ready. Default 4 MiB. */
   readonly committedBytesMax?: number;
-  /** Appends to one follower that are not acknowledged. Default 256. */
+  /** Maximum number of unacknowledged appends per follower. Default 256. */
   readonly inflightCountMax?: number;
-  /** The same in bytes of payload. Default 16 MiB. */
+  /** Maximum unacknowledged payload per follower. Default 16 MiB. */
   readonly inflightBytesMax?: number;
-  /** One piece of a snapshot. Default 1 MiB. */
+  /** Size of a snapshot chunk. Default 1 MiB. */
   readonly snapshotChunkBytes?: number;
   /** The largest snapshot that is accepted from a leader. Default 1 GiB. */
   readonly snapshotBytesMax?: number;
-  /** Writes on their way to stable storage; past it entries gather for the next one. Default 64. */
+  /** Maximum number of in-flight writes. Further entries accumulate for the next write. Default 64. */
   readonly outstandingWritesMax?: number;
-  /** Messages that wait for stable storage; past it the oldest are dropped, as a network may. Default 4096. */
+  /** Maximum number of messages waiting for stable storage. Beyond it, the oldest are dropped. Default 4096. */
   readonly withheldMessagesMax?: number;
-  /** Reads that wait for their confirmation; past it they are refused. Default 4096. */
+  /** Maximum number of reads waiting for confirmation. Further reads are rejected. Default 4096. */
   readonly pendingReadsMax?: number;
-  /** Serve reads under a lease where there is one, without a round of heartbeats. Default: off. */
+  /** Serves reads without a heartbeat round while the leader holds a lease. Default: off. */
   readonly lease?: LeaseOptions;
   /** For trace validation against the TLA+ specification. Default: none. */
   readonly trace?: RaftTrace;
@@ -58,8 +67,8 @@ export interface RaftOptions {
 export interface LeaseOptions {
   readonly clock: MonotonicClock;
   /**
-   * How long a quorum's answer to a heartbeat counts, from when the heartbeat was sent. Must be less than the time of
-   * `electionTimeoutTicks` ticks on the fastest clock of the group.
+   * How long a quorum's acknowledgment of a heartbeat stays valid, measured from when the heartbeat was sent. Must be
+   * shorter than `electionTimeoutTicks` ticks on the fastest clock of the group.
    */
   readonly durationMs: number;
 }
@@ -98,13 +107,13 @@ export function resolveOptions(options: RaftOptions): ResolvedOptions {
   if (!Number.isSafeInteger(id) || id <= 0) throw invalid(`id ${id} is not a positive integer`);
   const joins = voters.length === 0 && !learners?.length && !witnesses?.length;
   if (!joins && configurationOf({ voters, learners: learners ?? [] }) === undefined) {
-    throw invalid(`voters [${voters}] and learners [${learners ?? []}] are not two sets of positive integers apart`);
+    throw invalid(`voters [${voters}] and learners [${learners ?? []}] must be disjoint sets of positive integers`);
   }
   const initial = joins
     ? NO_MEMBERS
     : configurationOf({ voters, learners: learners ?? [], witnesses: witnesses ?? [] });
-  if (initial === undefined) throw invalid(`witnesses [${witnesses}] are not at most half of the voters [${voters}]`);
-  // The defaults last: V8 makes a literal slowly that goes on behind a spread.
+  if (initial === undefined) throw invalid(`witnesses [${witnesses}] must be at most half of the voters [${voters}]`);
+  // The spread comes last because V8 is slow to build a literal with properties after a spread.
   const resolved = { id, log, random, witness, initial, lease, trace, ...DEFAULTS };
   for (const name of NUMBERS) {
     const value = options[name];

@@ -7,10 +7,10 @@ interface Withheld {
 }
 
 /**
- * What goes to the peers: at once, or as soon as what it promises is on stable storage.
+ * Outgoing messages. Each is released immediately, or once the state that it promises is on stable storage.
  *
- * What may be lost on the way may also be dropped here: behind a stalled disk at most `withheldMax` messages wait, and
- * the oldest go first. An acknowledgement replaces the one before it where both wait for the same write.
+ * Raft tolerates message loss, so the outbox may drop messages: while the disk is stalled, at most `withheldMax` wait
+ * and the oldest are dropped first. An acknowledgment replaces the previous one if both wait for the same write.
  */
 export class Outbox {
   readonly #withheldMax: number;
@@ -38,8 +38,8 @@ export class Outbox {
   }
 
   /**
-   * Everything from `index` on left the log. An acknowledgement of it that still waits is taken back: its write may never
-   * have carried what it acknowledges.
+   * Called when the log is truncated from `index`. Drops withheld acknowledgments of those entries, because their write
+   * may never have contained them.
    */
   retract(index: number): void {
     this.#withheld = this.#withheld.filter(

@@ -3,41 +3,41 @@ import type { Message } from "./message.ts";
 import type { TraceEvent } from "./trace.ts";
 
 /**
- * What the state machine reads of its log. Synchronous: an implementation keeps what it needs in memory, or reads from
- * the page cache. Sees every entry handed to {@link RaftLog.append} at once, durable or not.
+ * Read access to the log. Reads are synchronous, so an implementation serves them from memory or the page cache. They
+ * see every entry handed to {@link RaftLog.append} immediately, durable or not.
  */
 export interface LogReader {
-  /** The last one written; term 0, no vote and commit 0 before the first. */
+  /** Returns the last hard state written. Initially term 0, no vote and commit 0. */
   hardState(): HardState;
-  /** The last snapshot written; undefined where there never was one. `snapshot.index >= firstIndex() - 1`. */
+  /** Returns the last snapshot written, or undefined if there is none. `snapshot.index >= firstIndex() - 1`. */
   snapshot(): Snapshot | undefined;
   /** The oldest index that can still be read; `lastIndex() + 1` in an empty log. */
   firstIndex(): number;
-  /** 0 in a log that never held an entry. */
+  /** The index of the last entry, or 0 if the log never held one. */
   lastIndex(): number;
   /** The term of an index in `[firstIndex - 1, lastIndex]`; undefined outside of it. `term(0)` is 0. */
   term(index: number): number | undefined;
-  /** Entries `[from, to)`; at least one if there is one, then as many as fit `bytesMax` of data. */
+  /** Returns entries in `[from, to)`: the first if there is one, then as many as fit in `bytesMax` of data. */
   entries(range: { from: number; to: number; bytesMax: number }): readonly Entry[];
 }
 
-/** What must be made durable as one: all of it or none after a crash. */
+/** An atomic write: after a crash, either all of it or none of it is present. */
 export interface LogWrite {
-  /** Present where it changed. */
+  /** Present if it changed. */
   readonly hardState?: HardState;
-  /** Contiguous. Where the first index exists already, it and all after it are replaced (section 5.3). */
+  /** Contiguous entries. If the first index already exists, it and all later entries are replaced (section 5.3). */
   readonly entries: readonly Entry[];
-  /** Present where a snapshot was taken or received. Takes effect before `entries`. */
+  /** Present if a snapshot was taken or received. Takes effect before `entries`. */
   readonly compaction?: Compaction;
 }
 
-/** A new snapshot, and what of the log goes because of it. */
+/** A new snapshot and the part of the log to discard. */
 export interface Compaction {
-  /** Takes the place of the one before. */
+  /** Replaces the previous snapshot. */
   readonly snapshot: Snapshot;
   /**
-   * Entries below this index are dropped; at most `snapshot.index + 1`. Absent: every entry is dropped, and the log goes
-   * on, empty, behind the snapshot (it came from the leader, and the log here does not reach or does not agree with it).
+   * Entries below this index are dropped. At most `snapshot.index + 1`. If absent, all entries are dropped and the log
+   * restarts after the snapshot, which came from the leader and does not match the local log.
    */
   readonly keepFrom?: number;
 }
@@ -45,30 +45,33 @@ export interface Compaction {
 /** Stable storage. Writes become durable in the order in which they were handed over. */
 export interface RaftLog extends LogReader {
   /**
-   * Takes the write and returns at once; `done` is called, never from inside this call, when it is durable.
-   * An error is final: the message loop stops and acknowledges nothing more.
+   * Starts the write and returns immediately. Calls `done` when the write is durable, never synchronously. An error is
+   * fatal: the message loop stops and acknowledges nothing more.
    */
   append(write: LogWrite, done: (error: Error | null) => void): void;
 }
 
 /** May lose, delay, duplicate and reorder. `send` never throws and never blocks. */
 export interface RaftNetwork {
-  /** Takes the message; its bytes are shared with the sender's log and must not be changed. */
+  /** Sends the message. Its bytes are shared with the sender's log and must not be modified. */
   send(message: Message): void;
 }
 
-/** What committed entries are applied to. Called in log order, each command once per process life. */
+/** The application's state machine. Commands are applied in log order, each once per process incarnation. */
 export interface StateMachine {
-  /** An error that is thrown here stops the message loop for good: replicas must not differ. */
+  /** Applies a command. Throwing stops the message loop permanently, because replicas must not diverge. */
   apply(entry: Entry): void;
   /**
-   * Does beforehand what would make {@link snapshot} take long. That is called with the first entries that are applied after `done`, which may be
-   * called at once; others are applied meanwhile.
+   * Does the slow part of {@link snapshot} in advance. Entries are still applied meanwhile. The snapshot is taken with
+   * the first entries applied after `done`, which may be called synchronously.
    */
   prepareSnapshot?(done: () => void): void;
-  /** Everything applied so far, as bytes. Together with {@link restore} or not at all: without them the log is never compacted. */
+  /**
+   * Serializes everything applied so far. Implement both this and {@link restore}, or neither, in which case the log is
+   * never compacted.
+   */
   snapshot?(): Uint8Array;
-  /** Forgets everything and starts from the bytes that some replica's {@link snapshot} returned. */
+  /** Replaces all state with the bytes that some replica's {@link snapshot} returned. */
   restore?(data: Uint8Array): void;
 }
 
@@ -78,14 +81,19 @@ export interface Random {
   below(bound: number): number;
 }
 
-/** Monotonic time, for lease reads alone: it must go on while the process is stopped (CLOCK_MONOTONIC does). */
+/**
+ * A monotonic clock, used only for lease reads. It must keep running while the process is suspended, as CLOCK_MONOTONIC
+ * does.
+ */
 export interface MonotonicClock {
   /** Milliseconds since an arbitrary start; never goes back. */
   nowMs(): number;
 }
 
-/** Is told what the node does, as it does it, to have it checked against the specification: `formatTraceEvent` makes a line of it. */
+/**
+ * Receives the node's events for validation against the specification. `formatTraceEvent` turns an event into a line.
+ */
 export interface RaftTrace {
-  /** Called from inside the node: must not call it, must not throw. The event is the callee's to keep. */
+  /** Called from inside the node, so it must not call the node or throw. It may retain the event. */
   record(event: TraceEvent): void;
 }

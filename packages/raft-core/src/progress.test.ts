@@ -8,7 +8,7 @@ function progress(match: number): Progress {
 }
 
 describe("Progress.reject", () => {
-  it("goes back to what the follower guesses, and never to match or below", () => {
+  it("backs up to the follower's hint, but never to match or below", () => {
     const follower = progress(5);
     follower.next = 20;
     expect(follower.reject(19, 9)).toBe(true);
@@ -17,14 +17,14 @@ describe("Progress.reject", () => {
     expect([follower.match, follower.next]).toEqual([5, 6]);
   });
 
-  it("ignores the refusal of another probe than the one that is out", () => {
+  it("ignores the rejection of an earlier probe", () => {
     const follower = progress(5);
     follower.next = 20;
     expect(follower.reject(12, 3)).toBe(false);
     expect(follower.next).toBe(20);
   });
 
-  it("begins again from nothing with a follower that lost what it had acknowledged", () => {
+  it("restarts from zero for a follower that lost acknowledged entries", () => {
     const follower = progress(5);
     follower.becomeReplicate();
     follower.next = 8;
@@ -36,7 +36,7 @@ describe("Progress.reject", () => {
     expect([follower.match, follower.next]).toEqual([0, 1]);
   });
 
-  it("takes one refusal of what matches for an old one, and forgets it when something is accepted", () => {
+  it("treats a single rejection at match as stale, and forgets it after an acceptance", () => {
     const follower = progress(5);
     expect(follower.reject(5, 0)).toBe(false);
     follower.accept(6);

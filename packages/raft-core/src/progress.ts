@@ -3,45 +3,50 @@ import { invariant } from "./error.ts";
 import { Inflights } from "./inflights.ts";
 
 /**
- * - `probe`: where the logs agree is not known; one append at a time asks
- * - `replicate`: appends are sent ahead, up to the window
- * - `snapshot`: what the follower lacks is not in the log any more; a snapshot is under way, and no append is sent
+ * The leader's replication state for one follower.
+ *
+ * - `probe`: the match point is unknown, so one append is sent at a time
+ * - `replicate`: appends are pipelined, up to the window
+ * - `snapshot`: the entries that the follower needs are compacted; a snapshot is in flight and no appends are sent
  */
 export type ProgressState = "probe" | "replicate" | "snapshot";
 
-/** A snapshot on its way to one follower. */
+/** A snapshot transfer to one follower. */
 export interface Transfer {
   readonly snapshot: Snapshot;
-  /** How much the follower says it has. */
+  /** Number of bytes that the follower has acknowledged. */
   offset: number;
-  /** A piece was sent and not answered. */
+  /** A chunk is in flight. */
   waiting: boolean;
 }
 
 /**
- * What the leader knows of one follower's log (Raft paper, figure 2: nextIndex and matchIndex).
+ * The leader's view of one follower's log (Raft paper, figure 2: nextIndex and matchIndex).
  *
- * Invariants: `match < next`; within a term `match` falls only where the follower has lost what it had acknowledged; a
- * paused follower is sent nothing but heartbeats.
+ * Invariants: `match < next`; within a term, `match` decreases only if the follower has lost acknowledged entries; a
+ * paused follower is sent only heartbeats.
  */
 export class Progress {
   state: ProgressState = "probe";
   match = 0;
   next: number;
-  /** An append must go even where there is nothing to append: a probe, or news of the commit. */
+  /** An append must be sent even without new entries, to probe or to convey the commit index. */
   appendDue = true;
-  /** Ticks since anything of this term came from it. */
+  /** Ticks since the follower's last message in this term. */
   ticksSinceContact = 0;
-  /** The last round of heartbeats it answered. */
+  /** The last heartbeat round that the follower acknowledged. */
   ackedRound = 0;
   transfer: Transfer | undefined;
   readonly inflights: Inflights;
-  /** Probing and waiting, or the window was full. A heartbeat's answer lifts it, so that lost messages stall nothing. */
+  /**
+   * Set while a probe is in flight or the window is full. A heartbeat response clears it, so lost messages cannot stall
+   * replication.
+   */
   #paused = false;
-  /** The highest commit that was sent behind entries it should have. */
+  /** The highest commit index sent that the follower can act on. */
   #sentCommit = 0;
-  /** What matches was refused, and nothing was accepted since. */
-  #refusedMatch = false;
+  /** An append at or below `match` was rejected, and none has been accepted since. */
+  #rejectedMatch = false;
 
   constructor(options: { next: number; inflightCountMax: number; inflightBytesMax: number }) {
     this.next = options.next;
@@ -52,7 +57,7 @@ export class Progress {
     return this.state === "snapshot" || this.#paused;
   }
 
-  /** Whether hearing `commit` could move the follower's own. */
+  /** Returns whether sending `commit` could advance the follower's commit index. */
   wouldLearnFrom(commit: number): boolean {
     return this.state === "replicate" && commit > this.#sentCommit && this.#sentCommit < this.next - 1;
   }
@@ -64,7 +69,7 @@ export class Progress {
         this.next += append.count;
         this.inflights.add(this.next - 1, append.bytes);
       }
-      // What goes out with a full window is a probe: wait for an answer to it or to a heartbeat.
+      // With a full window, the append acts as a probe: wait for its response or for a heartbeat response.
       this.#paused = this.inflights.full;
     } else {
       this.#paused = true;
@@ -77,9 +82,9 @@ export class Progress {
     this.#sentCommit = Math.max(this.#sentCommit, commit);
   }
 
-  /** The follower has everything up to `index`. False: it is old news. */
+  /** Records that the follower has everything up to `index`. Returns false if the acknowledgment is stale. */
   accept(index: number): boolean {
-    this.#refusedMatch = false;
+    this.#rejectedMatch = false;
     if (index <= this.match) return false;
     this.match = index;
     this.next = Math.max(this.next, index + 1);
@@ -88,8 +93,9 @@ export class Progress {
   }
 
   /**
-   * The follower refused an append behind `rejected`, and guesses that the logs agree at `hint`. False: the answer is
-   * stale. A late refusal must never take `next` to `match` or below (etcd-io/raft #148).
+   * Handles the rejection of an append after index `rejected`; `hint` is where the follower expects the logs to match.
+   * Returns false if the response is stale. A delayed rejection must never lower `next` to `match` or below
+   * (etcd-io/raft #148).
    */
   reject(rejected: number, hint: number): boolean {
     if (this.state === "snapshot") return false;
@@ -98,7 +104,7 @@ export class Progress {
       this.becomeProbe();
       return true;
     }
-    // One probe is out at a time; another one's refusal says nothing.
+    // Only one probe is in flight at a time, so the rejection of any other is stale.
     if (this.next - 1 !== rejected) return false;
     if (rejected <= this.match && !this.#lostItsLog()) return false;
     this.next = Math.max(Math.min(rejected, hint + 1), this.match + 1);
@@ -129,17 +135,18 @@ export class Progress {
     this.inflights.clear();
     this.transfer = { snapshot, offset: 0, waiting: false };
     this.#paused = false;
-    // Whoever installs it has committed that far.
+    // A follower that installs the snapshot has committed up to its index.
     this.#sentCommit = snapshot.index;
   }
 
   /**
-   * What matches was refused. Once, it is an old refusal that came late. When the next probe is refused as well, the follower
-   * has come back with another disk, and begins again from nothing; it would never take anything else. A mistake costs probes.
+   * Called when an append at or below `match` is rejected. A single rejection is assumed to be delayed. If the next
+   * probe is rejected too, the follower has returned with a different disk and must restart from zero, or it would
+   * never accept anything. A false positive only costs probes.
    */
   #lostItsLog(): boolean {
-    this.#refusedMatch = !this.#refusedMatch;
-    if (this.#refusedMatch) return false;
+    this.#rejectedMatch = !this.#rejectedMatch;
+    if (this.#rejectedMatch) return false;
     this.match = 0;
     return true;
   }

@@ -4,9 +4,7 @@ import { subsets } from "../test/subsets.ts";
 import type { Configuration } from "./configuration.ts";
 import { quorumActive, quorumIndex, quorumVotes } from "./quorum.ts";
 
-/*
- * Against definitions that are too slow to use and too simple to be wrong: try every subset of the voters.
- */
+/* Compares with brute-force definitions that try every subset of the voters. */
 
 const ids = fc.uniqueArray(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLength: 6 });
 const configurations = fc
@@ -33,10 +31,10 @@ test("the committed index is the best that some quorum holds", () => {
   );
 });
 
-test("an election is won when a quorum grants, lost when none can any more", () => {
-  const answers = fc.array(fc.constantFrom(true, false, undefined), { minLength: 10, maxLength: 10 });
+test("an election is won when a quorum grants, and lost when no quorum is possible", () => {
+  const responses = fc.array(fc.constantFrom(true, false, undefined), { minLength: 10, maxLength: 10 });
   fc.assert(
-    fc.property(configurations, answers, (configuration, given) => {
+    fc.property(configurations, responses, (configuration, given) => {
       const votes = new Map(given.flatMap((vote, id) => (vote === undefined ? [] : [[id, vote] as const])));
       const all = quorums(configuration);
       const won = all.some((quorum) => quorum.every((id) => votes.get(id) === true));
@@ -46,7 +44,7 @@ test("an election is won when a quorum grants, lost when none can any more", () 
   );
 });
 
-test("a quorum is active when one is active as a whole", () => {
+test("quorumActive is true if all members of some quorum are active", () => {
   fc.assert(
     fc.property(configurations, fc.uniqueArray(fc.integer({ min: 1, max: 9 })), (configuration, active) => {
       const dumb = quorums(configuration).some((quorum) => quorum.every((id) => active.includes(id)));

@@ -8,7 +8,7 @@ import type { NodeId } from "./entry.ts";
 
 export type VoteResult = "won" | "pending" | "lost";
 
-/** The highest index that a majority of each half has acknowledged. Without voters: infinity is never returned, but 0. */
+/** Returns the highest index that a majority of each half has acknowledged, or 0 if there are no voters. */
 export function quorumIndex(configuration: Configuration, acknowledged: (id: NodeId) => number): number {
   const index = Math.min(
     majorityIndex(configuration.voters, acknowledged),
@@ -17,7 +17,7 @@ export function quorumIndex(configuration: Configuration, acknowledged: (id: Nod
   return index === Number.POSITIVE_INFINITY ? 0 : index;
 }
 
-/** `votes` holds who answered, and how. */
+/** Tallies `votes`, which maps each voter that has responded to its vote. */
 export function quorumVotes(configuration: Configuration, votes: ReadonlyMap<NodeId, boolean>): VoteResult {
   const incoming = majorityVotes(configuration.voters, votes);
   const outgoing = majorityVotes(configuration.votersOutgoing, votes);
@@ -33,7 +33,7 @@ export function quorumActive(configuration: Configuration, active: (id: NodeId) 
 
 function majorityIndex(voters: readonly NodeId[], acknowledged: (id: NodeId) => number): number {
   if (voters.length === 0) return Number.POSITIVE_INFINITY;
-  // Sorted while it fills, highest first: voters are few, and this runs after every call of the node.
+  // Insertion sort, highest first: there are few voters, and this runs after every call on the node.
   const indexes: number[] = [];
   for (const id of voters) {
     const index = acknowledged(id);

@@ -1,3 +1,4 @@
+import { setInitialVoters } from "./bootstrap.ts";
 import type { Caution } from "./caution.ts";
 import { setCaution } from "./cautious-election.ts";
 import type { Configuration } from "./configuration.ts";
@@ -7,7 +8,6 @@ import { RaftCore } from "./core.ts";
 import { countOwnVote, hearsLeader, preCampaign, tickElection } from "./election.ts";
 import { type Entry, type HardState, NO_NODE, type NodeId, type Snapshot } from "./entry.ts";
 import { invariant } from "./error.ts";
-import { setFounders } from "./founding.ts";
 import { type TransferResult, transferLeadership } from "./leadership-transfer.ts";
 import {
   changeMembership,
@@ -28,58 +28,58 @@ import { traceConfiguration, traceWrites } from "./tracer.ts";
 import { withoutData } from "./witness.ts";
 
 /**
- * What is to be done now, in this order: hand `write` to the log; send `messages`; give `restore`, then `committed` to
- * the state machine. Before the node is called again the write must have been handed over; it need not be durable.
+ * Work for the application, in this order: hand `write` to the log; send `messages`; give `restore` and then
+ * `committed` to the state machine. The write must be handed to the log before the next call on the node, but need not
+ * be durable.
  */
 export interface Ready {
-  /** The number of `write`, for {@link RawNode.appended}; where there is none, of the last one. */
+  /** Sequence number of `write`, for {@link RawNode.appended}. Without a write, that of the previous one. */
   readonly seq: number;
   readonly write?: LogWrite;
-  /** May all go at once: what depends on a write stays in the node until that write is durable. */
+  /** Can all be sent immediately: the node withholds messages that depend on a write until it is durable. */
   readonly messages: readonly Message[];
-  /** Takes the place of the state machine's whole state. */
+  /** A snapshot that replaces the entire state of the state machine. */
   readonly restore?: Snapshot;
   /** In log order, of every kind. No more are handed out until {@link RawNode.applied} has covered these. */
   readonly committed: readonly Entry[];
-  /** Present where it changed. */
+  /** Present if it changed. */
   readonly leadership?: Leadership;
-  /** Present where it changed: the configuration in force, and the index of its entry. */
+  /** The configuration in effect and the index of its entry. Present if it changed. */
   readonly configuration?: { readonly configuration: Configuration; readonly index: number };
   readonly reads: readonly ReadResult[];
 }
 
-/** Instead of an empty list of its own in every Ready. */
+/** Shared empty list, to avoid allocations in every Ready. */
 const NOTHING: readonly never[] = [];
 
 /**
- * One server of a Raft group as a pure state machine: what it is told goes in through methods, what is to be done comes
- * out of {@link ready}. Deterministic: the same calls lead to the same state.
+ * One server of a Raft group as a pure state machine. Input goes in through methods, and output comes out of
+ * {@link ready}. It is deterministic: the same calls lead to the same state.
  *
- * Several writes may be on their way to stable storage; {@link appended} acknowledges them cumulatively. No message
- * that promises something is in a Ready before what it promises is durable, so whoever drives the node cannot get that
- * order wrong.
+ * Several writes may be in flight; {@link appended} acknowledges them cumulatively. A message appears in a Ready only
+ * after the state that it promises is durable, so the application cannot get that order wrong.
  */
 export class RawNode {
   readonly #core: RaftCore;
   #written: HardState;
-  #toldLeadership: Leadership;
-  #toldConfiguration: Configuration;
+  #reportedLeadership: Leadership;
+  #reportedConfiguration: Configuration;
 
-  /** @throws {RaftError} `RAFT_OPTIONS_INVALID`, or `RAFT_LOG_INVALID` where the log contradicts itself */
+  /** @throws {RaftError} `RAFT_OPTIONS_INVALID`, or `RAFT_LOG_INVALID` if the log is inconsistent */
   constructor(options: RaftOptions) {
     const resolved = resolveOptions(options);
     this.#core = new RaftCore(resolved);
     this.#written = resolved.log.hardState();
-    this.#toldLeadership = this.#leadership();
-    this.#toldConfiguration = this.#core.configuration;
+    this.#reportedLeadership = this.#leadership();
+    this.#reportedConfiguration = this.#core.configuration;
   }
 
-  /** As given in the options. */
+  /** The id of this node. */
   get id(): NodeId {
     return this.#core.id;
   }
 
-  /** Time passes: one tick. */
+  /** Advances the logical clock by one tick. */
   tick(): void {
     const core = this.#enter();
     if (core.leading === undefined) {
@@ -89,14 +89,16 @@ export class RawNode {
     this.#settle();
   }
 
-  /** A message from a peer. Never throws because of what is in it; what cannot be is counted in `status().refused`. */
+  /** Processes a message from a peer. Invalid messages never throw; they are counted in `status().refused`. */
   step(message: Message): void {
     const core = this.#enter();
     stepMessage(core, message);
     this.#settle();
   }
 
-  /** Proposes commands, at least one. They are kept, not copied. Taken together or not at all. */
+  /**
+   * Proposes one or more commands, which are retained without copying. They are accepted all together or not at all.
+   */
   propose(data: readonly Uint8Array[]): ProposeResult {
     invariant(data.length > 0, "a proposal has a command");
     const core = this.#enter();
@@ -106,8 +108,8 @@ export class RawNode {
   }
 
   /**
-   * Campaigns now, beginning with a pre-vote. Nothing happens on a leader, where this node has no vote, or, where leases are in
-   * use, while it is bound not to vote against a leader that it heard.
+   * Starts an election, beginning with a pre-vote. Does nothing on a leader or a non-voter, or, with leases enabled,
+   * while the node has promised not to vote against its leader.
    */
   campaign(): void {
     const core = this.#enter();
@@ -115,21 +117,26 @@ export class RawNode {
     this.#settle();
   }
 
-  /** Asks from which index on a read is linearizable. The answer is in a later Ready's `reads`, under the same id. */
+  /** Requests a read index for a linearizable read. The result appears in a later Ready's `reads` under the same id. */
   readIndex(readId: number): ReadIndexResult {
     const result = readIndex(this.#enter(), readId);
     this.#settle();
     return result;
   }
 
-  /** Hands leadership to a voter. Given up after an election timeout; meanwhile proposals are refused. */
+  /**
+   * Transfers leadership to a voter. Proposals are rejected until the transfer completes or an election timeout passes.
+   */
   transferLeadership(to: NodeId): TransferResult {
     const result = transferLeadership(this.#enter(), to);
     this.#settle();
     return result;
   }
 
-  /** Changes the members. In force at once, settled when the entry at the result's index is committed. Default `auto`. */
+  /**
+   * Changes the membership. The change takes effect immediately and is final once the entry at the returned index is
+   * committed. `transition` defaults to `auto`.
+   */
   changeMembership(changes: readonly MemberChange[], transition: Transition = "auto"): MembershipResult {
     const result = changeMembership(this.#enter(), changes, transition);
     this.#settle();
@@ -144,26 +151,32 @@ export class RawNode {
   }
 
   /**
-   * Names the voters of a new group after the start, for an owner that first finds out whether there is a group already. None: this node is to
-   * join one. False where the log has said who the members are, or holds entries of the group that was founded: nothing changes then.
+   * Sets the initial voters after startup, for an application that first discovers whether a group exists. An empty
+   * list means that this node joins a group. Returns false and does nothing if the log already holds a configuration or
+   * entries of the bootstrapped group.
    *
    * @throws {RaftError} `RAFT_OPTIONS_INVALID`
    */
-  setFounders(voters: readonly NodeId[]): boolean {
-    const isSet = setFounders(this.#enter(), voters);
+  setInitialVoters(voters: readonly NodeId[]): boolean {
+    const isSet = setInitialVoters(this.#enter(), voters);
     this.#settle();
     return isSet;
   }
 
-  /** Binds this node in elections, for as long as it may have forgotten something; null ends that. A leader stays one. */
+  /** @deprecated Use {@link setInitialVoters}. */
+  setFounders(voters: readonly NodeId[]): boolean {
+    return this.setInitialVoters(voters);
+  }
+
+  /** Restricts this node's votes while it may have lost state; null lifts the restriction. A leader is not deposed. */
   setCaution(caution: Caution | null): void {
     setCaution(this.#enter(), caution);
     this.#settle();
   }
 
   /**
-   * The owner knows that the leader is gone: another one may be voted for before the election timeout is over. Nothing
-   * happens where leases are in use, which rest on that wait; nor on a leader.
+   * Reports that the leader is known to be down, so that this node may vote before the election timeout expires. Does
+   * nothing on a leader, or with leases enabled, because they depend on that wait.
    */
   forgetLeader(): void {
     const core = this.#enter();
@@ -171,7 +184,7 @@ export class RawNode {
     this.#settle();
   }
 
-  /** The connection to a peer broke: what was sent is probably lost, so ask where its log stands. */
+  /** Reports that the connection to a peer broke. In-flight messages are probably lost, so the leader probes again. */
   reportUnreachable(id: NodeId): void {
     const progress = this.#enter().leading?.progress.get(id);
     if (progress?.state === "replicate") progress.becomeProbe();
@@ -180,15 +193,15 @@ export class RawNode {
   }
 
   /**
-   * A snapshot of the state machine at the applied index was taken: the next write stores it and drops entries below
-   * `keepFrom` (default: all that the snapshot covers). A witness's snapshot has no data, whatever is given. False: there
-   * is a newer one, or the log does not hold that index yet, or this node joins and does not know the members of then.
+   * Records a snapshot of the state machine at the applied index. The next write stores it and drops the entries below
+   * `keepFrom` (by default, all that it covers). A witness discards `data`. Returns false if a newer snapshot exists,
+   * the index has not been written yet, or a joining node does not know the configuration at that index.
    */
   compact(data: Uint8Array, keepFrom?: number): boolean {
     const core = this.#enter();
     const index = core.applied;
     if (index <= (core.log.snapshot?.index ?? 0) || index > core.log.writtenIndex) return false;
-    // Of a node that joins: a snapshot names the members, and the log has not told them yet.
+    // A snapshot must include the configuration, which a joining node may not have received yet.
     if (core.history.at(index) === NO_MEMBERS) return false;
     const configuration = core.history.encodedAt(index);
     const taken = { index, term: core.log.term(index)!, configuration, data };
@@ -198,7 +211,7 @@ export class RawNode {
     return true;
   }
 
-  /** Every write up to `seq` is durable. */
+  /** Reports that every write up to `seq` is durable. */
   appended(seq: number): void {
     const core = this.#enter();
     const before = core.log.pipeline.durableSeq;
@@ -209,7 +222,7 @@ export class RawNode {
     this.#settle();
   }
 
-  /** The state machine has everything up to `index`. */
+  /** Reports that the state machine has applied everything up to `index`. */
   applied(index: number): void {
     const core = this.#enter();
     invariant(index <= core.applying, "only what was handed out is applied");
@@ -217,7 +230,7 @@ export class RawNode {
     this.#settle();
   }
 
-  /** Whether {@link ready} would bring anything. */
+  /** Returns whether {@link ready} has any work. */
   hasReady(): boolean {
     const core = this.#core;
     if (core.leading !== undefined) replicate(core, core.leading);
@@ -226,18 +239,18 @@ export class RawNode {
       this.#mayWrite() ||
       this.#mayApply() ||
       core.readResults.length > 0 ||
-      core.configuration !== this.#toldConfiguration ||
+      core.configuration !== this.#reportedConfiguration ||
       this.#leadershipChanged()
     );
   }
 
-  /** Takes what is to be done; the same is never given twice. */
+  /** Returns the pending work. Nothing is returned twice. */
   ready(): Ready {
     const core = this.#enter();
     if (core.leading !== undefined) replicate(core, core.leading);
     if (core.options.trace !== undefined) this.#traceReady();
     const ready: Mutable<Ready> = { seq: 0, messages: NOTHING, committed: NOTHING, reads: NOTHING };
-    // Before the write is taken: until it is handed over, storage still shows what it replaces.
+    // Read committed entries first: once the write is taken, storage shows stale entries until it is handed over.
     this.#takeCommitted(ready);
     this.#takeWrite(ready);
     if (core.outbox.hasMessages) ready.messages = core.outbox.take();
@@ -247,7 +260,7 @@ export class RawNode {
     return ready;
   }
 
-  /** A picture of now, for whoever looks often. */
+  /** Returns a cheap subset of {@link status}, for frequent polling. */
   basicStatus(): BasicStatus {
     const { role, term, leader, commit, applied, log } = this.#core;
     const { lastIndex, pipeline } = log;
@@ -263,7 +276,7 @@ export class RawNode {
     };
   }
 
-  /** A picture of now, with all that is known of every peer. */
+  /** Returns the current status, including the progress of every peer. */
   status(): Status {
     const core = this.#core;
     return {
@@ -287,7 +300,7 @@ export class RawNode {
     return this.#core;
   }
 
-  /** What follows from any change: the commit, and what waits for it. */
+  /** Runs after every change: advances the commit index and whatever waits for it. */
   #settle(): void {
     const core = this.#core;
     if (core.leading !== undefined) advanceCommit(core, core.leading);
@@ -296,7 +309,7 @@ export class RawNode {
   }
 
   #traceReady(): void {
-    if (this.#core.configuration !== this.#toldConfiguration) traceConfiguration(this.#core, "ApplyConfChange");
+    if (this.#core.configuration !== this.#reportedConfiguration) traceConfiguration(this.#core, "ApplyConfChange");
     traceWrites(this.#core, "Ready", this.#mayWrite() ? 1 : 0);
   }
 
@@ -343,14 +356,14 @@ export class RawNode {
 
   #takeLeadership(ready: Mutable<Ready>): void {
     if (!this.#leadershipChanged()) return;
-    this.#toldLeadership = this.#leadership();
-    ready.leadership = this.#toldLeadership;
+    this.#reportedLeadership = this.#leadership();
+    ready.leadership = this.#reportedLeadership;
   }
 
   #takeConfiguration(ready: Mutable<Ready>): void {
     const { configuration, history } = this.#core;
-    if (configuration === this.#toldConfiguration) return;
-    this.#toldConfiguration = configuration;
+    if (configuration === this.#reportedConfiguration) return;
+    this.#reportedConfiguration = configuration;
     ready.configuration = { configuration, index: history.latestIndex };
   }
 
@@ -366,8 +379,13 @@ export class RawNode {
 
   #leadershipChanged(): boolean {
     const { role, term, leader } = this.#core;
-    const told = this.#toldLeadership;
-    return role !== told.role || term !== told.term || leader !== told.leader || this.#leadsReady() !== told.ready;
+    const reported = this.#reportedLeadership;
+    return (
+      role !== reported.role ||
+      term !== reported.term ||
+      leader !== reported.leader ||
+      this.#leadsReady() !== reported.ready
+    );
   }
 }
 

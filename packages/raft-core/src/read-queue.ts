@@ -3,9 +3,9 @@ import type { NodeId } from "./entry.ts";
 import type { LeaseOptions } from "./options.ts";
 import { quorumIndex } from "./quorum.ts";
 
-/** A read that waits for the leader to be sure that it still is the leader. */
+/** A read that waits for the leader to confirm its leadership. */
 export interface PendingRead {
-  /** Who asked: this node or a follower. */
+  /** The requester: this node or a follower. */
   readonly from: NodeId;
   readonly readId: number;
 }
@@ -23,12 +23,12 @@ interface Round {
 }
 
 /**
- * The leader's side of ReadIndex (thesis, section 6.4). Reads gather; a round of heartbeats that begins after they came
- * confirms all of them at once. Answers carry the number of the round they belong to, so that a late one
- * never confirms a read that came after it was asked for (etcd-io/raft #397).
+ * The leader's side of ReadIndex (thesis, section 6.4). Reads are batched, and one heartbeat round that starts after
+ * their arrival confirms them all. Responses carry their round number, so a delayed response never confirms a newer
+ * read (etcd-io/raft #397).
  *
- * Invariants: a batch's `readIndex` is the commit when its round began, and that commit was an entry of the leader's own
- * term or later (its caller waits for that); rounds grow.
+ * Invariants: a batch's `readIndex` is the commit index at the start of its round, and is at or after an entry of the
+ * leader's own term (the caller ensures this); round numbers increase.
  */
 export class ReadQueue {
   readonly #lease: LeaseOptions | undefined;
@@ -45,30 +45,33 @@ export class ReadQueue {
     this.#pendingMax = pendingMax;
   }
 
-  /** False: too many wait already. */
+  /** Queues a read. Returns false if too many are pending. */
   add(read: PendingRead): boolean {
     if (this.#gathering.length + this.#batched >= this.#pendingMax) return false;
     this.#gathering.push(read);
     return true;
   }
 
-  /** Reads wait, and no round is under way that their own would have to wait behind: like a group commit. */
+  /** Whether reads are waiting and no round is in flight for earlier ones. This batches reads like a group commit. */
   get roundDue(): boolean {
     return this.#gathering.length > 0 && this.#batches.length === 0;
   }
 
-  /** Nothing waits for a quorum's answer, neither a read nor a lease. */
+  /** Whether no read or lease is waiting for a quorum. */
   get idle(): boolean {
     return this.#gathering.length === 0 && this.#batches.length === 0 && this.#rounds.length === 0;
   }
 
-  /** Whether the quorum's last word is fresh enough to read without asking again. */
+  /** Whether the last quorum acknowledgment is recent enough to serve a read without a new round. */
   get leaseValid(): boolean {
     if (this.#lease === undefined || this.#leaseEnded) return false;
     return this.#lease.clock.nowMs() - this.#leaseStartMs < this.#lease.durationMs;
   }
 
-  /** A round of heartbeats begins. `readIndex` undefined: nothing of this term is committed, reads go on waiting. */
+  /**
+   * Starts a heartbeat round. If `readIndex` is undefined, nothing of this term is committed and the reads keep
+   * waiting.
+   */
   roundBegins(round: number, readIndex: number | undefined): void {
     if (this.#lease !== undefined && !this.#leaseEnded)
       this.#rounds.push({ round, sentAtMs: this.#lease.clock.nowMs() });
@@ -78,7 +81,7 @@ export class ReadQueue {
     this.#gathering = [];
   }
 
-  /** The reads that a quorum's answers have confirmed, with their index. */
+  /** Removes and returns the reads that a quorum has confirmed, with their read index. */
   confirmed(
     configuration: Configuration,
     ackedRound: (id: NodeId) => number,
@@ -97,14 +100,14 @@ export class ReadQueue {
   }
 
   /**
-   * No lease in this term any more: somebody may be told to campaign, and who is told so is voted for in spite of the
-   * promise that the lease rests on. The telling may arrive late, so the lease does not come back where the transfer fails.
+   * Disables the lease for the rest of the term. A transfer target gets votes despite the promise on which the lease
+   * depends. TimeoutNow may be delayed, so the lease stays disabled even if the transfer fails.
    */
   endLease(): void {
     this.#leaseEnded = true;
   }
 
-  /** Everything that waits, to be told that it waits in vain. */
+  /** Removes and returns all pending reads, so that the caller can fail them. */
   drain(): PendingRead[] {
     const reads = [...this.#batches.flatMap((batch) => batch.reads), ...this.#gathering];
     this.#batches = [];

@@ -6,70 +6,73 @@ import { type RaftOptions, resolveOptions } from "./options.ts";
 import type { LogWrite } from "./ports.ts";
 
 /*
- * A group whose majority is lost for good can decide nothing any more, not even who its members are. Raft has no safe way
- * out of that: somebody outside of it has to decide that the dead are dead. Here is what follows from that decision.
+ * Unsafe quorum recovery. A group that has permanently lost its majority cannot commit anything, not even a membership
+ * change. Raft has no safe way out: an operator must declare the lost voters dead. This module implements that
+ * decision.
  */
 
-/** The options that the surviving node is started with, as far as its log alone does not tell who the members are. */
+/** The survivor's usual startup options, which supply the membership if its log holds no configuration. */
 export type RecoveryOptions = Pick<RaftOptions, "id" | "voters" | "learners" | "witnesses" | "witness" | "log">;
 
-/** The write that recovers the group and what it decides, or why there is none. */
+/** The write that recovers the group and a report of its effects, or the reason for the rejection. */
 export type RecoveryResult =
   | { readonly ok: true; readonly write: LogWrite; readonly report: RecoveryReport }
   | { readonly ok: false; readonly reason: RecoveryRefusal };
 
-/** Why a group is not recovered from this node. */
+/** Why the group cannot be recovered from this node. */
 export type RecoveryRefusal =
-  /** A witness has nothing to go on with. */
+  /** A witness has no data to recover from. */
   | "witness"
-  /** The log's newest configuration does not know this node: it is not of this group, or was removed. */
+  /** The node is not in the log's latest configuration: it belongs to another group or was removed. */
   | "notMember"
-  /** This node is the only voter already: nothing is lost that could be recovered from. */
+  /** The node is already the only voter, so there is nothing to recover. */
   | "soleVoter";
 
-/** What a recovery decides. */
+/** The effects of a recovery. */
 export interface RecoveryReport {
   readonly id: NodeId;
   readonly previousTerm: number;
-  /** Of the new configuration's entry; see {@link RECOVERY_TERM_GAP}. */
+  /** Term of the new configuration entry. See {@link RECOVERY_TERM_GAP}. */
   readonly term: number;
-  /** The last configuration in the log, committed or not, and its index; 0 where it came from the options. */
+  /** The last configuration in the log, committed or not, and its index, which is 0 if it came from the options. */
   readonly previousConfiguration: Configuration;
   readonly previousConfigurationIndex: number;
-  /** Voters whose votes count no more, by ascending id. None of them may ever be started on its old disk again. */
+  /** The removed voters, by ascending id. None of them may ever be restarted on its old disk. */
   readonly excludedVoters: readonly NodeId[];
-  /** Where the new configuration is, in which this node is the only member. The log ends here; whatever was beyond is lost. */
+  /**
+   * Index of the new configuration, in which this node is the only member. The log ends here; later entries are lost.
+   */
   readonly configurationIndex: number;
   /**
-   * Entries `[from, to]` that this node did not know to be committed, and that count as committed now. Among them may be some that
-   * never were, and that their proposers gave up. Absent where there are none.
+   * Entries `[from, to]` that were not known to be committed and now are. Some may never have been committed, and their
+   * proposers may have given up. Absent if there are none.
    */
   readonly assumedCommitted?: { readonly from: number; readonly to: number };
 }
 
 /**
- * So many terms are left out: the dead may have been in later terms than the survivors know, and an entry of the same index
- * and term must never exist twice with another content. A group that elects once a second takes a quarter of an hour for
- * so many, all the while unheard by every survivor.
+ * Number of terms that a recovery skips. The lost voters may have reached terms unknown to the survivors, and two
+ * entries with the same index and term must never differ. To use up this many terms, they would have had to hold an
+ * election every second for a quarter of an hour without any survivor noticing.
  */
 export const RECOVERY_TERM_GAP = 1000;
 
 /**
- * Forces a group that has lost a majority of its voters for good back to life, from one survivor. For use offline: no node of
- * the group may run. Computes the write that makes the survivor the only member, in a new term, with all of its log
- * committed; once `write` is durable in its log the node is started as always, leads alone, and takes the others in by ordinary
- * changes: surviving ones as they are, new ones under new ids.
+ * Recovers a group that has permanently lost a majority of its voters, from one survivor. All nodes must be stopped.
+ * Returns a write that makes the survivor the only member, in a new term, with its whole log committed. Once `write` is
+ * durable, start the node as usual. It becomes leader, and the others can be added with ordinary membership changes:
+ * survivors with their disks, new nodes under new ids.
  *
- * **This breaks Raft's promises.** What was committed on the dead voters alone is lost, although clients were told that it
- * is done; what was in this log and never committed takes effect. Choose the survivor with `rankSurvivors`. The dead must never be
- * started again on their old disks: a majority of them would go on as the group that they were, and there would be two
- * histories under one name.
+ * **This breaks Raft's guarantees.** Entries committed only on the lost voters are lost although they were
+ * acknowledged, and uncommitted entries in this log take effect. Choose the survivor with `rankSurvivors`. Never
+ * restart the lost voters on their old disks: a majority of them would continue as the old group, with a diverging
+ * history.
  *
- * @throws {RaftError} `RAFT_LOG_INVALID` where the log contradicts itself or is a witness's; `RAFT_OPTIONS_INVALID`
+ * @throws {RaftError} `RAFT_LOG_INVALID` if the log is inconsistent or belongs to a witness; `RAFT_OPTIONS_INVALID`
  */
 export function unsafelyRecoverQuorum(options: RecoveryOptions): RecoveryResult {
   if (options.witness === true) return { ok: false, reason: "witness" };
-  // As the node itself would find its log: checked, with its members.
+  // Load the log as the node itself would, which validates it and finds the configuration.
   const core = new RaftCore(resolveOptions({ ...options, random: { below: () => 0 } }));
   const { id, configuration, commit } = core;
   const { voters, votersOutgoing, witnesses } = configuration;

@@ -6,15 +6,15 @@ import { payloadBytes } from "./log-view.ts";
 import type { AppendResponse, HeartbeatResponse } from "./message.ts";
 import type { Progress } from "./progress.ts";
 import { quorumActive, quorumIndex } from "./quorum.ts";
-import { sendSnapshotPiece, startSnapshot } from "./snapshot-transfer.ts";
+import { sendSnapshotChunk, startSnapshot } from "./snapshot-transfer.ts";
 import { withoutPayloads } from "./witness.ts";
 
 /*
- * The leader's side of log replication (section 5.3). Appends go to followers while the leader's own disk still works
- * (thesis, section 10.2.1): its own log counts towards a quorum like any other, as far as it is durable.
+ * The leader's side of log replication (section 5.3). The leader sends appends in parallel with its own disk write
+ * (thesis, section 10.2.1). Its own log counts toward a quorum like any other, up to its durable index.
  */
 
-/** One tick of a leader: heartbeats, and the check that a quorum still answers (thesis, section 6.2). */
+/** Advances a leader by one tick: sends heartbeats and runs check-quorum (thesis, section 6.2). */
 export function tickLeader(core: RaftCore, leading: Leading): void {
   const { electionTimeoutTicks, heartbeatTicks } = core.options;
   core.resetElectionElapsed();
@@ -40,17 +40,17 @@ export function broadcastHeartbeat(core: RaftCore, leading: Leading): void {
   }
 }
 
-/** Sends every follower what it may be sent now. What was proposed since the last time goes out together. */
+/** Sends each follower as much as its progress allows. Entries proposed since the last call are batched. */
 export function replicate(core: RaftCore, leading: Leading): void {
   for (const [to, progress] of leading.progress) {
     const due = progress.appendDue || progress.wouldLearnFrom(core.commit);
     let sent = sendAppend(core, to, progress, due);
     while (sent) sent = sendAppend(core, to, progress, false);
-    sendSnapshotPiece(core, to, progress);
+    sendSnapshotChunk(core, to, progress);
   }
 }
 
-/** The commit is what a quorum holds durably, if that is an entry of the leader's own term (section 5.4.2). */
+/** Commits the highest index that is durable on a quorum, if that entry is of the leader's own term (section 5.4.2). */
 export function advanceCommit(core: RaftCore, leading: Leading): void {
   const durable = (id: NodeId) =>
     id === core.id ? core.log.pipeline.durableIndex : (leading.progress.get(id)?.match ?? 0);
@@ -65,7 +65,7 @@ export function handleAppendResponse(core: RaftCore, leading: Leading, message: 
   if (progress === undefined) return;
   progress.ticksSinceContact = 0;
   if (!message.accepted) {
-    // Both logs' terms only grow: where ours is above the follower's hint, they cannot agree (section 5.3).
+    // Terms never decrease within a log, so entries with a term above the follower's hint cannot match (section 5.3).
     const guess =
       message.hintTerm > 0
         ? core.log.lastIndexOfTermAtMost(Math.min(message.hintIndex, core.log.lastIndex), message.hintTerm).index
@@ -82,10 +82,10 @@ export function handleAppendResponse(core: RaftCore, leading: Leading, message: 
   else if (progress.state === "probe") {
     if (advanced || progress.match === message.matchIndex) progress.becomeReplicate();
   } else if (progress.match >= core.log.firstIndex - 1) {
-    // However it got there, the log can take it on from here: a lost end of a transfer cannot wedge it (raft #84).
+    // The follower can continue from the log, however it caught up. A lost final response cannot stall it (raft #84).
     progress.becomeReplicate();
   } else if (progress.match >= progress.transfer!.snapshot.index) {
-    // Installed, but the log was compacted further meanwhile: begin again with the snapshot of now.
+    // The snapshot is installed, but the log has been compacted further. Start over with the current snapshot.
     progress.becomeProbe();
   }
 }
@@ -94,19 +94,19 @@ export function handleHeartbeatResponse(core: RaftCore, leading: Leading, messag
   const progress = leading.progress.get(message.from);
   if (progress === undefined) return;
   progress.ticksSinceContact = 0;
-  // What was sent may be lost: let one more append ask, so that neither a lost probe nor a full window of lost appends
-  // stalls the follower for good (etcd #14633).
+  // Earlier appends may have been lost. Allow one more, so that neither a lost probe nor a full window of lost appends
+  // stalls the follower forever (etcd #14633).
   progress.resume();
   if (progress.transfer !== undefined) progress.transfer.waiting = false;
   if (progress.state === "probe" || progress.match < core.log.lastIndex) progress.appendDue = true;
   progress.ackedRound = Math.max(progress.ackedRound, Math.min(message.round, leading.heartbeatRound));
 }
 
-/** False: nothing was sent. `evenIfEmpty` makes it a probe, or news of the commit. */
+/** Returns whether entries were sent. `evenIfEmpty` sends an empty append, to probe or to convey the commit index. */
 function sendAppend(core: RaftCore, to: NodeId, progress: Progress, evenIfEmpty: boolean): boolean {
   if (progress.paused) return false;
   const { log } = core;
-  // The common case, and before storage is asked anything: it has been sent all there is.
+  // Fast path without a storage read: the follower has been sent everything.
   if (progress.next > log.lastIndex && !evenIfEmpty) return false;
   const prevLogIndex = progress.next - 1;
   const prevLogTerm = log.term(prevLogIndex);
@@ -114,10 +114,12 @@ function sendAppend(core: RaftCore, to: NodeId, progress: Progress, evenIfEmpty:
     startSnapshot(core, to, progress);
     return false;
   }
-  const room = progress.state === "probe" || !progress.inflights.full;
+  const hasCapacity = progress.state === "probe" || !progress.inflights.full;
   const witness = isWitness(core.configuration, to);
   const end = (witness ? witnessLastIndex(core) : log.lastIndex) + 1;
-  const stored = room ? log.entries({ from: progress.next, to: end, bytesMax: core.options.appendBytesMax }) : [];
+  const stored = hasCapacity
+    ? log.entries({ from: progress.next, to: end, bytesMax: core.options.appendBytesMax })
+    : [];
   const entries = witness ? withoutPayloads(stored) : stored;
   if (entries.length === 0 && !evenIfEmpty) return false;
   const leaderCommit = core.commit;
@@ -136,8 +138,9 @@ function sendAppend(core: RaftCore, to: NodeId, progress: Progress, evenIfEmpty:
 }
 
 /**
- * Up to where a witness is sent the log. It must never be ahead of every full voter, or it would vote for none of them: it gets
- * what a crash here cannot take back; and where this leader is no voter to come, only what one that stays has, too.
+ * Returns the last index that a witness may be sent. A witness must never be ahead of every full voter, or it would
+ * vote for none of them. It therefore gets only entries that are durable on the leader and, if the leader is being
+ * removed, also on a remaining full voter.
  */
 function witnessLastIndex({ id: self, configuration, leading, log }: RaftCore): number {
   const { durableIndex } = log.pipeline;

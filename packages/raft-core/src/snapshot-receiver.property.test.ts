@@ -19,7 +19,7 @@ function piece(more: Pick<InstallSnapshotRequest, "totalBytes" | "offset" | "dat
   };
 }
 
-test("pieces of any size, early, twice or in order, make the whole; what is allocated follows what has arrived", () => {
+test("chunks of any size reassemble despite reordering and duplicates, with bounded allocation", () => {
   fc.assert(
     fc.property(
       fc.uint8Array({ maxLength: 300 }),
@@ -46,7 +46,7 @@ test("pieces of any size, early, twice or in order, make the whole; what is allo
   );
 });
 
-test("a size that is only claimed takes no memory", () => {
+test("a claimed size allocates no memory", () => {
   const first = piece({ totalBytes: GIB, offset: 0, data: new Uint8Array(10) });
   const receiver = new SnapshotReceiver(first);
   receiver.take(first);

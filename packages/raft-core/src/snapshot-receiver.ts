@@ -3,8 +3,8 @@ import type { InstallSnapshotRequest } from "./message.ts";
 import { withoutData } from "./witness.ts";
 
 /**
- * Puts the pieces of one snapshot together. What a peer says about the size is a bound and no reason to allocate: the buffer
- * holds at most twice what has arrived, and never more than that bound.
+ * Reassembles the chunks of one snapshot. The size that the peer claims is only an upper bound, not a reason to
+ * allocate: the buffer is at most twice the size of what has arrived.
  */
 export class SnapshotReceiver {
   readonly #first: InstallSnapshotRequest;
@@ -26,8 +26,8 @@ export class SnapshotReceiver {
   }
 
   /**
-   * Replicas' snapshots at one index need not have equal bytes: pieces of two leaders are never mixed, nor are those of
-   * two sizes, of which only the newer one can still become whole.
+   * Snapshots of different replicas at the same index may differ in their bytes, so chunks from two leaders are never
+   * mixed. Neither are chunks of snapshots with different sizes, of which only the newer can still complete.
    */
   belongsTo(message: InstallSnapshotRequest): boolean {
     const first = this.#first;
@@ -39,7 +39,7 @@ export class SnapshotReceiver {
     );
   }
 
-  /** Takes the piece if it is the next one; one that came twice or early changes nothing. */
+  /** Appends the chunk if it is the next one. Duplicate and out-of-order chunks are ignored. */
   take(message: InstallSnapshotRequest): void {
     if (message.offset !== this.#offset) return;
     const end = this.#offset + message.data.length;
@@ -56,7 +56,9 @@ export class SnapshotReceiver {
     return dataOmitted === true ? withoutData(snapshot) : snapshot;
   }
 
-  /** By doubling, so that each byte is copied twice at most on average. Ends at exactly the size of the whole. */
+  /**
+   * Grows by doubling, so each byte is copied at most twice on average. The final size is exactly that of the snapshot.
+   */
   #grow(atLeast: number): void {
     const grown = new Uint8Array(Math.min(Math.max(atLeast, 2 * this.#data.length), this.#first.totalBytes));
     grown.set(this.#data);

@@ -9,12 +9,12 @@ import { SnapshotReceiver } from "./snapshot-receiver.ts";
 import { withoutData } from "./witness.ts";
 
 /*
- * Snapshots for followers whose next entry is compacted (section 7; thesis, section 5.3). Pieces go one at a time: each
- * answer asks for the next one, and the answer to a heartbeat has a lost one sent again. The follower's log takes the
- * snapshot with its next write, and only when that is durable does it say that it matches.
+ * Sends snapshots to followers whose next entry is compacted (section 7; thesis, section 5.3). Chunks are sent one at a
+ * time: each response requests the next, and a heartbeat response triggers the retransmission of a lost one. The
+ * follower stores the snapshot with its next write and acknowledges it once that is durable.
  */
 
-/** Leader: this follower needs a snapshot. Not before it is heard: no need to fill the pipe to the dead. */
+/** Leader: starts a snapshot transfer, unless the follower has been silent and is probably down. */
 export function startSnapshot(core: RaftCore, to: NodeId, progress: Progress): void {
   if (progress.ticksSinceContact >= core.options.electionTimeoutTicks) return;
   const { snapshot } = core.log;
@@ -22,8 +22,8 @@ export function startSnapshot(core: RaftCore, to: NodeId, progress: Progress): v
   progress.becomeSnapshot(isWitness(core.configuration, to) ? withoutData(snapshot) : snapshot);
 }
 
-/** Leader: sends the next piece, unless one is on its way. */
-export function sendSnapshotPiece(core: RaftCore, to: NodeId, progress: Progress): void {
+/** Leader: sends the next chunk, unless one is in flight. */
+export function sendSnapshotChunk(core: RaftCore, to: NodeId, progress: Progress): void {
   const { transfer } = progress;
   if (transfer === undefined || transfer.waiting) return;
   const { snapshot, offset } = transfer;
@@ -44,7 +44,7 @@ export function sendSnapshotPiece(core: RaftCore, to: NodeId, progress: Progress
   });
 }
 
-/** Leader: the follower has so much of it. */
+/** Leader: records how many bytes the follower has received. */
 export function handleInstallSnapshotResponse(
   core: RaftCore,
   leading: Leading,
@@ -59,12 +59,12 @@ export function handleInstallSnapshotResponse(
     core.refused.malformed++;
     return;
   }
-  // It may also be less than before: the follower restarted. An answer that comes late costs one piece sent twice.
+  // The offset can decrease if the follower restarted. A delayed response costs one duplicate chunk.
   transfer.offset = message.offset;
   transfer.waiting = false;
 }
 
-/** Follower. `message.term` is the own term, and its sender leads it. */
+/** Follower: receives a chunk. The caller has checked that the sender is the leader of the current term. */
 export function handleInstallSnapshotRequest(core: RaftCore, message: InstallSnapshotRequest): void {
   if ((message.dataOmitted === true) !== core.options.witness) {
     core.refused.conflicting++;
@@ -75,7 +75,7 @@ export function handleInstallSnapshotRequest(core: RaftCore, message: InstallSna
     return;
   }
   if (core.log.term(message.snapshotIndex) === message.snapshotTerm) {
-    // The log has it all already: nothing to install, but now it is known to be committed.
+    // The log already contains the snapshot's entries, which are now known to be committed.
     core.commitTo(message.snapshotIndex);
     acknowledge(core, message, message.snapshotIndex);
     return;

@@ -2,31 +2,31 @@ import type { Configuration } from "./configuration.ts";
 import type { NodeId } from "./entry.ts";
 import type { ProgressState } from "./progress.ts";
 
-/** What a server is in its term (section 5.1); `preCandidate` as of the thesis, section 9.6. */
+/** A server's role in its term (section 5.1). For `preCandidate`, see the thesis, section 9.6. */
 export type Role = "follower" | "preCandidate" | "candidate" | "leader";
 
-/** Who leads, as far as this node knows. */
+/** This node's view of the current leadership. */
 export interface Leadership {
   readonly role: Role;
   readonly term: number;
-  /** `NO_NODE` where none is known. */
+  /** The leader's id, or `NO_NODE` if it is unknown. */
   readonly leader: NodeId;
   /**
-   * This node leads, and has applied an entry of its own term, and with it everything that was committed before: its
-   * state machine is the newest there is, and it may act as the authority.
+   * This node is the leader and has applied an entry of its own term, and therefore everything committed earlier. Its
+   * state machine is up to date, and it may act as the authority.
    */
   readonly ready: boolean;
 }
 
-/** What a leader knows of another member. */
+/** A leader's view of another member. */
 export interface PeerStatus {
   readonly state: ProgressState;
-  /** Up to where the peer's log is durable and equal to the leader's. */
+  /** Highest index known to be durable on the peer and to match the leader's log. */
   readonly match: number;
   readonly next: number;
-  /** Ticks since it was last heard. */
+  /** Ticks since the last message from the peer. */
   readonly ticksSinceContact: number;
-  /** Heard within the election timeout. */
+  /** Whether the peer has responded within the election timeout. */
   readonly recentActive: boolean;
   readonly inflightCount: number;
   readonly inflightBytes: number;
@@ -34,22 +34,22 @@ export interface PeerStatus {
   readonly witness: boolean;
 }
 
-/** Messages that were dropped, by reason; they grow as long as the node lives. */
+/** Counts of dropped messages since startup, by reason. */
 export interface Refused {
-  /** Not addressed to this node, or from nobody. */
+  /** Not addressed to this node, or has an invalid sender. */
   misrouted: number;
-  /** Contradicts itself. */
+  /** Internally inconsistent. */
   malformed: number;
-  /** Would undo what is committed: somebody's storage lost or invented something. */
+  /** Conflicts with committed state, which suggests that a node's storage lost or corrupted data. */
   conflicting: number;
 }
 
-/** What costs nothing to ask for, however many members there are. */
+/** The part of the status whose cost does not depend on the number of members. */
 export interface BasicStatus extends Leadership {
   readonly commit: number;
   readonly applied: number;
   readonly lastIndex: number;
-  /** Up to where this node's own log is on stable storage. */
+  /** Highest index of this node's log that is on stable storage. */
   readonly durableIndex: number;
 }
 
@@ -57,7 +57,7 @@ export interface Status extends BasicStatus {
   readonly id: NodeId;
   readonly vote: NodeId;
   readonly firstIndex: number;
-  /** Up to where this node's own log was handed to storage; what is beyond waits for `outstandingWritesMax`. */
+  /** Highest index handed to storage. Later entries are held back by `outstandingWritesMax`. */
   readonly writtenIndex: number;
   readonly snapshotIndex: number;
   readonly configuration: Configuration;
@@ -69,12 +69,12 @@ export interface Status extends BasicStatus {
   readonly refused: Readonly<Refused>;
 }
 
-/** What became of a read: from `readIndex` on, once applied here, the state machine's answer is linearizable. */
+/** The outcome of a read. Reading the state machine is linearizable once `readIndex` is applied locally. */
 export type ReadResult =
   | { readonly ok: true; readonly readId: number; readonly readIndex: number }
   | { readonly ok: false; readonly readId: number; readonly reason: "leadershipLost" | "timeout" };
 
-/** What became of a proposal at first. Taken is not committed: the state machine sees it when it is. */
+/** The immediate result of a proposal. Accepted does not mean committed; a command is committed when it is applied. */
 export type ProposeResult =
   | {
       readonly ok: true;
@@ -83,18 +83,18 @@ export type ProposeResult =
       readonly lastIndex: number;
       readonly term: number;
     }
-  /** Sent on to the leader; may be lost on the way. */
+  /** Forwarded to the leader. It may be lost in transit. */
   | { readonly ok: true; readonly where: "leader"; readonly leader: NodeId }
   | { readonly ok: false; readonly reason: ProposeRefusal };
 
-/** Why a proposal was not taken. Nothing of it is in the log then. */
+/** Why a proposal was rejected. No part of a rejected proposal is in the log. */
 export type ProposeRefusal =
   | "noLeader"
-  /** Too much is proposed and not committed; try again when some of it is. */
+  /** Uncommitted commands exceed `uncommittedBytesMax`. Retry after some are committed. */
   | "uncommittedLimit"
   /** One command is larger than `entryBytesMax`. */
   | "entryTooLarge"
-  /** Leadership is being handed over. */
+  /** A leadership transfer is in progress. */
   | "transferring"
   /** The message loop has stopped. */
   | "stopped";

@@ -19,8 +19,7 @@ import { handleInstallSnapshotRequest, handleInstallSnapshotResponse } from "./s
 import { traceMessage } from "./tracer.ts";
 
 /*
- * From a message to its handler: first what every message has in common (section 5.1: the term decides), then one
- * handler per kind.
+ * Dispatches incoming messages: first the term rules common to all of them (section 5.1), then one handler per kind.
  */
 
 type FromLeader = AppendRequest | HeartbeatRequest | InstallSnapshotRequest;
@@ -37,16 +36,16 @@ export function stepMessage(core: RaftCore, message: Message): void {
   if (message.term <= core.term) traceMessage(core, "Receive", message);
   else if (!admitLaterTerm(core, message)) return;
   if (message.term < core.term) {
-    answerEarlierTerm(core, message);
+    respondToEarlierTerm(core, message);
     return;
   }
-  // What is left is of this term, or a pre-vote about the next one.
+  // The message is now either of the current term or a pre-vote for a later one.
   if (isFromLeader(message)) stepFromLeader(core, message);
   else if (core.leading !== undefined) stepLeader(core, core.leading, message);
   else stepOther(core, message);
 }
 
-/** A later term turns this server into a follower, unless the message only asks about that term. False: not answered. */
+/** A later term makes this server a follower, except in a pre-vote. Returns false if the message is ignored. */
 function admitLaterTerm(core: RaftCore, message: Message): boolean {
   const asksForVote = message.kind === "preVoteRequest" || (message.kind === "voteRequest" && !message.transfer);
   if (asksForVote && hearsLeader(core)) return false;
@@ -58,10 +57,10 @@ function admitLaterTerm(core: RaftCore, message: Message): boolean {
 }
 
 /**
- * The sender is behind. A leader of an earlier term must learn it, or a server that has moved on could never be led
- * again where nobody may disturb the leader (etcd #9586); so must a candidate (etcd #8501).
+ * Tells a stale sender the current term. A stale leader must learn it, or a server that is ahead could never rejoin,
+ * because the others ignore its campaigns (etcd #9586). So must a stale candidate (etcd #8501).
  */
-function answerEarlierTerm(core: RaftCore, message: Message): void {
+function respondToEarlierTerm(core: RaftCore, message: Message): void {
   const envelope = { from: core.id, to: message.from, term: core.term };
   switch (message.kind) {
     case "heartbeatRequest":
@@ -70,8 +69,8 @@ function answerEarlierTerm(core: RaftCore, message: Message): void {
     case "appendRequest":
     case "installSnapshotRequest": {
       const matchIndex = message.kind === "appendRequest" ? message.prevLogIndex : message.snapshotIndex;
-      const refusal = { accepted: false, matchIndex, hintIndex: 0, hintTerm: 0 };
-      core.send({ ...envelope, ...refusal, kind: "appendResponse" });
+      const rejection = { accepted: false, matchIndex, hintIndex: 0, hintTerm: 0 };
+      core.send({ ...envelope, ...rejection, kind: "appendResponse" });
       return;
     }
     case "preVoteRequest":
@@ -87,7 +86,7 @@ function answerEarlierTerm(core: RaftCore, message: Message): void {
 
 function stepFromLeader(core: RaftCore, message: FromLeader): void {
   if (core.role === "leader" || (core.leader !== NO_NODE && core.leader !== message.from)) {
-    // Two leaders in one term: elections are broken somewhere. Follow neither further.
+    // Two leaders in one term violate election safety. Ignore the message.
     core.refused.conflicting++;
     return;
   }
@@ -144,7 +143,7 @@ function stepOther(core: RaftCore, message: Exclude<Message, FromLeader>): void 
       handleReadIndexResponse(core, message);
       return;
     default:
-      // An answer to a leader that this server no longer is.
+      // A response meant for a leader, which this server no longer is.
       return;
   }
 }

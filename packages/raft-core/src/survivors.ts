@@ -2,17 +2,19 @@ import type { NodeId } from "./entry.ts";
 import { checkLog } from "./log-check.ts";
 import type { LogReader } from "./ports.ts";
 
-/** What a surviving node's log holds, without its payloads: plain data, to be gathered from several machines. */
+/**
+ * A summary of a surviving node's log. It is plain data without payloads, so it can be collected from several hosts.
+ */
 export interface Survivor {
   readonly id: NodeId;
-  /** Ranked last: nothing can be recovered from it, but it knows what is committed. */
+  /** A witness ranks last: it has no data to recover from, but its commit index is still useful. */
   readonly witness: boolean;
   readonly term: number;
-  /** Up to where it knows the log to be committed. */
+  /** The highest index that it knows to be committed. */
   readonly commit: number;
   readonly firstIndex: number;
   readonly lastIndex: number;
-  /** Where which term begins, by ascending index; the first one is that of the index before `firstIndex`. */
+  /** The first index of each term, ascending. The first item is for the index before `firstIndex`. */
   readonly terms: readonly { readonly term: number; readonly from: number }[];
 }
 
@@ -24,7 +26,7 @@ export interface RankedSurvivor {
 }
 
 /**
- * Reads what {@link rankSurvivors} compares. The node must not run.
+ * Reads the summary that {@link rankSurvivors} compares. The node must be stopped.
  *
  * @throws {RaftError} `RAFT_LOG_INVALID`
  */
@@ -42,14 +44,15 @@ export function inspectSurvivor(options: { id: NodeId; witness?: boolean; log: L
 }
 
 /**
- * The best one to recover a group from comes first: the least is lost with the one whose log has the latest last term and, among
- * those, is the longest, as in an election (section 5.4.1).
+ * Sorts the survivors, best recovery source first. As in an election, the latest last term wins, then the longest log
+ * (section 5.4.1).
  *
- * But before that counts what the survivors know to be committed. A log may end in a later term and lack it: its tail
- * is from a leader that nobody followed, and the one who would have replaced it is dead (figure 8).
+ * Holding every entry that some survivor knows to be committed takes precedence. A log can end in a later term and
+ * still lack such an entry, if its tail came from a leader without followers and the leader that would have overwritten
+ * it is lost (figure 8).
  */
 export function rankSurvivors(survivors: readonly Survivor[]): readonly RankedSurvivor[] {
-  const committed = survivors.map((knower) => ({ index: knower.commit, term: termAt(knower, knower.commit) }));
+  const committed = survivors.map((survivor) => ({ index: survivor.commit, term: termAt(survivor, survivor.commit) }));
   const ranked = survivors.map((survivor) => ({
     survivor,
     complete: committed.every(({ index, term }) => holds(survivor, index, term)),
@@ -63,7 +66,7 @@ export function rankSurvivors(survivors: readonly Survivor[]): readonly RankedSu
   );
 }
 
-/** What is compacted was committed, and committed entries are the same everywhere. */
+/** Compacted entries were committed, and committed entries are identical on all nodes. */
 function holds(survivor: Survivor, index: number, term: number | undefined): boolean {
   return index < survivor.firstIndex - 1 || (index <= survivor.lastIndex && termAt(survivor, index) === term);
 }

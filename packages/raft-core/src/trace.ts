@@ -1,13 +1,13 @@
 /*
- * What a node did, one event per line: the vocabulary of the TLA+ specification in `tla/`, in the form of the ndjson that
- * etcd-io/raft writes for its own: names, fields, ids as strings.
+ * Trace events for the TLA+ specification in `tla/`. The ndjson format follows that of etcd-io/raft: the same names and
+ * fields, with ids as strings.
  *
- * `Receive…` holds the state before the message takes effect, every other event the state after it. A `Send…` is told
- * when the message is produced, because its content is decided then; it leaves with a later `Ready`, as soon as what
- * it promises is durable. `Persisted` is an addition: writes are acknowledged long after the `Ready` that held them.
+ * `Receive…` holds the state before the message takes effect, and every other event the state after it. `Send…` is
+ * recorded when the message is produced, because its content is fixed then; it leaves with a later `Ready`, once what
+ * it promises is durable. `Persisted` is an addition, because writes are acknowledged long after their `Ready`.
  */
 
-/** What happened. */
+/** The type of a trace event. */
 export type TraceEventName =
   | "InitState"
   | "BecomeFollower"
@@ -21,7 +21,7 @@ export type TraceEventName =
   | "Persisted"
   | `${"Send" | "Receive"}${TraceMessageName}`;
 
-/** What kind of message was produced or taken. */
+/** The type of a sent or received message. */
 export type TraceMessageName =
   | "RequestVoteRequest"
   | "RequestVoteResponse"
@@ -29,41 +29,41 @@ export type TraceMessageName =
   | "AppendEntriesResponse"
   | "Snapshot";
 
-/** A pre-candidate has changed nothing that counts: it is traced as the follower that it is to everybody else. */
+/** A traced role. A pre-candidate has changed no persistent state, so it is traced as a follower. */
 export type TraceRole = "StateFollower" | "StateCandidate" | "StateLeader";
 
-/** One event at one node, and the state of that node with it. */
+/** One event at one node, with the state of that node. */
 export interface TraceEvent {
   readonly name: TraceEventName;
-  /** Where it happened. */
+  /** The node id. */
   readonly nid: string;
   readonly state: { readonly term: number; readonly vote: string; readonly commit: number };
   readonly role: TraceRole;
   /** The last index of the log. */
   readonly log: number;
-  /** The voters in force; behind them, where the configuration is joint, those of the old one. */
+  /** The current voters and, in a joint configuration, the outgoing voters. */
   readonly conf: readonly [incoming: readonly string[], outgoing: readonly string[]];
   readonly msg?: TraceMessage;
   readonly prop?: TraceProperties;
 }
 
-/** A message in the terms of etcd-io/raft; fields that its type has no use for are 0 or false. */
+/** A message in the format of etcd-io/raft. Unused fields are 0 or false. */
 export interface TraceMessage {
   readonly type: "MsgVote" | "MsgVoteResp" | "MsgApp" | "MsgAppResp" | "MsgHeartbeat" | "MsgHeartbeatResp" | "MsgSnap";
   readonly term: number;
   readonly from: string;
   readonly to: string;
-  /** How many; in a snapshot, the index up to where it stands for the log. */
+  /** The number of entries or, for a snapshot, its index. */
   readonly entries: number;
   readonly logTerm: number;
-  /** Of the entry before, of the last entry, or the index that is acknowledged or refused. */
+  /** Depending on the type: the previous index, the last index, or the acknowledged or rejected index. */
   readonly index: number;
   readonly commit: number;
   readonly reject: boolean;
   readonly rejectHint: number;
 }
 
-/** What else belongs to some events. */
+/** Additional fields of some events. */
 export interface TraceProperties {
   /** `ChangeConf`, `ApplyConfChange` and `InitState`. */
   readonly cc?: TraceConfChange;
@@ -71,9 +71,9 @@ export interface TraceProperties {
   readonly writes?: number;
 }
 
-/** A configuration, and what led to it. */
+/** A configuration and the changes that produced it. */
 export interface TraceConfChange {
-  /** What was asked for; empty where a joint configuration is left, or where one is only told. */
+  /** The requested changes. Empty when leaving a joint configuration or only reporting the current one. */
   readonly changes: readonly {
     readonly nid: string;
     readonly action: "AddNewServer" | "AddLearner" | "RemoveServer";

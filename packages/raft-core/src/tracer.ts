@@ -14,11 +14,11 @@ import type {
 } from "./trace.ts";
 
 /*
- * From the state of the core to events. Without a trace every call ends at its first line; nothing here changes
- * anything.
+ * Builds trace events from the state of the core. Every function returns immediately if tracing is off, and none
+ * modifies the core.
  */
 
-/** What of the core is in a trace. */
+/** The part of the core that is traced. */
 interface Traced {
   readonly id: NodeId;
   readonly options: { readonly trace: RaftTrace | undefined };
@@ -38,19 +38,20 @@ export function traceState(core: Traced, name: TraceEventName, properties?: Trac
   );
 }
 
-/** Handed to the disk by a Ready, or durable. */
+/** Records writes that a Ready handed to storage, or that became durable. */
 export function traceWrites(core: Traced, name: "Ready" | "Persisted", writes: number): void {
   if (core.options.trace !== undefined) traceState(core, name, { writes });
 }
 
-/** Of messages that play no part in the specification (pre-votes, reads, forwarded proposals) there is no event. */
+/** Records a message, unless the specification does not model it (pre-votes, reads, forwarded proposals). */
 export function traceMessage(core: Traced, direction: "Send" | "Receive", message: Message): void {
   if (core.options.trace === undefined) return;
-  const told = describe(message);
-  if (told !== undefined) core.options.trace.record({ ...stateOf(core, `${direction}${told.name}`), msg: told.msg });
+  const described = describe(message);
+  if (described !== undefined)
+    core.options.trace.record({ ...stateOf(core, `${direction}${described.name}`), msg: described.msg });
 }
 
-/** The leader appended entries from `first` on: one event each, as if one after the other. */
+/** Records one event for each entry that the leader appended, starting at `first`. */
 export function traceAppended(core: Traced, kind: EntryKind, first: number): void {
   if (core.options.trace === undefined) return;
   if (kind === "configuration") {
@@ -63,7 +64,7 @@ export function traceAppended(core: Traced, kind: EntryKind, first: number): voi
   }
 }
 
-/** The configuration in force, for whoever was not told by `ChangeConf`. */
+/** Records the current configuration in events other than `ChangeConf`. */
 export function traceConfiguration(core: Traced, name: "InitState" | "ApplyConfChange"): void {
   if (core.options.trace === undefined) return;
   traceState(core, name, { cc: confChangeOf(core.configuration, []) });
@@ -127,7 +128,7 @@ function confChangeOf(configuration: Configuration, changes: TraceConfChange["ch
   return { changes, newconf: configuration.voters.map(String), learners: configuration.learners.map(String) };
 }
 
-/** What leads from one to the other. Who becomes a learner when a joint configuration is left counts as one already. */
+/** Returns the changes between two configurations. A member of `learnersNext` already counts as a learner. */
 function changesBetween(before: Configuration, after: Configuration): TraceConfChange["changes"] {
   const learns = (configuration: Configuration, id: NodeId) =>
     configuration.learners.includes(id) || configuration.learnersNext.includes(id);

@@ -1,11 +1,11 @@
 import type { ReadIndexRefusal } from "./read-index.ts";
 
-/** What became of a read. `readIndex`: what is applied here covers at least this index. */
+/** The outcome of a read. On success, the local state machine has applied at least `readIndex`. */
 export type ReadOutcome =
   | { readonly ok: true; readonly readIndex: number }
   | { readonly ok: false; readonly reason: ReadIndexRefusal | "leadershipLost" | "timeout" };
 
-/** Called once. */
+/** Receives the outcome of a read, exactly once. */
 export type ReadCallback = (outcome: ReadOutcome) => void;
 
 interface Confirmed {
@@ -14,18 +14,17 @@ interface Confirmed {
 }
 
 /**
- * Callbacks of reads, from the question until the state machine has caught up with the answer. Each is called once. How
- * many wait for an answer is limited by the node (`pendingReadsMax`); confirmed ones wait only for entries that are
- * committed already.
+ * Holds the callback of each read until the state machine has applied its read index, and calls it once. The node
+ * limits unconfirmed reads (`pendingReadsMax`); confirmed ones wait only for entries that are already committed.
  */
 export class WaitingReads {
   #lastId = 0;
-  readonly #asked = new Map<number, ReadCallback>();
+  readonly #unconfirmed = new Map<number, ReadCallback>();
   #confirmed: Confirmed[] = [];
 
-  /** Returns the id to ask under. */
+  /** Registers a callback and returns the read id. */
   add(callback: ReadCallback): number {
-    this.#asked.set(++this.#lastId, callback);
+    this.#unconfirmed.set(++this.#lastId, callback);
     return this.#lastId;
   }
 
@@ -36,7 +35,7 @@ export class WaitingReads {
     else this.#confirmed.push({ readIndex, callback });
   }
 
-  refuse(readId: number, reason: ReadIndexRefusal | "leadershipLost" | "timeout"): void {
+  reject(readId: number, reason: ReadIndexRefusal | "leadershipLost" | "timeout"): void {
     this.#take(readId)?.({ ok: false, reason });
   }
 
@@ -47,16 +46,16 @@ export class WaitingReads {
     for (const { readIndex, callback } of confirmed) if (readIndex <= index) callback({ ok: true, readIndex });
   }
 
-  refuseAll(reason: ReadIndexRefusal): void {
-    const callbacks = [...this.#asked.values(), ...this.#confirmed.map((read) => read.callback)];
-    this.#asked.clear();
+  rejectAll(reason: ReadIndexRefusal): void {
+    const callbacks = [...this.#unconfirmed.values(), ...this.#confirmed.map((read) => read.callback)];
+    this.#unconfirmed.clear();
     this.#confirmed = [];
     for (const callback of callbacks) callback({ ok: false, reason });
   }
 
   #take(readId: number): ReadCallback | undefined {
-    const callback = this.#asked.get(readId);
-    this.#asked.delete(readId);
+    const callback = this.#unconfirmed.get(readId);
+    this.#unconfirmed.delete(readId);
     return callback;
   }
 }

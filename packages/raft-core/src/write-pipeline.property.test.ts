@@ -8,11 +8,11 @@ const operation = fc.oneof(
 );
 
 /*
- * Against a disk that is played out entry by entry: every entry that was ever written is unique, so "durable as the log is
- * now" is a plain comparison. A truncated entry that is written again with equal content counts as another
- * one only for as long as its last write is not done (the ABA race).
+ * Compares with a disk simulated entry by entry. Every entry written is unique, so durability of the current log is a
+ * plain comparison. A truncated entry that is rewritten with equal content counts as a different one until its last
+ * write completes (the ABA race).
  */
-test("durable is exactly the prefix on which log and disk agree for good", () => {
+test("the durable index is exactly the prefix on which log and disk permanently agree", () => {
   fc.assert(
     fc.property(fc.array(operation, { maxLength: 40 }), (operations) => {
       const pipeline = new WritePipeline(0);

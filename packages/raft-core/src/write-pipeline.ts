@@ -2,27 +2,26 @@ import { invariant } from "./error.ts";
 
 interface Outstanding {
   readonly seq: number;
-  /** Up to where this write still speaks for the log; falls when what it wrote is truncated. */
+  /** The last index that this write still covers. It decreases if the write's entries are truncated. */
   lastIndex: number;
 }
 
 /**
- * Which writes are on their way to stable storage, and what is durable.
+ * Tracks in-flight writes and the durable index.
  *
- * Writes are numbered from 1 and become durable in that order. The question to answer is: up to which index is *the
- * log as it is now* on stable storage? A write that is acknowledged speaks only for what is still in the log: where
- * entries were truncated after they were handed over, the write loses its say about them at that moment. So entries
- * that are overwritten, and then overwritten again by equal ones, become durable with the last write, not
- * with the first (the ABA race of etcd-io/raft #8), and no term needs to be compared.
+ * Writes are numbered from 1 and become durable in order. The durable index is the end of the prefix of the *current*
+ * log that is on stable storage. An acknowledged write counts only for entries that are still in the log: a truncation
+ * immediately removes them from every in-flight write. Entries that are overwritten and then restored therefore become
+ * durable with the last write, not the first (the ABA race of etcd-io/raft #8), and no terms need to be compared.
  *
- * Invariants: `durableIndex` is at most the log's last index; last indexes of outstanding writes never decrease from
- * oldest to newest after a truncation; sequence numbers grow by one.
+ * Invariants: `durableIndex` is at most the log's last index; after a truncation, the last indexes of outstanding
+ * writes never decrease from oldest to newest; sequence numbers increase by one.
  */
 export class WritePipeline {
   #issuedSeq = 0;
   #durableSeq = 0;
   #durableIndex: number;
-  /** The write that carries, or will carry, the term and vote as they are now. */
+  /** The write that carries, or will carry, the current term and vote. */
   #hardStateSeq = 0;
   readonly #outstanding: Outstanding[] = [];
 
@@ -30,7 +29,7 @@ export class WritePipeline {
     this.#durableIndex = durableIndex;
   }
 
-  /** The last index of the log up to which all of it, as it is now, is durable. */
+  /** The highest index up to which the current log is durable. */
   get durableIndex(): number {
     return this.#durableIndex;
   }
@@ -47,7 +46,7 @@ export class WritePipeline {
     return this.#outstanding.length;
   }
 
-  /** Durable when the term and the vote are. */
+  /** The write that must be durable for the current term and vote to be durable. */
   get hardStateSeq(): number {
     return this.#hardStateSeq;
   }
@@ -68,7 +67,7 @@ export class WritePipeline {
     return this.#issuedSeq;
   }
 
-  /** Everything from `index` on left the log. */
+  /** Records that the log was truncated from `index`. */
   truncatedFrom(index: number): void {
     this.#durableIndex = Math.min(this.#durableIndex, index - 1);
     for (const write of this.#outstanding) write.lastIndex = Math.min(write.lastIndex, index - 1);

@@ -9,15 +9,15 @@ const DRIVERS: [string, (options: MemberOptions) => Member][] = [
   ["MessageLoop.batch", (options) => new BatchMember(options)],
 ];
 
-describe.each(DRIVERS)("what the benchmark measures of %s", (_, create) => {
-  test("one at a time: an append, its answer, the news of the commit and its answer, for each follower", () => {
+describe.each(DRIVERS)("benchmark of %s", (_, create) => {
+  test("a lone proposal costs each follower an append, a commit update and two responses", () => {
     const group = new Group(new Load(1, 8), create, () => new InstantLog());
     const before = group.sent;
     group.run(100);
     expect(group.sent - before).toBe(800);
   });
 
-  test("every proposal is applied by all three, across compactions, and each once", () => {
+  test("all three nodes apply every proposal exactly once, across compactions", () => {
     const load = new Load(256, 8);
     const group = new Group(load, create, () => new InstantLog());
     for (const count of [1, 255, 25_000]) {
@@ -26,7 +26,7 @@ describe.each(DRIVERS)("what the benchmark measures of %s", (_, create) => {
     }
   });
 
-  test("counts what the log is asked", () => {
+  test("counts log reads", () => {
     const counts = { firstIndex: 0, lastIndex: 0, term: 0, entries: 0 };
     const group = new Group(new Load(4, 0), create, () => new CountingLog(counts));
     const before = { ...counts };
@@ -37,7 +37,7 @@ describe.each(DRIVERS)("what the benchmark measures of %s", (_, create) => {
   });
 });
 
-test("no more is proposed than may be in flight, and no more than was asked for", () => {
+test("proposals stay within the in-flight limit and the requested total", () => {
   const load = new Load(2, 0);
   expect(load.next(1)).toBeUndefined();
   load.extend(3);

@@ -16,8 +16,8 @@ function lagging(): Lab {
   return lab;
 }
 
-describe("a node that may have forgotten something", () => {
-  test("helps elect nobody while it does not know how far the others' logs go, itself included", () => {
+describe("a node that may have lost state", () => {
+  test("votes for no node, itself included, while the other logs are unknown", () => {
     const lab = lagging();
     const { term } = lab.status(1);
     lab.cutOff(1);
@@ -35,7 +35,7 @@ describe("a node that may have forgotten something", () => {
     expect(lab.status(2).role).toBe("leader");
   });
 
-  test("votes only for a log that reaches as far as the furthest that it has heard of", () => {
+  test("votes only for a log as up to date as the best one known", () => {
     const lab = new Lab({ nodes: [1, 2, 3] });
     for (const id of [1, 2, 3]) lab.node(id).setCaution({ least: { lastTerm: 4, lastIndex: 9 }, term: 4 });
     lab.node(1).campaign();

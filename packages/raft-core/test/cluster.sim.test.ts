@@ -6,10 +6,10 @@ import { runScenario } from "./simulation/scenario.ts";
 import { runWalk } from "./simulation/walk.ts";
 
 /*
- * Whole groups through random faults: crashes that lose unsynced writes, lost, late, doubled and reordered messages, one-way
- * and ring partitions, stopped processes, slow disks, membership changes, transfers, snapshots. Every
- * invariant is checked after every step of every server, and afterwards the healed group must work. A seed that fails is
- * in the test's name; `npm run raft:fuzz -- --seed <seed> --ms 1500` runs it again.
+ * Runs whole groups through random faults: crashes that lose unsynced writes; lost, delayed, duplicated and reordered
+ * messages; one-way and ring partitions; suspended processes; slow disks; membership changes; transfers; snapshots.
+ * Every invariant is checked after every step of every server, and the group must work again after the faults end. The
+ * test name contains the seed; replay it with `npm run raft:fuzz -- --seed <seed> --ms 1500`.
  */
 
 const SEEDS = seeds(24);
@@ -28,7 +28,7 @@ test.each(SEEDS)(
   30_000,
 );
 
-/** So few short runs may leave out some of the rare states; `npm run raft:fuzz` with 1,000 seeds may not. */
+/** A few short runs may miss some rare states. `npm run raft:fuzz` with 1,000 seeds must reach them all. */
 const UNREACHED_MAX = SEEDS.length < 24 ? 20 : 8;
 
 test("the seeds together reach the states that matter", () => {
@@ -37,9 +37,9 @@ test("the seeds together reach the states that matter", () => {
   expect(reads).toBeGreaterThan(100);
 });
 
-/** Few here: `npm run raft:fuzz` takes 25 before each of its seeds. */
+/** Only a few here; `npm run raft:fuzz` runs 25 before each seed. */
 test.each(seeds(3).map((seed) => (seed - 1) * 50))(
-  "walks without time, seeds from %i",
+  "untimed random walks, seeds from %i",
   (first) => {
     let commit = 0;
     for (let seed = first; seed < first + 50; seed++) commit += runWalk(seed).commit;
@@ -48,7 +48,7 @@ test.each(seeds(3).map((seed) => (seed - 1) * 50))(
   30_000,
 );
 
-test.each([1, 7, 19, 23].slice(0, runs(4)))("seed %i is the same run twice, also when it is recorded", (seed) => {
+test.each([1, 7, 19, 23].slice(0, runs(4)))("seed %i is deterministic, with or without recording", (seed) => {
   const options = { walks: 3, recoveries: 2, chaosMs: 1_000 };
   const first = runSeed(seed, options);
   expect(first.failure).toBeUndefined();

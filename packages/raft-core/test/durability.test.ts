@@ -6,7 +6,7 @@ import { bytesOf, describeMessage, Lab, logWithTerms } from "./lab.ts";
 const three = () => new Lab({ nodes: [1, 2, 3] });
 
 describe("nothing is promised before it is durable (Raft paper, figure 2)", () => {
-  test("a vote leaves when it is on disk; a crash before takes it back unseen", () => {
+  test("a vote is sent once it is on disk; an earlier crash discards it unsent", () => {
     const lab = three();
     lab.hold(3);
     const ask = (from: number) =>
@@ -19,7 +19,7 @@ describe("nothing is promised before it is durable (Raft paper, figure 2)", () =
     expect(lab.inFlight.map(describeMessage)).toEqual(["3>2 vote yes t1"]);
   });
 
-  test("vote requests leave when the own vote is on disk", () => {
+  test("vote requests are sent once the candidate's own vote is on disk", () => {
     const lab = three();
     lab.hold(1);
     lab.node(1).campaign();
@@ -44,7 +44,7 @@ describe("nothing is promised before it is durable (Raft paper, figure 2)", () =
     expect(lab.status(1).commit).toBe(2);
   });
 
-  test("a follower's acknowledgements of one write are one message", () => {
+  test("a follower's acknowledgments of one write are merged into one message", () => {
     const lab = new Lab({ nodes: [1, 2], node: { outstandingWritesMax: 1 } });
     lab.elect(1);
     lab.hold(2);
@@ -56,7 +56,7 @@ describe("nothing is promised before it is durable (Raft paper, figure 2)", () =
     expect(lab.inFlight.map(describeMessage)).toEqual(["2>1 match t1 2", "2>1 match t1 4"]);
   });
 
-  test("the leader's appends go at once, and its disk works in parallel (thesis, section 10.2.1)", () => {
+  test("the leader sends appends in parallel with its own disk write (thesis, section 10.2.1)", () => {
     const lab = three();
     lab.elect(1);
     lab.hold(1);
@@ -80,7 +80,7 @@ describe("nothing is promised before it is durable (Raft paper, figure 2)", () =
     expect(lab.status(1)).toMatchObject({ commit: 2, durableIndex: 1 });
   });
 
-  test("several writes are on their way at once, and acknowledged cumulatively", () => {
+  test("several writes can be in flight, and are acknowledged cumulatively", () => {
     const lab = new Lab({ nodes: [1] });
     lab.elect(1);
     const node = lab.node(1);
@@ -98,7 +98,7 @@ describe("nothing is promised before it is durable (Raft paper, figure 2)", () =
     expect(node.status()).toMatchObject({ commit: 4, durableIndex: 4 });
   });
 
-  test("behind outstandingWritesMax entries gather into one write", () => {
+  test("beyond outstandingWritesMax, entries accumulate into one write", () => {
     const lab = new Lab({ nodes: [1], node: { outstandingWritesMax: 1 } });
     lab.elect(1);
     lab.hold(1);
@@ -124,7 +124,7 @@ describe("nothing is promised before it is durable (Raft paper, figure 2)", () =
     expect(() => lab.node(1).applied(7)).toThrowError(RaftError);
   });
 
-  test("the commit rides along with the next write, never alone", () => {
+  test("the commit index is persisted with the next write, never on its own", () => {
     const lab = new Lab({ nodes: [1, 2] });
     lab.elect(1);
     lab.propose(1, "a");
@@ -137,7 +137,7 @@ describe("nothing is promised before it is durable (Raft paper, figure 2)", () =
 });
 
 describe("restart", () => {
-  test("a node goes on where its disk stands", () => {
+  test("a node resumes from the state on its disk", () => {
     const lab = three();
     lab.elect(1);
     lab.propose(1, "a");
@@ -152,9 +152,9 @@ describe("restart", () => {
   test.each([
     { name: "commit beyond the log", log: () => logWithTerms([1], { term: 1, commit: 2 }) },
     { name: "an entry of a later term than the node's", log: () => logWithTerms([1, 2], { term: 1 }) },
-    { name: "terms that fall", log: () => logWithTerms([2, 1], { term: 2 }) },
+    { name: "decreasing terms", log: () => logWithTerms([2, 1], { term: 2 }) },
     { name: "a negative term", log: () => logWithTerms([], { term: -1 }) },
-    { name: "a term that is no integer", log: () => logWithTerms([], { term: 1.5 }) },
+    { name: "a non-integer term", log: () => logWithTerms([], { term: 1.5 }) },
     {
       name: "a configuration that cannot be decoded",
       log: () => {
@@ -164,7 +164,7 @@ describe("restart", () => {
         return log;
       },
     },
-  ])("a log with $name is refused", ({ log }) => {
+  ])("a log with $name is rejected", ({ log }) => {
     const start = () => new RawNode({ id: 1, voters: [1], random: { below: () => 0 }, log: log() });
     expect(start).toThrowError(expect.objectContaining({ code: "RAFT_LOG_INVALID", retriable: false }));
   });
@@ -176,7 +176,7 @@ describe("restart", () => {
     { firstIndex: 3, lastIndex: 4, snapshot: { index: 3, term: 2 } },
     { firstIndex: 3, lastIndex: 1, snapshot: undefined },
   ])(
-    "a log from $firstIndex to $lastIndex with snapshot $snapshot is refused",
+    "a log from $firstIndex to $lastIndex with snapshot $snapshot is rejected",
     ({ firstIndex, lastIndex, snapshot }) => {
       const empty = { configuration: new Uint8Array(0), data: new Uint8Array(0) };
       const log = {
@@ -200,14 +200,14 @@ describe("restart", () => {
     { electionTimeoutTicks: 3, heartbeatTicks: 3 },
     { appendBytesMax: 0 },
     { lease: { clock: { nowMs: () => 0 }, durationMs: 0 } },
-  ])("options %j are refused", (options) => {
+  ])("options %j are rejected", (options) => {
     const start = () =>
       new RawNode({ id: 1, voters: [1], random: { below: () => 0 }, log: new LogMirror(), ...options });
     expect(start).toThrowError(expect.objectContaining({ code: "RAFT_OPTIONS_INVALID" }));
   });
 });
 
-test("property: a MemoryLog finds after a crash exactly what was completed", () => {
+test("property: after a crash, a MemoryLog holds exactly the completed writes", () => {
   const write = fc.record({ from: fc.nat(5), count: fc.nat(4) });
   fc.assert(
     fc.property(fc.array(write, { maxLength: 12 }), fc.nat(12), (writes, completed) => {

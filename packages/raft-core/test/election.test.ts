@@ -23,7 +23,7 @@ describe("elections (Raft paper, section 5.2)", () => {
     expect(lab.status(2)).toMatchObject({ role: "follower", term: 1, leader: 1, commit: 1, ready: false });
   });
 
-  test("a follower campaigns when it hears nobody for its own timeout, not earlier", () => {
+  test("a follower campaigns after its election timeout, not earlier", () => {
     const lab = three();
     // Node 2 draws 1 in `below`: it times out after 10 + 1 ticks.
     lab.tick(2, 10);
@@ -34,7 +34,7 @@ describe("elections (Raft paper, section 5.2)", () => {
     expect(lab.status(2)).toMatchObject({ role: "leader", term: 1 });
   });
 
-  test("a heartbeat puts the timeout off", () => {
+  test("a heartbeat resets the timeout", () => {
     const lab = three();
     lab.elect(1);
     for (let round = 0; round < 30; round++) {
@@ -58,13 +58,13 @@ describe("elections (Raft paper, section 5.2)", () => {
       const node = new RawNode({ id: 1, voters: [1, 2, 3], random: { below: () => 0 }, log });
       const position = { lastLogIndex: last[0]!, lastLogTerm: last[1]! };
       node.step({ kind, from: 2, to: 1, term: 3, ...position, transfer: false } as Message);
-      const answers = drain(node, log).map(describeMessage);
+      const responses = drain(node, log).map(describeMessage);
       const asked = kind === "voteRequest" ? "vote" : "pre-vote";
-      expect(answers).toEqual([`1>2 ${asked} ${granted ? "yes t3" : kind === "voteRequest" ? "no t3" : "no t2"}`]);
+      expect(responses).toEqual([`1>2 ${asked} ${granted ? "yes t3" : kind === "voteRequest" ? "no t3" : "no t2"}`]);
     }
   });
 
-  test("one vote in a term, also after a restart; the same candidate may ask again", () => {
+  test("one vote per term, even across a restart; the same candidate may ask again", () => {
     const lab = three();
     const ask = (from: number): Message => ({
       kind: "voteRequest",
@@ -88,7 +88,7 @@ describe("elections (Raft paper, section 5.2)", () => {
     ]);
   });
 
-  test("a split vote ends in a new try, with pre-vote first", () => {
+  test("a split vote leads to a new election, starting with a pre-vote", () => {
     const lab = new Lab({ nodes: [1, 2, 3, 4] });
     lab.node(1).campaign();
     lab.node(2).campaign();
@@ -133,7 +133,7 @@ describe("elections (Raft paper, section 5.2)", () => {
 });
 
 describe("pre-vote (thesis, section 9.6)", () => {
-  test("who is cut off does not raise its term, and does not disturb when it comes back", () => {
+  test("a partitioned node does not increment its term or disrupt the group when it returns", () => {
     const lab = three();
     lab.elect(1);
     lab.cutOff(3);
@@ -149,7 +149,7 @@ describe("pre-vote (thesis, section 9.6)", () => {
     expect(lab.status(3)).toMatchObject({ role: "follower", term: 1, leader: 1 });
   });
 
-  test("a refused pre-candidate becomes a follower and learns the term", () => {
+  test("a rejected pre-candidate becomes a follower and learns the term", () => {
     const lab = three();
     lab.deliver({ kind: "heartbeatRequest", from: 3, to: 2, term: 7, leaderCommit: 0, round: 1 });
     lab.cut(1, 3);
@@ -158,7 +158,7 @@ describe("pre-vote (thesis, section 9.6)", () => {
     expect(lab.status(1)).toMatchObject({ role: "follower", term: 7 });
   });
 
-  test("a grant of an earlier try does not count in a later one", () => {
+  test("a grant from an earlier attempt does not count in a later one", () => {
     const lab = new Lab({ nodes: [1, 2, 3] });
     lab.cut(1, 3);
     lab.node(1).campaign();
@@ -177,8 +177,8 @@ describe("pre-vote (thesis, section 9.6)", () => {
   });
 });
 
-describe("who hears a leader answers no candidate (thesis, section 4.2.3)", () => {
-  test("votes and pre-votes are left unanswered within an election timeout of the last heartbeat", () => {
+describe("a node with a live leader ignores candidates (thesis, section 4.2.3)", () => {
+  test("vote and pre-vote requests are ignored within an election timeout of the last heartbeat", () => {
     const lab = three();
     lab.elect(1);
     for (const kind of ["voteRequest", "preVoteRequest"] as const) {
@@ -192,7 +192,7 @@ describe("who hears a leader answers no candidate (thesis, section 4.2.3)", () =
     expect(lab.inFlight.map(describeMessage)).toEqual(["2>3 vote yes t2"]);
   });
 
-  test("a leader does not answer either: it is sure of a quorum", () => {
+  test("a leader with an active quorum ignores them too", () => {
     const lab = three();
     lab.elect(1);
     lab.deliver({ kind: "voteRequest", from: 3, to: 1, term: 9, lastLogIndex: 9, lastLogTerm: 1, transfer: false });
@@ -201,7 +201,7 @@ describe("who hears a leader answers no candidate (thesis, section 4.2.3)", () =
 });
 
 describe("check-quorum (thesis, section 6.2)", () => {
-  test("a leader that no quorum answers steps down after an election timeout", () => {
+  test("a leader without an active quorum steps down after an election timeout", () => {
     const lab = three();
     lab.elect(1);
     lab.cutOff(1);
@@ -211,7 +211,7 @@ describe("check-quorum (thesis, section 6.2)", () => {
     expect(lab.status(1)).toMatchObject({ role: "follower", term: 1, leader: 0 });
   });
 
-  test("one of two followers is quorum enough", () => {
+  test("one of two followers is enough for a quorum", () => {
     const lab = three();
     lab.elect(1);
     lab.cut(1, 3);
@@ -225,7 +225,7 @@ describe("check-quorum (thesis, section 6.2)", () => {
   });
 });
 
-test("election priority: who has more delay lets the others go first", () => {
+test("election priority: a node with a longer delay lets the others go first", () => {
   const options = { voters: [1, 2, 3], random: { below: () => 0 } };
   const eager = new RawNode({ ...options, id: 1, log: new MemoryLog() });
   const patient = new RawNode({ ...options, id: 2, log: new MemoryLog(), electionDelayTicks: 5 });
@@ -239,7 +239,7 @@ test("election priority: who has more delay lets the others go first", () => {
   expect(patient.status().role).toBe("preCandidate");
 });
 
-test("forgetLeader lets another one be voted for at once; not under a lease", () => {
+test("forgetLeader allows an immediate vote, except with leases", () => {
   for (const lease of [undefined, { clock: { nowMs: () => 0 }, durationMs: 50 }]) {
     const lab = new Lab({ nodes: [1, 2, 3], node: lease === undefined ? {} : { lease } });
     lab.elect(1);

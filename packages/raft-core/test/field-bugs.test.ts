@@ -3,10 +3,10 @@ import { type Entry, type MemoryLog, type Message, RawNode } from "../src/index.
 import { bytesOf, describeMessage, Lab, logWithTerms } from "./lab.ts";
 
 /*
- * Bugs that Raft implementations had in the field, one test each, named after where they were found. Those that need
- * their own stage are elsewhere: ReadIndex before a commit in the current term (etcd #7331) and delayed heartbeat
- * responses (raft #397) in read-index.test.ts, with the rules of leases; stuck in snapshot state (raft #84) in
- * snapshot.test.ts; a disk that was lost in replication.test.ts.
+ * Regression tests for production bugs of other Raft implementations, each named after its report. Some need their own
+ * setup and are elsewhere: ReadIndex before a commit in the current term (etcd #7331) and delayed heartbeat responses
+ * (raft #397) in read-index.test.ts, with the lease rules; stuck in snapshot state (raft #84) in snapshot.test.ts; a
+ * lost disk in replication.test.ts.
  */
 
 const append = (fields: Partial<Message & { kind: "appendRequest" }>): Message => ({
@@ -77,10 +77,10 @@ describe("elections", () => {
     ]);
   });
 
-  test("PreVote + CheckQuorum leaves no leader: who is ahead in term makes itself heard (etcd #9586)", () => {
+  test("PreVote + CheckQuorum leaves no leader: a node with a later term reports it (etcd #9586)", () => {
     const lab = new Lab({ nodes: [1, 2, 3] });
     lab.elect(1);
-    // Node 3 got to term 5 on its own; nobody answers its candidacy, because everybody hears node 1.
+    // Node 3 reached term 5 alone. The others ignore its campaigns because they still hear from node 1.
     lab.deliver({ kind: "voteRequest", from: 2, to: 3, term: 5, lastLogIndex: 0, lastLogTerm: 0, transfer: true });
     lab.inFlight = [];
     expect(lab.status(3).term).toBe(5);
@@ -115,7 +115,7 @@ describe("elections", () => {
   test("a leader without quorum does not block a connected majority (openraft #2080)", () => {
     const lab = new Lab({ nodes: [1, 2, 3] });
     lab.elect(1);
-    // Node 1 reaches the others and hears nothing back: if it did not give way, its heartbeats would silence them for ever.
+    // Node 1 can send but not receive. Unless it steps down, its heartbeats suppress elections forever.
     lab.cutOneWay(2, 1);
     lab.cutOneWay(3, 1);
     let leader: number | undefined;
@@ -154,7 +154,7 @@ describe("elections", () => {
 });
 
 describe("membership", () => {
-  test("a removed leader does not send heartbeats for ever (etcd #11038)", () => {
+  test("a removed leader does not send heartbeats forever (etcd #11038)", () => {
     const lab = new Lab({ nodes: [1, 2, 3] });
     lab.elect(1);
     lab.node(1).changeMembership([{ kind: "remove", node: 1 }]);
@@ -188,7 +188,7 @@ describe("membership", () => {
     expect(lab.log(1).snapshot()).toMatchObject({ index: 2 });
     expect(lab.status(1)).toMatchObject({ configurationIndex: 3, configuration: { voters: [1, 2] } });
     lab.heal();
-    // The entry behind the snapshot goes when another leader overwrites it, and the snapshot's members come back.
+    // Another leader overwrites the entry after the snapshot, which restores the snapshot's configuration.
     lab.deliver(append({ from: 2, to: 1, term: 2, prevLogIndex: 2, prevLogTerm: 1, entries: [entry(3, 2)] }));
     expect(lab.status(1).configuration.voters).toEqual([1, 2, 3]);
   });
@@ -214,21 +214,21 @@ describe("replication", () => {
     lab.deliver(append({ from: 3, term: 2, entries: [entry(1, 2)] }));
     lab.deliver(append({ from: 1, term: 3, entries: [entry(1, 1), entry(2, 1)] }));
     lab.flush(2, 1);
-    // On the disk is what the log says, but a write that undoes it is on its way.
+    // The disk matches the log, but a write that undoes this is in flight.
     expect(node.status()).toMatchObject({ lastIndex: 2, durableIndex: 0 });
     lab.flush(2, 1);
     expect(node.status().durableIndex).toBe(0);
     lab.flush(2, 1);
     expect(node.status().durableIndex).toBe(2);
-    // The leaders of terms 1 and 2 are not told of what their successors took away.
+    // The leaders of terms 1 and 2 get no acknowledgment for entries that their successors truncated.
     expect(lab.inFlight.map(describeMessage)).toEqual(["2>1 match t3 2"]);
   });
 
-  test("an acknowledgement that waits for its write goes with what it acknowledges", () => {
+  test("a withheld acknowledgment is dropped when its entries are truncated", () => {
     const lab = new Lab({ nodes: [1, 2, 3], node: { outstandingWritesMax: 1 } });
     lab.hold(2);
     lab.deliver(append({ entries: [entry(1, 1)] }));
-    // The entry waits behind the first write, and is replaced before its own one is handed over.
+    // The entry waits for the first write, and is replaced before its own write starts.
     lab.deliver(append({ prevLogIndex: 1, prevLogTerm: 1, entries: [entry(2, 1), entry(3, 1)] }));
     lab.deliver(append({ from: 3, term: 2, prevLogIndex: 1, prevLogTerm: 1, entries: [entry(2, 2)] }));
     lab.flush(2);
@@ -243,7 +243,7 @@ describe("replication", () => {
     expect(node.ready().committed.map(({ index, term }) => `${index}/${term}`)).toEqual(["1/1", "2/2"]);
   });
 
-  test("a window of lost appends does not leak: a heartbeat's answer reopens it (etcd #14633, raft #54)", () => {
+  test("a window of lost appends does not leak: a heartbeat response reopens it (etcd #14633, raft #54)", () => {
     const lab = new Lab({ nodes: [1, 2], node: { inflightCountMax: 3 } });
     lab.elect(1);
     for (const command of ["a", "b", "c", "d", "e"]) lab.propose(1, command);
@@ -254,7 +254,7 @@ describe("replication", () => {
     expect(lab.status(1).peers.get(2)).toMatchObject({ inflightCount: 0, inflightBytes: 0 });
   });
 
-  test("a window whose answers were lost reopens too", () => {
+  test("a window whose responses were lost reopens too", () => {
     const lab = new Lab({ nodes: [1, 2], node: { inflightCountMax: 3 } });
     lab.elect(1);
     for (const command of ["a", "b", "c", "d", "e"]) lab.propose(1, command);
@@ -291,7 +291,7 @@ describe("replication", () => {
     }
   });
 
-  test("misrouted messages panic nobody (etcd #17081)", () => {
+  test("misrouted messages cause no panic (etcd #17081)", () => {
     const lab = new Lab({ nodes: [1, 2, 3] });
     lab.elect(1);
     const before = lab.status(1);
@@ -324,13 +324,13 @@ describe("replication", () => {
     expect(lab.status(1)).toEqual({ ...before, refused: { misrouted: 1, malformed: 0, conflicting: 2 } });
   });
 
-  test("a term that rises in mid-append is not mixed into the answer (hashicorp #695)", () => {
+  test("a term change during an append does not leak into the response (hashicorp #695)", () => {
     const lab = new Lab({ nodes: [1, 2, 3] });
     lab.hold(2);
     lab.deliver(append({ entries: [entry(1, 1)] }));
     lab.deliver({ kind: "heartbeatRequest", from: 3, to: 2, term: 2, leaderCommit: 0, round: 1 });
     lab.flush(2);
-    // The acknowledgement is for the leader of term 1 and says term 1; it tells nobody in term 2 that this log matches.
+    // The acknowledgment goes to the leader of term 1 and carries term 1. It claims nothing about term 2.
     expect(lab.inFlight.map(describeMessage)).toEqual(["2>1 match t1 1", "2>3 heard t2"]);
   });
 
@@ -346,7 +346,7 @@ describe("replication", () => {
     expect(lab.status(2)).toMatchObject({ lastIndex: 4, refused: { conflicting: 0 } });
   });
 
-  test("no truncation below the commit, whoever asks (KAFKA-12460)", () => {
+  test("no message truncates below the commit index (KAFKA-12460)", () => {
     const lab = new Lab({ nodes: [1, 2] });
     lab.elect(1);
     lab.propose(1, "a");

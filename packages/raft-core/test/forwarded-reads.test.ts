@@ -4,14 +4,14 @@ import { MemoryLog, type Message, RawNode } from "../src/index.ts";
 
 const life = (number: number) => ({ below: (bound: number) => number % bound });
 
-describe("reads that a follower passes on", () => {
-  test("come back under the owner's number, each once", () => {
+describe("forwarded reads", () => {
+  test("complete once each, under the application's id", () => {
     const reads = new ForwardedReads(life(3));
     const id = reads.add(7);
-    expect([reads.count, reads.answered(id), reads.answered(id), reads.count]).toEqual([1, 7, undefined, 0]);
+    expect([reads.count, reads.resolve(id), reads.resolve(id), reads.count]).toEqual([1, 7, undefined, 0]);
   });
 
-  test("do not wait for ever", () => {
+  test("time out", () => {
     const reads = new ForwardedReads(life(3));
     reads.add(1);
     expect(reads.tick(2)).toEqual([]);
@@ -19,17 +19,17 @@ describe("reads that a follower passes on", () => {
     expect([reads.tick(2), reads.tick(2), reads.count]).toEqual([[1], [2], 0]);
   });
 
-  test("of one life are not answered by what another life asked", () => {
+  test("do not match responses to another incarnation's requests", () => {
     const before = new ForwardedReads(life(3));
     const after = new ForwardedReads(life(4));
     const asked = [before.add(1), before.add(2)];
     after.add(1);
-    expect(asked.map((id) => after.answered(id))).toEqual([undefined, undefined]);
+    expect(asked.map((id) => after.resolve(id))).toEqual([undefined, undefined]);
   });
 });
 
-/** A follower of node 2, in term 1; it asks before it dies, and again, under the same number, when it is back. */
-test("an answer that a leader gave to an earlier life confirms no later read", () => {
+/** A follower of node 2 in term 1 reads, crashes, restarts, and reads again with the same id. */
+test("a response to an earlier incarnation confirms no later read", () => {
   const log = new MemoryLog();
   const follower = (number: number) => {
     const node = new RawNode({ id: 1, voters: [1, 2, 3], log, random: life(number) });
@@ -58,17 +58,17 @@ test("an answer that a leader gave to an earlier life confirms no later read", (
     const request = flush(node).find(({ kind }) => kind === "readIndexRequest");
     return (request as Extract<Message, { kind: "readIndexRequest" }>).readId;
   };
-  const answer = (readId: number, readIndex: number): Message => {
+  const response = (readId: number, readIndex: number): Message => {
     return { kind: "readIndexResponse", from: 2, to: 1, term: 1, readId, readIndex };
   };
 
   const early = asked(follower(5));
   const reborn = follower(6);
   const late = asked(reborn);
-  reborn.step(answer(early, 3));
+  reborn.step(response(early, 3));
   flush(reborn);
   expect(reads).toEqual([]);
-  reborn.step(answer(late, 8));
+  reborn.step(response(late, 8));
   flush(reborn);
   expect(reads).toEqual([{ ok: true, readId: 1, readIndex: 8 }]);
 });

@@ -28,38 +28,38 @@ describe("the command line", () => {
     [["--seed", "-1"], "argument is ambiguous"],
     [["--jobs", "0"], "--jobs takes an integer from 1"],
     [["--minutes", "0"], '--minutes takes a positive number, not "0"'],
-    [["--seed", "1", "--seeds", "2"], "--seed is one seed alone"],
+    [["--seed", "1", "--seeds", "2"], "--seed cannot be combined"],
     [["--seeds", "1", "--minutes", "2"], "exclude each other"],
     [["--hashes", "--twice"], "exclude each other"],
     [["--across-nodes", "18"], "--across-nodes takes major versions of Node"],
     [["--only", "x"], "--only belongs to raft:bugs"],
     [["--planted", "--twice"], "--twice belongs to raft:fuzz"],
-  ])("%j is refused in one sentence", (argv, sentence) => {
+  ])("%j is rejected with a one-sentence error", (argv, sentence) => {
     expect(() => parseArguments(argv)).toThrow(UsageError);
     expect(() => parseArguments(argv)).toThrow(sentence);
   });
 
-  test("tells what is wrong without a stack, and ends with 2", () => {
+  test("reports a usage error without a stack trace and exits with code 2", () => {
     const main = fileURLToPath(new URL("../fuzz/main.ts", import.meta.url));
     const run = spawnSync(process.execPath, ["--import", "tsx", main, "--jobs", "none"], { encoding: "utf8" });
-    expect(run.stderr.trim()).toBe('--jobs takes an integer from 1 to 256, not "none"; --help tells more');
+    expect(run.stderr.trim()).toBe('--jobs takes an integer from 1 to 256, not "none"; see --help');
     expect(run.stdout).toBe("");
     expect(run.status).toBe(2);
   });
 });
 
-test("from many seeds on, a mark that no run reached is a failure", () => {
+test("with enough seeds, an unreached coverage mark is a failure", () => {
   const all = Object.keys(MARKS) as Mark[];
   const [missing, ...others] = all;
   const tally = new Tally();
   const result = { seed: 1, hash: "h", marks: others, simulatedMs: 1, history: "linearizable" as const };
   for (let seed = 1; seed < SEEDS_FOR_EVERY_MARK; seed++) tally.add({ ...result, seed });
-  expect([tally.lostSight, tally.unreached]).toEqual([false, [missing]]);
+  expect([tally.hasCoverageGap, tally.unreached]).toEqual([false, [missing]]);
   tally.add(result);
-  expect(tally.lostSight).toBe(true);
+  expect(tally.hasCoverageGap).toBe(true);
   expect(tally.describeMarks()).toContain(`never  ${missing}:`);
   tally.add({ ...result, marks: all });
-  expect(tally.lostSight).toBe(false);
+  expect(tally.hasCoverageGap).toBe(false);
 });
 
 test("a timeline has a line for every event", () => {

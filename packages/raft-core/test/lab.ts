@@ -15,7 +15,7 @@ export const bytesOf = (text: string) => new TextEncoder().encode(text);
 interface Bench {
   log: MemoryLog;
   node: RawNode;
-  /** Numbers of the writes that are on their way to this node's disk. */
+  /** Sequence numbers of this node's in-flight writes. */
   writes: number[];
   held: boolean;
   applied: string[];
@@ -26,18 +26,18 @@ export interface LabOptions {
   readonly nodes: readonly NodeId[];
   readonly voters?: readonly NodeId[];
   readonly learners?: readonly NodeId[];
-  /** Nodes that join later, and know nobody. */
+  /** Nodes that join later and start without a configuration. */
   readonly joining?: readonly NodeId[];
-  /** Nodes whose storage is a witness's; those among the voters are witnesses from the start. */
+  /** Witness nodes. Those that are among the voters are part of the initial configuration. */
   readonly witnesses?: readonly NodeId[];
-  /** What is on their disks; those of the others are empty. */
+  /** Initial logs. Other nodes start with an empty one. */
   readonly logs?: ReadonlyMap<NodeId, MemoryLog>;
   readonly node?: Partial<Omit<RaftOptions, "id" | "voters" | "witness" | "log">>;
 }
 
 /**
- * A few {@link RawNode}s on a bench: messages and disks stand still until the test moves them. Everything that is
- * delivered is written down, so that a test can read like a transcript.
+ * A test harness for a few {@link RawNode}s. Messages and disks advance only when the test says so. Every delivery is
+ * recorded, so a test can assert on the transcript.
  */
 export class Lab {
   readonly transcript: string[] = [];
@@ -73,7 +73,7 @@ export class Lab {
     return this.#bench(id).reads;
   }
 
-  /** From now on this node's writes stay on their way until {@link flush}. */
+  /** Holds this node's writes in flight until {@link flush}. */
   hold(id: NodeId): void {
     this.#bench(id).held = true;
   }
@@ -88,7 +88,7 @@ export class Lab {
     this.process(id);
   }
 
-  /** Nothing passes between the two, in either direction. */
+  /** Blocks the link between two nodes in both directions. */
   cut(a: NodeId, b: NodeId): void {
     this.cutOneWay(a, b);
     this.cutOneWay(b, a);
@@ -106,7 +106,7 @@ export class Lab {
     this.#cut.clear();
   }
 
-  /** Does what a node's Readys ask for, until there is none. Messages go in flight. */
+  /** Processes a node's Readys until there are none. Its messages are added to `inFlight`. */
   process(id: NodeId): void {
     const bench = this.#bench(id);
     while (bench.node.hasReady()) {
@@ -125,16 +125,16 @@ export class Lab {
     }
   }
 
-  /** Delivers everything, and what follows from it, until nothing is in flight. */
+  /** Delivers messages until none are in flight. */
   settle(): void {
     for (const id of this.#benches.keys()) this.process(id);
     for (let round = 0; this.inFlight.length > 0; round++) {
-      if (round > 10_000) throw new Error("messages go in circles");
+      if (round > 10_000) throw new Error("message delivery does not terminate");
       this.deliver(this.inFlight.shift()!);
     }
   }
 
-  /** Hands over one message now, whether it was in flight or not. */
+  /** Delivers one message, whether or not it was in flight. */
   deliver(message: Message): void {
     const target = this.#benches.get(message.to);
     if (target === undefined || this.#cut.has(`${message.from}>${message.to}`)) return;
@@ -143,7 +143,7 @@ export class Lab {
     this.process(message.to);
   }
 
-  /** Takes messages out of flight: the test has them, nobody else. */
+  /** Removes the matching in-flight messages and returns them. */
   intercept(kind: Message["kind"], to?: NodeId): Message[] {
     const taken = this.inFlight.filter((message) => message.kind === kind && (to ?? message.to) === message.to);
     this.inFlight = this.inFlight.filter((message) => !taken.includes(message));
@@ -158,7 +158,7 @@ export class Lab {
     }
   }
 
-  /** Makes this node the leader, and everybody know. */
+  /** Elects this node and waits until the others know it. */
   elect(id: NodeId): void {
     this.node(id).campaign();
     this.settle();
@@ -167,7 +167,7 @@ export class Lab {
 
   propose(id: NodeId, ...commands: string[]): void {
     const result = this.node(id).propose(commands.map(bytesOf));
-    if (!result.ok) throw new Error(`refused: ${result.reason}`);
+    if (!result.ok) throw new Error(`rejected: ${result.reason}`);
     this.process(id);
   }
 
@@ -204,8 +204,8 @@ export class Lab {
   }
 
   #boot(id: NodeId, log: MemoryLog): void {
-    const { nodes, voters: founders = nodes, learners, joining = [], witnesses = [], node } = this.#options;
-    const voters = joining.includes(id) ? [] : founders;
+    const { nodes, voters: initialVoters = nodes, learners, joining = [], witnesses = [], node } = this.#options;
+    const voters = joining.includes(id) ? [] : initialVoters;
     // Every node times out at its own number of ticks, in the order of the ids.
     const random = { below: (bound: number) => Math.min(id - 1, bound - 1) };
     const initial = witnesses.filter((witness) => voters.includes(witness));
@@ -216,7 +216,7 @@ export class Lab {
   }
 }
 
-/** A log as if the node had lived through more: `terms[i]` is the term of entry `i + 1`. */
+/** Builds a log in which `terms[i]` is the term of entry `i + 1`. */
 export function logWithTerms(
   terms: readonly number[],
   hardState: { term: number; vote?: NodeId; commit?: number },
@@ -243,12 +243,18 @@ export function describeMessage(message: Message): string {
     case "preVoteResponse":
       return `${head} pre-vote ${message.granted ? "yes" : "no"} ${t}`;
     case "voteRequest":
-      return `${head} vote? ${t} last ${message.lastLogIndex}/${message.lastLogTerm}${message.transfer ? " transfer" : ""}`;
+      return (
+        `${head} vote? ${t} last ` +
+        `${message.lastLogIndex}/${message.lastLogTerm}${message.transfer ? " transfer" : ""}`
+      );
     case "voteResponse":
       return `${head} vote ${message.granted ? "yes" : "no"} ${t}`;
     case "appendRequest": {
       const entries = message.entries.map(describeEntry).join(", ");
-      return `${head} append ${t} after ${message.prevLogIndex}/${message.prevLogTerm} [${entries}] commit ${message.leaderCommit}`;
+      return (
+        `${head} append ${t} after ${message.prevLogIndex}/${message.prevLogTerm} [${entries}] ` +
+        `commit ${message.leaderCommit}`
+      );
     }
     case "appendResponse":
       return message.accepted
@@ -259,7 +265,10 @@ export function describeMessage(message: Message): string {
     case "heartbeatResponse":
       return `${head} heard ${t}`;
     case "installSnapshotRequest":
-      return `${head} snapshot ${t} ${message.snapshotIndex}/${message.snapshotTerm} at ${message.offset}+${message.data.length}/${message.totalBytes}${message.dataOmitted ? " without data" : ""}`;
+      return (
+        `${head} snapshot ${t} ${message.snapshotIndex}/${message.snapshotTerm} at ` +
+        `${message.offset}+${message.data.length}/${message.totalBytes}${message.dataOmitted ? " without data" : ""}`
+      );
     case "installSnapshotResponse":
       return `${head} more snapshot ${t} ${message.snapshotIndex} from ${message.offset}`;
     case "timeoutNowRequest":

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { bytesOf, Lab } from "./lab.ts";
 
 describe("leadership transfer (thesis, section 3.10)", () => {
-  test("transcript: to a follower that has everything", () => {
+  test("transcript: to an up-to-date follower", () => {
     const lab = new Lab({ nodes: [1, 2] });
     lab.elect(1);
     lab.transcript.length = 0;
@@ -18,7 +18,7 @@ describe("leadership transfer (thesis, section 3.10)", () => {
     expect(lab.status(1)).toMatchObject({ role: "follower", leader: 2 });
   });
 
-  test("a follower that is behind is brought up first; proposals wait outside", () => {
+  test("a lagging follower is caught up first, and proposals are rejected meanwhile", () => {
     const lab = new Lab({ nodes: [1, 2, 3] });
     lab.elect(1);
     lab.cut(1, 3);
@@ -33,7 +33,7 @@ describe("leadership transfer (thesis, section 3.10)", () => {
     expect(lab.applied(3)).toEqual(["a"]);
   });
 
-  test("is given up after an election timeout", () => {
+  test("is aborted after an election timeout", () => {
     const lab = new Lab({ nodes: [1, 2, 3] });
     lab.elect(1);
     lab.cut(1, 3);
@@ -58,7 +58,7 @@ describe("leadership transfer (thesis, section 3.10)", () => {
     expect(lab.status(1).transferee).toBe(0);
   });
 
-  test("a stranger's word to campaign is not taken", () => {
+  test("TimeoutNow from a non-leader is ignored", () => {
     const lab = new Lab({ nodes: [1, 2, 3] });
     lab.elect(1);
     lab.deliver({ kind: "timeoutNowRequest", from: 3, to: 2, term: 1 });

@@ -18,7 +18,7 @@ describe("membership changes (thesis, chapter 4)", () => {
     expect(lab.status(2).configuration.voters).toEqual([1, 2]);
   });
 
-  test("a node that joins names nobody, never campaigns, and learns the members from the log", () => {
+  test("a joining node starts without voters, never campaigns, and learns the members from the log", () => {
     const lab = new Lab({ nodes: [1, 2, 3], voters: [1, 2], joining: [3] });
     for (let tick = 0; tick < 50; tick++) lab.tick(3);
     lab.settle();
@@ -38,7 +38,7 @@ describe("membership changes (thesis, chapter 4)", () => {
     expect(lab.node(1).changeMembership([{ kind: "addVoter", node: 3 }])).toMatchObject({ ok: true });
   });
 
-  test("a node that joins takes no snapshot before it knows who the members are", () => {
+  test("a joining node takes no snapshot before it knows the members", () => {
     const lab = new Lab({ nodes: [1, 2], voters: [1], joining: [2] });
     lab.node(2).step({
       kind: "appendRequest",
@@ -55,7 +55,7 @@ describe("membership changes (thesis, chapter 4)", () => {
     expect(lab.node(2).compact(new Uint8Array(0))).toBe(false);
   });
 
-  test("one at a time, and none before an entry of the own term is committed", () => {
+  test("happen one at a time, and only after an entry of the leader's term is committed", () => {
     const lab = new Lab({ nodes: [1, 2, 3], voters: [1, 2, 3] });
     const change = () => lab.node(1).changeMembership([{ kind: "addLearner", node: 4 }]);
     expect(change()).toEqual({ ok: false, reason: "notLeader" });
@@ -70,7 +70,7 @@ describe("membership changes (thesis, chapter 4)", () => {
     expect(lab.node(1).changeMembership([{ kind: "addVoter", node: 4 }])).toMatchObject({ ok: true });
   });
 
-  test("a change that leaves no voter, or none at all, is refused", () => {
+  test("an empty change, or one that leaves no voter, is rejected", () => {
     const lab = new Lab({ nodes: [1] });
     lab.elect(1);
     expect(lab.node(1).changeMembership([{ kind: "remove", node: 1 }])).toEqual({ ok: false, reason: "invalid" });
@@ -79,7 +79,7 @@ describe("membership changes (thesis, chapter 4)", () => {
     expect(lab.node(1).leaveJoint()).toEqual({ ok: false, reason: "notJoint" });
   });
 
-  test("several voters change through a joint configuration, which is left by itself", () => {
+  test("several voters change through a joint configuration, which is left automatically", () => {
     const lab = new Lab({ nodes: [1, 2, 3, 4, 5], voters: [1, 2, 3] });
     lab.elect(1);
     const changes = [2, 3].map((node) => ({ kind: "remove", node }) as const);
@@ -118,7 +118,7 @@ describe("membership changes (thesis, chapter 4)", () => {
     expect(lab.status(1).configuration).toMatchObject({ voters: [1, 2, 4, 5], votersOutgoing: [] });
   });
 
-  test("a configuration that is truncated gives way to the one before", () => {
+  test("truncating a configuration restores the previous one", () => {
     const lab = new Lab({ nodes: [1, 2, 3] });
     lab.elect(1);
     lab.cutOff(1);
@@ -136,7 +136,7 @@ describe("membership changes (thesis, chapter 4)", () => {
     expect(lab.status(1).configuration.voters).toEqual([1, 2, 3]);
   });
 
-  test("a learner that hears nothing for an election timeout knows no leader, until it hears one again", () => {
+  test("a learner forgets a leader that is silent for an election timeout, until it hears from one again", () => {
     const lab = new Lab({ nodes: [1, 2, 3], voters: [1, 2], learners: [3] });
     lab.elect(1);
     lab.tick(3, 9);
@@ -148,7 +148,7 @@ describe("membership changes (thesis, chapter 4)", () => {
     expect(lab.status(3)).toMatchObject({ role: "follower", term: 1, leader: 1 });
   });
 
-  test("learners receive the log and count nowhere (section 4.2.1)", () => {
+  test("learners receive the log but count toward no quorum (section 4.2.1)", () => {
     const lab = new Lab({ nodes: [1, 2, 3], voters: [1, 2], learners: [3] });
     lab.elect(1);
     lab.cut(1, 2);
@@ -186,7 +186,7 @@ describe("membership changes (thesis, chapter 4)", () => {
     expect(lab.status(1).peers.get(2)?.match).toBe(2);
   });
 
-  test("who is removed and knows it may still win an election that is needed (section 4.2.2)", () => {
+  test("a node that knows of its uncommitted removal may still win a needed election (section 4.2.2)", () => {
     const lab = new Lab({ nodes: [1, 2, 3], voters: [1, 2] });
     lab.elect(1);
     // C_new without node 1 is in node 1's log alone; node 2 has the shorter log and cannot win without it.
@@ -205,7 +205,7 @@ describe("membership changes (thesis, chapter 4)", () => {
     expect(lab.status(2).configuration.voters).toEqual([2]);
   });
 
-  test("who is removed and does not know disturbs nobody (section 4.2.3)", () => {
+  test("a removed node that does not know it causes no disruption (section 4.2.3)", () => {
     const lab = new Lab({ nodes: [1, 2, 3, 4] });
     lab.elect(1);
     lab.cut(1, 4);

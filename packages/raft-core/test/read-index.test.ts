@@ -27,7 +27,7 @@ describe("ReadIndex (thesis, section 6.4)", () => {
     expect(lab.reads(3)).toEqual([{ ok: true, readId: 5, readIndex: 2 }]);
   });
 
-  test("reads that come while a round is under way share the next one", () => {
+  test("reads that arrive during a round share the next one", () => {
     const lab = three();
     lab.elect(1);
     lab.node(1).readIndex(1);
@@ -57,7 +57,7 @@ describe("ReadIndex (thesis, section 6.4)", () => {
     lab.tick(2);
     for (const message of lab.intercept("heartbeatRequest")) lab.deliver(message);
     for (const message of lab.intercept("heartbeatResponse")) lab.deliver(message);
-    // The follower confirmed the leader, but what the leader knows to be committed may be old.
+    // The follower confirmed the leader, but the leader's commit index may be stale.
     expect(lab.transcript.at(-1)).toBe("3>2 heard t2");
     expect(lab.reads(2)).toEqual([]);
     lab.settle();
@@ -66,7 +66,7 @@ describe("ReadIndex (thesis, section 6.4)", () => {
     expect(lab.reads(2)).toEqual([{ ok: true, readId: 1, readIndex: 3 }]);
   });
 
-  test("a late answer to an earlier round confirms no later read (raft #397)", () => {
+  test("a delayed response to an earlier round confirms no later read (raft #397)", () => {
     const lab = three();
     lab.elect(1);
     lab.tick(1);
@@ -86,7 +86,7 @@ describe("ReadIndex (thesis, section 6.4)", () => {
     expect(lab.reads(1)).toMatchObject([{ ok: true, readId: 1 }]);
   });
 
-  test("fails with the leadership, on the leader and on who asked it", () => {
+  test("fails on loss of leadership, on both the leader and the forwarding follower", () => {
     const lab = three();
     lab.elect(1);
     lab.cutOff(1);
@@ -102,7 +102,7 @@ describe("ReadIndex (thesis, section 6.4)", () => {
     expect(lab.reads(2)).toEqual([{ ok: false, readId: 3, reason: "leadershipLost" }]);
   });
 
-  test("is refused where there is no leader, and past the limit", () => {
+  test("is rejected without a leader and beyond the limit", () => {
     const lab = three({ pendingReadsMax: 2 });
     expect(lab.node(1).readIndex(1)).toEqual({ ok: false, reason: "noLeader" });
     lab.elect(1);
@@ -116,7 +116,7 @@ describe("ReadIndex (thesis, section 6.4)", () => {
     expect(lab.node(1).readIndex(3)).toEqual({ ok: true });
   });
 
-  test("a single voter answers at once", () => {
+  test("a single voter responds immediately", () => {
     const lab = new Lab({ nodes: [1] });
     lab.elect(1);
     lab.node(1).readIndex(1);
@@ -135,7 +135,7 @@ describe("lease reads (thesis, section 6.4.1)", () => {
     return { lab, clock };
   }
 
-  test("need no message while a quorum's last answer is fresh", () => {
+  test("need no message while the last quorum acknowledgment is recent", () => {
     const { lab, clock } = leased();
     clock.ms = 79;
     lab.node(1).readIndex(1);
@@ -144,7 +144,7 @@ describe("lease reads (thesis, section 6.4.1)", () => {
     expect(lab.inFlight).toEqual([]);
   });
 
-  test("ask again as soon as it is not, counted from when the question was sent", () => {
+  test("need a new round once the lease, counted from the heartbeat's send time, expires", () => {
     const { lab, clock } = leased();
     clock.ms = 80;
     lab.node(1).readIndex(1);
@@ -161,7 +161,7 @@ describe("lease reads (thesis, section 6.4.1)", () => {
     expect(lab.reads(1).map(({ readId }) => readId)).toEqual([1, 2]);
   });
 
-  test("a process that was stopped for a while asks again, although no tick has passed", () => {
+  test("need a new round after the process was suspended, even if no tick has passed", () => {
     const { lab, clock } = leased();
     clock.ms = 5_000;
     lab.node(1).readIndex(1);
@@ -169,7 +169,7 @@ describe("lease reads (thesis, section 6.4.1)", () => {
     expect(lab.reads(1)).toEqual([]);
   });
 
-  test("nobody who heard the leader campaigns on request, and with that votes for itself and answers others", () => {
+  test("a node that recently heard from the leader does not campaign on request", () => {
     const { lab } = leased();
     lab.cutOff(1);
     lab.node(2).campaign();
@@ -185,7 +185,7 @@ describe("lease reads (thesis, section 6.4.1)", () => {
     expect(lab.status(3).role).toBe("preCandidate");
   });
 
-  test("the promise not to vote outlives a restart, which forgets who was heard", () => {
+  test("the promise not to vote survives a restart", () => {
     const { lab } = leased();
     lab.restart(3);
     const ask = { kind: "preVoteRequest", from: 2, to: 3, term: 2, lastLogIndex: 1, lastLogTerm: 1 } as const;
@@ -199,7 +199,7 @@ describe("lease reads (thesis, section 6.4.1)", () => {
     expect(lab.inFlight.map(describeMessage)).toEqual(["3>2 pre-vote yes t2"]);
   });
 
-  test("are over for this term once leadership was offered to somebody", () => {
+  test("are disabled for the term once a leadership transfer starts", () => {
     const { lab, clock } = leased();
     lab.cut(1, 2);
     lab.node(1).transferLeadership(2);

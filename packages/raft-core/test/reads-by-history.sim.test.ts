@@ -5,15 +5,15 @@ import { READ_BUGS } from "../fuzz/planted/reads.ts";
 import type { runSeed as RunSeed } from "./simulation/run-seed.ts";
 
 /*
- * Clients alone can tell: with a bug planted, some history is not linearizable, though nobody compares the index of a read
- * with what was committed. The rows that need most seeds are left to `npm run raft:bugs -- --history-alone`.
+ * With a read bug injected, some client history must be non-linearizable, even without comparing read indexes with the
+ * commit index. The bugs that need the most seeds are left to `npm run raft:bugs -- --history-alone`.
  */
 
 const SEEDS_MAX = 300;
 const QUICK = "a read is served before its index is applied";
 
 test.each(READ_BUGS.filter(({ name }) => name === QUICK))(
-  "seen by history alone: $name",
+  "detected by history alone: $name",
   { tags: "long" },
   async (bug) => {
     const program = fileURLToPath(new URL("simulation/run-seed.ts", import.meta.url));
@@ -24,13 +24,13 @@ test.each(READ_BUGS.filter(({ name }) => name === QUICK))(
       let seen: string | undefined;
       for (let seed = 1; seed <= SEEDS_MAX && seen === undefined; seed++)
         seen = runSeed(seed, options).failure?.message;
-      expect(seen).toMatch(/^clients of register \d heard what no order explains$/);
+      expect(seen).toMatch(/^the history of register \d is not linearizable$/);
     } finally {
       remove();
     }
   },
 );
 
-test("the quick one is a row of the table", () => {
+test("the quick bug is in the list of injected bugs", () => {
   expect(READ_BUGS.map(({ name }) => name)).toContain(QUICK);
 });

@@ -10,11 +10,11 @@ import {
 } from "../src/index.ts";
 import { Lab, logWithTerms } from "./lab.ts";
 
-/** The group as it is found after the majority's disks are gone: the survivor recovered, and some of the others back. */
+/** Builds the group after the loss of a majority: the survivor is recovered, and `others` are restarted. */
 function recover(before: Lab, options: Omit<RecoveryOptions, "log">, others: readonly NodeId[]) {
   const log = before.log(options.id).crash();
   const result = unsafelyRecoverQuorum({ ...options, log });
-  if (!result.ok) throw new Error(`refused: ${result.reason}`);
+  if (!result.ok) throw new Error(`rejected: ${result.reason}`);
   log.append(result.write, () => {});
   log.complete();
   const survivors = others.filter((id) => options.voters.includes(id));
@@ -24,7 +24,7 @@ function recover(before: Lab, options: Omit<RecoveryOptions, "log">, others: rea
   return { lab, report: result.report };
 }
 
-/** Takes a node in, and waits until that is committed. */
+/** Adds a node and waits until the change is committed. */
 function join(lab: Lab, leader: NodeId, node: NodeId): void {
   expect(lab.node(leader).changeMembership([{ kind: "addVoter", node }])).toMatchObject({ ok: true });
   for (let tick = 0; tick < 3; tick++) {
@@ -35,8 +35,8 @@ function join(lab: Lab, leader: NodeId, node: NodeId): void {
   expect(lab.status(leader).commit).toBe(lab.status(leader).lastIndex);
 }
 
-describe("a group that lost its majority for good", () => {
-  test("two of three: goes on from the survivor, with new members", () => {
+describe("a group that permanently lost its majority", () => {
+  test("two of three: continues from the survivor, with new members", () => {
     const before = new Lab({ nodes: [1, 2, 3] });
     before.elect(1);
     before.propose(1, "a", "b");
@@ -72,7 +72,7 @@ describe("a group that lost its majority for good", () => {
     expect(lab.status(3).commit).toBe(lab.status(3).lastIndex);
   });
 
-  test("three of five: the best of two survivors leads, and the other's conflicting tail gives way", () => {
+  test("three of five: the better of two survivors leads, and the other's conflicting tail is truncated", () => {
     const before = new Lab({ nodes: [1, 2, 3, 4, 5] });
     before.elect(5);
     before.propose(5, "a");
@@ -118,7 +118,7 @@ describe("a group that lost its majority for good", () => {
     expect(lab.applied(1)).toEqual(["given up"]);
   });
 
-  test("where all of the log was known to be committed, nothing is assumed", () => {
+  test("assumes nothing if the whole log was known to be committed", () => {
     const before = new Lab({ nodes: [1, 2, 3] });
     before.elect(1);
     before.propose(1, "a");
@@ -131,7 +131,7 @@ describe("a group that lost its majority for good", () => {
     expect(lab.applied(1)).toEqual(["a"]);
   });
 
-  test("in the middle of a joint change: nothing of it is left", () => {
+  test("discards a joint change that was in progress", () => {
     const before = new Lab({ nodes: [1, 2, 3, 4], voters: [1, 2, 3] });
     before.elect(1);
     before.node(1).changeMembership(
@@ -149,25 +149,25 @@ describe("a group that lost its majority for good", () => {
     expect(lab.status(1).configuration).toMatchObject({ voters: [1], votersOutgoing: [] });
   });
 
-  test("a learner can carry it on", () => {
+  test("can be recovered from a learner", () => {
     const log = logWithTerms([1, 1], { term: 1, commit: 1 });
     const result = unsafelyRecoverQuorum({ id: 4, voters: [1, 2, 3], learners: [4], log });
     expect(result).toMatchObject({ ok: true, report: { excludedVoters: [1, 2, 3] } });
   });
 });
 
-describe("a recovery is refused", () => {
+describe("a recovery is rejected", () => {
   const log = () => logWithTerms([1, 1], { term: 1, commit: 1 });
 
   test.each([
     ["on a witness", { id: 3, voters: [1, 2, 3], witnesses: [3], witness: true }, "witness"],
     ["on a node that is not of this group", { id: 9, voters: [1, 2, 3] }, "notMember"],
-    ["on a voter that is alone already", { id: 1, voters: [1], learners: [2] }, "soleVoter"],
+    ["on a node that is already the only voter", { id: 1, voters: [1], learners: [2] }, "soleVoter"],
   ])("%s", (_, options, reason) => {
     expect(unsafelyRecoverQuorum({ ...options, log: log() })).toEqual({ ok: false, reason });
   });
 
-  test("on a full log that the configuration takes for a witness's", () => {
+  test("on a full log whose configuration lists the node as a witness", () => {
     const lab = new Lab({ nodes: [1, 2, 3] });
     lab.elect(1);
     lab.node(1).changeMembership([{ kind: "remove", node: 3 }]);
@@ -181,7 +181,7 @@ describe("a recovery is refused", () => {
     expect(result).toEqual({ ok: false, reason: "witness" });
   });
 
-  test("on a log that contradicts itself, or is a witness's", () => {
+  test("on an inconsistent log or a witness's log", () => {
     const invalid = expect.objectContaining({ code: "RAFT_LOG_INVALID" });
     const broken = logWithTerms([2, 1], { term: 2 });
     expect(() => unsafelyRecoverQuorum({ id: 1, voters: [1, 2, 3], log: broken })).toThrowError(invalid);
@@ -212,22 +212,22 @@ describe("survivors are ranked", () => {
     ["then by the longest log", [survivor(1, [1, 2]), survivor(2, [1, 2, 2])], [2, 1]],
     ["full members before witnesses", [survivor(1, [1, 2, 2], 0, true), survivor(2, [1])], [2, 1]],
     [
-      "before all that by what is known to be committed: a later term may lack it (figure 8)",
+      "first by known committed entries, which a later term may lack (figure 8)",
       [survivor(5, [1, 3], 1), survivor(3, [1, 2], 2)],
       [3, -5],
     ],
     [
-      "also where only a witness knows it",
+      "even if only a witness knows of them",
       [survivor(5, [1, 3]), survivor(4, [1, 2]), survivor(3, [1, 2], 2, true)],
       [4, -5, 3],
     ],
-    ["where nobody can have it, all the same", [survivor(1, [1]), survivor(3, [1, 2], 2, true)], [-1, 3]],
+    ["even if no full member has them", [survivor(1, [1]), survivor(3, [1, 2], 2, true)], [-1, 3]],
   ])("%s", (_, list, wanted) => {
     expect(order(...list)).toEqual(wanted);
     expect(order(...[...list].reverse())).toEqual(wanted);
   });
 
-  test("what is compacted was committed, and is the same everywhere", () => {
+  test("compacted entries count as committed and identical", () => {
     const lab = new Lab({ nodes: [1, 2, 3] });
     lab.elect(1);
     lab.propose(1, "a", "b");

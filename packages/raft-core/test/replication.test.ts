@@ -35,7 +35,7 @@ describe("log replication (Raft paper, section 5.3)", () => {
     ]);
   });
 
-  test("appends are sent ahead without waiting for answers, up to the window", () => {
+  test("appends are pipelined up to the window", () => {
     const lab = new Lab({ nodes: [1, 2], node: { inflightCountMax: 2 } });
     lab.elect(1);
     for (const command of ["a", "b", "c", "d"]) lab.propose(1, command);
@@ -72,7 +72,7 @@ describe("log replication (Raft paper, section 5.3)", () => {
     ]);
   });
 
-  test("a lost append is noticed by the answer to a heartbeat, and sent again", () => {
+  test("a lost append is detected after a heartbeat response and resent", () => {
     const lab = new Lab({ nodes: [1, 2] });
     lab.elect(1);
     lab.propose(1, "a");
@@ -91,7 +91,7 @@ describe("log replication (Raft paper, section 5.3)", () => {
     expect(lab.applied(2)).toEqual(["a"]);
   });
 
-  test("news of the commit notices it as well", () => {
+  test("a commit update detects it as well", () => {
     const lab = three();
     lab.elect(1);
     lab.propose(1, "a");
@@ -124,7 +124,7 @@ describe("log replication (Raft paper, section 5.3)", () => {
     expect(lab.entries(2)).toEqual(["1/1 noop", "2/1 a", "3/1 b"]);
   });
 
-  test("proposals on a follower are passed on, and on nobody refused", () => {
+  test("a follower forwards proposals, or rejects them if it knows no leader", () => {
     const lab = three();
     expect(lab.node(3).propose([bytesOf("early")])).toEqual({ ok: false, reason: "noLeader" });
     lab.elect(1);
@@ -141,14 +141,14 @@ describe("log replication (Raft paper, section 5.3)", () => {
     expect(lab.applied(3)).toEqual(["b", "a"]);
   });
 
-  test("a forwarded proposal that reaches no leader is dropped, not sent on", () => {
+  test("a forwarded proposal that reaches a non-leader is dropped", () => {
     const lab = three();
     lab.elect(1);
     lab.deliver({ kind: "proposeRequest", from: 3, to: 2, term: 1, data: [bytesOf("x")] });
     expect(lab.inFlight).toEqual([]);
   });
 
-  test("what is not committed is limited in bytes; the limit frees itself", () => {
+  test("uncommitted bytes are limited, and committing frees the quota", () => {
     const lab = three({ uncommittedBytesMax: 10, entryBytesMax: 20 });
     lab.elect(1);
     expect(lab.node(1).propose([bytesOf("twelve bytes")])).toMatchObject({ ok: true });
@@ -161,7 +161,7 @@ describe("log replication (Raft paper, section 5.3)", () => {
     expect(lab.node(1).propose([bytesOf("x")])).toMatchObject({ ok: true });
   });
 
-  test("only what was counted is given back: a configuration that is committed widens no limit", () => {
+  test("committing a configuration entry does not widen the limit", () => {
     const lab = three();
     lab.elect(1);
     lab.node(1).changeMembership([{ kind: "addLearner", node: 9 }]);
@@ -186,7 +186,7 @@ describe("log replication (Raft paper, section 5.3)", () => {
 });
 
 describe("a follower that comes back with an empty disk", () => {
-  test("is given everything again, and not chased for ever behind what it once had", () => {
+  test("is sent the whole log again instead of being probed forever at its old match index", () => {
     const lab = new Lab({ nodes: [1, 2, 3], voters: [1, 2], learners: [3] });
     lab.elect(1);
     lab.propose(1, "a", "b");
@@ -216,7 +216,7 @@ describe("logs that diverged (Raft paper, figure 7, and fast backtracking)", () 
     { name: "follower has more of the last term", leader: [1, 1, 1, 4], follower: [1, 1, 1, 4, 4], probes: 1 },
     { name: "follower has entries of later terms", leader: [1, 1, 1, 4], follower: [1, 1, 1, 4, 5, 5], probes: 1 },
     {
-      name: "follower kept on in an old term",
+      name: "follower continued in an old term",
       leader: [1, 1, 1, 4, 4, 5, 6],
       follower: [1, 1, 1, 4, 4, 4, 4],
       probes: 2,
@@ -251,7 +251,7 @@ describe("logs that diverged (Raft paper, figure 7, and fast backtracking)", () 
     group.connect(1, 2);
     expect(termsOf(logs.get(2)!)).toEqual([...leader, 9]);
     const appends = group.sent.filter((message) => message.kind === "appendRequest" && message.to === 2);
-    // The last one or two tell the commit.
+    // The last one or two convey the commit index.
     const misses = group.sent.filter((message) => message.kind === "appendResponse" && !message.accepted);
     expect(misses).toHaveLength(probes - 1);
     expect(appends.length).toBeLessThanOrEqual(probes + 2);
@@ -259,7 +259,7 @@ describe("logs that diverged (Raft paper, figure 7, and fast backtracking)", () 
 });
 
 describe("commitment (Raft paper, section 5.4.2)", () => {
-  test("entries of earlier terms are committed only by one of the own term (figure 8)", () => {
+  test("entries of earlier terms are committed only through one of the current term (figure 8)", () => {
     const lab = three();
     lab.elect(1);
     lab.cut(1, 3);
@@ -284,9 +284,9 @@ describe("commitment (Raft paper, section 5.4.2)", () => {
       prevLogTerm: 1,
       entries: [lab.log(1).entries({ from: 2, to: 3, bytesMax: 99 })[0]!],
     } as Message);
-    const answers = lab.intercept("appendResponse");
-    expect(answers.map(describeMessage)).toEqual(["2>1 match t2 2"]);
-    lab.deliver(answers[0]!);
+    const responses = lab.intercept("appendResponse");
+    expect(responses.map(describeMessage)).toEqual(["2>1 match t2 2"]);
+    lab.deliver(responses[0]!);
     expect(lab.status(1)).toMatchObject({ commit: 1, lastIndex: 3 });
     expect(lab.status(1).peers.get(2)?.match).toBe(2);
     lab.settle();
@@ -306,7 +306,7 @@ describe("commitment (Raft paper, section 5.4.2)", () => {
     expect(lab.inFlight.map(describeMessage)).toEqual(["2>3 match t2 1"]);
   });
 
-  test("a heartbeat tells no commit beyond what the follower acknowledged", () => {
+  test("a heartbeat carries no commit index beyond what the follower acknowledged", () => {
     const lab = three();
     lab.elect(1);
     lab.cut(1, 3);
@@ -318,7 +318,7 @@ describe("commitment (Raft paper, section 5.4.2)", () => {
   });
 });
 
-/** Nodes over given logs, all disks instant; only linked nodes hear each other. */
+/** Nodes with given logs and instant disks. Only linked nodes can communicate. */
 class Group {
   readonly nodes = new Map<number, RawNode>();
   readonly sent: Message[] = [];

@@ -3,7 +3,7 @@ import { describeMessage, Lab } from "./lab.ts";
 
 const two = (node = {}) => new Lab({ nodes: [1, 2], node });
 
-/** Node 1 leads and has commands behind a snapshot, of which node 3 has heard nothing. */
+/** Node 1 is the leader and has compacted commands that node 3 never received. */
 function withLaggard(node = {}): Lab {
   const lab = new Lab({ nodes: [1, 2, 3], node });
   lab.elect(1);
@@ -18,7 +18,7 @@ function withLaggard(node = {}): Lab {
 }
 
 describe("log compaction (Raft paper, section 7)", () => {
-  test("drops what the snapshot covers, and goes on", () => {
+  test("drops the entries that the snapshot covers, and continues", () => {
     const lab = two();
     lab.elect(1);
     lab.propose(1, "a", "b");
@@ -30,7 +30,7 @@ describe("log compaction (Raft paper, section 7)", () => {
     expect(lab.applied(2)).toEqual(["a", "b", "c"]);
   });
 
-  test("keeps a tail for followers that are a little behind", () => {
+  test("keeps a tail for followers that lag slightly", () => {
     const lab = two();
     lab.elect(1);
     lab.propose(1, "a", "b");
@@ -66,7 +66,7 @@ describe("log compaction (Raft paper, section 7)", () => {
 });
 
 describe("snapshots for followers (thesis, section 5.3)", () => {
-  test("transcript: a follower whose next entry is gone", () => {
+  test("transcript: a follower whose next entry is compacted", () => {
     const lab = withLaggard({ snapshotChunkBytes: 10 });
     lab.transcript.length = 0;
     lab.tick(1);
@@ -87,7 +87,7 @@ describe("snapshots for followers (thesis, section 5.3)", () => {
     expect(lab.status(1).peers.get(3)).toMatchObject({ state: "replicate", match: 5 });
   });
 
-  test("is acknowledged when it is durable, and lost whole by a crash before", () => {
+  test("is acknowledged once durable, and lost entirely in an earlier crash", () => {
     const lab = withLaggard();
     lab.hold(3);
     lab.tick(1);
@@ -103,11 +103,11 @@ describe("snapshots for followers (thesis, section 5.3)", () => {
     expect(lab.applied(3)).toEqual(["a", "b", "c", "d"]);
   });
 
-  test("a lost piece is sent again after a heartbeat; a piece that comes twice changes nothing", () => {
+  test("a lost chunk is resent after a heartbeat, and a duplicate is ignored", () => {
     const lab = withLaggard({ snapshotChunkBytes: 6 });
     lab.tick(1);
     while (lab.intercept("installSnapshotResponse").length === 0) lab.deliver(lab.inFlight.shift()!);
-    // The answer to the first piece is lost.
+    // The response to the first chunk is lost.
     lab.settle();
     expect(lab.status(1).peers.get(3)?.state).toBe("snapshot");
     lab.tick(1);
@@ -116,7 +116,7 @@ describe("snapshots for followers (thesis, section 5.3)", () => {
     expect(lab.transcript.filter((line) => line.includes("at 0+6"))).toHaveLength(2);
   });
 
-  test("who got everything by appends leaves the snapshot state (raft #84)", () => {
+  test("a follower that caught up through appends leaves the snapshot state (raft #84)", () => {
     const lab = withLaggard();
     lab.tick(1);
     while (lab.intercept("installSnapshotRequest").length === 0) lab.deliver(lab.inFlight.shift()!);
@@ -134,7 +134,7 @@ describe("snapshots for followers (thesis, section 5.3)", () => {
     expect(lab.status(1).peers.get(3)).toMatchObject({ state: "replicate", match: 5 });
   });
 
-  test("where the log was compacted further meanwhile, the newer snapshot follows", () => {
+  test("a newer snapshot follows if the log was compacted further meanwhile", () => {
     const lab = withLaggard({ snapshotChunkBytes: 6 });
     lab.tick(1);
     while (lab.status(1).peers.get(3)?.state !== "snapshot") lab.deliver(lab.inFlight.shift()!);
@@ -150,7 +150,7 @@ describe("snapshots for followers (thesis, section 5.3)", () => {
     expect(lab.status(3)).toMatchObject({ snapshotIndex: 6 });
   });
 
-  test("replaces a log that does not agree, and leaves one alone that does", () => {
+  test("replaces a conflicting log, but not a matching one", () => {
     const lab = withLaggard();
     const message = {
       kind: "installSnapshotRequest",
@@ -173,7 +173,7 @@ describe("snapshots for followers (thesis, section 5.3)", () => {
     expect(lab.status(3)).toMatchObject({ lastIndex: 5, snapshotIndex: 5 });
   });
 
-  test("one that is larger than allowed is refused before anything is allocated", () => {
+  test("an oversized snapshot is rejected before any allocation", () => {
     const lab = two({ snapshotBytesMax: 100 });
     lab.elect(1);
     lab.deliver({
@@ -192,7 +192,7 @@ describe("snapshots for followers (thesis, section 5.3)", () => {
     expect(lab.inFlight).toEqual([]);
   });
 
-  test("a size that changes between pieces begins anew: pieces of two sizes are never mixed", () => {
+  test("a change of size restarts the transfer, so chunks of two snapshots are never mixed", () => {
     const lab = withLaggard();
     const piece = (totalBytes: number, offset: number, text: string) => ({
       kind: "installSnapshotRequest" as const,
@@ -206,17 +206,17 @@ describe("snapshots for followers (thesis, section 5.3)", () => {
       offset,
       data: new TextEncoder().encode(text),
     });
-    const answers = () => lab.intercept("installSnapshotResponse").map(describeMessage);
+    const responses = () => lab.intercept("installSnapshotResponse").map(describeMessage);
     lab.deliver(piece(1_000_000, 0, '["x"'));
-    expect(answers()).toEqual(["3>1 more snapshot t1 5 from 4"]);
+    expect(responses()).toEqual(["3>1 more snapshot t1 5 from 4"]);
     lab.deliver(piece(5, 4, "]"));
-    expect(answers()).toEqual(["3>1 more snapshot t1 5 from 0"]);
+    expect(responses()).toEqual(["3>1 more snapshot t1 5 from 0"]);
     lab.deliver(piece(5, 0, '["y"'));
     lab.deliver(piece(5, 4, "]"));
     expect(lab.applied(3)).toEqual(["y"]);
   });
 
-  test("nobody is sent one who is not heard", () => {
+  test("is not sent to an inactive follower", () => {
     const lab = withLaggard();
     lab.cut(1, 3);
     for (let tick = 0; tick < 30; tick++) {

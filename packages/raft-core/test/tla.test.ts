@@ -9,7 +9,7 @@ import { MUTATIONS, mutate } from "../tla/mutations.ts";
 import { record, SCENARIOS } from "../tla/scenarios.ts";
 import { traceModule } from "../tla/trace-module.ts";
 
-describe("what the command needs, where it is missing", () => {
+describe("reports a missing prerequisite", () => {
   test("Java", () => {
     vi.stubEnv("PATH", "");
     vi.stubEnv("JAVA_HOME", "/nowhere");
@@ -17,7 +17,7 @@ describe("what the command needs, where it is missing", () => {
   });
 
   test("a jar that was named", () => {
-    expect(() => findJar("/nowhere/tla2tools.jar")).toThrow("there is no /nowhere/tla2tools.jar");
+    expect(() => findJar("/nowhere/tla2tools.jar")).toThrow("/nowhere/tla2tools.jar does not exist");
   });
 
   test("Python, to fetch the jar", () => {
@@ -26,14 +26,14 @@ describe("what the command needs, where it is missing", () => {
     expect(() => findJar(undefined)).toThrow("Install Python 3 with pip, or get tla2tools.jar");
   });
 
-  test("a jar in the cache that is another than it was", async () => {
+  test("a cached jar with the wrong checksum", async () => {
     const cache = mkdtempSync(join(tmpdir(), "raft-tla-"));
     try {
       const jar = join(cache, "chronik", "tla", "tla2tools-58c6df9a1045.jar");
       await mkdir(dirname(jar), { recursive: true });
       await writeFile(jar, "no jar");
       vi.stubEnv("XDG_CACHE_HOME", cache);
-      expect(() => findJar(undefined)).toThrow(`${jar} is not what it was`);
+      expect(() => findJar(undefined)).toThrow(`${jar} has the wrong checksum`);
     } finally {
       rmSync(cache, { recursive: true });
     }

@@ -94,7 +94,7 @@ test("an election and one command, as they are traced", () => {
   `);
 });
 
-test("a change of members is traced by whoever asks for it, and applied by everybody", () => {
+test("a membership change is traced by the leader and applied by every node", () => {
   const group = groupOf([1]);
   group.campaign(1);
   group.settle();
@@ -105,8 +105,8 @@ test("a change of members is traced by whoever asks for it, and applied by every
   group.settle();
   group.change(1, (node) => node.leaveJoint());
   group.settle();
-  const told = group.events.filter(({ name }) => name === "ChangeConf" || name === "ApplyConfChange");
-  expect(told.map(describe)).toMatchInlineSnapshot(`
+  const changes = group.events.filter(({ name }) => name === "ChangeConf" || name === "ApplyConfChange");
+  expect(changes.map(describe)).toMatchInlineSnapshot(`
     [
       "1 ChangeConf leader term 1 vote 1 | commit 1 log 2 | conf [1] learners [2] AddLearner 2",
       "1 ApplyConfChange leader term 1 vote 1 | commit 1 log 2 | conf [1] learners [2]",
@@ -119,7 +119,7 @@ test("a change of members is traced by whoever asks for it, and applied by every
       "2 ApplyConfChange follower term 1 vote 0 | commit 3 log 4 | conf [1,2] learners []",
     ]
   `);
-  expect(told.map(({ conf }) => conf)).toMatchInlineSnapshot(`
+  expect(changes.map(({ conf }) => conf)).toMatchInlineSnapshot(`
     [
       [
         [
@@ -191,7 +191,7 @@ test("a change of members is traced by whoever asks for it, and applied by every
   `);
 });
 
-test("a line is one JSON object in the form that etcd-io/raft gives to its own", () => {
+test("a line is one JSON object in the format of etcd-io/raft", () => {
   const group = groupOf([1, 2, 3]);
   const [first] = group.events;
   expect(formatTraceEvent(first!)).toBe(

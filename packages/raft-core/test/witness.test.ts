@@ -14,7 +14,7 @@ import { bytesOf, describeMessage, Lab } from "./lab.ts";
 /** Two full members and a witness, node 3. */
 const three = (node = {}) => new Lab({ nodes: [1, 2, 3], witnesses: [3], node });
 
-/** Time passes on these nodes, and what they say arrives. */
+/** Ticks these nodes and delivers their messages. */
 function pass(lab: Lab, ids: readonly number[], ticks: number): void {
   for (let tick = 0; tick < ticks; tick++) {
     for (const id of ids) lab.tick(id);
@@ -43,7 +43,7 @@ describe("a witness", () => {
     expect(lab.status(1).peers.get(3)).toMatchObject({ voter: true, witness: true });
   });
 
-  test("gets configurations and noops as they are", () => {
+  test("receives configurations and noops unchanged", () => {
     const lab = three();
     lab.elect(1);
     lab.node(1).changeMembership([{ kind: "addLearner", node: 9 }]);
@@ -52,7 +52,7 @@ describe("a witness", () => {
     expect(lab.status(3).configuration).toEqual(lab.status(1).configuration);
   });
 
-  test("the window in flight counts what is sent", () => {
+  test("counts only the bytes sent toward the in-flight window", () => {
     const lab = three();
     lab.elect(1);
     lab.propose(1, "ten bytes!");
@@ -83,13 +83,13 @@ describe("a witness", () => {
     expect(lab.status(1)).toMatchObject({ role: "leader", ready: true });
   });
 
-  test("is sent only what a full member has that stays, where the leader is being removed", () => {
+  test("is sent only what a remaining full member has, while the leader is being removed", () => {
     const lab = three();
     lab.elect(1);
     lab.node(1).changeMembership([{ kind: "remove", node: 1 }]);
     lab.process(1);
     const change = lab.intercept("appendRequest", 2);
-    // Node 1 leads until that is committed. What it takes meanwhile does not reach node 2.
+    // Node 1 leads until its removal is committed. What it accepts meanwhile does not reach node 2.
     lab.cutOneWay(1, 2);
     lab.propose(1, "a");
     lab.settle();
@@ -103,7 +103,7 @@ describe("a witness", () => {
     expect(lab.status(2)).toMatchObject({ role: "leader", ready: true });
   });
 
-  test("never campaigns: not by time, nor on request, nor when it is told that it is time", () => {
+  test("never campaigns: not on timeout, on request or on TimeoutNow", () => {
     const lab = three();
     lab.elect(1);
     lab.cutOff(1);
@@ -118,7 +118,7 @@ describe("a witness", () => {
     expect(lab.inFlight).toEqual([]);
   });
 
-  test("votes, and never for who lacks what it has seen", () => {
+  test("votes, but never for a candidate that lacks its entries", () => {
     const lab = three();
     lab.elect(1);
     lab.cutOff(2);
@@ -133,7 +133,7 @@ describe("a witness", () => {
     expect(lab.status(2).role).not.toBe("leader");
   });
 
-  test("the trade: what only a leader and the witness have waits for that leader, and is not lost", () => {
+  test("an entry that only the leader and the witness have blocks the group, but is not lost", () => {
     const lab = three();
     lab.elect(1);
     lab.cutOff(2);
@@ -152,7 +152,7 @@ describe("a witness", () => {
     expect(lab.applied(2)).toEqual(["a"]);
   });
 
-  test("keeps a leader that hears only it in office (thesis, section 6.2)", () => {
+  test("counts toward check-quorum (thesis, section 6.2)", () => {
     const lab = three();
     lab.elect(1);
     lab.cutOff(2);
@@ -163,7 +163,7 @@ describe("a witness", () => {
     expect(lab.status(1).role).toBe("follower");
   });
 
-  test("cannot be read, and passes proposals on", () => {
+  test("rejects reads and forwards proposals", () => {
     const lab = three();
     lab.elect(1);
     expect(lab.node(3).readIndex(7)).toEqual({ ok: false, reason: "witness" });
@@ -172,7 +172,7 @@ describe("a witness", () => {
     expect(lab.applied(2)).toEqual(["a"]);
   });
 
-  test("is handed no leadership, neither on request nor by a leader that is removed", () => {
+  test("is never a transfer target, on request or on the leader's removal", () => {
     const lab = new Lab({ nodes: [1, 2, 3, 4], witnesses: [4] });
     lab.elect(1);
     expect(lab.node(1).transferLeadership(4)).toEqual({ ok: false, reason: "witness" });
@@ -188,7 +188,7 @@ describe("a witness", () => {
     expect(lab.transcript.filter((line) => line.includes("timeout now"))).toEqual([expect.stringMatching(/^1>[23] /)]);
   });
 
-  test("whose command is of the other form refuses it: a copy that does not exist is not counted", () => {
+  test("rejects full commands, so that no missing copy is counted", () => {
     const lab = new Lab({ nodes: [1, 2], voters: [1], witnesses: [2] });
     lab.elect(1);
     lab.propose(1, "a");
@@ -222,7 +222,7 @@ describe("snapshots", () => {
     expect(lab.log(3).snapshot()).toMatchObject({ data: new Uint8Array(0), dataOmitted: true });
   });
 
-  test("of a witness's own have no data, whatever is given", () => {
+  test("taken by a witness have no data, whatever is passed", () => {
     const lab = three();
     lab.elect(1);
     lab.propose(1, "a");
@@ -239,7 +239,7 @@ describe("snapshots", () => {
     expect(lab.status(3)).toMatchObject({ firstIndex: 3, lastIndex: 2, commit: 2 });
   });
 
-  test("of a state machine that wrote nothing are no witness's", () => {
+  test("with empty data are not mistaken for a witness's", () => {
     const lab = new Lab({ nodes: [1, 2] });
     const empty = { totalBytes: 0, offset: 0, data: new Uint8Array(0) };
     const configuration = encodeConfiguration(lab.status(1).configuration);
@@ -250,7 +250,7 @@ describe("snapshots", () => {
   });
 });
 
-describe("what is meant for the other kind of node", () => {
+describe("a message for the other kind of node", () => {
   const append = (to: number, kind: Entry["kind"]): Message => ({
     kind: "appendRequest",
     from: 1,
@@ -299,7 +299,7 @@ describe("what is meant for the other kind of node", () => {
     expect(lab.entries(2)).toEqual(["1/1 noop", "2/1 a"]);
   });
 
-  test("omitted entries with data, and snapshots that have data and have none, contradict themselves", () => {
+  test("omitted entries or omitted snapshots that carry data are malformed", () => {
     const lab = three();
     const entries: Entry[] = [{ index: 1, term: 1, kind: "omitted", data: new Uint8Array(1) }];
     lab.deliver({ ...append(3, "omitted"), entries } as Message);
@@ -336,20 +336,20 @@ describe("a node does not start", () => {
     expect(start(!witness)().status().lastIndex).toBe(1);
   });
 
-  test("on omitted entries that are behind its snapshot and were kept", () => {
+  test("on retained omitted entries that its snapshot covers", () => {
     const log = new MemoryLog();
     log.append({ hardState, entries: [{ ...command, kind: "omitted" }] }, () => {});
     log.append({ entries: [], compaction: { snapshot, keepFrom: 1 } }, () => {});
     const start = () => new RawNode({ id: 3, voters: [1, 2, 3], random: { below: () => 0 }, log });
-    expect(start).toThrow("entry 1 is omitted: this is the log of a witness, and this node is none");
+    expect(start).toThrow("entry 1 is omitted: this is the log of a witness, but this node is a full member");
   });
 
   test.each([
-    { what: "as a witness that the group takes for a full voter", id: 3, witness: true, witnesses: [] },
-    { what: "as a witness that the group takes for a learner", id: 4, witness: true, witnesses: [3] },
-    { what: "as a full voter that the group takes for a witness", id: 3, witness: false, witnesses: [3] },
+    { what: "as a witness that is configured as a full voter", id: 3, witness: true, witnesses: [] },
+    { what: "as a witness that is configured as a learner", id: 4, witness: true, witnesses: [3] },
+    { what: "as a full voter that is configured as a witness", id: 3, witness: false, witnesses: [3] },
     { what: "in a group of too many witnesses", id: 1, witness: false, witnesses: [2, 3] },
-    { what: "in a group of strange witnesses", id: 1, witness: false, witnesses: [7] },
+    { what: "in a group whose witnesses are not voters", id: 1, witness: false, witnesses: [7] },
   ])("$what", ({ what: _, ...options }) => {
     const start = () =>
       new RawNode({ voters: [1, 2, 3], learners: [4], ...options, random: { below: () => 0 }, log: new MemoryLog() });
@@ -378,20 +378,20 @@ describe("membership", () => {
     expect(lab.status(2).configuration).toMatchObject({ voters: [1, 2], witnesses: [] });
   });
 
-  test("nobody changes between witness and full member in one change, and witnesses stay the fewer", () => {
+  test("no member changes its kind in one step, and witnesses never become a majority", () => {
     const lab = new Lab({ nodes: [1, 2, 3, 4], voters: [1, 2, 3], learners: [4], witnesses: [3] });
     lab.elect(1);
     const change = (kind: "addVoter" | "addWitness" | "addLearner" | "remove", node: number) =>
       lab.node(1).changeMembership([{ kind, node }]);
-    const refused = { ok: false, reason: "witness" };
-    expect([change("addVoter", 3), change("addLearner", 3)]).toEqual([refused, refused]);
-    expect([change("addWitness", 2), change("addWitness", 4)]).toEqual([refused, refused]);
+    const rejected = { ok: false, reason: "witness" };
+    expect([change("addVoter", 3), change("addLearner", 3)]).toEqual([rejected, rejected]);
+    expect([change("addWitness", 2), change("addWitness", 4)]).toEqual([rejected, rejected]);
     expect(
       lab.node(1).changeMembership([
         { kind: "remove", node: 3 },
         { kind: "addVoter", node: 3 },
       ]),
-    ).toEqual(refused);
+    ).toEqual(rejected);
     expect(change("addWitness", 3)).toMatchObject({ ok: true });
     lab.settle();
     expect(
@@ -413,7 +413,7 @@ describe("a MessageLoop on a witness", () => {
     network: { send: () => {} },
   });
 
-  test("needs no state machine, and compacts its log by itself", () => {
+  test("needs no state machine and compacts its log automatically", () => {
     const log = new MemoryLog();
     const loop = new MessageLoop({ ...options(log), snapshotIntervalEntries: 4, snapshotKeepEntries: 1 });
     loop.start();
@@ -452,7 +452,7 @@ describe("a MessageLoop on a witness", () => {
     expect(loop.status()).toMatchObject({ applied: 9, snapshotIndex: 9 });
   });
 
-  test("a state machine belongs to every node that is none, and to no other", () => {
+  test("a state machine is required on full members and forbidden on witnesses", () => {
     const invalid = expect.objectContaining({ code: "RAFT_OPTIONS_INVALID" });
     const witness = options(new MemoryLog());
     expect(() => new MessageLoop({ ...witness, stateMachine: { apply: () => {} } })).toThrowError(invalid);

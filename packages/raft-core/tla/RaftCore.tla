@@ -1,38 +1,37 @@
 ------------------------------ MODULE RaftCore ------------------------------
 (***************************************************************************)
-(* What @chronik/raft-core may do, whatever the network, the disks and the *)
-(* clocks do.  Elections, log replication, writes that become durable late *)
-(* and in order, crashes that lose those that were not, and membership     *)
-(* changes, one voter at once or through a joint configuration.            *)
+(* The allowed behaviors of @chronik/raft-core under any network, disk and *)
+(* clock. It covers elections, log replication, writes that become durable *)
+(* asynchronously and in order, crashes that lose unsynced writes, and     *)
+(* both single-server and joint membership changes.                        *)
 (*                                                                         *)
-(* Time is absent: a timeout may come at any moment.  So pre-vote, check-  *)
-(* quorum, priorities and the wait for a leader that is still heard, all   *)
-(* of which only make a server act later or not at all, need no action of  *)
-(* their own; a pre-candidate is a follower here.  README.md says which    *)
-(* line of the code each action stands for.                                *)
+(* Time is not modeled: a timeout may fire at any moment. Pre-vote, check- *)
+(* quorum, priorities and leader stickiness only delay or suppress         *)
+(* actions, so they need none of their own, and a pre-candidate is a       *)
+(* follower here. README.md maps each action to the code.                  *)
 (*                                                                         *)
-(* Section numbers are those of Ongaro's thesis, "Consensus: Bridging      *)
-(* Theory and Practice".                                                   *)
+(* Section numbers refer to Ongaro's thesis, "Consensus: Bridging Theory   *)
+(* and Practice".                                                          *)
 (***************************************************************************)
 EXTENDS Naturals, FiniteSets, Sequences
 
 CONSTANTS Server,                       \* positive integers
           Follower, Candidate, Leader
 
-Nobody == 0
+NoServer == 0
 NoConf == <<>>
 
 VARIABLES
   initial,    \* the configuration of a group whose log holds none; never changes
-  messages,   \* everything that ever left a server: a message that is lost is never
-              \* received, one that is doubled is received again
-  pending,    \* [i] what i has produced and not sent yet
+  messages,   \* every message ever sent: a lost message is never
+              \* received, and a duplicated one is received again
+  pending,    \* [i] messages that i has produced but not sent yet
   term, vote, role, log, commit,        \* as in figure 3.1
-  granted,    \* [i] who else voted for candidate i in its term
-  match,      \* [i][j] up to where j's log is durable and equal, for all that leader i knows
-  durable,    \* [i] what a crash leaves at least
-  writes,     \* [i] what was handed to the disk behind that, oldest first
-  leaders,    \* history: every election won, with the log it was won with
+  granted,    \* [i] the other servers that voted for candidate i in its term
+  match,      \* [i][j] leader i's view of j's durable, matching prefix
+  durable,    \* [i] the state that is guaranteed to survive a crash
+  writes,     \* [i] in-flight writes, oldest first
+  leaders,    \* history: every election won, with the winner's log
   settled     \* history: the longest committed prefix that any server ever knew
 
 serverVars == <<term, vote, role, log, commit>>
@@ -51,7 +50,7 @@ LastTerm(l) == TermAt(l, Len(l))
 Holds(l, k, t) == k <= Len(l) /\ TermAt(l, k) = t
 IsPrefix(a, b) == Len(a) <= Len(b) /\ a = Prefix(b, Len(a))
 
-\* An entry with `conf` is a configuration; it is in force from when it is in the log (4.1).
+\* An entry with `conf` is a configuration. It takes effect when it is appended (4.1).
 Entry(t, conf) == [term |-> t, conf |-> conf]
 ConfIndexes(l) == {k \in DOMAIN l : l[k].conf # NoConf}
 ConfIndex(l) == MaxOf({0} \cup ConfIndexes(l))
@@ -64,22 +63,22 @@ Majority(S, V) == 2 * Cardinality(S \cap V) > Cardinality(V)
 \* A joint configuration needs both majorities (4.3).
 Quorum(S, c) == Majority(S, c.voters) /\ (c.outgoing = {} \/ Majority(S, c.outgoing))
 
-(* What a disk holds, and what of it is safe: in every state that a crash could leave. *)
+(* Disk state. A property is safe if it holds in every state that a crash could leave. *)
 
 DiskNow(i) == [term |-> term[i], vote |-> vote[i], log |-> log[i], commit |-> commit[i]]
 AfterCrash(i) == {durable[i]} \cup {writes[i][k] : k \in DOMAIN writes[i]}
 Safe(i, k, t) == \A d \in AfterCrash(i) : Holds(d.log, k, t)
-\* Terms never fall from one write to the next: the oldest decides.
+\* Terms never decrease between writes, so checking the oldest is enough.
 TermSafe(i, t) == durable[i].term >= t
 VoteSafe(i, t, v) == durable[i].term > t \/ (durable[i].term = t /\ durable[i].vote = v)
 
-(* What waits: a message, and the last entry that it promises to have (index 0: none). *)
+(* A pending message, with the last entry that it promises (index 0: none). *)
 
 Plain(m) == [msg |-> m, index |-> 0, logTerm |-> 0]
 Promise(m, k, t) == [msg |-> m, index |-> k, logTerm |-> t]
 Produce(i, ps) == pending' = [pending EXCEPT ![i] = @ \cup ps]
 
-\* Term and vote are durable before any message of that term leaves; what it acknowledges too (figure 3.1).
+\* A message is sent only once its term, vote and acknowledged entries are durable (figure 3.1).
 MayLeave(i, p) ==
   LET m == p.msg IN
   /\ TermSafe(i, m.term)
@@ -90,15 +89,15 @@ MayLeave(i, p) ==
 Learned(l, n) == settled' = IF n > Len(settled) THEN Prefix(l, n) ELSE settled
 
 -----------------------------------------------------------------------------
-(* The beginning: nobody has anything. *)
+(* The initial state. *)
 
-Blank == [term |-> 0, vote |-> Nobody, log |-> <<>>, commit |-> 0]
+Blank == [term |-> 0, vote |-> NoServer, log |-> <<>>, commit |-> 0]
 
 Init ==
   /\ messages = {}
   /\ pending = [i \in Server |-> {}]
   /\ term = [i \in Server |-> 0]
-  /\ vote = [i \in Server |-> Nobody]
+  /\ vote = [i \in Server |-> NoServer]
   /\ role = [i \in Server |-> Follower]
   /\ log = [i \in Server |-> <<>>]
   /\ commit = [i \in Server |-> 0]
@@ -112,7 +111,7 @@ Init ==
 -----------------------------------------------------------------------------
 (* The disk. *)
 
-\* A Ready: the messages S leave, and with `write` the state of now is handed to the disk.
+\* A Ready: sends the messages S and, with `write`, hands the current state to the disk.
 Ready(i, S, write) ==
   /\ S \subseteq {p \in pending[i] : MayLeave(i, p)}
   /\ messages' = messages \cup {p.msg : p \in S}
@@ -120,14 +119,14 @@ Ready(i, S, write) ==
   /\ writes' = IF write THEN [writes EXCEPT ![i] = Append(@, DiskNow(i))] ELSE writes
   /\ UNCHANGED <<initial, serverVars, granted, match, durable, history>>
 
-\* The n oldest writes are durable, and i is told.
+\* The n oldest writes become durable, and i is notified.
 Persisted(i, n) ==
   /\ n \in 1..Len(writes[i])
   /\ durable' = [durable EXCEPT ![i] = writes[i][n]]
   /\ writes' = [writes EXCEPT ![i] = SubSeq(@, n + 1, Len(@))]
   /\ UNCHANGED <<initial, messages, pending, serverVars, granted, match, history>>
 
-\* i crashes and comes back from its disk, which had taken n more writes than i was told.
+\* i crashes and restarts from its disk, on which n unacknowledged writes survived.
 Restart(i, n) ==
   LET d == IF n = 0 THEN durable[i] ELSE writes[i][n] IN
   /\ n \in 0..Len(writes[i])
@@ -146,7 +145,7 @@ Restart(i, n) ==
 -----------------------------------------------------------------------------
 (* Elections (3.4, 3.6.1). *)
 
-\* Who is being removed may still campaign until that is committed: its log may be the only one that can win (4.2.2).
+\* A server may campaign until its removal is committed: its log may be the only one that can win (4.2.2).
 Promotable(i) == i \in Voters(Conf(i)) \cup Voters(ConfOf(Prefix(log[i], commit[i])))
 
 VoteRequest(i, j, t) ==
@@ -162,7 +161,7 @@ BecomeCandidate(i) ==
   /\ Produce(i, {Plain(VoteRequest(i, j, term[i] + 1)) : j \in Voters(Conf(i)) \ {i}})
   /\ UNCHANGED <<initial, messages, log, commit, match, diskVars, history>>
 
-\* Its own vote counts as anybody else's does: when it is durable.
+\* A candidate's own vote counts once it is durable, like any other.
 BecomeLeader(i) ==
   /\ role[i] = Candidate
   /\ Quorum(granted[i] \cup (IF VoteSafe(i, term[i], i) THEN {i} ELSE {}), Conf(i))
@@ -173,17 +172,17 @@ BecomeLeader(i) ==
 
 FollowIn(i, t) ==
   /\ term' = [term EXCEPT ![i] = t]
-  /\ vote' = IF t = term[i] THEN vote ELSE [vote EXCEPT ![i] = Nobody]
+  /\ vote' = IF t = term[i] THEN vote ELSE [vote EXCEPT ![i] = NoServer]
   /\ role' = [role EXCEPT ![i] = Follower]
   /\ UNCHANGED <<initial, messages, pending, log, commit, granted, match, diskVars, history>>
 
 \* A leader without a quorum, a candidate that lost, a leader that was removed.
 StepDown(i) == role[i] # Follower /\ FollowIn(i, term[i])
 
-\* A message of a later term: the term first, then the message.
+\* A message of a later term: update the term first, then handle the message.
 UpdateTerm(i, m) == m.to = i /\ m.term > term[i] /\ FollowIn(i, m.term)
 
-\* A later term in a message of which nothing else matters here (a refused pre-vote, a read).
+\* A later term from a message that is otherwise not modeled (a rejected pre-vote, a read).
 HearOfTerm(i, t) ==
   /\ t > term[i]
   /\ \E j \in Server \ {i} : TermSafe(j, t)
@@ -191,7 +190,7 @@ HearOfTerm(i, t) ==
 
 FromLeader(m) == m.type \in {"MsgApp", "MsgHeartbeat", "MsgSnap"}
 
-\* Somebody else won this term.
+\* Another server won this term.
 ReturnToFollower(i, m) ==
   /\ m.to = i /\ FromLeader(m) /\ m.term = term[i]
   /\ role[i] = Candidate
@@ -207,7 +206,7 @@ Replicate(i) ==
   /\ AppendTo(i, NoConf)
   /\ UNCHANGED <<initial, messages, pending, term, vote, role, commit, granted, match, diskVars, history>>
 
-\* Majorities of two sets that differ in one member overlap (4.1); any others need the joint configuration between them.
+\* Majorities of sets that differ in one member overlap (4.1). Other changes need a joint configuration.
 Differences(a, b) == Cardinality((a \ b) \cup (b \ a))
 Successor(c, d) ==
   /\ d.voters # {}
@@ -218,7 +217,7 @@ Successor(c, d) ==
      ELSE \/ d.outgoing = {} /\ Differences(c.voters, d.voters) <= 1
           \/ d.outgoing = c.voters
 
-\* One at a time, and none before an entry of the own term is committed (the flaw that was found in 2015).
+\* One change at a time, and only after an entry of the leader's term is committed (the 2015 bug fix).
 ChangeConf(i, d) ==
   /\ role[i] = Leader
   /\ ConfIndex(log[i]) <= commit[i]
@@ -228,7 +227,7 @@ ChangeConf(i, d) ==
   /\ match' = [match EXCEPT ![i] = [j \in Server |-> IF j \in Members(d) THEN @[j] ELSE 0]]
   /\ UNCHANGED <<initial, messages, pending, term, vote, role, commit, granted, diskVars, history>>
 
-\* Any part of the log, behind any entry: the follower says whether it fits.
+\* Sends any part of the log, after any entry. The follower checks whether it matches.
 SendAppend(i, j, prev, n) ==
   /\ role[i] = Leader
   /\ j \in Members(Conf(i)) \ {i}
@@ -238,7 +237,7 @@ SendAppend(i, j, prev, n) ==
                         commit |-> commit[i]])})
   /\ UNCHANGED <<initial, messages, serverVars, granted, match, diskVars, history>>
 
-\* Never beyond what j is known to have: a heartbeat is not compared with its log.
+\* The commit index never exceeds j's match index, because a heartbeat does not check the log.
 SendHeartbeat(i, j) ==
   /\ role[i] = Leader
   /\ j \in Members(Conf(i)) \ {i}
@@ -246,7 +245,7 @@ SendHeartbeat(i, j) ==
                         commit |-> Min(commit[i], match[i][j])])})
   /\ UNCHANGED <<initial, messages, serverVars, granted, match, diskVars, history>>
 
-\* The committed log from its beginning, in place of an append.
+\* Sends the whole committed prefix instead of an append.
 SendSnapshot(i, j, n) ==
   /\ role[i] = Leader
   /\ j \in Members(Conf(i)) \ {i}
@@ -254,7 +253,7 @@ SendSnapshot(i, j, n) ==
   /\ Produce(i, {Plain([type |-> "MsgSnap", from |-> i, to |-> j, term |-> term[i], prefix |-> Prefix(log[i], n)])})
   /\ UNCHANGED <<initial, messages, serverVars, granted, match, diskVars, history>>
 
-\* What a quorum holds durably, the leader being one of many; only entries of its own term are counted (3.6.2).
+\* Commits what is durable on a quorum, counting only entries of the leader's own term (3.6.2).
 HeldBy(i, n) == {j \in Server : IF j = i THEN Safe(i, n, log[i][n].term) ELSE match[i][j] >= n}
 AdvanceCommit(i, n) ==
   /\ role[i] = Leader
@@ -274,9 +273,9 @@ HandleVoteRequest(m) ==
   LET i == m.to
       upToDate == \/ m.logTerm > LastTerm(log[i])
                   \/ m.logTerm = LastTerm(log[i]) /\ m.index >= Len(log[i])
-      grantable == m.term = term[i] /\ upToDate /\ vote[i] \in {Nobody, m.from}
-      \* Who knows the leader of the term votes for nobody else in it.
-      refusable == ~grantable \/ (vote[i] = Nobody /\ \E e \in leaders : e.term = term[i])
+      grantable == m.term = term[i] /\ upToDate /\ vote[i] \in {NoServer, m.from}
+      \* A server that knows the leader of the term votes for no other candidate in it.
+      refusable == ~grantable \/ (vote[i] = NoServer /\ \E e \in leaders : e.term = term[i])
   IN \E grant \in {b \in BOOLEAN : IF b THEN grantable ELSE refusable} :
        /\ vote' = IF grant THEN [vote EXCEPT ![i] = m.from] ELSE vote
        /\ Produce(i, {Plain([type |-> "MsgVoteResp", from |-> i, to |-> m.from, term |-> term[i],
@@ -294,7 +293,7 @@ AppendResponse(m, reject, k, hint, hintTerm) ==
    reject |-> reject, index |-> k, hint |-> hint, logTerm |-> hintTerm]
 Accept(m, l, k) == Produce(m.to, {Promise(AppendResponse(m, FALSE, k, 0, 0), k, TermAt(l, k))})
 
-\* The last index up to `from` where a log with that term there may still agree (3.3, fast backtracking).
+\* The last index up to `from` at which a log with that term may still match (3.3, fast backtracking).
 Hint(l, from, t) == MaxOf({0} \cup {k \in 1..from : l[k].term <= t})
 
 HandleAppend(m) ==
@@ -310,7 +309,7 @@ HandleAppend(m) ==
      ELSE IF ~Holds(l, m.index, m.logTerm) THEN
        Produce(i, {Plain(AppendResponse(m, TRUE, m.index, hint, TermAt(l, hint)))}) /\ Quiet
      ELSE
-       \* An append that says nothing new truncates nothing.
+       \* An append without new entries truncates nothing.
        LET merged == IF differs = {} THEN l ELSE Prefix(l, m.index) \o m.entries
            known == Min(m.commit, last)
        IN /\ log' = [log EXCEPT ![i] = merged]
@@ -353,7 +352,7 @@ HandleAppendResponse(m) ==
           /\ m.index <= Len(log[i])
           /\ match' = [match EXCEPT ![i][j] = IF m.index > @ THEN m.index ELSE @]
         ELSE
-          \* What matched is refused: an old answer, or the follower has lost its disk. The leader may begin again.
+          \* A rejection at or below match is stale, or the follower lost its disk. The leader may start over.
           \/ UNCHANGED match
           \/ match[i][j] > 0 /\ m.index <= match[i][j] /\ match' = [match EXCEPT ![i][j] = 0]
 
@@ -399,11 +398,11 @@ Next ==
 Spec == Init /\ [][Next]_vars
 
 -----------------------------------------------------------------------------
-(* What Raft promises (figure 3.2). *)
+(* Safety properties (figure 3.2). *)
 
 ElectionSafety == \A a, b \in leaders : a.term = b.term => a.id = b.id
 
-\* The last entry that two logs share decides about all before it.
+\* If two logs share an entry, they are identical up to it.
 LogMatching ==
   \A i, j \in Server : i # j =>
     LET shared == {k \in 1..Min(Len(log[i]), Len(log[j])) : log[i][k].term = log[j][k].term}
@@ -411,19 +410,19 @@ LogMatching ==
 
 IsLatest(i) == \A j \in Server : term[j] <= term[i]
 
-\* A leader that nobody has moved on from has everything that was ever committed.
+\* A leader that has not been superseded has every committed entry.
 LeaderCompleteness == \A i \in Server : role[i] = Leader /\ IsLatest(i) => IsPrefix(settled, log[i])
 
 StateMachineSafety == \A i \in Server : IsPrefix(Prefix(log[i], commit[i]), settled)
 
 CommitInLog == \A i \in Server : commit[i] <= Len(log[i])
 
-\* What was acknowledged survives any crash of who acknowledged it.
+\* An acknowledged entry survives any crash of the server that acknowledged it.
 AcknowledgedIsDurable ==
   \A i \in Server : role[i] = Leader /\ IsLatest(i) =>
     \A j \in Server : match[i][j] > 0 => Safe(j, match[i][j], log[i][match[i][j]].term)
 
-\* What a server may come back with never contradicts what it said.
+\* No state that a server can restart with contradicts a message that it sent.
 TermsToldAreDurable == \A m \in messages : TermSafe(m.from, m.term)
 
 Safety ==
@@ -435,11 +434,11 @@ Safety ==
   /\ AcknowledgedIsDurable
   /\ TermsToldAreDurable
 
-\* Of steps: what was committed stays so; on disk no term falls, and no vote changes within one.
+\* Action properties: commits are permanent; on disk, terms never decrease and votes never change in a term.
 Monotonic ==
   /\ IsPrefix(settled, settled')
   /\ \A i \in Server :
        \/ durable'[i].term > durable[i].term
-       \/ durable'[i].term = durable[i].term /\ durable[i].vote \in {Nobody, durable'[i].vote}
+       \/ durable'[i].term = durable[i].term /\ durable[i].vote \in {NoServer, durable'[i].vote}
 AlwaysMonotonic == [][Monotonic]_vars
 =============================================================================

@@ -1,10 +1,10 @@
 --------------------------- MODULE RaftCoreModel ---------------------------
 (***************************************************************************)
-(* RaftCore within bounds that TLC can search to the end.  What a .cfg     *)
-(* bounds is how many campaigns, entries, crashes and changes of members   *)
-(* there are; what this module leaves out are heartbeats, snapshots,       *)
-(* refusals and appends that begin elsewhere than at match: these matter   *)
-(* to how fast things go, and the traces are full of them.                 *)
+(* RaftCore within bounds that TLC can search exhaustively. A .cfg limits  *)
+(* the number of campaigns, entries, crashes and membership changes. This  *)
+(* module omits heartbeats, snapshots, rejections and appends that do not  *)
+(* start at match: they affect only the speed of progress, and the traces  *)
+(* cover them.                                                             *)
 (***************************************************************************)
 EXTENDS RaftCore, TLC
 
@@ -23,23 +23,23 @@ ModelInit ==
   /\ confChanges = 0
 
 -----------------------------------------------------------------------------
-(* What comes first, so that TLC need not try it at every later moment too. *)
+(* Steps that take priority, so that TLC need not also try them at every later moment. *)
 
-\* What may leave leaves: what stays behind could as well be lost on its way.
+\* Send every message that may be sent: withholding one is equivalent to losing it.
 MayLeaveNow(i) == {p \in pending[i] : MayLeave(i, p)}
 Leave == \E i \in Server : MayLeaveNow(i) # {} /\ Ready(i, MayLeaveNow(i), FALSE)
 
-\* A Ready with a write, and Persisted, in one: a crash between the two leaves what one before or behind them leaves.
+\* Ready and Persisted in one step: a crash between them equals a crash before or after them.
 Dirty(i) == durable[i] # DiskNow(i)
 Flush(i) ==
   /\ Dirty(i)
   /\ durable' = [durable EXCEPT ![i] = DiskNow(i)]
   /\ UNCHANGED <<initial, messages, pending, serverVars, granted, match, writes, history>>
 
-\* The disk is slow only as long as a crash may follow: behind the last one it could as well be the network.
+\* The disk is slow only while a crash may follow. After the last one, a slow network has the same effect.
 MustFlush == restarts = RestartsMax /\ \E i \in Server : Dirty(i)
 
-\* As in the code: who has the votes leads, and begins with an entry of its term; what can be committed is.
+\* As in the code: a candidate with a quorum becomes leader and appends an entry, and commits happen eagerly.
 CanLead(i) == role[i] = Candidate /\ Quorum(granted[i] \cup (IF VoteSafe(i, term[i], i) THEN {i} ELSE {}), Conf(i))
 Begins(i) == role[i] = Leader /\ LastTerm(log[i]) # term[i] /\ Len(log[i]) < LogMax
 Committable(i) ==
@@ -48,7 +48,7 @@ Committable(i) ==
 Commit == \E i \in Server : Committable(i) # {} /\ AdvanceCommit(i, MaxOf(Committable(i)))
 
 -----------------------------------------------------------------------------
-\* From match on, one entry at a time, and nothing that was sent before.
+\* Send one entry at a time from match, and never resend.
 ModelSendAppend(i, j) ==
   /\ match[i][j] < Len(log[i]) \/ commit[i] > 0
   /\ SendAppend(i, j, match[i][j], IF match[i][j] < Len(log[i]) THEN 1 ELSE 0)
@@ -88,7 +88,7 @@ ModelNext ==
   ELSE IF \E i \in Server : Committable(i) # {} THEN Commit /\ UNCHANGED counters
   ELSE Step
 
-\* What is sent twice is sent once; what is behind whom it is for comes to nothing.
+\* Duplicates are merged, and messages that are stale for their recipient are dropped.
 View ==
   <<{m \in messages : m.term >= durable[m.to].term},
     [i \in Server |-> {p \in pending[i] : p.msg \notin messages}],

@@ -1,34 +1,34 @@
 --------------------------- MODULE RaftCoreTrace ---------------------------
 (***************************************************************************)
-(* Whether recorded runs of the code are behaviours of RaftCore.           *)
+(* Checks whether recorded runs of the code are behaviors of RaftCore.     *)
 (*                                                                         *)
-(* Each line of a trace allows those actions of RaftCore that lead to what *)
-(* the line says, and nothing else; what a line leaves open, TLC tries.    *)
-(* Safety is checked after every step.  A trace is accepted if some        *)
-(* behaviour consumes all of its lines: that is told by PrintT, so that    *)
-(* one run of TLC judges many traces.  One that differs from another only  *)
-(* from some line on is given by that line and its own end.                *)
+(* Each line of a trace allows only the actions of RaftCore that lead to   *)
+(* the state in that line; TLC explores whatever the line leaves open.     *)
+(* Safety is checked after every step. A trace is accepted if some         *)
+(* behavior consumes all of its lines. PrintT reports the progress, so     *)
+(* that one run of TLC can check many traces. A trace that shares a prefix *)
+(* with another is given as a line number and its own suffix.              *)
 (***************************************************************************)
 EXTENDS RaftCore, TLC, TraceData
 
 VARIABLES
-  trace,    \* which trace this behaviour follows
+  trace,    \* the trace that this behavior follows
   line,     \* the line that comes next
-  arriving, \* << m >> from when a server was handed m until it has dealt with it
-  told      \* messages that a Send line announced, and that have not left
+  arriving, \* << m >> while a server is processing message m
+  told      \* messages that a Send line announced and that have not been sent
 
 traceVars == <<trace, line, arriving, told>>
-\* A trace, or the end of one: `lines` begin with line `start` of what was `base` up to there.
+\* A trace or a suffix: `lines` start at line `start`, and trace `base` supplies the earlier ones.
 Lines(t) == Traces[t].start - 1 + Len(Traces[t].lines)
 Line == Traces[trace].lines[line - Traces[trace].start + 1]
 Whole == {t \in DOMAIN Traces : Traces[t].base = 0}
 
-\* One register per trace: the lines that some behaviour consumed.
+\* One register per trace: the lines that some behavior consumed.
 ASSUME \A t \in DOMAIN Traces : TLCSet(t, 0)
 ASSUME PrintT(<<"traces", Len(Traces)>>)
 
 -----------------------------------------------------------------------------
-(* What a line says. *)
+(* The contents of a line. *)
 
 LineConf(e) == [voters |-> e.voters, outgoing |-> e.outgoing, learners |-> e.learners]
 ConfMatches(c, e) == c.voters = e.voters /\ c.outgoing = e.outgoing
@@ -88,7 +88,7 @@ BecomeFollowerLine ==
   /\ Is("BecomeFollower")
   /\ \/ arriving = <<>> /\ (StepDown(i) \/ HearOfTerm(i, Line.term))
      \/ arriving # <<>> /\ (UpdateTerm(i, arriving[1]) \/ ReturnToFollower(i, arriving[1]))
-     \* A pre-candidate, or who followed in this term already.
+     \* A pre-candidate, or a server that was already a follower in this term.
      \/ role[i] = Follower /\ Stutter
   /\ Keep
 
@@ -110,7 +110,7 @@ ApplyConfChangeLine ==
   /\ Line.newconf = Line.voters
   /\ Stutter /\ Keep
 
-\* An answer or a call for votes: the action that led to it has produced it.
+\* A response or vote request, which the preceding action has produced.
 AnnounceLine ==
   /\ Line.msg.type \in {"MsgVote", "MsgVoteResp", "MsgAppResp", "MsgHeartbeatResp"}
   /\ \E p \in pending[Line.nid] : Says(p.msg, Line.msg) /\ told' = told \cup {p.msg}
@@ -131,8 +131,8 @@ SendLine ==
   /\ Line.msg.from = Line.nid
   /\ AnnounceLine \/ ProduceLine
 
-\* What may leave leaves. Where the code held back something that could go, it is as if it were slow on the way;
-\* where the code lets go what must wait, its arrival will have no explanation.
+\* Send every message that may be sent. If the code withheld one longer, that is equivalent to network delay.
+\* If the code sent one too early, no action can explain its arrival.
 ReadyLine ==
   LET i == Line.nid
       S == {p \in pending[i] : MayLeave(i, p) /\ p.msg \in told}
@@ -164,7 +164,7 @@ ConsumeLine ==
   /\ line' = line + 1
   /\ IF TLCGet(trace) < line THEN TLCSet(trace, line) /\ PrintT(<<"consumed", trace, line>>) ELSE TRUE
 
-\* Everything that m leads to, apart from a change of term or role, which have lines of their own.
+\* All effects of m, except changes of term or role, which have their own lines.
 DealWithIt ==
   /\ arriving # <<>>
   /\ Handle(arriving[1])

@@ -15,7 +15,7 @@ interface Member {
   readonly id: NodeId;
   log: MemoryLog;
   node: RawNode;
-  /** Numbers of the writes on their way to the disk. */
+  /** Sequence numbers of in-flight writes. */
   writes: number[];
 }
 
@@ -28,9 +28,8 @@ export interface GroupOptions {
 }
 
 /**
- * A group of {@link RawNode}s that write one trace. Each method is one event at one node, done to its end, so that the
- * lines of a trace are in the order in which things happened. Nothing happens by itself: no message arrives, no write
- * is done and no time passes but through a call.
+ * A group of {@link RawNode}s that write one trace. Each method runs one event at one node to completion, so the trace
+ * is in chronological order. Messages, writes and time advance only through these calls.
  */
 export class TracedGroup {
   readonly events: TraceEvent[] = [];
@@ -61,12 +60,12 @@ export class TracedGroup {
     return this.#member(id).writes.length;
   }
 
-  /** A new node, of which the group is to be told by a membership change. */
+  /** Starts a new node, to be added by a membership change. */
   start(id: NodeId): void {
     this.#members.set(id, this.#boot(id, new MemoryLog()));
   }
 
-  /** A random message for this node, if there is one. What asks without being traced is not kept waiting. */
+  /** Delivers a random message to this node, if there is one. Pre-votes, which are not traced, go first. */
   deliver(id: NodeId, keepProbability = 0): void {
     const mine = this.#inFlight.filter((message) => message.to === id && !this.#isCut(message));
     if (mine.length === 0) return;
@@ -75,7 +74,7 @@ export class TracedGroup {
     this.#act(id, (node) => node.step(message));
   }
 
-  /** Everything that is on its way arrives, everything on its way to a disk too, until nothing more follows. */
+  /** Delivers all messages and completes all writes until the group is idle. */
   settle(): void {
     for (let round = 0; round < 1_000; round++) {
       for (const id of this.ids) while (this.waitingWrites(id) > 0) this.flush(id);
@@ -103,7 +102,7 @@ export class TracedGroup {
     this.#act(id, (node) => node.tick());
   }
 
-  /** Campaigns as if no leader had been heard by anybody for long. */
+  /** Makes all nodes forget the leader, then campaigns. */
   campaign(id: NodeId): void {
     for (const other of this.ids) this.#act(other, (node) => node.forgetLeader());
     this.#act(id, (node) => node.campaign());
@@ -123,14 +122,14 @@ export class TracedGroup {
     this.#act(id, (node) => node.compact(new Uint8Array(1)));
   }
 
-  /** Power is lost. `survivors` of the writes that were not acknowledged had reached the disk. */
+  /** Simulates a power failure in which `survivors` unacknowledged writes reached the disk. */
   restart(id: NodeId, survivors: number): void {
     const log = this.#member(id).log.crash(survivors);
     this.#members.set(id, this.#boot(id, log));
     this.#process(this.#member(id));
   }
 
-  /** Nothing passes between these and the others until the next call. */
+  /** Partitions these nodes from the others until the next call. */
   partition(ids: readonly NodeId[]): void {
     this.#apart = new Set(ids);
   }

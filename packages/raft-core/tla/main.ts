@@ -1,18 +1,15 @@
 /*
- * Checks the specification, then the code against it, then the check itself.
- *
- *   npm run raft:tla                              all of it
- *   npm run raft:tla -- --seeds 100 [--seed 1]    more traces of each kind, or others
- *   npm run raft:tla -- --planted                 traces of code that was broken on purpose must be rejected
+ * Model-checks the specification, validates traces of the code against it, and then tests the validation itself with
+ * mutated traces. See `--help` for the options.
  */
 import { parseArgs } from "node:util";
 import { SeededRandom } from "@chronik/testkit";
 import type { TraceEvent } from "../src/index.ts";
 import { findJar, findJava, MissingTool } from "./java.ts";
 import { MUTATIONS, mutate } from "./mutations.ts";
-import { PLANTED_NAMES, recordPlanted } from "./planted.ts";
+import { INJECTED_NAMES, recordInjected } from "./planted.ts";
 import { record, SCENARIOS } from "./scenarios.ts";
-import { checkModel, judge, type Tools } from "./tlc.ts";
+import { checkModel, type Tools, validate } from "./tlc.ts";
 import type { TraceData } from "./trace-module.ts";
 
 const MODELS = ["elections.cfg", "restarts.cfg", "membership.cfg"];
@@ -21,12 +18,12 @@ const SEEDS_FOR_MUTATIONS = 20;
 const SEEDS_AT_A_TIME = 2;
 const HELP = `npm run raft:tla -- [options]
 
-  --seeds N    traces of each kind (default 6; with --planted at most 40)
-  --seed S     the first seed (default 1)
-  --planted    instead: traces of code with planted bugs, which must be rejected
-  --keep       leave the folders in which TLC ran, with the traces as TLA+ modules
-  --jar PATH   another tla2tools.jar than the pinned one
-  --help       this`;
+  --seeds N    Record N traces of each kind (default 6; up to 40 with --planted)
+  --seed S     Start at seed S (default 1)
+  --planted    Check only that traces of code with injected bugs are rejected
+  --keep       Keep TLC's working directories, with the traces as TLA+ modules
+  --jar PATH   Use this tla2tools.jar instead of the pinned one
+  --help       Show this help`;
 
 const { values } = parseArgs({
   options: {
@@ -48,11 +45,11 @@ else await main();
 async function main(): Promise<void> {
   try {
     const tools = { java: findJava(), jar: findJar(values.jar), keep: values.keep };
-    const surprises = values.planted
-      ? await validatePlanted(tools)
+    const failures = values.planted
+      ? await validateInjected(tools)
       : (await checkModels(tools)) + (await validateTraces(tools)) + (await validateMutations(tools));
-    console.log(surprises === 0 ? "\nas it should be" : `\n${surprises} surprises`);
-    process.exitCode = surprises === 0 ? 0 : 1;
+    console.log(failures === 0 ? "\nall checks passed" : `\n${failures} checks failed`);
+    process.exitCode = failures === 0 ? 0 : 1;
   } catch (error) {
     if (!(error instanceof MissingTool)) throw error;
     fail(error.message);
@@ -65,21 +62,21 @@ function fail(message: string): void {
 }
 
 async function checkModels(tools: Tools): Promise<number> {
-  console.log("the specification, within bounds, all states");
-  let surprises = 0;
+  console.log("model checking: all states of the specification within bounds");
+  let failures = 0;
   for (const config of MODELS) {
     const since = performance.now();
     const { ok, statesFound, output } = await checkModel(tools, config);
     row(config, `${statesFound} states`, seconds(since), ok ? "safe" : "NOT SAFE");
     if (ok) continue;
-    surprises++;
+    failures++;
     console.log(output);
   }
-  return surprises;
+  return failures;
 }
 
 async function validateTraces(tools: Tools): Promise<number> {
-  console.log(`\nthe code: traces from seed ${firstSeed} on`);
+  console.log(`\ntrace validation: traces of the code, starting at seed ${firstSeed}`);
   const since = performance.now();
   const runs = SCENARIOS.flatMap((scenario) =>
     Array.from({ length: seeds }, (_, at) => ({
@@ -88,11 +85,11 @@ async function validateTraces(tools: Tools): Promise<number> {
       events: record(scenario, firstSeed + at),
     })),
   );
-  const consumed = await judge(
+  const consumed = await validate(
     tools,
     runs.map(({ events }) => whole(events)),
   );
-  let surprises = 0;
+  let failures = 0;
   for (const { name } of SCENARIOS) {
     const mine = [...runs.entries()].filter(([, run]) => run.name === name);
     const rejected = mine.filter(([at, { events }]) => consumed[at]! < events.length);
@@ -103,44 +100,46 @@ async function validateTraces(tools: Tools): Promise<number> {
       `${mine.length - rejected.length} of ${mine.length} accepted`,
       marks(mine.map(([, run]) => run.events)),
     );
-    surprises += rejected.length;
+    failures += rejected.length;
     for (const [at, { seed, events }] of rejected) {
       console.log(`  seed ${seed}: rejected at line ${consumed[at]! + 1}: ${JSON.stringify(events[consumed[at]!])}`);
     }
   }
   console.log(seconds(since));
-  return surprises;
+  return failures;
 }
 
 async function validateMutations(tools: Tools): Promise<number> {
-  console.log("\nthe check: one trace of each kind, changed at one line, must be rejected");
+  console.log("\nmutation testing: a trace that is changed at one line must be rejected");
   const since = performance.now();
   const { traces, untouched, changed } = changedTraces();
-  const consumed = await judge(tools, traces);
+  const consumed = await validate(tools, traces);
   const isAccepted = (trace: number) => consumed[trace]! >= traces[trace]!.start - 1 + traces[trace]!.events.length;
   const stillAccepted = untouched.filter(isAccepted).length;
   row("without a change", `${stillAccepted} of ${untouched.length} accepted`);
-  let surprises = untouched.length - stillAccepted;
+  let failures = untouched.length - stillAccepted;
   for (const { name } of MUTATIONS) {
     const mine = changed.filter(({ mutation }) => mutation === name);
     const accepted = mine.filter(({ trace }) => isAccepted(trace));
     const latest = Math.max(0, ...mine.map(({ trace }) => consumed[trace]! + 1 - traces[trace]!.start));
-    row(name, `${mine.length - accepted.length} of ${mine.length} rejected`, `at the latest ${latest} lines later`);
-    surprises += accepted.length + (mine.length === 0 ? 1 : 0);
+    row(name, `${mine.length - accepted.length} of ${mine.length} rejected`, `within ${latest} lines`);
+    failures += accepted.length + (mine.length === 0 ? 1 : 0);
     for (const { run, trace } of accepted) console.log(`  ACCEPTED: ${run}, changed at line ${traces[trace]!.start}`);
   }
   console.log(seconds(since));
-  return surprises;
+  return failures;
 }
 
 interface ChangedTraces {
   readonly traces: TraceData[];
-  /** Numbers of those that nothing was done to: to be accepted, or a rejection would say nothing about the change. */
+  /** Indexes of the unmodified traces. They must be accepted, or a rejection would say nothing about the mutation. */
   readonly untouched: number[];
   readonly changed: { readonly mutation: string; readonly run: string; readonly trace: number }[];
 }
 
-/** The first trace of each kind with every mutation that fits it; more traces, while there are mutations that fit none. */
+/**
+ * Applies every applicable mutation to the first trace of each kind, and tries more seeds for the remaining mutations.
+ */
 function changedTraces(): ChangedTraces {
   const random = new SeededRandom(firstSeed);
   const found: ChangedTraces = { traces: [], untouched: [], changed: [] };
@@ -167,28 +166,31 @@ function changedTraces(): ChangedTraces {
   return found;
 }
 
-async function validatePlanted(tools: Tools): Promise<number> {
-  console.log("code with a planted bug: some trace must be rejected");
-  let surprises = 0;
-  for (const name of PLANTED_NAMES) {
+async function validateInjected(tools: Tools): Promise<number> {
+  console.log("code with an injected bug: some trace must be rejected");
+  let failures = 0;
+  for (const name of INJECTED_NAMES) {
     const since = performance.now();
     const outcome = await firstRejected(tools, name);
-    if (outcome === undefined) surprises++;
+    if (outcome === undefined) failures++;
     row(name, outcome === undefined ? `MISSED in ${seeds} seeds` : "rejected", seconds(since));
     if (outcome !== undefined) console.log(`    ${outcome}`);
   }
-  return surprises;
+  return failures;
 }
 
-/** Where a trace of the code with this bug is rejected. A few seeds at a time: most bugs show at once. */
+/**
+ * Describes the first rejected trace of the code with this bug. Tries a few seeds at a time, since most bugs show
+ * early.
+ */
 async function firstRejected(tools: Tools, name: string): Promise<string | undefined> {
   for (let seed = firstSeed; seed < firstSeed + seeds; seed += SEEDS_AT_A_TIME) {
-    const runs = await recordPlanted(name, {
+    const runs = await recordInjected(name, {
       firstSeed: seed,
       seeds: Math.min(SEEDS_AT_A_TIME, firstSeed + seeds - seed),
     });
     const traces = runs.map(({ events }) => whole(events));
-    const consumed = await judge(tools, traces);
+    const consumed = await validate(tools, traces);
     for (const [at, { run, seed: rejected, events }] of runs.entries()) {
       if (consumed[at]! < events.length) {
         return `${run}, seed ${rejected}, line ${consumed[at]! + 1}: ${JSON.stringify(events[consumed[at]!])}`;
@@ -202,7 +204,7 @@ function whole(events: readonly TraceEvent[]): TraceData {
   return { base: 0, start: 1, events };
 }
 
-/** What happened in some traces, so that nobody believes in traces in which nothing does. */
+/** Counts key events, to show that the traces are not trivial. */
 function marks(traces: readonly (readonly TraceEvent[])[]): string {
   const names = ["BecomeLeader", "Commit", "InitState", "ChangeConf", "ReceiveSnapshot"] as const;
   return names.map((name) => `${name} ${traces.flat().filter((event) => event.name === name).length}`).join(", ");

@@ -1,8 +1,7 @@
 /*
- * Writes traces as ndjson to the standard output, one run behind the other: each begins with the line
- * `{"run":"<scenario>","seed":<seed>}`.
+ * Writes traces to stdout as ndjson. Each run starts with the line `{"run":"<scenario>","seed":<seed>}`.
  *
- *   npx tsx tla/record.ts [--seeds 6] [--seed 1]
+ * Usage: `npx tsx tla/record.ts [--seeds 6] [--seed 1]`
  */
 import { parseArgs } from "node:util";
 import { formatTraceEvent } from "../src/index.ts";

@@ -2,7 +2,7 @@ import { SeededRandom } from "@chronik/testkit";
 import { type MemberChange, type NodeId, RaftError, type TraceEvent, type Transition } from "../src/index.ts";
 import { TracedGroup } from "./group.ts";
 
-/** A trace is cut here, be it in the middle of a step: what begins a behaviour is one. */
+/** Traces are truncated at this length, even within a step, because a prefix of a behavior is a behavior. */
 const LINES_MAX = 360;
 
 /** How often each kind of step is taken, relative to the others. */
@@ -23,7 +23,7 @@ export interface Scenario {
   readonly name: string;
   readonly voters: readonly (readonly NodeId[])[];
   readonly weights: Weights;
-  /** Probability that a message that was delivered stays on its way, to arrive again. */
+  /** Probability that a delivered message stays in flight and arrives again. */
   readonly duplicate: number;
   readonly transitions: readonly Transition[];
 }
@@ -40,7 +40,7 @@ const USUAL: Weights = {
   change: 0,
   compact: 0,
 };
-/** Changes of members are at their most dangerous where leaders change. */
+/** Membership changes are most dangerous during leader changes. */
 const UPSET = { restart: 1, campaign: 2, partition: 2 };
 const THREE = [1, 2, 3];
 const FIVE = [1, 2, 3, 4, 5];
@@ -62,8 +62,8 @@ export const SCENARIOS: readonly Scenario[] = [
 ];
 
 /**
- * A run of a scenario, decided by the seed alone. `untilError`: code that was broken on purpose may notice it by itself;
- * its trace is what came before.
+ * Records a deterministic run of a scenario. With `untilError`, a RaftError from deliberately broken code ends the
+ * trace instead of being thrown.
  */
 export function record(scenario: Scenario, seed: number, options?: { untilError: boolean }): readonly TraceEvent[] {
   const random = new SeededRandom(seed);
@@ -83,7 +83,7 @@ export function record(scenario: Scenario, seed: number, options?: { untilError:
 }
 
 function run(group: TracedGroup, scenario: Scenario, random: SeededRandom): void {
-  // A leader to begin with, or most of the trace is about getting one.
+  // Start with a leader, or most of the trace would be spent electing one.
   group.campaign(random.pick(group.ids));
   group.settle();
   while (group.events.length < LINES_MAX) step(group, scenario, random);
@@ -125,9 +125,9 @@ function pickStep(weights: Weights, random: SeededRandom): keyof Weights {
   throw new Error("weights do not add up");
 }
 
-/** Anybody joins, learns or leaves, the leader included; a node that is new is started first. */
+/** Adds, demotes or removes random nodes, including the leader. A new node is started first. */
 function change(group: TracedGroup, { transitions }: Scenario, random: SeededRandom): void {
-  // Else most changes would be refused, because the one before is not committed yet.
+  // Otherwise most changes would be rejected because the previous one is uncommitted.
   if (random.chance(0.5)) group.settle();
   const { leader } = group;
   if (leader === undefined) return;

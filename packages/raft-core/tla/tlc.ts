@@ -7,28 +7,32 @@ import { type TraceData, traceModule } from "./trace-module.ts";
 
 const HERE = fileURLToPath(new URL(".", import.meta.url));
 const MODULES = ["RaftCore.tla", "RaftCoreModel.tla", "RaftCoreTrace.tla", "RaftCoreTrace.cfg"];
-/** A process of TLC judges about so many lines: enough to make up for its start, few enough for every core to have some. */
+/** Approximate lines per TLC process: enough to amortize its startup, and few enough to keep every core busy. */
 const LINES_PER_RUN = 6_000;
 
 export interface Tools {
   readonly java: string;
   readonly jar: string;
-  /** Leave the folders in which TLC ran, and say where they are. */
+  /** Keep TLC's working directories and print their paths. */
   readonly keep: boolean;
 }
 
 export interface ModelResult {
   readonly statesFound: number;
-  /** Everything was searched, and nothing was found wrong. */
+  /** The search completed without finding an error. */
   readonly ok: boolean;
-  /** The end of what TLC said. */
+  /** The last lines of TLC's output. */
   readonly output: string;
 }
 
 /** Searches all states of `RaftCoreModel` within the bounds of one `.cfg`. */
 export async function checkModel(tools: Tools, config: string): Promise<ModelResult> {
   const args = ["-workers", String(availableParallelism()), "-config", config, "RaftCoreModel.tla"];
-  const { status, output } = await runTlc(tools, { args, heap: "-Xmx2g", prepare: (folder) => copy(folder, [config]) });
+  const { status, output } = await runTlc(tools, {
+    args,
+    heap: "-Xmx2g",
+    prepare: (directory) => copy(directory, [config]),
+  });
   const found = /^([\d,]+) states generated, ([\d,]+) distinct states found, 0 states left/m.exec(output);
   return {
     statesFound: Number(found?.[2]?.replaceAll(",", "") ?? 0),
@@ -37,15 +41,18 @@ export async function checkModel(tools: Tools, config: string): Promise<ModelRes
   };
 }
 
-/** How many lines of each trace the specification can follow. Less than there are: rejected at the next one. */
-export async function judge(tools: Tools, traces: readonly TraceData[]): Promise<readonly number[]> {
+/**
+ * Returns how many lines of each trace the specification accepts. A shorter count means that the next line was
+ * rejected.
+ */
+export async function validate(tools: Tools, traces: readonly TraceData[]): Promise<readonly number[]> {
   const groups = groupsOf(traces);
   const judged: number[] = Array.from({ length: traces.length }, () => 0);
   let next = 0;
   const worker = async () => {
     while (next < groups.length) {
       const group = groups[next++]!;
-      const consumed = await judgeGroup(
+      const consumed = await validateGroup(
         tools,
         group.map(({ data }) => data),
       );
@@ -56,8 +63,8 @@ export async function judge(tools: Tools, traces: readonly TraceData[]): Promise
   return judged;
 }
 
-async function judgeGroup(tools: Tools, traces: readonly TraceData[]): Promise<number[]> {
-  const prepare = (folder: string) => writeFileSync(join(folder, "TraceData.tla"), traceModule(traces));
+async function validateGroup(tools: Tools, traces: readonly TraceData[]): Promise<number[]> {
+  const prepare = (directory: string) => writeFileSync(join(directory, "TraceData.tla"), traceModule(traces));
   const args = ["-workers", "1", "-config", "RaftCoreTrace.cfg", "RaftCoreTrace.tla"];
   const { status, output } = await runTlc(tools, { args, heap: "-Xmx1g", prepare });
   if (
@@ -65,7 +72,7 @@ async function judgeGroup(tools: Tools, traces: readonly TraceData[]): Promise<n
     !output.includes(`<<"traces", ${traces.length}>>`) ||
     !output.includes("No error has been found")
   ) {
-    throw new Error(`TLC could not judge the traces:\n${output.trim().split("\n").slice(-40).join("\n")}`);
+    throw new Error(`TLC could not validate the traces:\n${output.trim().split("\n").slice(-40).join("\n")}`);
   }
   const consumed = traces.map(({ start }) => start - 1);
   for (const [, trace, line] of output.matchAll(/^<<"consumed", (\d+), (\d+)>>$/gm)) {
@@ -75,7 +82,7 @@ async function judgeGroup(tools: Tools, traces: readonly TraceData[]): Promise<n
   return consumed;
 }
 
-/** Ends of traces stay together with what they are the ends of; bases are numbered anew within each group. */
+/** Keeps each suffix in the same group as its base trace, and renumbers the bases within each group. */
 function groupsOf(traces: readonly TraceData[]): { number: number; data: TraceData }[][] {
   const groups: { number: number; data: TraceData }[][] = [];
   let lines = Number.POSITIVE_INFINITY;
@@ -97,26 +104,33 @@ function groupsOf(traces: readonly TraceData[]): { number: number; data: TraceDa
 interface Run {
   readonly args: readonly string[];
   readonly heap: string;
-  prepare(folder: string): void;
+  prepare(directory: string): void;
 }
 
 async function runTlc(tools: Tools, { args, heap, prepare }: Run): Promise<{ status: number | null; output: string }> {
-  const folder = mkdtempSync(join(tmpdir(), "raft-tla-"));
+  const directory = mkdtempSync(join(tmpdir(), "raft-tla-"));
   try {
-    // TLC unpacks its modules there: runs side by side must not share it.
-    mkdirSync(join(folder, "tmp"));
-    copy(folder, MODULES);
-    prepare(folder);
-    const jvm = ["-XX:+UseParallelGC", heap, `-Djava.io.tmpdir=${join(folder, "tmp")}`, "-cp", tools.jar, "tlc2.TLC"];
-    return await collect(tools.java, [...jvm, "-deadlock", ...args], folder);
+    // TLC unpacks its modules there, so parallel runs must not share it.
+    mkdirSync(join(directory, "tmp"));
+    copy(directory, MODULES);
+    prepare(directory);
+    const jvm = [
+      "-XX:+UseParallelGC",
+      heap,
+      `-Djava.io.tmpdir=${join(directory, "tmp")}`,
+      "-cp",
+      tools.jar,
+      "tlc2.TLC",
+    ];
+    return await collect(tools.java, [...jvm, "-deadlock", ...args], directory);
   } finally {
-    if (tools.keep) console.log(`kept: ${folder}`);
-    else rmSync(folder, { recursive: true, force: true });
+    if (tools.keep) console.log(`kept: ${directory}`);
+    else rmSync(directory, { recursive: true, force: true });
   }
 }
 
-function copy(folder: string, names: readonly string[]): void {
-  for (const name of names) copyFileSync(join(HERE, name), join(folder, name));
+function copy(directory: string, names: readonly string[]): void {
+  for (const name of names) copyFileSync(join(HERE, name), join(directory, name));
 }
 
 function collect(

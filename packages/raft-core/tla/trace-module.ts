@@ -1,15 +1,15 @@
 import type { TraceEvent, TraceMessage } from "../src/index.ts";
 
 /*
- * Traces as a TLA+ module. TLC itself reads no JSON; the library that does is in no package registry, and a module
- * of constants needs nothing but TLC.
+ * Formats traces as a TLA+ module. TLC cannot read JSON, and the library that can is in no package registry, whereas a
+ * module of constants needs only TLC.
  */
 
-/** A trace, or the end of one that differs from another only there. */
+/** A whole trace, or a suffix that replaces the end of another trace. */
 export interface TraceData {
-  /** The number, from 1, of the trace that this one is equal to up to `start`; 0: none. */
+  /** The one-based number of the trace that supplies the lines before `start`, or 0 for none. */
   readonly base: number;
-  /** The number, from 1, of the line that `events` begin with. */
+  /** The one-based line number of the first of `events`. */
   readonly start: number;
   readonly events: readonly TraceEvent[];
 }
@@ -41,7 +41,8 @@ export function traceModule(traces: readonly TraceData[]): string {
 
 function lineOf({ name, nid, state, role, log, conf, msg, prop }: TraceEvent): string {
   const fields = [
-    `name |-> ${text(name)}, nid |-> ${nid}, term |-> ${state.term}, vote |-> ${state.vote}, commit |-> ${state.commit}`,
+    `name |-> ${text(name)}, nid |-> ${nid}, term |-> ${state.term}, vote |-> ${state.vote}, ` +
+      `commit |-> ${state.commit}`,
     `role |-> ${text(role)}, log |-> ${log}, voters |-> ${setOf(conf[0])}, outgoing |-> ${setOf(conf[1])}`,
   ];
   if (msg !== undefined) fields.push(`msg |-> ${messageOf(msg)}`);

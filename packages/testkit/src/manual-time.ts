@@ -3,11 +3,11 @@ interface Timer {
   readonly callback: () => void;
 }
 
-/** An event loop under the test's control: turns end and time passes when the test says so. */
+/** An event loop that a test controls. Turns end and time passes only when the test requests it. */
 export class ManualTime {
-  /** Since the start of the test. */
+  /** Time since the start of the test. */
   elapsedMs = 0;
-  /** By time; those of one time in the order in which they were set. */
+  /** Sorted by time, and simultaneous timers by creation order. */
   readonly #timers: Timer[] = [];
   #deferred: (() => void)[] = [];
 
@@ -20,8 +20,8 @@ export class ManualTime {
     this.#timers.splice(this.#timers.findLastIndex(({ atMs }) => atMs <= timer.atMs) + 1, 0, timer);
     return {
       cancel: () => {
-        const place = this.#timers.indexOf(timer);
-        if (place !== -1) this.#timers.splice(place, 1);
+        const index = this.#timers.indexOf(timer);
+        if (index !== -1) this.#timers.splice(index, 1);
       },
     };
   }
@@ -30,12 +30,12 @@ export class ManualTime {
     this.#deferred.push(callback);
   }
 
-  /** Runs what was deferred, and what that defers, until nothing is left. */
+  /** Runs deferred callbacks, including newly deferred ones, until none are left. */
   endTurn(): void {
     while (this.next());
   }
 
-  /** Runs what was deferred before, and nothing that this defers; false where that was nothing. */
+  /** Runs only the callbacks deferred so far. Returns false if there were none. */
   next(): boolean {
     const due = this.#deferred;
     this.#deferred = [];
@@ -43,7 +43,7 @@ export class ManualTime {
     return due.length > 0;
   }
 
-  /** Runs the next timer, at its time or late, on a turn of its own; false where there is none. */
+  /** Advances to the next timer and runs it in its own turn. Returns false if there is none. */
   step(): boolean {
     const next = this.#timers.shift();
     if (next === undefined) return false;
@@ -53,7 +53,7 @@ export class ManualTime {
     return true;
   }
 
-  /** Lets time pass, and runs every timer at its time. */
+  /** Advances time and runs every timer at its due time. */
   advance(durationMs: number): void {
     const untilMs = this.elapsedMs + durationMs;
     this.endTurn();
@@ -61,8 +61,8 @@ export class ManualTime {
     this.elapsedMs = untilMs;
   }
 
-  /** Lets time pass while the process stands still: what became due meanwhile runs late. */
-  standStill(durationMs: number): void {
+  /** Advances time while the process is stalled. Timers that became due run late. */
+  stall(durationMs: number): void {
     this.elapsedMs += durationMs;
     this.advance(0);
   }

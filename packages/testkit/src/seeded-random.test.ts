@@ -6,12 +6,12 @@ const draw = (seed: number, count: number) => {
   return Array.from({ length: count }, () => random.next());
 };
 
-it("draws the same for the same seed, and something else for the next", () => {
+it("draws the same numbers for the same seed, and different ones for the next seed", () => {
   expect(draw(7, 20)).toEqual(draw(7, 20));
   expect(draw(7, 20)).not.toEqual(draw(8, 20));
 });
 
-it("draws evenly", () => {
+it("draws uniformly", () => {
   const drawn = draw(1, 10_000);
   expect(drawn.every((each) => each >= 0 && each < 1)).toBe(true);
   for (let tenth = 0; tenth < 10; tenth++) {

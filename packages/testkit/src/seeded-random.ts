@@ -1,4 +1,4 @@
-/** Numbers that a seed decides (mulberry32): the same seed, the same run, on every machine. */
+/** A seeded pseudorandom generator (mulberry32). The same seed gives the same sequence on every machine. */
 export class SeededRandom {
   #state: number;
 
@@ -6,7 +6,7 @@ export class SeededRandom {
     this.#state = seed | 0;
   }
 
-  /** From 0 up to but not including 1. */
+  /** A number in `[0, 1)`. */
   next(): number {
     this.#state = (this.#state + 0x6d2b79f5) | 0;
     let mixed = Math.imul(this.#state ^ (this.#state >>> 15), 1 | this.#state);
@@ -29,12 +29,12 @@ export class SeededRandom {
     return this.next() < probability;
   }
 
-  /** True in so many of a hundred cases. */
+  /** True with the given probability in percent. */
   percent(chance: number): boolean {
     return this.below(100) < chance;
   }
 
-  /** One of the items; they must not be empty. */
+  /** A random item. The list must not be empty. */
   pick<Item>(items: readonly Item[]): Item {
     return items[this.below(items.length)]!;
   }
@@ -48,7 +48,7 @@ export class SeededRandom {
     return Array.from({ length: 32 }, () => this.below(16).toString(16)).join("");
   }
 
-  /** A seed for a generator of its own, so that adding a draw here does not change what happens there. */
+  /** Returns a seed for a separate generator, so that extra draws from one do not affect the other. */
   seed(): number {
     return this.below(0x7fffffff);
   }

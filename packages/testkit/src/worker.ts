@@ -1,10 +1,10 @@
-/** What a process of a `WorkerPool` does: it carries out one order after the other, as its parent says. */
-export function serve<Order, Answer>(carryOut: (order: Order) => Answer): void {
-  // The terminal sends it to the parent too, which decides.
+/** The main loop of a `WorkerPool` process: runs each task that the parent sends and replies with the result. */
+export function serve<Task, Result>(runTask: (task: Task) => Result): void {
+  // The terminal also sends SIGINT to the parent, which handles it.
   process.on("SIGINT", () => {});
   process.on("disconnect", () => process.exit());
-  process.on("message", (order: Order) => {
-    // Where that fails, nobody is there any more to be told.
-    process.send!(carryOut(order), undefined, undefined, (error: Error | null) => error && process.exit(1));
+  process.on("message", (task: Task) => {
+    // If the send fails, the parent has exited.
+    process.send!(runTask(task), undefined, undefined, (error: Error | null) => error && process.exit(1));
   });
 }

@@ -1,14 +1,14 @@
 /**
- * The listening side: lets peers in and strangers not, and hands on what the peers send.
+ * The listening side. It validates handshakes, admits peers and passes on their messages.
  *
  * Invariants:
- * - Of each peer and channel there is at most one connection; a newer one takes the place of the one before it, and of
- *   that one no frame is handed on any more.
+ * - There is at most one connection per peer and channel. A newer one replaces the older, which then delivers no more
+ *   frames.
  * - All connections of a peer belong to one process. While it is connected, a second process with the same node id is
- *   rejected, unless the owner has named that process as the registered one.
- * - A connection that has not said who it is holds at most one small frame in memory and one slot, for a limited time.
+ *   rejected, unless the application has named that process as the registered one.
+ * - An unidentified connection holds at most one small frame and one handshake slot, for a limited time.
  */
-import { Askers } from "./askers.ts";
+
 import { reasonOf, TransportError } from "./errors.ts";
 import { FRAME_TYPE } from "./frame.ts";
 import type { OnFrame } from "./frame-reader.ts";
@@ -17,9 +17,9 @@ import {
   CHANNELS,
   type Channel,
   decodeHello,
-  decodeQuestion,
-  encodeAnswer,
+  decodeRequest,
   encodeRefusal,
+  encodeResponse,
   encodeWelcome,
   HANDSHAKE_BYTES_MAX,
   type Hello,
@@ -30,12 +30,13 @@ import type { Context } from "./options.ts";
 import type { PeerAddress } from "./peer-address.ts";
 import type { ByteStream, Listener, RefusalEvent } from "./ports.ts";
 import type { RefusalReason } from "./refusal.ts";
+import { RequestConnections } from "./request-connections.ts";
 
 export interface AcceptorHandlers extends IncomingHandlers {
   onRefused(event: RefusalEvent): void;
   onUp(connection: IncomingConnection): void;
   onDown(connection: IncomingConnection, error: TransportError): void;
-  onQuestion(question: Uint8Array, answer: (bytes: Uint8Array) => void): void;
+  onQuestion(request: Uint8Array, respond: (bytes: Uint8Array) => void): void;
 }
 
 export class Acceptor {
@@ -44,21 +45,23 @@ export class Acceptor {
   readonly #isPeer: (node: number) => boolean;
   readonly #handlers: AcceptorHandlers;
   #listener: Listener | null = null;
-  /** In order of arrival. */
-  readonly #strangers = new Set<FrameSocket>();
-  readonly #askers: Askers;
+  /** Connections that have not completed the handshake, in order of arrival. */
+  readonly #pendingHandshakes = new Set<FrameSocket>();
+  readonly #requestConnections: RequestConnections;
   readonly #connections = new Map<string, IncomingConnection>();
-  readonly #refusalLog = new OnceGate();
+  readonly #rejectionLog = new OnceGate();
 
   constructor(context: Context, options: { isPeer: (node: number) => boolean; handlers: AcceptorHandlers }) {
     this.#context = context;
     this.#isPeer = options.isPeer;
     this.#handlers = options.handlers;
-    this.#askers = new Askers((question, answer) => this.#handlers.onQuestion(question, answer));
+    this.#requestConnections = new RequestConnections((request, respond) =>
+      this.#handlers.onQuestion(request, respond),
+    );
   }
 
   /**
-   * Lets peers in, from the moment of this call.
+   * Starts accepting peers immediately.
    *
    * @throws {@link TransportError} `listenFailed`.
    */
@@ -72,7 +75,7 @@ export class Acceptor {
         },
         accepted: (stream) => this.#accept(stream),
         failed: (error) => {
-          // Out of descriptors, say. The listener itself goes on.
+          // For example, out of file descriptors. The listener keeps running.
           if (isListening) this.#log("error", `cannot accept a connection (${reasonOf(error)})`, {});
           else reject(listenFailed(address, error));
         },
@@ -86,22 +89,22 @@ export class Acceptor {
 
   tick(): void {
     for (const connection of this.#connections.values()) connection.socket.tick();
-    this.#askers.tick();
+    this.#requestConnections.tick();
   }
 
-  /** Ends the connections of a peer that is none any more. */
+  /** Closes the connections of a removed peer. */
   remove(node: number, error: TransportError): void {
     for (const channel of CHANNELS) this.connection(node, channel)?.socket.destroy(error);
   }
 
-  /** Ends every connection before it returns. */
+  /** Closes every connection synchronously. */
   endAll(error: TransportError): void {
-    for (const stranger of [...this.#strangers]) stranger.destroy(error);
-    this.#askers.endAll(error);
+    for (const pending of [...this.#pendingHandshakes]) pending.destroy(error);
+    this.#requestConnections.endAll(error);
     for (const connection of [...this.#connections.values()]) connection.socket.destroy(error);
   }
 
-  /** Lets nobody else in, before it returns. Resolves when every connection has ended and the port is free. */
+  /** Stops accepting synchronously. Resolves when every connection has closed and the port is free. */
   close(): Promise<void> {
     return new Promise((resolve) => {
       if (this.#listener === null) resolve();
@@ -115,13 +118,13 @@ export class Acceptor {
     let onFrame: OnFrame = (type, header, payload) => {
       onFrame = () => {};
       if (type === FRAME_TYPE.question) {
-        if (!this.#asked(frames, header, payload)) return;
+        if (!this.#handleRequest(frames, header, payload)) return;
         cancelTimer();
-        onFrame = (nextType, _, question) => this.#askers.received(frames, nextType, question);
+        onFrame = (nextType, _, request) => this.#requestConnections.received(frames, nextType, request);
         if (payload.byteLength > 0) onFrame(type, header, payload);
         return;
       }
-      const connection = this.#greet(frames, type, header);
+      const connection = this.#handleHello(frames, type, header);
       if (connection === null) return;
       admitted = connection;
       onFrame = (messageType, messageHeader, payload) => connection.received(messageType, messageHeader, payload);
@@ -136,86 +139,89 @@ export class Acceptor {
       onFrame: (type, header, payload) => onFrame(type, header, payload),
       onClosed: (error) => {
         cancelTimer();
-        this.#strangers.delete(frames);
-        this.#askers.delete(frames);
+        this.#pendingHandshakes.delete(frames);
+        this.#requestConnections.delete(frames);
         if (admitted !== null) this.#closed(admitted, error);
-        else if (error.code === "protocolViolation" || error.code === "untrusted") this.#turnedAway(frames, error);
+        else if (error.code === "protocolViolation" || error.code === "untrusted") this.#logRejected(frames, error);
       },
     });
     const cancelTimer = timers.set(() => {
       frames.destroy(new TransportError("handshakeTimeout", "it sent no handshake in time"));
     }, limits.handshakeTimeoutMs);
-    this.#strangers.add(frames);
-    if (this.#strangers.size > limits.handshakesMax) this.#evictOldestStranger();
+    this.#pendingHandshakes.add(frames);
+    if (this.#pendingHandshakes.size > limits.handshakesMax) this.#evictOldestHandshake();
   }
 
-  /** Who is no node, or none of this cluster. Said once of each host, so that a stranger cannot fill the log. */
-  #turnedAway({ remoteHost, remotePort }: FrameSocket, { code, message }: TransportError): void {
-    if (!this.#refusalLog.passes(`${code} ${remoteHost}`)) return;
+  /** Logs a connection from outside the cluster, once per host, so that such clients cannot flood the log. */
+  #logRejected({ remoteHost, remotePort }: FrameSocket, { code, message }: TransportError): void {
+    if (!this.#rejectionLog.passes(`${code} ${remoteHost}`)) return;
     const address = addressOf(remoteHost, remotePort);
     this.#log("warn", `refused a connection from ${address} (${message})`, { address });
   }
 
-  /** The one that has had the most time to say who it is gives way, so that a flood of strangers cannot lock peers out. */
-  #evictOldestStranger(): void {
-    for (const oldest of this.#strangers) {
+  /** Closes the oldest pending handshake, so that a flood of connections cannot lock peers out. */
+  #evictOldestHandshake(): void {
+    for (const oldest of this.#pendingHandshakes) {
       oldest.destroy(new TransportError("crowded", "too many connections are in the handshake"));
       return;
     }
   }
 
-  /** Whether more questions follow. Else it stays a stranger; its connection ends with the answer, or with its time. */
-  #asked(frames: FrameSocket, header: Uint8Array, question: Uint8Array): boolean {
-    const first = this.#understand(frames, () => decodeQuestion(header));
+  /**
+   * Handles the first peer request and returns whether more follow. If not, the connection stays in
+   * `#pendingHandshakes` and closes after the response or the handshake timeout.
+   */
+  #handleRequest(frames: FrameSocket, header: Uint8Array, request: Uint8Array): boolean {
+    const first = this.#tryDecode(frames, () => decodeRequest(header));
     if (first === null) return false;
     if (first.clusterId !== this.#context.identity.clusterId) {
-      this.#refuse(frames, null, "wrongCluster");
+      this.#reject(frames, null, "wrongCluster");
       return false;
     }
     if (first.moreFollow) {
-      this.#strangers.delete(frames);
-      this.#askers.add(frames);
+      this.#pendingHandshakes.delete(frames);
+      this.#requestConnections.add(frames);
       return true;
     }
-    let isAnswered = false;
-    // A copy: the frame is a view of what arrived, and the owner may keep the question.
-    this.#handlers.onQuestion(new Uint8Array(question), (answer) => {
-      if (isAnswered || frames.isClosed) return;
-      isAnswered = true;
-      frames.write([encodeAnswer(answer)]);
+    let hasResponded = false;
+    // Copy, because the frame is a view of the receive buffer and the handler may retain the request.
+    this.#handlers.onQuestion(new Uint8Array(request), (respond) => {
+      if (hasResponded || frames.isClosed) return;
+      hasResponded = true;
+      frames.write([encodeResponse(respond)]);
       frames.end();
     });
     return false;
   }
 
-  /** A stranger's first frame: null where it stays one. */
-  #greet(frames: FrameSocket, type: number, header: Uint8Array): IncomingConnection | null {
-    const hello = this.#understand(frames, () => {
+  /** Handles the first frame of a connection. Returns null if the peer is not admitted. */
+  #handleHello(frames: FrameSocket, type: number, header: Uint8Array): IncomingConnection | null {
+    const hello = this.#tryDecode(frames, () => {
       if (type !== FRAME_TYPE.hello) throw new TransportError("protocolViolation", `frame of type ${type}`);
       return decodeHello(header);
     });
     if (hello === null) return null;
-    const refusal = this.#judge(hello);
+    const refusal = this.#validateHello(hello);
     if (refusal !== null) {
-      this.#refuse(frames, hello.nodeId, refusal);
+      this.#reject(frames, hello.nodeId, refusal);
       return null;
     }
     return this.#admit(frames, hello);
   }
 
-  /** Null where it cannot be understood; the stranger has been told, or is gone. */
-  #understand<T>(frames: FrameSocket, read: () => T): T | null {
+  /** Returns null if decoding fails, in which case the connection has been rejected or closed. */
+  #tryDecode<T>(frames: FrameSocket, read: () => T): T | null {
     try {
       return read();
     } catch (error) {
       const { refusal } = error as TransportError;
-      if (refusal !== undefined) this.#refuse(frames, null, refusal);
+      if (refusal !== undefined) this.#reject(frames, null, refusal);
       else frames.destroy(error as TransportError);
       return null;
     }
   }
 
-  #judge(hello: Hello): RefusalReason | null {
+  #validateHello(hello: Hello): RefusalReason | null {
     const { clusterId, nodeId } = this.#context.identity;
     if (hello.clusterId !== clusterId) return "wrongCluster";
     if (hello.acceptorNodeId !== nodeId) return "wrongNode";
@@ -233,14 +239,14 @@ export class Acceptor {
     return connections.filter((connection) => connection.incarnation !== incarnation);
   }
 
-  #refuse(frames: FrameSocket, node: number | null, reason: RefusalReason): void {
+  #reject(frames: FrameSocket, node: number | null, reason: RefusalReason): void {
     const address = addressOf(frames.remoteHost, frames.remotePort);
     this.refusals += 1;
     frames.write([encodeRefusal(reason)]);
     frames.end();
-    if (this.#refusalLog.passes(`${node} ${frames.remoteHost} ${reason}`)) {
+    if (this.#rejectionLog.passes(`${node} ${frames.remoteHost} ${reason}`)) {
       const who = node === null ? "a node" : `node ${node}`;
-      // One that joins may be a moment ahead of what this node has heard. It says itself when that lasts.
+      // A joining node may connect just before this node learns of it. It logs a warning itself if that persists.
       const level = reason === "unknownNode" ? "info" : "warn";
       const why = reason === "superseded" ? "another process with this node id is still connected" : reason;
       this.#log(level, `refused ${who} at ${address} (${why})`, { reason, address });
@@ -251,13 +257,13 @@ export class Acceptor {
   #admit(frames: FrameSocket, hello: Hello): IncomingConnection | null {
     const { nodeId: node, channel } = hello;
     this.#supersede(hello);
-    // The owner has been told of connections that ended, and may have changed its mind about this peer.
+    // The handlers of the closed connections may have removed this peer.
     if (frames.isClosed || !this.#isPeer(node)) {
       frames.destroy(new TransportError("peerRemoved", "no longer a peer"));
       return null;
     }
-    this.#strangers.delete(frames);
-    this.#refusalLog.forget(`${node} `);
+    this.#pendingHandshakes.delete(frames);
+    this.#rejectionLog.forget(`${node} `);
     frames.frameBytesMax = this.#context.limits.frameBytesMax;
     frames.write([encodeWelcome(this.#context.identity)]);
     const nodeId = this.#context.identity.nodeId;
@@ -266,7 +272,7 @@ export class Acceptor {
     return connection;
   }
 
-  /** Ends what the new connection takes the place of, before it becomes known itself. */
+  /** Closes the connections that the new one replaces, before the new one is announced. */
   #supersede(hello: Hello): void {
     for (const { socket } of this.#connectionsOfOtherProcess(hello)) {
       socket.destroy(new TransportError("superseded", "the registered process of the peer has connected"));

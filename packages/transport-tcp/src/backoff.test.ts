@@ -10,7 +10,7 @@ describe("Backoff", () => {
     expect(Array.from({ length: 7 }, () => backoff.next())).toEqual([50, 100, 200, 400, 800, 1000, 1000]);
   });
 
-  test("takes a random half off", () => {
+  test("subtracts up to half at random", () => {
     const backoff = new Backoff({ delayMsMin: 50, delayMsMax: 1000, random: lowest });
     expect(Array.from({ length: 7 }, () => backoff.next())).toEqual([25, 50, 100, 200, 400, 500, 500]);
   });

@@ -1,8 +1,8 @@
 import type { Random } from "@chronik/raft-core";
 
 /**
- * How long to wait before the next attempt: doubling from `delayMsMin` to `delayMsMax`, of which a random half is
- * taken off, so that nodes that lost each other together do not come back together.
+ * Exponential backoff from `delayMsMin` to `delayMsMax`. Up to half of each delay is subtracted at random, so that
+ * nodes that disconnected together do not reconnect together.
  */
 export class Backoff {
   readonly #delayMsMin: number;
@@ -18,7 +18,7 @@ export class Backoff {
 
   /** Milliseconds to wait, in `[d / 2, d]` for the current `d`. */
   next(): number {
-    // Beyond 2^30 the factor would not grow any delay that is still a delay.
+    // Cap the exponent; 2^30 already exceeds any practical delay.
     const factor = 2 ** Math.min(this.#failures, 30);
     this.#failures += 1;
     const delayMs = Math.min(this.#delayMsMax, this.#delayMsMin * factor);
@@ -26,7 +26,7 @@ export class Backoff {
     return floorMs + this.#random.below(Math.floor(delayMs) - floorMs + 1);
   }
 
-  /** The peer answered: the next failure starts from the shortest delay again. */
+  /** Restarts from the shortest delay. Called when the peer responds. */
   reset(): void {
     this.#failures = 0;
   }

@@ -1,6 +1,6 @@
 /**
- * What every number and byte string of a peer passes through. Protobuf says that a field is some 64-bit number; these
- * say that it is one that the message can mean, and exact as a JavaScript number.
+ * Validators for the numbers and byte strings in a peer's messages. Protobuf guarantees only a 64-bit number; these
+ * check that it is in range for its field and exact as a JavaScript number.
  */
 import { TransportError } from "./errors.ts";
 
@@ -27,19 +27,19 @@ export function partitionOf(value: Field, name: string): number {
   throw violation(`${name} is ${value}`);
 }
 
-/** A leader epoch; −1 says that there is none. */
+/** A leader epoch, or −1 for none. */
 export function epochOf(value: Field, name: string): number {
   if (Number.isInteger(value) && value! >= -1 && value! <= INT32_MAX) return value!;
   throw violation(`${name} is ${value}`);
 }
 
-/** Cuts `payload` into pieces of these sizes, which must account for all of it. The pieces are copies. */
+/** Splits `payload` into copies of the given sizes, which must add up to its length. */
 export function piecesOf(payload: Uint8Array, sizes: readonly number[]): Uint8Array[] {
   const pieces: Uint8Array[] = [];
   let offset = 0;
   for (const size of sizes) {
     if (size > payload.byteLength - offset) throw violation(`payload of ${payload.byteLength} bytes is too short`);
-    // A copy: a small piece that is kept for long must not keep everything that arrived with it.
+    // Copy, so that a small, long-lived piece does not retain the whole receive buffer.
     pieces.push(new Uint8Array(payload.subarray(offset, offset + size)));
     offset += size;
   }
@@ -49,7 +49,7 @@ export function piecesOf(payload: Uint8Array, sizes: readonly number[]): Uint8Ar
 }
 
 export function expectNoPayload(payload: Uint8Array): void {
-  if (payload.byteLength > 0) throw violation(`payload of ${payload.byteLength} bytes where none belongs`);
+  if (payload.byteLength > 0) throw violation(`unexpected payload of ${payload.byteLength} bytes`);
 }
 
 export function violation(message: string, cause?: unknown): TransportError {

@@ -1,17 +1,17 @@
-/** The beginnings of what HTTP clients and servers say. */
+/** The first four bytes of HTTP requests and responses. */
 const HTTP = /^(GET |POST|PUT |HEAD|DELE|PATC|OPTI|CONN|TRAC|PRI |HTTP)/;
 
 /**
- * What the other side speaks, if that is clear from the first bytes it has sent and they are no frame; null where it is not.
+ * Describes the other side's protocol if its first bytes identify it as TLS, HTTP or Kafka. Otherwise returns null.
  *
- * @param preamble Its first bytes, four at least.
+ * @param preamble At least the first four bytes received.
  */
 export function foreignProtocol(preamble: Uint8Array): string | null {
   if (preamble[0] === 0x16 && preamble[1] === 0x03)
     return "it uses TLS, and this node does not: if it is a node, set chronik.cluster.secret here, too";
   if (HTTP.test(String.fromCharCode(...preamble.subarray(0, 4))))
     return "it speaks HTTP, but this port is for other nodes";
-  // No frame is of type 0, and every request of a Kafka client has it there: in the first half of its API key.
+  // No frame has type 0, but every Kafka request has a 0 there: the high byte of its API key.
   if (preamble[4] === 0 && preamble.subarray(5).some((byte) => byte !== 0))
     return "it is a Kafka client, but this port is for other nodes";
   return null;

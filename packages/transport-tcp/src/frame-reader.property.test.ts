@@ -13,7 +13,7 @@ const frames = fc.array(
   { maxLength: 12 },
 );
 
-test("what is gathered and cut anywhere is read as it was written, also where it is received in place", () => {
+test("frames round-trip when gathered and split anywhere, including when received in place", () => {
   fc.assert(
     fc.property(frames, fc.infiniteStream(fc.integer({ min: 1, max: 700 })), (sent, cuts) => {
       const encoded = sent.map((frame) => finishFrame(frame.type, beginFrame().raw(frame.header), frame.payload));
@@ -45,7 +45,7 @@ test("what is gathered and cut anywhere is read as it was written, also where it
   );
 });
 
-test("garbage ends in a violation or in frames, never in anything else", () => {
+test("garbage yields only frames or a protocol violation", () => {
   fc.assert(
     fc.property(fc.array(fc.uint8Array({ maxLength: 64 }), { maxLength: 8 }), (chunks) => {
       const reader = new FrameReader({ frameBytesMax: 1 << 16, onFrame: () => {} });

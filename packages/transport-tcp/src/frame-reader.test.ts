@@ -41,7 +41,7 @@ describe("FrameReader", () => {
     expect(got).toEqual(SAMPLES);
   });
 
-  test("reads frames that are cut in two at any byte", () => {
+  test("reads frames that are split at any byte", () => {
     for (let cut = 0; cut <= STREAM.length; cut++) {
       const { reader, got } = readerOf();
       reader.push(STREAM.subarray(0, cut));
@@ -56,7 +56,7 @@ describe("FrameReader", () => {
     expect(got).toEqual(SAMPLES);
   });
 
-  test("hands on views of a chunk that holds the frame", () => {
+  test("delivers views of a chunk that holds the whole frame", () => {
     const { reader, payloads } = readerOf();
     const chunk = frameOf(FRAME_TYPE.replication, "h", "payload");
     reader.push(chunk);
@@ -74,7 +74,7 @@ describe("FrameReader", () => {
     expect(payloads.map((payload) => Buffer.from(payload).toString())).toEqual(["first", "other"]);
   });
 
-  test("refuses a length beyond the limit from its first four bytes, and reads nothing more", () => {
+  test("rejects an oversized length after four bytes and reads nothing more", () => {
     const { reader, got } = readerOf(100);
     const violation = reader.push(Buffer.from("no frame of this protocol").subarray(0, 4));
     expect(violation).toMatchObject({ code: "protocolViolation", message: expect.stringContaining("limit is 100") });
@@ -82,7 +82,7 @@ describe("FrameReader", () => {
     expect(got).toEqual([]);
   });
 
-  test("takes a frame of exactly the limit and refuses one byte more", () => {
+  test("accepts a frame of exactly the limit and rejects one byte more", () => {
     const frame = frameOf(FRAME_TYPE.raft, "abc", "defgh");
     const exact = readerOf(frame.length);
     expect(exact.reader.push(frame)).toBeNull();
@@ -99,7 +99,7 @@ describe("FrameReader", () => {
     expect(got).toEqual([]);
   });
 
-  test("refuses a header that no message needs, before it is allocated", () => {
+  test("rejects an oversized header before allocating it", () => {
     const size = HEADER_BYTES_MAX + 1;
     const { reader } = readerOf(64 << 20);
     const preamble = Buffer.from([0, 0, 0, 0, FRAME_TYPE.raft, size >>> 16, size >>> 8, size]);
@@ -107,7 +107,7 @@ describe("FrameReader", () => {
     expect(reader.push(preamble)?.message).toContain(`header of ${size} bytes`);
   });
 
-  test("stops in the middle of a chunk when the callback says so", () => {
+  test("stops in the middle of a chunk when the callback calls stop", () => {
     const got: number[] = [];
     const reader = new FrameReader({
       frameBytesMax: 1000,
@@ -120,7 +120,7 @@ describe("FrameReader", () => {
     expect(got).toEqual([FRAME_TYPE.raft]);
   });
 
-  test("takes a larger limit from within the callback", () => {
+  test("applies a limit that the callback raises", () => {
     const got: number[] = [];
     const reader = new FrameReader({
       frameBytesMax: 30,
@@ -145,7 +145,7 @@ describe("finishFrame", () => {
     expect(finishFrame(FRAME_TYPE.raft, beginFrame(), [payload]).chunks[1]).toBe(payload);
   });
 
-  test("says where a header is too long to be sent", () => {
+  test("reports a header that is too long to send", () => {
     const fits = finishFrame(FRAME_TYPE.raft, beginFrame().raw(new Uint8Array(HEADER_BYTES_MAX)));
     const tooLong = finishFrame(FRAME_TYPE.raft, beginFrame().raw(new Uint8Array(HEADER_BYTES_MAX + 1)));
     expect([fits.representable, tooLong.representable]).toEqual([true, false]);

@@ -1,12 +1,12 @@
 /**
- * Cuts a byte stream into frames.
+ * Splits a byte stream into frames.
  *
  * Invariants:
- * - A frame that arrived whole within one chunk is handed on as views of that chunk: no copy.
- * - A frame that spans chunks gets one buffer of its own, allocated once its length is known and found within the limit.
- * - Neither is ever written to again, so whoever receives the views owns them. A view may keep a neighbour's bytes in
- *   memory (a chunk is what one read of the socket brought, 64 KiB at most); who keeps a small one for long copies it.
- * - After a violation, or {@link FrameReader.stop}, nothing more is handed on.
+ * - A frame that lies within one chunk is delivered as views of that chunk, without copying.
+ * - A frame that spans chunks gets its own buffer, allocated after its length has been checked against the limit.
+ * - Neither is written to again, so the receiver owns the views. A view retains its whole chunk (one socket read, at
+ *   most 64 KiB), so a receiver should copy a small one that it keeps for long.
+ * - Nothing is delivered after a violation or {@link FrameReader.stop}.
  */
 import { TransportError } from "./errors.ts";
 import { foreignProtocol } from "./foreign-protocol.ts";
@@ -24,7 +24,7 @@ export class FrameReader {
   #body: Uint8Array | null = null;
   #bodyFilled = 0;
   #stopped = false;
-  /** A frame has come, so the other side speaks the protocol. */
+  /** Whether a valid frame has arrived, which proves that the other side speaks this protocol. */
   #hasRead = false;
 
   constructor(options: { frameBytesMax: number; onFrame: OnFrame }) {
@@ -32,12 +32,12 @@ export class FrameReader {
     this.#onFrame = options.onFrame;
   }
 
-  /** What is missing of a frame that spans chunks: a chunk that is read into its start is not copied. */
+  /** The unfilled part of a frame that spans chunks. A chunk read directly into its start is not copied. */
   get receiveBuffer(): Uint8Array | null {
     return this.#body?.subarray(this.#bodyFilled) ?? null;
   }
 
-  /** Takes over `chunk`. Returns what is wrong with the stream, after which the connection is of no use. */
+  /** Takes ownership of `chunk`. Returns an error if the stream is invalid; the connection must then be closed. */
   push(chunk: Uint8Array): TransportError | null {
     let offset = 0;
     while (offset < chunk.byteLength && !this.#stopped) {
@@ -68,27 +68,29 @@ export class FrameReader {
     return count;
   }
 
-  /** Judges as soon as the length is known, so that a stranger's first bytes end the connection at once. */
+  /** Checks as soon as the length is known, so that a foreign protocol is rejected on its first bytes. */
   #violation(): TransportError | null {
     if (this.#preambleFilled < LENGTH_FIELD_BYTES) return null;
     const byteCount = PREAMBLE_BYTES + this.#bodyByteCount();
     if (byteCount < PREAMBLE_BYTES || byteCount > this.frameBytesMax) {
-      return this.#isNoFrame(`frame of ${byteCount} bytes; the limit is ${this.frameBytesMax}`);
+      return this.#invalidFrame(`frame of ${byteCount} bytes; the limit is ${this.frameBytesMax}`);
     }
     if (this.#preambleFilled < PREAMBLE_BYTES) return null;
     const headerByteCount = this.#headerByteCount();
     if (headerByteCount > this.#bodyByteCount() || headerByteCount > HEADER_BYTES_MAX) {
-      return this.#isNoFrame(`header of ${headerByteCount} bytes in a frame of ${byteCount}`);
+      return this.#invalidFrame(`header of ${headerByteCount} bytes in a frame of ${byteCount}`);
     }
     return null;
   }
 
-  #isNoFrame(why: string): TransportError {
+  #invalidFrame(why: string): TransportError {
     const bytes = this.#preamble.subarray(0, this.#preambleFilled);
     return new TransportError("protocolViolation", (this.#hasRead ? null : foreignProtocol(bytes)) ?? why);
   }
 
-  /** The preamble is complete: hands on the body if the chunk holds all of it, else allocates it. */
+  /**
+   * Called when the preamble is complete. Delivers the body if the chunk holds all of it, and otherwise allocates it.
+   */
   #startBody(chunk: Uint8Array, offset: number): number {
     const byteCount = this.#bodyByteCount();
     if (chunk.byteLength - offset >= byteCount) {
@@ -113,7 +115,7 @@ export class FrameReader {
     return count;
   }
 
-  /** Last thing done for a frame: the callback may stop the reader, or change its limit. */
+  /** Must be the last step for a frame, because the callback may stop the reader or change its limit. */
   #deliver(body: Uint8Array): void {
     const headerByteCount = this.#headerByteCount();
     this.#preambleFilled = 0;
@@ -126,7 +128,7 @@ export class FrameReader {
     return (p[5]! << 16) | (p[6]! << 8) | p[7]!;
   }
 
-  /** Header and payload together; negative where the length field is too small to be true. */
+  /** Size of header plus payload. Negative if the length field is too small. */
   #bodyByteCount(): number {
     const p = this.#preamble;
     const length = ((p[0]! << 24) | (p[1]! << 16) | (p[2]! << 8) | p[3]!) >>> 0;

@@ -1,15 +1,14 @@
 /**
- * A TCP connection that carries frames, on either side of it.
+ * Either end of a TCP connection that carries frames.
  *
- * Liveness: both sides send a ping whenever they have sent nothing else for an interval, and both give up when they
- * have heard nothing for several intervals. Nobody waits for an answer to a ping: behind a bulk transfer over a slow
- * link an answer would come too late, while bytes that keep arriving, in either direction, show that the peer lives.
- * Silence is counted in ticks and not in time, so that a process that was stopped for a minute does not take its own
- * absence for the peer's: what arrived meanwhile is read between two ticks.
+ * Liveness: each side sends a ping if it has sent nothing for an interval, and closes the connection after several
+ * intervals without receiving anything. Pings have no response: after a bulk transfer on a slow link it would arrive
+ * too late, whereas any incoming bytes show that the peer is alive. Silence is counted in ticks rather than time, so a
+ * process that was suspended for a minute does not blame the peer: it reads the pending bytes between two ticks.
  *
  * Invariants:
- * - `onClosed` is called exactly once; after it no frame is handed on, whatever still arrives.
- * - At most one write is under way, so that what has not been handed to the socket can still be dropped.
+ * - `onClosed` is called exactly once, and no frame is delivered after it.
+ * - At most one write is in flight, so frames not yet handed to the socket can still be dropped.
  */
 import { reasonOf, TransportError } from "./errors.ts";
 import { FRAME_TYPE, type Frame, PING } from "./frame.ts";
@@ -19,21 +18,22 @@ import type { ByteStream, StreamHandlers } from "./ports.ts";
 import type { SocketSet } from "./socket-set.ts";
 
 export interface FrameSocketOptions {
-  /** Accepted, and not dialled. */
+  /** True for an accepted connection, false for a dialed one. */
   readonly isConnected: boolean;
-  /** Holds the stream from here on until it is closed. */
+  /** Tracks the stream until it is closed. */
   readonly sockets: SocketSet;
   readonly frameBytesMax: number;
-  /** So many ticks without a byte from the other side end the connection. */
+  /** Number of ticks without incoming bytes after which the connection is closed. */
   readonly silentTicksMax: number;
-  /** Every frame but pings. */
+  /** Called for every frame except pings. */
   readonly onFrame: OnFrame;
-  /** The kernel has taken what {@link FrameSocket.write} was given, or a ping. Never called from inside `write`. */
+  /** Called when the kernel has accepted a {@link FrameSocket.write} or a ping. Never called synchronously. */
   readonly onWritten?: () => void;
   readonly onClosed: (error: TransportError) => void;
   /**
-   * The connection begins: what its time is counted from. The name of the host has been looked up by then, which takes as long as name servers
-   * take: a resolver waits 5 s before it asks the second one. Maybe at once; not called for one that was accepted.
+   * Called, possibly synchronously, once the host name is resolved and dialing starts. The connection timeout starts
+   * here, because DNS can be slow: a resolver waits 5 s before it tries the second name server. Not called for accepted
+   * connections.
    */
   readonly onDialling?: () => void;
 }
@@ -48,13 +48,13 @@ export class FrameSocket {
   #isConnected: boolean;
   #isClosed = false;
   #isWriting = false;
-  #hasHeard = true;
-  #hasSaid = true;
+  #hasReceived = true;
+  #hasSent = true;
   #silentTicks = 0;
-  /** Only of {@link queue}. */
+  /** Frames from {@link queue} that wait for the current write. */
   #waiting: readonly Frame[] = [];
 
-  /** Takes over the stream. */
+  /** Takes ownership of the stream. */
   constructor(stream: ByteStream, options: FrameSocketOptions) {
     this.#stream = stream;
     this.#silentTicksMax = options.silentTicksMax;
@@ -73,12 +73,12 @@ export class FrameSocket {
     if (!options.isConnected && !this.isLookingUp) options.onDialling?.();
   }
 
-  /** Nobody has been dialled yet: the host's name is being looked up. */
+  /** Whether the host name is still being resolved. */
   get isLookingUp(): boolean {
     return this.#stream.isLookingUp === true;
   }
 
-  /** Lets the peer send frames of up to so many bytes: a stranger gets less. */
+  /** Sets the maximum size of incoming frames. It is raised after the handshake. */
   set frameBytesMax(value: number) {
     this.#reader.frameBytesMax = value;
   }
@@ -104,12 +104,12 @@ export class FrameSocket {
     return this.#stream.remotePort;
   }
 
-  /** Writes the frames with one write. Only while no other is under way. */
+  /** Writes the frames in one write. No other write may be in flight. */
   write(frames: readonly Frame[]): void {
     if (this.#isWriting) throw new Error("broken invariant: one write at a time");
     if (this.#isClosed || frames.length === 0) return;
     this.#isWriting = true;
-    this.#hasSaid = true;
+    this.#hasSent = true;
     this.#stream.write(gather(frames), () => {
       this.#isWriting = false;
       if (this.#isClosed) return;
@@ -120,23 +120,23 @@ export class FrameSocket {
     });
   }
 
-  /** Writes the frames now, or when what is under way is written: for those who do not wait for `onWritten`. */
+  /** Writes the frames now or after the in-flight write. For callers that do not wait for `onWritten`. */
   queue(frames: readonly Frame[]): void {
     if (this.#isWriting) this.#waiting = [...this.#waiting, ...frames];
     else this.write(frames);
   }
 
-  /** To be called once per ping interval while the handshake is done. */
+  /** Must be called once per ping interval after the handshake. */
   tick(): void {
     if (this.#isClosed) return;
-    this.#silentTicks = this.#hasHeard ? 0 : this.#silentTicks + 1;
-    this.#hasHeard = false;
+    this.#silentTicks = this.#hasReceived ? 0 : this.#silentTicks + 1;
+    this.#hasReceived = false;
     if (this.#silentTicks >= this.#silentTicksMax) {
       this.destroy(new TransportError("silent", `nothing received for ${this.#silentTicks} ping intervals`));
       return;
     }
-    if (!this.#hasSaid) this.ping();
-    this.#hasSaid = false;
+    if (!this.#hasSent) this.ping();
+    this.#hasSent = false;
   }
 
   /** Sends a ping, unless a write is already in flight. */
@@ -144,12 +144,12 @@ export class FrameSocket {
     if (!this.#isWriting) this.write([PING]);
   }
 
-  /** Says no more: the other side reads what was written, then the end. */
+  /** Half-closes the connection: the other side reads the pending data and then EOF. */
   end(): void {
     if (!this.#isClosed) this.#stream.end();
   }
 
-  /** Ends the connection now. Later calls, and later events of the stream, do nothing. */
+  /** Closes the connection immediately. Later calls and stream events are ignored. */
   destroy(error: TransportError): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
@@ -178,7 +178,7 @@ export class FrameSocket {
   }
 
   #read(chunk: Uint8Array): void {
-    this.#hasHeard = true;
+    this.#hasReceived = true;
     const violation = this.#reader.push(chunk);
     if (violation !== null) this.destroy(violation);
   }

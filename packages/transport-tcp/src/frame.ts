@@ -30,10 +30,10 @@ export const FRAME_TYPE = {
 /** Length, type and header length. */
 export const PREAMBLE_BYTES = 8;
 
-/** What the length field itself does not count. */
+/** Size of the length field, which the length excludes. */
 export const LENGTH_FIELD_BYTES = 4;
 
-/** A header is small: no message has a reason to be near this, and decoding one may take many times its size in memory. */
+/** Maximum header size. No valid message comes close, and decoding a header can take many times its size in memory. */
 export const HEADER_BYTES_MAX = 4 << 20;
 
 /** A frame ready to be written. The chunks must not change until they are written out. */
@@ -41,17 +41,17 @@ export interface Frame {
   readonly chunks: readonly Uint8Array[];
   /** Sum of the chunks' lengths. */
   readonly byteCount: number;
-  /** False where the header or the length does not fit its field: the frame must not be sent. */
+  /** False if the header or the length does not fit its field. Such a frame must not be sent. */
   readonly representable: boolean;
 }
 
-/** A writer that has room for the preamble; the header is encoded into it, then {@link finishFrame} takes it. */
+/** Returns a writer with space reserved for the preamble. Encode the header into it, then call {@link finishFrame}. */
 export function beginFrame(): Writer {
   return protobuf.Writer.create().fixed32(0).fixed32(0);
 }
 
 export function finishFrame(type: number, writer: Writer, payload: readonly Uint8Array[] = []): Frame {
-  // `true`: the writer is ours alone and done, so its buffer can be sent without a copy.
+  // `true` avoids a copy, which is safe because the writer is not used again.
   const head = writer.finish(true);
   let payloadByteCount = 0;
   for (const chunk of payload) payloadByteCount += chunk.byteLength;
@@ -71,5 +71,5 @@ export function finishFrame(type: number, writer: Writer, payload: readonly Uint
   return { chunks, byteCount, representable };
 }
 
-/** "I am alive." Has neither header nor payload. */
+/** A keepalive frame without header or payload. */
 export const PING: Frame = finishFrame(FRAME_TYPE.ping, beginFrame());

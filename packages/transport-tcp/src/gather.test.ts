@@ -6,7 +6,7 @@ function frame(...chunks: Uint8Array[]): Frame {
   return { chunks, byteCount: chunks.reduce((sum, chunk) => sum + chunk.length, 0), representable: true };
 }
 
-test("copies small neighbours into one buffer and leaves large chunks alone", () => {
+test("copies adjacent small chunks into one buffer and leaves large chunks alone", () => {
   const large = new Uint8Array(COPY_BYTES_MAX + 1);
   const buffers = gather([
     frame(Uint8Array.of(1), Uint8Array.of(2)),

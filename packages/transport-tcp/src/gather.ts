@@ -1,14 +1,14 @@
 import type { Frame } from "./frame.ts";
 
 /**
- * Up to this size a chunk is copied next to its neighbours. Measured over loopback: between 1 and 4 KiB copying costs as
- * much as one buffer more in a vectored write; below it saves most of the cost of a message, and at 16 KiB it doubles it.
+ * Chunks up to this size are coalesced. Measured over loopback: between 1 and 4 KiB, copying costs as much as one more
+ * buffer in a vectored write. Below that it saves most of a message's cost, and at 16 KiB it doubles it.
  */
 export const COPY_BYTES_MAX = 2048;
 
 /**
- * The chunks of many frames as the buffers of one write, in order: runs of small chunks are copied into one buffer,
- * large ones stay as they are.
+ * Converts frames to the buffers of one write, in order. Runs of small chunks are copied into one buffer; large chunks
+ * are passed through.
  */
 export function gather(frames: readonly Frame[]): Uint8Array[] {
   const buffers: Uint8Array[] = [];

@@ -10,17 +10,17 @@ import { chronik } from "./generated/peer.js";
 import protobuf from "./protobuf.ts";
 
 test("the committed code is what the .proto files compile to", () => {
-  const folder = mkdtempSync(join(tmpdir(), "chronik-proto-"));
+  const directory = mkdtempSync(join(tmpdir(), "chronik-proto-"));
   try {
-    // As the command runs it: the generator keeps what it has parsed.
+    // Run it in a separate process, because the generator caches what it has parsed.
     const script = fileURLToPath(new URL("../scripts/generate.mjs", import.meta.url));
-    execFileSync(process.execPath, [script, folder], { stdio: "pipe" });
+    execFileSync(process.execPath, [script, directory], { stdio: "pipe" });
     for (const file of ["peer.js", "peer.d.ts"]) {
       const committed = fileURLToPath(new URL(`generated/${file}`, import.meta.url));
-      expect(readFileSync(join(folder, file), "utf8"), file).toBe(readFileSync(committed, "utf8"));
+      expect(readFileSync(join(directory, file), "utf8"), file).toBe(readFileSync(committed, "utf8"));
     }
   } finally {
-    rmSync(folder, { recursive: true });
+    rmSync(directory, { recursive: true });
   }
 });
 
@@ -52,7 +52,7 @@ test("every 64-bit number is read: those up to 2^53 − 1 exactly, and larger on
   expect(() => protobuf.Reader.create(new Uint8Array(12).fill(128)).uint64()).toThrow("more than ten bytes");
 });
 
-test("protobufjs stays for others as they have set it: with Long, and without our types", async () => {
+test("leaves protobufjs unchanged for other users: with Long, and without our types", async () => {
   class Long {}
   const { util, roots } = shared;
   const before = util.Long;

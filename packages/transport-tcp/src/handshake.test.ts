@@ -38,11 +38,11 @@ function rawHello(fields: chronik.peer.v1.Hello.$Properties): Uint8Array {
 }
 
 describe("handshake", () => {
-  test.each(["raft", "replication"] as const)("a hello for %s goes through the wire unchanged", (channel) => {
+  test.each(["raft", "replication"] as const)("a hello for %s round-trips", (channel) => {
     expect(decodeHello(headerOf(encodeHello({ ...HELLO, channel })))).toEqual({ ...HELLO, channel });
   });
 
-  test("whoever does not say what it can read says 0", () => {
+  test("the feature level defaults to 0", () => {
     const before = {
       magic: MAGIC,
       version: 1,
@@ -55,24 +55,24 @@ describe("handshake", () => {
     expect(decodeHello(rawHello(before)).featureLevel).toBe(0);
   });
 
-  test("a welcome goes through the wire unchanged", () => {
+  test("a welcome round-trips", () => {
     const identity = { clusterId: "c", nodeId: 2, incarnation: Number.MAX_SAFE_INTEGER };
     expect(decodeWelcome(headerOf(encodeWelcome(identity)))).toEqual(identity);
   });
 
   const reasons: RefusalReason[] = ["unsupportedVersion", "wrongCluster", "wrongNode", "unknownNode", "superseded"];
-  test.each(reasons)("refusal %s goes through the wire unchanged", (reason) => {
+  test.each(reasons)("rejection %s round-trips", (reason) => {
     expect(decodeRefusal(headerOf(encodeRefusal(reason)))).toBe(reason);
   });
 
-  test("the largest hello fits what a stranger may send", () => {
+  test("the largest hello fits the handshake frame limit", () => {
     const clusterId = "€".repeat(CLUSTER_ID_LENGTH_MAX);
     const nodeId = 0x7fff_ffff;
     const frame = encodeHello({ ...HELLO, clusterId, nodeId, incarnation: Number.MAX_SAFE_INTEGER });
     expect(frame.byteCount).toBeLessThanOrEqual(HANDSHAKE_BYTES_MAX);
   });
 
-  test("another version is refused by name, whatever else the hello says", () => {
+  test("another protocol version is rejected as unsupported, whatever else the hello contains", () => {
     expect(() => decodeHello(rawHello({ magic: MAGIC, version: 99 }))).toThrow(
       expect.objectContaining({ code: "refused", refusal: "unsupportedVersion" }),
     );
@@ -81,7 +81,7 @@ describe("handshake", () => {
   test.each([
     ["another magic number", { magic: 1, version: 1, clusterId: "c", nodeId: 1, channel: 1 }],
     ["no cluster id", { magic: MAGIC, version: 1, nodeId: 1, channel: 1 }],
-    ["a cluster id without end", { magic: MAGIC, version: 1, clusterId: "c".repeat(257), nodeId: 1, channel: 1 }],
+    ["an overlong cluster id", { magic: MAGIC, version: 1, clusterId: "c".repeat(257), nodeId: 1, channel: 1 }],
     ["no channel", { magic: MAGIC, version: 1, clusterId: "c", nodeId: 1 }],
     ["an incarnation beyond 2^53 − 1", { magic: MAGIC, version: 1, clusterId: "c", channel: 1, incarnation: 2 ** 53 }],
   ])("a hello with %s is a violation", (_, fields) => {
@@ -90,7 +90,7 @@ describe("handshake", () => {
     );
   });
 
-  test("a refusal for no known reason is a violation", () => {
+  test("a rejection with an unknown reason is a violation", () => {
     expect(() => decodeRefusal(new Uint8Array(0))).toThrow(expect.objectContaining({ code: "protocolViolation" }));
   });
 

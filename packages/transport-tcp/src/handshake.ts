@@ -1,7 +1,7 @@
 /**
- * The handshake: who the dialer is, what it wants, and whom it believes it talks to; then a yes, or a no with a reason.
- * It guards against mistakes (an address that belongs to another cluster, a node id used twice), not against malice:
- * whoever can reach the port and knows the cluster id can claim to be a peer.
+ * The handshake. The dialer sends its identity, the channel and the node that it expects; the acceptor welcomes it or
+ * rejects it with a reason. This guards against misconfiguration (an address of another cluster, a duplicate node id),
+ * not against attacks: anyone who can reach the port and knows the cluster id can claim to be a peer.
  */
 import { naturalOf, violation } from "./checks.ts";
 import { TransportError } from "./errors.ts";
@@ -9,12 +9,12 @@ import { beginFrame, FRAME_TYPE, type Frame, finishFrame } from "./frame.ts";
 import { chronik } from "./generated/peer.js";
 import type { RefusalReason } from "./refusal.ts";
 
-/** What a connection carries; each channel of a pair of nodes has connections of its own. */
+/** The traffic that a connection carries. Each channel between two nodes has its own connections. */
 export type Channel = "raft" | "replication";
 
 export const CHANNELS: readonly Channel[] = ["raft", "replication"];
 
-/** Who a node says it is. */
+/** The identity that a node claims. */
 export interface Identity {
   readonly clusterId: string;
   readonly nodeId: number;
@@ -23,23 +23,23 @@ export interface Identity {
 
 export interface Hello extends Identity {
   readonly channel: Channel;
-  /** The node that the dialer believes it talks to. */
+  /** The node that the dialer expects to reach. */
   readonly acceptorNodeId: number;
-  /** What the application on the dialer's node can read; 0 where it does not say. */
+  /** The feature level of the dialer's application, or 0 if unspecified. */
   readonly featureLevel: number;
-  /** The storage of the dialer's node; empty where it does not say. */
+  /** The id of the dialer's storage, or empty if unspecified. */
   readonly directoryId: string;
-  /** How often that storage has been opened; 0 where it does not say. */
+  /** How many times that storage has been opened, or 0 if unspecified. */
   readonly directoryStarts: number;
 }
 
 /** "CHRN" in ASCII. */
 const MAGIC = 0x4348524e;
 const PROTOCOL_VERSION = 1;
-/** The largest frame of a handshake: what a stranger can make this node hold. */
+/** Maximum size of a handshake frame. It bounds the memory that an unidentified connection can use. */
 export const HANDSHAKE_BYTES_MAX = 1024;
-/** The largest question that fits such a frame, whatever the cluster id is. */
-export const QUESTION_BYTES_MAX = 512;
+/** The largest request that fits a handshake frame with any cluster id. */
+export const FIRST_REQUEST_BYTES_MAX = 512;
 export const CLUSTER_ID_LENGTH_MAX = 256;
 export const DIRECTORY_ID_LENGTH_MAX = 64;
 
@@ -49,7 +49,7 @@ export function encodeHello(hello: Hello): Frame {
   return finishFrame(FRAME_TYPE.hello, writer);
 }
 
-/** @throws {@link TransportError} `protocolViolation`, or `refused` where only the version is not ours. */
+/** @throws {@link TransportError} `protocolViolation`, or `refused` if only the protocol version differs. */
 export function decodeHello(header: Uint8Array): Hello {
   const fields = decode(() => chronik.peer.v1.Hello.decode(header));
   checkProtocol(fields);
@@ -59,31 +59,39 @@ export function decodeHello(header: Uint8Array): Hello {
   return { ...identityOf(fields), channel, acceptorNodeId, ...applicationOf(fields) };
 }
 
-/** The first question on a connection. */
-export function encodeQuestion(clusterId: string, question: Uint8Array, { moreFollow = false } = {}): Frame {
+/** Encodes the first peer request of a connection. */
+export function encodeRequest(clusterId: string, request: Uint8Array, { moreFollow = false } = {}): Frame {
   const fields = { magic: MAGIC, version: PROTOCOL_VERSION, clusterId, ...(moreFollow && { moreFollow }) };
-  return finishFrame(FRAME_TYPE.question, chronik.peer.v1.Question.encode(fields, beginFrame()), [question]);
+  return finishFrame(FRAME_TYPE.question, chronik.peer.v1.Question.encode(fields, beginFrame()), [request]);
 }
 
-/** One that comes after another on its connection. */
-export function encodeNextQuestion(question: Uint8Array): Frame {
-  return finishFrame(FRAME_TYPE.question, beginFrame(), [question]);
+/** Encodes a subsequent peer request. */
+export function encodeNextRequest(request: Uint8Array): Frame {
+  return finishFrame(FRAME_TYPE.question, beginFrame(), [request]);
 }
 
-/** The cluster that the question is for, and whether more may follow. @throws {@link TransportError} as {@link decodeHello} does. */
-export function decodeQuestion(header: Uint8Array): { readonly clusterId: string; readonly moreFollow: boolean } {
+/**
+ * Decodes the header of a first peer request.
+ *
+ * @throws {@link TransportError} like {@link decodeHello}.
+ */
+export function decodeRequest(header: Uint8Array): { readonly clusterId: string; readonly moreFollow: boolean } {
   const fields = decode(() => chronik.peer.v1.Question.decode(header));
   checkProtocol(fields);
   return { clusterId: fields.clusterId ?? "", moreFollow: fields.moreFollow ?? false };
 }
 
-export function encodeAnswer(answer: Uint8Array, { moreWelcome = false } = {}): Frame {
+export function encodeResponse(response: Uint8Array, { moreWelcome = false } = {}): Frame {
   const header = moreWelcome ? chronik.peer.v1.Answer.encode({ moreWelcome }, beginFrame()) : beginFrame();
-  return finishFrame(FRAME_TYPE.answer, header, [answer]);
+  return finishFrame(FRAME_TYPE.answer, header, [response]);
 }
 
-/** Whether another question may follow. @throws {@link TransportError} `protocolViolation`. */
-export function decodeAnswer(header: Uint8Array): boolean {
+/**
+ * Decodes a response header and returns whether another request may follow.
+ *
+ * @throws {@link TransportError} `protocolViolation`.
+ */
+export function decodeResponse(header: Uint8Array): boolean {
   return decode(() => chronik.peer.v1.Answer.decode(header)).moreWelcome ?? false;
 }
 
@@ -92,7 +100,7 @@ export function encodeWelcome(identity: Identity): Frame {
   return finishFrame(FRAME_TYPE.welcome, chronik.peer.v1.Welcome.encode(fields, beginFrame()));
 }
 
-/** @throws {@link TransportError} `protocolViolation`, or `refused` where only the version is not ours. */
+/** @throws {@link TransportError} `protocolViolation`, or `refused` if only the protocol version differs. */
 export function decodeWelcome(header: Uint8Array): Identity {
   const fields = decode(() => chronik.peer.v1.Welcome.decode(header));
   checkProtocol(fields);

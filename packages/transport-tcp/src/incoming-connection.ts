@@ -1,6 +1,6 @@
 /**
- * The connection over which one peer sends to this node on one channel. A message that is not valid, or not from the
- * peer of the handshake to this node, ends the connection and is not handed on.
+ * The connection on which one peer sends to this node on one channel. An invalid message, or one whose sender or
+ * recipient does not match the handshake, is dropped and closes the connection.
  */
 import type { Message } from "@chronik/raft-core";
 import type { ReplicationMessage } from "@chronik/wal";
@@ -13,7 +13,7 @@ import { decodeRaftMessage } from "./raft-codec.ts";
 import { decodeReplicationMessage } from "./replication-codec.ts";
 
 export interface IncomingHandlers {
-  /** A frame arrived; called before it is judged. */
+  /** Called for each frame, before it is validated. */
   onReceived(node: number, channel: Channel, byteCount: number): void;
   onRaftMessage(message: Message, birth: number): void;
   onReplicationMessage(node: number, message: ReplicationMessage): void;
@@ -69,7 +69,7 @@ export class IncomingConnection {
       this.socket.destroy(error as TransportError);
       return;
     }
-    // Outside of the try: what the owner throws is not the peer's fault.
+    // Outside the try block, because an error in the handler is not the peer's fault.
     this.#handlers.onRaftMessage(frame.message, frame.birth);
   }
 

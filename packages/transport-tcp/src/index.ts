@@ -1,3 +1,4 @@
+export type { AskOptions } from "./deprecated.ts";
 export { TransportError, type TransportErrorCode } from "./errors.ts";
 export { EvictionQueue } from "./eviction-queue.ts";
 export type { Channel } from "./handshake.ts";
@@ -8,6 +9,7 @@ export type { OutgoingState } from "./outgoing-connection.ts";
 export type { ChannelStatus, PeerStatus } from "./peer.ts";
 export type { PeerAddress } from "./peer-address.ts";
 export { TcpPeerNetwork } from "./peer-network.ts";
+export type { PeerRequestOptions } from "./peer-requests.ts";
 export type {
   ByteStream,
   ConnectionEvent,
@@ -21,7 +23,6 @@ export type {
   StreamHandlers,
   Timers,
 } from "./ports.ts";
-export type { AskOptions } from "./questions.ts";
 export { type Receiver, receive } from "./receive.ts";
 export type { RefusalReason } from "./refusal.ts";
 export { type ClusterKey, clusterKey } from "./secure/cluster-key.ts";

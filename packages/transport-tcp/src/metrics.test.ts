@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { TestNode } from "../test/node-harness.ts";
 import { observePeerNetwork } from "./metrics.ts";
 
-/** A meter that collects when it is told to. */
+/** A meter that collects on demand. */
 class FakeMeter {
   readonly names: string[] = [];
   readonly callbacks = new Map<BatchObservableCallback, Observable[]>();
@@ -43,7 +43,7 @@ class FakeMeter {
   }
 }
 
-test("reads the counters when the meter collects, until it is told to stop", async () => {
+test("reads the counters when the meter collects, until it is stopped", async () => {
   const node = new TestNode({ nodeId: 1, peers: new Map([[2, { host: "127.0.0.1", port: 1 }]]) });
   const meter = new FakeMeter();
   const stop = observePeerNetwork(node.network, meter as unknown as Meter);

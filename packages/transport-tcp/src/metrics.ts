@@ -3,11 +3,12 @@ import type { ChannelStatus } from "./peer.ts";
 import type { TcpPeerNetwork } from "./peer-network.ts";
 
 /**
- * Exports the network's counters through a meter. They are read when the meter collects; no message pays for it.
+ * Exports the network's counters through an OpenTelemetry meter. They are read at collection time, so there is no cost
+ * per message.
  *
- * All have the attributes `peer` (node id) and `channel`, but `chronik.peer.refusals`, which has none.
+ * All metrics except `chronik.peer.refusals` have the attributes `peer` (node id) and `channel`.
  *
- * @returns Ends the export.
+ * @returns A function that stops the export.
  */
 export function observePeerNetwork(network: TcpPeerNetwork, meter: Meter): () => void {
   const gauges = GAUGES.map(([name, options, read]) => ({
@@ -19,7 +20,7 @@ export function observePeerNetwork(network: TcpPeerNetwork, meter: Meter): () =>
     observable: meter.createObservableCounter(name, options),
   }));
   const refusals = meter.createObservableCounter("chronik.peer.refusals", {
-    description: "Handshakes that this node refused",
+    description: "Handshakes that this node rejected",
   });
   const instruments = [...gauges, ...counters];
   const observe = (result: BatchObservableResult<Attributes>): void => {
@@ -43,14 +44,22 @@ type Instrument = readonly [
 ];
 
 const GAUGES: readonly Instrument[] = [
-  ["chronik.peer.outgoing.up", { description: "1 where this node can send" }, (s) => (s.outgoing === "up" ? 1 : 0)],
-  ["chronik.peer.incoming.up", { description: "1 where the peer can send" }, (s) => (s.incoming === "up" ? 1 : 0)],
-  ["chronik.peer.queue.messages", { description: "Messages that wait to be sent" }, (s) => s.queuedMessages],
-  ["chronik.peer.queue.size", { description: "Bytes that wait to be sent", unit: "By" }, (s) => s.queuedBytes],
+  [
+    "chronik.peer.outgoing.up",
+    { description: "1 if the outgoing connection to the peer is up" },
+    (s) => (s.outgoing === "up" ? 1 : 0),
+  ],
+  [
+    "chronik.peer.incoming.up",
+    { description: "1 if the incoming connection from the peer is up" },
+    (s) => (s.incoming === "up" ? 1 : 0),
+  ],
+  ["chronik.peer.queue.messages", { description: "Messages queued for sending" }, (s) => s.queuedMessages],
+  ["chronik.peer.queue.size", { description: "Bytes queued for sending", unit: "By" }, (s) => s.queuedBytes],
 ];
 
 const COUNTERS: readonly Instrument[] = [
-  ["chronik.peer.connections", { description: "Outgoing connections made" }, (s) => s.connections],
+  ["chronik.peer.connections", { description: "Outgoing connections established" }, (s) => s.connections],
   ["chronik.peer.sent.messages", { description: "Messages sent" }, (s) => s.messagesSent],
   ["chronik.peer.sent.size", { description: "Bytes sent", unit: "By" }, (s) => s.bytesSent],
   ["chronik.peer.received.messages", { description: "Messages received" }, (s) => s.messagesReceived],

@@ -1,11 +1,11 @@
-/** {@link Sockets} over `node:net`. What keeps connections secret, on top of it, is in `secure/`. */
+/** {@link Sockets} over `node:net`. The TLS layer on top of it is in `secure/`. */
 import dns, { type LookupAddress, type LookupOptions } from "node:dns";
 import { connect, createServer, isIP, type LookupFunction, type Server, type Socket } from "node:net";
 import type { PeerAddress } from "./peer-address.ts";
 import type { ByteStream, Listener, ListenerHandlers, Sockets, StreamHandlers } from "./ports.ts";
 import { receive } from "./receive.ts";
 
-/** Connections that the kernel holds for us. The default of 511 turns away a cluster's worth of clients at once. */
+/** Listen backlog. The default of 511 drops connections when many clients connect at once. */
 const BACKLOG = 4096;
 
 export const nodeSockets: Sockets = {
@@ -20,12 +20,12 @@ export const nodeSockets: Sockets = {
 
 type LookedUp = (error: NodeJS.ErrnoException | null, found: string | LookupAddress[], family?: number) => void;
 
-/** By host and options: who waits for what is being looked up. */
+/** Callbacks waiting for an in-flight lookup, by host and options. */
 const lookUps = new Map<string, LookedUp[]>();
 
 /**
- * Looks a name up once at a time, however many connections want it: each look-up holds a thread of the pool that also writes to disks, for
- * as long as the name servers take.
+ * Coalesces concurrent DNS lookups of one name. Each lookup blocks a thread of the pool that also performs disk writes,
+ * for as long as the name servers take.
  */
 export const lookUpOnce: LookupFunction = (host: string, options: LookupOptions, callback: LookedUp) => {
   const key = JSON.stringify([host, options]);
@@ -53,7 +53,7 @@ export class NodeListener implements Listener {
     onSocket: (socket: Socket) => void,
   ) {
     this.#server = createServer({ noDelay: true, allowHalfOpen: true }, (socket) => {
-      // One that the system had accepted already when `close` was called.
+      // The kernel accepted this connection before `close` was called.
       if (this.#onClosed !== null) socket.destroy();
       else onSocket(socket);
     });
@@ -71,7 +71,7 @@ export class NodeListener implements Listener {
   }
 
   close(closed: () => void): void {
-    // A server that is about to open can only be closed once it is.
+    // A server that is still opening can be closed only after it has opened.
     this.#onClosed = () => closed();
     if (this.#state === "failed") setImmediate(closed);
     else if (this.#state === "open") this.#server.close(this.#onClosed);
@@ -79,11 +79,11 @@ export class NodeListener implements Listener {
 }
 
 export interface NodeStreamOptions {
-  /** That was dialled: a name has to be looked up. */
+  /** The dialed host. If it is a name, it must be resolved first. */
   readonly host?: string;
-  /** What the socket says when it can be used. Default: that it is connected. */
+  /** The socket event that signals readiness. Default `connect`. */
   readonly openedBy?: "connect" | "secureConnect";
-  /** Puts an error in other words. */
+  /** Translates a socket error into a more helpful one. */
   readonly explain?: (error: Error) => Error;
 }
 
@@ -93,7 +93,7 @@ export class NodeStream implements ByteStream {
   readonly #explain: (error: Error) => Error;
   #isLookingUp: boolean;
   #isReached = false;
-  /** By its owner: what the socket still has in its own buffers is not handed on. */
+  /** Set by `destroy`. Data still buffered in the socket is then discarded. */
   #isDestroyed = false;
 
   constructor(socket: Socket, options: NodeStreamOptions = {}) {
@@ -113,7 +113,7 @@ export class NodeStream implements ByteStream {
   }
 
   get remoteHost(): string {
-    // That is how a listener for IPv4 and IPv6 sees an IPv4 address.
+    // A dual-stack listener reports IPv4 addresses in IPv4-mapped form.
     return (this.#socket.remoteAddress ?? "?").replace(/^::ffff:/, "");
   }
 
@@ -124,7 +124,7 @@ export class NodeStream implements ByteStream {
   attach(handlers: StreamHandlers): void {
     const socket = this.#socket;
     let isOpen = !socket.connecting;
-    // Once asked for, it is known after the end, too.
+    // Reading it once caches it, so that it is still available after the socket closes.
     if (isOpen) void socket.remoteAddress;
     if (this.#isLookingUp) {
       socket.once("lookup", () => {
@@ -148,7 +148,7 @@ export class NodeStream implements ByteStream {
       receiveBuffer: () => handlers.receiveBuffer?.() ?? null,
     });
     socket.once("end", () => {
-      // An end before the beginning is a failure, which follows.
+      // EOF before the connection has opened is a failure, which is reported next.
       if (!this.#isDestroyed && isOpen) handlers.ended();
     });
     socket.on("error", (error) => {

@@ -1,4 +1,4 @@
-/** Keys remembered; beyond, the oldest is forgotten, and may pass again. */
+/** Maximum number of remembered keys. Beyond it, the oldest is forgotten and may pass again. */
 const KEYS_MAX = 256;
 
 /** Lets each key pass once: for a log line that would otherwise be written on every retry. */
@@ -12,7 +12,7 @@ export class OnceGate {
     return true;
   }
 
-  /** Keys that begin like this may pass again. */
+  /** Lets keys with this prefix pass again. */
   forget(prefix: string): void {
     for (const key of this.#keys) {
       if (key.startsWith(prefix)) this.#keys.delete(key);

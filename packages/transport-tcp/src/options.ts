@@ -8,42 +8,42 @@ import type { PeerAddress } from "./peer-address.ts";
 import type { Logger, PeerNetworkHandlers, Sockets, Timers } from "./ports.ts";
 import { SocketSet } from "./socket-set.ts";
 
-/** Every bound and every delay of the network. All are inclusive. */
+/** The limits and timeouts of the network. All are inclusive. */
 export interface PeerNetworkLimits {
   /**
-   * The largest frame sent or accepted, in bytes: one message with its payload. Must be above the largest record batch
-   * that the broker takes, by 64 KiB to be safe. Default 64 MiB.
+   * Maximum size in bytes of a sent or received frame: one message with its payload. Keep it at least 64 KiB above the
+   * largest record batch that the broker accepts. Default 64 MiB.
    */
   readonly frameBytesMax: number;
-  /** Most bytes given to a socket with one write; at least one frame whatever its size. Default 4 MiB. */
+  /** Maximum bytes per socket write. A write always includes at least one frame. Default 4 MiB. */
   readonly writeBytesMax: number;
-  /** Raft messages kept per peer while it is down or slow; beyond, the oldest are dropped. Default 4096. */
+  /** Maximum number of Raft messages queued per peer. Beyond it, the oldest are dropped. Default 4096. */
   readonly raftQueueMessagesMax: number;
-  /** Their bytes, frames included; the newest message is kept whatever its size. Default 32 MiB. */
+  /** Maximum bytes of queued Raft frames per peer. The newest message is always kept. Default 32 MiB. */
   readonly raftQueueBytesMax: number;
-  /** Replication messages that wait per peer; at this number `send` returns false. Default 16384. */
+  /** Number of queued replication messages per peer at which `send` returns false. Default 16384. */
   readonly replicationQueueMessagesMax: number;
   /**
-   * Their bytes, including what the socket has not yet passed to the kernel; at this number `send` returns false, so one
-   * message may go beyond. `onReplicationWritable` follows at half of it. Default 32 MiB.
+   * Bytes of replication messages per peer, including those buffered in the socket, at which `send` returns false. One
+   * message may exceed the limit. `onReplicationWritable` fires at half of it. Default 32 MiB.
    */
   readonly replicationQueueBytesMax: number;
-  /** From dialling to the peer's answer, and for a stranger to say who it is. Default 2000. */
+  /** Timeout for the handshake, on both the dialing and the accepting side. Default 2000. */
   readonly handshakeTimeoutMs: number;
-  /** Connections that have not said who they are; beyond, the oldest is closed. Default 128. */
+  /** Maximum number of pending incoming handshakes. Beyond it, the oldest is closed. Default 128. */
   readonly handshakesMax: number;
-  /** How often a connection with nothing to say says that it lives. Default 500. */
+  /** Interval between pings on an idle connection. Default 500. */
   readonly pingIntervalMs: number;
   /**
-   * A connection that brought nothing for so long is closed, up to one interval late. Rounded up to whole intervals, at
-   * least two. Default 2000.
+   * A connection that receives nothing for this long is closed, up to one interval late. Rounded up to whole ping
+   * intervals, at least two. Default 2000.
    */
   readonly pingTimeoutMs: number;
-  /** Wait before the first attempt to dial again; doubles with every failure, and half of it is random. Default 50. */
+  /** Delay before the first reconnection attempt. It doubles with every failure, with up to 50% jitter. Default 50. */
   readonly redialMsMin: number;
-  /** Where the doubling ends. Default 1000. */
+  /** Maximum delay between reconnection attempts. Default 1000. */
   readonly redialMsMax: number;
-  /** How long `close` waits for what is queued to reach the peers. Default 500. */
+  /** How long `close` waits for queued messages to reach the peers. Default 500. */
   readonly closeTimeoutMs: number;
 }
 
@@ -64,30 +64,31 @@ export const DEFAULT_LIMITS: PeerNetworkLimits = {
 };
 
 export interface TcpPeerNetworkOptions {
-  /** Peers with another one are refused. 1 to 256 characters. */
+  /** 1 to 256 characters. Peers with a different cluster id are rejected. */
   readonly clusterId: string;
   /** This node, in `[0, 2^31)`. */
   readonly nodeId: number;
   /**
-   * A number in `[0, 2^53)` that differs between any two process lives of this node. Compared for equality only, so no clock has to go forward for
-   * it. Default: one that is drawn from `random`.
+   * A number in `[0, 2^53)` that is unique to this process among all runs of the node. It is compared only for
+   * equality, so it needs no monotonic clock. Default: drawn from `random`.
    */
   readonly incarnation?: number;
   /**
-   * What this node's application can read of what the others' may send, as a number that grows with its releases. Peers are told it in
-   * {@link ConnectionEvent.featureLevel}; the network itself does not look at it. In `[0, 2^31)`. Default 0: nothing is said.
+   * The message formats that this node's application understands, as a number in `[0, 2^31)` that grows with its
+   * releases. Peers receive it in {@link ConnectionEvent.featureLevel}; the network does not interpret it. Default 0
+   * (unspecified).
    */
   readonly featureLevel?: number;
   /**
-   * Names this node's storage, so that one that comes back with another can be told from what it was. Peers are told it in
-   * {@link ConnectionEvent.directoryId}. At most 64 characters. Default: nothing is said.
+   * Identifies this node's storage, so that peers can detect a replaced disk. They receive it in
+   * {@link ConnectionEvent.directoryId}. At most 64 characters. Default: unspecified.
    */
   readonly directoryId?: string;
   /** Port 0 lets the system choose; `listen()` returns which. An empty host is all interfaces, with IPv4 and IPv6. */
   readonly listen: PeerAddress;
   /** The other nodes. An entry for this node itself is ignored. Changed by `setPeers`. Default: none. */
   readonly peers?: ReadonlyMap<number, PeerAddress>;
-  /** What has none is dropped. */
+  /** Events without a handler are dropped. */
   readonly handlers: Partial<PeerNetworkHandlers>;
   readonly limits?: Partial<PeerNetworkLimits>;
   /** Default: nothing is logged. */
@@ -96,16 +97,16 @@ export interface TcpPeerNetworkOptions {
   readonly timers?: Timers;
   /** Default: TCP by `node:net`. */
   readonly sockets?: Sockets;
-  /** For the jitter of redialling. Default: `Math.random`. */
+  /** Source of the reconnection jitter. Default: `Math.random`. */
   readonly random?: Random;
 }
 
-/** What every part of the network shares. */
+/** State shared by all parts of the network. */
 export interface Context {
   readonly identity: Identity;
   readonly featureLevel: number;
   readonly directoryId: string;
-  /** What Raft messages say of the sender's group from now on. */
+  /** The cluster instance id that is sent with every Raft message. */
   birth: number;
   directoryStarts: number;
   /** See `TcpPeerNetwork.setRegisteredIncarnations`. */
@@ -121,7 +122,7 @@ export interface Context {
   readonly sockets: SocketSet;
 }
 
-/** Two process lives of a node draw the same one by a chance of 1 in 2^52. */
+/** Two incarnations of a node collide with a probability of 1 in 2^52. */
 const DRAWN_INCARNATIONS = 2 ** 52;
 
 /** @throws {@link TransportError} `invalidOptions`. */
@@ -134,7 +135,7 @@ export function contextOf(options: TcpPeerNetworkOptions): Context {
   check(Number.isSafeInteger(incarnation) && incarnation >= 0, "incarnation must be an integer in [0, 2^53)");
   const isLevel = Number.isInteger(featureLevel) && featureLevel >= 0 && featureLevel <= INT32_MAX;
   check(isLevel, "featureLevel must be an integer in [0, 2^31)");
-  check(directoryId.length <= DIRECTORY_ID_LENGTH_MAX, "directoryId must have 64 characters at most");
+  check(directoryId.length <= DIRECTORY_ID_LENGTH_MAX, "directoryId must have at most 64 characters");
   for (const [name, value] of Object.entries(limits)) {
     check(Number.isSafeInteger(value) && value > 0, `${name} must be a positive integer`);
   }
@@ -174,8 +175,8 @@ export function checkStarts(starts: number): void {
 }
 
 /** @throws {@link TransportError} `invalidOptions`. */
-export function checkBirth(birth: number): void {
-  check(Number.isSafeInteger(birth) && birth >= 0, "birth must be an integer in [0, 2^53)");
+export function checkClusterInstanceId(id: number): void {
+  check(Number.isSafeInteger(id) && id >= 0, "the cluster instance id must be an integer in [0, 2^53)");
 }
 
 function isNodeId(value: number): boolean {

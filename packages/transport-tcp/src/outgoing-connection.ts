@@ -1,24 +1,24 @@
 /**
- * The connection over which this node sends to one peer on one channel: dialled by this node, and dialled again
- * whenever it is lost, until it is stopped.
+ * The connection on which this node sends to one peer on one channel. This node dials it, and redials whenever it is
+ * lost, until it is stopped.
  *
  * ```
  * idle ──start──► dialling ──welcome──► up
  *                  ▲    │                │
- *   back-off over, │    │ failure        │ lost
- *   or peer lives  │    ▼                │
+ *   backoff ends   │    │ failure        │ lost
+ *   or peer dials  │    ▼                │
  *                  └─ waiting ◄──────────┘         any of them ──stop──► stopped
  * ```
  *
  * Invariants:
  * - Frames leave in the order in which they were queued; a frame is handed to a socket at most once.
- * - What was handed to a socket that breaks is lost. What is still queued stays for the next connection, unless the
- *   queue's owner drops it.
- * - One write per turn of the event loop: what is queued during a turn is written at its end, and what is queued while
- *   a write is under way goes with the next one.
+ * - Frames handed to a socket that breaks are lost. Queued frames stay for the next connection, unless the queue's
+ *   owner drops them.
+ * - There is one write per event loop turn. Frames queued during a turn are written at its end, and frames queued while
+ *   a write is in flight go with the next one.
  */
 import { Backoff } from "./backoff.ts";
-import { isDistrust, TransportError } from "./errors.ts";
+import { isAuthenticationFailure, TransportError } from "./errors.ts";
 import { FRAME_TYPE } from "./frame.ts";
 import { addressOf, FrameSocket } from "./frame-socket.ts";
 import { type Channel, decodeRefusal, decodeWelcome, encodeHello, HANDSHAKE_BYTES_MAX } from "./handshake.ts";
@@ -28,9 +28,7 @@ import type { PeerAddress } from "./peer-address.ts";
 import { REFUSAL_TEXTS } from "./refusal.ts";
 import { SendQueue } from "./send-queue.ts";
 
-/**
- * A peer that is started again, or is let in just now, is back by then. What lasts no longer is told at level `info`: it is no fault.
- */
+/** Outages shorter than this are normal for a restarting or joining peer, and are logged at level `info`. */
 const LASTING_MS = 5000;
 
 export type OutgoingState = "idle" | "waiting" | "dialling" | "up" | "stopped";
@@ -39,9 +37,9 @@ export interface OutgoingHandlers {
   onUp(incarnation: number): void;
   /** Only after `onUp`. */
   onDown(incarnation: number, error: TransportError): void;
-  /** The kernel took what was under way: the queue is shorter now. */
+  /** Called when the kernel has accepted the in-flight write. */
   onWritten(): void;
-  /** The peer refused the handshake. */
+  /** The peer rejected the handshake. */
   onRefused(error: TransportError): void;
 }
 
@@ -64,10 +62,10 @@ export class OutgoingConnection {
   #isFinishing = false;
   #error: TransportError | null = null;
   #cancelTimer: () => void = () => {};
-  /** Set while the connection is down and that has not lasted yet. */
-  #cancelComplaint: (() => void) | null = null;
+  /** Set while the connection has been down for less than `LASTING_MS`. */
+  #cancelOutageTimer: (() => void) | null = null;
   #isLasting = false;
-  /** What has been logged since the connection was last up: a retry that fails the same way says nothing new. */
+  /** Failures logged since the connection was last up, so that identical retries are not logged again. */
   readonly #logged = new OnceGate();
 
   constructor(
@@ -87,12 +85,12 @@ export class OutgoingConnection {
     return this.#state;
   }
 
-  /** What ended the last attempt or connection; null while up. */
+  /** The error that ended the last attempt or connection. Null while up. */
   get error(): TransportError | null {
     return this.#error;
   }
 
-  /** Queued, and handed to the socket but not yet taken by the kernel. */
+  /** Bytes that are queued, or handed to the socket but not yet accepted by the kernel. */
   get pendingByteCount(): number {
     return this.queue.byteCount + this.#inflightByteCount;
   }
@@ -102,11 +100,10 @@ export class OutgoingConnection {
   }
 
   /**
-   * The peer has just connected to us, so it can be reached without waiting for the back-off to pass. Where it is another
-   * process life than the one we are connected to, that connection leads nowhere (a machine that lost its power says no
-   * good-bye).
+   * Called when the peer has connected to this node, so it can be dialed without waiting for the backoff. If its
+   * incarnation differs, the existing connection is dead: a host that loses power does not close its connections.
    */
-  peerLivesAs(incarnation: number): void {
+  onPeerConnected(incarnation: number): void {
     if (this.#state === "up" && incarnation !== this.#incarnation) {
       this.#socket?.destroy(new TransportError("superseded", "the peer has been restarted"));
     }
@@ -115,7 +112,7 @@ export class OutgoingConnection {
     this.#dial();
   }
 
-  /** To be called after frames were queued. */
+  /** Must be called after queueing frames. */
   flushSoon(): void {
     if (this.#state !== "up" || this.#flushIsDue) return;
     this.#flushIsDue = true;
@@ -125,7 +122,7 @@ export class OutgoingConnection {
     });
   }
 
-  /** A message that no frame can carry was dropped. */
+  /** Logs that an oversized message was dropped. */
   reportTooLarge(what: string): void {
     if (!this.#logged.passes("frameTooLarge")) return;
     const { frameBytesMax } = this.#context.limits;
@@ -136,7 +133,7 @@ export class OutgoingConnection {
     if (this.#state === "up") this.#socket?.tick();
   }
 
-  /** Writes what is queued, then ends the connection for good. Where it is not up there is nothing to wait for. */
+  /** Writes the queued frames, then closes the connection permanently. Stops immediately if it is not up. */
   finish(error: TransportError): void {
     if (this.#state !== "up") {
       this.stop(error);
@@ -149,7 +146,7 @@ export class OutgoingConnection {
   stop(error: TransportError): void {
     if (this.#state === "stopped") return;
     this.#cancelTimer();
-    this.#cancelComplaint?.();
+    this.#cancelOutageTimer?.();
     this.#isFinishing = true;
     this.#socket?.destroy(error);
     this.#state = "stopped";
@@ -161,18 +158,18 @@ export class OutgoingConnection {
     const { limits, identity, timers, tcp, sockets, silentTicksMax } = this.#context;
     const { featureLevel, directoryId, directoryStarts } = this.#context;
     this.#state = "dialling";
-    if (!this.#isLasting) this.#cancelComplaint ??= timers.set(() => this.#complain(), LASTING_MS);
+    if (!this.#isLasting) this.#cancelOutageTimer ??= timers.set(() => this.#logOutage(), LASTING_MS);
     const frames = new FrameSocket(tcp.connect(this.address), {
       isConnected: false,
       sockets,
-      // Nothing but the answer to the handshake and pings comes back on this connection.
+      // Only the handshake response and pings come back on this connection.
       frameBytesMax: HANDSHAKE_BYTES_MAX,
       silentTicksMax,
-      onFrame: (type, header) => this.#answered(frames, type, header),
+      onFrame: (type, header) => this.#onHandshakeResponse(frames, type, header),
       onWritten: () => this.#written(),
       onDialling: () => {
         this.#cancelTimer = timers.set(() => {
-          const what = frames.isConnected ? "no answer to the handshake" : "no connection";
+          const what = frames.isConnected ? "no response to the handshake" : "no connection";
           frames.destroy(new TransportError("handshakeTimeout", `${what} within ${limits.handshakeTimeoutMs} ms`));
         }, limits.handshakeTimeoutMs);
       },
@@ -184,7 +181,7 @@ export class OutgoingConnection {
     frames.write([encodeHello(hello)]);
   }
 
-  #answered(frames: FrameSocket, type: number, header: Uint8Array): void {
+  #onHandshakeResponse(frames: FrameSocket, type: number, header: Uint8Array): void {
     try {
       if (this.#state !== "dialling") throw new TransportError("protocolViolation", `frame of type ${type}`);
       if (type === FRAME_TYPE.refusal) {
@@ -198,8 +195,8 @@ export class OutgoingConnection {
       return;
     }
     this.#cancelTimer();
-    this.#cancelComplaint?.();
-    this.#cancelComplaint = null;
+    this.#cancelOutageTimer?.();
+    this.#cancelOutageTimer = null;
     this.#isLasting = false;
     this.#backoff.reset();
     this.#state = "up";
@@ -211,11 +208,14 @@ export class OutgoingConnection {
     this.flushSoon();
   }
 
-  /** The incarnation of the peer, which must be the one we look for. */
+  /** Checks that the welcome is from the expected peer, and returns its incarnation. */
   #peerOf(header: Uint8Array): number {
     const peer = decodeWelcome(header);
     if (peer.nodeId !== this.node || peer.clusterId !== this.#context.identity.clusterId) {
-      throw new TransportError("protocolViolation", `it answers as node ${peer.nodeId} of cluster ${peer.clusterId}`);
+      throw new TransportError(
+        "protocolViolation",
+        `it identifies as node ${peer.nodeId} of cluster ${peer.clusterId}`,
+      );
     }
     return peer.incarnation;
   }
@@ -265,7 +265,10 @@ export class OutgoingConnection {
     const peer = `node ${this.node} at ${this.#where()}`;
     const { refusal } = error;
     if (refusal !== undefined) {
-      return new TransportError("refused", `${peer} refuses us: ${error.message}`, { cause: error, refusal });
+      return new TransportError("refused", `${peer} rejected the connection: ${error.message}`, {
+        cause: error,
+        refusal,
+      });
     }
     if (wasUp)
       return new TransportError(error.code, `lost the connection to ${peer} (${error.message})`, { cause: error });
@@ -273,22 +276,23 @@ export class OutgoingConnection {
     return new TransportError(code, `cannot reach ${peer} (${error.message})`, { cause: error });
   }
 
-  /** The connection has been down for a while. */
-  #complain(): void {
-    this.#cancelComplaint = null;
+  /** Logs that the connection has been down for `LASTING_MS`. */
+  #logOutage(): void {
+    this.#cancelOutageTimer = null;
     this.#isLasting = true;
     if (this.#socket?.isLookingUp) {
       const peer = `node ${this.node} at ${this.#where()}`;
       this.#error = new TransportError("connectFailed", `cannot reach ${peer} (its host name is not resolved yet)`);
     }
-    // Distrust is no matter of time: all has been said.
-    if (this.#error !== null && !isDistrust(this.#error)) this.#log(levelOf(this.#error, true), this.#error.message);
+    // An authentication failure was already logged at its final level.
+    if (this.#error !== null && !isAuthenticationFailure(this.#error))
+      this.#log(levelOf(this.#error, true), this.#error.message);
   }
 
   #logFailure(error: TransportError): void {
     const { code, refusal, cause } = error;
-    // Both channels have the same credentials: one line says it all.
-    if (isDistrust(error) && this.channel !== "raft") return;
+    // Both channels use the same credentials, so log the failure only once.
+    if (isAuthenticationFailure(error) && this.channel !== "raft") return;
     const systemCode = ((cause as Error).cause as NodeJS.ErrnoException | undefined)?.code;
     if (!this.#logged.passes(`${code} ${refusal ?? systemCode}`)) return;
     this.#log(levelOf(error, this.#isLasting), error.message);
@@ -304,7 +308,7 @@ export class OutgoingConnection {
   }
 }
 
-/** A process that ends, is not there yet, or has not heard of this node yet is ordinary, unless it lasts. */
+/** A peer that has exited, has not started or does not know this node yet is normal, unless that persists. */
 function levelOf({ code, refusal }: TransportError, isLasting: boolean): "info" | "warn" | "error" {
   // After a crash, a peer rejects the restarted node until it has closed the half-open connections of the old process.
   const isTransientRefusal = refusal === "unknownNode" || refusal === "superseded";

@@ -11,7 +11,7 @@ import { encodeReplicationMessage } from "./replication-codec.ts";
 afterEach(closeAll);
 
 describe("a peer that dies", () => {
-  test("is noticed at once, and found again when it is back", async () => {
+  test("is detected immediately, and reconnected when it returns", async () => {
     const [a, b] = [await nodeOf({ nodeId: 1 }), await nodeOf({ nodeId: 2 })];
     introduce(a, b);
     await eventually(() => a.canReach(2) && b.canReach(1));
@@ -29,7 +29,7 @@ describe("a peer that dies", () => {
     await eventually(() => reborn.raft.length === 1);
   });
 
-  test("is noticed at once when its connection is reset, as by a process that was killed", async () => {
+  test("is detected immediately when its connection is reset, as by a killed process", async () => {
     const { node, server } = await dialerOf({ timers: new FakeTimers() });
     server.peers[0]!.socket.resetAndDestroy();
     await eventually(() => node.connections.some(({ state }) => state === "down"));
@@ -37,7 +37,7 @@ describe("a peer that dies", () => {
     expect(node.connections.at(-1)!.error!.message).toContain("ECONNRESET");
   });
 
-  test("is dialled at once when it shows up, without waiting for the back-off", async () => {
+  test("is dialed as soon as it connects, without waiting for the backoff", async () => {
     const timers = new FakeTimers();
     const gone = await nodeOf({ nodeId: 2 });
     await gone.network.close();
@@ -55,7 +55,7 @@ describe("a peer that dies", () => {
     expect(timers.nowMs).toBe(0);
   });
 
-  test("and has been restarted, unnoticed, gets a new connection when it shows up", async () => {
+  test("and restarts undetected gets a new connection when it connects", async () => {
     const { node, server } = await dialerOf();
     expect(node.connections[0]).toMatchObject({ direction: "outgoing", incarnation: 5 });
     await peerOf(node, { incarnation: 6 });
@@ -66,7 +66,7 @@ describe("a peer that dies", () => {
 });
 
 describe("a newer connection of a peer", () => {
-  test("takes the place of the one before it", async () => {
+  test("replaces the previous one", async () => {
     const node = await acceptorOf();
     const first = await peerOf(node);
     const second = await peerOf(node);
@@ -89,7 +89,7 @@ describe("a newer connection of a peer", () => {
     await eventually(() => node.raft.length + node.replication.length === 2);
   });
 
-  test("hears nothing more of what the one before it has sent", async () => {
+  test("discards what the previous one still delivers", async () => {
     const node = await acceptorOf();
     const old = await peerOf(node);
     const message = encodeRaftMessage(heartbeat(2, 1, 1));
@@ -189,7 +189,7 @@ describe("raft messages to a peer that is down", () => {
     expect(node.network.status()[0]!.channels.raft).toMatchObject({ queuedMessages: 1, messagesDropped: 5 });
   });
 
-  test("are kept up to a number while it is connected and does not read", async () => {
+  test("are kept up to a number while it is connected but not reading", async () => {
     const { node, server } = await dialerOf({ limits: { raftQueueMessagesMax: 5, writeBytesMax: 1 << 20 } });
     const stuck = channelOf(server, "raft");
     stuck.socket.pause();
@@ -209,7 +209,7 @@ describe("raft messages to a peer that is down", () => {
 });
 
 describe("replication messages to a peer that is slow", () => {
-  test("are refused when the queue is full, until it is half empty", async () => {
+  test("are rejected when the queue is full, until it is half empty", async () => {
     const { node, server } = await dialerOf({
       limits: { replicationQueueBytesMax: 4 << 20, writeBytesMax: 1 << 20 },
     });
@@ -239,7 +239,7 @@ describe("replication messages to a peer that is slow", () => {
     expect(node.writable).toEqual([2]);
   });
 
-  test("are refused when there are too many of them", async () => {
+  test("are rejected when there are too many of them", async () => {
     const { node } = await dialerOf({ limits: { replicationQueueMessagesMax: 3 } });
     const accepted = Array.from({ length: 5 }, (_, at) => node.network.replication.send(2, acknowledge(at)));
     expect(accepted).toEqual([true, true, true, false, false]);
@@ -271,7 +271,7 @@ describe("replication messages to a peer that is slow", () => {
     expect(next.types.filter((type) => type === FRAME_TYPE.replication)).toHaveLength(1);
   });
 
-  test("are refused while it is down, and wanted when it is up", async () => {
+  test("are rejected while it is down, and signaled as writable when it is up", async () => {
     const node = await nodeOf({ nodeId: 1 });
     const peer = await nodeOf({ nodeId: 2, peers: new Map([[1, node.address]]) });
     node.network.setPeers(new Map([[2, peer.address]]));
@@ -284,7 +284,7 @@ describe("replication messages to a peer that is slow", () => {
   });
 });
 
-describe("a message that no frame can carry", () => {
+describe("a message that does not fit a frame", () => {
   test("is dropped, counted and logged, and does not stop the others", async () => {
     const { node, server } = await dialerOf({ limits: { frameBytesMax: 2000 } });
     const data = [new Uint8Array(2000)];

@@ -12,7 +12,7 @@ import type { RefusalReason } from "./refusal.ts";
 afterEach(closeAll);
 
 describe("an acceptor", () => {
-  test("welcomes a peer, and tells it who it is", async () => {
+  test("welcomes a peer with its own identity", async () => {
     const node = await acceptorOf();
     const peer = await RawPeer.join(node.port, { nodeId: 2, acceptorNodeId: 1, incarnation: 77 });
     await eventually(() => peer.isWelcome);
@@ -34,20 +34,20 @@ describe("an acceptor", () => {
     expect(node.connections.at(-1)).toMatchObject({ state: "down", error: { code: "connectionLost" } });
   });
 
-  const refusals: [reason: RefusalReason, hello: { clusterId?: string; nodeId: number; acceptorNodeId: number }][] = [
+  const rejections: [reason: RefusalReason, hello: { clusterId?: string; nodeId: number; acceptorNodeId: number }][] = [
     ["wrongCluster", { clusterId: "other", nodeId: 2, acceptorNodeId: 1 }],
     ["wrongNode", { nodeId: 2, acceptorNodeId: 3 }],
     ["unknownNode", { nodeId: 4, acceptorNodeId: 1 }],
     ["unknownNode", { nodeId: 1, acceptorNodeId: 1 }],
   ];
-  test.each(refusals)("refuses with %s: %o", async (reason, hello) => {
+  test.each(rejections)("rejects with %s: %o", async (reason, hello) => {
     const node = await acceptorOf();
     for (let attempt = 0; attempt < 3; attempt++) {
-      const stranger = await RawPeer.join(node.port, hello);
-      stranger.send(encodeRaftMessage(heartbeat(hello.nodeId, 1)));
-      await eventually(() => stranger.isClosed);
-      expect(stranger.types).toEqual([FRAME_TYPE.refusal]);
-      expect(decodeRefusal(stranger.frames[0]!.header)).toBe(reason);
+      const client = await RawPeer.join(node.port, hello);
+      client.send(encodeRaftMessage(heartbeat(hello.nodeId, 1)));
+      await eventually(() => client.isClosed);
+      expect(client.types).toEqual([FRAME_TYPE.refusal]);
+      expect(decodeRefusal(client.frames[0]!.header)).toBe(reason);
     }
     expect(node.raft).toEqual([]);
     expect(node.connections).toEqual([]);
@@ -57,7 +57,7 @@ describe("an acceptor", () => {
     expect(node.network.refusals).toBe(3);
   });
 
-  test("logs a refusal again after the peer had been let in", async () => {
+  test("logs a rejection again after the peer has been admitted once", async () => {
     const node = await acceptorOf();
     const join = (acceptorNodeId: number) => RawPeer.join(node.port, { nodeId: 2, acceptorNodeId });
     for (const acceptorNodeId of [3, 3, 1, 3]) {
@@ -67,11 +67,11 @@ describe("an acceptor", () => {
     expect(node.logged(/refused node 2/)).toHaveLength(2);
   });
 
-  test("does not wait for ever for a refused stranger to go", async () => {
+  test("does not wait forever for a rejected client to disconnect", async () => {
     const timers = new FakeTimers();
     const node = await acceptorOf({ timers });
-    const stranger = await RawPeer.connect(node.port);
-    stranger.socket.allowHalfOpen = true;
+    const client = await RawPeer.connect(node.port);
+    client.socket.allowHalfOpen = true;
     const identity = {
       clusterId: "other",
       nodeId: 2,
@@ -80,21 +80,21 @@ describe("an acceptor", () => {
       directoryId: "",
       directoryStarts: 0,
     };
-    stranger.send(encodeHello({ ...identity, channel: "raft", acceptorNodeId: 1 }));
-    await eventually(() => stranger.types.includes(FRAME_TYPE.refusal));
+    client.send(encodeHello({ ...identity, channel: "raft", acceptorNodeId: 1 }));
+    await eventually(() => client.types.includes(FRAME_TYPE.refusal));
     await turns();
-    expect(stranger.isClosed).toBe(false);
+    expect(client.isClosed).toBe(false);
     timers.advance(2000);
     await eventually(() => {
-      // Only who says something learns that nobody is there any more.
-      if (!stranger.isClosed) stranger.write(Uint8Array.of(0));
-      return stranger.isClosed;
+      // The client notices the closed connection only when it writes.
+      if (!client.isClosed) client.write(Uint8Array.of(0));
+      return client.isClosed;
     });
   });
 });
 
 describe("a dialer", () => {
-  test("says who it is and whom it looks for, on each channel", async () => {
+  test("sends its identity and the expected node on each channel", async () => {
     const server = await serverOf(RawServer.welcoming({ clusterId: "test", nodeId: 2, incarnation: 5 }));
     const node = await dialerTo(server, { incarnation: 99 });
     await eventually(() => node.canReach(2));
@@ -112,7 +112,7 @@ describe("a dialer", () => {
       "superseded",
       "another process with this node id is connected to it; stop this process, or give it an unused node id",
     ],
-  ] as const)("reports refusal %s in words, logs it once and tries again", async (reason, words) => {
+  ] as const)("describes rejection %s, logs it once and retries", async (reason, words) => {
     const server = await serverOf(
       new RawServer((peer) => {
         peer.socket.once("data", () => {
@@ -128,23 +128,22 @@ describe("a dialer", () => {
     expect(node.network.status()[0]!.error).toMatchObject({
       code: "refused",
       refusal: reason,
-      message: `node 2 at ${where} refuses us: ${words}`,
+      message: `node 2 at ${where} rejected the connection: ${words}`,
     });
-    // A node that joins may be ahead of what the others have heard of it, and a restarted one may be
-    // ahead of its old connections closing.
+    // A joining node may connect before the others know it, and a restarted one before its old connections have closed.
     const level = reason === "unknownNode" || reason === "superseded" ? "info" : "error";
-    expect(node.logged(/refuses us/).map((record) => [record.level, record.attributes.channel])).toEqual([
+    expect(node.logged(/rejected the connection/).map((record) => [record.level, record.attributes.channel])).toEqual([
       [level, "raft"],
       [level, "replication"],
     ]);
   });
 
-  test("of another cluster is turned away by a real node, and both sides say so", async () => {
+  test("of another cluster is rejected by a real node, and both sides log it", async () => {
     const a = await nodeOf({ nodeId: 1, clusterId: "one" });
     const b = await nodeOf({ nodeId: 2, clusterId: "two" });
     introduce(a, b);
     await eventually(() => a.refusals.length >= 4 && b.refusals.length >= 4);
-    expect(a.logged(/refuses us: it belongs to another cluster/)).toHaveLength(2);
+    expect(a.logged(/rejected the connection: it belongs to another cluster/)).toHaveLength(2);
     expect(a.logged(/refused node 2 .*wrongCluster/)).toHaveLength(1);
     expect(a.connections).toEqual([]);
   });
@@ -152,7 +151,7 @@ describe("a dialer", () => {
   test.each([
     ["another node", { clusterId: "test", nodeId: 3, incarnation: 5 }],
     ["a node of another cluster", { clusterId: "other", nodeId: 2, incarnation: 5 }],
-  ])("does not take %s for its peer", async (_, identity) => {
+  ])("does not accept %s as its peer", async (_, identity) => {
     const server = await serverOf(RawServer.welcoming(identity));
     const node = await dialerTo(server);
     await eventually(() => server.peers.length >= 4);
@@ -163,14 +162,14 @@ describe("a dialer", () => {
   test.each([
     ["garbage", (peer: RawPeer) => peer.write(Buffer.from("HTTP/1.1 400 Bad Request\r\n\r\n"))],
     ["a message", (peer: RawPeer) => peer.send(encodeRaftMessage(heartbeat(2, 1)))],
-  ])("hangs up on %s instead of a welcome", async (_, answer) => {
-    const server = await serverOf(new RawServer(answer));
+  ])("disconnects on %s instead of a welcome", async (_, respond) => {
+    const server = await serverOf(new RawServer(respond));
     const node = await dialerTo(server);
     await eventually(() => node.network.status()[0]!.error?.code === "protocolViolation" && server.peers.length >= 4);
     expect(node.raft).toEqual([]);
   });
 
-  test("hangs up when messages come from the wrong side", async () => {
+  test("disconnects when messages come from the wrong side", async () => {
     const server = await serverOf(RawServer.welcoming({ clusterId: "test", nodeId: 2, incarnation: 5 }));
     const node = await dialerTo(server);
     await eventually(() => node.canReach(2));
@@ -192,13 +191,13 @@ describe("a dialer", () => {
     await eventually(() => server.peers.slice(0, 2).every((peer) => peer.isClosed));
     expect(node.network.status()[0]!.error).toMatchObject({
       code: "handshakeTimeout",
-      message: `cannot reach node 2 at 127.0.0.1:${server.port} (no answer to the handshake within 2000 ms)`,
+      message: `cannot reach node 2 at 127.0.0.1:${server.port} (no response to the handshake within 2000 ms)`,
     });
     timers.advance(1);
     await eventually(() => server.peers.length === 4);
   });
 
-  test("reports a peer that hangs up in the middle of the handshake", async () => {
+  test("reports a peer that disconnects during the handshake", async () => {
     const server = await serverOf(new RawServer((peer) => peer.socket.destroy()));
     const node = await dialerTo(server);
     await eventually(() => node.network.status()[0]!.error !== null);

@@ -9,10 +9,10 @@ import { encodeReplicationMessage } from "./replication-codec.ts";
 afterEach(closeAll);
 
 describe("a half-open connection", () => {
-  test("is found by the dialer, closed and dialled again", async () => {
+  test("is detected by the dialer, closed and redialed", async () => {
     const timers = new FakeTimers();
     const { node, server } = await dialerOf({ timers });
-    // Welcomed, and never heard of again: four intervals of silence after the one that it was welcomed in.
+    // The peer goes silent after its welcome. Advance four intervals beyond that of the welcome.
     for (let tick = 0; tick < 4; tick++) timers.advance(500);
     await turns();
     expect(node.canReach(2)).toBe(true);
@@ -23,7 +23,7 @@ describe("a half-open connection", () => {
     await eventually(() => server.peers.length === 4 && node.canReach(2));
   });
 
-  test("is found by the acceptor, and closed", async () => {
+  test("is detected by the acceptor and closed", async () => {
     const timers = new FakeTimers();
     const node = await acceptorOf({ timers });
     const peer = await peerOf(node);
@@ -35,7 +35,7 @@ describe("a half-open connection", () => {
     expect(node.logged(/closed the connection of node 2 \(nothing received/)).toHaveLength(1);
   });
 
-  test("is not what a peer has that pings", async () => {
+  test("is not assumed if the peer pings", async () => {
     const timers = new FakeTimers();
     const node = await acceptorOf({ timers });
     const peer = await peerOf(node);
@@ -48,7 +48,7 @@ describe("a half-open connection", () => {
     expect(node.isUp(2, "raft", "incoming")).toBe(true);
   });
 
-  test("is not what a peer has whose large frame takes long to arrive", async () => {
+  test("is not assumed while a large frame arrives slowly", async () => {
     const timers = new FakeTimers();
     const node = await acceptorOf({ timers });
     const peer = await peerOf(node, { channel: "replication" });
@@ -62,7 +62,7 @@ describe("a half-open connection", () => {
     await eventually(() => node.replication.length === 1);
   });
 
-  test("is not what two quiet nodes have", async () => {
+  test("is not assumed between two idle nodes", async () => {
     const timers = new FakeTimers();
     const [a, b] = [await nodeOf({ nodeId: 1, timers }), await nodeOf({ nodeId: 2, timers })];
     introduce(a, b);
@@ -74,21 +74,21 @@ describe("a half-open connection", () => {
     expect([...a.connections, ...b.connections].filter(({ state }) => state === "down")).toEqual([]);
   });
 
-  test("is not what a process takes its own absence for", async () => {
+  test("is not assumed after this process was suspended", async () => {
     const timers = new FakeTimers();
     const node = await acceptorOf({ timers });
     const peer = await peerOf(node);
     timers.advance(500);
     peer.ping();
     await turns();
-    // Stopped for a minute, in which the timers could not run: one tick is due when it goes on.
+    // Suspended for a minute, so the timers could not run. One tick is due on resume.
     timers.nowMs += 60_000;
     timers.advance(0);
     await turns();
     expect(node.isUp(2, "raft", "incoming")).toBe(true);
   });
 
-  test("gets no pings while there is something else to say", async () => {
+  test("gets no pings while there is other traffic", async () => {
     const timers = new FakeTimers();
     const { node, server } = await dialerOf({ timers });
     const raft = channelOf(server, "raft");

@@ -4,27 +4,27 @@ import { eventually, turns } from "../test/eventually.ts";
 import { FakeTimers } from "../test/fake-timers.ts";
 import { closeAll, nodeOf } from "../test/fixtures.ts";
 
-type Answer = (error: Error | null, found: { address: string; family: number }[]) => void;
+type LookupCallback = (error: Error | null, found: { address: string; family: number }[]) => void;
 
 afterEach(async () => {
   await closeAll();
   vi.restoreAllMocks();
 });
 
-test("a name server may take its time: the name is looked up once, and the connection's time begins after that", async () => {
-  const asked: Answer[] = [];
+test("with slow DNS, the name is resolved once and the connection timeout starts afterwards", async () => {
+  const asked: LookupCallback[] = [];
   const timers = new FakeTimers();
   const [a, b] = [await nodeOf({ nodeId: 1, timers }), await nodeOf({ nodeId: 2 })];
-  vi.spyOn(dns, "lookup").mockImplementation(((_host: string, _options: object, answer: Answer) => {
-    asked.push(answer);
+  vi.spyOn(dns, "lookup").mockImplementation(((_host: string, _options: object, respond: LookupCallback) => {
+    asked.push(respond);
   }) as unknown as typeof dns.lookup);
-  b.onQuestion = (question, answer) => answer(question);
+  b.onQuestion = (request, respond) => respond(request);
   b.network.setPeers(new Map([[1, a.address]]));
   const address = { host: "two.test", port: b.port };
   a.network.setPeers(new Map([[2, address]]));
   a.network.start();
-  const answers: unknown[] = [];
-  a.network.ask(address, Uint8Array.of(7), (answer) => answers.push(answer));
+  const responses: unknown[] = [];
+  a.network.ask(address, Uint8Array.of(7), (response) => responses.push(response));
   await turns();
   timers.advance(6000);
   await turns();
@@ -32,11 +32,11 @@ test("a name server may take its time: the name is looked up once, and the conne
   expect(a.logged(/its host name is not resolved yet/).map(({ level }) => level)).toEqual(["warn", "warn"]);
 
   asked[0]!(null, [{ address: "127.0.0.1", family: 4 }]);
-  await eventually(() => a.canReach(2) && answers.length === 1);
-  expect(answers).toEqual([Uint8Array.of(7)]);
+  await eventually(() => a.canReach(2) && responses.length === 1);
+  expect(responses).toEqual([Uint8Array.of(7)]);
 });
 
-test("a peer that is away for a moment is no fault; one that stays away is", async () => {
+test("a brief outage of a peer is not logged as a fault, but a lasting one is", async () => {
   const timers = new FakeTimers();
   const [a, b] = [await nodeOf({ nodeId: 1, timers }), await nodeOf({ nodeId: 2 })];
   const { address } = b;

@@ -22,13 +22,13 @@ describe("setPeers", () => {
     a.network.start();
     b.network.start();
     b.network.setPeers(new Map([[1, a.address]]));
-    // Refused until the other side has heard of it, too.
+    // Rejected until the other side has added this node too.
     await eventually(() => b.refusals.some(({ reason }) => reason === "unknownNode"));
     a.network.setPeers(new Map([[2, b.address]]));
     await eventually(() => a.canReach(2) && b.canReach(1));
   });
 
-  test("ends the connections of a peer that is removed, in both directions, and leaves the others", async () => {
+  test("closes both directions of a removed peer's connections and keeps the others", async () => {
     const [a, b, c] = await trio();
     a.connections.length = 0;
     a.network.setPeers(new Map([[2, b.address]]));
@@ -73,7 +73,7 @@ describe("setPeers", () => {
     expect(a.network.status().map(({ channels }) => channels.raft.connections)).toEqual([1, 1]);
   });
 
-  test("refuses addresses that cannot be, and changes nothing", async () => {
+  test("rejects invalid addresses and changes nothing", async () => {
     const [a] = await trio();
     expect(() => a.network.setPeers(new Map([[2, { host: "", port: 1 }]]))).toThrow(
       expect.objectContaining({ code: "invalidOptions" }),
@@ -81,7 +81,7 @@ describe("setPeers", () => {
     expect(a.network.status().map(({ node }) => node)).toEqual([2, 3]);
   });
 
-  test("may be called from inside a handler, about the very peer that connects", async () => {
+  test("may be called from a handler for the connecting peer", async () => {
     const node = await nodeOf({ nodeId: 1, peers: new Map([[2, { host: "127.0.0.1", port: 1 }]]) });
     const first = await RawPeer.join(node.port, { nodeId: 2, acceptorNodeId: 1 });
     await eventually(() => first.isWelcome);
@@ -142,7 +142,7 @@ describe("close", () => {
     await server.close();
   });
 
-  test("calls no handler any more, and lets nothing be sent", async () => {
+  test("calls no more handlers and sends nothing more", async () => {
     const [a, b] = await trio();
     const before = a.connections.length;
     const closing = a.network.close();
@@ -170,7 +170,7 @@ describe("close", () => {
     expect(b.raft).toHaveLength(1);
   });
 
-  test("can not be undone", async () => {
+  test("cannot be undone", async () => {
     const [a, b] = await trio();
     await a.network.close();
     a.network.start();

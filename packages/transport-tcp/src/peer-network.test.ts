@@ -17,7 +17,7 @@ async function pairOf(options: Partial<NodeOptions> = {}): Promise<[TestNode, Te
 afterEach(closeAll);
 
 describe("a pair of nodes", () => {
-  test("connects on both channels, both ways, and says so with the incarnations and what dialers can read", async () => {
+  test("connects both channels in both directions, and reports incarnations and feature levels", async () => {
     const [a, b] = await pairOf();
     await eventually(() => a.connections.length === 4 && b.connections.length === 4);
     for (const channel of ["raft", "replication"] as const) {
@@ -33,7 +33,7 @@ describe("a pair of nodes", () => {
     }
   });
 
-  test("says how often the storage has been opened", async () => {
+  test("reports how many times the storage has been opened", async () => {
     const a = await nodeOf({ nodeId: 1 });
     const b = await nodeOf({ nodeId: 2 });
     a.network.setPeers(new Map([[2, b.address]]));
@@ -53,13 +53,13 @@ describe("a pair of nodes", () => {
     for (let round = 1; round <= 3; round++) a.network.raft.send(heartbeat(1, 2, round));
     a.network.start();
     await eventually(() => b.raft.length === 3);
-    expect(b.births).toEqual([0, 0, 0]);
+    expect(b.clusterInstanceIds).toEqual([0, 0, 0]);
     a.network.setBirth(77);
     for (let round = 4; round <= 1000; round++) a.network.raft.send(heartbeat(1, 2, round));
     await eventually(() => b.raft.length === 1000);
     expect(b.raft).toEqual(Array.from({ length: 1000 }, (_, at) => heartbeat(1, 2, at + 1)));
-    expect(b.births.at(-1)).toBe(77);
-    expect(() => a.network.setBirth(-1)).toThrow("birth must be an integer");
+    expect(b.clusterInstanceIds.at(-1)).toBe(77);
+    expect(() => a.network.setBirth(-1)).toThrow("the cluster instance id must be an integer");
   });
 
   test("delivers record batches of every size in order", async () => {
@@ -104,7 +104,7 @@ describe("a pair of nodes", () => {
     await eventually(() => b.raft.length + b.replication.length === 2);
   });
 
-  test("writes what one turn sends with one write", async () => {
+  test("sends the messages of one event loop turn in one write", async () => {
     const [a, b] = await pairOf();
     const write = vi.spyOn(Socket.prototype, "write");
     for (let round = 1; round <= 50; round++) a.network.raft.send(heartbeat(1, 2, round));
@@ -112,7 +112,7 @@ describe("a pair of nodes", () => {
     expect(write).toHaveBeenCalledTimes(1);
   });
 
-  test("answers from inside a handler", async () => {
+  test("responds from inside a handler", async () => {
     const [a, b] = await pairOf();
     b.onRaft = (message) => {
       if (message.kind === "heartbeatRequest") {
@@ -124,7 +124,7 @@ describe("a pair of nodes", () => {
     expect(a.raft[0]).toMatchObject({ kind: "heartbeatResponse", round: 42 });
   });
 
-  test("drops what is sent to nobody it knows", async () => {
+  test("drops messages to unknown nodes", async () => {
     const [a] = await pairOf();
     a.network.raft.send(heartbeat(1, 9));
     a.network.raft.send(heartbeat(1, 1));
@@ -134,7 +134,7 @@ describe("a pair of nodes", () => {
 });
 
 describe("status", () => {
-  test("of a peer that is there", async () => {
+  test("of a reachable peer", async () => {
     const [a, b] = await pairOf();
     await eventually(() => b.isUp(1, "raft", "incoming") && b.isUp(1, "replication", "incoming"));
     a.network.raft.send(heartbeat(1, 2));
@@ -145,7 +145,7 @@ describe("status", () => {
     expect(peer!.channels.raft.bytesReceived).toBe(a.network.status()[0]!.channels.raft.bytesSent);
   });
 
-  test("of a peer that is not there names it, its address and the reason, and is logged once", async () => {
+  test("of an unreachable peer names it, its address and the reason, and is logged once", async () => {
     const timers = new FakeTimers();
     const b = await nodeOf({ nodeId: 2 });
     await b.network.close();
@@ -176,7 +176,7 @@ describe("status", () => {
 });
 
 describe("listen", () => {
-  test("says why it cannot", async () => {
+  test("reports why it failed", async () => {
     const a = await nodeOf({ nodeId: 1 });
     const b = new TestNode({ nodeId: 2, port: a.port });
     await expect(b.listen()).rejects.toMatchObject({
@@ -197,7 +197,7 @@ describe("listen", () => {
     await b.network.close();
   });
 
-  test("takes effect when it is called: pings are due before its promise is looked at, and none where it fails", async () => {
+  test("starts pings synchronously, and stops them if it fails", async () => {
     const timers = new FakeTimers();
     const a = new TestNode({ nodeId: 1, timers });
     const listening = a.listen();
@@ -210,7 +210,7 @@ describe("listen", () => {
     await Promise.all([a.network.close(), b.network.close()]);
   });
 
-  test("that has not come to an end is closed all the same", async () => {
+  test("that is still pending is closed too", async () => {
     const a = new TestNode({ nodeId: 1 });
     const listening = a.listen();
     await a.network.close();
@@ -219,7 +219,7 @@ describe("listen", () => {
     expect(b.port).toBe(a.port);
   });
 
-  test("is refused after close", async () => {
+  test("is rejected after close", async () => {
     const a = await nodeOf({ nodeId: 1 });
     await a.network.close();
     await expect(a.listen()).rejects.toMatchObject({ code: "closed" });
@@ -252,11 +252,11 @@ describe("options", () => {
     ["a limit of 0", { limits: { handshakesMax: 0 } }],
     ["a frame limit that the length field cannot hold", { limits: { frameBytesMax: 2 ** 32 } }],
     ["a frame limit that no handshake fits", { limits: { frameBytesMax: 100 } }],
-    ["back-off that shrinks", { limits: { redialMsMin: 2000 } }],
+    ["a minimum backoff above the maximum", { limits: { redialMsMin: 2000 } }],
     ["a peer without a port", { peers: new Map([[2, { host: "h", port: 0 }]]) }],
     ["a peer without a host", { peers: new Map([[2, { host: "", port: 1 }]]) }],
     ["a peer with an id below 0", { peers: new Map([[-1, { host: "h", port: 1 }]]) }],
-  ])("%s is refused", (_, changed) => {
+  ])("%s is rejected", (_, changed) => {
     expect(() => new TcpPeerNetwork({ ...valid, ...changed })).toThrow(
       expect.objectContaining({ code: "invalidOptions", retriable: false }),
     );

@@ -1,42 +1,53 @@
 /**
- * The network between the nodes of a cluster, over TCP.
+ * The TCP network between the nodes of a cluster.
  *
- * Per ordered pair of nodes and channel there is one connection, dialled by the side that sends; messages flow from
- * dialer to acceptor, pings both ways. Raft and replication never share a connection, so that no heartbeat waits
- * behind record batches. Within a connection messages arrive in the order in which they were sent, or not at all.
+ * There is one connection per ordered pair of nodes and channel, dialed by the sender. Messages flow from dialer to
+ * acceptor, and pings flow both ways. Raft and replication never share a connection, so heartbeats never wait for
+ * record batches. Within a connection, messages arrive in order or not at all.
  */
 import type { Message, RaftNetwork } from "@chronik/raft-core";
 import type { ReplicationMessage, ReplicationNetwork } from "@chronik/wal";
 import { Acceptor, type AcceptorHandlers } from "./acceptor.ts";
-import { isDistrust, TransportError } from "./errors.ts";
-import { type Context, checkBirth, checkPeers, checkStarts, contextOf, type TcpPeerNetworkOptions } from "./options.ts";
+import { isAuthenticationFailure, TransportError } from "./errors.ts";
+import {
+  type Context,
+  checkClusterInstanceId,
+  checkPeers,
+  checkStarts,
+  contextOf,
+  type TcpPeerNetworkOptions,
+} from "./options.ts";
 import { Peer, type PeerHandlers, type PeerStatus } from "./peer.ts";
 import type { PeerAddress } from "./peer-address.ts";
+import { type PeerRequestOptions, PeerRequests } from "./peer-requests.ts";
 import type { ConnectionEvent, RefusalEvent } from "./ports.ts";
-import { type AskOptions, Questions } from "./questions.ts";
 
 export class TcpPeerNetwork {
-  /** Sends Raft messages. To a peer that is down or slow the newest are kept; to an unknown node they are dropped. */
+  /** Sends Raft messages. If a peer is down or slow, the newest are kept. Messages to unknown nodes are dropped. */
   readonly raft: RaftNetwork;
   /** Sends replication messages, with back-pressure. The payload must not change until it is written out. */
   readonly replication: ReplicationNetwork;
   readonly #context: Context;
   readonly #listen: PeerAddress;
   readonly #acceptor: Acceptor;
-  readonly #questions: Questions;
+  readonly #requests: PeerRequests;
   #peers = new Map<number, Peer>();
   #isStarted = false;
   #cancelTick: (() => void) | null = null;
   #isClosed = false;
-  #distrust: string | null = null;
+  #authenticationError: string | null = null;
   #listening: Promise<{ port: number }> | null = null;
   #closing: Promise<void> | null = null;
 
-  /** Opens nothing yet. @throws {@link TransportError} `invalidOptions`. */
+  /**
+   * Creates the network without opening any socket.
+   *
+   * @throws {@link TransportError} `invalidOptions`.
+   */
   constructor(options: TcpPeerNetworkOptions) {
     this.#context = contextOf(options);
     this.#listen = options.listen;
-    this.#questions = new Questions(this.#context);
+    this.#requests = new PeerRequests(this.#context);
     this.#acceptor = new Acceptor(this.#context, {
       isPeer: (node) => this.#peers.has(node),
       handlers: this.#acceptorHandlers(),
@@ -47,15 +58,15 @@ export class TcpPeerNetwork {
   }
 
   /**
-   * Lets peers connect, from the moment of this call. Called again, it returns the same; after a failure it tries again.
+   * Starts accepting peers immediately. Repeated calls return the same result, except that a failed attempt is retried.
    *
-   * @returns The port listened on.
+   * @returns The bound port.
    * @throws {@link TransportError} `listenFailed`, or `closed` after {@link close}.
    */
   async listen(): Promise<{ port: number }> {
     if (this.#isClosed) throw closed();
     this.#listening ??= this.#acceptor.listen(this.#listen);
-    // Not after the wait: a connection may come in before this goes on.
+    // Start before the await, because a connection may arrive before it resumes.
     this.#startTicking();
     try {
       return await this.#listening;
@@ -75,10 +86,10 @@ export class TcpPeerNetwork {
   }
 
   /**
-   * Replaces the set of peers. Connections of those that are no longer in it end, as do those to an address that is no
-   * longer a peer's; all others stay.
+   * Replaces the set of peers. Closes the connections of removed peers and those to outdated addresses, and keeps all
+   * others.
    *
-   * @throws {@link TransportError} `invalidOptions`; nothing is changed then.
+   * @throws {@link TransportError} `invalidOptions`, in which case nothing changes.
    */
   setPeers(addresses: ReadonlyMap<number, PeerAddress>): void {
     checkPeers(addresses);
@@ -94,10 +105,7 @@ export class TcpPeerNetwork {
     for (const [node, peer] of before) {
       if (this.#peers.get(node) === peer) continue;
       const isMoved = this.#peers.has(node);
-      const error = new TransportError(
-        "peerRemoved",
-        isMoved ? "it has another address now" : "it is no longer a peer",
-      );
+      const error = new TransportError("peerRemoved", isMoved ? "its address has changed" : "it is no longer a peer");
       peer.stop(error);
       if (!isMoved) this.#acceptor.remove(node, error);
     }
@@ -106,19 +114,21 @@ export class TcpPeerNetwork {
   }
 
   /**
-   * Names the Raft group that this node belongs to: peers are told with every Raft message from now on, so that two groups under one cluster
-   * id can be told apart. In `[0, 2^53)`; 0 says nothing. The network itself does not look at it.
+   * Sets the cluster instance id, which is sent with every Raft message from now on. It distinguishes two Raft groups
+   * that were bootstrapped with the same cluster id. In `[0, 2^53)`; 0 means unspecified. The network does not
+   * interpret it.
    *
    * @throws {@link TransportError} `invalidOptions`.
    */
   setBirth(birth: number): void {
-    checkBirth(birth);
+    checkClusterInstanceId(birth);
     this.#context.birth = birth;
   }
 
   /**
-   * Says how often this node's storage has been opened, this time included: one that was put back from an older copy says less than before.
-   * Peers are told in {@link ConnectionEvent.directoryStarts}. To be called before {@link start}. 0 says nothing.
+   * Sets how many times this node's storage has been opened, including now. Storage restored from an older copy reports
+   * a lower count than before. Peers receive it in {@link ConnectionEvent.directoryStarts}. Call it before
+   * {@link start}. 0 means unspecified.
    *
    * @throws {@link TransportError} `invalidOptions`.
    */
@@ -136,27 +146,28 @@ export class TcpPeerNetwork {
   }
 
   /**
-   * Asks whoever listens at an address, who need not be a peer nor know this node: how a node finds the cluster that it is to join. What is
-   * asked and answered is the owners' business. A question has up to 512 bytes, unless more follow it, an answer up to 1 MiB.
+   * Sends a peer request to an address. The receiver need not be a peer or know this node, so a joining node uses this
+   * to find its cluster. The application defines the contents. A request may have up to 512 bytes unless `moreFollow`
+   * is set, and a response up to 1 MiB.
    *
-   * @param done Called once, later, with the answer or with why there is none; not after {@link close}.
+   * @param done Called once, asynchronously, with the response or an error. Not called after {@link close}.
    */
   ask(
     address: PeerAddress,
-    question: Uint8Array,
+    request: Uint8Array,
     done: (result: Uint8Array | TransportError) => void,
-    options?: AskOptions,
+    options?: PeerRequestOptions,
   ): void {
     if (this.#isClosed) return;
-    const tell = (result: Uint8Array | TransportError) => {
-      if (!(result instanceof TransportError)) this.#distrust = null;
-      else if (isDistrust(result)) this.#distrust = result.message;
+    const complete = (result: Uint8Array | TransportError) => {
+      if (!(result instanceof TransportError)) this.#authenticationError = null;
+      else if (isAuthenticationFailure(result)) this.#authenticationError = result.message;
       if (!this.#isClosed) done(result);
     };
-    this.#questions.ask(address, question, tell, options);
+    this.#requests.ask(address, request, complete, options);
   }
 
-  /** What is known of every peer now. */
+  /** Returns the current status of every peer. */
   status(): PeerStatus[] {
     return [...this.#peers.values()].map((peer) =>
       peer.status((channel) => this.#acceptor.connection(peer.node, channel) !== undefined),
@@ -164,27 +175,26 @@ export class TcpPeerNetwork {
   }
 
   /**
-   * Why this node and another one do not take each other for nodes of one cluster: their secrets or certificates are not the same, say. Null where no
-   * peer says so, and nobody who was asked has said so since the last answer.
+   * Why this node and another one failed to authenticate each other, for example because their secrets or certificates
+   * differ. Null if no peer connection has such an error and no request has had one since the last response.
    */
   get distrust(): string | null {
     const errors = this.status().flatMap(({ error }) => error ?? []);
-    return errors.find(isDistrust)?.message ?? this.#distrust;
+    return errors.find(isAuthenticationFailure)?.message ?? this.#authenticationError;
   }
 
-  /** Handshakes that this node has answered with a refusal. */
+  /** Number of handshakes that this node has rejected. */
   get refusals(): number {
     return this.#acceptor.refusals;
   }
 
   /**
-   * Writes what is queued, for as long as `closeTimeoutMs` allows, then ends every connection. No handler is called any
-   * more once this has been called.
+   * Flushes the queues for up to `closeTimeoutMs`, then closes every connection. No handler is called after this call.
    *
    * @returns Resolves when every socket is closed and the port is free.
    */
   close(): Promise<void> {
-    // First, so that what ending the connections brings about reaches no handler.
+    // Set first, so that closing the connections triggers no handler.
     this.#isClosed = true;
     this.#closing ??= this.#close();
     return this.#closing;
@@ -198,7 +208,7 @@ export class TcpPeerNetwork {
     const cancelTimeout = timers.set(() => {
       for (const peer of peers) peer.stop(closed());
     }, limits.closeTimeoutMs);
-    this.#questions.endAll(closed());
+    this.#requests.endAll(closed());
     this.#acceptor.endAll(closed());
     await this.#acceptor.close();
     await sockets.allClosed();
@@ -224,7 +234,7 @@ export class TcpPeerNetwork {
       this.#cancelTick = this.#context.timers.set(tick, this.#context.limits.pingIntervalMs);
       for (const peer of this.#peers.values()) peer.tick();
       this.#acceptor.tick();
-      this.#questions.tick();
+      this.#requests.tick();
     };
     this.#cancelTick = this.#context.timers.set(tick, this.#context.limits.pingIntervalMs);
   }
@@ -253,7 +263,7 @@ export class TcpPeerNetwork {
       onUp: ({ node, channel, incarnation, featureLevel, directoryId, directoryStarts }) => {
         const peer = { node, channel, incarnation, featureLevel, directoryId, directoryStarts };
         this.#report({ ...peer, direction: "incoming", state: "up", error: null });
-        this.#peers.get(node)?.livesAs(incarnation);
+        this.#peers.get(node)?.onPeerConnected(incarnation);
       },
       onDown: ({ node, channel, incarnation }, error) =>
         this.#report({ node, channel, direction: "incoming", state: "down", incarnation, error }),
@@ -264,7 +274,7 @@ export class TcpPeerNetwork {
         counters.messages += 1;
         counters.bytes += byteCount;
       },
-      onQuestion: (question, answer) => this.#context.handlers.onQuestion?.(question, answer),
+      onQuestion: (request, respond) => this.#context.handlers.onQuestion?.(request, respond),
       onRaftMessage: (message, birth) => this.#context.handlers.onRaftMessage?.(message, birth),
       onReplicationMessage: (node, message) => this.#context.handlers.onReplicationMessage?.(node, message),
     };

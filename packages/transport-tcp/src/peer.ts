@@ -7,16 +7,18 @@ import type { PeerAddress } from "./peer-address.ts";
 import { RaftOutbox } from "./raft-outbox.ts";
 import { ReplicationOutbox } from "./replication-outbox.ts";
 
-/** One channel of one peer, for admin pages and metrics. Counters only grow while the peer keeps its address. */
+/**
+ * The status of one channel of one peer, for admin pages and metrics. The counters reset if the peer's address changes.
+ */
 export interface ChannelStatus {
   readonly outgoing: OutgoingState;
   readonly incoming: "up" | "down";
-  /** Why the outgoing connection is not up; null while it is, and before the first attempt has failed. */
+  /** Why the outgoing connection is down. Null while it is up, and before the first attempt has failed. */
   readonly error: TransportError | null;
   /** Outgoing connections made so far. */
   readonly connections: number;
   readonly queuedMessages: number;
-  /** Queued, and handed to the socket but not yet taken by the kernel. */
+  /** Bytes that are queued, or handed to the socket but not yet accepted by the kernel. */
   readonly queuedBytes: number;
   readonly messagesSent: number;
   readonly bytesSent: number;
@@ -25,14 +27,14 @@ export interface ChannelStatus {
   readonly bytesReceived: number;
 }
 
-/** One peer, for admin pages and metrics. */
+/** The status of one peer, for admin pages and metrics. */
 export interface PeerStatus {
   readonly node: number;
   readonly host: string;
   readonly port: number;
   /** This node can send to the peer on every channel. */
   readonly reachable: boolean;
-  /** Why not, in words that name the peer and its address: "cannot reach node 2 at 10.0.0.2:9192 (ECONNREFUSED)". */
+  /** Why the peer is unreachable, such as "cannot reach node 2 at 10.0.0.2:9192 (ECONNREFUSED)". */
   readonly error: TransportError | null;
   readonly channels: Readonly<Record<Channel, ChannelStatus>>;
 }
@@ -44,7 +46,7 @@ export interface PeerHandlers {
   onReplicationWritable(node: number): void;
 }
 
-/** What this node has of one peer: an outgoing connection and an outbox per channel, and the counters of what came in. */
+/** The state of one peer: an outgoing connection and an outbox per channel, and the receive counters. */
 export class Peer {
   readonly node: number;
   readonly address: PeerAddress;
@@ -96,9 +98,9 @@ export class Peer {
     for (const channel of CHANNELS) this[channel].connection.start();
   }
 
-  /** The peer has just connected to us, in this process life. */
-  livesAs(incarnation: number): void {
-    for (const channel of CHANNELS) this[channel].connection.peerLivesAs(incarnation);
+  /** Called when the given incarnation of the peer has connected to this node. */
+  onPeerConnected(incarnation: number): void {
+    for (const channel of CHANNELS) this[channel].connection.onPeerConnected(incarnation);
   }
 
   tick(): void {

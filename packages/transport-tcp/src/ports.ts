@@ -1,4 +1,4 @@
-/** What this package needs of its surroundings, and how it tells its owner things. */
+/** The ports that this package depends on, and the handlers through which it reports events. */
 import type { Message } from "@chronik/raft-core";
 import type { ReplicationMessage } from "@chronik/wal";
 import type { TransportError } from "./errors.ts";
@@ -6,83 +6,92 @@ import type { Channel } from "./handshake.ts";
 import type { PeerAddress } from "./peer-address.ts";
 import type { RefusalReason } from "./refusal.ts";
 
-/** The owner's event loop, so that a test can drive back-off, pings and timeouts by hand. */
+/** Timers and the event loop. Injected, so that a test can drive backoff, pings and timeouts manually. */
 export interface Timers {
-  /** Calls back once, after at least `delayMs`, never from inside this call. Returns what cancels it. */
+  /** Calls back once, asynchronously, after at least `delayMs`. Returns a function that cancels the timer. */
   set(callback: () => void, delayMs: number): () => void;
-  /** Calls back once when what this turn does is done (`setImmediate`): where a turn's messages become one write. */
+  /**
+   * Calls back once at the end of this event loop turn (`setImmediate`). Used to batch a turn's messages into one
+   * write.
+   */
   defer(callback: () => void): void;
 }
 
 /**
- * TCP. What an implementation must hold to is in the suite `socketsCompliance` of `@chronik/transport-tcp/testing`.
+ * The TCP port. The `socketsCompliance` suite of `@chronik/transport-tcp/testing` defines its contract.
  *
- * No call of this port calls a handler back before it returns.
+ * No method calls a handler synchronously.
  */
 export interface Sockets {
-  /** Dials. What is written before `connected` goes out after it. Small writes are not held back (`TCP_NODELAY`). */
+  /** Opens a connection with `TCP_NODELAY`. Data written before `connected` is sent after it. */
   connect(address: PeerAddress): ByteStream;
-  /** Connections are accepted from now on, even before `listening` says so. Port 0 lets the system choose. */
+  /** Starts accepting connections immediately, even before `listening` is called. Port 0 picks a free port. */
   listen(address: PeerAddress, handlers: ListenerHandlers): Listener;
 }
 
 export interface ListenerHandlers {
-  /** Once; `port` is the one listened on. */
+  /** Called once, with the bound port. */
   listening(port: number): void;
   /** A connection came in. Its {@link ByteStream.attach} must be called before this returns. */
   accepted(stream: ByteStream): void;
   /**
-   * Instead of `listening`: the address cannot be listened on, and the listener is gone. After it: a connection could not
-   * be accepted, and the listener goes on.
+   * Before `listening`: binding failed, and the listener is closed. After it: one connection could not be accepted, and
+   * the listener continues.
    */
   failed(error: Error): void;
 }
 
 export interface Listener {
-  /** Accepts nobody from now on. `closed` is called once, when the port is free and all accepted streams are closed. */
+  /** Stops accepting. `closed` is called once, when the port is free and all accepted streams are closed. */
   close(closed: () => void): void;
 }
 
 /** One end of a connection: bytes both ways, in order. */
 export interface ByteStream {
-  /** The other side's address; `?` and 0 where it is not known, as before `connected`. */
+  /** The remote address, or `?` and 0 if it is unknown, as before `connected`. */
   readonly remoteHost: string;
   readonly remotePort: number;
-  /** The name of the host that was dialled is being looked up; `lookedUp` follows. Default: that takes no time of its own. */
+  /** Whether the dialed host name is being resolved; `lookedUp` follows. If absent, resolution takes no extra time. */
   readonly isLookingUp?: boolean;
-  /** Somebody is there, whether or not `connected` follows: both sides may have to get to know each other first. Default: `connected` says it. */
+  /**
+   * Whether the remote host has accepted the connection, even if a TLS handshake still precedes `connected`. If absent,
+   * `connected` signals this.
+   */
   readonly isReached?: boolean;
-  /** Says who is told what happens. To be called once, on the turn on which the stream came to be. */
+  /** Registers the handlers. Must be called once, in the event loop turn in which the stream was created. */
   attach(handlers: StreamHandlers): void;
   /**
-   * Writes all buffers, one after the other, with one call of the system where it can; at least one buffer. They must not
-   * change until `written`, which is called once, when the system has taken all of them, and never where the stream fails
-   * or is destroyed first. After {@link end} or {@link destroy} it does nothing.
+   * Writes one or more buffers in order, with one system call if possible. They must not change until `written`, which
+   * is called once the kernel has accepted all of them, and never if the stream fails or is destroyed first. Does
+   * nothing after {@link end} or {@link destroy}.
    */
   write(buffers: readonly Uint8Array[], written: () => void): void;
-  /** Says no more: the other side reads what was written, then `ended`. What it says still arrives here. */
+  /** Half-closes the stream. The other side reads the pending data and then gets `ended`. It can still send. */
   end(): void;
-  /** Ends both directions now, and drops what the system has not taken. Of the handlers only `closed` follows. */
+  /** Closes both directions immediately and drops unsent data. Only the `closed` handler is called afterwards. */
   destroy(): void;
-  /** Stops the calls of `data` and `ended`; the other side gets stuck when the system's buffers are full. */
+  /** Suspends `data` and `ended`. The other side blocks once the kernel's buffers are full. */
   pause(): void;
   resume(): void;
 }
 
 export interface StreamHandlers {
-  /** It is known where the host is, or that it is not: then `failed` follows. */
+  /** Name resolution has finished. If it was unsuccessful, `failed` follows. */
   lookedUp?(): void;
-  /** There is a connection. Only of a stream that was dialled. */
+  /** The connection is established. Called only for dialed streams. */
   connected(): void;
-  /** Bytes as they came, in any fragmentation; at least one. The receiver owns them: nobody writes to them again. */
+  /** Delivers at least one byte, in any fragmentation. The receiver owns the bytes; they are never overwritten. */
   data(bytes: Uint8Array): void;
-  /** Where the bytes that come next belong, if that is known. A stream may read them into its start, and hand `data` a view of that. */
+  /**
+   * Returns the destination of the next bytes, if known. A stream may read into its start and pass a view of it to
+   * `data`.
+   */
   receiveBuffer?(): Uint8Array | null;
-  /** The other side says no more. When this side has ended as well, the stream closes. */
+  /** The other side has finished sending. The stream closes once this side has ended too. */
   ended(): void;
-  /** There is no connection, or none any more; `code` says why (`ECONNREFUSED`, `ECONNRESET`, …). `closed` follows. */
+  /** The connection failed or broke; `code` gives the reason (`ECONNREFUSED`, `ECONNRESET`, …). `closed` follows. */
   failed(error: Error): void;
-  /** Always comes, once, and last: nothing is held for this stream any more. */
+  /** Always called exactly once, as the last event. The stream's resources have been released. */
   closed(): void;
 }
 
@@ -96,30 +105,32 @@ export interface LogRecord {
 export type Logger = (record: LogRecord) => void;
 
 /**
- * A connection of a peer came up or went down. Messages to a peer go out over `outgoing` connections, its messages
- * arrive over `incoming` ones; the two live and die apart from each other.
+ * A peer connection came up or went down. Messages to a peer use `outgoing` connections, and messages from it use
+ * `incoming` ones. The two are independent.
  */
 export interface ConnectionEvent {
   readonly node: number;
   readonly channel: Channel;
   readonly direction: "outgoing" | "incoming";
   readonly state: "up" | "down";
-  /** The peer's process life: another number than before says that it has been restarted in between. */
+  /** The peer's incarnation. A new value means that the peer has restarted. */
   readonly incarnation: number;
-  /** What the peer says that its application can read, where an incoming connection came up; 0 where it says nothing. */
+  /** The peer's feature level, or 0 if unspecified. Set when an incoming connection comes up. */
   readonly featureLevel?: number;
-  /** The peer's storage, where an incoming connection came up; empty where the peer does not say it. */
+  /** The id of the peer's storage, or empty if unspecified. Set when an incoming connection comes up. */
   readonly directoryId?: string;
-  /** How often the peer has opened it; 0 where it does not say. See {@link TcpPeerNetwork.setDirectoryStarts}. */
+  /**
+   * How many times the peer has opened its storage, or 0 if unspecified. See {@link TcpPeerNetwork.setDirectoryStarts}.
+   */
   readonly directoryStarts?: number;
-  /** Why it went down; null where it came up. */
+  /** Why the connection went down. Null if it came up. */
   readonly error: TransportError | null;
 }
 
-/** A handshake that ended with a no: `outgoing`, a peer refused us; `incoming`, we refused somebody. */
+/** A rejected handshake. With `outgoing`, a peer rejected this node; with `incoming`, this node rejected a client. */
 export interface RefusalEvent {
   readonly direction: "outgoing" | "incoming";
-  /** The peer; of an incoming connection the node id that it claims, or null where it was not understood. */
+  /** The peer's id. For an incoming connection it is the claimed id, or null if the handshake could not be decoded. */
   readonly node: number | null;
   /** `host:port` of the other side. */
   readonly address: string;
@@ -127,28 +138,28 @@ export interface RefusalEvent {
 }
 
 /**
- * What the owner of a network is told. Called from socket events, never from inside a `send`; `setPeers` may call
- * `onConnection` before it returns. What a handler throws is the owner's bug and is not caught here.
+ * The application's event handlers. They are called from socket events, never from inside a `send`; `setPeers` may call
+ * `onConnection` synchronously. Errors thrown by a handler are not caught.
  */
 export interface PeerNetworkHandlers {
   /**
-   * `message.from` is the peer of the handshake and `message.to` this node. The message owns its bytes. `birth` is what the peer's
-   * {@link TcpPeerNetwork.setBirth} was told when it sent this; 0 where it does not say.
+   * `message.from` is the peer of the handshake, and `message.to` is this node. The message owns its bytes.
+   * `clusterInstanceId` is the value of the peer's {@link TcpPeerNetwork.setBirth} at send time, or 0.
    */
-  onRaftMessage(message: Message, birth: number): void;
+  onRaftMessage(message: Message, clusterInstanceId: number): void;
   /**
-   * The payload of `batches` belongs to the receiver: nobody writes to it again. It is a view, which may keep up to
-   * 64 KiB of neighbouring bytes in memory; copy a small one that is kept for long.
+   * The receiver owns the payload of `batches`; it is never overwritten. It is a view that may retain up to 64 KiB of
+   * adjacent bytes, so copy a small payload that is kept for long.
    */
   onReplicationMessage(node: number, message: ReplicationMessage): void;
-  /** `replication.send` to this node returned false before, and there is room now. */
+  /** `replication.send` to this node returned false earlier, and can be called again now. */
   onReplicationWritable(node: number): void;
   onConnection(event: ConnectionEvent): void;
   onRefused?(event: RefusalEvent): void;
   /**
-   * Somebody asks, who knows the cluster's id and need not be a peer (see `TcpPeerNetwork.ask`). `answer` may be called once, now or
-   * within `handshakeTimeoutMs`, or while whoever asks waits, if more questions are to follow. The bytes are the receiver's. Without this handler
-   * nobody is answered.
+   * Handles a peer request (see `TcpPeerNetwork.ask`). The sender knows the cluster id but need not be a peer. Call
+   * `respond` at most once, within `handshakeTimeoutMs` or, if more requests follow, within the sender's timeout. The
+   * handler owns the bytes. Without this handler, requests get no response.
    */
-  onQuestion?(question: Uint8Array, answer: (bytes: Uint8Array) => void): void;
+  onQuestion?(request: Uint8Array, respond: (bytes: Uint8Array) => void): void;
 }

@@ -1,9 +1,9 @@
 /**
- * The runtime that the generated code imports: protobufjs, with 64-bit fields as JavaScript numbers. These are exact up to 2^53 − 1, and the
- * codecs refuse what is beyond.
+ * The runtime that the generated code imports: protobufjs, with 64-bit fields as JavaScript numbers. These are exact up
+ * to 2^53 − 1, and the codecs reject larger values.
  *
- * protobufjs has a switch for that, `util.Long`, which would hold for everybody who uses the library in this process. So nothing of the library is
- * changed: the generated code gets a reader, a `util` and a registry of types of its own.
+ * The library's own switch for this, `util.Long`, is process-wide and would affect its other users. Instead, the
+ * generated code gets a private reader, `util` and type registry.
  */
 import protobuf from "protobufjs/minimal.js";
 
@@ -31,7 +31,7 @@ class NumberReader extends protobuf.Reader {
 
 const { Writer } = protobuf;
 const Reader = NumberReader as unknown as typeof protobuf.Reader;
-/** As the library's, and without `Long`. */
+/** The library's `util` without `Long`. */
 const util: typeof protobuf.util = Object.create(protobuf.util, { Long: { value: undefined } });
 
 export default { Reader, Writer, util, roots: {} as Record<string, protobuf.Root> };

@@ -27,7 +27,7 @@ const entries = fc.record({
   ),
 });
 
-/** One generator per kind: the compiler asks for a new one here. */
+/** One generator per kind. The type forces a new one for each new kind. */
 const messages: { [K in Kind]: fc.Arbitrary<Extract<Message, { kind: K }>> } = {
   preVoteRequest: fc.record({
     kind: fc.constant("preVoteRequest" as const),
@@ -104,7 +104,7 @@ const messages: { [K in Kind]: fc.Arbitrary<Extract<Message, { kind: K }>> } = {
 const anyMessage: fc.Arbitrary<Message> = fc.oneof(...Object.values(messages));
 
 describe("raft codec", () => {
-  test.each(Object.entries(messages))("%s goes through the wire unchanged", (_, arbitrary) => {
+  test.each(Object.entries(messages))("%s round-trips", (_, arbitrary) => {
     fc.assert(
       fc.property(arbitrary as fc.Arbitrary<Message>, natural, (message, birth) => {
         const { type, header, payload } = transmit(encodeRaftMessage(message, birth));
@@ -123,25 +123,25 @@ describe("raft codec", () => {
     expect(decoded).toEqual({ message, birth: 0 });
   });
 
-  test("bytes that were changed are decoded or refused, nothing else", () => {
+  test("mutated bytes are either decoded or rejected", () => {
     const change = fc.record({ at: fc.nat(), to: fc.integer({ min: 0, max: 255 }), cut: fc.nat({ max: 3 }) });
     fc.assert(
       fc.property(anyMessage, fc.array(change, { minLength: 1, maxLength: 4 }), (message, changes) => {
         const received = transmit(encodeRaftMessage(message));
         const header = Uint8Array.from(received.header);
         for (const { at, to } of changes) header[at % header.length] = to;
-        decodeOrRefuse(header.subarray(0, header.length - changes[0]!.cut), received.payload);
+        decodeOrReject(header.subarray(0, header.length - changes[0]!.cut), received.payload);
       }),
       { numRuns: 1000 },
     );
   });
 
-  test("garbage is decoded or refused, nothing else", () => {
-    fc.assert(fc.property(fc.uint8Array(), fc.uint8Array(), decodeOrRefuse), { numRuns: 1000 });
+  test("garbage is either decoded or rejected", () => {
+    fc.assert(fc.property(fc.uint8Array(), fc.uint8Array(), decodeOrReject), { numRuns: 1000 });
   });
 });
 
-function decodeOrRefuse(header: Uint8Array, payload: Uint8Array): void {
+function decodeOrReject(header: Uint8Array, payload: Uint8Array): void {
   try {
     decodeRaftMessage(header, payload);
   } catch (error) {
@@ -150,7 +150,7 @@ function decodeOrRefuse(header: Uint8Array, payload: Uint8Array): void {
   }
 }
 
-describe("raft decoder refuses", () => {
+describe("raft decoder rejects", () => {
   type Header = chronik.peer.v1.RaftMessage.$Properties;
   const base = { from: 1, to: 2, term: 3 };
   const entry = { index: 1, term: 1, kind: chronik.peer.v1.EntryKind.ENTRY_KIND_COMMAND, dataSize: 2 };
@@ -158,9 +158,9 @@ describe("raft decoder refuses", () => {
   const cases: [what: string, header: Header, payloadByteCount: number][] = [
     ["no kind", base, 0],
     ["a term beyond 2^53 − 1", { ...base, term: 2 ** 53, timeoutNowRequest: {} }, 0],
-    ["a birth beyond 2^53 − 1", { ...base, birth: 2 ** 53, timeoutNowRequest: {} }, 0],
+    ["a cluster instance id beyond 2^53 − 1", { ...base, birth: 2 ** 53, timeoutNowRequest: {} }, 0],
     ["an index beyond 2^53 − 1", { ...base, voteRequest: { lastLogIndex: 2 ** 60 } }, 0],
-    ["a payload where none belongs", { ...base, timeoutNowRequest: {} }, 1],
+    ["an unexpected payload", { ...base, timeoutNowRequest: {} }, 1],
     ["a payload that is too short", appendOf(entry), 1],
     ["a payload that is too long", appendOf(entry), 3],
     ["sizes that add up beyond all bounds", { ...base, proposeRequest: { dataSizes: [2 ** 32 - 1, 2 ** 32 - 1] } }, 4],

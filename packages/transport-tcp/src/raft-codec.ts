@@ -1,9 +1,9 @@
 /**
  * Raft messages on the wire: the header of `proto/raft.proto`, then the data of entries, proposals or a snapshot.
  *
- * A member of the header's oneof has the name of the message's kind, and its fields those of the message, so encoding is
- * the same for almost every kind; decoding checks field by field. A kind that raft-core gains is a member more in the
- * .proto file and a line more in `BODIES`: the compiler asks for both.
+ * Each member of the header's oneof has the name and fields of a message kind, so encoding is generic for almost every
+ * kind; decoding validates field by field. A new kind in raft-core needs a member in the .proto file and an entry in
+ * `BODIES`, and the compiler enforces both.
  */
 import type { Entry, EntryKind, Message } from "@chronik/raft-core";
 import { expectNoPayload, naturalOf, piecesOf, positiveOf, violation } from "./checks.ts";
@@ -13,10 +13,13 @@ import { chronik } from "./generated/peer.js";
 type Kind = Message["kind"];
 type Header = chronik.peer.v1.RaftMessage.$Properties;
 type HeaderBody<K extends Kind> = NonNullable<Header[K]>;
-/** What a kind has beyond the envelope that all kinds share. */
+/** The fields of a kind, without the common envelope. */
 type Body<K extends Kind> = Omit<Extract<Message, { kind: K }>, "kind" | "from" | "to" | "term">;
 
-/** The frame shares the message's bytes, which must not change until it is written out. `birth` as in the .proto file. Never throws. */
+/**
+ * Encodes a message. The frame shares the message's bytes, which must not change until it is written. `birth` is the
+ * wire name of the cluster instance id. Never throws.
+ */
 export function encodeRaftMessage(message: Message, birth = 0): Frame {
   const { from, to, term } = message;
   const header: Header = { from, to, term, [message.kind]: headerBodyOf(message) };
@@ -25,8 +28,8 @@ export function encodeRaftMessage(message: Message, birth = 0): Frame {
 }
 
 /**
- * @returns A message that owns its bytes, and the sender's birth.
- * @throws {@link TransportError} `protocolViolation` for anything that is not a valid message, and nothing else.
+ * @returns A message that owns its bytes, and the sender's cluster instance id.
+ * @throws {@link TransportError} `protocolViolation` if the message is invalid. Nothing else is thrown.
  */
 export function decodeRaftMessage(headerBytes: Uint8Array, payload: Uint8Array): { message: Message; birth: number } {
   const header = decodeHeader(headerBytes);
@@ -83,7 +86,7 @@ const BODIES: { readonly [K in Kind]: (body: HeaderBody<K>, payload: Uint8Array)
   }),
 };
 
-/** What of the message goes into the oneof's member. Protobuf takes the fields that it knows, and no other. */
+/** Returns the value for the oneof member. Protobuf ignores fields that it does not know. */
 function headerBodyOf(message: Message): object {
   if (message.kind === "proposeRequest") return { dataSizes: message.data.map((data) => data.byteLength) };
   if (message.kind !== "appendRequest") return message;

@@ -4,8 +4,8 @@ import type { OutgoingConnection } from "./outgoing-connection.ts";
 import { encodeRaftMessage } from "./raft-codec.ts";
 
 /**
- * Raft messages on their way to one peer. While the peer is down or slow the newest are kept and the oldest dropped:
- * Raft repairs any loss, and what it said last is worth most.
+ * The queue of Raft messages to one peer. While the peer is down or slow, the oldest are dropped: Raft tolerates loss,
+ * and the newest messages are the most useful.
  */
 export class RaftOutbox {
   messagesDropped = 0;

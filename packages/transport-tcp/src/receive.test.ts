@@ -19,7 +19,7 @@ async function connection(): Promise<{ sender: Socket; accepted: Socket }> {
   return { sender, accepted };
 }
 
-/** Takes what arrives for frames of one size, and keeps each piece as it got it. */
+/** Receives frames of a fixed size and keeps each chunk as delivered. */
 function collect(socket: Socket, afterData: () => void = () => {}) {
   const got = { pieces: [] as Uint8Array[], bytes: 0, inPlaceBytes: 0 };
   let offered: Uint8Array | null = null;
@@ -39,7 +39,7 @@ function collect(socket: Socket, afterData: () => void = () => {}) {
   return got;
 }
 
-test("large frames are read where they belong, and no piece changes after it was handed on", async () => {
+test("large frames are read in place, and no chunk changes after delivery", async () => {
   const connections = await Promise.all([connection(), connection()]);
   await Promise.all(
     connections.map(async ({ sender, accepted }) => {
@@ -53,7 +53,7 @@ test("large frames are read where they belong, and no piece changes after it was
   );
 });
 
-test("what the stream holds from before comes first", async () => {
+test("previously buffered data comes first", async () => {
   const { sender, accepted } = await connection();
   const sent = randomBytes(2 * FRAME_BYTES);
   accepted.unshift(sent.subarray(100, 200));
@@ -64,7 +64,7 @@ test("what the stream holds from before comes first", async () => {
   expect(Buffer.concat(got.pieces).equals(sent)).toBe(true);
 });
 
-test("a socket that is paused brings one more piece at most, and the rest when it is resumed", async () => {
+test("a paused socket delivers at most one more chunk, and the rest after resume", async () => {
   const { sender, accepted } = await connection();
   const sent = randomBytes(4 * FRAME_BYTES);
   const got = collect(accepted, () => accepted.pause());

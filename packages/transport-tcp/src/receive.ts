@@ -1,28 +1,32 @@
 /**
- * Reads a socket into the buffer of the frame that is arriving. Node.js otherwise allocates 64 KiB for each read, which are then copied there.
+ * Reads from a socket directly into the buffer of the incoming frame. Otherwise Node.js allocates 64 KiB per read,
+ * which must then be copied.
  *
- * Its option `onread` does that, but only for sockets that are dialled. For accepted ones this sets what the option would have set, which is no public
- * interface: where it is not found, or the socket encrypts, the bytes come as `data` events.
+ * The `onread` option does this, but only for dialed sockets. For accepted sockets, this module sets the private fields
+ * that the option would have set. If they are missing, or the socket uses TLS, it falls back to `data` events.
  */
 import type { Socket } from "node:net";
 
-/** Who takes the bytes of a socket. */
+/** The consumer of a socket's bytes. */
 export interface Receiver {
-  /** Bytes as they came; at least one. Nobody writes to them again. */
+  /** Delivers at least one byte. The bytes are never overwritten. */
   data(bytes: Uint8Array): void;
-  /** Where the bytes that come next belong, if that is known: `data` may then get a view of its start. Asked after each `data`. */
+  /**
+   * Returns the destination of the next bytes, if known; `data` may then get a view of its start. Called after each
+   * `data`.
+   */
   receiveBuffer(): Uint8Array | null;
 }
 
-/** Less is not worth a read of its own: it comes with what follows, and is copied. */
+/** A smaller remainder is not worth its own read. It is read with the following bytes and copied. */
 const READ_BYTES_MIN = 16 * 1024;
-/** Node.js reads a socket up to 32 times before it is the turn of the next one. */
+/** Limits the time spent on one socket: Node.js reads it up to 32 times before moving to the next. */
 const READ_BYTES_MAX = 256 * 1024;
 
-/** For all sockets: what is read into it is copied out before anything else is read. */
+/** Shared by all sockets. Its contents are copied out before the next read. */
 let scratch: Buffer | undefined;
 
-/** What Node.js keeps of the option `onread`. */
+/** The private fields in which Node.js stores the `onread` option. */
 interface ReadHooks {
   readonly buffer: symbol;
   readonly nextBuffer: symbol;
@@ -30,7 +34,7 @@ interface ReadHooks {
   readonly handle: { useUserBuffer(buffer: Uint8Array): void };
 }
 
-/** Hands on all that arrives on a socket. One that never brings a large frame is read as any other. */
+/** Delivers all data of a socket to `receiver`. A socket that never receives a large frame is read normally. */
 export function receive(socket: Socket, receiver: Receiver): void {
   let mayChange = !("encrypted" in socket);
   socket.on("data", (bytes: Buffer) => {
@@ -59,7 +63,7 @@ function readInto(
   const callback = (byteCount: number, buffer: Uint8Array): boolean => {
     const bytes = buffer.subarray(0, byteCount);
     receiver.data(buffer === shared ? copyOf(bytes) : bytes);
-    // A stream that is paused begins to read again where it had planned to before: this stops it.
+    // A paused stream may restart a previously scheduled read. Returning false stops it.
     return !socket.isPaused();
   };
   Object.assign(socket, {

@@ -1,13 +1,13 @@
 /**
- * Why a node refuses a connection.
+ * Why a node rejects a connection.
  *
- * - `unsupportedVersion`: the two do not speak the same version of the peer protocol
- * - `wrongCluster`: they belong to different clusters
- * - `wrongNode`: the dialer looks for another node than the one that listens at this address
- * - `unknownNode`: the acceptor does not know the dialer as a peer (yet, or any more)
+ * - `unsupportedVersion`: the nodes use different versions of the peer protocol
+ * - `wrongCluster`: the nodes belong to different clusters
+ * - `wrongNode`: the dialer expects a different node at this address
+ * - `unknownNode`: the dialer is not currently one of the acceptor's peers
  * - `superseded`: another process with the same node id is connected to the acceptor
- * - `unencrypted`: the dialler uses no TLS, and the acceptor lets in only who does
- * - `untrusted`: the dialler's certificate makes it no node of the cluster
+ * - `unencrypted`: the dialer does not use TLS, but the acceptor requires it
+ * - `untrusted`: the dialer's certificate does not identify a node of the cluster
  */
 export type RefusalReason =
   | "unsupportedVersion"
@@ -18,7 +18,7 @@ export type RefusalReason =
   | "unencrypted"
   | "untrusted";
 
-/** A refusal in words, as the refused side sees it: "node 2 at … refuses us: …". */
+/** Each reason as the rejected side reports it: "node 2 at … rejected the connection: …". */
 export const REFUSAL_TEXTS: Readonly<Record<RefusalReason, string>> = {
   unsupportedVersion: "it speaks another version of the peer protocol",
   wrongCluster: "it belongs to another cluster",
@@ -26,6 +26,6 @@ export const REFUSAL_TEXTS: Readonly<Record<RefusalReason, string>> = {
   unknownNode: "it does not know this node as a member of the cluster",
   superseded: "another process with this node id is connected to it; stop this process, or give it an unused node id",
   unencrypted:
-    "it takes only encrypted connections; set chronik.cluster.secret, or certificates, as on the other nodes",
+    "it accepts only encrypted connections; set chronik.cluster.secret, or certificates, as on the other nodes",
   untrusted: "it does not trust this node's certificate",
 };

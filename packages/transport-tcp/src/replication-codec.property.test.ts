@@ -28,7 +28,7 @@ const reasons: Record<Reason, true> = {
   sessionEnded: true,
 };
 
-/** One generator per kind: the compiler asks for a new one here. */
+/** One generator per kind. The type forces a new one for each new kind. */
 const messages: { [K in Kind]: fc.Arbitrary<Extract<ReplicationMessage, { kind: K }>> } = {
   subscribe: fc.record({
     kind: fc.constant("subscribe" as const),
@@ -69,7 +69,7 @@ const messages: { [K in Kind]: fc.Arbitrary<Extract<ReplicationMessage, { kind: 
 const anyMessage: fc.Arbitrary<ReplicationMessage> = fc.oneof(...Object.values(messages));
 
 describe("replication codec", () => {
-  test.each(Object.entries(messages))("%s goes through the wire unchanged", (_, arbitrary) => {
+  test.each(Object.entries(messages))("%s round-trips", (_, arbitrary) => {
     fc.assert(
       fc.property(arbitrary as fc.Arbitrary<ReplicationMessage>, (message) => {
         const { type, header, payload } = transmit(encodeReplicationMessage(message));
@@ -89,25 +89,25 @@ describe("replication codec", () => {
     expect(frame.byteCount).toBeLessThan(payload.length + 64);
   });
 
-  test("bytes that were changed are decoded or refused, nothing else", () => {
+  test("mutated bytes are either decoded or rejected", () => {
     const change = fc.record({ at: fc.nat(), to: fc.integer({ min: 0, max: 255 }), cut: fc.nat({ max: 3 }) });
     fc.assert(
       fc.property(anyMessage, fc.array(change, { minLength: 1, maxLength: 4 }), (message, changes) => {
         const received = transmit(encodeReplicationMessage(message));
         const header = Uint8Array.from(received.header);
         for (const { at, to } of changes) header[at % header.length] = to;
-        decodeOrRefuse(header.subarray(0, header.length - changes[0]!.cut), received.payload);
+        decodeOrReject(header.subarray(0, header.length - changes[0]!.cut), received.payload);
       }),
       { numRuns: 1000 },
     );
   });
 
-  test("garbage is decoded or refused, nothing else", () => {
-    fc.assert(fc.property(fc.uint8Array(), fc.uint8Array(), decodeOrRefuse), { numRuns: 1000 });
+  test("garbage is either decoded or rejected", () => {
+    fc.assert(fc.property(fc.uint8Array(), fc.uint8Array(), decodeOrReject), { numRuns: 1000 });
   });
 });
 
-function decodeOrRefuse(header: Uint8Array, payload: Uint8Array): void {
+function decodeOrReject(header: Uint8Array, payload: Uint8Array): void {
   try {
     decodeReplicationMessage(header, payload);
   } catch (error) {
@@ -116,7 +116,7 @@ function decodeOrRefuse(header: Uint8Array, payload: Uint8Array): void {
   }
 }
 
-describe("replication decoder refuses", () => {
+describe("replication decoder rejects", () => {
   type Header = chronik.peer.v1.ReplicationMessage.$Properties;
   const base = { topicId: new Uint8Array(16), partition: 0, leaderEpoch: 1, session: 1 };
   const cases: [what: string, header: Header, payloadByteCount: number][] = [
@@ -128,8 +128,8 @@ describe("replication decoder refuses", () => {
     ["a session beyond 2^53 − 1", { ...base, session: 2 ** 53, unsubscribe: {} }, 0],
     ["a negative offset", { ...base, acknowledge: { durableEndOffset: -1 } }, 0],
     ["a last epoch below −1", { ...base, subscribe: { lastEpoch: -2 } }, 0],
-    ["a refusal for no reason", { ...base, refused: {} }, 0],
-    ["a payload where none belongs", { ...base, acknowledge: { durableEndOffset: 1 } }, 1],
+    ["a rejection without a reason", { ...base, refused: {} }, 0],
+    ["an unexpected payload", { ...base, acknowledge: { durableEndOffset: 1 } }, 1],
   ];
 
   test.each(cases)("%s", (_, header, payloadByteCount) => {

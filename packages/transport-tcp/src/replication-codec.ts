@@ -13,7 +13,7 @@ type Kind = ReplicationMessage["kind"];
 type Header = chronik.peer.v1.ReplicationMessage.$Properties;
 type HeaderBody<K extends Kind> = NonNullable<Header[K]>;
 type Envelope = Pick<ReplicationMessage, "topicId" | "partition" | "leaderEpoch" | "session">;
-/** What a kind has beyond the envelope that all kinds share. */
+/** The fields of a kind, without the common envelope. */
 type Body<K extends Kind> = Omit<Extract<ReplicationMessage, { kind: K }>, "kind" | keyof Envelope>;
 
 const TOPIC_ID_BYTES = 16;

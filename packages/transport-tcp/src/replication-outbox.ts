@@ -4,16 +4,16 @@ import type { OutgoingConnection } from "./outgoing-connection.ts";
 import { encodeReplicationMessage } from "./replication-codec.ts";
 
 /**
- * Replication messages on their way to one peer. Nothing is dropped from the middle of the stream: a message that finds
- * no connection, or a full queue, is refused to the sender, which is told when to go on. What is queued when a
- * connection ends goes with it, because the next connection starts the stream anew.
+ * The queue of replication messages to one peer. Nothing is dropped from the middle of the stream: if the connection is
+ * down or the queue is full, `send` returns false and the sender is notified when it can continue. The queue is
+ * discarded when the connection closes, because the next connection restarts the stream.
  */
 export class ReplicationOutbox {
   messagesDropped = 0;
   readonly connection: OutgoingConnection;
   readonly #context: Context;
   readonly #onWritable: () => void;
-  /** A message was refused, and its sender has not been told to go on since. */
+  /** A message was rejected, and `onWritable` has not been called since. */
   #owesWritable = false;
 
   constructor(context: Context, connection: OutgoingConnection, onWritable: () => void) {
@@ -30,7 +30,7 @@ export class ReplicationOutbox {
     }
     const frame = encodeReplicationMessage(message);
     if (!frame.representable || frame.byteCount > this.#context.limits.frameBytesMax) {
-      // Refusing it would stop the stream of every partition for the sake of a message that never fits.
+      // Drop it. Rejecting a message that can never fit would stall the stream of every partition.
       this.messagesDropped += 1;
       connection.reportTooLarge(`${message.kind} of ${message.topicId}-${message.partition}, ${frame.byteCount} bytes`);
       return true;

@@ -17,7 +17,7 @@ describe("SendQueue", () => {
     expect(queue.take(25)).toEqual([]);
   });
 
-  test("does what an array would do", () => {
+  test("behaves like an array", () => {
     const command = fc.oneof(
       fc.record({ do: fc.constant("push" as const), count: fc.integer({ min: 1, max: 300 }) }),
       fc.record({ do: fc.constant("shift" as const), count: fc.integer({ min: 1, max: 300 }) }),

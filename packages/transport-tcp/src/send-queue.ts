@@ -1,9 +1,9 @@
 import type { Frame } from "./frame.ts";
 
-/** From so many spent slots on, and once they are half of all, the queue is moved down. */
+/** The array is compacted once at least this many slots, and at least half of all slots, are consumed. */
 const SPENT_SLOTS_MAX = 256;
 
-/** Frames that wait to be written, first in, first out. Counts what it holds; its owner keeps it within a limit. */
+/** A FIFO queue of frames to write. It tracks its size; the owner enforces the limits. */
 export class SendQueue {
   #frames: (Frame | undefined)[] = [];
   /** Slots before this index are spent. Keeps `shift` from moving the rest of a long queue. */
@@ -40,7 +40,7 @@ export class SendQueue {
     return frame;
   }
 
-  /** Takes frames off the front: at least one where there is one, then as many as fit `bytesMax`. */
+  /** Removes frames from the front: the first if there is one, then as many as fit `bytesMax`. */
   take(bytesMax: number): Frame[] {
     const taken: Frame[] = [];
     let byteCount = 0;

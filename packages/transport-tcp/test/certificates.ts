@@ -1,7 +1,8 @@
 /**
- * Two pairs of a key and a certificate that signs itself, for 127.0.0.1 and localhost until the year 2126. Each was made by
+ * Two self-signed certificates with their keys, valid for 127.0.0.1 and localhost until 2126. Generated with:
  *
- *   openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 36500 -subj /CN=node -addext subjectAltName=IP:127.0.0.1,DNS:localhost
+ *   openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 36500 -subj /CN=node \
+ *     -addext subjectAltName=IP:127.0.0.1,DNS:localhost
  */
 export const PAIR = {
   key: `-----BEGIN PRIVATE KEY-----

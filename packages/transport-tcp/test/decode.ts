@@ -2,7 +2,7 @@ import type { Frame } from "../src/frame.ts";
 import { FrameReader } from "../src/frame-reader.ts";
 import { gather } from "../src/gather.ts";
 
-/** Sends a frame through bytes: what the other side's codec would get. */
+/** Serializes and reparses a frame, as the receiving codec would see it. */
 export function transmit(frame: Frame): { type: number; header: Uint8Array; payload: Uint8Array } {
   let received: { type: number; header: Uint8Array; payload: Uint8Array } | undefined;
   const reader = new FrameReader({

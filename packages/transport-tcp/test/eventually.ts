@@ -1,4 +1,4 @@
-/** Waits until the condition holds, looking once per turn of the event loop; fails where it does not within 30 s. */
+/** Polls until the condition holds. Fails after 30 s. */
 export async function eventually(condition: () => boolean, what = String(condition)): Promise<void> {
   const deadline = performance.now() + 30_000;
   while (!condition()) {
@@ -7,7 +7,7 @@ export async function eventually(condition: () => boolean, what = String(conditi
   }
 }
 
-/** Lets the event loop turn: what sockets have ready arrives, what does not come has had its chance. */
+/** Runs several event loop turns, so that pending socket events are delivered. */
 export async function turns(count = 20): Promise<void> {
   for (let i = 0; i < count; i++) await new Promise((resolve) => setImmediate(resolve));
 }

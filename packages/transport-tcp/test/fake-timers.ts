@@ -1,6 +1,6 @@
 import type { Timers } from "../src/ports.ts";
 
-/** Timers that fire when `advance` says so, in order of their time. */
+/** Timers that fire in time order when `advance` is called. */
 export class FakeTimers implements Timers {
   nowMs = 0;
   readonly #due = new Map<number, { atMs: number; callback: () => void }>();

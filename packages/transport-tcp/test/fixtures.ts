@@ -16,7 +16,7 @@ export async function nodeOf(options: NodeOptions): Promise<TestNode> {
   return node;
 }
 
-/** Node 1, which knows node 2 and node 3 at addresses where nobody listens, and does not dial. */
+/** Starts node 1 without dialing. Its peers 2 and 3 have addresses without a listener. */
 export async function acceptorOf(options: Partial<NodeOptions> = {}): Promise<TestNode> {
   const nowhere = { host: "127.0.0.1", port: 1 };
   return nodeOf({ nodeId: 1, peers: new Map([2, 3].map((node) => [node, nowhere])), ...options });
@@ -37,7 +37,7 @@ export async function serverOf(server: RawServer): Promise<RawServer> {
   return server.listen();
 }
 
-/** Node 1, dialling this server, which it takes for node 2. */
+/** Starts node 1 and dials this server as node 2. */
 export async function dialerTo(server: RawServer, options: Partial<NodeOptions> = {}): Promise<TestNode> {
   const node = await nodeOf({ nodeId: 1, ...options });
   node.network.setPeers(new Map([[2, { host: "127.0.0.1", port: server.port }]]));
@@ -45,7 +45,7 @@ export async function dialerTo(server: RawServer, options: Partial<NodeOptions> 
   return node;
 }
 
-/** Node 1, connected to a server that takes itself for node 2 and says nothing after the welcome. */
+/** Starts node 1, connected to a server that identifies as node 2 and is silent after the welcome. */
 export async function dialerOf(options: Partial<NodeOptions> = {}): Promise<{ node: TestNode; server: RawServer }> {
   const server = await serverOf(RawServer.welcoming({ clusterId: "test", nodeId: 2, incarnation: 5 }));
   const node = await dialerTo(server, options);

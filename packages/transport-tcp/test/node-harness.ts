@@ -16,27 +16,27 @@ export interface NodeOptions {
   peers?: ReadonlyMap<number, PeerAddress>;
 }
 
-/** A network under test, and all that it told its owner. */
+/** A network under test that records all its events. */
 export class TestNode {
   readonly network: TcpPeerNetwork;
   readonly nodeId: number;
   port = 0;
   readonly raft: Message[] = [];
-  /** What each of these says of its sender's group. */
-  readonly births: number[] = [];
+  /** The cluster instance id of each message in `raft`. */
+  readonly clusterInstanceIds: number[] = [];
   readonly replication: { node: number; message: ReplicationMessage }[] = [];
   readonly connections: ConnectionEvent[] = [];
   readonly refusals: RefusalEvent[] = [];
   readonly writable: number[] = [];
   readonly log: LogRecord[] = [];
-  /** Called for each raft message, after it was noted. */
+  /** Called for each raft message, after it is recorded. */
   onRaft: (message: Message) => void = () => {};
-  /** Called when a node becomes writable, after it was noted. */
+  /** Called when a node becomes writable, after that is recorded. */
   onWritable: (node: number) => void = () => {};
-  /** Called for each connection event, after it was noted. */
+  /** Called for each connection event, after it is recorded. */
   onConnection: (event: ConnectionEvent) => void = () => {};
-  /** What it answers; nothing by default. */
-  onQuestion: (question: Uint8Array, answer: (bytes: Uint8Array) => void) => void = () => {};
+  /** Handles peer requests. By default there is no response. */
+  onQuestion: (request: Uint8Array, respond: (bytes: Uint8Array) => void) => void = () => {};
 
   constructor(options: NodeOptions) {
     this.nodeId = options.nodeId;
@@ -53,9 +53,9 @@ export class TestNode {
       ...(options.timers ? { timers: options.timers } : {}),
       ...(options.sockets ? { sockets: options.sockets } : {}),
       handlers: {
-        onRaftMessage: (message, birth) => {
+        onRaftMessage: (message, clusterInstanceId) => {
           this.raft.push(message);
-          this.births.push(birth);
+          this.clusterInstanceIds.push(clusterInstanceId);
           this.onRaft(message);
         },
         onReplicationMessage: (node, message) => this.replication.push({ node, message }),
@@ -68,7 +68,7 @@ export class TestNode {
           this.onConnection(event);
         },
         onRefused: (event) => this.refusals.push(event),
-        onQuestion: (question, answer) => this.onQuestion(question, answer),
+        onQuestion: (request, respond) => this.onQuestion(request, respond),
       },
     });
   }
@@ -82,7 +82,7 @@ export class TestNode {
     return { host: "127.0.0.1", port: this.port };
   }
 
-  /** The last thing heard of connections of this kind. */
+  /** Returns whether the last event of this connection was `up`. */
   isUp(node: number, channel: "raft" | "replication", direction: "outgoing" | "incoming"): boolean {
     const last = this.connections.findLast(
       (event) => event.node === node && event.channel === channel && event.direction === direction,

@@ -3,7 +3,7 @@ import { FRAME_TYPE, type Frame, PING } from "../src/frame.ts";
 import { FrameReader } from "../src/frame-reader.ts";
 import { decodeHello, encodeHello, encodeWelcome, type Hello, type Identity } from "../src/handshake.ts";
 
-/** One end of a connection, moved by hand: what it says, and when, is up to the test. */
+/** One end of a connection, scripted by the test. */
 export class RawPeer {
   readonly socket: Socket;
   readonly frames: { type: number; header: Uint8Array; payload: Uint8Array }[] = [];
@@ -69,7 +69,7 @@ export class RawPeer {
   }
 }
 
-/** An address that is listened on; what happens to a connection is up to the test. */
+/** A listener whose connections are scripted by the test. */
 export class RawServer {
   readonly peers: RawPeer[] = [];
   port = 0;
@@ -93,7 +93,7 @@ export class RawServer {
     });
   }
 
-  /** Greets whoever connects as this node would, and says nothing more. */
+  /** Welcomes every client with this identity and then stays silent. */
   static welcoming(identity: Identity): RawServer {
     return new RawServer((peer) => {
       peer.socket.once("data", () => peer.send(encodeWelcome(identity)));

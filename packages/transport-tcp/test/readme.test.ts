@@ -5,8 +5,8 @@ test("the first example in the README runs, in two processes", async () => {
   const example = readmeExample(import.meta.url, "two-processes.ts");
   expect(example.inReadme[0]).toBe(example.code);
   const [printed = ""] = await example.run();
-  // A heartbeat that is answered late is sent again.
+  // A heartbeat is resent if its response is late.
   expect(new Set(printed.trim().split("\n"))).toEqual(
-    new Set(["node 2 has got a heartbeatRequest from node 1", "node 1 has got a heartbeatResponse from node 2"]),
+    new Set(["node 2 received a heartbeatRequest from node 1", "node 1 received a heartbeatResponse from node 2"]),
   );
 });

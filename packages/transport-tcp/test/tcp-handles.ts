@@ -1,3 +1,3 @@
-/** Sockets and listeners that this process has open, whoever opened them. */
+/** Counts all open TCP sockets and listeners of this process. */
 export const tcpHandles = (): number =>
   process.getActiveResourcesInfo().filter((name) => name.startsWith("TCP")).length;

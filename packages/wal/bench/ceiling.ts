@@ -7,19 +7,19 @@ const FILE_COUNT = 8;
 const FILE_BYTES = 64 * MiB;
 
 /**
- * What the machine can do at best: a bare loop of one `writev` and one `fdatasync` over files that were written before, so that
- * no sync has to write metadata of the file system. One core is idle most of the time.
+ * Measures the disk's upper bound: a bare loop of one `writev` and one `fdatasync` over preallocated files, so that no
+ * sync has to write file system metadata. One core is idle most of the time.
  */
 export class Ceiling {
   readonly #descriptors: readonly number[];
   #file = 0;
   #position = 0;
 
-  constructor(folder: string) {
-    mkdirSync(folder);
+  constructor(directory: string) {
+    mkdirSync(directory);
     const zeroes = new Uint8Array(MiB);
     this.#descriptors = Array.from({ length: FILE_COUNT }, (_, number) => {
-      const descriptor = openSync(join(folder, String(number)), "wx+");
+      const descriptor = openSync(join(directory, String(number)), "wx+");
       for (let at = 0; at < FILE_BYTES; at += MiB) writeSync(descriptor, zeroes, 0, MiB, at);
       fdatasyncSync(descriptor);
       return descriptor;

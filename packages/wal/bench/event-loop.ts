@@ -10,7 +10,7 @@ const MiB = 1024 * 1024;
 const LOG_BYTES = 512 * MiB;
 const READ_BYTES = 64 * MiB;
 const BATCH_BYTES = 64 * 1024;
-/** After an operation: what it left to the background is part of it. */
+/** Time to wait after an operation, so that its background work is measured too. */
 const BACKGROUND_MS = 300;
 
 export interface Operation {
@@ -24,16 +24,16 @@ export interface Operation {
 export interface ManyPartitions {
   readonly partitions: number;
   readonly operations: readonly Operation[];
-  /** Descriptors of the process while all partitions had something to sync, and after the checkpoint. */
+  /** Open file descriptors while all partitions were dirty, and after the checkpoint. */
   readonly descriptorsWhileDirty: number;
   readonly descriptors: number;
 }
 
-/** Single operations on a large log, and how long each keeps the event loop. */
-export async function measureOperations(folder: string): Promise<readonly Operation[]> {
+/** Measures how long single operations on a large log block the event loop. */
+export async function measureOperations(directory: string): Promise<readonly Operation[]> {
   const clock = new TurnClock();
   backMemory(2 * LOG_BYTES);
-  const wal = openWal(clock, join(folder, "wal"));
+  const wal = openWal(clock, join(directory, "wal"));
   const load = new Load(wal, clock, { batchBytes: BATCH_BYTES, inFlight: 32, partitions: 2 });
   await load.run((2 * LOG_BYTES) / BATCH_BYTES);
   await checkpointed(wal);
@@ -45,17 +45,17 @@ export async function measureOperations(folder: string): Promise<readonly Operat
   await measure("read 64 MiB", async () => {
     clock.turn(() => first.read({ offset: 0, bytesMax: READ_BYTES }));
   });
-  await measure("cut 8 MiB off", () => durable(clock, (done) => first.truncateTo(first.logEndOffset - 128, done)));
+  await measure("truncate 8 MiB", () => durable(clock, (done) => first.truncateTo(first.logEndOffset - 128, done)));
   await measure("delete all of 504 MiB", () => durable(clock, (done) => first.deleteBefore(first.logEndOffset, done)));
   await measure("delete a partition of 512 MiB", () => durable(clock, (done) => wal.deletePartition(second, done)));
   await ended((done) => wal.close(done));
   return operations;
 }
 
-/** A node with many partitions: files it holds open, and how long what concerns all of them keeps the event loop. */
-export async function measureManyPartitions(partitions: number, folder: string): Promise<ManyPartitions> {
+/** Measures open files, and event loop blocking by operations on all partitions, on a node with many partitions. */
+export async function measureManyPartitions(partitions: number, directory: string): Promise<ManyPartitions> {
   const clock = new TurnClock();
-  const wal = openWal(clock, join(folder, "wal"));
+  const wal = openWal(clock, join(directory, "wal"));
   const operations: Operation[] = [];
   let load: Load | undefined;
   const shape = { batchBytes: 4096, inFlight: 256, partitions };
@@ -100,7 +100,7 @@ function deleteAll(wal: Wal, clock: TurnClock): Promise<void> {
   });
 }
 
-/** On Linux; elsewhere the folder is not there, and the count is −1. */
+/** Linux only. Returns −1 on other platforms. */
 function descriptorCount(): number {
   try {
     return readdirSync("/proc/self/fd").length;

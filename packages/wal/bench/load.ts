@@ -12,8 +12,8 @@ export interface LoadShape {
 }
 
 /**
- * A closed loop of producers: `inFlight` batches, each an append of its own, are under way at any time, to one partition after
- * the other. A producer has one batch, which gets a new offset before it goes out again.
+ * Closed-loop load: `inFlight` single-batch appends are in flight at all times, round-robin over the partitions. Each
+ * producer reuses one batch and updates its offset before every send.
  */
 export class Load {
   readonly logs: readonly PartitionLog[];
@@ -21,7 +21,7 @@ export class Load {
   readonly #producers: readonly Producer[];
   #nextLog = 0;
   #left = 0;
-  #underWay = 0;
+  #inFlight = 0;
   #latenciesMs: number[] = [];
   #onEnd: () => void = () => {};
   #failure: Error | null = null;
@@ -34,12 +34,12 @@ export class Load {
     this.#producers = Array.from({ length: shape.inFlight }, () => new Producer(this, shape.batchBytes));
   }
 
-  /** The buffers of all batches that are under way at one time. */
+  /** The buffers of all in-flight batches. */
   get group(): readonly Uint8Array[] {
     return this.#producers.map(({ bytes }) => bytes);
   }
 
-  /** Until `appends` more are durable. */
+  /** Runs until `appends` more appends are durable. */
   async run(appends: number): Promise<Run> {
     this.#left = appends;
     this.#latenciesMs = [];
@@ -57,17 +57,17 @@ export class Load {
 
   /** @internal */
   durable(producer: Producer, error: Error | null): void {
-    this.#underWay--;
+    this.#inFlight--;
     this.#failure ??= error;
     this.#latenciesMs.push(performance.now() - producer.sentMs);
     this.#next(producer);
-    if (this.#underWay === 0) this.#onEnd();
+    if (this.#inFlight === 0) this.#onEnd();
   }
 
   #next(producer: Producer): void {
     if (this.#left === 0 || this.#failure !== null) return;
     this.#left--;
-    this.#underWay++;
+    this.#inFlight++;
     producer.send(this.logs[this.#nextLog++ % this.logs.length]!);
   }
 }
@@ -87,7 +87,7 @@ class Producer {
   send(log: PartitionLog): void {
     const { bytes } = this;
     const baseOffset = log.logEndOffset;
-    // Outside of what the batch's checksum covers.
+    // The base offset is not covered by the batch checksum.
     this.#view.setBigInt64(0, BigInt(baseOffset));
     this.sentMs = performance.now();
     log.appendAsLeader([{ bytes, baseOffset, lastOffset: baseOffset, leaderEpoch: 0, maxTimestamp: 1 }], this.#done);

@@ -1,10 +1,10 @@
 /*
- * How fast the WAL is on this machine's disk, beside a bare loop of writes and syncs:
+ * Benchmarks the WAL on the local disk against a bare loop of writes and syncs:
  *
  *   npm run bench -- wal [--only text] [--rounds 5] [--folder path] [--json]
  *
- * It measures the built package (`dist`) on the adapter of the file system that the server has. `--only` takes the measurements whose
- * name, as it is printed, contains the text.
+ * Measures the built package (`dist`) with the server's file system adapter. `--only` selects the measurements whose
+ * printed name contains the text.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { cpus, loadavg, tmpdir } from "node:os";
@@ -28,11 +28,11 @@ const { values } = parseArgs({
 
 const HELP = `npm run bench -- wal [options]
 
-Durable appends of one process beside a bare loop of writes and syncs on the same disk, recovery, and the event loop.
+Measure durable appends against a bare write-and-sync loop on the same disk, recovery time, and event loop delay.
 
   --only <text>      measurements whose name contains it, e.g. "64 KiB"
-  --rounds <n>       rounds that count, each beside one of the bare loop (default 5)
-  --folder <path>    where to write up to 4 GB, on the disk to measure; removed at the end (default: the system's temporary folder)
+  --rounds <n>       measured rounds, each paired with a bare-loop round (default 5)
+  --folder <path>    directory on the disk to measure; needs up to 4 GB (default: the temporary directory)
   --json             one JSON document instead of the table`;
 
 const KiB = 1024;
@@ -63,46 +63,50 @@ const OPERATIONS = "event loop: one large log";
 const MANY_PARTITIONS = "event loop: 10,000 partitions";
 const MANY = 10_000;
 
-/** One measurement: what it found, and the lines that say so. */
-type Measure = (folder: string, rounds: number) => Promise<{ found: object; lines: readonly string[] }>;
+/** Runs one measurement and returns its result and output lines. */
+type Measure = (directory: string, rounds: number) => Promise<{ found: object; lines: readonly string[] }>;
 
 const MEASUREMENTS = new Map<string, Measure>([
   ...THROUGHPUT.map((scenario): [string, Measure] => [
     scenario.name,
-    async (folder, rounds) => {
-      const found = await measureThroughput(scenario, { folder, rounds });
+    async (directory, rounds) => {
+      const found = await measureThroughput(scenario, { directory, rounds });
       return { found, lines: throughputLines(found) };
     },
   ]),
   ...RECOVERY.map((scenario): [string, Measure] => [
     scenario.name,
-    async (folder, rounds) => {
-      const found = await measureRecovery(scenario, { folder, rounds: Math.min(rounds, 3) });
+    async (directory, rounds) => {
+      const found = await measureRecovery(scenario, { directory, rounds: Math.min(rounds, 3) });
       return { found, lines: [`  ${spread(found.megabytesPerSecond)} MB/s of journal; ${spread(found.ms)} ms`] };
     },
   ]),
   ...STRAIGHT_BATCH_BYTES.map((batchBytes): [string, Measure] => [
     `straight to the segment: ${batchBytes / KiB} KiB, one alone`,
-    async (folder, rounds) => {
-      const found = await measureStraight(batchBytes, { folder, rounds });
+    async (directory, rounds) => {
+      const found = await measureStraight(batchBytes, { directory, rounds });
       const { straightMegabytesPerSecond, throughJournalMegabytesPerSecond, straightOfThroughJournal } = found;
-      const rates = `${spread(straightMegabytesPerSecond)} MB/s, through the journal ${spread(throughJournalMegabytesPerSecond)}`;
+      const rates =
+        `${spread(straightMegabytesPerSecond)} MB/s, through the journal ` +
+        `${spread(throughJournalMegabytesPerSecond)}`;
       return { found, lines: [`  bare loops: ${rates}; × ${straightOfThroughJournal.toFixed(2)}`] };
     },
   ]),
   [
     OPERATIONS,
-    async (folder) => {
-      const found = await measureOperations(folder);
+    async (directory) => {
+      const found = await measureOperations(directory);
       return { found, lines: found.map(operationLine) };
     },
   ],
   [
     MANY_PARTITIONS,
-    async (folder) => {
-      const found = await measureManyPartitions(MANY, folder);
+    async (directory) => {
+      const found = await measureManyPartitions(MANY, directory);
       const { operations, descriptorsWhileDirty, descriptors } = found;
-      const files = `  descriptors open: ${descriptorsWhileDirty} with all of them to sync, ${descriptors} after the checkpoint`;
+      const files =
+        `  descriptors open: ${descriptorsWhileDirty} with all of them to sync, ` +
+        `${descriptors} after the checkpoint`;
       return { found, lines: [...operations.map(operationLine), files] };
     },
   ],
@@ -119,17 +123,17 @@ async function run(): Promise<void> {
     console.log(`Node ${environment.node}, ${environment.cores} × ${environment.cpu}; median (min–max)`);
   for (const [name, measure] of chosen) {
     const load = loadavg()[0]!;
-    const folder = mkdtempSync(join(values.folder, "chronik-bench-"));
+    const directory = mkdtempSync(join(values.folder, "chronik-bench-"));
     try {
-      const { found, lines } = await measure(folder, rounds);
+      const { found, lines } = await measure(directory, rounds);
       measurements.push({ name, load, found });
       if (!values.json) console.log([`${name}   [load ${load.toFixed(1)}]`, ...lines].join("\n"));
     } finally {
-      rmSync(folder, { recursive: true });
+      rmSync(directory, { recursive: true });
     }
   }
   if (values.json) console.log(JSON.stringify({ environment, rounds, measurements }, undefined, 2));
-  // Files of killed WALs are open still.
+  // Killed WALs still have open files.
   process.exit(0);
 }
 
@@ -137,15 +141,19 @@ function throughputLines(found: Throughput): string[] {
   const { latencyMs, ceilingLatencyMs } = found;
   const p = (latency: { p50: number; p99: number }) => `p50 ${latency.p50.toFixed(2)} p99 ${latency.p99.toFixed(2)} ms`;
   return [
-    `  ${spread(found.megabytesPerSecond)} MB/s, ${percent(found.ofCeiling)} of the bare loop's ${spread(found.ceilingMegabytesPerSecond)}`,
-    `  ${spread(found.appendsPerSecond)} appends/s; with the last checkpoint ${spread(found.sustainedMegabytesPerSecond)} MB/s`,
+    `  ${spread(found.megabytesPerSecond)} MB/s, ${percent(found.ofCeiling)} of the bare loop's ` +
+      `${spread(found.ceilingMegabytesPerSecond)}`,
+    `  ${spread(found.appendsPerSecond)} appends/s; with the last checkpoint ` +
+      `${spread(found.sustainedMegabytesPerSecond)} MB/s`,
     `  an append ${p(latencyMs)}, × ${found.latencyOfCeiling.toFixed(2)} the bare loop's ${p(ceilingLatencyMs)}`,
-    `  longest turn ${spread(found.longestTurnMs)} ms; loop delay ${spread(found.loopDelayMs)} ms, beside the bare loop ${spread(found.ceilingLoopDelayMs)} ms`,
+    `  longest turn ${spread(found.longestTurnMs)} ms; loop delay ${spread(found.loopDelayMs)} ms, beside the ` +
+      `bare loop ${spread(found.ceilingLoopDelayMs)} ms`,
   ];
 }
 
 function operationLine({ name, ms, longestTurnMs, loopDelayMs }: Operation): string {
-  const cells = `${number(ms).padStart(9)} ms, longest turn ${number(longestTurnMs)} ms, loop delay ${number(loopDelayMs)} ms`;
+  const cells =
+    `${number(ms).padStart(9)} ms, longest turn ${number(longestTurnMs)} ms, loop delay ` + `${number(loopDelayMs)} ms`;
   return `  ${name.padEnd(32)}${cells}`;
 }
 

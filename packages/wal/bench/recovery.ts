@@ -15,7 +15,7 @@ export interface RecoveryScenario {
 
 export interface Recovery {
   readonly name: string;
-  /** Of journal, from the call of `Wal.open` until it returned. The journal is in the page cache. */
+  /** Journal bytes replayed per second during `Wal.open`, with the journal in the page cache. */
   readonly megabytesPerSecond: Spread;
   readonly ms: Spread;
 }
@@ -23,20 +23,20 @@ export interface Recovery {
 /** Fills a journal without a checkpoint, kills the WAL, and opens it again. */
 export async function measureRecovery(
   scenario: RecoveryScenario,
-  at: { readonly folder: string; readonly rounds: number },
+  at: { readonly directory: string; readonly rounds: number },
 ): Promise<Recovery> {
   const times = [];
   for (let round = 0; round < at.rounds; round++) {
-    const folder = join(at.folder, String(round));
+    const directory = join(at.directory, String(round));
     const killed = new TurnClock();
-    const wal = openWal(killed, folder, { checkpointBytes: Number.POSITIVE_INFINITY });
+    const wal = openWal(killed, directory, { checkpointBytes: Number.POSITIVE_INFINITY });
     const load = new Load(wal, killed, { ...scenario, batchBytes: BATCH_BYTES, inFlight: IN_FLIGHT });
     await load.run(Math.ceil(scenario.journalBytes / BATCH_BYTES));
     const bytes = wal.stats().journalAppendedBytes;
     killed.kill();
     backMemory(scenario.journalBytes);
     const startMs = performance.now();
-    const recovered = openWal(new TurnClock(), folder);
+    const recovered = openWal(new TurnClock(), directory);
     times.push({ bytes, ms: performance.now() - startMs });
     for (const log of [...recovered.partitions()]) recovered.deletePartition(log);
     await ended((done) => recovered.close(done));

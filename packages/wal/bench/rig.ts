@@ -8,11 +8,11 @@ import type { TurnClock } from "./turn-clock.ts";
 
 const MiB = 1024 * 1024;
 
-export function openWal(clock: TurnClock, folder: string, options: Partial<WalOptions> = {}): Wal {
+export function openWal(clock: TurnClock, directory: string, options: Partial<WalOptions> = {}): Wal {
   const { disk, defer, timers } = clock;
   return Wal.open({
     disk,
-    folder,
+    directory,
     framing,
     defer,
     timers,
@@ -37,15 +37,15 @@ export function checkpointed(wal: Wal): Promise<void> {
   return ended((done) => wal.checkpoint(done));
 }
 
-/** Frees what was written, so that the next round finds the disk as the last one did. */
+/** Deletes all data, so that every round starts with the same disk state. */
 export async function emptied(wal: Wal, load: Load): Promise<void> {
   await Promise.all(load.logs.map((log) => ended((done) => log.deleteBefore(log.logEndOffset, done))));
   await checkpointed(wal);
 }
 
 /**
- * Makes the page cache take so much memory, and give it back. A virtual machine whose host takes back free memory would have to
- * get it again page by page in the middle of a round, 50 times slower; a machine that has run for a while has none that is free.
+ * Touches `sizeBytes` of page cache and releases it. A VM whose host reclaims free memory would otherwise fault it back
+ * in page by page during a round, 50 times slower. A long-running machine has no free memory to reclaim.
  */
 export function backMemory(sizeBytes: number): void {
   const path = join(tmpdir(), `chronik-bench-${process.pid}`);

@@ -1,9 +1,9 @@
-/** One timed stretch of a load. */
+/** One timed run. */
 export interface Run {
   readonly ms: number;
   readonly appends: number;
   readonly bytes: number;
-  /** Of each append, or group of the bare loop, in milliseconds. */
+  /** Latency of each append, or of each group in the bare loop. */
   readonly latenciesMs: readonly number[];
 }
 
@@ -18,7 +18,7 @@ export function spreadOf(values: readonly number[]): Spread {
   return { median: sorted[sorted.length >> 1]!, min: sorted[0]!, max: sorted.at(-1)! };
 }
 
-/** @param share Of 1: 0.99 for the 99th percentile. */
+/** @param share A fraction: 0.99 for the 99th percentile. */
 export function quantile(values: readonly number[], share: number): number {
   const sorted = [...values].sort((a, b) => a - b);
   return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))]!;

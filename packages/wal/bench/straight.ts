@@ -5,34 +5,34 @@ import { backMemory, ended } from "./rig.ts";
 import { megabytesPerSecond, type Run, type Spread, spreadOf } from "./run.ts";
 
 const MiB = 1024 * 1024;
-/** Small, so that both see the same neighbours. */
+/** Small, so that both variants see the same background load. */
 const ROUND_BYTES = 64 * MiB;
 const ROUNDS_PER_ROUND = 4;
 const WRITEBACK_BYTES = 8 * MiB;
-/** What the journal would hold of a batch that is in the segment only. */
+/** The journal's reference to a batch that is stored only in the segment. */
 const REFERENCE = [new Uint8Array(512)];
 
 export interface Straight {
   readonly batchBytes: number;
-  /** To the journal with a sync, and to the page cache of the segment, which is synced in the background: as it is. */
+  /** The current design: a synced journal write, plus a segment write that is synced in the background. */
   readonly throughJournalMegabytesPerSecond: Spread;
-  /** To the segment with a sync, and a small frame with a sync to the journal at the same time. */
+  /** The alternative: a synced segment write, in parallel with a small synced journal frame. */
   readonly straightMegabytesPerSecond: Spread;
-  /** Of the medians. */
+  /** Ratio of the medians. */
   readonly straightOfThroughJournal: number;
 }
 
 /**
- * Whether large batches were better written to their segment alone: bare loops with one batch at a time, which leave out
- * everything that both have to do. They are not: that is 0.7 times as fast with 64 KiB, 1.06 times with 1 MiB and 1.2 times with 16 MiB, which a second
- * way to be durable, with a recovery of its own, does not pay for.
+ * Tests whether large batches should bypass the journal, using bare loops with one batch in flight that omit the work
+ * common to both designs. Bypassing is 0.7 times as fast at 64 KiB, 1.06 times at 1 MiB and 1.2 times at 16 MiB, which
+ * does not justify a second durability path with its own recovery.
  */
 export async function measureStraight(
   batchBytes: number,
-  at: { readonly folder: string; readonly rounds: number },
+  at: { readonly directory: string; readonly rounds: number },
 ): Promise<Straight> {
-  const journal = new Ceiling(join(at.folder, "journal"));
-  const segment = new BareSegment(join(at.folder, "segment"));
+  const journal = new Ceiling(join(at.directory, "journal"));
+  const segment = new BareSegment(join(at.directory, "segment"));
   const batch = [new Uint8Array(batchBytes).fill(42)];
   const count = Math.ceil(ROUND_BYTES / batchBytes);
   const throughJournal = () =>

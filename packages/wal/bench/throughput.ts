@@ -5,7 +5,7 @@ import { backMemory, checkpointed, emptied, ended, openWal } from "./rig.ts";
 import { megabytesPerSecond, quantile, type Spread, spreadOf } from "./run.ts";
 import { TurnClock, withLoopDelay } from "./turn-clock.ts";
 
-/** Written before the first round that counts, at most: a journal makes files until there are enough to recycle. */
+/** Maximum warm-up volume. A journal creates files until it has enough to recycle. */
 const WARM_UP_BYTES = 768 * 1024 * 1024;
 const WARM_UP_GROUPS = 1_000;
 
@@ -18,31 +18,31 @@ export interface Throughput {
   readonly name: string;
   readonly appendsPerSecond: Spread;
   readonly megabytesPerSecond: Spread;
-  /** Of the bare loop, with as many bytes in each sync as were in flight. */
+  /** Throughput of the bare loop, syncing as many bytes at a time as were in flight. */
   readonly ceilingMegabytesPerSecond: Spread;
-  /** Of the medians. */
+  /** Ratio of the medians. */
   readonly ofCeiling: number;
-  /** Until everything was in the segments for good as well: what can be sustained for hours. */
+  /** Includes the time to sync the segments, so this rate can be sustained indefinitely. */
   readonly sustainedMegabytesPerSecond: Spread;
   readonly latencyMs: { readonly p50: number; readonly p99: number };
   readonly ceilingLatencyMs: { readonly p50: number; readonly p99: number };
   readonly latencyOfCeiling: number;
   /** The longest callback of the WAL, in each round. */
   readonly longestTurnMs: Spread;
-  /** How late a timer was at most, in each round, beside the WAL and beside the bare loop. */
+  /** Maximum timer delay per round, for the WAL and for the bare loop. */
   readonly loopDelayMs: Spread;
   readonly ceilingLoopDelayMs: Spread;
 }
 
-/** Rounds of the WAL and of the bare loop take turns, so that both see the same neighbours. */
+/** Alternates WAL and bare-loop rounds, so that both see the same background load. */
 export async function measureThroughput(
   scenario: ThroughputScenario,
-  at: { readonly folder: string; readonly rounds: number },
+  at: { readonly directory: string; readonly rounds: number },
 ): Promise<Throughput> {
   const clock = new TurnClock();
-  const wal = openWal(clock, join(at.folder, "wal"));
+  const wal = openWal(clock, join(at.directory, "wal"));
   const load = new Load(wal, clock, scenario);
-  const ceiling = new Ceiling(join(at.folder, "ceiling"));
+  const ceiling = new Ceiling(join(at.directory, "ceiling"));
   const appends = Math.ceil(scenario.roundBytes / scenario.batchBytes);
   const groups = Math.ceil(appends / scenario.inFlight);
   const rounds = [];

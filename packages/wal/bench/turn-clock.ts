@@ -2,15 +2,15 @@ import { type IntervalHistogram, monitorEventLoopDelay } from "node:perf_hooks";
 import type { Defer, Disk, DiskFile, Timers } from "@chronik/wal";
 import { nodeDisk } from "@chronik/wal/node";
 
-/** Of the timer by which the delay of the event loop is measured. */
+/** Resolution of the timer that measures event loop delay. */
 const RESOLUTION_MS = 1;
 
 /**
- * The machine's disk, and Node's event loop, as the ports of a WAL, which measure how long it holds the loop: everything that it does
- * at run time starts in one of these callbacks, or in a call of its owner's that is handed to {@link turn}.
+ * WAL ports, backed by the real disk and event loop, that measure how long the WAL blocks the loop. All WAL work starts
+ * in one of these callbacks or in a call that the owner wraps in {@link turn}.
  *
- * The clock runs on while the system gives the core to somebody else, so on a busy machine the longest turn says more about
- * the neighbours: compare it with the delay of the loop while the bare loop runs.
+ * The measurement includes time during which the process is descheduled. On a busy machine, compare the longest turn
+ * with the event loop delay of the bare loop.
  */
 export class TurnClock {
   readonly disk: Disk;
@@ -52,7 +52,7 @@ export class TurnClock {
     }
   }
 
-  /** Nothing of the WAL runs from now on, as if its process had been killed. */
+  /** Stops all WAL callbacks, as if the process had been killed. */
   kill(): void {
     this.#killed = true;
     for (const timer of this.#timers) clearTimeout(timer);
@@ -75,7 +75,7 @@ function withTimedSyncs(
   return file;
 }
 
-/** How late a timer was at most while `work` ran, in milliseconds: what everything on the loop had to wait. */
+/** Runs `work` and returns its result with the maximum event loop delay, in milliseconds. */
 export async function withLoopDelay<Result>(work: () => Promise<Result>): Promise<[Result, loopDelayMs: number]> {
   const histogram: IntervalHistogram = monitorEventLoopDelay({ resolution: RESOLUTION_MS });
   histogram.enable();

@@ -4,10 +4,10 @@ import { nodePorts } from "@chronik/wal/node";
 
 const wal = Wal.open({
   ...nodePorts,
-  folder: resolve("orders"),
+  directory: resolve("orders"),
   framing: entryFraming,
   onFailure: (error) => {
-    throw error; // Nothing more becomes durable: end the process.
+    throw error; // No further write can become durable, so exit the process.
   },
 });
 const key = { topicId: "00112233445566778899aabbccddeeff", partition: 0 };

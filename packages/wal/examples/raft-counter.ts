@@ -1,4 +1,4 @@
-/** A counter that survives restarts: each run counts on from where the one before has ended, or was killed. */
+/** A counter that survives restarts: each run continues from where the previous one exited or was killed. */
 import { resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { LogMirror, MessageLoop } from "@chronik/raft-core";
@@ -7,28 +7,28 @@ import { DurableRaftLog } from "@chronik/wal/raft";
 
 const log = DurableRaftLog.open({
   ...nodePorts,
-  folder: resolve("raft"),
+  directory: resolve("raft"),
   mirror: new LogMirror(),
-  onFailure: () => {}, // The loop below hears of it, too.
+  onFailure: () => {}, // The message loop below receives the error too.
 });
 
 let count = 0;
 const loop = new MessageLoop({
   node: { id: 1, voters: [1], random: { below: (bound) => Math.floor(Math.random() * bound) } },
   log,
-  network: { send: () => {} }, // There is nobody else in this group.
+  network: { send: () => {} }, // This group has only one node.
   stateMachine: { apply: () => void count++ },
   onFailure: (error) => {
-    throw error; // The disk failed, say. This node must not go on: what it has promised is not certain any more.
+    throw error; // For example, a disk failure. The node must stop, because it can no longer guarantee its promises.
   },
 });
 loop.start();
 const ticks = setInterval(() => loop.tick(), 10);
 
-while (!loop.status().ready) await sleep(1); // Everything from earlier runs has been applied then.
+while (!loop.status().ready) await sleep(1); // Once ready, all earlier entries have been applied.
 const before = count;
 loop.propose([new Uint8Array(1)]);
-while (count === before) await sleep(1); // Applied, so it is committed, and on disk.
+while (count === before) await sleep(1); // An applied entry is committed and on disk.
 console.log(`counted from ${before} to ${count}`);
 
 clearInterval(ticks);

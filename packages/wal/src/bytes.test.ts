@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { ByteReader, ByteWriter } from "./bytes.ts";
 
 describe("ByteWriter", () => {
-  it.each(["uint32", "uint53"] as const)("grows wherever a %s happens to cross the end of its buffer", (kind) => {
+  it.each(["uint32", "uint53"] as const)("grows when a %s crosses the end of its buffer at any position", (kind) => {
     for (let lead = 0; lead < 16; lead++) {
       const writer = new ByteWriter();
       writer.ascii("x".repeat(lead));

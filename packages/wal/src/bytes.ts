@@ -1,7 +1,7 @@
 import { getUint53, setUint53 } from "./journal/layout.ts";
 import { asciiBytes, asciiText } from "./text.ts";
 
-/** Appends numbers and texts to a buffer that grows. Little-endian. */
+/** Appends little-endian numbers and strings to a growable buffer. */
 export class ByteWriter {
   #bytes = new Uint8Array(4096);
   #view = new DataView(this.#bytes.buffer);
@@ -13,18 +13,18 @@ export class ByteWriter {
   }
 
   uint32(value: number): void {
-    // First: it may replace the view.
+    // Must come first, because it may replace the view.
     const at = this.#take(4);
     this.#view.setUint32(at, value, true);
   }
 
-  /** A whole number in `[0, 2⁵³)`. */
+  /** Writes an integer in `[0, 2⁵³)`. */
   uint53(value: number): void {
     const at = this.#take(8);
     setUint53(this.#view, at, value);
   }
 
-  /** A whole number, or −1. */
+  /** Writes a non-negative integer or −1. */
   uint53OrNone(value: number): void {
     this.uint53(value + 1);
   }
@@ -49,7 +49,7 @@ export class ByteWriter {
   }
 }
 
-/** Reads what a {@link ByteWriter} wrote. Throws a `RangeError` beyond the end. */
+/** Reads what a {@link ByteWriter} wrote. Throws a `RangeError` when reading past the end. */
 export class ByteReader {
   readonly #bytes: Uint8Array;
   readonly #view: DataView;

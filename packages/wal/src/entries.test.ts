@@ -9,7 +9,7 @@ const entry = fc.record({
   leaderEpoch: fc.nat({ max: 2 ** 31 - 1 }),
 });
 
-test("entries are read as they were written, and a changed bit is seen", () => {
+test("entries round-trip, and a flipped bit is detected", () => {
   fc.assert(
     fc.property(fc.array(entry, { minLength: 1, maxLength: 5 }), fc.nat(), (entries, at) => {
       const batches = entries.map(entryBatch);
@@ -27,7 +27,7 @@ test("entries are read as they were written, and a changed bit is seen", () => {
   );
 });
 
-test("what is no entry is none", () => {
+test("invalid bytes are not parsed as an entry", () => {
   expect(entryFraming.frame(new Uint8Array(100), 0)).toBeNull();
   expect(entryFraming.frame(new Uint8Array(10).fill(255), 0)).toBeNull();
   expect(entryFraming.frame(new Uint8Array(100).fill(255), 0)).toBeNull();

@@ -1,11 +1,11 @@
 /**
- * Batches for those who have no format of their own: each holds one entry, which is any bytes.
+ * A default batch format. Each batch holds one entry of arbitrary bytes.
  *
- *     4 bytes  size of all of it
+ *     4 bytes  total size
  *     4        CRC-32C of what follows
  *     8        offset
  *     4        leader epoch
- *     8        timestamp + 1, so that 0 stands for none
+ *     8        timestamp + 1, 0 if absent
  *     …        the bytes
  *
  * Numbers are little-endian.
@@ -18,34 +18,34 @@ import type { BatchFrame, BatchFraming } from "./ports.ts";
 const HEADER_BYTES = 28;
 const CHECKED_FROM = 8;
 
-/** What a log holds at one offset. */
+/** The entry at one offset of a log. */
 export interface LogEntry {
   readonly offset: number;
-  /** Milliseconds since the Unix epoch; −1 where none was given. */
+  /** Milliseconds since the Unix epoch, or −1 if none was given. */
   readonly timestampMs: number;
-  /** A view of what was read. */
+  /** A view into the read buffer. */
   readonly bytes: Uint8Array;
 }
 
 export interface NewEntry {
-  /** Where the log ends. */
+  /** Must be the log end offset. */
   readonly offset: number;
-  /** Copied. */
+  /** The payload, which is copied. */
   readonly bytes: Uint8Array;
   readonly timestampMs?: number;
   readonly leaderEpoch?: number;
 }
 
-/** For `WalInit.framing`, where logs hold what {@link entryBatch} makes. */
+/** The `WalInit.framing` for logs of batches created by {@link entryBatch}. */
 export const entryFraming: BatchFraming = {
   headerBytes: HEADER_BYTES,
   frame: frameAt,
   verify: (batch) => viewOf(batch, 0).getUint32(4, true) === crc32c(batch.subarray(CHECKED_FROM)),
-  // Each has an entry, so none of them is empty.
+  // Every batch has an entry, so there are no empty batches to split.
   remainder: () => null,
 };
 
-/** An entry as `PartitionLog.appendAsLeader` takes it. */
+/** Encodes an entry as a batch for `PartitionLog.appendAsLeader`. */
 export function entryBatch({ offset, bytes, timestampMs = -1, leaderEpoch = 0 }: NewEntry): LogBatch {
   const batch = new Uint8Array(HEADER_BYTES + bytes.length);
   batch.set(bytes, HEADER_BYTES);
@@ -58,11 +58,11 @@ export function entryBatch({ offset, bytes, timestampMs = -1, leaderEpoch = 0 }:
   return { bytes: batch, baseOffset: offset, lastOffset: offset, leaderEpoch, maxTimestamp: timestampMs };
 }
 
-/** The entries in what `PartitionLog.read` returned. */
+/** Iterates over the entries in a result of `PartitionLog.read`. */
 export function* entriesIn(batches: Uint8Array): Generator<LogEntry, void, undefined> {
   for (let position = 0; position < batches.length; ) {
     const frame = frameAt(batches, position);
-    if (frame === null) throw new RangeError(`there is no entry at byte ${position} of what was read`);
+    if (frame === null) throw new RangeError(`no entry at byte ${position} of the buffer`);
     const end = position + frame.sizeBytes;
     const bytes = batches.subarray(position + HEADER_BYTES, end);
     yield { offset: frame.baseOffset, timestampMs: frame.maxTimestamp, bytes };

@@ -1,41 +1,41 @@
-/** What went wrong. Append-only: a code keeps its meaning for ever. */
+/** Error codes. Codes may be added, but their meaning never changes. */
 export type WalErrorCode =
-  /** The journal could not write or sync. Final: nothing that was not acknowledged will be; the node must stop. */
+  /** A journal write or sync failed. Fatal: no further append will be acknowledged, and the node must stop. */
   | "journalFailed"
-  /** The journal holds damage before records that were synced. Nothing was cut. */
+  /** The journal is corrupt before synced records. Nothing was truncated. */
   | "journalDamaged"
-  /** The checkpoint file does not hold what was written to it. Nothing was changed. */
+  /** The checkpoint file is corrupt. Nothing was changed. */
   | "checkpointDamaged"
-  /** No room on the disk (or no file descriptor). What was refused left no trace; it may be tried again later. */
+  /** Out of disk space or file descriptors. The operation had no effect and may be retried. */
   | "diskFull"
-  /** More bytes wait for the disk than the named limit allows. What was refused left no trace. */
+  /** The limit on pending bytes was exceeded. The operation had no effect. */
   | "overloaded"
-  /** Larger than one journal file can hold. */
+  /** The append does not fit in one journal file. */
   | "appendTooLarge"
   /** The journal, the log or the whole WAL has been closed, or the partition deleted. */
   | "closed"
   /** A file of one partition could not be read, written or synced. */
   | "partitionOffline"
-  /** A file of one partition holds damage below what is vouched for. Nothing was cut. */
+  /** A partition's checkpointed data is corrupt. Nothing was truncated. */
   | "partitionQuarantined"
-  /** The offset is outside of the log. */
+  /** The offset is outside the log. */
   | "offsetOutOfRange"
-  /** Batches that are not well-formed, not contiguous with the log, or of an older leader epoch. Nothing was appended. */
+  /** The batches are malformed, not contiguous with the log, or from an older leader epoch. Nothing was appended. */
   | "badBatch"
-  /** A partition with this id or this folder exists already. */
+  /** A partition with this id or directory already exists. */
   | "partitionExists"
-  /** The journal holds something of a log that is to be cut. Nothing was changed. */
+  /** The log to be truncated still has frames in the journal. Nothing was changed. */
   | "notAtRest"
-  /** Segments that were to be replaced are not there any more, or not whole. Nothing was changed. */
+  /** The segments to be replaced were deleted or truncated. Nothing was changed. */
   | "segmentsChanged"
-  /** The folder belongs to somebody else. Nothing was changed. */
+  /** The directory is locked by another user of the WAL. Nothing was changed. */
   | "folderInUse";
 
-/** The base of every error that this package reports. */
+/** Base class of all errors that this package reports. */
 export class WalError extends Error {
   override readonly name: string = "WalError";
   readonly code: WalErrorCode;
-  /** Whether the same call may succeed later without anyone's help. */
+  /** Whether the same call may succeed later without intervention. */
   readonly retriable: boolean;
 
   constructor(code: WalErrorCode, message: string, cause?: unknown) {
@@ -45,35 +45,35 @@ export class WalError extends Error {
   }
 }
 
-/** Where a file holds something else than what was written to it. */
-export interface DamagePlace {
+/** The location of corruption in a file. */
+export interface CorruptionLocation {
   readonly file: string;
   /** Bytes from the start of the file. */
   readonly position: number;
 }
 
-/** Damage, and where: `journalDamaged`, `checkpointDamaged` or `partitionQuarantined`. */
-export class DamageError extends WalError {
+/** Corruption and its location. The code is `journalDamaged`, `checkpointDamaged` or `partitionQuarantined`. */
+export class CorruptionError extends WalError {
   override readonly name: string = "DamageError";
   readonly file: string;
   readonly position: number;
-  /** What is wrong there. */
+  /** Description of the corruption. */
   readonly reason: string;
 
   constructor(
     code: "journalDamaged" | "checkpointDamaged" | "partitionQuarantined",
-    place: DamagePlace,
+    location: CorruptionLocation,
     reason: string,
     cause?: unknown,
   ) {
-    super(code, `${place.file} is damaged at byte ${place.position}: ${reason}`, cause);
+    super(code, `${location.file} is corrupt at byte ${location.position}: ${reason}`, cause);
     this.reason = reason;
-    this.file = place.file;
-    this.position = place.position;
+    this.file = location.file;
+    this.position = location.position;
   }
 }
 
-/** `offsetOutOfRange`, with the range that the log has. */
+/** An `offsetOutOfRange` error, with the log's current range. */
 export class OffsetOutOfRangeError extends WalError {
   override readonly name: string = "OffsetOutOfRangeError";
   readonly logStartOffset: number;
@@ -86,48 +86,52 @@ export class OffsetOutOfRangeError extends WalError {
   }
 }
 
-/** So many files wait for their sync that no other may be written to: what the system says of a process that has opened too many. */
+/**
+ * Too many files are waiting for a sync to open another for writing. Uses the system's code for too many open files.
+ */
 export class TooManyFilesError extends Error {
   override readonly name = "TooManyFilesError";
   readonly code = "EMFILE";
 
   constructor(files: number) {
-    super(`${files} files wait for their sync already`);
+    super(`too many open files: ${files} are waiting for a sync`);
   }
 }
 
-/** Throws where an invariant of this package does not hold: a bug here, never an input. Stays on in production. */
+/** Throws if an internal invariant is violated, which indicates a bug and never bad input. Enabled in production. */
 export function assert(condition: boolean, invariant: string): asserts condition {
   if (!condition) throw new Error(`@chronik/wal invariant broken: ${invariant}`);
 }
 
-/** What a start comes to that finds no room for what it has to write: a sentence that says what to do. Other errors stay. */
-export function startFailure(folder: string, error: unknown): unknown {
+/** Converts an out-of-space or out-of-descriptors error at startup into an actionable one. Returns others unchanged. */
+export function startFailure(directory: string, error: unknown): unknown {
   if (!isShortage(error) && (error as { code?: unknown } | null)?.code !== "diskFull") return error;
   const shortage = (error as { code: string }).code.endsWith("FILE")
-    ? "the process may open no more files"
+    ? "the open file limit was reached"
     : "the disk is full";
   return new WalError(
     "diskFull",
-    `${folder} cannot be recovered, since ${shortage}: make room and start again (nothing that was acknowledged is lost)`,
+    `cannot recover ${directory} because ${shortage}: free some resources and restart (no acknowledged data is lost)`,
     error,
   );
 }
 
-const NO_ROOM = new Set<unknown>(["ENOSPC", "EDQUOT"]);
+const NO_SPACE = new Set<unknown>(["ENOSPC", "EDQUOT"]);
 const NO_DESCRIPTOR = new Set<unknown>(["EMFILE", "ENFILE"]);
 
-/** Whether the operating system refused for want of room or of file descriptors: nothing is broken, and it may pass. */
+/**
+ * Whether the system is out of disk space or file descriptors. Nothing is broken, and the condition may be temporary.
+ */
 export function isShortage(error: unknown): boolean {
-  return lacksRoom(error) || lacksDescriptor(error);
+  return isOutOfSpace(error) || isOutOfDescriptors(error);
 }
 
-/** Whether the disk is full, or what its owner may use of it. */
-export function lacksRoom(error: unknown): boolean {
-  return NO_ROOM.has((error as { code?: unknown } | null)?.code);
+/** Whether the disk is full or a quota is exhausted. */
+export function isOutOfSpace(error: unknown): boolean {
+  return NO_SPACE.has((error as { code?: unknown } | null)?.code);
 }
 
-/** Whether no more files can be opened: what was asked for was not even tried. */
-export function lacksDescriptor(error: unknown): boolean {
+/** Whether the open file limit was reached. The operation was not attempted. */
+export function isOutOfDescriptors(error: unknown): boolean {
   return NO_DESCRIPTOR.has((error as { code?: unknown } | null)?.code);
 }

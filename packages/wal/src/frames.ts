@@ -5,40 +5,40 @@ import type { LogFault } from "./log/types.ts";
 import { asciiBytes, asciiJson, asciiText, hexBytes, hexText } from "./text.ts";
 
 /*
- * What a WAL writes to its journal. The stream of a frame is the number of a partition's log: given out once, at its
- * creation, and never again.
+ * The frames that a WAL writes to its journal. A frame's stream number identifies a partition log. It is assigned when
+ * the log is created and never reused.
  */
 
-/** A log is made. */
+/** Creates a log. */
 export const FRAME_CREATE = 1;
-/** A log is deleted. */
+/** Deletes a log. */
 export const FRAME_DELETE = 2;
-/** Whole batches, as they are in the segment, are appended. */
+/** Appends whole batches, in their segment format. */
 export const FRAME_APPEND = 3;
-/** Everything at and beyond an offset, where a batch starts, is removed. */
+/** Removes everything at and after an offset, which is a batch boundary. */
 export const FRAME_TRUNCATE = 4;
-/** Everything is removed, and the log starts again at an offset. */
+/** Empties the log and restarts it at an offset. */
 export const FRAME_RESET = 5;
-/** The start of the log moves up to an offset. */
+/** Advances the log start offset. */
 export const FRAME_START = 6;
-/** Damage was found. */
+/** Records that corruption was found. */
 export const FRAME_QUARANTINE = 7;
-/** Segments that were written beside others take the place of those that held the same offsets. */
+/** Swaps in rewritten segments for those that cover the same offsets. */
 export const FRAME_REPLACE = 8;
-/** The log is no longer of this WAL; its folder is kept under another name. */
+/** Removes the log from the WAL and keeps its directory under another name. */
 export const FRAME_SET_ASIDE = 9;
-/** Whole batches are appended that are durable in their segment: this says where. */
+/** Appends whole batches that are already durable in their segment. The frame holds their location. */
 export const FRAME_STORED = 10;
 
 export interface LogIdentity {
   readonly topicId: string;
   readonly topic: string;
   readonly partition: number;
-  /** What its folder is called, where that is not `<topic>-<partition>`. */
+  /** Name of the log's directory, if it is not `<topic>-<partition>`. */
   readonly folderName?: string | undefined;
 }
 
-/** The topic as it is stored. A slash, which no topic has in its name, comes before the name of the folder. */
+/** Encodes the topic for storage. A directory name follows a slash, which topic names cannot contain. */
 export function storedTopic({ topic, folderName }: LogIdentity): string {
   return folderName === undefined ? topic : `${topic}/${folderName}`;
 }
@@ -82,9 +82,9 @@ export function readOffsetPayload(bytes: Uint8Array): number {
   return getUint53(new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength), 0);
 }
 
-/** Segments that take the place of others: one after the other, with the same first and last offset as what they replace. */
+/** Contiguous segments that replace others with the same first and last offset. */
 export interface Replacement {
-  /** No other of this log had the same, as long as anything of it may be in the folder. */
+  /** Unique among the log's replacements that may still have files in the directory. */
   readonly number: number;
   readonly segments: readonly SegmentState[];
 }
@@ -101,7 +101,7 @@ export function readReplacePayload(bytes: Uint8Array): Replacement {
   return { number: payload.uint53(), segments: readSegmentStates(payload) };
 }
 
-/** The payload of `FRAME_SET_ASIDE`: why. */
+/** Encodes the reason, which is the payload of `FRAME_SET_ASIDE`. */
 export function reasonPayload(reason: string): Uint8Array {
   return asciiJson(reason);
 }
@@ -118,7 +118,7 @@ export function readQuarantinePayload(bytes: Uint8Array): LogFault {
   return JSON.parse(asciiText(bytes)) as LogFault;
 }
 
-/** A batch that lies in its segment, and the CRC-32C of all its bytes. */
+/** A batch stored in its segment, with the CRC-32C of all its bytes. */
 export interface StoredBatch {
   readonly lastOffset: number;
   readonly leaderEpoch: number;
@@ -126,7 +126,7 @@ export interface StoredBatch {
   readonly checksum: number;
 }
 
-/** Batches that lie one after the other in one segment. */
+/** Contiguous batches in one segment. */
 export interface StoredBatches {
   /** The base offset of the segment. */
   readonly segment: number;

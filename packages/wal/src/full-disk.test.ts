@@ -3,7 +3,7 @@ import { WalFixture } from "../test/wal-fixture.ts";
 import { SMALL } from "../test/wal-rig.ts";
 import type { WalError } from "./errors.ts";
 
-/** Ten batches that can be read, and no room, not even to write over what is there. */
+/** Ten readable batches on a disk with no free space, even for overwrites. */
 function fullFixture(): WalFixture {
   const fixture = new WalFixture({ options: { ...SMALL, checkpointIntervalMs: 1_000_000 } });
   const log = fixture.create();
@@ -14,7 +14,7 @@ function fullFixture(): WalFixture {
   return fixture;
 }
 
-/** Appends until that is refused; how often it was not. */
+/** Appends until rejected, and returns the number of accepted appends. */
 function fill(fixture: WalFixture): number {
   for (let count = 0; count < 1000; count++) {
     try {
@@ -25,11 +25,11 @@ function fill(fixture: WalFixture): number {
     }
     fixture.scheduler.advance(1);
   }
-  throw new Error("appends are never refused");
+  throw new Error("appends were never rejected");
 }
 
-describe("a full disk that copies on write", () => {
-  test("refuses appends, serves reads, and goes on when there is room", () => {
+describe("a full copy-on-write disk", () => {
+  test("rejects appends, serves reads, and resumes when space is available", () => {
     const fixture = fullFixture();
     const accepted = fill(fixture);
     fixture.scheduler.advance(5000);
@@ -45,7 +45,7 @@ describe("a full disk that copies on write", () => {
     expect(fixture.offsets(fixture.log())).toHaveLength(10 + accepted + 1);
   });
 
-  test("lets records be deleted, which makes room", () => {
+  test("allows deleting records to free space", () => {
     const fixture = fullFixture();
     fixture.wal.checkpoint(() => {});
     fixture.scheduler.advance(2000);
@@ -55,7 +55,7 @@ describe("a full disk that copies on write", () => {
     expect(fixture.log().segments()).toHaveLength(1);
   });
 
-  test("does not keep a node from starting, after a kill or a power cut", () => {
+  test("does not prevent startup after a kill or a power failure", () => {
     for (let seed = 0; seed < 20; seed++) {
       const fixture = fullFixture();
       if (seed === 0) fixture.kill();

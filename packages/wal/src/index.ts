@@ -1,9 +1,15 @@
 export * from "./adopt/index.ts";
 export { replaceFile } from "./checkpoint/replace-file.ts";
-export { entriesIn, entryBatch, entryFraming, type LogEntry, type NewEntry } from "./entries.ts";
+export type { DirectoryOption } from "./deprecated.ts";
 export {
+  type BatchPlace,
   DamageError,
   type DamagePlace,
+} from "./deprecated.ts";
+export { entriesIn, entryBatch, entryFraming, type LogEntry, type NewEntry } from "./entries.ts";
+export {
+  CorruptionError,
+  type CorruptionLocation,
   OffsetOutOfRangeError,
   WalError,
   type WalErrorCode,
@@ -19,7 +25,7 @@ export type { LogRetaining, PartitionLog, SegmentReplacing } from "./log/partiti
 export type { SegmentRange, SegmentReplacement } from "./log/segment-replacement.ts";
 export type { SegmentState } from "./log/segment-state.ts";
 export {
-  type BatchPlace,
+  type BatchInfo,
   DEFAULT_LOG_SETTINGS,
   type DerivedState,
   type Done,

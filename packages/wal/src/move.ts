@@ -3,10 +3,10 @@ import type { Disk, DiskFile } from "./ports.ts";
 const COPY_BYTES = 1024 * 1024;
 
 /**
- * Gives a folder another name. Where the system refuses that for a folder (one that came with a container's image), what is in it
- * is moved. Not durable yet.
+ * Renames a directory, without making the rename durable. If the system cannot rename it (a directory from a container
+ * image), moves its contents instead.
  */
-export function moveFolder(disk: Disk, from: string, to: string): void {
+export function moveDirectory(disk: Disk, from: string, to: string): void {
   if (renamed(disk, from, to)) return;
   disk.makeFolder(to);
   for (const name of disk.list(from)) moveFile(disk, `${from}/${name}`, `${to}/${name}`);
@@ -14,20 +14,20 @@ export function moveFolder(disk: Disk, from: string, to: string): void {
   disk.remove(from);
 }
 
-/** Moves a file, also to where the system would rather have it copied; or a folder in a folder. */
+/** Moves a file or subdirectory, falling back to a copy if it cannot be renamed. */
 export function moveFile(disk: Disk, from: string, to: string): void {
   if (renamed(disk, from, to)) return;
   try {
     copyFile(disk, { from, position: 0 }, to);
   } catch (error) {
     if (codeOf(error) !== "EISDIR") throw error;
-    return moveFolder(disk, from, to);
+    return moveDirectory(disk, from, to);
   }
   disk.syncFolderNow(to.slice(0, to.lastIndexOf("/")));
   disk.remove(from);
 }
 
-/** Copies a file from a position on, and syncs the copy; not its name. Where it fails, no part of a copy stays. */
+/** Copies a file from a position on and syncs the copy, but not its directory. Leaves no partial copy on failure. */
 export function copyFile(disk: Disk, source: { readonly from: string; readonly position: number }, to: string): void {
   const { from, position } = source;
   const file = disk.open(from, "read");
@@ -35,7 +35,7 @@ export function copyFile(disk: Disk, source: { readonly from: string; readonly p
   let isWhole = false;
   try {
     const chunk = new Uint8Array(COPY_BYTES);
-    // Before anything is made: this is where a folder shows that it is none.
+    // Read before creating anything: this is the call that fails if the source is a directory.
     let sizeBytes = file.read(chunk, position);
     copy = disk.open(to, "create");
     for (let copied = 0; sizeBytes > 0; sizeBytes = file.read(chunk, position + copied)) {
@@ -51,11 +51,15 @@ export function copyFile(disk: Disk, source: { readonly from: string; readonly p
   }
 }
 
-/** The first of the names that no folder beside this one has. */
-export function freeFolder(disk: Disk, folder: string, nameOf: (name: string, count: number) => string): string {
-  const slash = folder.lastIndexOf("/");
+/** Returns the first sibling path from `nameOf` that does not exist. */
+export function unusedDirectory(
+  disk: Disk,
+  directory: string,
+  nameOf: (name: string, count: number) => string,
+): string {
+  const slash = directory.lastIndexOf("/");
   for (let count = 0; ; count++) {
-    const path = `${folder.slice(0, slash)}/${nameOf(folder.slice(slash + 1), count)}`;
+    const path = `${directory.slice(0, slash)}/${nameOf(directory.slice(slash + 1), count)}`;
     if (!disk.exists(path)) return path;
   }
 }

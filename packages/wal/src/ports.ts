@@ -1,91 +1,99 @@
 /**
- * An open file. Reads and writes are synchronous and go to the page cache; only `datasync` waits for the device, and
- * never on the caller's turn. All sizes and positions are in bytes.
+ * An open file. Reads and writes are synchronous and use the page cache. `datasync` waits for the device
+ * asynchronously. All sizes and positions are in bytes.
  */
 export interface DiskFile {
-  /** Reads into all of `target`; returns the bytes read, fewer only at the end of the file. */
+  /** Fills `target` and returns the number of bytes read, which is smaller only at the end of the file. */
   read(target: Uint8Array, position: number): number;
   /**
-   * The same on another thread, for what may have to come from the device. `done` is called once, never from inside this call; `target` is the disk's until
-   * then. The file may be closed meanwhile: what is under way is read to its end, and of this very file. Optional: without it {@link read} does everything, and
-   * whoever reads old records holds up everybody else.
+   * Reads on another thread, for data that may not be cached. `done` is called once, asynchronously, and `target` must
+   * not be used until then. If the file is closed meanwhile, the read must still complete on the same file. Optional:
+   * without it, reading old records with {@link read} blocks the event loop.
    */
   readLater?(target: Uint8Array, position: number, done: (error: Error | null, sizeBytes: number) => void): void;
-  /** Writes all buffers one after the other at `position`, or throws. Keeps no reference to them. */
+  /** Writes all buffers consecutively at `position`, or throws. Keeps no reference to them. */
   write(buffers: readonly Uint8Array[], position: number): void;
-  /** Makes all writes that returned before this call durable. `done` is called once, never from inside this call. */
+  /** Makes all earlier writes durable. `done` is called once, asynchronously. */
   datasync(done: (error: Error | null) => void): void;
-  /** The same, on the caller's turn: for start-up and shutdown, never while requests are served. */
+  /** Synchronous `datasync`, for startup and shutdown. Avoid it while serving requests. */
   datasyncNow(): void;
   truncate(sizeBytes: number): void;
   size(): number;
   close(): void;
 }
 
-/** A folder tree. Paths are absolute and use `/`. Every call throws on failure with the system's own error (`code`). */
+/** A file system. Paths are absolute and use `/`. Failed calls throw the system's error, with its `code`. */
 export interface Disk {
-  /** `create` fails where the file exists; `open` where it does not. A created file survives a crash only after `syncFolder` of its folder. */
+  /**
+   * Mode `create` fails if the file exists, and `open` if it does not. A new file survives a crash only after
+   * `syncFolder` on its directory.
+   */
   open(path: string, mode: "create" | "open" | "read"): DiskFile;
   exists(path: string): boolean;
-  /** Names (not paths) in a folder, sorted; empty where the folder does not exist. */
-  list(folder: string): string[];
-  /** Creates the folder and its parents; no error where it exists. */
+  /** Returns the sorted entry names of a directory, or an empty array if it does not exist. */
+  list(directory: string): string[];
+  /** Creates a directory and its parents. Succeeds if it already exists. */
   makeFolder(path: string): void;
   /**
-   * Gives a file or a folder another name in the same folder, or moves a file to another one. Replaces a file atomically. Durable
-   * after `syncFolder`. Some systems refuse it with `EXDEV`: for folders that came with a container's image, or between two mounts.
+   * Renames a file or directory within its parent, or moves a file to another directory. Replaces an existing file
+   * atomically. Durable after `syncFolder`. May fail with `EXDEV` across mounts or for directories from a container
+   * image.
    */
   rename(from: string, to: string): void;
-  /** Removes a file, or a folder with all it holds; no error where it is absent. */
+  /** Removes a file, or a directory recursively. Succeeds if the path does not exist. */
   remove(path: string): void;
-  /** fsync of a folder: makes the creations, renames and removals in it that came before this call durable. `done` is called once, never from inside this call. */
+  /**
+   * Fsyncs a directory, making earlier creations, renames and removals in it durable. `done` is called once,
+   * asynchronously.
+   */
   syncFolder(path: string, done: (error: Error | null) => void): void;
-  /** The same, on the caller's turn: for start-up and shutdown, never while requests are served. */
+  /** Synchronous `syncFolder`, for startup and shutdown. Avoid it while serving requests. */
   syncFolderNow(path: string): void;
-  /** The file system that a folder is on. Left out where that cannot be said. */
-  volume?(folder: string): DiskVolume;
+  /** Returns the size of the file system that holds a directory. Omit it if that is unknown. */
+  volume?(directory: string): DiskVolume;
 }
 
-/** How large a file system is, and how much of that can still be written. */
+/** Total and usable size of a file system. */
 export interface DiskVolume {
   readonly totalBytes: number;
   readonly usableBytes: number;
 }
 
-/** Where one batch ends and the next begins, and what its header says. The log itself never looks into a batch. */
+/** A batch's size and header fields. The log treats the rest of a batch as opaque. */
 export interface BatchFrame {
   readonly sizeBytes: number;
   readonly baseOffset: number;
   readonly lastOffset: number;
   readonly leaderEpoch: number;
-  /** Milliseconds since the Unix epoch; −1 where the batch has none. */
+  /** Milliseconds since the Unix epoch, or −1 if the batch has no timestamp. */
   readonly maxTimestamp: number;
 }
 
-/** Knows the format of what the logs hold. */
+/** Defines the batch format of the logs. */
 export interface BatchFraming {
-  /** Bytes that {@link frame} must see at least. */
+  /** Number of bytes that {@link frame} needs. */
   readonly headerBytes: number;
   /**
-   * The frame of the batch that starts at `position`; null where its header is not whole or makes no sense.
-   * The batch itself may reach beyond the end of `bytes`. Never throws.
+   * Parses the batch header at `position`. Returns null if it is incomplete or invalid. The batch itself may extend
+   * past the end of `bytes`. Never throws.
    */
   frame(bytes: Uint8Array, position: number): BatchFrame | null;
-  /** Whether a whole batch is undamaged (its checksum holds). Never throws. */
+  /** Whether a whole batch has a valid checksum. Never throws. */
   verify(batch: Uint8Array): boolean;
   /**
-   * The CRC-32C of all bytes of a whole batch that is undamaged, as its header says: so that the journal need not go through all of a large batch once
-   * more. Optional.
+   * Derives the CRC-32C of all bytes of an intact batch from its header, so that the journal need not checksum a large
+   * batch again. Optional.
    */
   checksum?(batch: Uint8Array): number;
   /**
-   * A batch without records for the offsets from `offset` on of one that has none either; null where it has some: these go together.
-   * Such batches stand where compaction removed records, and replicas need not part them at the same offsets. Never throws.
+   * Splits an empty batch: returns an empty batch for its offsets from `offset` on, or null if it has records.
+   * Compaction leaves empty batches for removed records, and their boundaries can differ between replicas. Never
+   * throws.
    */
   remainder(batch: Uint8Array, offset: number): Uint8Array | null;
 }
 
-/** Wall clock, for segment ages only; nothing about consistency depends on it. */
+/** Wall clock, used only for segment ages. Consistency does not depend on it. */
 export interface WallClock {
   /** Milliseconds since the Unix epoch. */
   nowMs(): number;
@@ -102,12 +110,12 @@ export interface TimerHandle {
 }
 
 /**
- * Calls back once when everything that is ready to run on this turn of the event loop has run (`setImmediate`), so that
- * all that was appended on one turn goes to the disk as one group. Never from inside the call.
+ * Calls back once, asynchronously, after all work that is ready in this event loop turn (like `setImmediate`). This
+ * lets all appends of one turn form one group.
  */
 export type Defer = (callback: () => void) => void;
 
-/** Where the log of events for the operator goes. `fields` are for machines, `message` is for people. */
+/** Receives log messages for the operator: a human-readable `message` and structured `fields`. */
 export type EventLog = (
   level: "info" | "warn" | "error",
   message: string,

@@ -1,4 +1,4 @@
-/** The bytes of a text of ASCII characters. */
+/** Encodes an ASCII string. */
 export function asciiBytes(text: string): Uint8Array {
   const bytes = new Uint8Array(text.length);
   for (let at = 0; at < text.length; at++) bytes[at] = text.charCodeAt(at);
@@ -11,13 +11,13 @@ export function asciiText(bytes: Uint8Array): string {
   return text;
 }
 
-/** JSON in ASCII characters only. */
+/** Encodes JSON with all non-ASCII characters escaped. */
 export function asciiJson(value: unknown): Uint8Array {
   const escaped = (character: string) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;
   return asciiBytes(JSON.stringify(value).replace(/[\u007f-\uffff]/g, escaped));
 }
 
-/** The bytes that an even number of hexadecimal digits stands for. */
+/** Decodes a hex string of even length. */
 export function hexBytes(hex: string): Uint8Array {
   return Uint8Array.from({ length: hex.length / 2 }, (_, at) => Number.parseInt(hex.slice(at * 2, at * 2 + 2), 16));
 }

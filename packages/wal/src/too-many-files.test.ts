@@ -18,7 +18,7 @@ function counts(fixture: WalFixture): number[] {
   return [...fixture.wal.partitions()].map((log) => fixture.offsets(log).length);
 }
 
-/** Nothing was refused, nothing is wrong, and every partition has so many batches, now and after a restart. */
+/** Expects no rejections or faults, and `count` batches in every partition, now and after a restart. */
 function expectAll(fixture: WalFixture, count: number): void {
   const everywhere = Array.from({ length: PARTITIONS }, () => count);
   expect(fixture.outcomes.calls.filter(([, error]) => error !== null)).toEqual([]);
@@ -29,7 +29,7 @@ function expectAll(fixture: WalFixture, count: number): void {
 }
 
 describe("more partitions than files that may be open", () => {
-  test("are written to in turn, readable at once, cut, and recovered, all with as few", () => {
+  test("are written, read, truncated and recovered within the limit", () => {
     const fixture = manyPartitions(12);
     const { disk } = fixture;
     const open = disk.open.bind(disk);
@@ -44,7 +44,7 @@ describe("more partitions than files that may be open", () => {
       expect(counts(fixture)).toEqual(Array.from({ length: PARTITIONS }, () => round));
       fixture.scheduler.advance(500);
     }
-    // What comes after a checkpoint is cut off at the start, and written again.
+    // Data after a checkpoint is truncated and rewritten at startup.
     fixture.checkpoint();
     appendToAll(fixture);
     fixture.scheduler.advance(500);
@@ -52,31 +52,28 @@ describe("more partitions than files that may be open", () => {
     for (const log of fixture.wal.partitions()) log.truncateTo(5, fixture.outcomes.done("truncate"));
     fixture.scheduler.advance(1000);
     expectAll(fixture, 5);
-    // With those of the journal, and what is written beside the logs.
+    // Plus the journal's files and auxiliary files.
     expect(mostOpen).toBeLessThanOrEqual(12 + 10);
   });
 });
 
-describe("a process that may open no more files for a while", () => {
-  test.each(["EMFILE", "ENFILE"] as const)(
-    "accepts records, puts nothing out of service, and loses nothing (%s)",
-    (code) => {
-      const fixture = manyPartitions(12);
+describe("a process that temporarily cannot open files", () => {
+  test.each(["EMFILE", "ENFILE"] as const)("accepts records, takes no log offline, and loses nothing (%s)", (code) => {
+    const fixture = manyPartitions(12);
+    appendToAll(fixture);
+    fixture.scheduler.advance(1000);
+    const lifts = (["open", "create", "syncFolder"] as const).map((on) => fixture.disk.plant({ on, code }));
+    for (let round = 0; round < 3; round++) {
       appendToAll(fixture);
       fixture.scheduler.advance(1000);
-      const lifts = (["open", "create", "syncFolder"] as const).map((on) => fixture.disk.plant({ on, code }));
-      for (let round = 0; round < 3; round++) {
-        appendToAll(fixture);
-        fixture.scheduler.advance(1000);
-      }
-      fixture.wal.checkpoint(() => {});
-      fixture.scheduler.advance(5000);
-      expect([fixture.failures, fixture.faults, fixture.wal.diskFull]).toEqual([[], [], false]);
-      for (const lift of lifts) lift();
-      fixture.scheduler.advance(5000);
-      appendToAll(fixture);
-      fixture.scheduler.advance(1000);
-      expectAll(fixture, 5);
-    },
-  );
+    }
+    fixture.wal.checkpoint(() => {});
+    fixture.scheduler.advance(5000);
+    expect([fixture.failures, fixture.faults, fixture.wal.diskFull]).toEqual([[], [], false]);
+    for (const lift of lifts) lift();
+    fixture.scheduler.advance(5000);
+    appendToAll(fixture);
+    fixture.scheduler.advance(1000);
+    expectAll(fixture, 5);
+  });
 });

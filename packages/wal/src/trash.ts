@@ -1,20 +1,21 @@
 import { Fifo } from "./log/fifo.ts";
-import { deletedFolderName } from "./log/kafka-files.ts";
-import { freeFolder } from "./move.ts";
+import { deletedDirectoryName } from "./log/kafka-files.ts";
+import { unusedDirectory } from "./move.ts";
 import type { Disk, EventLog, TimerHandle, Timers } from "./ports.ts";
 
-/** How long an empty folder stays after the last file was removed. */
-const EMPTY_FOLDER_DELAY_MS = 5_000;
+/** Delay between removing a directory's last file and removing the directory. */
+const EMPTY_DIRECTORY_DELAY_MS = 5_000;
 
 /**
- * Removes the folders of deleted partitions in the background, a file per turn: removing a large one takes its time. A system that
- * frees what a file held after its name is gone lets the removal of its folder wait for that, so folders go a while later.
+ * Removes the directories of deleted partitions in the background, one file per turn, because removing a large file is
+ * slow. The directory itself is removed after a delay, since its removal would block while the system is still freeing
+ * the blocks of unlinked files.
  */
 export class Trash {
   readonly #disk: Disk;
   readonly #timers: Timers;
   readonly #log: EventLog;
-  readonly #folders = new Fifo<string>();
+  readonly #directories = new Fifo<string>();
   /** One timer for each empty directory, so that later deletions do not postpone earlier ones. */
   readonly #delays = new Set<TimerHandle>();
   /** Empty directories whose delay has expired. */
@@ -28,31 +29,31 @@ export class Trash {
     this.#log = init.log;
   }
 
-  /** Takes the folder of a log out of the way under another name at once, and removes it later. */
-  discard(folder: string, stream: number): void {
-    if (!this.#disk.exists(folder)) return;
-    // The one before may be on its way out still.
+  /** Renames a log directory immediately and removes it later. */
+  discard(directory: string, stream: number): void {
+    if (!this.#disk.exists(directory)) return;
+    // An earlier directory with this name may still await removal.
     const nameOf = (name: string, count: number) =>
-      deletedFolderName(name, count === 0 ? `${stream}` : `${stream}.${count}`);
-    const doomed = freeFolder(this.#disk, folder, nameOf);
+      deletedDirectoryName(name, count === 0 ? `${stream}` : `${stream}.${count}`);
+    const doomed = unusedDirectory(this.#disk, directory, nameOf);
     try {
-      this.#disk.rename(folder, doomed);
+      this.#disk.rename(directory, doomed);
     } catch (error) {
       if ((error as { code?: unknown }).code !== "EXDEV") throw error;
-      // It came with a container's image, and keeps its name: whoever wants that next must not wait.
-      for (const name of this.#disk.list(folder)) this.#disk.remove(`${folder}/${name}`);
-      return this.#disk.remove(folder);
+      // A directory from a container image cannot be renamed. Remove it now, so that its name can be reused.
+      for (const name of this.#disk.list(directory)) this.#disk.remove(`${directory}/${name}`);
+      return this.#disk.remove(directory);
     }
     this.add(doomed);
   }
 
-  /** Removes a folder later. */
-  add(folder: string): void {
-    this.#folders.push(folder);
+  /** Queues a directory for removal. */
+  add(directory: string): void {
+    this.#directories.push(directory);
     this.#plan();
   }
 
-  /** Stops; what is left is removed after the next start. */
+  /** Stops. The remaining directories are removed after the next startup. */
   close(): void {
     this.#next?.cancel();
     this.#next = null;
@@ -61,7 +62,7 @@ export class Trash {
   }
 
   #plan(): void {
-    if (this.#folders.length + this.#empty.length > 0) this.#next ??= this.#timers.set(0, () => this.#step());
+    if (this.#directories.length + this.#empty.length > 0) this.#next ??= this.#timers.set(0, () => this.#step());
   }
 
   /** Serves both queues on each turn, so that neither starves the other. */
@@ -69,34 +70,34 @@ export class Trash {
     this.#next = null;
     const empty = this.#empty.shift();
     if (empty !== undefined) this.#removing(empty, () => this.#disk.remove(empty));
-    const folder = this.#folders.peek();
-    if (folder !== undefined) {
-      this.#removing(folder, () => {
-        const name = this.#disk.list(folder)[0];
-        if (name === undefined) this.#removeAfterDelay(this.#folders.shift()!);
-        else this.#disk.remove(`${folder}/${name}`);
+    const directory = this.#directories.peek();
+    if (directory !== undefined) {
+      this.#removing(directory, () => {
+        const name = this.#disk.list(directory)[0];
+        if (name === undefined) this.#removeAfterDelay(this.#directories.shift()!);
+        else this.#disk.remove(`${directory}/${name}`);
       });
     }
     this.#plan();
   }
 
-  #removeAfterDelay(folder: string): void {
-    const delay = this.#timers.set(EMPTY_FOLDER_DELAY_MS, () => {
+  #removeAfterDelay(directory: string): void {
+    const delay = this.#timers.set(EMPTY_DIRECTORY_DELAY_MS, () => {
       this.#delays.delete(delay);
-      this.#empty.push(folder);
+      this.#empty.push(directory);
       this.#plan();
     });
     this.#delays.add(delay);
   }
 
-  #removing(folder: string, work: () => void): void {
+  #removing(directory: string, work: () => void): void {
     try {
       work();
     } catch (error) {
-      if (this.#folders.peek() === folder) this.#folders.shift();
+      if (this.#directories.peek() === directory) this.#directories.shift();
       const { message } = error as Error;
-      this.#log("warn", "cannot remove the folder of a deleted partition; the next start retries", {
-        folder,
+      this.#log("warn", "cannot remove the directory of a deleted partition; the next startup will retry", {
+        folder: directory,
         error: message,
       });
     }

@@ -4,43 +4,49 @@ import type { LogSettings } from "./log/types.ts";
 const MiB = 1024 * 1024;
 
 export interface WalOptions {
-  /** A checkpoint starts when so much was appended to the journal since the last one. Default 256 MiB. */
+  /** Bytes appended to the journal that trigger a checkpoint. Default 256 MiB. */
   readonly checkpointBytes: number;
-  /** A checkpoint starts this long after the last one where anything was appended. Default 60,000 ms. */
+  /** Interval between checkpoints, if anything changed. Default 60,000 ms. */
   readonly checkpointIntervalMs: number;
   /**
-   * How long the last checkpoint may take when the WAL is closed. It only spares the next start a replay, and syncs several files
-   * for each log: with thousands of them on a busy disk that takes longer than anyone waits. Default 3,000 ms.
+   * Timeout for the final checkpoint on close. That checkpoint only saves a replay at the next startup, and it syncs
+   * several files per log, which is slow with thousands of logs on a busy disk. Default 3,000 ms.
    */
   readonly closingCheckpointMsMax: number;
   /**
-   * A checkpoint keeps a log's derived state again when so much was appended to it since the last time; the last one of
-   * a life in any case. Default 1 MiB.
+   * Bytes appended to a log before a checkpoint snapshots its derived state again. The final checkpoint on close always
+   * does. Default 1 MiB.
    */
   readonly stateSnapshotBytes: number;
   /**
-   * A segment is synced in the background when so much was written to it, so that checkpoints find little to do. Default 8 MiB: less costs throughput, and with
-   * 32 MiB appends wait for these syncs.
+   * Unsynced bytes that trigger a background sync of a segment, so that checkpoints have little to do. Default 8 MiB:
+   * less reduces throughput, and at 32 MiB appends wait for these syncs.
    */
   readonly writebackBytes: number;
-  /** Files of partitions that are open at once. Where most of them wait for their sync, writes to others wait for it too. Default 3,000. */
+  /**
+   * Maximum number of open partition files. If most are dirty, writes to other files wait for a sync. Default 3,000.
+   */
   readonly filesOpenMax: number;
   /**
-   * What was written lately is read at once, since it is in the system's page cache; anything older on another thread. So much may have been written or read
-   * since, over all logs. Default 128 MiB.
+   * Written data is assumed to be in the page cache, and is read synchronously, until this many more bytes were written
+   * or read across all logs. Older data is read on another thread. Default 128 MiB.
    */
   readonly recentBytes: number;
-  /** A batch of more than four times this size can be checked and written ahead of its append, so much on each turn of the event loop. Default 1 MiB. */
+  /**
+   * Bytes verified or written per event loop turn ahead of a large append. Applies to batches of more than four times
+   * this size. Default 1 MiB.
+   */
   readonly sliceBytes: number;
   /**
-   * What one log appends within a group of the journal is written to its segment alone where it is so much: the journal says where. Smaller appends go to both, since a sync
-   * for each of many logs takes longer than to write them twice. Default 192 KiB; `Infinity`: the journal has everything.
+   * If one log appends at least this much within a journal group, the data goes only to its segment and the journal
+   * records the location. Smaller appends go to both, because syncing many logs is slower than writing twice. Default
+   * 192 KiB. `Infinity` journals everything.
    */
   readonly inPlaceBytesMin: number;
-  /** How often what waits for room on the disk is tried again. Default 1,000 ms. */
+  /** Retry interval for writes that wait for disk space. Default 1,000 ms. */
   readonly diskFullRetryMs: number;
   readonly journal: Partial<JournalOptions>;
-  /** For logs that are not configured otherwise. */
+  /** Default settings of all logs. */
   readonly log: Partial<LogSettings>;
 }
 

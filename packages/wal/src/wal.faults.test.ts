@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
 import { concatenated, makeBatch } from "../test/kafka-batch.ts";
 import { segmentFile, TOPIC_ID, WalFixture } from "../test/wal-fixture.ts";
-import { readAll, SMALL, WAL_FOLDER } from "../test/wal-rig.ts";
+import { readAll, SMALL, WAL_DIRECTORY } from "../test/wal-rig.ts";
 import type { WalInit } from "./wal.ts";
 
-const refusal = (code: string) => expect.objectContaining({ code });
+const rejection = (code: string) => expect.objectContaining({ code });
 
 /** Ten batches of 100 bytes in two segments: offsets 0 to 6 and 7 to 9. */
 function tenBatches(init: Partial<WalInit> = {}): WalFixture {
@@ -21,7 +21,7 @@ describe("rot", () => {
     ["in the payload of a sealed segment", segmentFile(0), 370, 300],
     ["in a header", segmentFile(0), 308, 300],
     ["in the last batch", segmentFile(7), 290, 200],
-  ])("%s is found when it is read, and puts the log into quarantine", (_what, name, byte, position) => {
+  ])("%s is detected on read and quarantines the log", (_what, name, byte, position) => {
     const fixture = tenBatches();
     fixture.close();
     fixture.open();
@@ -36,32 +36,32 @@ describe("rot", () => {
     expect(log.state).toBe("quarantined");
     expect(log.fault).toMatchObject({ file, position });
     expect(fixture.faults).toEqual([[0, log.fault]]);
-    expect(() => log.read({ offset: 9, bytesMax: 1 })).toThrow(refusal("partitionQuarantined"));
-    expect(() => fixture.append(log, {})).toThrow(refusal("partitionQuarantined"));
+    expect(() => log.read({ offset: 9, bytesMax: 1 })).toThrow(rejection("partitionQuarantined"));
+    expect(() => fixture.append(log, {})).toThrow(rejection("partitionQuarantined"));
     expect(fixture.disk.contents(file)).toEqual(before);
-    // Nobody else minds.
+    // Other logs are unaffected.
     fixture.append(other, {});
     fixture.settle();
     expect(fixture.offsets(other)).toEqual([0]);
   });
 
-  test("in what was written since the start is not looked for in the active segment", () => {
+  test("in data that this process wrote to the active segment is not checked", () => {
     const fixture = tenBatches();
     fixture.disk.rot(fixture.file(segmentFile(7)), 290);
     expect(fixture.log().read({ offset: 9, bytesMax: 100 }).length).toBe(100);
     fixture.disk.rot(fixture.file(segmentFile(0)), 90);
-    expect(() => fixture.log().read({ offset: 0, bytesMax: 100 })).toThrow(refusal("partitionQuarantined"));
+    expect(() => fixture.log().read({ offset: 0, bytesMax: 100 })).toThrow(rejection("partitionQuarantined"));
   });
 
-  test("quarantine outlasts restarts, a kill right after it too", () => {
+  test("quarantine survives restarts, including an immediate kill", () => {
     const fixture = tenBatches();
     fixture.close();
     fixture.open();
     const file = fixture.file(segmentFile(0));
     fixture.disk.rot(file, 370);
-    expect(() => fixture.offsets(fixture.log())).toThrow(refusal("partitionQuarantined"));
+    expect(() => fixture.offsets(fixture.log())).toThrow(rejection("partitionQuarantined"));
     fixture.settle();
-    fixture.disk.rot(file, 370); // Whole again, but who knows what else is wrong.
+    fixture.disk.rot(file, 370); // Intact again, but other data may be corrupt too.
     for (const restart of [() => fixture.kill(), () => fixture.cutPower(1), () => fixture.open()]) {
       restart();
       expect(fixture.log().state).toBe("quarantined");
@@ -71,10 +71,10 @@ describe("rot", () => {
     }
   });
 
-  test("a reset is the way out", () => {
+  test("a reset ends the quarantine", () => {
     const fixture = tenBatches();
     fixture.disk.rot(fixture.file(segmentFile(0)), 370);
-    expect(() => fixture.offsets(fixture.log())).toThrow(refusal("partitionQuarantined"));
+    expect(() => fixture.offsets(fixture.log())).toThrow(rejection("partitionQuarantined"));
     const log = fixture.log();
     log.resetTo(4, fixture.outcomes.done("reset"));
     expect([log.state, log.fault, log.logStartOffset, log.logEndOffset]).toEqual(["online", null, 4, 4]);
@@ -93,7 +93,7 @@ describe("rot", () => {
       "is too short",
       (fixture: WalFixture, file: string) => fixture.disk.place(file, fixture.disk.contents(file).subarray(0, 250)),
     ],
-  ])("a segment that %s is found at the start; what the journal has is kept beside it", (_what, spoil) => {
+  ])("a segment that %s is detected at startup, and journaled data goes to a separate segment", (_what, spoil) => {
     const fixture = tenBatches();
     fixture.checkpoint();
     fixture.append(fixture.log(), { payloadBytes: 39 });
@@ -110,12 +110,12 @@ describe("rot", () => {
     expect(fixture.log().state).toBe("quarantined");
     fixture.log().resetTo(0, fixture.outcomes.done("reset"));
     fixture.settle();
-    expect(fixture.disk.list(`${WAL_FOLDER}/topic-0`).filter((name) => name.endsWith(".log"))).toEqual([
+    expect(fixture.disk.list(`${WAL_DIRECTORY}/topic-0`).filter((name) => name.endsWith(".log"))).toEqual([
       segmentFile(0),
     ]);
   });
 
-  test("at the end of what a checkpoint vouches for is found where the journal goes on", () => {
+  test("at the end of the checkpointed data is detected if the journal continues from there", () => {
     const fixture = tenBatches();
     fixture.checkpoint();
     fixture.append(fixture.log(), { payloadBytes: 39 });
@@ -128,24 +128,24 @@ describe("rot", () => {
   });
 });
 
-describe("errors of the disk", () => {
-  test("a read that fails puts the log offline, and the others go on", () => {
+describe("disk errors", () => {
+  test("a failed read takes only that log offline", () => {
     const fixture = tenBatches();
     const other = fixture.create(1);
     const lift = fixture.disk.plant({ on: "read", path: segmentFile(0), position: 350, code: "EIO" });
     const log = fixture.log();
-    expect(() => fixture.offsets(log)).toThrow(refusal("partitionOffline"));
+    expect(() => fixture.offsets(log)).toThrow(rejection("partitionOffline"));
     expect(log.state).toBe("offline");
     expect(fixture.faults).toEqual([[0, log.fault]]);
     lift();
-    expect(() => log.read({ offset: 0, bytesMax: 1 })).toThrow(refusal("partitionOffline"));
+    expect(() => log.read({ offset: 0, bytesMax: 1 })).toThrow(rejection("partitionOffline"));
     fixture.append(other, {});
     fixture.settle();
     expect(fixture.offsets(other)).toEqual([0]);
     expect(fixture.failures).toEqual([]);
   });
 
-  test("a write that fails puts the log offline; what the journal has comes back with a restart", () => {
+  test("a failed write takes the log offline, and a restart recovers the journaled data", () => {
     const fixture = tenBatches();
     const log = fixture.log();
     const lift = fixture.disk.plant({ on: "write", path: segmentFile(7), code: "EIO" });
@@ -154,9 +154,9 @@ describe("errors of the disk", () => {
     expect(fixture.outcomes.errorOf("0:10")).toBeNull();
     expect(log.state).toBe("offline");
     expect(fixture.faults).toEqual([[0, log.fault]]);
-    expect(() => fixture.append(log, {})).toThrow(refusal("partitionOffline"));
-    expect(() => log.read({ offset: 0, bytesMax: 1 })).toThrow(refusal("partitionOffline"));
-    // A checkpoint meanwhile must keep what the journal has of it.
+    expect(() => fixture.append(log, {})).toThrow(rejection("partitionOffline"));
+    expect(() => log.read({ offset: 0, bytesMax: 1 })).toThrow(rejection("partitionOffline"));
+    // A checkpoint in between must retain the log's journal frames.
     fixture.checkpoint();
     lift();
     fixture.kill();
@@ -180,7 +180,7 @@ describe("errors of the disk", () => {
   test.each([
     ["write", segmentFile(7)],
     ["datasync", segmentFile(7)],
-  ] as const)("a %s of %s that fails during the shutdown is said, and costs nothing", (on, path) => {
+  ] as const)("a %s of %s that fails during shutdown is logged and loses nothing", (on, path) => {
     const fixture = tenBatches();
     fixture.append(fixture.log(), { payloadBytes: 39 });
     const lift = fixture.disk.plant({ on, path, code: "EIO", times: 1 });
@@ -193,7 +193,7 @@ describe("errors of the disk", () => {
     expect(fixture.offsets(fixture.log())).toHaveLength(11);
   });
 
-  test("a sync of a segment that fails puts the log offline, and its part of the journal is kept", () => {
+  test("a failed segment sync takes the log offline and retains its part of the journal", () => {
     const fixture = tenBatches();
     const other = fixture.create(1);
     const lift = fixture.disk.plant({ on: "datasync", path: "topic-0/", code: "EIO" });
@@ -213,7 +213,7 @@ describe("errors of the disk", () => {
     expect(fixture.wal.stats().journalBytes).toBeLessThan(40_000);
   });
 
-  test("a log that cannot be recovered is offline, pins the journal, and is tried again with the next start", () => {
+  test("an unrecoverable log is offline, pins the journal, and is retried at the next startup", () => {
     const fixture = tenBatches();
     const lift = fixture.disk.plant({ on: "write", path: "topic-0", code: "EIO" });
     fixture.kill();
@@ -224,7 +224,7 @@ describe("errors of the disk", () => {
     expect(fixture.offsets(fixture.log())).toHaveLength(10);
   });
 
-  test("a reset is the way out for a log that could not be recovered", () => {
+  test("a reset restores a log that could not be recovered", () => {
     const fixture = tenBatches();
     const lift = fixture.disk.plant({ on: "write", path: "topic-0", code: "EIO" });
     fixture.kill();
@@ -236,36 +236,33 @@ describe("errors of the disk", () => {
     fixture.settle();
     expect([fixture.outcomes.errorOf("reset"), log.state, fixture.offsets(log)]).toEqual([null, "online", [0]]);
     fixture.scheduler.advance(5_010);
-    expect(fixture.disk.list(WAL_FOLDER).filter((name) => name.startsWith("topic"))).toEqual(["topic-0"]);
+    expect(fixture.disk.list(WAL_DIRECTORY).filter((name) => name.startsWith("topic"))).toEqual(["topic-0"]);
     for (const restart of [() => fixture.kill(), () => fixture.cutPower(1)]) {
       restart();
       expect([fixture.log().state, fixture.offsets(fixture.log())]).toEqual(["online", [0]]);
     }
   });
 
-  test.each(["remove", "create"] as const)(
-    "a reset that fails (%s) puts the log offline, and can be tried again",
-    (on) => {
-      const fixture = tenBatches();
-      const log = fixture.log();
-      const lift = fixture.disk.plant({ on, path: "topic-0", code: "EIO" });
-      log.resetTo(0, fixture.outcomes.done("reset"));
-      fixture.settle();
-      expect([log.state, fixture.faults.length]).toEqual(["offline", 1]);
-      lift();
-      log.resetTo(0, fixture.outcomes.done("reset"));
-      fixture.append(log, {});
-      fixture.settle();
-      expect([log.state, fixture.offsets(log)]).toEqual(["online", [0]]);
-      fixture.kill();
-      expect([fixture.log().state, fixture.offsets(fixture.log())]).toEqual(["online", [0]]);
-    },
-  );
+  test.each(["remove", "create"] as const)("a failed reset (%s) takes the log offline and can be retried", (on) => {
+    const fixture = tenBatches();
+    const log = fixture.log();
+    const lift = fixture.disk.plant({ on, path: "topic-0", code: "EIO" });
+    log.resetTo(0, fixture.outcomes.done("reset"));
+    fixture.settle();
+    expect([log.state, fixture.faults.length]).toEqual(["offline", 1]);
+    lift();
+    log.resetTo(0, fixture.outcomes.done("reset"));
+    fixture.append(log, {});
+    fixture.settle();
+    expect([log.state, fixture.offsets(log)]).toEqual(["online", [0]]);
+    fixture.kill();
+    expect([fixture.log().state, fixture.offsets(fixture.log())]).toEqual(["online", [0]]);
+  });
 
   test.each([
     ["the disk is full", "ENOSPC", "the disk is full"],
-    ["no more files may be opened", "EMFILE", "the process may open no more files"],
-  ] as const)("there is no recovery where %s, no file is left open, and the next one succeeds", (_what, code, text) => {
+    ["no more files may be opened", "EMFILE", "the open file limit was reached"],
+  ] as const)("recovery fails if %s, leaves no file open, and succeeds the next time", (_what, code, text) => {
     const fixture = tenBatches();
     fixture.close();
     fixture.open();
@@ -287,7 +284,7 @@ describe("errors of the disk", () => {
     expect(fixture.offsets(fixture.log())).toHaveLength(12);
   });
 
-  test("a failed journal fails every append there is, and all that follow, once reported", () => {
+  test("a failed journal fails all pending and later appends, and is reported once", () => {
     const fixture = tenBatches();
     const log = fixture.log();
     const lift = fixture.disk.plant({ on: "datasync", path: "journal", code: "EIO" });
@@ -299,7 +296,7 @@ describe("errors of the disk", () => {
     expect(fixture.outcomes.errorOf("0:10")).toMatchObject({ code: "journalFailed" });
     expect(fixture.outcomes.errorOf("truncate")).toMatchObject({ code: "journalFailed" });
     expect(log.durableEndOffset).toBeLessThanOrEqual(10);
-    expect(() => fixture.append(log, {})).toThrow(refusal("journalFailed"));
+    expect(() => fixture.append(log, {})).toThrow(rejection("journalFailed"));
     fixture.close();
     expect(fixture.outcomes.errorOf("close")).toMatchObject({ code: "journalFailed" });
     lift();
@@ -307,7 +304,7 @@ describe("errors of the disk", () => {
     expect(fixture.offsets(fixture.log()).slice(0, 3)).toEqual([0, 1, 2]);
   });
 
-  test("the folder of a deleted partition that cannot be removed is left for the next start", () => {
+  test("a deleted partition's directory that cannot be removed is left for the next startup", () => {
     const fixture = tenBatches();
     const lift = fixture.disk.plant({ on: "remove", path: "-delete", code: "EIO" });
     fixture.wal.deletePartition(fixture.log());
@@ -316,12 +313,12 @@ describe("errors of the disk", () => {
     lift();
     fixture.kill();
     fixture.scheduler.advance(5_010);
-    expect(fixture.disk.list(WAL_FOLDER).some((name) => name.startsWith("topic"))).toBe(false);
+    expect(fixture.disk.list(WAL_DIRECTORY).some((name) => name.startsWith("topic"))).toBe(false);
   });
 });
 
 describe("a full disk", () => {
-  test("delays what the journal has taken, refuses what comes after, serves reads, and goes on when there is room", () => {
+  test("delays journaled appends, rejects new ones, serves reads, and resumes when there is space", () => {
     const fixture = tenBatches();
     const log = fixture.log();
     fixture.disk.capacityBytes = 0;
@@ -330,7 +327,7 @@ describe("a full disk", () => {
     expect(fixture.outcomes.errorOf("0:10")).toBeNull();
     expect([log.state, log.durableEndOffset, log.readableEndOffset]).toEqual(["online", 11, 11]);
     expect(fixture.offsets(log)).toHaveLength(11);
-    expect(() => fixture.append(log, { payloadBytes: 39 })).toThrow(refusal("diskFull"));
+    expect(() => fixture.append(log, { payloadBytes: 39 })).toThrow(rejection("diskFull"));
     log.appendAsFollower(makeBatch({ baseOffset: 11 }).bytes, fixture.outcomes.done("follower"));
     fixture.settle();
     expect(fixture.outcomes.errorOf("follower")).toMatchObject({ code: "diskFull", retriable: true });
@@ -344,7 +341,7 @@ describe("a full disk", () => {
     expect(fixture.offsets(fixture.log())).toHaveLength(12);
   });
 
-  test("reads whole batches that wait for room, as many as fit, and finds them by their time", () => {
+  test("serves reads and timestamp lookups of batches that wait for space", () => {
     const fixture = tenBatches();
     const log = fixture.log();
     fixture.disk.capacityBytes = 0;
@@ -367,29 +364,29 @@ describe("a full disk", () => {
     expect(log.sizeBytes).toBe(1000);
   });
 
-  test("is told to the owner at the first refusal, and again when there is room for logs and journal", () => {
-    const told: boolean[] = [];
-    const fixture = tenBatches({ options: SMALL, onDiskFull: (diskFull) => told.push(diskFull) });
+  test("is reported at the first rejection, and again when logs and journal have space", () => {
+    const reported: boolean[] = [];
+    const fixture = tenBatches({ options: SMALL, onDiskFull: (diskFull) => reported.push(diskFull) });
     const log = fixture.log();
     fixture.disk.capacityBytes = 0;
     fixture.append(log, { payloadBytes: 39 });
     fixture.settle();
-    expect(() => fixture.append(log, { payloadBytes: 39 })).toThrow(refusal("diskFull"));
+    expect(() => fixture.append(log, { payloadBytes: 39 })).toThrow(rejection("diskFull"));
     fixture.scheduler.advance(5000);
-    expect([told, fixture.wal.diskFull]).toEqual([[true], true]);
-    const said = () => fixture.events.filter((event) => event.includes("the disk"));
-    expect(said()).toEqual([expect.stringMatching(/^warn: the disk is full/)]);
+    expect([reported, fixture.wal.diskFull]).toEqual([[true], true]);
+    const logged = () => fixture.events.filter((event) => event.includes("the disk"));
+    expect(logged()).toEqual([expect.stringMatching(/^warn: the disk is full/)]);
     fixture.disk.capacityBytes = Number.POSITIVE_INFINITY;
     fixture.scheduler.advance(2000);
-    expect([told, fixture.wal.diskFull]).toEqual([[true, false], false]);
-    expect(said().slice(1)).toEqual(["info: the disk has free space again"]);
+    expect([reported, fixture.wal.diskFull]).toEqual([[true, false], false]);
+    expect(logged().slice(1)).toEqual(["info: the disk has free space again"]);
   });
 
-  test("that has room for segments, and none for the journal, is told as well", () => {
-    const told: boolean[] = [];
-    const fixture = tenBatches({ options: SMALL, onDiskFull: (diskFull) => told.push(diskFull) });
+  test("with space for segments but not for the journal is reported too", () => {
+    const reported: boolean[] = [];
+    const fixture = tenBatches({ options: SMALL, onDiskFull: (diskFull) => reported.push(diskFull) });
     const lifts = (["create", "rename"] as const).map((on) =>
-      fixture.disk.plant({ on, path: `${WAL_FOLDER}/journal/`, code: "ENOSPC" }),
+      fixture.disk.plant({ on, path: `${WAL_DIRECTORY}/journal/`, code: "ENOSPC" }),
     );
     const fill = () => {
       for (let count = 0; count < 1000; count++) {
@@ -397,16 +394,16 @@ describe("a full disk", () => {
         fixture.settle();
       }
     };
-    expect(fill).toThrow(refusal("diskFull"));
+    expect(fill).toThrow(rejection("diskFull"));
     fixture.scheduler.advance(3000);
-    expect([told, fixture.wal.stats().blockedPartitions]).toEqual([[true], 0]);
+    expect([reported, fixture.wal.stats().blockedPartitions]).toEqual([[true], 0]);
     for (const lift of lifts) lift();
     fixture.scheduler.advance(3000);
-    expect(told).toEqual([true, false]);
+    expect(reported).toEqual([true, false]);
     fixture.append(fixture.log(), { payloadBytes: 1000 });
   });
 
-  test("writes later what was appended, whatever its owner does with the buffer when it is durable", () => {
+  test("writes delayed appends correctly even if the caller reuses the buffer", () => {
     const fixture = tenBatches();
     const log = fixture.log();
     const batch = makeBatch({ baseOffset: 10, payloadBytes: 39 });
@@ -419,7 +416,7 @@ describe("a full disk", () => {
     expect(fixture.offsets(log)).toHaveLength(11);
   });
 
-  test("leaves nothing of a write that filled one segment and had no room for the next", () => {
+  test("undoes a write that filled one segment and had no space for the next", () => {
     const fixture = tenBatches();
     const log = fixture.log();
     fixture.disk.plant({ on: "create", path: segmentFile(14), code: "ENOSPC", times: 1 });
@@ -446,7 +443,7 @@ describe("a full disk", () => {
     expect(fixture.outcomes.errorOf("0:8")).toBeNull();
     expect([log.durableEndOffset, log.readableEndOffset, log.sizeBytes]).toEqual([9, 9, 800]);
     expect(fixture.wal.stats().blockedPartitions).toBe(2);
-    expect(() => fixture.append(log, {})).toThrow(refusal("diskFull"));
+    expect(() => fixture.append(log, {})).toThrow(rejection("diskFull"));
     fixture.disk.capacityBytes = Number.POSITIVE_INFINITY;
     fixture.scheduler.advance(1000);
     expect(log.readableEndOffset).toBe(9);
@@ -459,7 +456,7 @@ describe("a full disk", () => {
     expect(fixture.offsets(fixture.log(1))).toEqual([0]);
   });
 
-  test("does not prevent a checkpoint, nor that partitions are cut and deleted to make room", () => {
+  test("does not prevent checkpoints, or truncations and deletions that free space", () => {
     const fixture = tenBatches({ options: { ...SMALL, checkpointIntervalMs: 1_000_000 } });
     fixture.create(1);
     fixture.disk.capacityBytes = 0;
@@ -477,7 +474,7 @@ describe("a full disk", () => {
     ).toEqual([7]);
   });
 
-  test("is given room by what is deleted from the log that waits for it", () => {
+  test("is relieved by deleting records from the blocked log", () => {
     const fixture = tenBatches();
     const log = fixture.log();
     fixture.disk.capacityBytes = fixture.disk.usedBytes;
@@ -495,7 +492,7 @@ describe("a full disk", () => {
     expect(fixture.offsets(fixture.log())).toEqual([8, 9, 10]);
   });
 
-  test("want of file descriptors passes as well", () => {
+  test("a lack of file descriptors is also temporary", () => {
     const fixture = tenBatches({ options: { ...SMALL, filesOpenMax: 1 } });
     fixture.checkpoint();
     const log = fixture.log();
@@ -506,8 +503,8 @@ describe("a full disk", () => {
   });
 });
 
-describe("want of file descriptors", () => {
-  test.each(["EMFILE", "ENFILE"] as const)("delays the sync of a folder, and fails nothing (%s)", (code) => {
+describe("a lack of file descriptors", () => {
+  test.each(["EMFILE", "ENFILE"] as const)("delays a directory sync without failing anything (%s)", (code) => {
     const fixture = tenBatches();
     const lift = fixture.disk.plant({ on: "syncFolder", code });
     for (let count = 0; count < 30; count++) fixture.append(fixture.log(), { payloadBytes: 500 });

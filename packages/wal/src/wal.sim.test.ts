@@ -4,18 +4,19 @@ import { WAL_SCRIPTS } from "../test/wal-scripts.ts";
 import { nothingReached, WalWorld } from "../test/wal-world.ts";
 
 /*
- * One history per seed: appends, truncations, resets, moves of the log start, creations, deletions, checkpoints and restarts of
- * several logs, crashed at every boundary of the disk; see `WalWorld` and `CrashExplorer`. `npm run wal:crash` does more of it.
+ * Runs one history per seed, with appends, truncations, resets, log start moves, creations, deletions, checkpoints and
+ * restarts of several logs, and crashes it at every disk boundary. See `WalWorld` and `CrashExplorer`. `npm run
+ * wal:crash` runs a larger version.
  *
- * CHRONIK_CRASH_STATES sets how many crash states are tried.
+ * CHRONIK_CRASH_STATES sets the number of crash states.
  */
 const WHOLE = 1000;
 const STATES = Number(process.env.CHRONIK_CRASH_STATES ?? runs(WHOLE));
-/** From 9 on, few histories reach all that is counted. */
+/** Starting at seed 9, few histories cover all counted cases. */
 const SEED = Number(process.env.CHRONIK_SEED ?? 27);
 const POLICY = { draws: 0, kills: 0.05, nested: [0.01, 0.01], goOn: 0.05, full: 0.02 };
 
-describe("WAL under power cuts", () => {
+describe("WAL under power failures", () => {
   test(`recovers from ${STATES} crash states (CHRONIK_SEED=${SEED})`, { timeout: STATES * 40 + 10_000 }, () => {
     const reached = nothingReached();
     let states = 0;
@@ -23,7 +24,7 @@ describe("WAL under power cuts", () => {
     for (; states < STATES; seed++) {
       const world = new WalWorld(seed, POLICY, reached);
       try {
-        // Chance alone comes by a segment that may be replaced once in many seeds.
+        // Random histories rarely produce a replaceable segment.
         if (seed === SEED) for (const step of WAL_SCRIPTS.replace!) world.take(step);
         else world.run(150);
       } catch (error) {
@@ -35,7 +36,7 @@ describe("WAL under power cuts", () => {
     }
     console.log(`WAL: ${states} crash states, seeds ${SEED}..${seed - 1}, reached ${JSON.stringify(reached)}`);
     expect(reached.checkpoint).toBeGreaterThan(0);
-    // Fewer need not come by everything.
+    // Shorter runs need not cover every case.
     if (STATES >= WHOLE) for (const [what, count] of Object.entries(reached)) expect(count, what).toBeGreaterThan(0);
   });
 });

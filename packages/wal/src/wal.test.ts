@@ -1,14 +1,14 @@
 import { describe, expect, test } from "vitest";
 import { concatenated, framing, makeBatch } from "../test/kafka-batch.ts";
 import { segmentFile, TOPIC_ID, WalFixture } from "../test/wal-fixture.ts";
-import { SMALL, WAL_FOLDER } from "../test/wal-rig.ts";
+import { SMALL, WAL_DIRECTORY } from "../test/wal-rig.ts";
 import { readCheckpoint } from "./checkpoint/checkpoint.ts";
 
-const refusal = (code: string) => expect.objectContaining({ code });
+const rejection = (code: string) => expect.objectContaining({ code });
 const text = (bytes: Uint8Array) => new TextDecoder().decode(bytes);
 
 describe("partitions", () => {
-  test("are found by their key, and survive a restart with all they hold", () => {
+  test("are found by key and survive a restart with their contents", () => {
     const fixture = new WalFixture();
     const log = fixture.create(3);
     fixture.append(log, { records: 2, leaderEpoch: 4 }, { records: 1, leaderEpoch: 4 });
@@ -23,7 +23,7 @@ describe("partitions", () => {
     expect(fixture.offsets(found)).toEqual([0, 2]);
   });
 
-  test("can be used before their creation is durable; reads follow when it is", () => {
+  test("can be used before their creation is durable, and become readable afterwards", () => {
     const fixture = new WalFixture();
     const created = fixture.outcomes.done("created");
     const log = fixture.wal.createPartition(
@@ -33,19 +33,19 @@ describe("partitions", () => {
     fixture.append(log, { records: 3 });
     expect([log.logStartOffset, log.logEndOffset, log.readableEndOffset]).toEqual([7, 10, 7]);
     expect(log.read({ offset: 7, bytesMax: 100 }).length).toBe(0);
-    expect(fixture.disk.exists(`${WAL_FOLDER}/topic-0`)).toBe(false);
+    expect(fixture.disk.exists(`${WAL_DIRECTORY}/topic-0`)).toBe(false);
     fixture.settle();
     expect(fixture.outcomes.names).toEqual(["created", "0:7"]);
     expect(fixture.offsets(log)).toEqual([7]);
   });
 
-  test("many that are made or deleted together are so a few on a turn, and in order", () => {
+  test("are created or deleted in order, a few per turn", () => {
     const fixture = new WalFixture({ options: {} });
-    const folders = () => fixture.disk.list(WAL_FOLDER).filter((name) => /^topic-\d+$/.test(name)).length;
+    const directories = () => fixture.disk.list(WAL_DIRECTORY).filter((name) => /^topic-\d+$/.test(name)).length;
     const keys = Array.from({ length: 30 }, (_, partition) => ({ topicId: TOPIC_ID, topic: "topic", partition }));
     for (const key of keys) fixture.wal.createPartition(key);
     const steps = new Set<number>();
-    while (folders() < 30 && fixture.scheduler.step()) steps.add(folders());
+    while (directories() < 30 && fixture.scheduler.step()) steps.add(directories());
     expect([...steps]).toEqual([0, 8, 16, 24, 30]);
     for (const key of keys) fixture.wal.deletePartition(key);
     const log = fixture.wal.createPartition({ ...keys[0]!, topicId: "f".repeat(32) });
@@ -53,11 +53,11 @@ describe("partitions", () => {
     expect(log.read({ offset: 0, bytesMax: 100 })).toHaveLength(0);
     fixture.settle();
     expect(fixture.offsets(log)).toEqual([0]);
-    expect(folders()).toBe(1);
+    expect(directories()).toBe(1);
     expect(fixture.events).toEqual([]);
   });
 
-  test("one that replaces another waits for its turn, whatever is done to it meanwhile", () => {
+  test("one that replaces another waits for its turn in the pacer, whatever is done to it meanwhile", () => {
     const fixture = new WalFixture({ options: {} });
     const keys = Array.from({ length: 30 }, (_, partition) => ({ topicId: TOPIC_ID, topic: "topic", partition }));
     for (const key of keys) fixture.wal.createPartition(key);
@@ -73,7 +73,7 @@ describe("partitions", () => {
     expect(fixture.faults).toEqual([]);
   });
 
-  test("what is appended before they are made is kept, whatever its owner does with the buffer when it is durable", () => {
+  test("keep appends made before their files exist, even if the caller reuses the buffer", () => {
     const fixture = new WalFixture({ options: {} });
     const logs = Array.from({ length: 20 }, (_, partition) =>
       fixture.wal.createPartition({ topicId: TOPIC_ID, topic: "topic", partition }),
@@ -87,7 +87,7 @@ describe("partitions", () => {
     for (const log of logs) expect(log.read({ offset: 0, bytesMax: 1000 })).toEqual(batch.bytes);
   });
 
-  test("that are closed before they were made are made by the next start", () => {
+  test("that are closed before their files exist are created at the next startup", () => {
     const fixture = new WalFixture({ options: {} });
     for (let partition = 0; partition < 20; partition++) {
       fixture.wal.createPartition({ topicId: TOPIC_ID, topic: "topic", partition });
@@ -98,24 +98,24 @@ describe("partitions", () => {
     expect([...fixture.wal.partitions()].map((log) => log.state)).toEqual(Array(20).fill("online"));
   });
 
-  test("that were made just before the WAL is closed are in its last checkpoint", () => {
+  test("created just before the WAL is closed are in its last checkpoint", () => {
     const fixture = new WalFixture({ options: {} });
     for (let partition = 0; partition < 30; partition++) {
       fixture.append(fixture.wal.createPartition({ topicId: TOPIC_ID, topic: "topic", partition }), { records: 2 });
     }
     fixture.wal.close(fixture.outcomes.done("closed"));
     fixture.settle();
-    const { entries } = readCheckpoint(fixture.disk, WAL_FOLDER);
+    const { entries } = readCheckpoint(fixture.disk, WAL_DIRECTORY);
     expect(entries.map(({ logEndOffset }) => logEndOffset)).toEqual(Array.from({ length: 30 }, () => 2));
   });
 
-  test("cannot be made twice, under one id or one name", () => {
+  test("cannot be created twice with the same id or name", () => {
     const fixture = new WalFixture();
     fixture.create(0);
-    expect(() => fixture.create(0)).toThrow(refusal("partitionExists"));
-    expect(() => fixture.create(0, "f".repeat(32))).toThrow(refusal("partitionExists"));
+    expect(() => fixture.create(0)).toThrow(rejection("partitionExists"));
+    expect(() => fixture.create(0, "f".repeat(32))).toThrow(rejection("partitionExists"));
     expect(() => fixture.wal.createPartition({ topicId: TOPIC_ID, topic: "other", partition: 0 })).toThrow(
-      refusal("partitionExists"),
+      rejection("partitionExists"),
     );
   });
 
@@ -127,30 +127,30 @@ describe("partitions", () => {
     ["topic", "ABCDEF", 0],
     ["topic", TOPIC_ID, -1],
     ["topic", TOPIC_ID, 0.5],
-  ])("topic %j with id %j and partition %j is refused", (topic, topicId, partition) => {
+  ])("topic %j with id %j and partition %j is rejected", (topic, topicId, partition) => {
     const fixture = new WalFixture();
     expect(() => fixture.wal.createPartition({ topicId, topic, partition })).toThrow(RangeError);
   });
 
-  test("deleted ones are gone at once and for good; what was under way still ends", () => {
+  test("are deleted immediately and permanently, and in-flight appends still complete", () => {
     const fixture = new WalFixture();
     const log = fixture.create();
     fixture.append(log, {});
     fixture.wal.deletePartition(log, fixture.outcomes.done("deleted"));
     expect(fixture.wal.partition(log)).toBeUndefined();
     expect(log.state).toBe("closed");
-    expect(() => log.read({ offset: 0, bytesMax: 1 })).toThrow(refusal("closed"));
-    expect(() => fixture.append(log, {})).toThrow(refusal("closed"));
+    expect(() => log.read({ offset: 0, bytesMax: 1 })).toThrow(rejection("closed"));
+    expect(() => fixture.append(log, {})).toThrow(rejection("closed"));
     fixture.settle();
     expect(fixture.outcomes.calls).toEqual([
       ["0:0", null],
       ["deleted", null],
     ]);
     fixture.scheduler.advance(10);
-    const doomed = fixture.disk.list(WAL_FOLDER).filter((name) => name.startsWith("topic"));
-    expect(doomed.map((name) => fixture.disk.list(`${WAL_FOLDER}/${name}`))).toEqual([[]]);
+    const doomed = fixture.disk.list(WAL_DIRECTORY).filter((name) => name.startsWith("topic"));
+    expect(doomed.map((name) => fixture.disk.list(`${WAL_DIRECTORY}/${name}`))).toEqual([[]]);
     fixture.scheduler.advance(5_000);
-    expect(fixture.disk.list(WAL_FOLDER)).toEqual(["checkpoint", "checkpoint.next", "journal"]);
+    expect(fixture.disk.list(WAL_DIRECTORY)).toEqual(["checkpoint", "checkpoint.next", "journal"]);
     fixture.kill();
     expect([...fixture.wal.partitions()]).toEqual([]);
     fixture.wal.deletePartition(log, fixture.outcomes.done("again"));
@@ -164,10 +164,10 @@ describe("partitions", () => {
       fixture.wal.deletePartition(fixture.create(partition));
       fixture.scheduler.advance(1000);
     }
-    expect(fixture.disk.list(WAL_FOLDER).filter((name) => name.endsWith("-delete")).length).toBeLessThanOrEqual(5);
+    expect(fixture.disk.list(WAL_DIRECTORY).filter((name) => name.endsWith("-delete")).length).toBeLessThanOrEqual(5);
   });
 
-  test("a new one of the same name starts empty, whenever the old one goes", () => {
+  test("a new one with the same name starts empty, whenever the old one is removed", () => {
     const fixture = new WalFixture();
     fixture.append(fixture.create(), { records: 5 });
     fixture.settle();
@@ -182,7 +182,7 @@ describe("partitions", () => {
     expect(fixture.wal.partition({ topicId: other, partition: 0 })?.logEndOffset).toBe(2);
   });
 
-  test("that begin anew twice in a row do not wait until what they held is gone", () => {
+  test("that are reset twice in a row do not wait for their old files to be removed", () => {
     const fixture = new WalFixture();
     fixture.append(fixture.create(0), { records: 1 });
     fixture.settle();
@@ -197,29 +197,29 @@ describe("partitions", () => {
     fixture.settle();
     expect([log.state, log.logEndOffset]).toEqual(["online", 0]);
     fixture.scheduler.advance(60_000);
-    expect(fixture.disk.list(WAL_FOLDER).filter((name) => name.startsWith("topic-0"))).toEqual(["topic-0"]);
+    expect(fixture.disk.list(WAL_DIRECTORY).filter((name) => name.startsWith("topic-0"))).toEqual(["topic-0"]);
   });
 
-  test("an unknown folder in the way of a new partition is kept aside", () => {
+  test("an unknown directory with the name of a new partition is set aside", () => {
     const fixture = new WalFixture();
-    fixture.disk.makeFolder(`${WAL_FOLDER}/topic-0`);
+    fixture.disk.makeFolder(`${WAL_DIRECTORY}/topic-0`);
     fixture.disk.place(fixture.file("precious"), Uint8Array.of(1));
     fixture.append(fixture.create(), {});
     fixture.settle();
-    expect(fixture.disk.contents(`${WAL_FOLDER}/topic-0.1-stray/precious`)).toEqual(Uint8Array.of(1));
-    expect(fixture.events).toEqual([expect.stringMatching(/^warn: renamed an unknown folder/)]);
+    expect(fixture.disk.contents(`${WAL_DIRECTORY}/topic-0.1-stray/precious`)).toEqual(Uint8Array.of(1));
+    expect(fixture.events).toEqual([expect.stringMatching(/^warn: renamed an unknown directory/)]);
   });
 });
 
-describe("the farewell", () => {
-  test("is that of the life before, and of no earlier one", () => {
+describe("the farewell message", () => {
+  test("comes from the previous incarnation only", () => {
     const fixture = new WalFixture();
     expect(fixture.wal.farewell).toBeNull();
     fixture.wal.close(fixture.outcomes.done("close"), "first");
     fixture.settle();
     fixture.cutPower(1);
     expect(fixture.wal.farewell).toBe("first");
-    // Nothing was written in this life but that it began.
+    // This incarnation wrote only its resume frame.
     fixture.cutPower(2);
     expect(fixture.wal.farewell).toBeNull();
     fixture.close();
@@ -228,7 +228,7 @@ describe("the farewell", () => {
     expect(fixture.wal.farewell).toBe("");
   });
 
-  test("is not there where the power fails before all was on disk", () => {
+  test("is absent if the power fails before everything is durable", () => {
     const fixture = new WalFixture();
     const log = fixture.create();
     fixture.append(log, { records: 1 });
@@ -239,7 +239,7 @@ describe("the farewell", () => {
 });
 
 describe("appends", () => {
-  test("as leader: refused where they do not go on where the log ends, in its epoch or a later one", () => {
+  test("as leader: rejected unless they continue from the log end in the same or a later epoch", () => {
     const fixture = new WalFixture();
     const log = fixture.create();
     fixture.append(log, { records: 3, leaderEpoch: 5 });
@@ -253,7 +253,7 @@ describe("appends", () => {
       [{ ...makeBatch({ baseOffset: 3, leaderEpoch: 5 }), bytes: new Uint8Array(100) }],
       [{ ...makeBatch({ baseOffset: 3, leaderEpoch: 5 }), lastOffset: 9 }],
     ];
-    for (const batches of bad) expect(() => log.appendAsLeader(batches, () => {})).toThrow(refusal("badBatch"));
+    for (const batches of bad) expect(() => log.appendAsLeader(batches, () => {})).toThrow(rejection("badBatch"));
     expect(log.logEndOffset).toBe(3);
     fixture.append(log, { leaderEpoch: 7 });
     fixture.settle();
@@ -264,7 +264,7 @@ describe("appends", () => {
     ]);
   });
 
-  test("as follower: refused through the callback, also for a checksum that does not match", () => {
+  test("as follower: rejected through the callback, including for a checksum mismatch", () => {
     const fixture = new WalFixture();
     const log = fixture.create();
     const good = [makeBatch({ baseOffset: 0, records: 2 }), makeBatch({ baseOffset: 2 })];
@@ -293,7 +293,7 @@ describe("appends", () => {
     expect(log.durableEndOffset).toBe(2);
   });
 
-  test("may be acknowledged sooner as far as the settings allow, and a crash loses them then", () => {
+  test("can be acknowledged early if the settings allow, and a crash then loses them", () => {
     const fixture = new WalFixture();
     const log = fixture.create();
     log.configure({ unsyncedRecordsMax: 3 });
@@ -309,7 +309,7 @@ describe("appends", () => {
     expect(fixture.log().logEndOffset).toBe(4);
   });
 
-  test("are never acknowledged sooner on top of a creation or a truncation that a crash would undo", () => {
+  test("are never acknowledged early after a creation or truncation that a crash would undo", () => {
     const fixture = new WalFixture({ options: { ...SMALL, log: { ...SMALL.log, unsyncedRecordsMax: 100 } } });
     const log = fixture.wal.createPartition({ topicId: TOPIC_ID, topic: "topic", partition: 0 });
     fixture.append(log, { records: 5 }, { records: 5 });
@@ -322,12 +322,12 @@ describe("appends", () => {
     expect(log.ackableEndOffset).toBe(7);
   });
 
-  test("are refused without a trace while too much waits for the journal", () => {
+  test("are rejected without effect while the journal is overloaded", () => {
     const fixture = new WalFixture({ options: { ...SMALL, journal: { ...SMALL.journal, pendingBytesMax: 500 } } });
     const log = fixture.create();
     fixture.append(log, { payloadBytes: 300 });
     expect(fixture.wal.overloaded).toBe(true);
-    expect(() => fixture.append(log, { payloadBytes: 300 })).toThrow(refusal("overloaded"));
+    expect(() => fixture.append(log, { payloadBytes: 300 })).toThrow(rejection("overloaded"));
     log.appendAsFollower(makeBatch({ baseOffset: 1, payloadBytes: 300 }).bytes, fixture.outcomes.done("follower"));
     fixture.settle();
     expect(fixture.outcomes.errorOf("follower")).toMatchObject({ code: "overloaded", retriable: true });
@@ -337,7 +337,7 @@ describe("appends", () => {
     expect(fixture.offsets(log)).toEqual([0, 1]);
   });
 
-  test("a truncation bounds what is durable, whatever was on its way", () => {
+  test("a truncation caps the durable offset despite in-flight appends", () => {
     const fixture = new WalFixture();
     const log = fixture.create();
     fixture.append(log, { records: 5 }, { records: 5 });
@@ -350,7 +350,7 @@ describe("appends", () => {
     expect(fixture.offsets(log)).toEqual([0, 5]);
   });
 
-  test("a truncation or a start outside of the log is refused; beyond the end there is nothing to cut", () => {
+  test("a truncation or log start outside the log is rejected, but truncating past the end is a no-op", () => {
     const fixture = new WalFixture();
     const log = fixture.create();
     fixture.append(log, { records: 5 }, { records: 5 });
@@ -367,12 +367,12 @@ describe("appends", () => {
     expect(() => log.read({ offset: 4, bytesMax: 1 })).toThrow(
       expect.objectContaining({ logStartOffset: 5, logEndOffset: 10 }),
     );
-    expect(() => log.read({ offset: 11, bytesMax: 1 })).toThrow(refusal("offsetOutOfRange"));
+    expect(() => log.read({ offset: 11, bytesMax: 1 })).toThrow(rejection("offsetOutOfRange"));
   });
 });
 
 describe("segments", () => {
-  test("are laid out as Kafka lays them out", () => {
+  test("use Kafka's layout", () => {
     const fixture = new WalFixture();
     const log = fixture.create();
     for (let count = 0; count < 12; count++) {
@@ -380,14 +380,15 @@ describe("segments", () => {
     }
     fixture.settle();
     fixture.checkpoint();
-    const names = fixture.disk.list(`${WAL_FOLDER}/topic-0`);
+    const names = fixture.disk.list(`${WAL_DIRECTORY}/topic-0`);
     const segments = [0, 14].flatMap((base) => ["index", "log", "timeindex"].map((kind) => segmentFile(base, kind)));
     expect(names).toEqual([...segments, "leader-epoch-checkpoint", "partition.metadata"]);
     expect(text(fixture.disk.contents(fixture.file("partition.metadata")))).toBe(
       "version: 0\ntopic_id: ASNFZ4mrze8BI0VniavN7w",
     );
     expect(text(fixture.disk.contents(fixture.file("leader-epoch-checkpoint")))).toBe("0\n1\n0 0\n");
-    // 100 bytes a batch; an entry for the first batch after more than 150 bytes: its last offset and its position.
+    // Batches have 100 bytes. The first batch after more than 150 bytes gets an entry with its last offset and
+    // position.
     const index = new DataView(fixture.disk.contents(fixture.file(segmentFile(0, "index"))).buffer);
     const entries = Array.from({ length: index.byteLength / 8 }, (_, at) => [
       index.getInt32(at * 8),
@@ -398,7 +399,7 @@ describe("segments", () => {
       [9, 400],
       [13, 600],
     ]);
-    // The largest timestamp so far and the last offset of its batch, where it grew; completed when the segment is sealed.
+    // Entries hold the largest timestamp so far and its batch's last offset. Sealing the segment adds a final one.
     const times = new DataView(fixture.disk.contents(fixture.file(segmentFile(0, "timeindex"))).buffer);
     const timeEntries = Array.from({ length: times.byteLength / 12 }, (_, at) => [
       Number(times.getBigInt64(at * 12)),
@@ -415,7 +416,7 @@ describe("segments", () => {
     expect(log.sizeBytes).toBe(1200);
   });
 
-  test("are rolled by age, by the size of their index, and where an offset would not fit", () => {
+  test("are rolled by age, by index size, and when an offset would overflow", () => {
     const fixture = new WalFixture();
     const log = fixture.create();
     log.configure({ segmentBytesMax: 100_000, segmentAgeMsMax: 1000 });
@@ -433,7 +434,7 @@ describe("segments", () => {
     expect(log.segments().map(({ baseOffset }) => baseOffset)).toEqual([0, 2 ** 31 - 1]);
   });
 
-  test("are rolled by the timestamps of their batches, whoever wrote the first one, and whatever the clock says", () => {
+  test("are rolled by batch timestamps, across restarts and regardless of the clock", () => {
     const fixture = new WalFixture();
     const settings = { segmentBytesMax: 100_000, segmentAgeMsMax: 1000 };
     fixture.create().configure(settings);
@@ -460,7 +461,7 @@ describe("segments", () => {
     expect(log.segments().map(({ baseOffset }) => baseOffset)).toEqual([0, 5, 7]);
   });
 
-  test("are as old as their last write where no record has a timestamp, also after a restart", () => {
+  test("are aged by their last write if no record has a timestamp, also after a restart", () => {
     const fixture = new WalFixture();
     const written = fixture.scheduler.nowMs();
     fixture.append(fixture.create(), {}, {});
@@ -480,7 +481,7 @@ describe("segments", () => {
     expect(times()).toEqual([7]);
   });
 
-  test("take every timestamp that a client can write", () => {
+  test("accept every timestamp that a client can write", () => {
     const fixture = new WalFixture();
     const timestamps = [5, -5, 1_766_000_000_000_000_000, 2 ** 63];
     const log = fixture.create();
@@ -493,7 +494,7 @@ describe("segments", () => {
     expect(fixture.log().offsetForTimestamp(5, 1)?.baseOffset).toBe(4);
   });
 
-  test("are read in portions where the index leads to a batch that is deleted", () => {
+  test("are scanned in portions if the index points to a deleted batch", () => {
     const fixture = new WalFixture();
     const log = fixture.create();
     log.configure({ indexIntervalBytes: 0 });
@@ -506,7 +507,7 @@ describe("segments", () => {
     expect(fixture.log().offsetForTimestamp(3, 0, 1)?.maxTimestamp).toBe(3);
   });
 
-  test("that stay can be read in the same turn, appended just before", () => {
+  test("that remain after a deletion can be read in the same turn as their append", () => {
     const fixture = new WalFixture();
     const log = fixture.create();
     fixture.append(log, { maxTimestamp: 1 }, { maxTimestamp: 2 });
@@ -515,7 +516,7 @@ describe("segments", () => {
     expect(log.offsetForTimestamp(0)).toMatchObject({ baseOffset: 1 });
   });
 
-  test("are removed only once it is durable that the log starts later, which is known then", () => {
+  test("are removed only once the new log start is durable", () => {
     const fixture = new WalFixture();
     const log = fixture.create();
     for (let count = 0; count < 3; count++) fixture.append(log, {});
@@ -531,7 +532,7 @@ describe("segments", () => {
     expect(fixture.log().durableStartOffset).toBe(1);
   });
 
-  test("are all removed where the log starts at its end", () => {
+  test("are all removed if the log starts at its end", () => {
     const fixture = new WalFixture();
     const log = fixture.create();
     for (let count = 0; count < 10; count++) fixture.append(log, { payloadBytes: 39 });
@@ -545,7 +546,7 @@ describe("segments", () => {
     expect(fixture.offsets(fixture.log())).toEqual([10]);
   });
 
-  test("a batch larger than a segment has one of its own", () => {
+  test("a batch larger than a segment gets its own segment", () => {
     const fixture = new WalFixture();
     const log = fixture.create();
     fixture.append(log, {}, { payloadBytes: 3000 }, {});
@@ -570,7 +571,7 @@ describe("segments", () => {
     expect(sizes).toEqual([4, 2, 5]);
   });
 
-  test("few files are open, however many there are", () => {
+  test("few files are open, regardless of the number of segments", () => {
     const fixture = new WalFixture();
     for (let partition = 0; partition < 10; partition++) {
       const log = fixture.create(partition);
@@ -580,7 +581,7 @@ describe("segments", () => {
     fixture.checkpoint();
     for (const log of fixture.wal.partitions()) expect(fixture.offsets(log)).toHaveLength(10);
     expect(fixture.wal.stats().filesOpen).toBeLessThanOrEqual(SMALL.filesOpenMax);
-    expect(fixture.disk.openFiles).toBeLessThanOrEqual(SMALL.filesOpenMax + 3); // and the journal's
+    expect(fixture.disk.openFiles).toBeLessThanOrEqual(SMALL.filesOpenMax + 3); // Plus the journal's files.
   });
 
   test.each([
@@ -589,7 +590,7 @@ describe("segments", () => {
     ["garbage", (fixture: WalFixture, file: string) => fixture.disk.place(file, new Uint8Array(240).fill(0x17))],
     ["negative", (fixture: WalFixture, file: string) => fixture.disk.place(file, new Uint8Array(48).fill(0xff))],
     ["zeroes", (fixture: WalFixture, file: string) => fixture.disk.place(file, new Uint8Array(96))],
-  ])("indexes that are %s are made again", (_what, spoil) => {
+  ])("indexes that are %s are rebuilt", (_what, spoil) => {
     const fixture = new WalFixture({ options: { ...SMALL, log: { ...SMALL.log, segmentBytesMax: 5000 } } });
     const log = fixture.create();
     for (let count = 0; count < 100; count++)

@@ -1,16 +1,17 @@
 import { NEXT_CHECKPOINT_FILE } from "./checkpoint/checkpoint.ts";
 import { Checkpointer, type LogRecord, makeNextCheckpointFile } from "./checkpoint/checkpointer.ts";
+import { type DirectoryOption, directoryOf } from "./deprecated.ts";
 import { startFailure, WalError } from "./errors.ts";
 import type { LogIdentity } from "./frames.ts";
 import type { Journal } from "./journal/journal.ts";
 import { BatchWalk } from "./log/batch-walk.ts";
 import { BlockedLogs } from "./log/blocked-logs.ts";
+import { DirectoryNames } from "./log/directory-names.ts";
 import { FilePool } from "./log/file-pool.ts";
-import { FolderNames } from "./log/folder-names.ts";
 import { InPlace } from "./log/in-place.ts";
 import { JournaledLog } from "./log/journaled-log.ts";
-import { isDeletedFolderName, logFolderName } from "./log/kafka-files.ts";
-import { LogFolders } from "./log/log-folders.ts";
+import { isDeletedDirectoryName, logDirectoryName } from "./log/kafka-files.ts";
+import { LogDirectories } from "./log/log-directories.ts";
 import type { LogHome, LogOwner, OwnedLog } from "./log/log-owner.ts";
 import { LogsAwaitingFiles } from "./log/logs-awaiting-files.ts";
 import { Pacer } from "./log/pacer.ts";
@@ -22,32 +23,39 @@ import { removeKept } from "./recovery/kept-batches.ts";
 import { recover } from "./recovery/recover.ts";
 import type { PartitionKey } from "./replication/message.ts";
 import { RetainedLogs } from "./retained/retained-logs.ts";
-import { syncFolder } from "./sync-folder.ts";
+import { syncDirectory } from "./sync-directory.ts";
 import { asciiBytes, asciiText } from "./text.ts";
 import { Trash } from "./trash.ts";
 import { type WalOptions, walOptions } from "./wal-options.ts";
 
-export interface WalInit {
+export interface WalInit extends DirectoryOption {
   readonly disk: Disk;
-  /** Absolute; made where it does not exist. The folder it is in must be there, and durable. */
-  readonly folder: string;
+  /** Absolute path of the WAL directory. Created if missing. Its parent must exist and be durable. */
+  readonly directory?: string;
   readonly framing: BatchFraming;
   readonly timers: Timers;
   readonly wallClock: WallClock;
   readonly defer: Defer;
   readonly options?: Partial<WalOptions>;
-  /** A buffer of so many bytes, for reads; its contents may be anything. Default: a new `Uint8Array`. */
+  /** Allocates a read buffer, which may be uninitialized. Defaults to `new Uint8Array`. */
   readonly allocate?: (sizeBytes: number) => Uint8Array;
-  /** The journal failed: nothing more becomes durable, and every `done` gets the error. Called once. The node must stop. */
+  /**
+   * Called once if the journal fails. Nothing more becomes durable, every `done` gets the error, and the node must
+   * stop.
+   */
   readonly onFailure: (error: WalError) => void;
-  /** A log went offline or into quarantine. Those that are so after the start are found by their `state`; once the WAL is being closed `log` alone hears of it. */
+  /**
+   * Called when a log goes offline or is quarantined. For faults found at startup, check each log's `state`. During
+   * close, faults are only logged.
+   */
   readonly onPartitionFault?: (log: PartitionLog, error: WalError) => void;
-  /** {@link Wal.diskFull} has changed. Never called from inside a call of the WAL. */
+  /** Called asynchronously when {@link Wal.diskFull} changes. */
   readonly onDiskFull?: (diskFull: boolean) => void;
   /**
-   * Called once, before large appends go to their segments alone (see `WalOptions.inPlaceBytesMin`), and `done` when the folder says durably that it needs this
-   * version: earlier ones would cut these off. After an error, or without this, the journal has everything. Once the WAL is
-   * closed and {@link Wal.namesPlaces} is false, earlier versions can open the folder again.
+   * Called once before large appends start bypassing the journal (see `WalOptions.inPlaceBytesMin`). Call `done` once
+   * the directory is durably marked as requiring this version, because older versions would discard such appends. If
+   * this is omitted or fails, everything is journaled. Older versions can open the directory again once the WAL is
+   * closed and {@link Wal.namesPlaces} is false.
    */
   readonly beforeInPlace?: (done: Done) => void;
   readonly log?: EventLog;
@@ -60,22 +68,23 @@ export interface NewPartition extends PartitionKey {
 }
 
 export interface WalStats {
-  /** On disk, files kept ready included. */
+  /** Size on disk, including preallocated files. */
   readonly journalBytes: number;
   readonly journalPendingBytes: number;
   readonly journalAppendedBytes: number;
   readonly partitions: number;
   readonly filesOpen: number;
-  /** Logs that wait for room on the disk. */
+  /** Number of logs waiting for disk space. */
   readonly blockedPartitions: number;
 }
 
 /**
- * The write-ahead log of one node: one journal for all partitions, a log for each, recovery, and the checkpoints that move
- * what the journal holds into the logs for good.
+ * The write-ahead log of one node. It owns one journal shared by all partitions and one log per partition, recovers
+ * them at startup, and runs the checkpoints that make journaled data durable in the logs.
  */
 export class Wal {
   readonly #init: WalInit;
+  readonly #directory: string;
   readonly #options: WalOptions;
   readonly #context: SegmentContext;
   readonly #journal: Journal;
@@ -88,9 +97,9 @@ export class Wal {
   readonly #sweeper: Pacer;
   readonly #log: EventLog;
   readonly #records = new Map<string, LogRecord>();
-  /** Of the logs above. */
-  readonly #names: FolderNames;
-  readonly #folders: LogFolders;
+  /** Directory names of the logs in `#records`. */
+  readonly #names: DirectoryNames;
+  readonly #directories: LogDirectories;
   readonly #blocked: BlockedLogs;
   readonly #awaitingFiles: LogsAwaitingFiles;
   #nextStream: number;
@@ -104,18 +113,19 @@ export class Wal {
   #checkpointTimer: TimerHandle | null = null;
 
   /**
-   * Recovers what the folder holds. Synchronous: for start-up.
+   * Opens and recovers a WAL directory. Synchronous, intended for startup.
    *
-   * @throws DamageError `journalDamaged` or `checkpointDamaged`: nothing was changed. Damage in a single log puts only that log
-   *   into quarantine.
-   * @throws WalError `diskFull` if there is no space for a journal file, or for a copy that a damaged log needs. Batches
-   *   that do not fit in their segments wait in memory instead. Nothing is lost; the same call succeeds once there is room. All files are closed then.
+   * @throws CorruptionError `journalDamaged` or `checkpointDamaged`. Nothing is changed. Corruption in a single log
+   * only quarantines that log.
+   * @throws WalError `diskFull` if there is no space for a journal file, or for a copy that a corrupt log needs.
+   * Batches that do not fit in their segments wait in memory instead. All files are closed, nothing is lost, and the
+   * same call succeeds once there is space.
    */
   static open(init: WalInit): Wal {
     try {
       return new Wal(init);
     } catch (error) {
-      throw startFailure(init.folder, error);
+      throw startFailure(directoryOf(init), error);
     }
   }
 
@@ -123,7 +133,9 @@ export class Wal {
     this.#init = init;
     this.#options = walOptions(init.options);
     this.#log = init.log ?? (() => {});
-    const { disk, folder, framing, wallClock, defer, timers } = init;
+    const { disk, framing, wallClock, defer, timers } = init;
+    const directory = directoryOf(init);
+    this.#directory = directory;
     const allocate = init.allocate ?? ((sizeBytes) => new Uint8Array(sizeBytes));
     const pool = new FilePool(disk, this.#options.filesOpenMax, this.#options.writebackBytes, { syncsNow: true });
     const pageCache = { passedBytes: 0, keptBytes: this.#options.recentBytes };
@@ -133,7 +145,7 @@ export class Wal {
     this.#pacer = new Pacer(defer);
     this.#sweeper = new Pacer(defer, 1);
     this.#trash = new Trash({ disk, timers, log: this.#log });
-    this.#retained = new RetainedLogs({ disk, folder, framing, trash: this.#trash, log: this.#log });
+    this.#retained = new RetainedLogs({ disk, walDirectory: directory, framing, trash: this.#trash, log: this.#log });
     this.#blocked = new BlockedLogs({
       timers,
       retryMs: this.#options.diskFullRetryMs,
@@ -143,11 +155,11 @@ export class Wal {
     });
     this.#awaitingFiles = new LogsAwaitingFiles({ timers, log: this.#log });
     this.#inPlace = new InPlace(framing, this.#options.inPlaceBytesMin, init.beforeInPlace);
-    disk.makeFolder(folder);
-    disk.syncFolderNow(folder.slice(0, folder.lastIndexOf("/")) || "/");
+    disk.makeFolder(directory);
+    disk.syncFolderNow(directory.slice(0, directory.lastIndexOf("/")) || "/");
     const recovered = recover({
       disk,
-      folder,
+      directory,
       framing,
       pool,
       journal: {
@@ -160,7 +172,7 @@ export class Wal {
         onGroup: () => this.#onGroup(),
         places: this.#inPlace,
       },
-      home: (logFolder) => this.#home(logFolder),
+      home: (logDirectory) => this.#home(logDirectory),
       owner: (journal) => this.#ownerOf(journal),
       log: this.#log,
     });
@@ -168,12 +180,12 @@ export class Wal {
     this.#owner = recovered.owner;
     this.#nextStream = recovered.nextStream;
     this.#lastStored = recovered.lastStored;
-    this.#names = new FolderNames(recovered.ignoresCase);
-    this.#folders = new LogFolders({ disk, folder, names: this.#names, trash: this.#trash, log: this.#log });
+    this.#names = new DirectoryNames(recovered.ignoresCase);
+    this.#directories = new LogDirectories({ disk, directory, names: this.#names, trash: this.#trash, log: this.#log });
     for (const record of recovered.records) this.#add(record);
     this.#checkpointer = new Checkpointer({
       disk,
-      folder,
+      directory,
       defer,
       timers,
       afterPaced: (work) => this.#pacer.run(() => this.#sweeper.run(work)),
@@ -192,24 +204,24 @@ export class Wal {
     this.#planCheckpoint();
   }
 
-  /** More waits for the disk than is good: take in less. Beyond twice as much, appends are refused. */
+  /** Whether the caller should throttle appends. At twice this backlog, appends are rejected. */
   get overloaded(): boolean {
     return this.#journal.overloaded;
   }
 
-  /** Appends are refused, or wait, since the disk has no room for them. It is tried again from time to time. */
+  /** Whether appends are rejected or delayed for lack of disk space. The WAL retries periodically. */
   get diskFull(): boolean {
     return this.#blocked.diskFull;
   }
 
-  /** Why the journal failed; null while it has not. */
+  /** The error that failed the journal, or null. */
   get failure(): WalError | null {
     return this.#journal.failure;
   }
 
   /**
-   * Whether the next start needs frames of the journal that only say where batches lie: earlier versions would cut these off. Exact once the WAL is closed. See
-   * `WalInit.beforeInPlace`.
+   * Whether the next startup needs in-place frames, whose batches older versions would discard. Exact once the WAL is
+   * closed. See `WalInit.beforeInPlace`.
    */
   get namesPlaces(): boolean {
     const last = Math.max(this.#inPlace.lastSequence, this.#lastStored);
@@ -217,7 +229,7 @@ export class Wal {
     return false;
   }
 
-  /** What the life before this one said when it closed the WAL; null where it did not: it was killed, or the power failed. */
+  /** The message passed to the previous {@link close}, or null after a kill or power failure. */
   get farewell(): string | null {
     const { farewell } = this.#journal;
     return farewell === null ? null : asciiText(farewell);
@@ -233,11 +245,11 @@ export class Wal {
   }
 
   /**
-   * Makes a log. It can be used at once; what is appended becomes durable after the creation.
+   * Creates a log, which can be used immediately. Its appends become durable after the creation.
    *
-   * @param done When the creation is durable.
-   * @throws WalError `partitionExists` where there is one with this id, or with this topic name and number; `closed`.
-   * @throws RangeError where the topic's name or id is not well-formed.
+   * @param done Called when the creation is durable.
+   * @throws WalError `partitionExists` if a log has this id, or this topic name and partition. Also `closed`.
+   * @throws RangeError if the topic name or id is malformed.
    */
   createPartition(partition: NewPartition, done: Done = () => {}): PartitionLog {
     this.#requireOpen();
@@ -254,7 +266,7 @@ export class Wal {
     const stream = this.#nextStream++;
     const folderName = this.#names.choose(partition, stream);
     const identity: LogIdentity = { topicId, topic, partition: number, folderName };
-    const home = this.#home(`${this.#init.folder}/${logFolderName(identity)}`);
+    const home = this.#home(`${this.#directory}/${logDirectoryName(identity)}`);
     const log = new JournaledLog(this.#owner, { ...identity, stream, home }, contents, null);
     const neededFrom = log.create(done);
     this.#add({ log, entry: null, neededFrom, changesCovered: -1, epochsWritten: "" });
@@ -262,10 +274,9 @@ export class Wal {
   }
 
   /**
-   * Deletes a log and everything in it. Its appends that are not durable yet still end with their `done`. No-op where there is
-   * no such log.
+   * Deletes a log and its contents, if it exists. In-flight appends still get their `done` callbacks.
    *
-   * @param done When the deletion is durable. The files are removed after that, in the background.
+   * @param done Called when the deletion is durable. The files are then removed in the background.
    * @throws WalError `closed`.
    */
   deletePartition(key: PartitionKey, done: Done = () => {}): void {
@@ -273,8 +284,8 @@ export class Wal {
     const record = this.#records.get(keyOf(key));
     if (!record) return this.#journal.flushed(done);
     this.#forget(record.log);
-    this.#names.release(logFolderName(record.log));
-    for (const place of [this.#blocked, this.#awaitingFiles, this.#folders]) place.forget(record.log);
+    this.#names.release(logDirectoryName(record.log));
+    for (const tracker of [this.#blocked, this.#awaitingFiles, this.#directories]) tracker.forget(record.log);
     const { log } = record;
     log.delete((error) => {
       if (error === null) this.#retained.discard(log);
@@ -283,12 +294,12 @@ export class Wal {
   }
 
   /**
-   * Gives up a log, and keeps everything in it: its folder gets another name (`<topic>-<partition>.<number>-stray`), which no start
-   * opens, and which is not in the way of a new log of the same name. An event in the log says where it is. No-op where there is no
-   * such log. For start-up: files that are not on disk yet are synced on the caller's turn.
+   * Removes a log from the WAL, if it exists, but preserves its contents. Its directory is renamed to
+   * `<topic>-<partition>.<number>-stray`, which is never opened again, and the new path is logged. Intended for
+   * startup, because dirty files are synced synchronously.
    *
-   * @param reason For the operator: why this node does not use the log any more.
-   * @param done When it is durable that the log is given up. The folder gets its other name right after that.
+   * @param reason Tells the operator why the log is no longer used.
+   * @param done Called when the removal is durable. The directory is renamed right afterwards.
    * @throws WalError `closed`.
    */
   setAside(key: PartitionKey, reason: string, done: Done = () => {}): void {
@@ -299,7 +310,7 @@ export class Wal {
     record.log.setAside(reason, done);
   }
 
-  /** Starts a checkpoint now; `done` when it is durable, or with the reason why it is not. Nothing is lost then. */
+  /** Starts a checkpoint and calls `done` when it is durable or has failed. A failed checkpoint loses no data. */
   checkpoint(done: Done): void {
     this.#bytesAtCheckpoint = this.#journal.appendedBytes;
     const deletions = this.#deletions;
@@ -313,11 +324,11 @@ export class Wal {
   }
 
   /**
-   * Refuses everything from now on, makes durable what was accepted, writes a checkpoint, so that the next start has nothing to
-   * replay, and closes all files. Where the checkpoint takes too long (`closingCheckpointMsMax`), the next start replays the journal.
+   * Rejects further operations, makes accepted ones durable, writes a checkpoint, and closes all files. If the
+   * checkpoint exceeds `closingCheckpointMsMax`, the next startup replays the journal instead.
    *
-   * @param farewell ASCII. What {@link farewell} is in the next life.
-   * @throws WalError `closed` where it was called before.
+   * @param farewell An ASCII message that is available as {@link farewell} after reopening.
+   * @throws WalError `closed` if already called.
    */
   close(done: Done, farewell = ""): void {
     this.#requireOpen();
@@ -327,11 +338,13 @@ export class Wal {
     for (const { log } of this.#records.values()) log.refuse();
     this.#checkpointer.stateSnapshotBytes = 0;
     const { closingCheckpointMsMax } = this.#options;
-    const patience = this.#init.timers.set(closingCheckpointMsMax, () => this.#checkpointer.giveUp());
+    const timeout = this.#init.timers.set(closingCheckpointMsMax, () => this.#checkpointer.giveUp());
     this.checkpoint((error) => {
-      patience.cancel();
+      timeout.cancel();
       if (error)
-        this.#log("warn", "the last checkpoint failed; the next start replays the journal", { error: error.message });
+        this.#log("warn", "the last checkpoint failed; the next startup will replay the journal", {
+          error: error.message,
+        });
       this.#journal.close((closeError) => {
         this.#pacer.close();
         this.#sweeper.close();
@@ -369,25 +382,25 @@ export class Wal {
     if (this.#closing) throw new WalError("closed", "the write-ahead log is closed");
   }
 
-  #home(folder: string): LogHome {
-    return { context: this.#context, folder, settings: { ...DEFAULT_LOG_SETTINGS, ...this.#options.log } };
+  #home(directory: string): LogHome {
+    return { context: this.#context, directory, settings: { ...DEFAULT_LOG_SETTINGS, ...this.#options.log } };
   }
 
   #ownerOf(journal: Journal): LogOwner {
     return {
       journal,
       retained: this.#retained,
-      syncFolder: (folder, done) => syncFolder(this.#init, folder, done),
+      syncFolder: (directory, done) => syncDirectory(this.#init, directory, done),
       faulted: (log, error) => this.#onFault(log, error),
       blocked: (log) => (log.awaitsFile ? this.#awaitingFiles : this.#blocked).add(log),
       admitBlocked: (log, sizeBytes) => this.#awaitingFiles.admit(log, sizeBytes),
-      snapshotRefused: (_log, file) =>
-        this.#log("warn", "a producer state snapshot is damaged; it is rebuilt from the log", { file }),
+      snapshotRejected: (_log, file) =>
+        this.#log("warn", "a producer state snapshot is corrupt; it is rebuilt from the log", { file }),
       paced: (work) => this.#pacer.run(work),
       swept: (work) => this.#sweeper.run(work),
-      makeStore: (log, startOffset) => this.#folders.make(log, startOffset),
-      removeFolder: (log) => this.#folders.discard(log),
-      setFolderAside: (log, store, reason) => this.#folders.setAside(log, store, reason),
+      createStore: (log, startOffset) => this.#directories.make(log, startOffset),
+      removeDirectory: (log) => this.#directories.discard(log),
+      setDirectoryAside: (log, store, reason) => this.#directories.setAside(log, store, reason),
     };
   }
 
@@ -397,7 +410,7 @@ export class Wal {
     if (!this.#closing) this.#init.onPartitionFault?.(log, error);
   }
 
-  /** What a checkpoint covers the journal can use again. */
+  /** A checkpoint frees journal files for reuse. */
   #onJournalFull(): void {
     if (!this.#closing && !this.#checkpointer.running) this.#startCheckpoint();
   }
@@ -408,22 +421,24 @@ export class Wal {
       this.#startCheckpoint();
   }
 
-  /** What recovery kept is in the segments for good. */
+  /** Removes recovery's copies once a checkpoint covers their batches. */
   #removeKept(): void {
     if (this.#lastStored === 0) return;
     const behind = [...this.#records.values()].filter(({ neededFrom }) => neededFrom <= this.#lastStored);
     const needed = new Set(behind.map(({ log }) => log.stream));
     try {
-      removeKept(this.#init, (stream) => needed.has(stream));
+      removeKept({ disk: this.#init.disk, directory: this.#directory }, (stream) => needed.has(stream));
     } catch (error) {
       const { message } = error as Error;
-      this.#log("warn", "cannot remove what the last recovery kept; the next start retries", { error: message });
+      this.#log("warn", "cannot remove the temporary files of the last recovery; the next startup will retry", {
+        error: message,
+      });
     }
   }
 
   #startCheckpoint(): void {
     this.checkpoint((error) => {
-      // A full disk was said to be one, and will be tried again and again.
+      // A full disk is already reported, and the retries would flood the log.
       if (!error || this.failure || this.diskFull) return;
       this.#log("warn", "a checkpoint failed; the journal grows", { error: error.message });
     });
@@ -443,13 +458,14 @@ export class Wal {
     return false;
   }
 
-  /** Looks through the folder for what does not belong there. */
+  /** Queues leftover deleted directories for removal and preallocates the next checkpoint file. */
   #tidy(): void {
-    const { disk, folder } = this.#init;
-    for (const name of disk.list(folder)) if (isDeletedFolderName(name)) this.#trash.add(`${folder}/${name}`);
-    if (disk.exists(`${folder}/${NEXT_CHECKPOINT_FILE}`)) return;
+    const { disk } = this.#init;
+    const directory = this.#directory;
+    for (const name of disk.list(directory)) if (isDeletedDirectoryName(name)) this.#trash.add(`${directory}/${name}`);
+    if (disk.exists(`${directory}/${NEXT_CHECKPOINT_FILE}`)) return;
     try {
-      makeNextCheckpointFile(disk, folder, 0);
+      makeNextCheckpointFile(disk, directory, 0);
     } catch (error) {
       this.#log("warn", "cannot prepare the file of the next checkpoint", { error: (error as Error).message });
     }

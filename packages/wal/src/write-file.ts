@@ -1,6 +1,6 @@
 import type { Disk } from "./ports.ts";
 
-/** Writes a file anew, and syncs it, unless the caller does that later; not its name. For start-up, and for tools. */
+/** Recreates a file and, unless `syncs` is false, syncs it. Does not sync the directory. For startup and tools. */
 export function writeFile(disk: Disk, path: string, bytes: Uint8Array, { syncs } = { syncs: true }): void {
   disk.remove(path);
   const file = disk.open(path, "create");

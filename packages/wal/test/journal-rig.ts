@@ -7,7 +7,7 @@ import type { SimDisk } from "../src/testing/sim-disk.ts";
 import type { SimScheduler } from "../src/testing/sim-scheduler.ts";
 import { makeMachine, Outcomes } from "./rig.ts";
 
-export const JOURNAL_FOLDER = "/data/journal";
+export const JOURNAL_DIRECTORY = "/data/journal";
 export const JOURNAL_OPTIONS = {
   fileBytes: 16_384,
   firstFileBytes: 16_384,
@@ -16,7 +16,7 @@ export const JOURNAL_OPTIONS = {
   reserveBytes: 2048,
 };
 
-/** A journal on a simulated machine, and everything that it has said. */
+/** A journal on a simulated machine, with a record of its callbacks. */
 export class JournalRig {
   readonly machine = makeMachine();
   readonly disk: SimDisk = this.machine.disk;
@@ -37,7 +37,7 @@ export class JournalRig {
     this.journal = Journal.open(
       {
         disk: this.disk,
-        folder: JOURNAL_FOLDER,
+        directory: JOURNAL_DIRECTORY,
         defer: this.scheduler.defer,
         timers: this.scheduler.timers,
         options: JOURNAL_OPTIONS,
@@ -73,6 +73,6 @@ export class JournalRig {
   }
 
   file(number: number): string {
-    return `${JOURNAL_FOLDER}/${journalFileName(number)}`;
+    return `${JOURNAL_DIRECTORY}/${journalFileName(number)}`;
   }
 }

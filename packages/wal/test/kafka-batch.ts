@@ -48,7 +48,7 @@ export interface BatchSpec {
   readonly fill?: number;
 }
 
-/** A batch as a leader has stamped it. */
+/** Creates a batch as stamped by a leader. */
 export function makeBatch(spec: BatchSpec): LogBatch {
   const { baseOffset, records = 1, leaderEpoch = 0, maxTimestamp = -1, payloadBytes = 20, fill = 0 } = spec;
   const bytes = new Uint8Array(HEADER_BYTES + payloadBytes).fill(fill, HEADER_BYTES);
@@ -64,7 +64,7 @@ export function makeBatch(spec: BatchSpec): LogBatch {
   return { bytes, baseOffset, lastOffset: baseOffset + records - 1, leaderEpoch, maxTimestamp };
 }
 
-/** What stands where compaction has removed records. */
+/** Creates the empty batch that compaction leaves for removed records. */
 export function emptyBatch(of: { baseOffset: number; lastOffset: number; leaderEpoch: number }): Uint8Array {
   const { baseOffset, lastOffset, leaderEpoch } = of;
   const { bytes } = makeBatch({ baseOffset, leaderEpoch, records: lastOffset - baseOffset + 1, payloadBytes: 0 });

@@ -1,12 +1,12 @@
 import { crc32c } from "@chronik/crc32c";
 import type { EpochStart, LogBatch } from "../src/log/types.ts";
 
-/** What a log should hold, as plainly as it can be said: the oracle of the tests. */
+/** The test oracle: a minimal model of what a log should hold. */
 export class ModelLog {
   startOffset: number;
   batches: LogBatch[] = [];
   epochs: EpochStart[] = [];
-  /** What a replacement takes the place of, as long as the log is read from there. */
+  /** The batches being replaced, while the log still reads from them. */
   #replaced: { readonly baseOffset: number; readonly endOffset: number; readonly batches: readonly LogBatch[] } | null =
     null;
   #emptyEnd: number;
@@ -21,7 +21,7 @@ export class ModelLog {
     return last ? last.lastOffset + 1 : this.#emptyEnd;
   }
 
-  /** What readers see: as long as a replacement waits for the journal, what was there before. */
+  /** Returns what readers see: the old batches while a replacement waits for the journal. */
   read(awaitsReplacement: boolean): readonly LogBatch[] {
     if (!awaitsReplacement) this.#replaced = null;
     if (this.#replaced === null) return this.batches;
@@ -34,7 +34,7 @@ export class ModelLog {
     ];
   }
 
-  /** Other batches for the same offsets. */
+  /** Replaces the batches that have the same offsets. */
   replace(batches: readonly LogBatch[]): void {
     const { baseOffset } = batches[0]!;
     const endOffset = batches.at(-1)!.lastOffset + 1;
@@ -42,7 +42,7 @@ export class ModelLog {
     this.#replaced = { baseOffset, endOffset, batches: this.batches.filter(inside) };
     this.batches = [
       ...this.batches.filter((batch) => batch.lastOffset < baseOffset),
-      // What lies below the start of the log is in the segments, and cannot be read.
+      // Batches below the log start are in the segments but cannot be read.
       ...batches.filter((batch) => batch.lastOffset >= this.startOffset),
       ...this.batches.filter((batch) => batch.baseOffset >= endOffset),
     ];
@@ -60,11 +60,11 @@ export class ModelLog {
   truncateTo(offset: number): void {
     const first = this.batches.find((batch) => batch.lastOffset >= offset);
     if (!first) return;
-    const cut = first.baseOffset;
-    this.batches = this.batches.filter((batch) => batch.baseOffset < cut);
-    this.#emptyEnd = cut;
-    this.startOffset = Math.min(this.startOffset, cut);
-    this.epochs = this.epochs.filter((entry) => entry.startOffset < cut);
+    const end = first.baseOffset;
+    this.batches = this.batches.filter((batch) => batch.baseOffset < end);
+    this.#emptyEnd = end;
+    this.startOffset = Math.min(this.startOffset, end);
+    this.epochs = this.epochs.filter((entry) => entry.startOffset < end);
   }
 
   resetTo(offset: number): void {
@@ -91,7 +91,7 @@ export class ModelLog {
     return { epoch: entry.epoch, endOffset: next?.startOffset ?? this.endOffset };
   }
 
-  /** Everything that can be told from outside, in one text. */
+  /** Returns a string that captures all observable state. */
   digest(): string {
     return digestOf(this.startOffset, this.endOffset, this.epochs, this.batches);
   }

@@ -5,36 +5,41 @@ import { describe, expect, test } from "vitest";
 import { type PartitionLog, Wal } from "../src/index.ts";
 import { diskCompliance } from "../src/testing/disk-compliance.ts";
 import { framing, makeBatch } from "./kafka-batch.ts";
-import { Life, nodeDisk } from "./node-disk.ts";
+import { Incarnation, nodeDisk } from "./node-disk.ts";
 import { readAll } from "./wal-rig.ts";
 
 async function until(condition: () => boolean): Promise<void> {
   while (!condition()) await new Promise((resolve) => setImmediate(resolve));
 }
 
-function temporaryFolder(): string {
+function temporaryDirectory(): string {
   return mkdtempSync(join(tmpdir(), "chronik-wal-"));
 }
 
 describe("a disk over node:fs complies", () => {
   diskCompliance({ describe, test }, () => {
-    const folder = temporaryFolder();
-    return { disk: nodeDisk(new Life()), folder, until, dispose: () => rmSync(folder, { recursive: true }) };
+    const directory = temporaryDirectory();
+    return {
+      disk: nodeDisk(new Incarnation()),
+      folder: directory,
+      until,
+      dispose: () => rmSync(directory, { recursive: true }),
+    };
   });
 });
 
 describe("WAL on a real file system", () => {
   const MiB = 1024 * 1024;
 
-  function open(folder: string, life = new Life()): Wal {
+  function open(directory: string, life = new Incarnation()): Wal {
     return Wal.open({
       disk: nodeDisk(life),
-      folder: `${folder}/wal`,
+      directory: `${directory}/wal`,
       framing,
-      defer: (callback) => setImmediate(life.hears(callback)),
+      defer: (callback) => setImmediate(life.guard(callback)),
       timers: {
         set(delayMs, callback) {
-          const timer = setTimeout(life.hears(callback), delayMs).unref();
+          const timer = setTimeout(life.guard(callback), delayMs).unref();
           return { cancel: () => clearTimeout(timer) };
         },
       },
@@ -58,10 +63,10 @@ describe("WAL on a real file system", () => {
     });
   }
 
-  test("keeps what it acknowledged over a close, and over a start without one", { timeout: 60_000 }, async () => {
-    const folder = temporaryFolder();
+  test("keeps acknowledged data across a close and across a kill", { timeout: 60_000 }, async () => {
+    const directory = temporaryDirectory();
     try {
-      const first = open(folder);
+      const first = open(directory);
       const log = first.createPartition({ topicId: "a".repeat(32), topic: "topic", partition: 0 });
       let acknowledged = 0;
       for (let count = 0; count < 400; count++) {
@@ -76,8 +81,8 @@ describe("WAL on a real file system", () => {
       });
       await until(() => closed);
 
-      const killed = new Life();
-      const second = open(folder, killed);
+      const killed = new Incarnation();
+      const second = open(directory, killed);
       const found = second.partition(log)!;
       expect(found.logEndOffset).toBe(4000);
       expect(readAll(found, MiB)).toHaveLength(400);
@@ -85,7 +90,7 @@ describe("WAL on a real file system", () => {
       await until(() => acknowledged === 401);
 
       killed.kill();
-      const third = open(folder);
+      const third = open(directory);
       expect(third.partition(log)!.logEndOffset).toBe(4010);
       expect(readAll(third.partition(log)!, MiB)).toHaveLength(401);
       expect(third.stats().journalBytes).toBeLessThan(8 * MiB);
@@ -95,7 +100,7 @@ describe("WAL on a real file system", () => {
       });
       await until(() => ended);
     } finally {
-      rmSync(folder, { recursive: true });
+      rmSync(directory, { recursive: true });
     }
   });
 });

@@ -1,30 +1,30 @@
 import * as fs from "node:fs";
 import type { Disk, DiskFile } from "../src/ports.ts";
 
-/** What a process hears of its disk, timers and turns; once it is killed, nothing more. */
-export class Life {
+/** One incarnation of a process. After it is killed, its disk, timer and deferred callbacks no longer run. */
+export class Incarnation {
   #isOver = false;
 
-  /** As kill -9 does: what was asked of the system is done, and nobody goes on from there. */
+  /** Like kill -9: pending system calls complete, but their callbacks do not run. */
   kill(): void {
     this.#isOver = true;
   }
 
-  hears<Args extends unknown[]>(callback: (...args: Args) => void): (...args: Args) => void {
+  guard<Args extends unknown[]>(callback: (...args: Args) => void): (...args: Args) => void {
     return (...args) => {
       if (!this.#isOver) callback(...args);
     };
   }
 }
 
-/** The plainest disk over `node:fs`, to run the suites on a real file system. */
-export const nodeDisk = (life: Life): Disk => ({
+/** A minimal disk over `node:fs`, for running the suites on a real file system. */
+export const nodeDisk = (incarnation: Incarnation): Disk => ({
   open(path, mode) {
-    return new NodeFile(fs.openSync(path, { create: "wx+", open: "r+", read: "r" }[mode]), life);
+    return new NodeFile(fs.openSync(path, { create: "wx+", open: "r+", read: "r" }[mode]), incarnation);
   },
   exists: (path) => fs.existsSync(path),
-  list(folder) {
-    return fs.existsSync(folder) ? fs.readdirSync(folder).sort() : [];
+  list(directory) {
+    return fs.existsSync(directory) ? fs.readdirSync(directory).sort() : [];
   },
   makeFolder(path) {
     fs.mkdirSync(path, { recursive: true });
@@ -32,30 +32,30 @@ export const nodeDisk = (life: Life): Disk => ({
   rename: (from, to) => fs.renameSync(from, to),
   remove: (path) => fs.rmSync(path, { recursive: true, force: true }),
   syncFolder(path, done) {
-    const folder = fs.openSync(path, "r");
-    const heard = life.hears(done);
-    fs.fsync(folder, (error) => {
-      fs.closeSync(folder);
-      heard(error);
+    const directory = fs.openSync(path, "r");
+    const guarded = incarnation.guard(done);
+    fs.fsync(directory, (error) => {
+      fs.closeSync(directory);
+      guarded(error);
     });
   },
   syncFolderNow(path) {
-    const folder = fs.openSync(path, "r");
+    const directory = fs.openSync(path, "r");
     try {
-      fs.fsyncSync(folder);
+      fs.fsyncSync(directory);
     } finally {
-      fs.closeSync(folder);
+      fs.closeSync(directory);
     }
   },
 });
 
 class NodeFile implements DiskFile {
   readonly #descriptor: number;
-  readonly #life: Life;
+  readonly #incarnation: Incarnation;
 
-  constructor(descriptor: number, life: Life) {
+  constructor(descriptor: number, incarnation: Incarnation) {
     this.#descriptor = descriptor;
-    this.#life = life;
+    this.#incarnation = incarnation;
   }
 
   read(target: Uint8Array, position: number): number {
@@ -77,7 +77,7 @@ class NodeFile implements DiskFile {
   }
 
   datasync(done: (error: Error | null) => void): void {
-    fs.fdatasync(this.#descriptor, this.#life.hears(done));
+    fs.fdatasync(this.#descriptor, this.#incarnation.guard(done));
   }
 
   datasyncNow(): void {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { readmeExample } from "../../../readme-example.ts";
 
-test("the first example in the README runs, and finds what earlier runs have written", async () => {
+test("the first README example runs and finds the entries of earlier runs", async () => {
   const example = readmeExample(import.meta.url, "greetings.ts");
   expect(example.inReadme[0]).toBe(example.code);
   expect(await example.run(2)).toEqual([
@@ -10,13 +10,13 @@ test("the first example in the README runs, and finds what earlier runs have wri
   ]);
 });
 
-test("the example with a log among many runs, and finds what earlier runs have written", async () => {
+test("the multi-log example runs and finds the entries of earlier runs", async () => {
   const example = readmeExample(import.meta.url, "orders.ts");
   expect(example.inReadme[1]).toBe(example.code);
   expect(await example.run(2)).toEqual(["on disk up to offset 1\n", "0: 42\non disk up to offset 2\n"]);
 });
 
-test("the example of raft-core's README with a log on disk runs, and counts on after a restart", async () => {
+test("the durable log example in raft-core's README runs and keeps counting after a restart", async () => {
   const example = readmeExample(import.meta.url, "raft-counter.ts", "../../raft-core/README.md");
   expect(example.inReadme[1]).toBe(example.code);
   expect(await example.run(2)).toEqual(["counted from 0 to 1\n", "counted from 1 to 2\n"]);

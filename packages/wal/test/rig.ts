@@ -2,7 +2,7 @@ import { SeededRandom } from "../src/testing/random.ts";
 import { SimDisk } from "../src/testing/sim-disk.ts";
 import { SimScheduler } from "../src/testing/sim-scheduler.ts";
 
-/** A simulated machine with one folder, `/data`, that survives everything. */
+/** A simulated machine with one durable directory, `/data`. */
 export function makeMachine(seed = 1) {
   const random = new SeededRandom(seed);
   const scheduler = new SimScheduler(random);
@@ -12,7 +12,7 @@ export function makeMachine(seed = 1) {
   return { random, scheduler, disk };
 }
 
-/** Remembers what a `done` callback was called with, in the order of the calls. */
+/** Records the results of `done` callbacks, in call order. */
 export class Outcomes {
   readonly calls: [name: string, error: Error | null][] = [];
 
@@ -26,7 +26,7 @@ export class Outcomes {
     return this.calls.map(([name]) => name);
   }
 
-  /** The error that a call ended with; undefined where it has not ended. */
+  /** Returns a call's error, or undefined if it has not completed. */
   errorOf(name: string): Error | null | undefined {
     return this.calls.find(([other]) => other === name)?.[1];
   }

@@ -4,7 +4,7 @@ import type { PartitionLog } from "../src/log/partition-log.ts";
 import type { DerivedState, StateSnapshot } from "../src/log/types.ts";
 import type { SimDisk } from "../src/testing/sim-disk.ts";
 import { asciiBytes, asciiText } from "../src/text.ts";
-import { readAll, WAL_FOLDER } from "./wal-rig.ts";
+import { readAll, WAL_DIRECTORY } from "./wal-rig.ts";
 
 const REMEMBERED = 6;
 
@@ -14,12 +14,12 @@ interface Batch {
   readonly lastOffset: number;
 }
 
-/** Whether compaction leaves a batch of these tests as it is. */
+/** Whether the tests' compaction keeps this batch. */
 export function isKept({ bytes }: { readonly bytes: Uint8Array }): boolean {
   return bytes.length > 150;
 }
 
-/** A derived state that can be compared with the log again: what the last few of its batches are that compaction leaves alone. */
+/** A derived state that can be checked against the log: the last few batches that compaction keeps. */
 export class TailState implements DerivedState {
   readonly #log: () => { readonly endOffset: number; readonly batches: readonly Batch[] };
 
@@ -33,23 +33,23 @@ export class TailState implements DerivedState {
   }
 }
 
-/** Throws where a whole snapshot that may be believed is not of what the log holds below it. Returns how many there are. */
+/** Throws if an intact, trusted snapshot does not match the log below it. Returns the number of such snapshots. */
 export function checkSnapshots(disk: SimDisk, log: PartitionLog): number {
-  const folder = `${WAL_FOLDER}/${log.topic}-${log.partition}`;
+  const directory = `${WAL_DIRECTORY}/${log.topic}-${log.partition}`;
   const batches = readAll(log).filter(isKept);
   let count = 0;
-  for (const name of disk.list(folder)) {
+  for (const name of disk.list(directory)) {
     const endOffset = snapshotOffset(name);
     if (endOffset === null || endOffset < log.logStartOffset || endOffset > log.logEndOffset) continue;
-    const found = opened(disk.contents(`${folder}/${name}`));
-    // One of a log that did not change since the checkpoint may be torn: that is for its owner to see.
+    const found = opened(disk.contents(`${directory}/${name}`));
+    // A snapshot of a log that is unchanged since the checkpoint may be torn. Its owner must detect that.
     if (found === null) continue;
     count++;
     const below = batches.filter(({ lastOffset }) => lastOffset < endOffset);
     const expected = tailOf(below);
     // Batches below the log's start are known to the snapshot only.
     const agrees = below.length < REMEMBERED ? found.endsWith(expected) : found === expected;
-    if (!agrees) throw new Error(`${folder}/${name} is of ${found}, where the log holds ${expected}`);
+    if (!agrees) throw new Error(`${directory}/${name} describes ${found}, but the log holds ${expected}`);
   }
   return count;
 }
@@ -62,12 +62,12 @@ function tailOf(batches: readonly Batch[]): string {
   return text.join("");
 }
 
-/** With a checksum, as an owner's snapshots have. */
+/** Encodes with a checksum, like real snapshots. */
 function sealed(text: string): Uint8Array {
   return asciiBytes(`${text}|${crc32c(asciiBytes(text))}`);
 }
 
-/** Null where the checksum does not match. */
+/** Returns null if the checksum does not match. */
 function opened(bytes: Uint8Array): string | null {
   const text = asciiText(bytes);
   const tail = text.slice(0, text.lastIndexOf("|"));

@@ -5,11 +5,11 @@ import type { SimScheduler } from "../src/testing/sim-scheduler.ts";
 import type { Wal, WalInit } from "../src/wal.ts";
 import { type BatchSpec, makeBatch } from "./kafka-batch.ts";
 import { makeMachine, Outcomes } from "./rig.ts";
-import { openWal, readAll, WAL_FOLDER } from "./wal-rig.ts";
+import { openWal, readAll, WAL_DIRECTORY } from "./wal-rig.ts";
 
 export const TOPIC_ID = "0123456789abcdef0123456789abcdef";
 
-/** A WAL on a simulated machine, and everything that it has said. */
+/** A WAL on a simulated machine, with a record of its callbacks and log messages. */
 export class WalFixture {
   readonly machine = makeMachine();
   readonly disk: SimDisk = this.machine.disk;
@@ -47,7 +47,7 @@ export class WalFixture {
     return this.wal.partition({ topicId: TOPIC_ID, partition })!;
   }
 
-  /** Appends batches of a number of records each; their first offset is the name of the outcome. */
+  /** Appends one batch per spec. Each outcome is named by partition and base offset. */
   append(log: PartitionLog, ...specs: Omit<BatchSpec, "baseOffset">[]): void {
     for (const spec of specs) {
       const baseOffset = log.logEndOffset;
@@ -77,14 +77,14 @@ export class WalFixture {
     this.scheduler.advance(0);
   }
 
-  /** The process is killed and started again. */
+  /** Kills and restarts the process. */
   kill(): void {
     this.scheduler.clear();
     this.disk.restartProcess();
     this.open();
   }
 
-  /** The machine loses its power and is started again. */
+  /** Simulates a power failure and restarts. */
   cutPower(seed: number): void {
     this.scheduler.clear();
     this.disk.restart(seed);
@@ -93,7 +93,7 @@ export class WalFixture {
 
   /** Path of a file of partition 0. */
   file(name: string): string {
-    return `${WAL_FOLDER}/topic-0/${name}`;
+    return `${WAL_DIRECTORY}/topic-0/${name}`;
   }
 
   offsets(log: PartitionLog): number[] {

@@ -5,7 +5,7 @@ import { Wal, type WalInit } from "../src/wal.ts";
 import { framing } from "./kafka-batch.ts";
 import { digestOf } from "./model-log.ts";
 
-export const WAL_FOLDER = "/data/wal";
+export const WAL_DIRECTORY = "/data/wal";
 
 export const SMALL = {
   checkpointBytes: 6000,
@@ -22,7 +22,7 @@ export const SMALL = {
 export function openWal(disk: SimDisk, scheduler: SimScheduler, init: Partial<WalInit> = {}): Wal {
   return Wal.open({
     disk,
-    folder: WAL_FOLDER,
+    directory: WAL_DIRECTORY,
     framing,
     timers: scheduler.timers,
     defer: scheduler.defer,
@@ -39,7 +39,7 @@ export function openWal(disk: SimDisk, scheduler: SimScheduler, init: Partial<Wa
   });
 }
 
-/** All batches that can be read, from the start of the log on. */
+/** Reads all readable batches of a log. */
 export function readAll(
   log: PartitionLog,
   bytesMax = 1000,
@@ -48,7 +48,7 @@ export function readAll(
   let offset = log.logStartOffset;
   while (offset < log.readableEndOffset) {
     const bytes = log.read({ offset, bytesMax });
-    // The read itself may have found that the disk has no room for what was to be written first.
+    // The read's own flush of pending writes may have found the disk full.
     if (bytes.length === 0 && offset >= log.readableEndOffset) break;
     if (bytes.length === 0) throw new Error(`nothing to read at ${offset}, before ${log.readableEndOffset}`);
     for (let at = 0; at < bytes.length; ) {

@@ -6,7 +6,7 @@ function times(count: number, ...steps: readonly WalStep[]): WalStep[] {
   return Array.from({ length: count }, () => steps).flat();
 }
 
-/** Histories that go to one place for certain, each with the name of that place. Chance goes on from there. */
+/** Scripted histories that are sure to reach the named case. Random steps continue from there. */
 export const WAL_SCRIPTS: Readonly<Record<string, readonly WalStep[]>> = {
   append: [...START, ...times(4, "append", "append", "step", "step", "settle")],
   roll: [...START, ...times(8, "append", "append", "settle")],

@@ -12,39 +12,39 @@ import { SeededRandom } from "../src/testing/random.ts";
 import { SimDisk } from "../src/testing/sim-disk.ts";
 import { SimScheduler } from "../src/testing/sim-scheduler.ts";
 import type { Wal, WalInit } from "../src/wal.ts";
-import { inspectSound, requireForetold } from "./inspection.ts";
+import { inspectIntact, requirePredicted } from "./inspection.ts";
 import { concatenated, emptyBatch, framing, makeBatch } from "./kafka-batch.ts";
 import { ModelLog } from "./model-log.ts";
 import { checkSnapshots, isKept, TailState } from "./tail-state.ts";
-import { digestOfLog, openWal, readAll, SMALL, WAL_FOLDER } from "./wal-rig.ts";
+import { digestOfLog, openWal, readAll, SMALL, WAL_DIRECTORY } from "./wal-rig.ts";
 
-/** Something that happens to a WAL; chance decides the rest: which log, where, how much. */
+/** A kind of step in a history. The log, offset and size are chosen randomly. */
 export type WalStep =
   | "create"
   | "append"
-  /** The next batch of a log is written behind its end; most often it is appended later. */
+  /** Writes a log's next batch ahead. It is usually appended later. */
   | "ahead"
   | "truncate"
   | "reset"
   | "deleteBefore"
   | "delete"
-  /** Sealed segments are written anew, with fewer records: what compaction does. */
+  /** Rewrites sealed segments with fewer records, like compaction. */
   | "replace"
   | "checkpoint"
-  /** One thing that is ready happens; everything does; a little time passes; so much that a full disk is tried again. */
+  /** Run one callback; run all callbacks; advance time a little; advance it past the disk-full retry. */
   | "step"
   | "settle"
   | "wait"
   | "rest"
-  /** The disk has no room; it has again. */
+  /** Fill the disk; free it again. */
   | "fill"
   | "free"
-  /** The process ends, in order or not, and is started again; or the machine is. */
+  /** Restart after a clean shutdown, a kill, or a power failure. */
   | "close"
   | "kill"
   | "powerCut";
 
-/** How often each is drawn in a history by chance, out of their sum. */
+/** Relative frequency of each step in a random history. */
 const WEIGHTS: readonly (readonly [WalStep, number])[] = [
   ["create", 3],
   ["append", 30],
@@ -66,7 +66,7 @@ const WEIGHTS: readonly (readonly [WalStep, number])[] = [
 const TOTAL = WEIGHTS.reduce((sum, [, weight]) => sum + weight, 0);
 const LOGS_MAX = 3;
 
-/** How often things were come by that a run should not do without. */
+/** Coverage counters for the cases that a run should reach. */
 export interface WalReached {
   roll: number;
   truncate: number;
@@ -87,8 +87,8 @@ export function nothingReached(): WalReached {
 }
 
 /**
- * A WAL that works on a simulated disk, with a model of what it should hold after each operation. At every boundary of the disk it is
- * crashed: all logs together must be what they were after some prefix of the operations that contains all that were acknowledged.
+ * A WAL on a simulated disk, with a model of its contents after each operation. It is crashed at every disk boundary,
+ * and the recovered logs together must match a prefix of the operations that includes all acknowledged ones.
  */
 export class WalWorld implements CrashSubject {
   readonly explorer: CrashExplorer;
@@ -103,14 +103,14 @@ export class WalWorld implements CrashSubject {
   #history: string[] = [""];
   /** Index into the history: everything up to here was acknowledged. */
   #acknowledged = 0;
-  /** Changes with every restart: `done` callbacks of an earlier life do not count. */
-  #life = 0;
+  /** Incremented on each restart, so that `done` callbacks of earlier incarnations are ignored. */
+  #incarnation = 0;
   #counter = 0;
   #failure: Error | null = null;
   /** Written, and not known to be in the journal yet. */
   readonly #replacing = new Map<PartitionLog, Replacing>();
   readonly #ahead = new WeakMap<PartitionLog, LogBatch>();
-  /** The disk was full in this life, and something may still wait for it. */
+  /** Whether the disk was full in this incarnation, so that work may still be waiting. */
   #wasFull = false;
 
   constructor(seed: number, policy: CrashPolicy, reached = nothingReached()) {
@@ -125,7 +125,7 @@ export class WalWorld implements CrashSubject {
     this.disk.makeFolder("/data");
     this.disk.syncFolderNow("/");
     this.disk.onBoundary = () => {
-      // Kept for later, where no code under test can take it for an error of the disk.
+      // Rethrown later, so that the code under test cannot mistake it for a disk error.
       try {
         this.#noteReplacements();
         if (!this.#failure) this.#crashHere();
@@ -136,7 +136,7 @@ export class WalWorld implements CrashSubject {
     this.#wal = this.#open(this.disk, this.#scheduler);
   }
 
-  /** A history by chance. */
+  /** Runs a random history. */
   run(steps: number): void {
     for (let step = 0; step < steps; step++) this.take(this.#draw());
   }
@@ -148,11 +148,11 @@ export class WalWorld implements CrashSubject {
   }
 
   recover(disk: SimDisk, scheduler: SimScheduler): CrashRecovery {
-    const foretold = disk.capacityBytes === Number.POSITIVE_INFINITY ? inspectSound(disk) : null;
+    const predicted = disk.capacityBytes === Number.POSITIVE_INFINITY ? inspectIntact(disk) : null;
     const wal = this.#open(disk, scheduler);
-    if (foretold !== null) requireForetold(foretold, wal);
+    if (predicted !== null) requirePredicted(predicted, wal);
     for (const log of wal.partitions()) if (log.state === "online") this.reached.snapshot += checkSnapshots(disk, log);
-    return { digest: digestOfWal(wal), goOn: () => goOn(wal) };
+    return { digest: digestOfWal(wal), goOn: () => resumeWork(wal) };
   }
 
   requireAllowed(digest: string): void {
@@ -237,7 +237,7 @@ export class WalWorld implements CrashSubject {
     const batch = makeBatch({ ...of, payloadBytes: this.#random.pick([100, 600, 900]), fill });
     this.#ahead.set(log, batch);
     log.ahead!.verify(batch.bytes, (isIntact) => {
-      if (!isIntact) this.#failure = new Error("an intact batch was found to be damaged");
+      if (!isIntact) this.#failure = new Error("an intact batch was reported as corrupt");
     });
     log.ahead!.write(batch.bytes, () => {});
   }
@@ -268,14 +268,14 @@ export class WalWorld implements CrashSubject {
 
   #appendAll(log: PartitionLog, model: ModelLog, batches: readonly LogBatch[]): void {
     const done = this.#acknowledges(this.#history.length);
-    let refused: unknown = null;
+    let rejection: unknown = null;
     try {
       if (this.#wasFull || this.#random.chance(0.5)) log.appendAsLeader(batches, done);
       else log.appendAsFollower(batches.length === 1 ? batches[0]!.bytes : concatenated(batches), done);
     } catch (error) {
-      refused = error;
+      rejection = error;
     }
-    if (refused) this.#requireShortage(refused);
+    if (rejection) this.#requireShortage(rejection);
     else this.#note(() => model.append(batches));
   }
 
@@ -287,10 +287,10 @@ export class WalWorld implements CrashSubject {
       : log.logEndOffset - 1 - this.#random.below(Math.min(spread, 6));
     const awaits = isReplacing(log);
     const first = model.read(awaits).find((batch) => batch.lastOffset >= offset)!;
-    const cut = awaits ? (log as JournaledLog).replaceable.cutAt(first.baseOffset) : first.baseOffset;
+    const end = awaits ? (log as JournaledLog).replaceable.truncateAt(first.baseOffset) : first.baseOffset;
     log.truncateTo(
       offset,
-      this.#happens(() => model.truncateTo(cut)),
+      this.#happens(() => model.truncateTo(end)),
     );
     this.reached.truncate++;
   }
@@ -328,9 +328,9 @@ export class WalWorld implements CrashSubject {
       if (this.#random.chance(0.1)) return;
       const replacing: Replacing = { model, batches, acknowledge: null };
       this.#replacing.set(log, replacing);
-      const life = this.#life;
+      const incarnation = this.#incarnation;
       replacement.commit((error) => {
-        if (life !== this.#life) return;
+        if (incarnation !== this.#incarnation) return;
         if (error === null) {
           this.#noteReplacements();
           replacing.acknowledge!(null);
@@ -342,7 +342,7 @@ export class WalWorld implements CrashSubject {
     }
   }
 
-  /** A replacement happens when the journal gets it: before anything that the disk sees, or that is done, after that. */
+  /** Records replacements that reached the journal. They take effect before any later disk change or operation. */
   #noteReplacements(): void {
     for (const [log, replacing] of this.#replacing) {
       if (!isReplacing(log) || replacing.acknowledge) continue;
@@ -361,18 +361,18 @@ export class WalWorld implements CrashSubject {
   }
 
   #fill(): void {
-    // Where the disk copies on write, files that are given up may make room.
+    // On a copy-on-write disk, removing spare files may free space.
     this.disk.capacityBytes = this.disk.copiesOnWrite ? this.disk.usedBytes : 0;
     this.#wasFull = true;
     this.reached.full++;
   }
 
-  /** A disk without room refuses; nothing else may. */
+  /** Only a full disk may cause a rejection. */
   #requireShortage(error: unknown): void {
     if (error !== null && this.disk.capacityBytes === Number.POSITIVE_INFINITY && !this.#wasFull) throw error;
   }
 
-  /** Notes an operation in the history; its `done` acknowledges it and all before. */
+  /** Records an operation in the history. Its `done` acknowledges it and all earlier ones. */
   #happens(change: () => void): Done {
     const done = this.#acknowledges(this.#history.length);
     this.#note(change);
@@ -385,9 +385,9 @@ export class WalWorld implements CrashSubject {
   }
 
   #acknowledges(index: number): Done {
-    const life = this.#life;
+    const incarnation = this.#incarnation;
     return (error) => {
-      if (life !== this.#life) return;
+      if (incarnation !== this.#incarnation) return;
       if (error) throw error;
       if (index <= this.#acknowledged) throw new Error("acknowledged twice or out of order");
       this.#acknowledged = index;
@@ -403,13 +403,13 @@ export class WalWorld implements CrashSubject {
         if (error) throw error;
         closed = true;
       });
-      this.#scheduler.advance(2000); // It may wait for the next look at a disk that was full.
-      if (!closed) throw new Error("it does not close");
-      if (this.disk.openFiles > 0) throw new Error(`${this.disk.openFiles} files are open when it has closed`);
+      this.#scheduler.advance(2000); // The close may have to wait for the next disk-full retry.
+      if (!closed) throw new Error("the WAL did not close");
+      if (this.disk.openFiles > 0) throw new Error(`${this.disk.openFiles} files are still open after close`);
     } else if (how === "powerCut") {
       this.disk.restart(this.#random.seed());
     }
-    this.#life++;
+    this.#incarnation++;
     this.#replacing.clear();
     this.#scheduler.clear();
     this.disk.restartProcess();
@@ -428,7 +428,7 @@ export class WalWorld implements CrashSubject {
       if (log.logStartOffset !== model.startOffset || log.logEndOffset !== model.endOffset) {
         throw new Error(`[${log.logStartOffset},${log.logEndOffset}) is not [${model.startOffset},${model.endOffset})`);
       }
-      if (log.durableEndOffset > log.logEndOffset) throw new Error("more is durable than there is");
+      if (log.durableEndOffset > log.logEndOffset) throw new Error("the durable end is past the log end");
       const readable = readAll(log);
       const expected = model.read(isReplacing(log)).filter((batch) => batch.lastOffset < log.readableEndOffset);
       if (readable.length !== expected.length) throw new Error(`${readable.length} batches, not ${expected.length}`);
@@ -440,17 +440,18 @@ export class WalWorld implements CrashSubject {
   }
 
   #crashHere(): void {
-    if (this.disk.exists(`${WAL_FOLDER}/checkpoint`)) this.reached.checkpoint++;
-    if (this.disk.list(`${WAL_FOLDER}/journal`).some((name) => Number.parseInt(name, 10) > 5)) this.reached.recycle++;
+    if (this.disk.exists(`${WAL_DIRECTORY}/checkpoint`)) this.reached.checkpoint++;
+    if (this.disk.list(`${WAL_DIRECTORY}/journal`).some((name) => Number.parseInt(name, 10) > 5))
+      this.reached.recycle++;
     this.explorer.explore(this.disk);
   }
 
-  /** The index of a state of the history, acknowledged or later, that is this one. */
+  /** Finds this digest in the history, at or after the last acknowledged state. */
   #indexOf(digest: string): number {
     const index = this.#history.indexOf(digest, this.#acknowledged);
     if (index >= 0) return index;
     const expected = this.#history.slice(this.#acknowledged).join("\n--\n");
-    throw new Error(`recovered:\n${digest}\nwhere one of these was expected:\n${expected}`);
+    throw new Error(`recovered:\n${digest}\nbut expected one of:\n${expected}`);
   }
 
   #open(disk: SimDisk, scheduler: SimScheduler): Wal {
@@ -462,7 +463,7 @@ export class WalWorld implements CrashSubject {
   }
 }
 
-/** Segments on their way into the place of others. */
+/** A segment replacement in progress. */
 interface Replacing {
   readonly model: ModelLog;
   readonly batches: readonly LogBatch[];
@@ -476,7 +477,7 @@ function isReplacing(log: PartitionLog): boolean {
   return (log as JournaledLog).replaceable.awaits;
 }
 
-/** The same offsets: batches that chance takes the records of become one, as far as their epoch goes. */
+/** Compacts a range: randomly chosen batches become empty, and adjacent empty batches of one epoch are merged. */
 function compacted(
   all: readonly LogBatch[],
   range: { baseOffset: number; endOffset: number },
@@ -491,10 +492,10 @@ function compacted(
   for (const batch of all) {
     if (batch.baseOffset < range.baseOffset || batch.baseOffset >= range.endOffset) continue;
     const { leaderEpoch } = framing.frame(batch.bytes, 0)!;
-    // The first may lie beyond the start of its segment: what comes before was deleted.
-    const goesOn =
+    // The first batch may start after its segment does, if earlier ones were deleted.
+    const isFirst =
       batches.length === 0 && removed.baseOffset === range.baseOffset && removed.lastOffset < removed.baseOffset;
-    if (goesOn && batch.baseOffset > range.baseOffset) {
+    if (isFirst && batch.baseOffset > range.baseOffset) {
       removed = { baseOffset: range.baseOffset, lastOffset: batch.baseOffset - 1, leaderEpoch };
     }
     const drop = !isKept(batch) && taken();
@@ -512,7 +513,7 @@ function compacted(
   return batches;
 }
 
-/** Small files, so that everything happens soon; not always the same. */
+/** Random options with small files, so that rolls and checkpoints happen early. */
 function someOptions(random: SeededRandom): WalInit["options"] & {} {
   return {
     ...SMALL,
@@ -529,8 +530,8 @@ function someOptions(random: SeededRandom): WalInit["options"] & {} {
   };
 }
 
-/** One more batch in every log, and a new log. */
-function goOn(wal: Wal): () => string {
+/** Appends one more batch to every log and creates a new log. */
+function resumeWork(wal: Wal): () => string {
   const models = rebuilt(wal);
   let waiting = 0;
   const done: Done = (error) => {
@@ -559,7 +560,7 @@ function goOn(wal: Wal): () => string {
     if (waiting > 0) throw new Error(`${waiting} operations were not acknowledged`);
     const digest = digestOfWal(wal);
     const expected = digestOfModels(models);
-    if (digest !== expected) throw new Error(`it holds\n${digest}\nand should hold\n${expected}`);
+    if (digest !== expected) throw new Error(`the WAL holds\n${digest}\nbut should hold\n${expected}`);
     return digest;
   };
 }
@@ -587,7 +588,7 @@ function textOf(logs: readonly (readonly [key: string, digest: string])[]): stri
     .join("\n");
 }
 
-/** The models of what a WAL holds now. */
+/** Builds models from the WAL's current contents. */
 function rebuilt(wal: Wal): Map<string, ModelLog> {
   const models = new Map<string, ModelLog>();
   for (const log of wal.partitions()) {

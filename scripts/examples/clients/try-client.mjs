@@ -3,7 +3,7 @@ import { startCluster, startNode } from "@chronik/server";
 
 const VALUES = ["one", "two", "three"];
 
-/** A client sends records to a broker, and to a cluster, and a consumer group of its gets them. */
+/** Produces records with a client and consumes them in a group, against both a single node and a cluster. */
 export async function tryClient({ send, receive }) {
   for (const start of [startNode, startCluster]) {
     const kafka = await start({ memory: true, topics: ["greetings"] });

@@ -1,4 +1,4 @@
-// Does what a Dockerfile says, without Docker: each stage is a folder.
+// Executes a Dockerfile without Docker, using one directory per stage.
 import { cpSync, existsSync, mkdirSync, readFileSync, statSync } from "node:fs";
 import { basename, join, relative } from "node:path";
 import dockerignore from "@balena/dockerignore";
@@ -6,19 +6,19 @@ import { stagesOf } from "./dockerfile.mjs";
 import { makeRoot, runProgram, sandbox } from "./sandbox.mjs";
 
 const PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
-/** How this machine reaches the npm registry, which Docker would know by itself. */
+/** Variables that this host needs to reach the npm registry, which Docker would provide itself. */
 const NETWORK = /(_proxy|cert|certs|cert_file|cert_dir|npm_config_registry)$/i;
 
 /** @returns The last stage: `{ root, env, workdir, user, volumes, entrypoint, cmd, health }`. */
-export async function buildImage({ dockerfile, context, folder }) {
+export async function buildImage({ dockerfile, context, directory }) {
   const built = new Map();
   let image;
   for (const [index, stage] of stagesOf(readFileSync(dockerfile, "utf8")).entries()) {
-    const root = join(folder, `stage-${index}`);
+    const root = join(directory, `stage-${index}`);
     mkdirSync(root, { recursive: true });
     makeRoot(root);
     image = { root, env: { PATH }, workdir: "/", user: "0:0", volumes: [], entrypoint: [], cmd: [], health: [] };
-    if (built.has(stage.from)) throw new Error(`a stage that starts from another one (${stage.from}) is not foreseen`);
+    if (built.has(stage.from)) throw new Error(`a stage that starts from another one (${stage.from}) is not supported`);
     for (const instruction of stage.instructions) await carryOut(instruction, { image, context, built });
     built.set(stage.name, image);
   }
@@ -57,16 +57,16 @@ async function carryOut({ keyword, text, words, list, flags, pairs }, { image, c
     case "EXPOSE":
       return;
     default:
-      throw new Error(`${keyword} is not foreseen`);
+      throw new Error(`${keyword} is not supported`);
   }
 }
 
 async function run(text, { root, env, workdir }) {
-  const surroundings = sandbox(root, { env: { ...network(), HOME: "/root", ...env }, workdir });
-  await runProgram("bwrap", [...surroundings, "sh", "-c", text]);
+  const sandboxArgs = sandbox(root, { env: { ...network(), HOME: "/root", ...env }, workdir });
+  await runProgram("bwrap", [...sandboxArgs, "sh", "-c", text]);
 }
 
-/** Of a folder its contents are copied, as Docker does. */
+/** Like Docker, copies the contents of a directory rather than the directory itself. */
 function copy({ words, from, context, image }) {
   const [target, ...sources] = words.toReversed();
   const ignored = dockerignore().add(readFileSync(join(context, ".dockerignore"), "utf8"));
@@ -74,10 +74,10 @@ function copy({ words, from, context, image }) {
   for (const source of sources) {
     const path = join(from ?? context, source);
     if (!existsSync(path) || !isWanted(path))
-      throw new Error(`COPY ${source}: it is not there, or .dockerignore leaves it out`);
-    const place = join(image.root, target.startsWith("/") ? "" : image.workdir, target);
-    const isInside = !statSync(path).isDirectory() && (target.endsWith("/") || existsSync(place));
-    cpSync(path, isInside ? join(place, basename(path)) : place, {
+      throw new Error(`COPY ${source}: it does not exist, or .dockerignore excludes it`);
+    const destination = join(image.root, target.startsWith("/") ? "" : image.workdir, target);
+    const isInside = !statSync(path).isDirectory() && (target.endsWith("/") || existsSync(destination));
+    cpSync(path, isInside ? join(destination, basename(path)) : destination, {
       recursive: true,
       verbatimSymlinks: true,
       filter: isWanted,

@@ -6,7 +6,7 @@ import { runProgram, sandbox } from "./sandbox.mjs";
 
 const HEALTHY_MS_MAX = 5 * 60_000;
 
-/** An image that runs: its command is process 1, on a network of its own, and can change nothing but its volumes. */
+/** A running image. Its command is PID 1, has its own network namespace, and can write only to its volumes. */
 export class Container {
   output = "";
   #image;
@@ -15,7 +15,10 @@ export class Container {
   #pid;
   #exited;
 
-  /** @param options `user`: as `docker run --user`; `env`: more variables; `volume`: the folder that stands for the image's volume. */
+  /**
+   * @param options `user`: as in `docker run --user`. `env`: extra variables. `volume`: the directory to mount as the
+   * image's volume.
+   */
   static async start(image, { user = image.user, env = {}, volume }) {
     const container = new Container(image, { user, env, volume });
     container.#pid = await container.#started();
@@ -26,10 +29,10 @@ export class Container {
     this.#image = { ...image, env: { ...image.env, ...env } };
     this.#user = user.split(":");
     const more = ["--unshare-net", "--unshare-uts", "--hostname", "chronik", "--json-status-fd", "3"];
-    const mounts = Object.fromEntries(image.volumes.map((place) => [place, volume]));
-    const surroundings = sandbox(image.root, { ...this.#image, isReadOnly: true, mounts, more });
+    const mounts = Object.fromEntries(image.volumes.map((mountPoint) => [mountPoint, volume]));
+    const sandboxArgs = sandbox(image.root, { ...this.#image, isReadOnly: true, mounts, more });
     const command = [...this.#asUser(), ...image.entrypoint, ...image.cmd];
-    this.#child = spawn("bwrap", [...surroundings, ...command], { stdio: ["ignore", "pipe", "pipe", "pipe"] });
+    this.#child = spawn("bwrap", [...sandboxArgs, ...command], { stdio: ["ignore", "pipe", "pipe", "pipe"] });
     for (const stream of [this.#child.stdout, this.#child.stderr]) {
       stream.setEncoding("utf8").on("data", (printed) => {
         this.output += printed;
@@ -38,14 +41,14 @@ export class Container {
     this.#exited = new Promise((resolve) => this.#child.once("close", (code, signal) => resolve(code ?? signal)));
   }
 
-  /** Nobody gets more rights than the user has: the same as `--cap-drop ALL --security-opt no-new-privileges`. */
+  /** Drops privileges like `--cap-drop ALL --security-opt no-new-privileges`. */
   #asUser() {
     const [user, group = "0"] = this.#user;
     const rights = ["--inh-caps=-all", "--bounding-set=-all", "--no-new-privs"];
     return ["setpriv", `--reuid=${user}`, `--regid=${group}`, "--clear-groups", ...rights];
   }
 
-  /** @returns The id of process 1 as this machine knows it. */
+  /** @returns The host pid of the container's PID 1. */
   async #started() {
     const [status = "{}"] = await Promise.race([
       once(createInterface({ input: this.#child.stdio[3] }), "line"),
@@ -56,7 +59,7 @@ export class Container {
     return pid;
   }
 
-  /** As `docker exec`. @returns What it has printed. */
+  /** Like `docker exec`. @returns The command's output. */
   exec(...command) {
     const { env, workdir } = this.#image;
     const variables = Object.entries(env).map(([name, value]) => `${name}=${value}`);
@@ -72,7 +75,7 @@ export class Container {
     ]);
   }
 
-  /** Resolves when the image's health check says yes. */
+  /** Resolves when the image's health check passes. */
   async healthy() {
     const deadlineMs = performance.now() + HEALTHY_MS_MAX;
     for (;;) {
@@ -81,12 +84,12 @@ export class Container {
       } catch (error) {
         if (performance.now() > deadlineMs) throw new Error(`is not healthy: ${error.message}\n${this.output}`);
       }
-      if (this.#child.exitCode !== null) throw new Error(`ended with ${this.#child.exitCode}\n${this.output}`);
+      if (this.#child.exitCode !== null) throw new Error(`exited with code ${this.#child.exitCode}\n${this.output}`);
       await sleep(500);
     }
   }
 
-  /** As `docker stop`. @returns The exit code. */
+  /** Like `docker stop`. @returns The exit code. */
   async stop() {
     if (this.#child.exitCode === null) process.kill(this.#pid, "SIGTERM");
     return this.#exited;

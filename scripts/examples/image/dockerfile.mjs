@@ -1,8 +1,8 @@
 import { DockerfileParser } from "dockerfile-ast";
 
 /**
- * @returns The stages of a Dockerfile in their order, each with the name or the image that it starts from, its own name if it has one, and its
- * instructions: `{ keyword, text, words, list, flags, pairs }`, where `list` is there for those in JSON, and `pairs` for ENV.
+ * @returns The stages of a Dockerfile in order, each with its base, its name if any, and its instructions as `{keyword,
+ * text, words, list, flags, pairs}`. `list` is set for the JSON form, and `pairs` for ENV.
  */
 export function stagesOf(text) {
   const stages = [];

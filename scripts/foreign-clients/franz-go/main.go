@@ -1,5 +1,5 @@
-// franz-go against a cluster: go run . <bootstrap servers>. It copies records in transactions of groups (kgo's
-// GroupTransactSession), of which every third is aborted, and checks that each record is there once.
+// Tests franz-go against a cluster: go run . <bootstrap servers>. It copies records in group transactions (kgo's
+// GroupTransactSession), aborts every third one, and checks that each record is copied exactly once.
 package main
 
 import (
@@ -112,7 +112,7 @@ func checkOutput(ctx context.Context) error {
 	return nil
 }
 
-// How often each value is there.
+// Counts the occurrences of each value.
 func readCommitted(ctx context.Context, topic string, wanted int) (map[string]int, error) {
 	client, err := kgo.NewClient(servers, kgo.ConsumeTopics(topic), kgo.FetchIsolationLevel(kgo.ReadCommitted()))
 	if err != nil {
@@ -131,7 +131,7 @@ func readCommitted(ctx context.Context, topic string, wanted int) (map[string]in
 	return values, nil
 }
 
-// Another producer takes over the id: what the first has open is aborted, and it can do nothing more.
+// Another producer takes over the id, which aborts the first one's open transaction and fences it.
 func checkFencing(ctx context.Context) error {
 	var producers [2]*kgo.Client
 	for index, value := range []string{"left open", "taken over"} {

@@ -35,8 +35,8 @@ const keys = {
 } as const;
 
 describe("CompactionThread", () => {
-  it("learns the keys of a batch in shared memory, and goes by them", async () => {
-    // The source as it is, without a build.
+  it("collects the keys of a batch in shared memory and compacts by them", async () => {
+    // Run the worker from source, without a build.
     const load = `import(${JSON.stringify(import.meta.resolve("tsx/esm/api"))}).then(({ register }) => {
       register();
       return import(${JSON.stringify(new URL("./compaction-worker.ts", import.meta.url).href)});
@@ -50,7 +50,7 @@ describe("CompactionThread", () => {
     expect(threads).toHaveLength(1);
   }, 60_000);
 
-  it("leaves a batch as it is that ends the thread, and begins another one for the next", async () => {
+  it("keeps a batch that crashes the thread, and starts a new thread for the next one", async () => {
     const thread = new CompactionThread({ logger, start: started("throw new Error('no memory')") });
     for (let count = 1; count <= 2; count++) {
       expect(await run(thread, { batch, keys, rules: null })).toMatchObject({ readable: false, cleaned: "same" });

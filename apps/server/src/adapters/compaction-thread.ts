@@ -4,16 +4,16 @@ import type { BatchJob, BatchJobResult, BatchJobRunner, Logger } from "@chronik/
 import type { Compression } from "@chronik/kafka-protocol";
 import { nodeDecompression } from "./decompression.ts";
 
-/** What compaction leaves of a compressed batch is compressed with gzip. */
+/** Compaction recompresses the surviving records of a compressed batch with gzip. */
 export const compactionCodecs: Compression = { ...nodeDecompression, compress: (_gzip, bytes) => gzipSync(bytes) };
 
 export interface CompactionThreadOptions {
   readonly logger: Logger;
-  /** Default: the built worker beside this file. */
+  /** Default: the built worker next to this file. */
   readonly start?: () => Worker;
 }
 
-/** Does on a thread of its own what compaction does with large batches. The thread is started when it is needed, and again where it has ended. */
+/** Compacts large batches on a worker thread. The thread is started on demand and restarted after a failure. */
 export class CompactionThread implements BatchJobRunner {
   readonly #logger: Logger;
   readonly #start: () => Worker;
@@ -27,36 +27,36 @@ export class CompactionThread implements BatchJobRunner {
 
   run(job: BatchJob, done: (result: BatchJobResult) => void): void {
     this.#done = done;
-    this.#thread ??= this.#begin();
-    // Its own buffer, which goes over to the thread: that of the batch may hold others.
+    this.#thread ??= this.#spawn();
+    // Transfer a copy, because the batch's buffer may hold other batches.
     const batch = new Uint8Array(job.batch);
     this.#thread.postMessage({ ...job, batch }, [batch.buffer]);
   }
 
-  /** Ends the thread. What it works on is not answered any more. */
+  /** Terminates the thread. The job in progress never completes. */
   async close(): Promise<void> {
     this.#done = null;
     await this.#thread?.terminate();
     this.#thread = null;
   }
 
-  #begin(): Worker {
+  #spawn(): Worker {
     const thread = this.#start();
-    // The node may end while it waits for work, or works: nothing is lost with it.
+    // The thread must not keep the process alive. Abandoning its work loses no data.
     thread.unref();
-    thread.on("message", (result: BatchJobResult) => this.#answer(result));
-    thread.on("error", (error) => this.#lost(error));
+    thread.on("message", (result: BatchJobResult) => this.#complete(result));
+    thread.on("error", (error) => this.#onThreadError(error));
     return thread;
   }
 
-  /** What ended it may have been the batch, for want of memory: that one stays as it is. */
-  #lost({ message }: Error): void {
+  /** The batch itself may have exhausted the thread's memory, so it is left uncompacted. */
+  #onThreadError({ message }: Error): void {
     this.#thread = null;
     this.#logger.warn("the compaction thread failed; the batch was not compacted", { error: message });
-    this.#answer({ keyCount: 0, readable: false, cleaned: "same" });
+    this.#complete({ keyCount: 0, readable: false, cleaned: "same" });
   }
 
-  #answer(result: BatchJobResult): void {
+  #complete(result: BatchJobResult): void {
     const done = this.#done;
     this.#done = null;
     done?.(result);

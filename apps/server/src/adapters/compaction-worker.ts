@@ -1,4 +1,4 @@
-// The other side of `CompactionThread`.
+// The worker thread of `CompactionThread`.
 import { parentPort } from "node:worker_threads";
 import { type BatchJob, runBatchJob } from "@chronik/broker";
 import { compactionCodecs } from "./compaction-thread.ts";

@@ -4,14 +4,14 @@ import type { CompressionCodec, Decompression } from "@chronik/kafka-protocol";
 import { decompressLz4, lz4ContentBytesMax } from "./lz4/decompress-lz4.ts";
 import { decompressZstd } from "./zstd/decompress-zstd.ts";
 
-/** The magic that snappy-java puts before its blocks; Kafka's Java clients write it, others may not. */
+/** The magic number of snappy-java's framing. Kafka's Java clients write it; other clients may not. */
 const SNAPPY_JAVA_MAGIC = Uint8Array.of(0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59, 0);
 const SNAPPY_JAVA_HEADER_BYTES = 16;
 
-// The codecs are loaded when the first batch needs them, which in most processes is never.
+// Codecs are loaded on first use, because most processes never need them.
 const load = createRequire(import.meta.url);
 
-/** Kafka's codecs by well-kept libraries. Bounded: a batch that claims or turns out to hold more than `bytesMax` is refused. */
+/** Decompresses Kafka's codecs. Rejects a batch whose declared or actual size exceeds `bytesMax`. */
 export const nodeDecompression: Decompression = {
   decompress(codec: CompressionCodec, bytes: Uint8Array, bytesMax: number): Uint8Array {
     switch (codec) {
@@ -29,7 +29,7 @@ export const nodeDecompression: Decompression = {
   },
 };
 
-/** Blocks, each behind its length, after a header of sixteen bytes. */
+/** A 16-byte header followed by length-prefixed blocks. */
 function snappyJava(bytes: Uint8Array, bytesMax: number): Uint8Array {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const blocks: Uint8Array[] = [];
@@ -45,7 +45,7 @@ function snappyJava(bytes: Uint8Array, bytesMax: number): Uint8Array {
   return Buffer.concat(blocks);
 }
 
-/** A block begins with the length of what it holds, so that nothing too large is ever allocated. */
+/** A block starts with its uncompressed length, which is checked before allocating. */
 function snappyBlock(bytes: Uint8Array, bytesMax: number): Uint8Array {
   let claimed = 0;
   for (let at = 0, factor = 1; at < 5; at++, factor *= 128) {
@@ -59,7 +59,7 @@ function snappyBlock(bytes: Uint8Array, bytesMax: number): Uint8Array {
 
 let snappy: ((bytes: Uint8Array) => Uint8Array) | null = null;
 
-/** The native library; where it was not installed for this platform, a slower one. */
+/** Uses the native library, or a slower JavaScript one if no binary is installed for this platform. */
 function uncompressSnappy(): (bytes: Uint8Array) => Uint8Array {
   if (snappy !== null) return snappy;
   try {
@@ -72,10 +72,10 @@ function uncompressSnappy(): (bytes: Uint8Array) => Uint8Array {
   return snappy;
 }
 
-/** Up to this size it is quicker to see afterwards what came out. */
+/** Up to this size, it is faster to decompress natively and check the size afterwards. */
 const LZ4_BYTES_UNBOUNDED = 4 * 1024 * 1024;
 
-/** Undefined until it is looked for; null where there is none. */
+/** Undefined until first use; null if the library is not available. */
 let lz4Native: ((bytes: Buffer) => Uint8Array) | null | undefined;
 
 function lz4(bytes: Uint8Array, bytesMax: number): Uint8Array {
@@ -88,7 +88,7 @@ function lz4(bytes: Uint8Array, bytesMax: number): Uint8Array {
   return plain;
 }
 
-/** Null where it was not installed for this platform. */
+/** Returns null if no binary is installed for this platform. */
 function nativeLz4(): ((bytes: Buffer) => Uint8Array) | null {
   try {
     return (load("lz4-napi") as typeof import("lz4-napi")).decompressFrameSync;

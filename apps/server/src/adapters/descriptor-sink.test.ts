@@ -1,9 +1,9 @@
 import { expect, it, vi } from "vitest";
 import { DescriptorSink } from "./descriptor-sink.ts";
 
-/** A pipe with room for so many bytes, until somebody reads. */
-function pipe(room: number) {
-  const state = { room, text: "", error: "EAGAIN" };
+/** A pipe that accepts this many bytes until it is read. */
+function pipe(capacity: number) {
+  const state = { room: capacity, text: "", error: "EAGAIN" };
   const write = (_fd: number, bytes: Uint8Array) => {
     const count = Math.min(state.room, bytes.length);
     if (count === 0) throw Object.assign(new Error(state.error), { code: state.error });
@@ -14,7 +14,7 @@ function pipe(room: number) {
   return { state, sink: new DescriptorSink({ fd: 1, write }) };
 }
 
-it("does not wait for a reader, and writes what waits when there is room, in order", async () => {
+it("never blocks, and writes buffered lines in order when the pipe has space", async () => {
   const { state, sink } = pipe(4);
   for (const line of ["one\n", "two\n", "three\n"]) sink.write(line);
   expect(state.text).toBe("one\n");
@@ -22,7 +22,7 @@ it("does not wait for a reader, and writes what waits when there is room, in ord
   await vi.waitFor(() => expect(state.text).toBe("one\ntwo\nthree\n"), { timeout: 10_000 });
 });
 
-it("keeps the newest lines of more than it can hold, whole, and says how many gave way", () => {
+it("drops the oldest whole lines on overflow and reports how many", () => {
   const { state, sink } = pipe(3);
   const leftOut = vi.fn();
   sink.onLeftOut = leftOut;
@@ -35,7 +35,7 @@ it("keeps the newest lines of more than it can hold, whole, and says how many ga
   expect(leftOut.mock.calls).toEqual([[10]]);
 });
 
-it("gives up at the end where nobody reads, and for good where nobody can", () => {
+it("times out a flush without a reader, and stops for good on a closed pipe", () => {
   const { state, sink } = pipe(0);
   sink.write("a\n");
   sink.flush(10);

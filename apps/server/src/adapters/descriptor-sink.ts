@@ -4,29 +4,29 @@ import { systemErrorCode } from "../error.ts";
 import type { LogSink } from "./log-sink.ts";
 import { nodeClock } from "./node-clock.ts";
 
-/** So much may wait for a reader; beyond, the oldest lines give way. */
+/** Maximum buffered bytes. Beyond this, the oldest lines are dropped. */
 const WAITING_BYTES_MAX = 1024 * 1024;
 const RETRY_MS = 50;
 const FLUSH_RETRY_MS = 5;
 
 export interface DescriptorSinkOptions {
-  /** Must not block, or the node stands still for as long as nobody reads. */
+  /** Must be non-blocking, or a stalled reader stalls the node. */
   readonly fd: number;
   readonly write?: (fd: number, bytes: Uint8Array) => number;
 }
 
 /**
- * Writes log lines to a terminal, a pipe or a file without ever waiting for who reads them, unless asked to ({@link flush}): Ctrl-S in a terminal, or a log shipper that
- * hangs, must not stop the node. A reader that goes away ends the log, and not the node.
+ * Writes log lines to a terminal, pipe or file without blocking, except in {@link flush}. Ctrl-S in a terminal or a
+ * hung log shipper must not stall the node. If the reader disconnects, logging stops and the node keeps running.
  */
 export class DescriptorSink implements LogSink {
-  /** Told how many lines gave way, once there is room again. */
+  /** Called with the number of dropped lines once writes succeed again. */
   onLeftOut: (count: number) => void = () => {};
   readonly #fd: number;
   readonly #writeSome: (fd: number, bytes: Uint8Array) => number;
   #waiting: Uint8Array[] = [];
   #waitingBytes = 0;
-  /** A part of the first line that waits is written, so that it cannot give way. */
+  /** The first buffered line is partly written, so it must not be dropped. */
   #isPartWritten = false;
   #leftOut = 0;
   #isClosed = false;
@@ -46,7 +46,7 @@ export class DescriptorSink implements LogSink {
     this.#limit();
   }
 
-  /** Waits until everything is written, for so long at most: for the end of the process, whose last words say why. */
+  /** Blocks for up to `msMax` until everything is written. Used at exit, so that the final error is not lost. */
   flush(msMax: number): void {
     const deadlineMs = nodeClock.monotonicMs() + msMax;
     while (!this.#drain() && nodeClock.monotonicMs() < deadlineMs) {
@@ -54,7 +54,7 @@ export class DescriptorSink implements LogSink {
     }
   }
 
-  /** Whether nothing waits any more. */
+  /** Returns whether the buffer is now empty. */
   #drain(): boolean {
     while (this.#waiting.length > 0) {
       const first = this.#waiting[0]!;
@@ -73,14 +73,14 @@ export class DescriptorSink implements LogSink {
     return this.#waiting.length === 0;
   }
 
-  /** How many bytes are gone; null where there is no room for any now. */
+  /** Returns the number of bytes consumed, or null if the write would block. */
   #tryWrite(bytes: Uint8Array): number | null {
     try {
       return this.#writeSome(this.#fd, bytes);
     } catch (error) {
       const code = systemErrorCode(error);
       if (code === "EAGAIN") return null;
-      // The reader, or the terminal, is gone. Anything else may pass: a disk that is full.
+      // These errors mean that the reader or terminal is gone. Others, such as a full disk, may be transient.
       if (code === "EPIPE" || code === "EIO" || code === "EBADF") this.#isClosed = true;
       return bytes.length;
     }
@@ -104,10 +104,10 @@ export class DescriptorSink implements LogSink {
   }
 }
 
-/** The same as standard output or standard error, which does not block where that is a terminal, a pipe or a socket. */
+/** Returns a descriptor for stdout or stderr that is non-blocking if it is a terminal, pipe or socket. */
 export function nonBlocking(stream: { readonly fd: 1 | 2 }): number {
   const { fd } = stream;
-  // Node.js has made a pipe or socket so when it made the stream. A terminal is shared with the shell, so it is opened once more.
+  // Node.js already made pipes and sockets non-blocking. A terminal is shared with the shell, so it is reopened.
   if (!isatty(fd)) return fd;
   const path = process.platform === "linux" ? `/proc/self/fd/${fd}` : "/dev/tty";
   try {

@@ -1,16 +1,19 @@
 import { readFileSync } from "node:fs";
 
-/** How many files and connections this process may have open; null where there is no limit, or none that is known. Node has raised it as far as it may. */
+/**
+ * Returns the process's limit on open files, or null if it is unlimited or unknown. Node.js has already raised the soft
+ * limit as far as allowed.
+ */
 export function openFilesLimit(): number | null {
   try {
     return limitIn(readFileSync("/proc/self/limits", "latin1"));
   } catch {
-    // Only Linux has it.
+    // Only Linux has this file.
     return reportedLimit();
   }
 }
 
-/** @param limits As in `/proc/<pid>/limits`: name, soft limit, hard limit, unit. */
+/** @param limits The text of `/proc/<pid>/limits`: name, soft limit, hard limit, unit. */
 export function limitIn(limits: string): number | null {
   const soft = /^Max open files\s+(\S+)/m.exec(limits)?.[1];
   return soft === undefined || soft === "unlimited" ? null : Number(soft);

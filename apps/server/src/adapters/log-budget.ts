@@ -1,10 +1,13 @@
 import type { LogFields, Logger } from "@chronik/broker";
 
-/** How often something that a stranger can cause at will may be logged. */
+/** Rate limit for log messages that an unauthenticated client can trigger. */
 const LINES_PER_WINDOW_MAX = 10;
 const WINDOW_MS = 10_000;
 
-/** Logs at most so many lines in a while, then only how many it left out: no stranger can flood the log. */
+/**
+ * Limits the number of warnings per time window, so that clients cannot flood the log. Reports how many were
+ * suppressed.
+ */
 export class LogBudget {
   readonly #logger: Logger;
   readonly #nowMs: () => number;

@@ -11,7 +11,7 @@ function textLogger(level: "debug" | "info" | "warn" | "error" = "debug") {
 }
 
 describe("TextLogger", () => {
-  it("writes one line an event, time and level first", () => {
+  it("writes one line per event, starting with time and level", () => {
     const { lines, logger } = textLogger();
     logger.info("node is ready", { nodeId: 1, path: "/a b", empty: null });
     logger.warn("slow");
@@ -21,7 +21,7 @@ describe("TextLogger", () => {
     ]);
   });
 
-  it("shows the message of an expected error and where it came from, the stack of an unexpected one", () => {
+  it("shows the message and cause of an expected error, and the stack of an unexpected one", () => {
     const { lines, logger } = textLogger();
     const cause = Object.assign(new Error("no such file"), { code: "ENOENT" });
     logger.error("a", { error: Object.assign(new Error("cannot open", { cause }), { code: "X" }) });
@@ -30,7 +30,7 @@ describe("TextLogger", () => {
     expect(lines[1]).toMatch(/error="TypeError: bug\\n +at /);
   });
 
-  it("keeps what came from outside from forging lines or moving the cursor", () => {
+  it("prevents untrusted text from forging lines or moving the cursor", () => {
     const { lines, logger } = textLogger();
     logger.info("client\n\u001b[2J", { clientId: "a\r\nb", ids: ["x\ny"] });
     for (const character of ["\n", "\r", "\u001b"]) expect(lines[0]?.slice(0, -1)).not.toContain(character);
@@ -43,7 +43,7 @@ describe("TextLogger", () => {
     expect(lines).toEqual([expect.stringMatching(/a\\u009b2J\\u202e.*\n$/)]);
   });
 
-  it("leaves out what is below its level", () => {
+  it("omits messages below its level", () => {
     const { lines, logger } = textLogger("warn");
     logger.debug("a");
     logger.info("b");
@@ -52,7 +52,7 @@ describe("TextLogger", () => {
   });
 });
 
-it("the JSON format is one object a line", () => {
+it("the JSON format writes one object per line", () => {
   const lines: string[] = [];
   const logger = createLogger({ format: "json", level: "info", sink: { write: (line) => void lines.push(line) } });
   logger.info("node is ready", { nodeId: 1 });
@@ -64,7 +64,7 @@ it("the JSON format is one object a line", () => {
   expect(JSON.parse(lines[1]!)).toMatchObject({ level: "warn", error: { message: "e" } });
 });
 
-it("LogBudget says how much it left out, once the while is over", () => {
+it("LogBudget reports the suppressed count after the window ends", () => {
   const lines: string[] = [];
   const warn = (message: string, fields?: unknown) => void lines.push(`${message} ${JSON.stringify(fields)}`);
   let nowMs = 0;

@@ -4,7 +4,7 @@ import { nodeClock } from "./node-clock.ts";
 import { PinoLogger } from "./pino-logger.ts";
 import { TextLogger } from "./text-logger.ts";
 
-/** `text`: lines for people. `json`: one JSON object a line, by pino. */
+/** `text` is human-readable. `json` writes one object per line, using pino. */
 export const LOG_FORMATS = ["text", "json"] as const;
 export type LogFormat = (typeof LOG_FORMATS)[number];
 

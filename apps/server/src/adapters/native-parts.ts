@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import type { Logger } from "@chronik/broker";
 
-/** Libraries with a binary for each platform, how the packages of these are named, and what each library does. */
+/** The native libraries, with the package prefix of their per-platform binaries and their purpose. */
 const NATIVE_PARTS = {
   "@node-rs/crc32": { binaries: "@node-rs/crc32", what: "checksums" },
   snappy: { binaries: "@napi-rs/snappy", what: "snappy" },
@@ -10,10 +10,11 @@ const NATIVE_PARTS = {
 } as const;
 
 /**
- * Names the libraries whose binary for this platform was not installed: after `node_modules` was copied from another one, say, or without optional dependencies.
- * What they do is then done in JavaScript. They are looked for and not loaded: that would take several megabytes of a node that may never need them.
+ * Warns about libraries whose binary for this platform is missing, for example because `node_modules` was copied from
+ * another platform or optional dependencies were skipped. JavaScript fallbacks are used instead. The binaries are
+ * resolved but not loaded, which would cost several megabytes that the node may never need.
  */
-export function sayMissingParts(
+export function warnOfMissingBinaries(
   logger: Pick<Logger, "warn">,
   find: (library: string, binary: string) => unknown = findBinary,
 ): void {
@@ -21,18 +22,20 @@ export function sayMissingParts(
     try {
       find(name, `${binaries}-${platform()}`);
     } catch (error) {
-      const message = `the native part of ${name} is not installed for ${process.platform}-${process.arch}: ${what} will take several times as long; install the packages on this platform, with optional dependencies`;
+      const message =
+        `the native part of ${name} is not installed for ${process.platform}-${process.arch}: ${what} will take ` +
+        "several times as long; install the packages on this platform, with optional dependencies";
       logger.warn(message, { reason: (error as Error).message.split("\n")[0] });
     }
   }
 }
 
-/** Only the library itself sees its binaries. */
+/** The binary packages can be resolved only from the library itself. */
 function findBinary(library: string, binary: string): string {
   return createRequire(createRequire(import.meta.url).resolve(library)).resolve(binary);
 }
 
-/** As napi-rs, which builds all of them, names it. */
+/** Returns the platform suffix that napi-rs uses for its binaries. */
 function platform(): string {
   const { platform: system, arch } = process;
   if (system === "win32") return `${system}-${arch}-msvc`;

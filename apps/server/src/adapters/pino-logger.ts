@@ -6,12 +6,12 @@ import { escapeLines } from "./terminal-text.ts";
 
 const load = createRequire(import.meta.url);
 
-/** Log lines for machines: one JSON object each, as pino writes them, with `level` as a word and `time` in milliseconds. */
+/** Writes one JSON object per line with pino, with `level` as a name and `time` in milliseconds. */
 export class PinoLogger implements Logger {
   readonly #pino: Pino;
 
   constructor(options: { sink: LogSink; level: LogLevel }) {
-    // Loaded here: most nodes that are started for a moment log text.
+    // Loaded lazily, because most short-lived nodes use the text format.
     const { pino } = load("pino") as typeof import("pino");
     const formatters = { level: (label: string) => ({ level: label }) };
     const serializers = { error: pino.stdSerializers.err, cause: pino.stdSerializers.err };

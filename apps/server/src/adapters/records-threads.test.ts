@@ -16,7 +16,7 @@ afterEach(async () => {
   await Promise.all(threads.splice(0).map((thread) => thread.terminate()));
 });
 
-/** Reads a batch of one record; it lies in a larger buffer, as in a request. */
+/** Reads a one-record batch that is part of a larger buffer, as in a request. */
 function read(reader: RecordsThreads, timestamp: number, break_ = false): Promise<RecordsReport> {
   const gzip = {
     codec: "gzip",
@@ -37,7 +37,7 @@ function read(reader: RecordsThreads, timestamp: number, break_ = false): Promis
 describe("RecordsThreads", () => {
   it("reads batches on a thread", async () => {
     const start = () => {
-      // The source as it is, without a build.
+      // Run the worker from source, without a build.
       const load = `import(${JSON.stringify(import.meta.resolve("tsx/esm/api"))}).then(({ register }) => {
         register();
         return import(${JSON.stringify(new URL("./records-worker.ts", import.meta.url).href)});
@@ -53,7 +53,7 @@ describe("RecordsThreads", () => {
     expect(warnings).toEqual([]);
   }, 30_000);
 
-  it("reads them itself where threads end, and says so", async () => {
+  it("falls back to the main thread with a warning if the workers fail", async () => {
     const start = () => {
       const thread = new Worker("throw new Error('no thread here')", { eval: true });
       threads.push(thread);

@@ -10,7 +10,7 @@ import {
 } from "@chronik/kafka-protocol";
 import { nodeDecompression } from "./decompression.ts";
 
-/** What a thread is asked. */
+/** A job for a worker thread. */
 export interface RecordsJob {
   readonly batch: Uint8Array;
   readonly header: BatchHeader;
@@ -21,18 +21,18 @@ interface Task extends RecordsJob {
   readonly done: (report: RecordsReport) => void;
 }
 
-/** More would take processors from the disk and the network. */
+/** More threads would take CPU from disk and network I/O. */
 const THREADS_MAX = 4;
 
 export interface RecordsThreadsOptions {
   readonly logger: Logger;
-  /** Default: the built worker beside this file. */
+  /** Default: the built worker next to this file. */
   readonly start?: () => Worker;
 }
 
 /**
- * Reads the records of compressed batches on threads that are started when they are needed, one batch on each at a time. Where no
- * thread can be started, or one ends, batches are read on the event loop.
+ * Validates the records of compressed batches on a pool of on-demand worker threads, one batch per thread at a time.
+ * Falls back to the event loop if a thread cannot start or fails.
  */
 export class RecordsThreads implements RecordsReader {
   readonly #logger: Logger;
@@ -49,12 +49,12 @@ export class RecordsThreads implements RecordsReader {
 
   read(batch: Uint8Array, header: BatchHeader, rules: RecordRules, done: (report: RecordsReport) => void): void {
     const task = { batch, header, rules, done };
-    if (this.#threadsMax === 0) return readHere(task);
+    if (this.#threadsMax === 0) return readInline(task);
     this.#waiting.push(task);
-    this.#handOut();
+    this.#dispatch();
   }
 
-  /** Ends the threads. What they work on is not answered any more. */
+  /** Terminates the threads. Tasks in flight never complete. */
   async close(): Promise<void> {
     const threads = [...this.#idle, ...this.#busy.keys()];
     this.#idle = [];
@@ -62,52 +62,52 @@ export class RecordsThreads implements RecordsReader {
     await Promise.all(threads.map((thread) => thread.terminate()));
   }
 
-  #handOut(): void {
+  #dispatch(): void {
     while (this.#waiting.length > 0) {
-      const thread = this.#idle[0] ?? this.#another();
+      const thread = this.#idle[0] ?? this.#spawn();
       if (thread === null) return;
       this.#idle = this.#idle.slice(1);
       const task = this.#waiting.shift()!;
       this.#busy.set(thread, task);
-      // Its own buffer, which goes over to the thread: that of the request holds more than the batch.
+      // Transfer a copy, because the request's buffer holds more than the batch.
       const batch = new Uint8Array(task.batch);
       const job: RecordsJob = { batch, header: task.header, rules: task.rules };
       thread.postMessage(job, [batch.buffer]);
     }
   }
 
-  #another(): Worker | null {
+  #spawn(): Worker | null {
     if (this.#busy.size >= this.#threadsMax) return null;
     const thread = this.#start();
-    // The node may end while a thread waits for work.
+    // An idle thread must not keep the process alive.
     thread.unref();
-    thread.on("message", (report: RecordsReport) => this.#answered(thread, report));
-    thread.on("error", (error) => this.#lost(thread, error));
+    thread.on("message", (report: RecordsReport) => this.#onReport(thread, report));
+    thread.on("error", (error) => this.#onThreadError(thread, error));
     return thread;
   }
 
-  #answered(thread: Worker, report: RecordsReport): void {
+  #onReport(thread: Worker, report: RecordsReport): void {
     const task = this.#busy.get(thread);
     this.#busy.delete(thread);
     this.#idle = [...this.#idle, thread];
-    this.#handOut();
+    this.#dispatch();
     task?.done(report);
   }
 
-  /** Whatever ended it may end the next one, too: there is one less from now on. */
-  #lost(thread: Worker, error: Error): void {
+  /** A replacement might fail for the same reason, so the pool shrinks by one. */
+  #onThreadError(thread: Worker, error: Error): void {
     const task = this.#busy.get(thread);
     this.#busy.delete(thread);
     this.#idle = this.#idle.filter((other) => other !== thread);
     this.#threadsMax--;
     const message = "a decompression thread failed; the other threads or the main thread take over";
     this.#logger.warn(message, { error: error.message, threadsLeft: this.#threadsMax });
-    if (task !== undefined) readHere(task);
-    if (this.#threadsMax === 0) for (const waiting of this.#waiting.splice(0)) readHere(waiting);
-    else this.#handOut();
+    if (task !== undefined) readInline(task);
+    if (this.#threadsMax === 0) for (const waiting of this.#waiting.splice(0)) readInline(waiting);
+    else this.#dispatch();
   }
 }
 
-function readHere({ batch, header, rules, done }: Task): void {
+function readInline({ batch, header, rules, done }: Task): void {
   done(checkBatchRecords(batch, header, rules, { with: nodeDecompression, bytesMax: DECOMPRESSED_BYTES_MAX }));
 }

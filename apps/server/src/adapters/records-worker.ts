@@ -1,4 +1,4 @@
-// The other side of `RecordsThreads`: checks one batch after the other.
+// The worker thread of `RecordsThreads`. Validates batches one at a time.
 import { parentPort } from "node:worker_threads";
 import { checkBatchRecords, DECOMPRESSED_BYTES_MAX } from "@chronik/kafka-protocol";
 import { nodeDecompression } from "./decompression.ts";

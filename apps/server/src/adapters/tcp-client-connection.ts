@@ -1,19 +1,19 @@
 import type { Socket } from "node:net";
-import type { ClientConnection, ClientSession, Logger, SignIn } from "@chronik/broker";
+import type { ClientConnection, ClientSession, Logger, SaslProvider } from "@chronik/broker";
 import { receive } from "@chronik/transport-tcp";
 import type { LogBudget } from "./log-budget.ts";
 
-/** How long a client may take to read its last responses, and to hang up, once its connection is being closed. */
-const LAST_WORDS_MS_MAX = 1000;
+/** How long a client has to read its last responses and disconnect after the broker starts closing the connection. */
+const LINGER_MS_MAX = 1000;
 
 export interface TcpClientConnectionOptions {
   readonly socket: Socket;
-  /** What is under `socket` where that encrypts. Default: nothing is. */
+  /** The TCP socket beneath `socket` if that is a TLS socket. Default: `socket`. */
   readonly wire?: Socket;
-  /** Default: nobody in particular. */
+  /** Default: anonymous. */
   readonly principal?: string | undefined;
-  /** Default: clients need not sign in. */
-  readonly signIn?: SignIn | undefined;
+  /** Default: no SASL authentication. */
+  readonly signIn?: SaslProvider | undefined;
   /** Called when the client first completes SASL authentication. */
   readonly onAuthenticated?: (() => void) | undefined;
   readonly listener: string;
@@ -22,18 +22,18 @@ export interface TcpClientConnectionOptions {
 }
 
 /**
- * One client's socket, as the broker sees it.
+ * Adapts a client socket to the broker's `ClientConnection` port.
  *
- * Nobody writes again to bytes that the session has got: it may keep views.
- * Whatever goes wrong, here or in the session, ends this connection and nothing else.
+ * Bytes passed to the session are never overwritten, so it may keep views of them. Any error here or in the session
+ * closes only this connection.
  */
 export class TcpClientConnection implements ClientConnection {
   readonly listener: string;
   readonly clientHost: string;
   readonly principal?: string;
-  readonly signIn?: SignIn;
+  readonly signIn?: SaslProvider;
   readonly #socket: Socket;
-  /** Bytes are counted here: what a client has taken has left the system, and not only the encryption. */
+  /** Bytes are counted on the TCP socket, so that data buffered in the TLS layer does not count as sent. */
   readonly #wire: Socket;
   readonly #logger: Logger;
   readonly #closures: LogBudget;
@@ -41,7 +41,7 @@ export class TcpClientConnection implements ClientConnection {
   #closing = false;
   #isPaused = false;
   #isSuspended = false;
-  #isDeaf = false;
+  #isReadingStopped = false;
   #bytesMoved = 0;
   #lastMovedMs = 0;
 
@@ -58,12 +58,12 @@ export class TcpClientConnection implements ClientConnection {
     this.#onAuthenticated = options.onAuthenticated;
   }
 
-  /** Begins to hand events to the session; `onClosed` is called once, after it. */
+  /** Starts delivering events to the session. `onClosed` is called once, after the session's `closed`. */
   attach(session: ClientSession, options: { nowMs: number; onClosed: () => void }): void {
     this.#lastMovedMs = options.nowMs;
     const socket = this.#socket;
     receive(socket, {
-      data: (bytes) => this.#contained(() => this.#closing || this.#isDeaf || session.data(bytes)),
+      data: (bytes) => this.#contained(() => this.#closing || this.#isReadingStopped || session.data(bytes)),
       receiveBuffer: () => session.receiveBuffer?.() ?? null,
     });
     socket.on("drain", () => this.#contained(() => this.#closing || session.drained()));
@@ -82,7 +82,7 @@ export class TcpClientConnection implements ClientConnection {
     this.#socket.cork();
     for (const chunk of chunks) this.#socket.write(chunk);
     this.#socket.uncork();
-    // What the system has taken at once is gone. Where more is left than this, `drain` follows.
+    // Bytes that the kernel accepted immediately do not count. Above the high-water mark, a `drain` event follows.
     return this.#socket.writableLength < this.#socket.writableHighWaterMark;
   }
 
@@ -118,7 +118,7 @@ export class TcpClientConnection implements ClientConnection {
     this.end();
   }
 
-  /** By a reset: otherwise the system would go on to keep what the client does not read. */
+  /** Closes with a TCP reset. Otherwise the kernel would keep buffering data that the client does not read. */
   abort(reason: string): void {
     if (this.#closing) return;
     this.#closing = true;
@@ -127,29 +127,32 @@ export class TcpClientConnection implements ClientConnection {
     this.#socket.destroy();
   }
 
-  /** Takes no more requests; those that it has taken are answered still. */
+  /** Ignores further requests. Requests already received still get responses. */
   stopReading(): void {
-    this.#isDeaf = true;
+    this.#isReadingStopped = true;
   }
 
-  /** Ends the connection behind the last response. */
+  /** Closes the connection after the last response. */
   end(): void {
     if (this.#closing) return;
     this.#closing = true;
-    // What the client still sends is read and dropped: a socket that is closed over unread bytes sends a reset, which
-    // takes away the responses that the client has not read yet (RFC 1122, section 4.2.2.13).
+    // Keep reading and discarding input. Closing a socket with unread bytes sends a reset, which discards responses
+    // that the client has not read yet (RFC 1122, section 4.2.2.13).
     this.#socket.end();
     this.#socket.resume();
-    setTimeout(() => this.#socket.destroy(), LAST_WORDS_MS_MAX).unref();
+    setTimeout(() => this.#socket.destroy(), LINGER_MS_MAX).unref();
   }
 
-  /** Ends the connection at once, without a word. */
+  /** Closes the connection immediately without logging. */
   destroy(): void {
     this.#closing = true;
     this.#socket.destroy();
   }
 
-  /** For how long not a byte has moved in either direction. Bytes that wait for a client that does not read have not moved. */
+  /**
+   * Returns the time since a byte last moved in either direction. Bytes queued for a client that is not reading do not
+   * count.
+   */
   idleMs(nowMs: number): number {
     const moved = this.#wire.bytesRead + this.takenBytes;
     if (moved !== this.#bytesMoved) {
@@ -173,7 +176,10 @@ export class TcpClientConnection implements ClientConnection {
   }
 }
 
-/** What has gone to the client. The handle counts with every part of a write, Node's streams only when all of it has gone. */
+/**
+ * Returns the bytes sent to the client. The handle counts partial writes, whereas Node.js streams count only complete
+ * ones.
+ */
 function takenFrom(socket: Socket): number {
   const { _handle: handle } = socket as { _handle?: { bytesWritten?: number; writeQueueSize?: number } | null };
   if (handle?.bytesWritten === undefined || handle.writeQueueSize === undefined)

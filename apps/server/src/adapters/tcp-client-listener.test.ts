@@ -1,9 +1,9 @@
 import { once } from "node:events";
 import { connect, createServer, type Socket } from "node:net";
-import type { ClientConnection, ClientSession, Logger, SignIn } from "@chronik/broker";
+import type { ClientConnection, ClientSession, Logger, SaslProvider } from "@chronik/broker";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import type { ServerError } from "../error.ts";
-import { ClientPlaces } from "./client-places.ts";
+import { ConnectionLimiter } from "./connection-limiter.ts";
 import { nodeClock } from "./node-clock.ts";
 import { nodeTimers } from "./node-timers.ts";
 import { TcpClientListener, type TcpClientListenerOptions } from "./tcp-client-listener.ts";
@@ -34,7 +34,7 @@ async function open(options: Partial<TcpClientListenerOptions> = {}) {
   const listener = new TcpClientListener({
     name: "PLAINTEXT",
     bind: { host: "127.0.0.1", port: 0 },
-    places: new ClientPlaces({ max: 100, waitingMax: 10 }),
+    limiter: new ConnectionLimiter({ max: 100, waitingMax: 10 }),
     unauthenticated: new UnauthenticatedConnections({ capacity: () => 100 }),
     idleMsMax: 60_000,
     clock: nodeClock,
@@ -75,20 +75,20 @@ async function dial(port: number, host = "127.0.0.1"): Promise<Socket> {
 const text = (session: Recorded | undefined) => Buffer.concat(session?.received ?? []).toString();
 
 describe("a connection", () => {
-  it("carries bytes both ways, in order, and tells of its end once", async () => {
+  it("carries bytes both ways in order, and reports its close once", async () => {
     const { sessions, port } = await open();
     const socket = await dial(port);
     socket.write("hello");
     await vi.waitFor(() => expect(text(sessions[0])).toBe("hello"));
     expect(sessions[0]?.connection).toMatchObject({ listener: "PLAINTEXT", clientHost: "/127.0.0.1" });
-    const answer = once(socket, "data");
+    const response = once(socket, "data");
     expect(sessions[0]?.connection.write([Buffer.from("a"), Buffer.from("bc")])).toBe(true);
-    expect(String((await answer)[0])).toBe("abc");
+    expect(String((await response)[0])).toBe("abc");
     socket.destroy();
     await vi.waitFor(() => expect(sessions[0]?.events).toEqual(["closed"]));
   });
 
-  it("has a reason in the log also where the client has left before it was closed", async () => {
+  it("logs the close reason even if the client disconnected first", async () => {
     const { port, lines } = await open({
       accept: (connection) => ({ ...record(connection), closed: () => connection.close("wrong password") }),
     });
@@ -96,7 +96,7 @@ describe("a connection", () => {
     await vi.waitFor(() => expect(lines).toEqual(["client connection closed"]));
   });
 
-  it("pushes back while the client does not read, and tells when it does again", async () => {
+  it("applies backpressure while the client does not read, and signals drain", async () => {
     const { sessions, port } = await open();
     const socket = await dial(port);
     socket.pause();
@@ -115,7 +115,7 @@ describe("a connection", () => {
     await vi.waitFor(() => expect(read).toBe((written + 1) * chunk.length));
   });
 
-  it("hands on nothing while it is paused", async () => {
+  it("delivers nothing while paused", async () => {
     const { sessions, port } = await open();
     const socket = await dial(port);
     await vi.waitFor(() => expect(sessions).toHaveLength(1));
@@ -129,7 +129,7 @@ describe("a connection", () => {
     await vi.waitFor(() => expect(text(sessions[0])).toBe("later"));
   });
 
-  it("closed by its session, it delivers what was written before, and hands on nothing more", async () => {
+  it("flushes earlier writes and delivers no more input when its session closes it", async () => {
     const { sessions, port } = await open();
     const socket = await dial(port);
     await vi.waitFor(() => expect(sessions).toHaveLength(1));
@@ -146,7 +146,7 @@ describe("a connection", () => {
     expect(session.received).toEqual([]);
   });
 
-  it("whose session fails is closed, and the others go on", async () => {
+  it("is closed if its session fails, without affecting others", async () => {
     const sessions: Recorded[] = [];
     const { port, lines } = await open({
       accept(connection) {
@@ -182,7 +182,7 @@ describe("a connection", () => {
 });
 
 describe("the listener", () => {
-  it("answers on both loopback addresses for localhost, on one port", async () => {
+  it("listens on both loopback addresses for localhost, on one port", async () => {
     const { sessions, port } = await open({ bind: { host: "localhost", port: 0 } });
     await dial(port);
     await dial(port, "::1");
@@ -190,50 +190,50 @@ describe("the listener", () => {
     expect(sessions.map(({ connection }) => connection.clientHost).sort()).toEqual(["/127.0.0.1", "/::1"]);
   });
 
-  it("lets those beyond the limit wait until somebody leaves, over all listeners, and closes those beyond that", async () => {
-    const places = new ClientPlaces({ max: 1, waitingMax: 2 });
-    const first = await open({ places });
-    const second = await open({ places });
+  it("queues connections above the limit across all listeners, and closes them if the queue is full", async () => {
+    const limiter = new ConnectionLimiter({ max: 1, waitingMax: 2 });
+    const first = await open({ limiter });
+    const second = await open({ limiter });
     const kept = await dial(first.port);
-    await vi.waitFor(() => expect(places.taken).toBe(1));
+    await vi.waitFor(() => expect(limiter.taken).toBe(1));
     const patient = await dial(second.port);
     patient.write("hello");
-    await vi.waitFor(() => expect(places.waiting).toBe(1));
+    await vi.waitFor(() => expect(limiter.waiting).toBe(1));
     const impatient = await dial(first.port);
-    await vi.waitFor(() => expect(places.waiting).toBe(2));
+    await vi.waitFor(() => expect(limiter.waiting).toBe(2));
     await once(await dial(second.port), "close");
     expect(second.sessions).toHaveLength(0);
     kept.destroy();
     await vi.waitFor(() => expect(text(second.sessions[0])).toBe("hello"));
-    expect([places.taken, places.waiting, first.sessions.length]).toEqual([1, 1, 1]);
+    expect([limiter.taken, limiter.waiting, first.sessions.length]).toEqual([1, 1, 1]);
     impatient.destroy();
     patient.destroy();
-    await vi.waitFor(() => expect([places.taken, places.waiting]).toEqual([0, 0]));
+    await vi.waitFor(() => expect([limiter.taken, limiter.waiting]).toEqual([0, 0]));
   });
 
-  it("closes those beyond the limit for one address", async () => {
-    const places = new ClientPlaces({ max: 10, waitingMax: 2, perAddressMax: 1 });
-    const { port, sessions, lines } = await open({ places });
+  it("closes connections above the per-address limit", async () => {
+    const limiter = new ConnectionLimiter({ max: 10, waitingMax: 2, perAddressMax: 1 });
+    const { port, sessions, lines } = await open({ limiter });
     const first = await dial(port);
     await vi.waitFor(() => expect(sessions).toHaveLength(1));
     await once(await dial(port), "close");
     expect(lines.at(-1)).toContain("max.connections.per.ip");
     first.destroy();
-    await vi.waitFor(() => expect(places.taken).toBe(0));
+    await vi.waitFor(() => expect(limiter.taken).toBe(0));
     await dial(port);
     await vi.waitFor(() => expect(sessions).toHaveLength(2));
   });
 
-  it("closes those late whose address opens too many, and says nothing to them", async () => {
+  it("delays and then closes connections from an address that exceeds its creation rate", async () => {
     const pace = { enter: () => 0, refuse: (address: string) => (address === "127.0.0.1" ? 50 : 0) };
-    const places = new ClientPlaces({ max: 10, waitingMax: 1, pace: { of: pace, timers: nodeTimers } });
-    const { port, sessions } = await open({ places, bind: { host: "localhost", port: 0 } });
+    const limiter = new ConnectionLimiter({ max: 10, waitingMax: 1, pace: { of: pace, timers: nodeTimers } });
+    const { port, sessions } = await open({ limiter, bind: { host: "localhost", port: 0 } });
     await once(await dial(port), "close");
     await dial(port, "::1");
     await vi.waitFor(() => expect(sessions.map(({ connection }) => connection.clientHost)).toEqual(["/::1"]));
   });
 
-  it("closes a connection on which nothing moves, also one that does not take what it is sent", async () => {
+  it("closes idle connections, including one that does not read its responses", async () => {
     const { sessions, port } = await open({ idleMsMax: 80 });
     const silent = await dial(port);
     const deaf = await dial(port);
@@ -244,7 +244,7 @@ describe("the listener", () => {
     await vi.waitFor(() => expect(sessions.map(({ events }) => events)).toEqual([["closed"], ["closed"]]));
   });
 
-  it("lets nobody in while it stops, and ends everybody when it closes", async () => {
+  it("accepts no connections while stopping, and closes all connections on close", async () => {
     const { listener, sessions, port } = await open();
     const socket = await dial(port);
     await vi.waitFor(() => expect(sessions).toHaveLength(1));
@@ -256,12 +256,13 @@ describe("the listener", () => {
     await once(socket, "close");
   });
 
-  it("says in one sentence why it cannot listen", async () => {
+  it("explains why it cannot listen", async () => {
     const { port } = await open();
     const sentence = (promise: Promise<unknown>) => promise.then(String, (error: ServerError) => error.message);
     const bind = { host: "127.0.0.1", port };
     expect(await sentence(open({ bind }))).toBe(
-      `Kafka listener PLAINTEXT: port ${port} is in use by another process (127.0.0.1:${port}); change listeners, or free the address`,
+      `Kafka listener PLAINTEXT: port ${port} is in use by another process (127.0.0.1:${port}); change ` +
+        "listeners, or free the address",
     );
     expect(await sentence(open({ bind: { host: "192.0.2.1", port: 0 } }))).toBe(
       "Kafka listener PLAINTEXT: 192.0.2.1 is not an address of this machine; change listeners, or free the address",
@@ -271,11 +272,16 @@ describe("the listener", () => {
 
 describe("a SASL listener", () => {
   /** The sessions of these tests report authentication themselves. */
-  const signIn = {} as SignIn;
+  const authenticator = {} as SaslProvider;
 
-  async function openSasl(places: ClientPlaces, options: Partial<UnauthenticatedConnectionsOptions> = {}) {
+  async function openSasl(limiter: ConnectionLimiter, options: Partial<UnauthenticatedConnectionsOptions> = {}) {
     const unauthenticated = new UnauthenticatedConnections({ capacity: () => 4, ...options });
-    const opened = await open({ places, unauthenticated, signIn, bind: { host: "localhost", port: 0 } });
+    const opened = await open({
+      limiter,
+      unauthenticated,
+      signIn: authenticator,
+      bind: { host: "localhost", port: 0 },
+    });
     const arrive = async (host?: string) => {
       const count = opened.sessions.length;
       const socket = await dial(opened.port, host);
@@ -286,8 +292,8 @@ describe("a SASL listener", () => {
   }
 
   it("serves a new client although unauthenticated connections exceed every limit", async () => {
-    const places = new ClientPlaces({ max: 2, waitingMax: 1 });
-    const { arrive, unauthenticated, lines } = await openSasl(places);
+    const limiter = new ConnectionLimiter({ max: 2, waitingMax: 1 });
+    const { arrive, unauthenticated, lines } = await openSasl(limiter);
     const established = await arrive();
     established.session.connection.authenticated!();
     const otherHost = await arrive("::1");
@@ -297,29 +303,29 @@ describe("a SASL listener", () => {
     session.connection.authenticated!();
     socket.write("request");
     await vi.waitFor(() => expect(text(session)).toBe("request"));
-    expect([places.taken, unauthenticated.size]).toEqual([2, 3]);
+    expect([limiter.taken, unauthenticated.size]).toEqual([2, 3]);
     expect([established, otherHost, oldest].map((each) => each.session.events)).toEqual([[], [], ["closed"]]);
     expect(lines).toContain("client connection closed: too many connections have not authenticated");
   });
 
   it("reads nothing more from an authenticated client until a slot is free", async () => {
-    const places = new ClientPlaces({ max: 1, waitingMax: 1 });
-    const { arrive } = await openSasl(places);
+    const limiter = new ConnectionLimiter({ max: 1, waitingMax: 1 });
+    const { arrive } = await openSasl(limiter);
     const [first, second] = [await arrive(), await arrive()];
     for (const { session } of [first, second]) session.connection.authenticated!();
     second.session.connection.resume();
     second.socket.write("later");
     first.socket.write("now");
     await vi.waitFor(() => expect(text(first.session)).toBe("now"));
-    expect([text(second.session), places.waiting]).toEqual(["", 1]);
+    expect([text(second.session), limiter.waiting]).toEqual(["", 1]);
     first.socket.destroy();
     await vi.waitFor(() => expect(text(second.session)).toBe("later"));
     second.socket.destroy();
-    await vi.waitFor(() => expect([places.taken, places.waiting]).toEqual([0, 0]));
+    await vi.waitFor(() => expect([limiter.taken, limiter.waiting]).toEqual([0, 0]));
   });
 
   it("at the limit of an address closes an unauthenticated connection, or else the new one", async () => {
-    const { arrive, port, lines } = await openSasl(new ClientPlaces({ max: 10, waitingMax: 1, perAddressMax: 1 }));
+    const { arrive, port, lines } = await openSasl(new ConnectionLimiter({ max: 10, waitingMax: 1, perAddressMax: 1 }));
     const silent = await arrive();
     const { session } = await arrive();
     await vi.waitFor(() => expect(silent.session.events).toEqual(["closed"]));
@@ -335,14 +341,14 @@ describe("a SASL listener", () => {
       return { cancel: () => {} };
     };
     const pace = { of: { enter: () => 100, refuse: () => 0 }, timers: { set, defer: nodeTimers.defer } };
-    const places = new ClientPlaces({ max: 10, waitingMax: 1, pace });
-    const { port, sessions, unauthenticated } = await openSasl(places, { pace });
+    const limiter = new ConnectionLimiter({ max: 10, waitingMax: 1, pace });
+    const { port, sessions, unauthenticated } = await openSasl(limiter, { pace });
     await dial(port);
     await vi.waitFor(() => expect(unauthenticated.size).toBe(1));
     expect(sessions).toHaveLength(0);
     due.pop()!();
     sessions[0]!.connection.authenticated!();
-    expect([places.taken, unauthenticated.size, due]).toEqual([1, 0, []]);
+    expect([limiter.taken, unauthenticated.size, due]).toEqual([1, 0, []]);
   });
 });
 
@@ -353,7 +359,7 @@ describe("probeAddress", () => {
     expect(opened).toBe(port);
   });
 
-  it("refuses a port that is taken on either loopback address", async () => {
+  it("rejects a port that is in use on either loopback address", async () => {
     const server = createServer();
     cleanups.push(() => server.close());
     await new Promise<void>((resolve) => server.listen(0, "::1", resolve));

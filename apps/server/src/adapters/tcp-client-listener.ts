@@ -5,11 +5,11 @@ import {
   type Clock,
   canonicalAddress,
   type Logger,
-  type SignIn,
+  type SaslProvider,
 } from "@chronik/broker";
 import type { Address } from "../config/endpoint.ts";
 import type { ClientHandshakes, SecuredClient } from "../security/tls/client-handshakes.ts";
-import type { Arrival, ClientPlaces, WaitingClient } from "./client-places.ts";
+import type { Arrival, ConnectionLimiter, WaitingClient } from "./connection-limiter.ts";
 import { LogBudget } from "./log-budget.ts";
 import { TcpClientConnection } from "./tcp-client-connection.ts";
 import { closeServers, openServers } from "./tcp-servers.ts";
@@ -19,15 +19,15 @@ export interface TcpClientListenerOptions {
   readonly name: string;
   readonly bind: Address;
   /** Shared by the listeners of a node. */
-  readonly places: ClientPlaces;
+  readonly limiter: ConnectionLimiter;
   /** Shared by the listeners of a node. */
   readonly unauthenticated: UnauthenticatedConnections;
-  /** A connection on which no byte moves for so long is closed. Looked at four times in that while. */
+  /** Connections without traffic for this long are closed. Checked at least four times per period. */
   readonly idleMsMax: number;
   /** Default: connections are not encrypted. */
   readonly handshakes?: ClientHandshakes | undefined;
-  /** Default: clients need not sign in. */
-  readonly signIn?: SignIn | undefined;
+  /** Default: no SASL authentication. */
+  readonly signIn?: SaslProvider | undefined;
   /** Called for every connection, before any of its bytes are delivered. */
   readonly accept: (connection: ClientConnection) => ClientSession;
   readonly clock: Clock;
@@ -43,10 +43,10 @@ const SWEEP_INTERVAL_MS_MAX = 30_000;
 export class TcpClientListener {
   readonly #options: TcpClientListenerOptions;
   readonly #open = new Set<TcpClientConnection>();
-  /** Sockets that are connected and wait for a place. */
+  /** Sockets that are waiting for a slot. */
   readonly #waiting = new Map<WaitingClient, Socket>();
-  /** Sockets whose address opens too many, until they are closed. */
-  readonly #refused = new Set<Socket>();
+  /** Sockets that exceeded their address's creation rate and will be closed after a delay. */
+  readonly #rejected = new Set<Socket>();
   /** Sockets that have not completed authentication. */
   readonly #authenticating = new Map<UnauthenticatedConnection, Socket>();
   readonly #closures: LogBudget;
@@ -65,7 +65,7 @@ export class TcpClientListener {
   /**
    * Opens the listener and returns its port.
    *
-   * @throws ServerError (ADDRESS_NOT_USABLE) that says what to do.
+   * @throws ServerError (ADDRESS_NOT_USABLE) if the address cannot be bound.
    */
   async listen(): Promise<number> {
     const { name, bind, idleMsMax } = this.#options;
@@ -73,7 +73,7 @@ export class TcpClientListener {
     const { servers, port } = await openServers(bind, purpose, (socket) => this.#accept(socket));
     this.#servers = servers;
     for (const server of servers) {
-      // Too many open files, say: the system keeps the connection waiting, and the listener lives on.
+      // For example, too many open files. The connection stays in the backlog and the listener keeps running.
       server.on("error", (error) =>
         this.#closures.warn("cannot accept a client connection", { listener: name, error }),
       );
@@ -82,32 +82,32 @@ export class TcpClientListener {
     return port;
   }
 
-  /** Lets nobody else in; those who are in stay. */
+  /** Stops accepting connections. Existing ones stay open. */
   stopAccepting(): void {
     void closeServers(this.#servers);
     this.#servers = [];
   }
 
-  /** Takes no more requests; those that it has taken are answered still. */
+  /** Ignores further requests. Requests already received still get responses. */
   stopReading(): void {
     for (const connection of this.#open) connection.stopReading();
   }
 
-  /** Ends every connection behind its last response. */
+  /** Closes every connection after its last response. */
   end(): void {
     for (const connection of this.#open) connection.end();
   }
 
-  /** Ends every connection at once. */
+  /** Closes every connection immediately. */
   close(): void {
     this.stopAccepting();
     clearInterval(this.#sweep);
     for (const [client, socket] of this.#waiting) {
-      this.#options.places.giveUp(client);
+      this.#options.limiter.giveUp(client);
       socket.destroy();
     }
     this.#waiting.clear();
-    for (const socket of this.#refused) socket.destroy();
+    for (const socket of this.#rejected) socket.destroy();
     this.#options.handshakes?.close();
     for (const [pending, socket] of this.#authenticating) {
       this.#forgetUnauthenticated(pending);
@@ -117,15 +117,15 @@ export class TcpClientListener {
   }
 
   #accept(socket: Socket): void {
-    const { name: listener, places, unauthenticated, handshakes, signIn } = this.#options;
+    const { name: listener, limiter, unauthenticated, handshakes, signIn } = this.#options;
     const address = canonicalAddress(socket.remoteAddress ?? "") ?? "";
-    const refusedMs = places.refuse(address);
-    if (refusedMs > 0) this.#refuse(socket, refusedMs);
+    const rejectDelayMs = limiter.refuse(address);
+    if (rejectDelayMs > 0) this.#rejectAfter(socket, rejectDelayMs);
     else if (
-      places.hasTooManyFrom(address, unauthenticated.countFrom(address)) &&
+      limiter.hasTooManyFrom(address, unauthenticated.countFrom(address)) &&
       !unauthenticated.evictFrom(address)
     ) {
-      this.#closures.warn("client connection closed: its address has as many as max.connections.per.ip allows", {
+      this.#closures.warn("client connection closed: its address has reached max.connections.per.ip", {
         listener,
         address,
       });
@@ -180,33 +180,33 @@ export class TcpClientListener {
   /** Calls `proceed` when the socket has a slot, which it keeps until it closes. */
   #acquireSlot(socket: Socket, arrival: Arrival, proceed: () => void): void {
     if (socket.destroyed) return;
-    const { places } = this.#options;
+    const { limiter } = this.#options;
     const enter = () => {
-      socket.once("close", () => places.leave(arrival));
+      socket.once("close", () => limiter.leave(arrival));
       proceed();
     };
-    if (places.take(arrival)) enter();
+    if (limiter.take(arrival)) enter();
     else this.#keepWaiting(socket, arrival, enter);
   }
 
-  /** As in Kafka, it is closed late: so a client that connects again at once does so less often. */
-  #refuse(socket: Socket, afterMs: number): void {
-    if (this.#refused.size >= this.#options.places.waitingMax) return void socket.destroy();
-    this.#refused.add(socket);
+  /** As in Kafka, the close is delayed, which throttles clients that reconnect immediately. */
+  #rejectAfter(socket: Socket, afterMs: number): void {
+    if (this.#rejected.size >= this.#options.limiter.waitingMax) return void socket.destroy();
+    this.#rejected.add(socket);
     socket.on("error", ignore);
     const timer = setTimeout(() => socket.destroy(), afterMs);
     socket.once("close", () => {
       clearTimeout(timer);
-      this.#refused.delete(socket);
+      this.#rejected.delete(socket);
     });
   }
 
-  /** As in Kafka, whoever comes when all places are taken is connected, and hears nothing until somebody leaves. */
+  /** As in Kafka, a client that connects while all slots are taken gets no response until one is free. */
   #keepWaiting(socket: Socket, arrival: Arrival, enter: () => void): void {
-    const { places, clock } = this.#options;
+    const { limiter, clock } = this.#options;
     const { listener, address } = arrival;
     const closeFor = (reason: string) => {
-      this.#closures.warn(`client connection closed: ${reason}`, { listener, address, connections: places.taken });
+      this.#closures.warn(`client connection closed: ${reason}`, { listener, address, connections: limiter.taken });
       socket.destroy();
     };
     const client: WaitingClient = {
@@ -217,22 +217,22 @@ export class TcpClientListener {
       },
       dismiss: () => {
         this.#waiting.delete(client);
-        closeFor("there was no place for it in time (max.connections, max.connection.creation.rate)");
+        closeFor("timed out waiting for a slot (max.connections, max.connection.creation.rate)");
       },
     };
-    if (!places.wait(client, clock.monotonicMs()))
-      return closeFor("too many clients wait for a place (max.connections, max.connection.creation.rate)");
+    if (!limiter.wait(client, clock.monotonicMs()))
+      return closeFor("too many clients are waiting for a slot (max.connections, max.connection.creation.rate)");
     socket.on("error", ignore);
     this.#waiting.set(client, socket);
     socket.once("close", () => {
-      if (this.#waiting.delete(client)) places.giveUp(client);
+      if (this.#waiting.delete(client)) limiter.giveUp(client);
     });
-    // The others wait for the same reason.
-    if (places.waiting > 1) return;
+    // Warn only for the first waiter.
+    if (limiter.waiting > 1) return;
     const why =
-      places.taken < places.max
-        ? "max.connection.creation.rate, or max.connections of their listener, lets in no more now"
-        : `max.connections and ulimit -n allow ${places.max} connections`;
+      limiter.taken < limiter.max
+        ? "max.connection.creation.rate or the listener's max.connections has been reached"
+        : `max.connections and ulimit -n allow ${limiter.max} connections`;
     this.#closures.warn(`new client connections have to wait: ${why}`, { listener, address });
   }
 
@@ -264,9 +264,9 @@ export class TcpClientListener {
   }
 
   #closeIdle(): void {
-    const { places, unauthenticated, idleMsMax, clock, logger } = this.#options;
+    const { limiter, unauthenticated, idleMsMax, clock, logger } = this.#options;
     const nowMs = clock.monotonicMs();
-    places.dismissOld(nowMs);
+    limiter.dismissOld(nowMs);
     unauthenticated.evictExpired(nowMs);
     for (const connection of this.#open) {
       if (connection.idleMs(nowMs) < idleMsMax) continue;

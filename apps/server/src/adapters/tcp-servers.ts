@@ -2,28 +2,29 @@ import { createServer, type Server, type Socket } from "node:net";
 import { type Address, formatAddress, isWildcard } from "../config/endpoint.ts";
 import { ServerError, systemErrorCode } from "../error.ts";
 
-/** Connections that the system holds for us between two turns of the loop. Node's default of 511 loses bursts of clients. */
+/** The listen backlog. Node's default of 511 drops connections during bursts. */
 const BACKLOG = 4096;
 
-/** Servers that together stand for one address. */
+/** The servers that together listen on one configured address. */
 export interface TcpServers {
   readonly servers: readonly Server[];
-  /** The one asked for, or the free one that was found. */
+  /** The requested port, or the ephemeral port that was assigned. */
   readonly port: number;
 }
 
-/** What an address is for, so that an error can say what to do about it. */
+/** Describes an address for error messages. */
 export interface AddressPurpose {
-  /** "Kafka listener PLAINTEXT", to begin a sentence with. */
+  /** The message prefix, such as "Kafka listener PLAINTEXT". */
   readonly what: string;
-  /** Where another address can be set: "listeners". */
+  /** The setting that changes the address, such as "listeners". */
   readonly setting: string;
 }
 
 /**
- * Listens on an address. Nothing is read from a connection until it is resumed. `localhost` stands for both loopback addresses, because clients resolve it to either.
+ * Listens on an address. Sockets start paused. `localhost` binds both loopback addresses, because clients may resolve
+ * it to either.
  *
- * @throws ServerError (ADDRESS_NOT_USABLE) that says what to do.
+ * @throws ServerError (ADDRESS_NOT_USABLE) if the address cannot be bound.
  */
 export async function openServers(
   address: Address,
@@ -46,25 +47,25 @@ export async function openServers(
   return { servers, port };
 }
 
-/** What one socket may hold in each direction, beside what the system does: of a client that is not read from, and for one that does not read. */
+/** User-space buffer limit of a socket in each direction, in addition to the kernel's buffers. */
 const SOCKET_BUFFER_BYTES = 64 * 1024;
 
-/** Finds out whether an address can be listened on, and which port a free one is, without keeping it. */
+/** Checks that an address can be bound, releases it, and returns its port. */
 export async function probeAddress(address: Address, purpose: AddressPurpose): Promise<number> {
   const { servers, port } = await openServers(address, purpose, (socket) => socket.destroy());
   await closeServers(servers);
   return port;
 }
 
-/** Stops listening; resolves when that is done and all their connections are closed. */
+/** Stops listening. Resolves when all connections of the servers are closed. */
 export async function closeServers(servers: readonly Server[]): Promise<void> {
   await Promise.all(servers.map((server) => new Promise((resolve) => server.close(resolve))));
 }
 
-/** Why an address cannot be used, as a sentence. */
+/** Converts a bind error into a message that names the setting to change. */
 export function listenError(error: unknown, address: Address, { what, setting }: AddressPurpose): ServerError {
-  const sentence = `${what}: ${reason(error, address)}; change ${setting}, or free the address`;
-  return new ServerError("ADDRESS_NOT_USABLE", sentence, { cause: error });
+  const message = `${what}: ${reason(error, address)}; change ${setting}, or free the address`;
+  return new ServerError("ADDRESS_NOT_USABLE", message, { cause: error });
 }
 
 function reason(error: unknown, address: Address): string {
@@ -77,19 +78,19 @@ function reason(error: unknown, address: Address): string {
       return `${address.host} is not an address of this machine`;
     case "ENOTFOUND":
     case "EAI_AGAIN":
-      return `the host name ${address.host} is not known`;
+      return `cannot resolve the host name ${address.host}`;
     default:
       return `cannot listen on ${formatAddress(address)} (${(error as Error).message})`;
   }
 }
 
-/** Undefined is all interfaces, with IPv4 and, where the machine has it, IPv6: `0.0.0.0` and `::` mean that in Java. */
+/** Undefined binds all interfaces on IPv4 and, if available, IPv6, which is what `0.0.0.0` and `::` mean in Java. */
 function hostsOf(host: string): readonly (string | undefined)[] {
   if (host === "localhost") return ["127.0.0.1", "::1"];
   return [isWildcard(host) ? undefined : host];
 }
 
-/** This machine has no IPv6 loopback. */
+/** Returns whether the error means that the machine has no IPv6 loopback. */
 function isMissingFamily(error: unknown): boolean {
   return ["EADDRNOTAVAIL", "EAFNOSUPPORT", "EINVAL"].includes(systemErrorCode(error) ?? "");
 }

@@ -4,8 +4,8 @@ import { LOG_LEVELS, type LogLevel, type LogSink } from "./log-sink.ts";
 import { escapeLine } from "./terminal-text.ts";
 
 /**
- * Log lines for people: `2026-01-31 12:00:00.000 INFO  message key=value …`, the time in UTC. One line an event, whatever the
- * message holds: what came from a client cannot forge a line of its own.
+ * Writes human-readable lines: `2026-01-31 12:00:00.000 INFO message key=value …`, with the time in UTC. Each event is
+ * escaped to a single line, so that client-supplied text cannot forge log entries.
  */
 export class TextLogger implements Logger {
   readonly #sink: LogSink;
@@ -51,7 +51,7 @@ function formatField(value: unknown): string {
     : String(value);
 }
 
-/** With its stack where it has none of our codes: then it is a bug, and the place matters. */
+/** An error without a code is a bug, so its stack trace is included. */
 function describeError(error: Error): string {
   const known = "code" in error;
   const cause = error.cause instanceof Error ? ` (${describeError(error.cause)})` : "";

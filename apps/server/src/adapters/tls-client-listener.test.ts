@@ -5,7 +5,7 @@ import { afterEach, expect, it, vi } from "vitest";
 import { ClientHandshakes } from "../security/tls/client-handshakes.ts";
 import { parsePrincipalRules } from "../security/tls/principal-rules.ts";
 import { issue } from "../security/tls/testing/certificates.ts";
-import { ClientPlaces } from "./client-places.ts";
+import { ConnectionLimiter } from "./connection-limiter.ts";
 import { nodeClock } from "./node-clock.ts";
 import { TcpClientListener } from "./tcp-client-listener.ts";
 import { UnauthenticatedConnections } from "./unauthenticated-connections.ts";
@@ -22,12 +22,12 @@ async function open(max = 10) {
   const logger: Logger = { debug: note, info: note, warn: note, error: note };
   const connections: ClientConnection[] = [];
   const events: string[] = [];
-  const places = new ClientPlaces({ max, waitingMax: 10 });
+  const limiter = new ConnectionLimiter({ max, waitingMax: 10 });
   const unauthenticated = new UnauthenticatedConnections({ capacity: () => 3 });
   const listener = new TcpClientListener({
     name: "SSL",
     bind: { host: "127.0.0.1", port: 0 },
-    places,
+    limiter,
     unauthenticated,
     idleMsMax: 60_000,
     handshakes: new ClientHandshakes({
@@ -53,10 +53,10 @@ async function open(max = 10) {
     closing.push(() => socket.destroy());
     return socket.on("error", () => {});
   };
-  return { port, places, unauthenticated, lines, connections, events, dial };
+  return { port, limiter, unauthenticated, lines, connections, events, dial };
 }
 
-it("knows a client by its certificate, and pushes back while it does not read", async () => {
+it("identifies a client by its certificate, and applies backpressure while it does not read", async () => {
   const { connections, events, dial } = await open();
   const socket = dial({ key: holder.key, cert: holder.certificate });
   socket.pause();
@@ -64,7 +64,7 @@ it("knows a client by its certificate, and pushes back while it does not read", 
   await vi.waitFor(() => expect(events).toEqual(["hello"]));
   const [connection] = connections as [ClientConnection];
   expect(connection).toMatchObject({ listener: "SSL", clientHost: "/127.0.0.1", principal: "User:CN=localhost" });
-  // More than the system takes for a client that does not read.
+  // More than the kernel buffers for a client that does not read.
   const chunks = new Array(32).fill(Buffer.alloc(1_000_000));
   expect(connection.write(chunks)).toBe(false);
   expect(connection.takenBytes).toBeLessThan(32_000_000);
@@ -81,29 +81,29 @@ it("knows a client by its certificate, and pushes back while it does not read", 
 });
 
 it("gives no slot to pending handshakes, and closes the oldest one for a new client", async () => {
-  const { port, places, unauthenticated, lines, connections, dial } = await open(1);
+  const { port, limiter, unauthenticated, lines, connections, dial } = await open(1);
   const stalled = Array.from({ length: 3 }, () => connectPlain(port, "127.0.0.1").on("error", () => {}));
   stalled[1]!.write(Buffer.from([0x16, 3, 1]));
   await vi.waitFor(() => expect(unauthenticated.size).toBe(3));
-  expect(places.taken).toBe(0);
+  expect(limiter.taken).toBe(0);
   dial();
   await vi.waitFor(() => expect([connections.length, stalled[0]!.destroyed]).toEqual([1, true]));
-  expect([places.taken, unauthenticated.size]).toEqual([1, 2]);
+  expect([limiter.taken, unauthenticated.size]).toEqual([1, 2]);
   stalled[2]!.write("GET / HTTP/1.1\r\n\r\n");
-  await vi.waitFor(() => expect(lines.at(-1)).toMatch(/^client connection closed: it speaks plain text/));
+  await vi.waitFor(() => expect(lines.at(-1)).toMatch(/^client connection closed: the client sent plaintext/));
   await vi.waitFor(() => expect(unauthenticated.size).toBe(1));
 });
 
 it("lets a client wait for a slot after its handshake, and takes slots back", async () => {
-  const { places, events, dial } = await open(1);
+  const { limiter, events, dial } = await open(1);
   const first = dial();
-  await vi.waitFor(() => expect(places.taken).toBe(1));
+  await vi.waitFor(() => expect(limiter.taken).toBe(1));
   const second = dial();
   second.write("hello");
-  await vi.waitFor(() => expect(places.waiting).toBe(1));
+  await vi.waitFor(() => expect(limiter.waiting).toBe(1));
   expect(events).toEqual([]);
   first.destroy();
   await vi.waitFor(() => expect(events.toSorted()).toEqual(["closed", "hello"]));
   second.destroy();
-  await vi.waitFor(() => expect([places.taken, places.waiting]).toEqual([0, 0]));
+  await vi.waitFor(() => expect([limiter.taken, limiter.waiting]).toEqual([0, 0]));
 });

@@ -1,5 +1,10 @@
 import { EvictionQueue } from "@chronik/transport-tcp";
-import { type Arrival, ClientPlaces, type ClientPlacesOptions, type WaitingClient } from "./client-places.ts";
+import {
+  type Arrival,
+  ConnectionLimiter,
+  type ConnectionLimiterOptions,
+  type WaitingClient,
+} from "./connection-limiter.ts";
 
 /** Bounds the memory for sockets and TLS state on nodes that may open many files. */
 const COUNT_MAX = 10_000;
@@ -15,7 +20,7 @@ export interface UnauthenticatedConnectionsOptions {
   /** Returns the number of file descriptors for client connections that no other connection is using. */
   readonly capacity: () => number;
   /** Enforces `max.connection.creation.rate`. Default: no limit. */
-  readonly pace?: ClientPlacesOptions["pace"];
+  readonly pace?: ConnectionLimiterOptions["pace"];
 }
 
 /**
@@ -28,13 +33,13 @@ export class UnauthenticatedConnections {
   readonly #capacity: () => number;
   readonly #queue = new EvictionQueue<UnauthenticatedConnection>();
   /** Has no slot limit, so connections wait here only for the creation rate. */
-  readonly #rateLimiter: ClientPlaces;
+  readonly #rateLimiter: ConnectionLimiter;
   readonly #delayed = new Map<UnauthenticatedConnection, WaitingClient>();
 
   constructor({ capacity, pace }: UnauthenticatedConnectionsOptions) {
     this.#capacity = capacity;
     const unlimited = Number.POSITIVE_INFINITY;
-    this.#rateLimiter = new ClientPlaces({ max: unlimited, waitingMax: unlimited, ...(pace && { pace }) });
+    this.#rateLimiter = new ConnectionLimiter({ max: unlimited, waitingMax: unlimited, ...(pace && { pace }) });
   }
 
   get size(): number {

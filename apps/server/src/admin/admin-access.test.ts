@@ -10,8 +10,8 @@ it.each([
   ["127.0.0.1", "localhost:9292", undefined],
   ["::ffff:127.0.0.1", "127.0.0.1:9292", undefined],
   ["::1", "[::1]:9292", undefined],
-  ["10.0.0.7", "10.0.0.1:9292", "only this machine gets more than readiness and health: set chronik.admin.token"],
-  ["127.0.0.1", "pages.example:9292", "the header Host names another machine"],
-])("without a token %s that asks %s gets: %s", (remoteAddress, host, words) => {
-  expect(denialOf(request(remoteAddress, host), null)?.words).toBe(words);
+  ["10.0.0.7", "10.0.0.1:9292", "remote clients can access only the health checks; set chronik.admin.token"],
+  ["127.0.0.1", "pages.example:9292", "the Host header names another machine"],
+])("without a token, a request from %s for host %s gets: %s", (remoteAddress, host, message) => {
+  expect(denialOf(request(remoteAddress, host), null)?.description).toBe(message);
 });

@@ -3,29 +3,33 @@ import type { IncomingMessage } from "node:http";
 import { isLoopback } from "../config/endpoint.ts";
 import { findHostProblem } from "./cross-site.ts";
 
-/** A request that gets less than it asks for. */
+/** The reason for rejecting a request. */
 export interface Denial {
   readonly status: 401 | 403;
-  readonly words: string;
+  readonly description: string;
 }
 
-/** Who may ask for more than readiness and health: whoever has the token or, where there is none, this machine. */
+/** Authorizes routes other than the health checks: requires the token or, if none is configured, a loopback client. */
 export function denialOf(
   { socket, headers }: Pick<IncomingMessage, "socket" | "headers">,
   token: string | null,
 ): Denial | null {
   if (token !== null) {
     if (isToken(headers.authorization, token)) return null;
-    return { status: 401, words: "wants the header Authorization: Bearer <token>, with chronik.admin.token" };
+    return {
+      status: 401,
+      description:
+        "missing or invalid token; send Authorization: Bearer <token> with the " + "value of chronik.admin.token",
+    };
   }
   if (!isLoopback((socket.remoteAddress ?? "").replace(/^::ffff:/, ""))) {
-    return { status: 403, words: "only this machine gets more than readiness and health: set chronik.admin.token" };
+    return { status: 403, description: "remote clients can access only the health checks; set chronik.admin.token" };
   }
   const problem = findHostProblem(headers.host ?? "");
-  return problem === null ? null : { status: 403, words: problem };
+  return problem === null ? null : { status: 403, description: problem };
 }
 
-/** Takes as long for a token that is nearly right as for any other. */
+/** Compares in constant time. */
 function isToken(authorization: string | undefined, token: string): boolean {
   const [, given] = /^Bearer +(\S+) *$/i.exec(authorization ?? "") ?? [];
   return given !== undefined && timingSafeEqual(digest(given), digest(token));

@@ -28,7 +28,7 @@ describe.each(["http", "https"])("the admin port with %s", (scheme) => {
     const server = await AdminServer.open(
       { host, port: 0 },
       {
-        progress: { isReady: true, words: "ready" },
+        progress: { isReady: true, description: "ready" },
         status: () => ({}),
         open: [route],
         tls: isTls ? () => context : undefined,

@@ -9,7 +9,7 @@ let server: AdminServer | undefined;
 afterEach(() => server?.close());
 
 async function open(source: Partial<AdminSource> = {}) {
-  const progress = { isReady: false, words: "startup 5/7: waiting for a leader" };
+  const progress = { isReady: false, description: "startup 5/7: waiting for a leader" };
   server = await AdminServer.open(
     { host: "127.0.0.1", port: 0 },
     { progress, status: () => ({ raft: { term: 3 } }), ...source },
@@ -21,15 +21,15 @@ async function open(source: Partial<AdminSource> = {}) {
   return { progress, get };
 }
 
-it("/readyz says what the node is at, and whether it is ready", async () => {
+it("/readyz reports readiness and the startup step", async () => {
   const { progress, get } = await open();
   expect(await get("/readyz")).toEqual([503, "startup 5/7: waiting for a leader\n"]);
   progress.isReady = true;
-  progress.words = "ready";
+  progress.description = "ready";
   expect(await get("/readyz?verbose")).toEqual([200, "ready\n"]);
 });
 
-it("/healthz is 200 as long as the process answers", async () => {
+it("/healthz returns 200 as long as the process responds", async () => {
   const { get } = await open();
   expect(await get("/healthz")).toEqual([200, "alive\n"]);
 });
@@ -45,7 +45,7 @@ it("/status is JSON", async () => {
   });
 });
 
-it("a status that fails is an error of that request", async () => {
+it("returns 500 if reading the status fails", async () => {
   const { get } = await open({
     status: () => {
       throw new Error("bug");
@@ -55,13 +55,13 @@ it("a status that fails is an error of that request", async () => {
   expect((await get("/healthz"))[0]).toBe(200);
 });
 
-it("knows nothing else, and changes nothing", async () => {
+it("rejects unknown paths and methods", async () => {
   const { get } = await open();
   expect((await get("/"))[0]).toBe(404);
   expect((await get("/readyz", { method: "POST" }))[0]).toBe(405);
 });
 
-it("with a token tells everybody about health, and the rest to whoever has the token", async () => {
+it("with a token, keeps health checks public and protects everything else", async () => {
   const { get } = await open({ token: "the-token-of-this-test", more: [() => false] });
   const status = async (authorization?: string) => {
     return (await get("/status", authorization === undefined ? {} : { headers: { authorization } }))[0];
@@ -102,7 +102,7 @@ it.each([
   }
 });
 
-it("speaks HTTPS with the certificate that holds now", async () => {
+it("serves HTTPS with the current certificate", async () => {
   const [first, second] = ["CN=first", "CN=second"].map((name) => issue({ subject: [name] }));
   let { key, certificate: cert } = first!;
   let context = { key, cert };
@@ -112,8 +112,8 @@ it("speaks HTTPS with the certificate that holds now", async () => {
     await once(socket, "secureConnect");
     const { CN } = socket.getPeerCertificate().subject;
     socket.write("GET /livez HTTP/1.0\r\n\r\n");
-    const [answer] = await once(socket, "data");
-    return [CN, String(answer).split("\r\n")[0]];
+    const [response] = await once(socket, "data");
+    return [CN, String(response).split("\r\n")[0]];
   };
   expect(await subject()).toEqual(["first", "HTTP/1.1 200 OK"]);
   ({ key, certificate: cert } = second!);
@@ -121,12 +121,13 @@ it("speaks HTTPS with the certificate that holds now", async () => {
   expect(await subject()).toEqual(["second", "HTTP/1.1 200 OK"]);
 });
 
-it("says in one sentence why it cannot listen", async () => {
+it("explains why it cannot listen", async () => {
   await open();
   const address = { host: "127.0.0.1", port: server!.port };
   await expect(
-    AdminServer.open(address, { progress: { isReady: true, words: "" }, status: () => ({}) }),
+    AdminServer.open(address, { progress: { isReady: true, description: "" }, status: () => ({}) }),
   ).rejects.toThrow(
-    `admin listener: port ${address.port} is in use by another process (127.0.0.1:${address.port}); change chronik.admin.port (--admin-port), or free the address`,
+    `admin listener: port ${address.port} is in use by another process (127.0.0.1:${address.port}); change ` +
+      "chronik.admin.port (--admin-port), or free the address",
   );
 });

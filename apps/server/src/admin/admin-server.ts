@@ -12,18 +12,18 @@ import { type Denial, denialOf } from "./admin-access.ts";
 import { AdminConnections } from "./admin-connections.ts";
 import { findCrossSiteProblem } from "./cross-site.ts";
 
-/** What the admin listener shows. */
+/** The data and routes that the admin listener serves. */
 export interface AdminSource {
-  readonly progress: Pick<StartupProgress, "isReady" | "words">;
-  /** Anything that JSON can hold. */
+  readonly progress: Pick<StartupProgress, "isReady" | "description">;
+  /** Must be JSON-serializable. */
   status(): object;
-  /** What else can be asked for. The first that has the path answers. */
+  /** Additional protected routes. The first one that matches the path responds. */
   readonly more?: readonly MoreRoutes[];
-  /** The same for what decides itself who may ask. */
+  /** Additional routes that do their own authorization. */
   readonly open?: readonly MoreRoutes[];
-  /** For HTTPS. Asked for each connection: another object than before counts from then on. */
+  /** Enables HTTPS. Called for each connection; returning a new object reloads the certificates. */
   readonly tls?: (() => SecureContextOptions) | undefined;
-  /** Who has it may ask for everything. Default: there is none, and this machine may. */
+  /** The bearer token for all protected routes. Without one, only loopback clients have access. */
   readonly token?: string | null;
   /** Maximum number of open connections. Default: 64. */
   readonly connectionsMax?: number;
@@ -31,7 +31,7 @@ export interface AdminSource {
   readonly logger?: Logger;
 }
 
-/** False where it has no such path, and does not answer. */
+/** Returns false, without responding, if it does not handle the path. */
 export type MoreRoutes = (request: IncomingMessage, response: ServerResponse) => boolean;
 
 const REQUEST_TIMEOUT_MS = 5000;
@@ -42,12 +42,12 @@ const PIPELINED_MAX = 16;
 const HEALTH: readonly string[] = ["/healthz", "/livez"];
 
 /**
- * HTTP for people and for orchestrators:
+ * The admin HTTP listener, for operators and orchestrators:
  *
- * - `/readyz`: 200 once clients are served, else 503; the body says what the node is at, and whether its disk is full
- * - `/healthz`, `/livez`: 200 as long as the process answers at all
- * - `/in-sync`, `/can-stop`: for rolling restarts (`restart-routes.ts`)
- * - `/status`: everything that is known about the node, as JSON; not for everybody, and neither is what there is beside these
+ * - `/readyz`: 200 once clients are served, otherwise 503. The body gives the startup step and reports a full disk.
+ * - `/healthz`, `/livez`: 200 as long as the process responds.
+ * - `/in-sync`, `/can-stop`: for rolling restarts (`restart-routes.ts`).
+ * - `/status`: the node's full state as JSON. This and all other routes require authorization.
  */
 export class AdminServer {
   readonly #server: Server;
@@ -60,7 +60,7 @@ export class AdminServer {
     this.port = port;
   }
 
-  /** @throws ServerError (ADDRESS_NOT_USABLE) that says what to do. */
+  /** @throws ServerError (ADDRESS_NOT_USABLE) if the address cannot be bound. */
   static async open(address: Address, source: AdminSource): Promise<AdminServer> {
     const { connectionsMax = ADMIN_CONNECTIONS_MIN, logger } = source;
     const log = logger && new LogBudget({ logger, nowMs: () => performance.now() });
@@ -76,7 +76,7 @@ export class AdminServer {
     try {
       await new Promise<void>((resolve, reject) => {
         server.once("error", reject);
-        // No host: IPv4 and, where the machine has it, IPv6.
+        // Without a host, Node.js binds IPv4 and, if available, IPv6.
         server.listen(address.port, isWildcard(address.host) ? undefined : address.host, resolve);
       });
     } catch (error) {
@@ -120,7 +120,7 @@ function serverOf({ tls }: AdminSource, listener: RequestListener): Server {
   if (tls === undefined) return createServer(options, listener);
   let context = tls();
   const server = createSecureServer({ ...options, ...context, handshakeTimeout: HANDSHAKE_TIMEOUT_MS }, listener);
-  // Before Node.js begins with the connection itself.
+  // Must run before Node.js starts the handshake.
   server.prependListener("connection", () => {
     if (context !== tls()) server.setSecureContext(tls());
     context = tls();
@@ -132,32 +132,32 @@ function respond(request: IncomingMessage, response: ServerResponse, source: Adm
   const path = request.url?.split("?")[0] ?? "";
   const isReading = request.method === "GET" || request.method === "HEAD";
   if (isReading && path === "/readyz") {
-    return send(response, source.progress.isReady ? 200 : 503, source.progress.words);
+    return send(response, source.progress.isReady ? 200 : 503, source.progress.description);
   }
   if (isReading && HEALTH.includes(path)) return send(response, 200, "alive");
   const token = source.token ?? null;
   // Checked before routing, so that it covers every route that can change state.
   const crossSiteProblem = isReading ? null : findCrossSiteProblem(request.headers, token !== null);
   if (crossSiteProblem !== null) return send(response, 403, crossSiteProblem);
-  if (source.open?.some((answers) => answers(request, response))) return;
+  if (source.open?.some((route) => route(request, response))) return;
   const denial = denialOf(request, token);
   if (denial !== null) return deny(response, denial);
-  if (source.more?.some((answers) => answers(request, response))) return;
+  if (source.more?.some((route) => route(request, response))) return;
   if (!isReading) return send(response, 405, "only GET is allowed here");
   if (path === "/status") return sendStatus(response, source);
   send(response, 404, "not found; the paths are /readyz, /healthz, /status and /metrics");
 }
 
-function deny(response: ServerResponse, { status, words }: Denial): void {
+function deny(response: ServerResponse, { status, description }: Denial): void {
   if (status === 401) response.setHeader("www-authenticate", "Bearer");
-  send(response, status, words);
+  send(response, status, description);
 }
 
 function sendStatus(response: ServerResponse, source: AdminSource): void {
   let body: string;
   try {
     body = JSON.stringify(
-      { ready: source.progress.isReady, state: source.progress.words, ...source.status() },
+      { ready: source.progress.isReady, state: source.progress.description, ...source.status() },
       null,
       2,
     );
@@ -167,6 +167,6 @@ function sendStatus(response: ServerResponse, source: AdminSource): void {
   response.writeHead(200, { "content-type": "application/json" }).end(`${body}\n`);
 }
 
-export function send(response: ServerResponse, status: number, words: string): void {
-  response.writeHead(status, { "content-type": "text/plain; charset=utf-8" }).end(`${words}\n`);
+export function send(response: ServerResponse, status: number, description: string): void {
+  response.writeHead(status, { "content-type": "text/plain; charset=utf-8" }).end(`${description}\n`);
 }

@@ -35,5 +35,5 @@ export function findHostProblem(host: string): string | null {
     .replace(/^\[(.*)\]$/, "$1")
     .toLowerCase();
   const isOwn = name === "" || name === "localhost" || isIP(name) !== 0 || name === hostname().toLowerCase();
-  return isOwn ? null : "the header Host names another machine";
+  return isOwn ? null : "the Host header names another machine";
 }

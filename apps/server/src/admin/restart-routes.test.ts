@@ -15,16 +15,16 @@ const CALM: NodeStanding = {
 };
 
 let server: AdminServer;
-const progress: { isReady: boolean; words: string; standing: NodeStanding | null } = {
+const progress: { isReady: boolean; description: string; standing: NodeStanding | null } = {
   isReady: true,
-  words: "ready",
+  description: "ready",
   standing: CALM,
 };
-const starting = { isReady: false, words: "startup 5/7: waiting for a leader", standing: null };
+const starting = { isReady: false, description: "startup 5/7: waiting for a leader", standing: null };
 const info = vi.fn();
 
 beforeEach(async () => {
-  Object.assign(progress, { isReady: true, words: "ready", standing: CALM });
+  Object.assign(progress, { isReady: true, description: "ready", standing: CALM });
   info.mockClear();
   const logger = { debug: info, info, warn: info, error: info };
   const open = [restartRoutes({ progress, logger })];
@@ -38,30 +38,30 @@ async function get(path: string, init: RequestInit = {}) {
   return [response.status, (await response.text()).trim()];
 }
 
-it("says that the node is in sync, also to who has no token", async () => {
+it("reports that the node is in sync, without requiring a token", async () => {
   expect(await get("/in-sync")).toEqual([200, "in sync: 12 replicas"]);
   expect(await get("/can-stop")).toEqual([200, "yes"]);
 });
 
-it("says why the node is not in sync", async () => {
+it("reports why the node is not in sync", async () => {
   progress.standing = { ...CALM, behind: 3 };
   expect(await get("/in-sync")).toEqual([503, "3 of 12 replicas are not in sync"]);
   progress.standing = { ...CALM, hearsMajority: false };
-  expect(await get("/in-sync")).toEqual([503, "this node hears no majority of the voters, and cannot know"]);
+  expect(await get("/in-sync")).toEqual([503, "unknown: this node cannot reach a majority of the voters"]);
   Object.assign(progress, starting);
   expect(await get("/in-sync")).toEqual([503, "startup 5/7: waiting for a leader"]);
 });
 
-it("says why the node should not be stopped now", async () => {
+it("reports why the node should not be stopped now", async () => {
   progress.standing = { ...CALM, needing: 2 };
   expect(await get("/can-stop")).toEqual([503, "not now: 2 partitions have too few other replicas in sync"]);
   progress.standing = { ...CALM, hasDecidingVote: true };
-  expect(await get("/can-stop")).toEqual([503, "not now: the other voters that are up are no majority"]);
+  expect(await get("/can-stop")).toEqual([503, "not now: the remaining voters would not form a majority"]);
 });
 
-it("lets go of a node that serves nobody, and of one that is alone", async () => {
+it("allows stopping a node that serves no clients, or a standalone node", async () => {
   progress.standing = { ...CALM, alone: 2 };
-  const words = "yes; 2 partitions have no other replica, and are unavailable meanwhile";
+  const words = "yes; 2 partitions have no other replica and will be unavailable";
   expect(await get("/can-stop")).toEqual([200, words]);
   Object.assign(progress, starting);
   expect(await get("/can-stop?wait=3600")).toEqual([
@@ -70,24 +70,24 @@ it("lets go of a node that serves nobody, and of one that is alone", async () =>
   ]);
 });
 
-it("waits until the node can be stopped, and says in the log what for", async () => {
+it("waits until the node can be stopped, and logs the reason", async () => {
   progress.standing = { ...CALM, needing: 2 };
-  const answer = get("/can-stop?wait=3600");
+  const response = get("/can-stop?wait=3600");
   await vi.waitFor(() => expect(info).toHaveBeenCalledTimes(1), { timeout: 60_000 });
   expect(info.mock.calls[0]?.[0]).toBe(
-    "somebody waits to stop this node: not now: 2 partitions have too few other replicas in sync",
+    "a /can-stop request is waiting: not now: 2 partitions have too few other replicas in sync",
   );
   progress.standing = CALM;
-  expect(await answer).toEqual([200, "yes"]);
+  expect(await response).toEqual([200, "yes"]);
 });
 
-it("answers at once where many wait, so that health can be asked for", async () => {
+it("responds immediately if too many requests are waiting, so that health checks still work", async () => {
   progress.standing = { ...CALM, needing: 2 };
-  const answers = Array.from({ length: 9 }, () => get("/can-stop?wait=3600"));
-  expect((await Promise.race(answers))[0]).toBe(503);
+  const responses = Array.from({ length: 9 }, () => get("/can-stop?wait=3600"));
+  expect((await Promise.race(responses))[0]).toBe(503);
   expect(info).toHaveBeenCalledTimes(1);
   progress.standing = CALM;
-  expect((await Promise.all(answers)).map(([status]) => status).sort()).toEqual([...Array(8).fill(200), 503]);
+  expect((await Promise.all(responses)).map(([status]) => status).sort()).toEqual([...Array(8).fill(200), 503]);
 });
 
 it.runIf(process.platform === "linux")("lets another host wait although one host has taken every slot", async () => {
@@ -104,15 +104,15 @@ it.runIf(process.platform === "linux")("lets another host wait although one host
   await Promise.all(flood);
 });
 
-it("says no when the time is over", async () => {
+it("returns 503 when the wait times out", async () => {
   progress.standing = { ...CALM, needing: 1 };
   expect((await get("/can-stop?wait=1"))[0]).toBe(503);
 });
 
-it.each(["x", "-1", "3601", "1.5", ""])("refuses to wait for %j seconds", async (wait) => {
-  expect(await get(`/can-stop?wait=${wait}`)).toEqual([400, "wait must be a number of seconds, 3600 at most"]);
+it.each(["x", "-1", "3601", "1.5", ""])("rejects a wait of %j seconds", async (wait) => {
+  expect(await get(`/can-stop?wait=${wait}`)).toEqual([400, "wait must be a number of seconds, at most 3600"]);
 });
 
-it("answers nothing but questions", async () => {
+it("handles only GET and HEAD", async () => {
   expect((await get("/in-sync", { method: "POST" }))[0]).toBe(401);
 });

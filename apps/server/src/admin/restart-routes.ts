@@ -6,109 +6,115 @@ import type { StartupProgress } from "../node/startup-progress.ts";
 import { type MoreRoutes, send } from "./admin-server.ts";
 
 export interface RestartSource {
-  readonly progress: Pick<StartupProgress, "standing" | "words">;
+  readonly progress: Pick<StartupProgress, "standing" | "description">;
   readonly logger: Logger;
 }
 
-interface Answer {
+interface Verdict {
   readonly isYes: boolean;
-  readonly words: string;
+  readonly description: string;
 }
 
 const POLL_MS = 200;
 const WAIT_S_MAX = 3600;
-/** Everybody may ask, and each that waits holds one of the few connections of the admin listener. Further ones are answered at once. */
+/**
+ * The route is public, and each waiting request holds one of the admin listener's few connections. Further requests get
+ * an immediate response.
+ */
 const WAITING_MAX = 8;
-/** The log is for others, too. */
-const SAY_AGAIN_MS = 10_000;
-const DEAF = "this node hears no majority of the voters, and cannot know";
+/** Minimum interval between log messages about waiting requests. */
+const LOG_INTERVAL_MS = 10_000;
+const NO_MAJORITY = "unknown: this node cannot reach a majority of the voters";
 
 /**
- * What whoever restarts nodes one after the other asks, a person or an orchestrator:
+ * Routes for rolling restarts:
  *
- * - `/in-sync`: 200 once the node serves clients and all of its replicas are in sync: the next node may be restarted
- * - `/can-stop`: 200 where no partition becomes unavailable that others could keep available. With `?wait=60` a no comes only after so many seconds.
+ * - `/in-sync`: 200 once the node serves clients and all its replicas are in sync, so the next node can be restarted.
+ * - `/can-stop`: 200 if stopping the node makes no replicated partition unavailable. With `?wait=60`, waits up to that
+ *   many seconds before it fails.
  *
- * 503 stands for no, and the text says why. It tells numbers only, since everybody may ask.
+ * Otherwise the status is 503 and the body gives the reason. The routes are public, so they reveal only counts.
  */
 export function restartRoutes(source: RestartSource): MoreRoutes {
-  const questions = new StopQuestions(source);
+  const canStopRequests = new CanStopRequests(source);
   return (request, response) => {
     const [path, query] = (request.url ?? "").split("?");
     const isReading = request.method === "GET" || request.method === "HEAD";
     if (!isReading || (path !== "/in-sync" && path !== "/can-stop")) return false;
-    if (path === "/in-sync") answer(response, inSync(source));
-    else questions.answer(response, new URLSearchParams(query).get("wait") ?? "0");
+    if (path === "/in-sync") respond(response, inSync(source));
+    else canStopRequests.handle(response, new URLSearchParams(query).get("wait") ?? "0");
     return true;
   };
 }
 
-function answer(response: ServerResponse, { isYes, words }: Answer): void {
-  send(response, isYes ? 200 : 503, words);
+function respond(response: ServerResponse, { isYes, description }: Verdict): void {
+  send(response, isYes ? 200 : 503, description);
 }
 
-function inSync({ progress }: RestartSource): Answer {
+function inSync({ progress }: RestartSource): Verdict {
   const now = progress.standing;
-  if (now === null) return { isYes: false, words: progress.words };
-  if (!now.hearsMajority) return { isYes: false, words: DEAF };
-  if (now.behind > 0) return { isYes: false, words: `${now.behind} of ${now.replicas} replicas are not in sync` };
-  return { isYes: true, words: `in sync: ${now.replicas} replicas` };
+  if (now === null) return { isYes: false, description: progress.description };
+  if (!now.hearsMajority) return { isYes: false, description: NO_MAJORITY };
+  if (now.behind > 0) return { isYes: false, description: `${now.behind} of ${now.replicas} replicas are not in sync` };
+  return { isYes: true, description: `in sync: ${now.replicas} replicas` };
 }
 
-/** A node that serves nobody is in nobody's way: perhaps it is stopped because it cannot start. */
-function canStop({ progress }: RestartSource): Answer {
+/** A node that serves no clients can always be stopped. It may be unable to start. */
+function canStop({ progress }: RestartSource): Verdict {
   const now = progress.standing;
-  if (now === null) return { isYes: true, words: `yes: it serves no clients (${progress.words})` };
-  if (!now.hearsMajority) return { isYes: false, words: `not now: ${DEAF}` };
-  if (now.hasDecidingVote) return { isYes: false, words: "not now: the other voters that are up are no majority" };
+  if (now === null) return { isYes: true, description: `yes: it serves no clients (${progress.description})` };
+  if (!now.hearsMajority)
+    return { isYes: false, description: "not now: this node cannot reach a majority of the voters" };
+  if (now.hasDecidingVote)
+    return { isYes: false, description: "not now: the remaining voters would not form a majority" };
   if (now.needing > 0) {
-    return { isYes: false, words: `not now: ${now.needing} partitions have too few other replicas in sync` };
+    return { isYes: false, description: `not now: ${now.needing} partitions have too few other replicas in sync` };
   }
-  const alone = now.alone === 0 ? "" : `; ${now.alone} partitions have no other replica, and are unavailable meanwhile`;
-  return { isYes: true, words: `yes${alone}` };
+  const alone = now.alone === 0 ? "" : `; ${now.alone} partitions have no other replica and will be unavailable`;
+  return { isYes: true, description: `yes${alone}` };
 }
 
-/** Those who want to know when the node can be stopped. */
-class StopQuestions {
+/** Handles `/can-stop` requests, including those that wait. */
+class CanStopRequests {
   readonly #source: RestartSource;
   readonly #waiting = new EvictionQueue<ServerResponse>();
-  #saidMs = Number.NEGATIVE_INFINITY;
+  #loggedAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(source: RestartSource) {
     this.#source = source;
   }
 
-  /** @param wait For how many seconds a yes is waited for. */
-  answer(response: ServerResponse, wait: string): void {
+  /** @param wait How many seconds to wait for the node to become stoppable. */
+  handle(response: ServerResponse, wait: string): void {
     if (!/^\d{1,4}$/.test(wait) || Number(wait) > WAIT_S_MAX) {
-      return send(response, 400, `wait must be a number of seconds, ${WAIT_S_MAX} at most`);
+      return send(response, 400, `wait must be a number of seconds, at most ${WAIT_S_MAX}`);
     }
     const now = canStop(this.#source);
-    if (now.isYes || wait === "0") return answer(response, now);
+    if (now.isYes || wait === "0") return respond(response, now);
     const address = response.req.socket.remoteAddress ?? "";
     if (this.#waiting.size >= WAITING_MAX) {
       // One host must not be able to keep the orchestrator from waiting.
-      if (this.#waiting.countFrom(address) + 1 >= this.#waiting.countMax) return answer(response, now);
+      if (this.#waiting.countFrom(address) + 1 >= this.#waiting.countMax) return respond(response, now);
       const displaced = this.#waiting.next!;
       this.#waiting.delete(displaced);
-      if (!displaced.writableEnded) answer(displaced, now);
+      if (!displaced.writableEnded) respond(displaced, now);
     }
-    this.#say(now.words);
+    this.#log(now.description);
     this.#waiting.add(response, address);
     response.once("close", () => this.#waiting.delete(response));
-    this.#look(response, performance.now() + Number(wait) * 1000);
+    this.#poll(response, performance.now() + Number(wait) * 1000);
   }
 
-  #look(response: ServerResponse, deadlineMs: number): void {
+  #poll(response: ServerResponse, deadlineMs: number): void {
     if (response.destroyed || response.writableEnded) return;
     const now = canStop(this.#source);
-    if (now.isYes || performance.now() >= deadlineMs) return answer(response, now);
-    nodeTimers.set(POLL_MS, () => this.#look(response, deadlineMs));
+    if (now.isYes || performance.now() >= deadlineMs) return respond(response, now);
+    nodeTimers.set(POLL_MS, () => this.#poll(response, deadlineMs));
   }
 
-  #say(why: string): void {
-    if (performance.now() - this.#saidMs < SAY_AGAIN_MS) return;
-    this.#saidMs = performance.now();
-    this.#source.logger.info(`somebody waits to stop this node: ${why}`);
+  #log(why: string): void {
+    if (performance.now() - this.#loggedAtMs < LOG_INTERVAL_MS) return;
+    this.#loggedAtMs = performance.now();
+    this.#source.logger.info(`a /can-stop request is waiting: ${why}`);
   }
 }

@@ -6,7 +6,11 @@ import { ListenerTls } from "../security/tls/listener-tls.ts";
 import { AdminServer, type AdminSource } from "./admin-server.ts";
 import { type RestartSource, restartRoutes } from "./restart-routes.ts";
 
-/** Undefined where the node has no admin listener. @throws ServerError that says what to change. */
+/**
+ * Starts the admin listener, or returns undefined if it is disabled.
+ *
+ * @throws ServerError if it cannot be opened.
+ */
 export async function startAdmin(
   lifetime: Lifetime,
   options: {

@@ -1,4 +1,4 @@
-/** The commands that are clients of a cluster. Built as a file of their own, so that a node that starts does not read them. */
+/** Commands that act as Kafka clients. They are bundled separately so that starting a node does not load them. */
 export { readClusterNames } from "./completion/cluster-names.ts";
 export { deleteGroupsCommand, describeGroupsCommand, listGroupsCommand, resetGroup } from "./groups/group-commands.ts";
 export { demoteMember, listMembers, promoteMember, removeMember } from "./members/member-commands.ts";

@@ -4,15 +4,15 @@ import { type ClusterLayout, findClusterId, nodeOverrides } from "../cluster/lay
 import { checkNode, checkNoListenerIsWeakened, startCommand } from "../cluster/node-command.ts";
 import { Supervisor } from "../cluster/supervisor.ts";
 import { ServerError } from "../error.ts";
+import { EXIT_FLUSH_MS_MAX, exitWithError } from "./exit.ts";
 import type { CommonFlags } from "./flags.ts";
-import { endWith, LAST_WORDS_MS_MAX } from "./last-words.ts";
 import { runUntilSignal, STOP_MS_MAX } from "./run-until-signal.ts";
 
 export interface ClusterFlags extends CommonFlags {
   readonly basePort: number;
 }
 
-/** `chronik cluster`: runs three nodes until told to stop. Ends the process. */
+/** `chronik cluster`: runs three nodes until a stop signal arrives, then exits the process. */
 export async function cluster(flags: ClusterFlags): Promise<void> {
   const { basePort } = flags;
   const layout = { nodeIds: [1, 2, 3], basePort, dataFolder: resolve(flags.data ?? ".chronik") };
@@ -26,16 +26,18 @@ export async function cluster(flags: ClusterFlags): Promise<void> {
     stopMsMax: STOP_MS_MAX,
   });
   const clean = await runUntilSignal(supervisor, print);
-  output.flush(LAST_WORDS_MS_MAX);
+  output.flush(EXIT_FLUSH_MS_MAX);
   process.exit(clean ? 0 : 1);
 }
 
-/** The configuration that makes each node one of this cluster, as `name=value`. Ends the process where something is wrong with it, or a port is taken. */
+/**
+ * Returns each node's `name=value` overrides. Exits the process if the configuration is invalid or a port is in use.
+ */
 async function prepare(layout: ClusterLayout, flags: ClusterFlags): Promise<ReadonlyMap<number, readonly string[]>> {
   try {
     checkNoListenerIsWeakened(flags.config, process.env);
     const clusterId = findClusterId(layout);
-    // Flags come after what makes the node one of this cluster, so that they count more.
+    // The user's overrides come last so that they take precedence.
     const overrides = new Map(
       layout.nodeIds.map((nodeId) => [nodeId, [...nodeOverrides(layout, nodeId, clusterId), ...flags.override]]),
     );
@@ -43,6 +45,6 @@ async function prepare(layout: ClusterLayout, flags: ClusterFlags): Promise<Read
     return overrides;
   } catch (error) {
     if (!(error instanceof ServerError)) throw error;
-    return endWith(error.message);
+    return exitWithError(error.message);
   }
 }

@@ -8,7 +8,7 @@ const settings = (flags: Partial<StartFlags>) =>
 describe("settingsOf", () => {
   it("sets nothing that was not given", () => expect(settings({})).toEqual([]));
 
-  it("turns each flag into the configuration it stands for", () => {
+  it("maps each flag to its setting", () => {
     expect(settings({ nodeId: "2", clusterId: "c", data: "d", voters: "2@a:1", adminPort: "0" })).toEqual([
       "--node-id: node.id=2",
       "--cluster-id: cluster.id=c",
@@ -19,7 +19,7 @@ describe("settingsOf", () => {
   });
 });
 
-it("parseBasePort leaves room for nine ports above", () => {
+it("parseBasePort leaves space for the ports of three nodes", () => {
   expect(parseBasePort("65333")).toBe(65_333);
   for (const wrong of ["0", "65334", "x", "-1", "1.5"]) expect(() => parseBasePort(wrong)).toThrow("whole number");
 });

@@ -24,7 +24,7 @@ export interface StartFlags extends CommonFlags {
   readonly clusterId?: string;
   readonly nodes?: string;
   readonly supervised?: true;
-  /** This node is one of several that share a machine: the id of the first of them. */
+  /** Id of the first node on this host, if several nodes share it. */
   readonly machine?: string;
   readonly topic?: readonly string[];
   readonly ephemeral?: true;
@@ -33,14 +33,14 @@ export interface StartFlags extends CommonFlags {
 
 export function addCommonFlags(command: Command, dataHelp: string): Command {
   return command
-    .option("-c, --config <file>", "read configuration from a server.properties file")
-    .option("-o, --override <name=value>", "set one configuration; can be repeated", collect, [])
-    .option("-d, --data <folder>", dataHelp)
-    .addOption(new Option("--log-format <format>", "how to log").choices(LOG_FORMATS).default("text"))
-    .addOption(new Option("--log-level <level>", "the least that is logged").choices(LOG_LEVELS).default("info"));
+    .option("-c, --config <file>", "Read the configuration from a server.properties file")
+    .option("-o, --override <name=value>", "Override one setting (repeatable)", collect, [])
+    .option("-d, --data <directory>", dataHelp)
+    .addOption(new Option("--log-format <format>", "Set the log format").choices(LOG_FORMATS).default("text"))
+    .addOption(new Option("--log-level <level>", "Set the minimum log level").choices(LOG_LEVELS).default("info"));
 }
 
-/** Where `start` with these flags finds its configuration. */
+/** Returns the configuration sources for `start` with these flags. */
 export function configSourcesOf(flags: StartFlags): ConfigSources {
   return {
     file: flags.config,
@@ -48,11 +48,11 @@ export function configSourcesOf(flags: StartFlags): ConfigSources {
     overrides: flags.override,
     flags: settingsOf(flags),
     ports: flags,
-    workingFolder: process.cwd(),
+    workingDir: process.cwd(),
   };
 }
 
-/** The flags that stand for one configuration each. */
+/** Converts the flags that each correspond to one setting. */
 export function settingsOf(flags: StartFlags): Setting[] {
   const settings: Setting[] = [];
   const add = (name: string, value: string | undefined, origin: string) => {
@@ -69,7 +69,7 @@ export function settingsOf(flags: StartFlags): Setting[] {
   return settings;
 }
 
-/** For commander: a port number within what leaves room for three nodes of three ports each. */
+/** Parses `--base-port`, which must leave space for three nodes with three ports each. */
 export function parseBasePort(text: string): number {
   const port = Number(text);
   if (/^\d+$/.test(text) && port >= 1 && port + 202 <= 65_535) return port;

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
-import { RecordedOutput } from "../../test/storage-folder.ts";
+import { RecordedOutput } from "../../test/storage-directory.ts";
 import { startCluster } from "../embedded/start.ts";
 import type { RunningCluster } from "../embedded/types.ts";
 import { commitOffsets } from "./client/group-offsets.ts";
@@ -17,7 +17,7 @@ import {
 
 const WAIT = { timeout: 60_000 };
 
-/** What these tests expect is documented: scripts rely on each of the names. */
+/** The field names asserted here are documented, and scripts rely on them. */
 let cluster: RunningCluster;
 let flags: { readonly bootstrapServer: { host: string; port: number }[]; readonly json: true };
 beforeAll(async () => {
@@ -46,7 +46,7 @@ it("chronik topics prints each result as JSON", async () => {
     { topic: "orders", result: "altered", configs: ["retention.ms"] },
     { topic: "orders", result: "altered", partitions: 2 },
   ]);
-  // The node that is asked may hear of it a little later.
+  // The queried node may receive the change slightly later.
   await vi.waitFor(async () => {
     const listed = await printed((output) => listTopics(flags, output));
     expect(listed).toEqual([{ topic: "orders", partitions: 2, replicas: 3 }]);

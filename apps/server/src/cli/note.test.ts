@@ -3,7 +3,7 @@ import { ClientError } from "./client/client-error.ts";
 import { failureObject, printsJson } from "./note.ts";
 import { UsageError } from "./storage/usage-error.ts";
 
-it("errors are JSON where the command prints JSON, and not where it reads JSON", () => {
+it("errors are JSON for commands that print JSON, but not for those that read it", () => {
   const asked = (words: string) => printsJson(words.split(" "));
   expect([asked("topics list --json"), asked("consume orders --json"), asked("status --json --wait 5")]).toEqual(
     Array(3).fill(true),
@@ -13,9 +13,13 @@ it("errors are JSON where the command prints JSON, and not where it reads JSON",
   );
 });
 
-it("an error as JSON has a stable name, Kafka's name where a server has refused, and the sentence", () => {
-  const refused = new ClientError("REFUSED", "no", { kafkaCode: 29 });
-  expect(failureObject(refused)).toEqual({ error: "REFUSED", kafkaError: "TOPIC_AUTHORIZATION_FAILED", message: "no" });
+it("a JSON error has a stable code, the Kafka error name if a broker returned one, and the message", () => {
+  const rejected = new ClientError("REFUSED", "no", { kafkaCode: 29 });
+  expect(failureObject(rejected)).toEqual({
+    error: "REFUSED",
+    kafkaError: "TOPIC_AUTHORIZATION_FAILED",
+    message: "no",
+  });
   expect(failureObject(new UsageError("say what"))).toEqual({ error: "USAGE", message: "say what" });
   expect(failureObject(new TypeError("x is not a function"))).toMatchObject({ error: "UNEXPECTED" });
 });

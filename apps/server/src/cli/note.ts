@@ -1,48 +1,48 @@
 import { errorInfo } from "@chronik/kafka-protocol";
 import { escapeLines } from "../adapters/terminal-text.ts";
 
-/** Of an error that was not foreseen. */
+/** Error code for unexpected errors. */
 const UNEXPECTED = "UNEXPECTED";
 
 /**
- * Whether the command that this process runs prints JSON: what it says on standard error is JSON then, too. `produce` reads it, and prints nothing.
+ * Whether the current command prints JSON, in which case standard error is JSON too. `produce --json` only reads JSON.
  *
- * @param words Those behind `chronik`.
+ * @param words The arguments after `chronik`.
  */
 export function printsJson(words: readonly string[] = process.argv.slice(2)): boolean {
   const end = words.indexOf("--");
   return words[0] !== "produce" && (end < 0 ? words : words.slice(0, end)).includes("--json");
 }
 
-/** Tells the user something that is neither output nor an error. */
+/** Prints a notice to standard error. */
 export function note(sentence: string): void {
   printError(printsJson() ? JSON.stringify({ note: sentence }) : `chronik: ${sentence}`);
 }
 
-/** Says on standard error why something was not done. */
-export function tellFailure(error: Error): void {
+/** Prints an error to standard error. */
+export function printFailure(error: Error): void {
   const { message, stack } = error;
   if (printsJson()) printError(JSON.stringify(failureObject(error)));
-  else printError(`chronik: ${isForeseen(error) ? message : (stack ?? message)}`);
+  else printError(`chronik: ${isExpected(error) ? message : (stack ?? message)}`);
 }
 
 function printError(text: string): void {
   process.stderr.write(`${escapeLines(text)}\n`);
 }
 
-/** An error for programs: its names stay as they are. */
+/** Returns the JSON form of an error. The field names are stable. */
 export function failureObject(error: Error): object {
   const { code, kafkaCode = null, message, stack } = error as Error & { code?: unknown; kafkaCode?: number | null };
-  if (!isForeseen(error)) return { error: UNEXPECTED, message, stack };
+  if (!isExpected(error)) return { error: UNEXPECTED, message, stack };
   const kafkaError = kafkaCode === null ? undefined : (errorInfo(kafkaCode)?.name ?? String(kafkaCode));
   return { error: code ?? "USAGE", kafkaError, message };
 }
 
-/** By names: commands that are loaded when they are used have classes of their own. */
+/** Compares by name, because lazily loaded commands have their own copy of the class. */
 export function isUsageError({ name }: Error): boolean {
   return name === "UsageError";
 }
 
-function isForeseen(error: Error): boolean {
+function isExpected(error: Error): boolean {
   return isUsageError(error) || (error as { code?: unknown }).code !== undefined;
 }

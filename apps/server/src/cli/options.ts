@@ -1,22 +1,21 @@
 /** Options that several commands share. */
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { type Address, parseServer } from "../config/endpoint.ts";
-import { PLACES, type Place, parsePlace } from "./client/place-names.ts";
+import { OFFSET_SPECS, type OffsetSpec, parseOffsetSpec } from "./client/offset-spec.ts";
 
-/** Of each command that is a client of a cluster. */
+/** Adds the connection options of the client commands. */
 export function addClientOptions(command: Command): Command {
   return command
     .addOption(
       new Option(
         "-b, --bootstrap-server <host:port,…>",
-        "Kafka ports of some nodes (default: bootstrap.servers of --command-config, or localhost:9092)",
+        "Connect to these brokers (default: bootstrap.servers from --command-config, or localhost:9092)",
       ).argParser(parseServers),
     )
     .addOption(
-      new Option(
-        "--command-config <file>",
-        "properties of a Kafka client, for TLS and passwords: security.protocol, sasl.jaas.config, ssl.truststore.location, …",
-      ).env("CHRONIK_COMMAND_CONFIG"),
+      new Option("--command-config <file>", "Read TLS and SASL settings from a Kafka client properties file").env(
+        "CHRONIK_COMMAND_CONFIG",
+      ),
     );
 }
 
@@ -28,7 +27,7 @@ function parseServers(text: string): readonly Address[] {
   });
 }
 
-/** For options that can be repeated. */
+/** Wraps a parser for a repeatable option. */
 export function collecting<Value>(parse: (text: string) => Value) {
   return (text: string, before: readonly Value[]): readonly Value[] => [...before, parse(text)];
 }
@@ -36,7 +35,7 @@ export function collecting<Value>(parse: (text: string) => Value) {
 export function parseCount(text: string): number {
   const count = Number(text);
   if (/^\d+$/.test(text) && count >= 1 && count <= 2 ** 31 - 1) return count;
-  throw new InvalidArgumentError("It must be a whole number from 1 on.");
+  throw new InvalidArgumentError("It must be a positive integer.");
 }
 
 /** `name=value`; the value may be empty. */
@@ -46,9 +45,9 @@ export function parsePair(text: string): { readonly name: string; readonly value
   return { name: text.slice(0, equals).trim(), value: text.slice(equals + 1) };
 }
 
-/** For commander: somewhere in a log. */
-export function toPlace(text: string): Place {
-  const place = parsePlace(text);
-  if (place === null) throw new InvalidArgumentError(`It must be ${PLACES}.`);
-  return place;
+/** Parses an offset specification for commander. */
+export function toOffsetSpec(text: string): OffsetSpec {
+  const spec = parseOffsetSpec(text);
+  if (spec === null) throw new InvalidArgumentError(`It must be ${OFFSET_SPECS}.`);
+  return spec;
 }

@@ -18,27 +18,34 @@ import { usageOutput } from "./usage-output.ts";
 /** The `chronik` command. */
 export function createProgram(version: string): Command {
   const program = new Command("chronik")
-    .description("A Kafka-protocol log broker that replicates itself.")
-    .version(version, "-V, --version", "print the version")
-    .helpOption("-h, --help", "print this help")
+    .description("A Kafka-compatible broker with built-in replication.")
+    .version(version, "-V, --version", "Print the version")
+    .helpOption("-h, --help", "Show help")
+    .helpCommand("help [command]", "Show help for a command")
     .configureOutput(usageOutput)
     .showSuggestionAfterError()
-    .showHelpAfterError("(--help shows how it is used)")
+    .showHelpAfterError("(add --help for usage)")
     .addHelpText("after", EXAMPLES);
-  addCommonFlags(program.command("start"), "the data folder (log.dirs; default: .chronik/node-<id>)")
-    .description("run one node in the foreground; with no configuration, a node of its own on localhost:9092")
-    .argument("[file]", "the same as --config, as Kafka's own start script has it")
-    .option("--node-id <id>", "the node's number (node.id)")
-    .option("--port <port>", "the Kafka port on localhost (sets listeners)")
-    .option("--raft-port <port>", "the port of the controller listener (sets listeners)")
-    .option("--admin-port <port>", "the admin HTTP port on 127.0.0.1 (chronik.admin.port); 0 for none")
-    .option("--nodes <n>", "run so many nodes on this machine, for its processor cores (chronik.nodes)")
-    .option("--voters <id@host:port,…>", "the nodes that found the cluster (controller.quorum.voters)")
-    .option("--join <host:port,…>", "raft ports of a running cluster to join (controller.quorum.bootstrap.servers)")
-    .option("--cluster-id <id>", "the cluster's name (cluster.id)")
+  addCommonFlags(program.command("start"), "Store data in this directory (log.dirs; default: .chronik/node-<id>)")
+    .description("Run a node in the foreground (by default, a single-node cluster on localhost:9092)")
+    .argument("[file]", "Path of a server.properties file (same as --config)")
+    .option("--node-id <id>", "Set the node id (node.id)")
+    .option("--port <port>", "Listen for Kafka clients on this localhost port (sets listeners)")
+    .option("--raft-port <port>", "Listen for other nodes on this controller port (sets listeners)")
+    .option(
+      "--admin-port <port>",
+      "Serve the admin HTTP API on this port of 127.0.0.1; 0 disables it (chronik.admin.port)",
+    )
+    .option("--nodes <n>", "Run this many nodes on this host, to use more CPU cores (chronik.nodes)")
+    .option("--voters <id@host:port,…>", "Bootstrap a cluster with these initial voters (controller.quorum.voters)")
+    .option(
+      "--join <host:port,…>",
+      "Join a running cluster through these Raft addresses (controller.quorum.bootstrap.servers)",
+    )
+    .option("--cluster-id <id>", "Set the cluster id (cluster.id)")
     .option(
       "--topic <name:partitions:replicas>",
-      "make a topic where it is not there; configurations can follow: orders:12,retention.ms=60000; can be repeated",
+      "Create a topic if it does not exist, with optional settings, e.g. orders:12,retention.ms=60000 (repeatable)",
       collecting(String),
       [],
     )
@@ -46,26 +53,26 @@ export function createProgram(version: string): Command {
       program
         .createOption(
           "--ephemeral",
-          "keep data in a folder of its own, and end with the parent process; it is removed then",
+          "Use a temporary data directory that is deleted on exit, and stop when the parent process exits",
         )
         .conflicts("data"),
     )
     .addOption(
       program
         .createOption(
-          "--print <what>",
-          "json: print one line when the node is ready, with its ports; log to standard error",
+          "--print <format>",
+          "Print one JSON line with the ports when the node is ready, and log to standard error",
         )
         .choices(["json"]),
     )
-    .addOption(program.createOption("--supervised", "stop when the parent process is gone").hideHelp())
-    .addOption(program.createOption("--machine <id>", "the first of several nodes on this machine").hideHelp())
+    .addOption(program.createOption("--supervised", "Stop when the parent process exits").hideHelp())
+    .addOption(program.createOption("--machine <id>", "Id of the first of several nodes on this host").hideHelp())
     .action((file: string | undefined, flags) => start({ ...flags, config: flags.config ?? file }));
-  addCommonFlags(program.command("cluster"), "the folder for the three nodes' data (default: .chronik)")
-    .description("run three nodes on 127.0.0.1, each a process of its own, in the foreground")
+  addCommonFlags(program.command("cluster"), "Store the data of all three nodes in this directory (default: .chronik)")
+    .description("Run a three-node cluster on 127.0.0.1 in the foreground, one process per node")
     .option(
       "--base-port <port>",
-      "Kafka ports are this and the next two; raft 100, admin 200 above",
+      "Use this and the next two ports for Kafka; Raft ports are 100 higher, admin ports 200 higher",
       parseBasePort,
       9092,
     )
@@ -85,16 +92,16 @@ export function createProgram(version: string): Command {
 
 const EXAMPLES = `
 Examples:
-  chronik start                                  one node on localhost:9092, data in .chronik/node-1
-  chronik start server.properties                configured as Kafka is
-  chronik start --override num.partitions=3      one configuration more
-  chronik start --topic orders:12                with a topic of 12 partitions
-  chronik start --nodes 4                        four nodes, for a machine with many cores
-  chronik cluster                                three nodes on 127.0.0.1:9092, :9093 and :9094
-  chronik produce orders orders.txt              write each line of a file to a topic
-  chronik consume orders --last                  print its last ten records
-  chronik status                                 is the cluster well?
-  chronik member list                            the nodes of a running cluster; see also --help of member
-  chronik log verify .chronik/node-1             is anything on the disk damaged?
+  chronik start                                Run one node on localhost:9092, with data in .chronik/node-1
+  chronik start server.properties              Run a node from a Kafka configuration file
+  chronik start --override num.partitions=3    Override one setting
+  chronik start --topic orders:12              Create a topic with 12 partitions at startup
+  chronik start --nodes 4                      Run four nodes on a host with many cores
+  chronik cluster                              Run three nodes on 127.0.0.1:9092, :9093 and :9094
+  chronik produce orders orders.txt            Write each line of a file to a topic
+  chronik consume orders --last                Print the last ten records
+  chronik status                               Show cluster health
+  chronik member list                          List the nodes of a running cluster
+  chronik log verify .chronik/node-1           Check a data directory for corruption
 
-KAFKA_* variables are read as Kafka's container image reads them: KAFKA_NUM_PARTITIONS=3 sets num.partitions.`;
+KAFKA_* variables work as in Kafka's container image: KAFKA_NUM_PARTITIONS=3 sets num.partitions.`;

@@ -2,10 +2,13 @@ import { nodeClock } from "../adapters/node-clock.ts";
 import type { Supervisor } from "../cluster/supervisor.ts";
 import { onStopSignals } from "./stop-signals.ts";
 
-/** More than a node allows itself, so that none is killed that is about to end by itself. */
+/** Longer than a node's own shutdown timeout, so that a node that is about to exit is not killed. */
 export const STOP_MS_MAX = 15_000;
 
-/** Runs nodes until somebody stops this process, or all have ended. Resolves with whether they were told to, and did so cleanly. */
+/**
+ * Runs nodes until a stop signal arrives or all have exited. Resolves to true if they were stopped and shut down
+ * cleanly.
+ */
 export function runUntilSignal(supervisor: Supervisor, print: (line: string) => void): Promise<boolean> {
   onStopSignals({
     source: process,
@@ -15,7 +18,7 @@ export function runUntilSignal(supervisor: Supervisor, print: (line: string) => 
       void supervisor.stop();
     },
     onForce(signal) {
-      print(`${signal} again: killing the nodes; their next start recovers`);
+      print(`second ${signal}: killing the nodes; they will recover at the next start`);
       supervisor.kill();
     },
   });

@@ -4,7 +4,7 @@ import { DescriptorSink, nonBlocking } from "../adapters/descriptor-sink.ts";
 import { createLogger } from "../adapters/logging.ts";
 import {
   checkMachine,
-  folderOf,
+  dataDirOf,
   type MachineLayout,
   machineNodeOverrides,
   nodeIdsOf,
@@ -14,20 +14,21 @@ import { nodeLine } from "../cluster/node-line.ts";
 import { RESTART_PAUSE } from "../cluster/restart-pause.ts";
 import { Supervisor } from "../cluster/supervisor.ts";
 import type { LoadedConfig } from "../config/load.ts";
-import { openDataFolder } from "../data-folder/data-folder.ts";
+import { openDataDir } from "../data-dir/data-dir.ts";
 import { ServerError } from "../error.ts";
+import { EXIT_FLUSH_MS_MAX, exitWithError } from "./exit.ts";
 import { type StartFlags, settingsOf } from "./flags.ts";
-import { endWith, LAST_WORDS_MS_MAX } from "./last-words.ts";
 import { runUntilSignal, STOP_MS_MAX } from "./run-until-signal.ts";
 
 type Commands = ReadonlyMap<number, [string, ...string[]]>;
 
-/** `chronik start --nodes`: runs so many nodes on this machine until told to stop. Ends the process. */
+/** `chronik start --nodes`: runs several nodes on this host until a stop signal arrives, then exits the process. */
 export async function startNodes(flags: StartFlags, loaded: LoadedConfig): Promise<void> {
   const { logFormat: format, logLevel: level } = flags;
   const output = new DescriptorSink({ fd: nonBlocking(process.stdout) });
   const logger = createLogger({ format, level, sink: output });
-  output.onLeftOut = (leftOut) => logger.warn("log lines were left out, since nobody read them in time", { leftOut });
+  output.onLeftOut = (leftOut) =>
+    logger.warn("log lines were dropped because the output was not read in time", { leftOut });
   const print = (line: string) => logger.info(line);
   const commands = await prepare(flags, loaded, logger);
   const [first] = commands.keys();
@@ -38,37 +39,37 @@ export async function startNodes(flags: StartFlags, loaded: LoadedConfig): Promi
     printOf: (nodeId, line) => output.write(`${nodeLine(nodeId, line, format)}\n`),
     stopMsMax: STOP_MS_MAX,
     restarts: RESTART_PAUSE,
-    // It is the only one with a vote, and may be the only one in the cluster.
+    // The first node is the only voter on this host, and possibly in the cluster.
     lastToStop: first!,
   });
   const clean = await runUntilSignal(supervisor, print);
-  output.flush(LAST_WORDS_MS_MAX);
+  output.flush(EXIT_FLUSH_MS_MAX);
   const { misconfigured } = supervisor;
   if (misconfigured !== null) {
-    const { nodeId, lastWords } = misconfigured;
-    endWith(lastWords.map((line) => `node ${nodeId}: ${line.replace(/^chronik: /, "")}`).join("\n"));
+    const { nodeId, stderrTail } = misconfigured;
+    exitWithError(stderrTail.map((line) => `node ${nodeId}: ${line.replace(/^chronik: /, "")}`).join("\n"));
   }
   process.exit(clean ? 0 : 1);
 }
 
-/** What to run for each node. Ends the process where something is wrong: with the configuration, a folder or a port. */
+/** Returns each node's command. Exits the process if the configuration, a directory or a port is unusable. */
 async function prepare(flags: StartFlags, { config: first, setIn }: LoadedConfig, logger: Logger): Promise<Commands> {
   try {
     if (flags.print !== undefined) {
       throw new ServerError(
         "INVALID_CONFIGURATION",
-        "--print is for one node; leave it out, or --nodes (chronik.nodes)",
+        "--print works only with a single node; remove either it or --nodes (chronik.nodes)",
       );
     }
     if (flags.config !== undefined && !statSync(flags.config).isFile()) {
       throw new ServerError(
         "INVALID_CONFIGURATION",
-        `${flags.config} is no file, and each of several nodes has to read it`,
+        `${flags.config} must be a regular file, because each node reads it separately`,
       );
     }
-    const layout = { first, folderIsSet: setIn.has("log.dirs") };
+    const layout = { first, isLogDirSet: setIn.has("log.dirs") };
     checkMachine(layout);
-    const clusterId = await claimFolders(layout, logger);
+    const clusterId = await claimDataDirs(layout, logger);
     const given = [...flags.override, ...settingsOf(flags).map(({ name, value }) => `${name}=${value}`)];
     const topics = (flags.topic ?? []).flatMap((topic) => ["--topic", topic]);
     const more = ["--machine", String(first.nodeId), ...topics];
@@ -81,18 +82,21 @@ async function prepare(flags: StartFlags, { config: first, setIn }: LoadedConfig
     return commands;
   } catch (error) {
     if (!(error instanceof ServerError)) throw error;
-    return endWith(error.message);
+    return exitWithError(error.message);
   }
 }
 
-/** Makes the folders these nodes' own, the first one's first: it takes none that has something in it. Returns the id of the cluster that they belong to. */
-async function claimFolders(layout: MachineLayout, logger: Logger): Promise<string> {
+/**
+ * Initializes the nodes' data directories and returns their cluster id. The first node's comes first, because it
+ * contains the others and must be empty when it is initialized.
+ */
+async function claimDataDirs(layout: MachineLayout, logger: Logger): Promise<string> {
   let { clusterId } = layout.first;
   for (const nodeId of nodeIdsOf(layout)) {
-    const path = folderOf(layout, nodeId);
-    const folder = await openDataFolder({ path, nodeId, clusterId, onWait: (message) => logger.warn(message) });
-    clusterId = folder.clusterId;
-    await folder.release();
+    const path = dataDirOf(layout, nodeId);
+    const directory = await openDataDir({ path, nodeId, clusterId, onWait: (message) => logger.warn(message) });
+    clusterId = directory.clusterId;
+    await directory.release();
   }
   return clusterId!;
 }

@@ -20,13 +20,13 @@ function listen(hasTerminal = true) {
   return { events, send };
 }
 
-it.each(["SIGINT", "SIGTERM", "SIGHUP"])("%s asks to stop", (signal) => {
+it.each(["SIGINT", "SIGTERM", "SIGHUP"])("%s requests a stop", (signal) => {
   const { events, send } = listen();
   send(signal);
   expect(events).toEqual([`stop ${signal}`]);
 });
 
-it("a hang-up says nothing to who has no terminal, as under nohup", () => {
+it("SIGHUP is ignored without a terminal, as under nohup", () => {
   const { events, send } = listen(false);
   send("SIGHUP");
   expect(events).toEqual([]);
@@ -34,7 +34,7 @@ it("a hang-up says nothing to who has no terminal, as under nohup", () => {
   expect(events).toEqual(["stop SIGTERM"]);
 });
 
-it("one Ctrl-C that comes several times is one request", () => {
+it("a Ctrl-C that is delivered several times counts once", () => {
   const { events, send } = listen();
   send("SIGINT");
   send("SIGINT", 10);
@@ -42,7 +42,7 @@ it("one Ctrl-C that comes several times is one request", () => {
   expect(events).toEqual(["stop SIGINT"]);
 });
 
-it("a second one, a second later, forces", () => {
+it("another signal a second later forces an exit", () => {
   const { events, send } = listen();
   send("SIGINT");
   send("SIGINT", SAME_REQUEST_MS);

@@ -1,24 +1,28 @@
 import { isatty } from "node:tty";
 
-/** How soon after the first a signal still belongs to it: a terminal signals whole process groups, and wrappers pass on. */
+/**
+ * Signals within this time of the first are duplicates: a terminal signals the whole process group, and wrappers
+ * forward signals.
+ */
 export const SAME_REQUEST_MS = 1000;
 
 export interface StopSignalsOptions {
-  /** The process, or something like it. */
+  /** The process, or a stand-in for tests. */
   readonly source: { on(signal: NodeJS.Signals, listener: (signal: NodeJS.Signals) => void): unknown };
   readonly nowMs: () => number;
   /**
-   * Whether the process belongs to a terminal: its hang-up is then a request to stop, like Ctrl-C. Started by `nohup`, or as a service, it has none, and a
-   * hang-up says nothing. (That `nohup` had it ignored cannot be seen here: Node.js undoes that.) Default: whether standard input, output or error is one.
+   * Whether the process has a terminal. If so, SIGHUP requests a stop like Ctrl-C; otherwise, as under `nohup` or a
+   * service manager, it is ignored. (Node.js resets the disposition that `nohup` sets, so that cannot be used.)
+   * Defaults to whether standard input, output or error is a TTY.
    */
   readonly hasTerminal?: boolean;
-  /** Asked to stop. Called once. */
+  /** Called once, for the first stop request. */
   readonly onStop: (signal: NodeJS.Signals) => void;
-  /** Asked again, a second later or more: end at once. */
+  /** Called for another request at least a second later. Should exit immediately. */
   readonly onForce: (signal: NodeJS.Signals) => void;
 }
 
-/** Tells one request to stop from two: Ctrl-C in `npm start` reaches every process several times. */
+/** Handles stop signals, ignoring duplicates: Ctrl-C in `npm start` reaches every process several times. */
 export function onStopSignals(options: StopSignalsOptions): void {
   const { source, nowMs, onStop, onForce, hasTerminal = [0, 1, 2].some(isatty) } = options;
   let firstMs: number | undefined;
@@ -31,6 +35,6 @@ export function onStopSignals(options: StopSignalsOptions): void {
     }
   };
   for (const signal of ["SIGINT", "SIGTERM"] as const) source.on(signal, listener);
-  // Without a listener it would end the process.
+  // Without a listener, SIGHUP would kill the process.
   source.on("SIGHUP", hasTerminal ? listener : () => {});
 }

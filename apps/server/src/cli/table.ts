@@ -2,7 +2,7 @@ import { escapeLine } from "../adapters/terminal-text.ts";
 
 type Cell = string | number;
 
-/** Lines with the cells below their titles. */
+/** Formats rows as aligned columns below their titles. */
 export function table(titles: readonly string[], rows: readonly (readonly Cell[])[]): string[] {
   const all = [titles, ...rows].map((row) => row.map((cell) => escapeLine(String(cell))));
   const widths = titles.map((_, column) => Math.max(...all.map((row) => row[column]!.length)));

@@ -1,7 +1,7 @@
 import type { OutputConfiguration } from "commander";
 import { printsJson } from "./note.ts";
 
-/** How commander says that something is mistyped: with advice for people, or as one JSON object. */
+/** Prints commander's usage errors as text, or as one JSON object with `--json`. */
 export const usageOutput: OutputConfiguration = {
   writeErr(text) {
     if (!printsJson()) process.stderr.write(text);

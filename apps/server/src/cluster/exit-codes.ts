@@ -1,7 +1,10 @@
-/** By these, a node that shares its machine tells the process that runs it why it has ended. A node that is alone ends with 1 for each. */
+/**
+ * Exit codes with which a supervised node tells its supervisor why it exited. A standalone node exits with code 1 in
+ * both cases.
+ */
 export const EXIT_CODES = {
-  /** Its configuration is wrong: it would end in the same way again. */
+  /** The configuration is invalid, so a restart would fail again. */
   misconfigured: 78,
-  /** It was removed from the cluster, and is not to come back. */
+  /** The node was removed from the cluster and must not be restarted. */
   removed: 79,
 } as const;

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { loadConfig } from "../config/load.ts";
-import { writeMetaProperties } from "../data-folder/meta-properties.ts";
+import { writeMetaProperties } from "../data-dir/meta-properties.ts";
 import { findClusterId, nodeOverrides } from "./layout.ts";
 
 let dataFolder: string;
@@ -14,9 +14,9 @@ afterEach(() => rmSync(dataFolder, { recursive: true }));
 
 const layout = () => ({ nodeIds: [1, 2, 3], basePort: 9092, dataFolder });
 
-it("configures each node with ports and a folder of its own, and three replicas of which two must be in sync", () => {
+it("gives each node its own ports and directory, with replication factor 3 and min.insync.replicas 2", () => {
   const overrides = nodeOverrides(layout(), 2, "c");
-  const { config } = loadConfig({ file: undefined, environment: {}, overrides, flags: [], workingFolder: "/" });
+  const { config } = loadConfig({ file: undefined, environment: {}, overrides, flags: [], workingDir: "/" });
   expect(config).toMatchObject({
     nodeId: 2,
     clusterId: "c",
@@ -29,7 +29,7 @@ it("configures each node with ports and a folder of its own, and three replicas 
   expect(config.voters.get(3)).toEqual({ host: "127.0.0.1", port: 9194 });
 });
 
-it("keeps the cluster that the folders belong to, whichever of them are left", () => {
+it("reuses the cluster id from any remaining data directory", () => {
   const drawn = findClusterId(layout());
   expect(drawn).toMatch(/^[\w-]{22}$/);
   mkdirSync(join(dataFolder, "node-2"));

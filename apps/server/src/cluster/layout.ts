@@ -1,12 +1,12 @@
 import { join } from "node:path";
 import { drawKafkaUuid } from "@chronik/broker/node";
-import { readMetaProperties } from "../data-folder/meta-properties.ts";
+import { readMetaProperties } from "../data-dir/meta-properties.ts";
 
-/** Where the nodes of a cluster on one machine are, and how they are configured. */
+/** The ids, ports and directories of a local cluster. */
 export interface ClusterLayout {
   readonly nodeIds: readonly number[];
   readonly basePort: number;
-  /** Absolute; each node's folder lies in it. */
+  /** An absolute path with one subdirectory per node. */
   readonly dataFolder: string;
 }
 
@@ -22,8 +22,8 @@ export function nodeOverrides(layout: ClusterLayout, nodeId: number, clusterId: 
   return [
     `node.id=${nodeId}`,
     `cluster.id=${clusterId}`,
-    `log.dirs=${nodeFolder(layout, nodeId)}`,
-    // On both loopback addresses, because clients resolve localhost to either.
+    `log.dirs=${nodeDir(layout, nodeId)}`,
+    // Binds both loopback addresses, because clients may resolve localhost to either.
     `listeners=PLAINTEXT://localhost:${port},CONTROLLER://${HOST}:${port + RAFT_PORT_ABOVE}`,
     `advertised.listeners=PLAINTEXT://${HOST}:${port}`,
     `controller.quorum.voters=${voters.join(",")}`,
@@ -34,18 +34,18 @@ export function nodeOverrides(layout: ClusterLayout, nodeId: number, clusterId: 
 }
 
 /**
- * The cluster that the folders belong to already, or a new one.
+ * Returns the cluster id stored in the data directories, or a new one.
  *
- * @throws ServerError where a folder's own file makes no sense.
+ * @throws ServerError if a `meta.properties` file is invalid.
  */
 export function findClusterId(layout: ClusterLayout): string {
   for (const nodeId of layout.nodeIds) {
-    const meta = readMetaProperties(nodeFolder(layout, nodeId));
+    const meta = readMetaProperties(nodeDir(layout, nodeId));
     if (meta !== null) return meta.clusterId;
   }
   return drawKafkaUuid();
 }
 
-function nodeFolder({ dataFolder }: ClusterLayout, nodeId: number): string {
+function nodeDir({ dataFolder }: ClusterLayout, nodeId: number): string {
   return join(dataFolder, `node-${nodeId}`);
 }

@@ -1,16 +1,16 @@
 import { expect, it } from "vitest";
 import { loadConfig } from "../config/load.ts";
-import { checkMachine, folderOf, machineNodeOverrides, nodeIdsOf } from "./machine-nodes.ts";
+import { checkMachine, dataDirOf, machineNodeOverrides, nodeIdsOf } from "./machine-nodes.ts";
 
 const SERVERS = "1@host1:9192,11@host2:9192,21@host3:9192";
 
 function load(...overrides: string[]) {
-  return loadConfig({ file: undefined, environment: {}, overrides, flags: [], workingFolder: "/w" }).config;
+  return loadConfig({ file: undefined, environment: {}, overrides, flags: [], workingDir: "/w" }).config;
 }
 
-/** The nodes of a machine, each as it is configured in the end. */
+/** Returns the effective configuration of each node on a machine. */
 function machine(...overrides: string[]) {
-  const layout = { first: load(...overrides), folderIsSet: overrides.some((each) => each.startsWith("log.dirs")) };
+  const layout = { first: load(...overrides), isLogDirSet: overrides.some((each) => each.startsWith("log.dirs")) };
   checkMachine(layout);
   return nodeIdsOf(layout).map((nodeId) => load(...overrides, ...machineNodeOverrides(layout, nodeId, "c")));
 }
@@ -21,7 +21,7 @@ const shown = (nodes: ReturnType<typeof machine>) =>
     return [nodeId, ...ports, raftListener.port, adminListener?.port, dataFolder];
   });
 
-it("gives each node a higher id, ports 10 higher, and a folder of its own", () => {
+it("gives each node the next id, ports 10 higher, and its own directory", () => {
   expect(shown(machine("chronik.nodes=3"))).toEqual([
     [1, 9092, 9092, 9192, 9292, "/w/.chronik/node-1"],
     [2, 9102, 9102, 9202, 9302, "/w/.chronik/node-2"],
@@ -35,7 +35,7 @@ it("gives each node a higher id, ports 10 higher, and a folder of its own", () =
   ]);
 });
 
-it("leaves the first node what it is alone, and open to nobody else", () => {
+it("keeps the first node's configuration, and exposes no additional interfaces", () => {
   const [first, second] = machine("chronik.nodes=2");
   const { clientListeners, raftListener, voters, broker } = load();
   expect(first).toMatchObject({ clientListeners, raftListener, voters, broker: { peering: broker.peering } });
@@ -57,10 +57,10 @@ it("lets only the first node of a machine vote, and the others join it", () => {
   expect(second!.broker.peering.address).toEqual({ host: "host2", port: 9202 });
 });
 
-it("keeps the folders of nodes apart from those of partitions", () => {
-  const layout = { first: load("log.dirs=/data", "chronik.nodes=2"), folderIsSet: true };
+it("keeps node directories separate from partition directories", () => {
+  const layout = { first: load("log.dirs=/data", "chronik.nodes=2"), isLogDirSet: true };
   // A topic named node may have a partition 2.
-  expect(folderOf(layout, 2)).not.toBe("/data/node-2");
+  expect(dataDirOf(layout, 2)).not.toBe("/data/node-2");
 });
 
 it.each([
@@ -69,10 +69,10 @@ it.each([
     ["node.id=10", "cluster.id=c", `controller.quorum.voters=10@host1:9192,${SERVERS}`],
     "has node 11 elsewhere",
   ],
-  ["ports that meet", ["listeners=PLAINTEXT://:9092,CONTROLLER://:9102"], "nodes 1 and 2 would both have port 9102"],
-  ["ports that are none", ["listeners=PLAINTEXT://:65530,CONTROLLER://:9102"], "node 2 would have port 65540"],
-  ["no port to meet at", ["listeners=PLAINTEXT://:0"], "give the controller's listener a port"],
-  ["nodes for tests", ["chronik.test.controls=true"], "tests control one node"],
+  ["colliding ports", ["listeners=PLAINTEXT://:9092,CONTROLLER://:9102"], "nodes 1 and 2 would both have port 9102"],
+  ["ports out of range", ["listeners=PLAINTEXT://:65530,CONTROLLER://:9102"], "node 2 would have port 65540"],
+  ["an ephemeral controller port", ["listeners=PLAINTEXT://:0"], "give the controller listener a fixed port"],
+  ["test controls", ["chronik.test.controls=true"], "test controls support only one node"],
 ])("refuses %s", (_, overrides, message) => {
   expect(() => machine("chronik.nodes=2", ...overrides)).toThrow(message);
 });

@@ -3,34 +3,34 @@ import { type Address, formatAddress } from "../config/endpoint.ts";
 import type { NodeConfig } from "../config/node-config.ts";
 import { ServerError } from "../error.ts";
 
-/** From each port of a node to that of the next one. */
+/** The port offset between consecutive nodes. */
 export const PORT_STEP = 10;
 const PORT_MAX = 65_535;
 
 /** The nodes that one `chronik start` runs on a machine. */
 export interface MachineLayout {
-  /** What the first one is configured to be: the same as if it was alone. */
+  /** The first node's configuration, which is the same as if it ran alone. */
   readonly first: NodeConfig;
-  /** Whether `log.dirs` is set: then the others have their folders in there. */
-  readonly folderIsSet: boolean;
+  /** Whether `log.dirs` is set. If so, the other nodes' directories are inside it. */
+  readonly isLogDirSet: boolean;
 }
 
-/** Lowest first. */
+/** Returns the node ids in ascending order. */
 export function nodeIdsOf({ first }: MachineLayout): number[] {
   return Array.from({ length: first.nodeCount }, (_, index) => first.nodeId + index);
 }
 
-/** Not directly in `log.dirs`, where `node-2` could be a partition of a topic. */
-export function folderOf({ first, folderIsSet }: MachineLayout, nodeId: number): string {
+/** Returns a node's data directory. It is not directly in `log.dirs`, where `node-2` could be a partition directory. */
+export function dataDirOf({ first, isLogDirSet }: MachineLayout, nodeId: number): string {
   if (nodeId === first.nodeId) return first.dataFolder;
-  return join(folderIsSet ? join(first.dataFolder, "nodes") : dirname(first.dataFolder), `node-${nodeId}`);
+  return join(isLogDirSet ? join(first.dataFolder, "nodes") : dirname(first.dataFolder), `node-${nodeId}`);
 }
 
 /**
- * The configuration of one of the nodes, as `name=value`, which counts more than all else that is set.
+ * Returns the `name=value` overrides for one node, which take precedence over all other settings.
  *
- * Only the first one founds a cluster, or votes in it: a machine that fails must cost the metadata quorum one vote. The others join, and are never asked
- * to vote.
+ * Only the first node bootstraps the cluster or votes, so that a machine failure costs the metadata quorum one vote.
+ * The others join as observers and are never promoted.
  */
 export function machineNodeOverrides(layout: MachineLayout, nodeId: number, clusterId: string): string[] {
   const { first } = layout;
@@ -48,7 +48,7 @@ export function machineNodeOverrides(layout: MachineLayout, nodeId: number, clus
   return [
     `node.id=${nodeId}`,
     `cluster.id=${clusterId}`,
-    `log.dirs=${folderOf(layout, nodeId)}`,
+    `log.dirs=${dataDirOf(layout, nodeId)}`,
     `listeners=${listeners.join(",")}`,
     `advertised.listeners=${advertised.join(",")}`,
     ...(first.adminListener?.port ? [`chronik.admin.port=${first.adminListener.port + shift}`] : []),
@@ -62,7 +62,7 @@ function joining({ voters, broker: { peering } }: NodeConfig): string[] {
   return [`controller.quorum.bootstrap.servers=${servers}`, "controller.quorum.auto.join.enable=false"];
 }
 
-/** @throws ServerError with a sentence for each thing for which the nodes cannot run side by side. */
+/** @throws ServerError with one line for each reason why the nodes cannot share the machine. */
 export function checkMachine(layout: MachineLayout): void {
   const { first } = layout;
   const { nodeId, nodeCount, voters, raftListener, testControls } = first;
@@ -72,13 +72,14 @@ export function checkMachine(layout: MachineLayout): void {
   if (others.length > 0) {
     const taken = `${others.length === 1 ? "node" : "nodes"} ${others.join(", ")}`;
     problems.push(
-      `this machine has the nodes ${nodeId} to ${last}, and controller.quorum.voters has ${taken} elsewhere; give each machine a node.id that leaves room: 1, 11, 21`,
+      `this machine runs nodes ${nodeId} to ${last}, but controller.quorum.voters has ${taken} elsewhere; ` +
+        "leave gaps between the machines' node.id values, such as 1, 11, 21",
     );
   }
   if (raftListener.port === 0) {
-    problems.push("they have to find each other; give the controller's listener a port in listeners");
+    problems.push("the nodes must be able to find each other; give the controller listener a fixed port in listeners");
   }
-  if (testControls) problems.push("tests control one node; leave out chronik.test.controls and --ephemeral");
+  if (testControls) problems.push("test controls support only one node; remove chronik.test.controls and --ephemeral");
   problems.push(...portClashes(layout));
   if (problems.length === 0) return;
   const lines = problems.map((problem) => `chronik.nodes=${nodeCount}: ${problem}`);
@@ -92,7 +93,7 @@ function portClashes(layout: MachineLayout): string[] {
   for (const [index, nodeId] of nodeIdsOf(layout).entries()) {
     for (const port of new Set(ports.filter((each) => each !== 0).map((each) => each + index * PORT_STEP))) {
       const owner = owners.get(port);
-      if (port > PORT_MAX) return [`node ${nodeId} would have port ${port}, and there are ${PORT_MAX}`];
+      if (port > PORT_MAX) return [`node ${nodeId} would have port ${port}, but the maximum is ${PORT_MAX}`];
       if (owner !== undefined) {
         return [`nodes ${owner} and ${nodeId} would both have port ${port}; choose ports that are further apart`];
       }

@@ -8,7 +8,7 @@ import { loadConfig } from "../config/load.ts";
 import { readPropertiesFile } from "../config/properties-file.ts";
 import { ServerError } from "../error.ts";
 
-/** What the nodes of one command share. */
+/** Flags that apply to all nodes of one command. */
 export interface SharedFlags {
   readonly config?: string;
   readonly logFormat: LogFormat;
@@ -16,18 +16,19 @@ export interface SharedFlags {
 }
 
 /**
- * Finds out whether a node can be configured so, and whether its ports are free: whoever is there would get the clients that are told of this node.
+ * Validates a node's configuration and checks that its ports are free. Otherwise another process would receive the
+ * clients that are directed to this node.
  *
- * @param overrides All of them, as `name=value`.
- * @param setting What to change where a port is taken. Default: the setting that it comes from.
- * @throws ServerError
+ * @param overrides All overrides, as `name=value`.
+ * @param setting The setting to suggest if a port is in use. Default: the one that the port comes from.
+ * @throws ServerError if the configuration is invalid or a port is unavailable.
  */
 export async function checkNode(
   nodeId: number,
   overrides: readonly string[],
   { config: file, setting }: Pick<SharedFlags, "config"> & { readonly setting?: string },
 ): Promise<void> {
-  const sources = { file, environment: process.env, overrides, flags: [], workingFolder: process.cwd() };
+  const sources = { file, environment: process.env, overrides, flags: [], workingDir: process.cwd() };
   const { clientListeners, raftListener, adminListener } = loadConfig(sources).config;
   const what = `node ${nodeId}`;
   const probe = (address: Address, own: string) => probeAddress(address, { what, setting: setting ?? own });
@@ -50,12 +51,13 @@ export function checkNoListenerIsWeakened(file: string | undefined, environment:
   const { name, protocol } = dropped;
   throw new ServerError(
     "INVALID_CONFIGURATION",
-    `listeners: chronik cluster would replace the ${protocol} listener ${name} with its own listener, named PLAINTEXT; ` +
-      `remove listeners and map PLAINTEXT:${protocol} in listener.security.protocol.map, or run each node with chronik start`,
+    `listeners: chronik cluster would replace the ${protocol} listener ${name} with its own listener, named ` +
+      `PLAINTEXT; remove listeners and map PLAINTEXT:${protocol} in listener.security.protocol.map, or run each ` +
+      "node with chronik start",
   );
 }
 
-/** Runs `chronik start` as a child process. Of `overrides` the last of a name counts. */
+/** Returns the command line for a `chronik start` child process. Later `overrides` take precedence. */
 export function startCommand(
   overrides: readonly string[],
   { config, logFormat, logLevel }: SharedFlags,

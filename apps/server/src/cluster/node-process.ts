@@ -2,36 +2,36 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { createInterface } from "node:readline";
 import type { ReadyMessage } from "../node/ready-message.ts";
 
-/** How a node's process has ended. */
-export interface NodeEnd {
+/** How a node's process exited. */
+export interface NodeExit {
   /** "exit code 1", "signal SIGKILL". */
-  readonly words: string;
-  /** Null where a signal ended it, or it could not be run at all. */
+  readonly description: string;
+  /** Null if the process was killed by a signal or could not be spawned. */
   readonly code: number | null;
-  /** What it said last on standard error. */
-  readonly lastWords: readonly string[];
+  /** The last lines of its stderr. */
+  readonly stderrTail: readonly string[];
 }
 
 export interface NodeProcessOptions {
   readonly nodeId: number;
-  /** What to run, and its arguments. */
+  /** The program and its arguments. */
   readonly command: readonly [string, ...string[]];
   readonly onLine: (line: string) => void;
-  /** The node serves clients there: `host:port`, comma-separated. */
+  /** Called when the node is ready, with its comma-separated `host:port` addresses. */
   readonly onReady: (bootstrapServers: string) => void;
 }
 
-const LAST_WORDS_MAX = 20;
+const STDERR_LINES_MAX = 20;
 
 /**
- * One node as a child process. It learns over the IPC channel when this process is gone, however that ends, and stops
- * then: no orphans.
+ * One node as a child process. The child stops when the IPC channel closes, so it is never orphaned, however this
+ * process exits.
  */
 export class NodeProcess {
   readonly nodeId: number;
   readonly #child: ChildProcess;
-  readonly #ended: Promise<NodeEnd>;
-  readonly #lastWords: string[] = [];
+  readonly #ended: Promise<NodeExit>;
+  readonly #stderrTail: string[] = [];
   #isRunning = true;
 
   constructor({ nodeId, command, onLine, onReady }: NodeProcessOptions) {
@@ -39,7 +39,7 @@ export class NodeProcess {
     const [program, ...args] = command;
     this.#child = spawn(program, args, { stdio: ["ignore", "pipe", "pipe", "ipc"] });
     const onError = (line: string) => {
-      if (this.#lastWords.push(line) > LAST_WORDS_MAX) this.#lastWords.shift();
+      if (this.#stderrTail.push(line) > STDERR_LINES_MAX) this.#stderrTail.shift();
       onLine(line);
     };
     createInterface({ input: this.#child.stdout! }).on("line", onLine);
@@ -49,11 +49,11 @@ export class NodeProcess {
       if (kind === "ready") onReady(bootstrapServers ?? "");
     });
     this.#ended = new Promise((resolve) => {
-      const end = (words: string, code: number | null) => {
+      const end = (description: string, code: number | null) => {
         this.#isRunning = false;
-        resolve({ words, code, lastWords: this.#lastWords });
+        resolve({ description, code, stderrTail: this.#stderrTail });
       };
-      // "close" comes after the last line of output, "error" where the program could not be run at all.
+      // "close" follows the last line of output. "error" means that the program could not be spawned.
       this.#child.on("close", (code, signal) => end(signal === null ? `exit code ${code}` : `signal ${signal}`, code));
       this.#child.on("error", (error) => end(error.message, null));
     });
@@ -67,8 +67,8 @@ export class NodeProcess {
     if (this.#isRunning) this.#child.kill(signal);
   }
 
-  /** Resolves when the process is gone. */
-  ended(): Promise<NodeEnd> {
+  /** Resolves when the process has exited. */
+  ended(): Promise<NodeExit> {
     return this.#ended;
   }
 }

@@ -1,14 +1,14 @@
 export interface RestartPauseOptions {
-  /** Before the first start anew; doubles with each further one. */
+  /** The delay before the first restart. Doubles with each further restart. */
   readonly minMs: number;
   readonly maxMs: number;
-  /** A node that has run for so long begins with the shortest again. */
+  /** The delay resets to the minimum after a node has run this long. */
   readonly calmMs: number;
 }
 
 export const RESTART_PAUSE: RestartPauseOptions = { minMs: 1000, maxMs: 60_000, calmMs: 120_000 };
 
-/** How long a node that ends by itself stays down. */
+/** Exponential backoff for restarting a node that exited unexpectedly. */
 export class RestartPause {
   readonly #options: RestartPauseOptions;
   #nextMs: number;
@@ -18,7 +18,7 @@ export class RestartPause {
     this.#nextMs = options.minMs;
   }
 
-  /** @param ranMs How long it had run. */
+  /** @param ranMs How long the node ran before it exited. */
   after(ranMs: number): number {
     const { minMs, maxMs, calmMs } = this.#options;
     const pauseMs = ranMs >= calmMs ? minMs : this.#nextMs;

@@ -1,62 +1,65 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { nodeClock } from "../adapters/node-clock.ts";
 import { EXIT_CODES } from "./exit-codes.ts";
-import { type NodeEnd, NodeProcess } from "./node-process.ts";
+import { type NodeExit, NodeProcess } from "./node-process.ts";
 import { RestartPause, type RestartPauseOptions } from "./restart-pause.ts";
 
 type Command = readonly [string, ...string[]];
 
 export interface SupervisorOptions {
-  /** What to run for each node, by node id. */
+  /** The command line of each node, by node id. */
   readonly commands: ReadonlyMap<number, Command>;
-  /** Said once every node that runs is ready, of where each of them serves clients; where they start anew, once all of them have been. */
+  /**
+   * Formats the line that is printed once every running node is ready. With `restarts`, it waits until every node has
+   * been ready once.
+   */
   readonly readyLine: (bootstrapServers: readonly string[]) => string;
   readonly print: (line: string) => void;
-  /** Prints a line of a node's. Default: behind its id in brackets. */
+  /** Prints a node's output line. Default: prefixed with the node id in brackets. */
   readonly printOf?: (nodeId: number, line: string) => void;
   /** How long nodes may take to stop. */
   readonly stopMsMax: number;
-  /** A node that ends by itself starts anew after a pause. Default: it stays down, and the others go on. */
+  /** Restart nodes that exit, with this backoff. Default: they stay down and the others keep running. */
   readonly restarts?: RestartPauseOptions;
-  /** The node that the others need to hand over what they lead: it stops behind them. Default: all stop together. */
+  /** The node to stop last, because the others need it to hand over their leaderships. Default: all stop together. */
   readonly lastToStop?: number;
 }
 
-/** A node that would never start as it is configured, so that all were stopped. */
+/** A node whose invalid configuration caused all nodes to be stopped. */
 export interface Misconfigured {
   readonly nodeId: number;
-  /** What it said about it. */
-  readonly lastWords: readonly string[];
+  /** Its error output. */
+  readonly stderrTail: readonly string[];
 }
 
-/** Runs several nodes. */
+/** Runs several nodes as child processes: forwards their output, optionally restarts them, and stops them together. */
 export class Supervisor {
   readonly #options: SupervisorOptions;
-  /** The last process of each. */
+  /** The most recent process of each node. */
   readonly #nodes = new Map<number, NodeProcess>();
-  /** By node: where it serves clients. */
+  /** The client addresses of each node that has been ready. */
   readonly #ready = new Map<number, string>();
   readonly #stopping = new AbortController();
   #allClean = true;
-  #saidReady = false;
+  #hasReportedReady = false;
   #misconfigured: Misconfigured | null = null;
 
   constructor(options: SupervisorOptions) {
     this.#options = options;
   }
 
-  /** Only where nodes start anew. */
+  /** Set only if `restarts` is enabled. */
   get misconfigured(): Misconfigured | null {
     return this.#misconfigured;
   }
 
-  /** Starts the nodes, and resolves when all of them have ended: with true where they did because they were told to, cleanly. */
+  /** Starts the nodes and resolves when all have exited. The result is true after a requested, clean shutdown. */
   async run(): Promise<boolean> {
-    await Promise.all(Array.from(this.#options.commands, ([nodeId, command]) => this.#keep(nodeId, command)));
+    await Promise.all(Array.from(this.#options.commands, ([nodeId, command]) => this.#supervise(nodeId, command)));
     return this.#isStopping && this.#allClean;
   }
 
-  /** Tells every node to stop, waits for as long as they may take, and kills the rest. */
+  /** Sends SIGTERM to every node, and kills those that do not exit within `stopMsMax`. */
   async stop(): Promise<void> {
     if (this.#isStopping) return;
     this.#stopping.abort();
@@ -82,7 +85,7 @@ export class Supervisor {
     const { stopMsMax, print } = this.#options;
     const deadline = setTimeout(() => {
       for (const node of nodes.filter((each) => each.isRunning)) {
-        print(`node ${node.nodeId} did not stop within ${stopMsMax / 1000} s and is killed`);
+        print(`node ${node.nodeId} did not stop within ${stopMsMax / 1000} s; killing it`);
         node.signal("SIGKILL");
       }
     }, stopMsMax);
@@ -90,8 +93,8 @@ export class Supervisor {
     clearTimeout(deadline);
   }
 
-  /** Runs a node for as long as it is to run. */
-  async #keep(nodeId: number, command: Command): Promise<void> {
+  /** Runs a node, restarting it as configured. */
+  async #supervise(nodeId: number, command: Command): Promise<void> {
     const { restarts } = this.#options;
     const pause = restarts && new RestartPause(restarts);
     while (!this.#isStopping) {
@@ -101,49 +104,49 @@ export class Supervisor {
       if (this.#isStopping) return;
       const pauseMs =
         pause === undefined ? null : this.#pauseAfter(nodeId, end, pause, nodeClock.monotonicMs() - startMs);
-      this.#sayEnd(nodeId, end, pauseMs);
+      this.#reportExit(nodeId, end, pauseMs);
       if (pauseMs === null) return;
       await sleep(pauseMs, undefined, { signal: this.#stopping.signal }).catch(() => {});
     }
   }
 
-  async #runOnce(nodeId: number, command: Command): Promise<NodeEnd> {
+  async #runOnce(nodeId: number, command: Command): Promise<NodeExit> {
     const { print, printOf = (id, line) => print(`[${id}] ${line}`) } = this.#options;
     const onLine = (line: string) => printOf(nodeId, line);
     const onReady = (bootstrapServers: string) => {
       this.#ready.set(nodeId, bootstrapServers);
-      this.#sayReady();
+      this.#reportReady();
     };
     const node = new NodeProcess({ nodeId, command, onLine, onReady });
     this.#nodes.set(nodeId, node);
     return node.ended();
   }
 
-  /** Null where it is not to start again. */
-  #pauseAfter(nodeId: number, { code, lastWords }: NodeEnd, pause: RestartPause, ranMs: number): number | null {
+  /** Returns the restart delay, or null if the node must not be restarted. */
+  #pauseAfter(nodeId: number, { code, stderrTail }: NodeExit, pause: RestartPause, ranMs: number): number | null {
     if (code === EXIT_CODES.removed) return null;
-    // Once it has run, what stands in its way may pass.
+    // If the node has been ready before, the problem may be transient.
     if (code !== EXIT_CODES.misconfigured || this.#ready.has(nodeId)) return pause.after(ranMs);
-    this.#misconfigured ??= { nodeId, lastWords };
+    this.#misconfigured ??= { nodeId, stderrTail };
     void this.stop();
     return null;
   }
 
-  #sayEnd(nodeId: number, { words }: NodeEnd, pauseMs: number | null): void {
+  #reportExit(nodeId: number, { description }: NodeExit, pauseMs: number | null): void {
     const running = this.#running().filter((node) => node.nodeId !== nodeId);
     const ids = running.map((node) => node.nodeId).sort((a, b) => a - b);
     const others = ids.length === 0 ? "no node is left" : `still running: ${ids.join(", ")}`;
     const early = this.#ready.has(nodeId) ? "" : " before it was ready";
-    const again = pauseMs === null ? "" : `, and starts again in ${pauseMs / 1000} s`;
-    this.#options.print(`node ${nodeId} has ended${early} (${words})${again}; ${others}`);
-    this.#sayReady();
+    const again = pauseMs === null ? "" : ` and restarts in ${pauseMs / 1000} s`;
+    this.#options.print(`node ${nodeId} exited${early} (${description})${again}; ${others}`);
+    this.#reportReady();
   }
 
-  #sayReady(): void {
+  #reportReady(): void {
     const { commands, restarts, print, readyLine } = this.#options;
     const awaited = restarts === undefined ? this.#running().map(({ nodeId }) => nodeId) : [...commands.keys()];
-    if (this.#saidReady || awaited.length === 0 || !awaited.every((nodeId) => this.#ready.has(nodeId))) return;
-    this.#saidReady = true;
+    if (this.#hasReportedReady || awaited.length === 0 || !awaited.every((nodeId) => this.#ready.has(nodeId))) return;
+    this.#hasReportedReady = true;
     print(readyLine(awaited.map((nodeId) => this.#ready.get(nodeId)!)));
   }
 

@@ -7,29 +7,29 @@ import { type ListenerSecurity, listenerSecurity } from "./listener-security.ts"
 import type { SettingsParser } from "./parse-settings.ts";
 import type { Setting } from "./setting.ts";
 
-/** Who may speak as another node, and who may ask the admin port. There are secrets in it. */
+/** Access control for the controller and admin listeners. Contains secrets. */
 export interface Access {
-  /** The first is what this node dials with, where it has no certificate. Empty: none. */
+  /** A node without a certificate uses the first secret for outgoing connections. May be empty. */
   readonly clusterSecrets: readonly string[];
-  /** Nodes without them, or without certificates, can connect, too. */
+  /** Also accept peers that have neither a secret nor a certificate. */
   readonly plaintextPeers: boolean;
   readonly adminToken: string | null;
   /** Opens only the console. Null unless there is also an admin token. */
   readonly consoleToken: string | null;
-  /** Null: the admin port speaks plain HTTP. */
+  /** Null if the admin listener uses plain HTTP. */
   readonly adminSecurity: ListenerSecurity | null;
 }
 
-/** As in `listener.name.admin.ssl.…`. */
+/** The listener name in `listener.name.admin.ssl.…`. */
 export const ADMIN_LISTENER = "ADMIN";
 
 type SecretName = "chronik.cluster.secret" | "chronik.admin.token" | "chronik.console.token";
 
 interface Context {
   readonly parser: SettingsParser;
-  readonly workingFolder: string;
+  readonly workingDir: string;
   readonly listeners: ListenerAddresses | undefined;
-  /** All that was set, by name. */
+  /** All explicit settings, by name. */
   readonly settings: ReadonlyMap<string, Setting>;
 }
 
@@ -61,22 +61,22 @@ function readToken(name: SecretName, values: NodeConfigValues, context: Context)
   return token;
 }
 
-/** What is given, or what is in the file; nothing where that is wrong. */
-function secretsOf(name: SecretName, values: NodeConfigValues, { parser, workingFolder }: Context): readonly string[] {
+/** Reads the secrets from the setting or from its `.file` variant. Returns none if they are invalid. */
+function secretsOf(name: SecretName, values: NodeConfigValues, { parser, workingDir }: Context): readonly string[] {
   const fileName: NodeConfigName = `${name}.file`;
   const [given, file] = [values[name], values[fileName]];
   if (given !== null && file !== null) {
-    parser.problem(fileName, `${name} is set, too; remove one of both`);
+    parser.problem(fileName, `${name} is also set; remove one of them`);
     return [];
   }
-  const text = given ?? (file === null ? null : readSecret(fileName, resolve(workingFolder, file), parser));
+  const text = given ?? (file === null ? null : readSecret(fileName, resolve(workingDir, file), parser));
   if (text === null) return [];
   const secrets = text.split(/\s+/).filter((part) => part !== "");
   if (secrets.length > 0 && secrets.every(({ length }) => length >= LENGTH_MIN)) return secrets;
   const each = secrets.length > 1 ? " in each part between spaces" : "";
   parser.problem(
     file === null ? name : fileName,
-    `must have at least ${LENGTH_MIN} characters${each}; openssl rand -base64 32 draws a good one`,
+    `must have at least ${LENGTH_MIN} characters${each}; generate one with openssl rand -base64 32`,
   );
   return [];
 }

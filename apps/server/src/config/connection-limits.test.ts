@@ -5,10 +5,10 @@ function load(...overrides: string[]) {
   const listeners = "listeners=PLAINTEXT://:1,Inside://:2";
   const map = "listener.security.protocol.map=INSIDE:PLAINTEXT,CONTROLLER:PLAINTEXT";
   const all = [listeners, map, ...overrides];
-  return loadConfig({ file: undefined, environment: {}, overrides: all, flags: [], workingFolder: "/" });
+  return loadConfig({ file: undefined, environment: {}, overrides: all, flags: [], workingDir: "/" });
 }
 
-it("reads limits for addresses, and those that one listener has for itself", () => {
+it("reads per-address and per-listener limits", () => {
   const { config, warnings } = load(
     "max.connections=50",
     "listener.name.inside.max.connections=7",
@@ -29,8 +29,8 @@ it("reads limits for addresses, and those that one listener has for itself", () 
 
 it.each([
   ["listener.name.inside.max.connections=many", "must be a whole number"],
-  ["max.connections.per.ip.overrides=example.org:5", "example.org:5 is none"],
-  ["max.connections.per.ip.overrides=10.0.0.1", "10.0.0.1 is none"],
+  ["max.connections.per.ip.overrides=example.org:5", "but contains example.org:5"],
+  ["max.connections.per.ip.overrides=10.0.0.1", "but contains 10.0.0.1"],
 ])("refuses %s", (setting, why) => {
   expect(() => load(setting)).toThrow(why);
 });

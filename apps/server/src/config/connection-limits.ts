@@ -1,15 +1,15 @@
 import { NODE_CONFIGS, type NodeConfigValues, type QuotaWindows } from "@chronik/broker";
 import type { ClientListenerConfig } from "./listener-addresses.ts";
 
-/** How many clients may be connected from where, and how fast they may come. */
+/** Limits on the number of client connections and on the connection creation rate. */
 export interface ConnectionLimits {
-  /** New connections a second. */
+  /** New connections per second. */
   readonly rateMax: number;
-  /** Over which time that is measured. */
+  /** The windows over which the rate is measured. */
   readonly windows: QuotaWindows;
-  /** Connections from single addresses. */
+  /** Per-address overrides of the connection limit. */
   readonly byAddress: ReadonlyMap<string, number>;
-  /** By the listener's name. */
+  /** Keyed by listener name. */
   readonly byListener: ReadonlyMap<string, ListenerLimits>;
 }
 
@@ -40,7 +40,7 @@ export function connectionLimits(
   };
 }
 
-/** In which the rates of clients are measured. */
+/** Returns the sampling windows for client quotas. */
 export function clientWindows(values: NodeConfigValues): QuotaWindows {
   return { count: values["quota.window.num"], sizeMs: values["quota.window.size.seconds"] * 1000 };
 }

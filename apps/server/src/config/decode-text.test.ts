@@ -14,7 +14,7 @@ it.each([
 
 it.each([
   ["UTF-16 without a byte-order mark", utf16],
-  ["UTF-16 behind something else", Buffer.concat([Buffer.from("node.id=1\n"), utf16])],
+  ["UTF-16 appended to UTF-8", Buffer.concat([Buffer.from("node.id=1\n"), utf16])],
 ])("names the cause for %s", (_, bytes) => {
-  expect(decodeText(bytes)).toEqual({ problem: expect.stringMatching(/^has zero bytes, .* save it as UTF-8$/) });
+  expect(decodeText(bytes)).toEqual({ problem: expect.stringMatching(/^contains zero bytes, .* save it as UTF-8$/) });
 });

@@ -1,15 +1,15 @@
-/** The text of a file, or why it is none, to complete the sentence "<file> …". */
+/** The text of a file, or a problem that completes the sentence "<file> …". */
 export type DecodedText = { readonly text: string } | { readonly problem: string };
 
 /**
- * Reads text as editors and shells save it: UTF-8, UTF-16 with a byte-order mark (Windows), or Latin-1, which is what Java takes property files for.
- * What is valid UTF-8 is UTF-8: in Latin-1 it would be gibberish.
+ * Decodes UTF-8, UTF-16 with a byte-order mark (Windows), or Latin-1, which Java assumes for properties files. Valid
+ * UTF-8 is decoded as UTF-8, because the same bytes would be gibberish in Latin-1.
  */
 export function decodeText(bytes: Buffer): DecodedText {
   const text = decoded(bytes);
   if (!text.includes("\0")) return { text };
   return {
-    problem: "has zero bytes, so some or all of it is UTF-16 without a byte-order mark, or no text; save it as UTF-8",
+    problem: "contains zero bytes, so it is binary or UTF-16 without a byte-order mark; save it as UTF-8",
   };
 }
 

@@ -2,9 +2,9 @@ import { isIPv6 } from "node:net";
 import type { ParsedConfig } from "@chronik/broker";
 import type { SecurityProtocol } from "./listener-security.ts";
 
-/** Where something listens, or is reached. */
+/** A bind address or an advertised address. */
 export interface Address {
-  /** Empty: all interfaces. IPv6 without brackets. */
+  /** Empty means all interfaces. IPv6 addresses have no brackets. */
   readonly host: string;
   readonly port: number;
 }
@@ -19,7 +19,7 @@ export interface Voter extends Address {
   readonly nodeId: number;
 }
 
-/** `name://host:port`; the host may be missing, or an IPv6 address, as in Kafka with or without brackets. */
+/** Parses `name://host:port`. As in Kafka, the host may be empty, or an IPv6 address with or without brackets. */
 export function parseNamedAddress(text: string): ParsedConfig<NamedAddress> {
   const [, listener, host, digits] = /^([A-Za-z0-9_.-]+):\/\/(\[[^[\]/]+\]|[^[\]/]*):(\d+)$/.exec(text) ?? [];
   const plainHost = withoutBrackets(host ?? "");
@@ -29,7 +29,7 @@ export function parseNamedAddress(text: string): ParsedConfig<NamedAddress> {
   return { ok: false, problem: `"${text}" is not name://host:port` };
 }
 
-/** `id@host:port`; the port is never 0, because others dial it. */
+/** Parses `id@host:port`. Port 0 is invalid because other nodes connect to this address. */
 export function parseVoter(text: string): ParsedConfig<Voter> {
   const [, id, host, digits] = /^(0|[1-9]\d{0,9})@(\[[0-9A-Fa-f:.%]+\]|[^:[\]/@]+):(\d+)$/.exec(text) ?? [];
   if (host !== undefined && isPort(digits, 1) && Number(id) <= NODE_ID_MAX) {
@@ -38,7 +38,7 @@ export function parseVoter(text: string): ParsedConfig<Voter> {
   return { ok: false, problem: `"${text}" is not id@host:port` };
 }
 
-/** `host:port`; the port is never 0, because it is to be dialled. */
+/** Parses `host:port`. Port 0 is invalid because the node connects to this address. */
 export function parseServer(text: string): ParsedConfig<Address> {
   const [, host, digits] = /^(\[[0-9A-Fa-f:.%]+\]|[^:[\]/@]+):(\d+)$/.exec(text) ?? [];
   if (host !== undefined && isPort(digits, 1)) {
@@ -61,36 +61,36 @@ export interface ListenerProtocol {
   readonly protocol: SecurityProtocol;
 }
 
-/** `name:protocol`, with any protocol of Kafka's: only those of listeners that there are matter. */
+/** Parses `name:protocol`, where the protocol is one of Kafka's security protocols. */
 export function parseListenerProtocol(text: string): ParsedConfig<ListenerProtocol> {
   const [, listener, name] = /^([A-Za-z0-9_.-]+):(\w+)$/.exec(text) ?? [];
   const protocol = SECURITY_PROTOCOLS.find((each) => each === name?.toUpperCase());
   if (protocol !== undefined) return { ok: true, value: { listener: listener!.toUpperCase(), protocol } };
   const known = SECURITY_PROTOCOLS.join(", ");
-  return { ok: false, problem: `"${text}" is not name:protocol, with a protocol of ${known}` };
+  return { ok: false, problem: `"${text}" is not name:protocol, where protocol is one of ${known}` };
 }
 
 export const SECURITY_PROTOCOLS: readonly SecurityProtocol[] = ["PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"];
 
-/** The name of a cluster: like Kafka's, which are UUIDs in base64url, but any such word will do. */
+/** Validates a cluster id. Kafka's ids are UUIDs in base64url, but any word in that alphabet is accepted. */
 export function parseClusterId(text: string): ParsedConfig<string> {
   if (/^[A-Za-z0-9_-]{1,64}$/.test(text)) return { ok: true, value: text };
   return { ok: false, problem: "must be 1 to 64 letters, digits, - and _" };
 }
 
-/** `host:port` for people, IPv6 in brackets. */
+/** Formats `host:port`, with IPv6 addresses in brackets. */
 export function formatAddress({ host, port }: Address): string {
   return `${host.includes(":") ? `[${host}]` : host}:${port}`;
 }
 
-/** Whether a host to bind to means every interface, so that it says nothing about where to connect. */
+/** Returns whether a bind host means all interfaces, in which case it cannot be advertised. */
 export function isWildcard(host: string): boolean {
   return host === "" || host === "0.0.0.0" || host === "::";
 }
 
 export const LOOPBACK = "127.0.0.1";
 
-/** Whether only this machine reaches what is bound there. */
+/** Returns whether the host is reachable only from this machine. */
 export function isLoopback(host: string): boolean {
   return host === "localhost" || host === "::1" || host.startsWith("127.");
 }

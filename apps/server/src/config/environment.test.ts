@@ -18,7 +18,7 @@ describe("readEnvironment", () => {
 
   it("reads CLUSTER_ID as Kafka's image does", () => expect(names({ CLUSTER_ID: "x" })).toEqual(["cluster.id=x"]));
 
-  it("passes over what is for the Java machine, for Kubernetes, and for others", () => {
+  it("ignores variables for the JVM, Kubernetes and other programs", () => {
     const unrelated = {
       KAFKA_HEAP_OPTS: "-Xmx1G",
       KAFKA_OPTS: "",
@@ -40,11 +40,11 @@ describe("readEnvironment", () => {
     expect(names(unrelated)).toEqual([]);
   });
 
-  it("keeps what it does not know, so that something can be said about it", () => {
+  it("keeps unknown names so that they can be reported", () => {
     expect(names({ KAFKA_LISSENERS: "x", KAFKA_PORT: "9092" })).toEqual(["lisseners=x", "port=9092"]);
   });
 });
 
-it.each(["log.dirs", "a_b", "a-b.c"])("variableOf(%s) is how it is read", (name) => {
+it.each(["log.dirs", "a_b", "a-b.c"])("variableOf(%s) round-trips", (name) => {
   expect(names({ [variableOf(name)]: "x" })).toEqual([`${name}=x`]);
 });

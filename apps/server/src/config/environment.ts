@@ -5,12 +5,12 @@ import type { Setting } from "./setting.ts";
 type Environment = Readonly<Record<string, string | undefined>>;
 
 /**
- * Reads `KAFKA_*` variables the way Apache Kafka's container image does: `KAFKA_` is dropped, then `___` stands for `-`,
- * `__` for `_`, `_` for `.`, and letters become small. Bitnami's image has `KAFKA_CFG_` in place of `KAFKA_`.
+ * Reads `KAFKA_*` variables as Apache Kafka's container image does: strips `KAFKA_`, maps `___` to `-`, `__` to `_` and
+ * `_` to `.`, and converts to lowercase. Bitnami's prefix `KAFKA_CFG_` also works.
  */
 export function readEnvironment(environment: Environment): readonly Setting[] {
   const { STORAGE_FORMAT_ARGS: formatArguments = "" } = environment;
-  const settings: Setting[] = [...founders(formatArguments), ...firstUsers(formatArguments)];
+  const settings: Setting[] = [...initialVoters(formatArguments), ...bootstrapUsers(formatArguments)];
   for (const [variable, value] of Object.entries(environment).sort(([a], [b]) => (a < b ? -1 : 1))) {
     if (value === undefined || isUnrelated(variable, value)) continue;
     const name = CLUSTER_ID.has(variable) ? "cluster.id" : configName(variable);
@@ -19,7 +19,9 @@ export function readEnvironment(environment: Environment): readonly Setting[] {
   return settings;
 }
 
-/** Returns a problem for each variable like `CHRONIK_CLUSTER_SECRET` whose security setting is not set in another way. */
+/**
+ * Returns a problem for each variable like `CHRONIK_CLUSTER_SECRET` whose security setting is not set in another way.
+ */
 export function unprefixedVariables(environment: Environment, settings: ReadonlyMap<string, Setting>): string[] {
   return Object.entries(environment).flatMap(([variable, value]) => {
     const name = value && variable.startsWith("CHRONIK_") ? configName(`KAFKA_${variable}`)! : "";
@@ -31,7 +33,7 @@ export function unprefixedVariables(environment: Environment, settings: Readonly
   });
 }
 
-/** How {@link readEnvironment} expects a configuration to be spelled. */
+/** Returns the environment variable that {@link readEnvironment} maps to this setting. */
 export function variableOf(name: string): string {
   return `KAFKA_${name.replace(/[-_.]/g, (mark) => VARIABLE_MARKS[mark]!).toUpperCase()}`;
 }
@@ -68,27 +70,33 @@ function configName(variable: string): string | undefined {
 }
 
 /**
- * With `controller.quorum.bootstrap.servers`, Apache Kafka's image is told the founders by arguments of the command that formats its folders:
- * `--initial-controllers id@host:port:directory,…`. Folders of Chronik draw their directory ids themselves.
+ * With `controller.quorum.bootstrap.servers`, Apache Kafka's image takes the initial voters from its storage format
+ * arguments: `--initial-controllers id@host:port:directory,…`. The directory ids are dropped because Chronik generates
+ * its own.
  */
-function founders(formatArguments: string): Setting[] {
+function initialVoters(formatArguments: string): Setting[] {
   const controllers = /--initial-controllers[= ]\s*["']?([^\s"']+)/.exec(formatArguments)?.[1];
   if (controllers === undefined) return [];
   const value = controllers.replace(/:[\w-]{22}(?=,|$)/g, "");
   return [{ name: "controller.quorum.voters", value, origin: "STORAGE_FORMAT_ARGS", isVariable: true }];
 }
 
-/** The same arguments tell it the first users: `--add-scram 'SCRAM-SHA-256=[name=…,password=…]'`, once for each. */
-function firstUsers(formatArguments: string): Setting[] {
+/**
+ * Reads the bootstrap users from the same arguments: one `--add-scram 'SCRAM-SHA-256=[name=…,password=…]'` per user.
+ */
+function bootstrapUsers(formatArguments: string): Setting[] {
   const users = formatArguments.matchAll(
     /(?:^|\s)(?:--add-scram|-S)[= ]\s*["']?([\w-]+=\[.*?\](?=["']?(?:\s|$))|[^\s"']+)/g,
   );
   const value = Array.from(users, ([, user]) => user).join(",");
   if (value === "") return [];
-  return [{ name: "chronik.founding.users", value, origin: "STORAGE_FORMAT_ARGS", isVariable: true }];
+  return [{ name: "chronik.bootstrap.users", value, origin: "STORAGE_FORMAT_ARGS", isVariable: true }];
 }
 
-/** Variables that ask for topics, that Kafka's scripts and images read for the Java machine, or that Kubernetes sets for services named kafka, kafka-ui and so on. */
+/**
+ * Variables that are not settings: the topics to create, JVM options of Kafka's scripts and images, and those that
+ * Kubernetes sets for services named kafka, kafka-ui and so on.
+ */
 const UNRELATED: readonly RegExp[] = [
   /^KAFKA_CREATE_TOPICS$/,
   /^KAFKA_(HEAP_OPTS|OPTS|JVM_PERFORMANCE_OPTS|GC_LOG_OPTS|GC_LOG_ENABLED|CLASSPATH|DEBUG)$/,

@@ -9,46 +9,60 @@ import { type ConfigSources, loadConfig } from "./load.ts";
 const ADMIN = "SCRAM-SHA-256=[name=admin,password=secret]";
 const ELSA = 'SCRAM-SHA-512=[name=Elsa Müller,iterations=8192,password="se,cr]et"]';
 
-let folder: string;
+let directory: string;
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), "chronik-identities-"));
+  directory = mkdtempSync(join(tmpdir(), "chronik-identities-"));
 });
-afterEach(() => rmSync(folder, { recursive: true }));
+afterEach(() => rmSync(directory, { recursive: true }));
 
 function load(sources: Partial<ConfigSources>) {
-  return loadConfig({ file: undefined, environment: {}, overrides: [], flags: [], workingFolder: folder, ...sources })
-    .config.broker;
+  return loadConfig({
+    file: undefined,
+    environment: {},
+    overrides: [],
+    flags: [],
+    workingDir: directory,
+    ...sources,
+  }).config.broker;
 }
 
 const names = (sources: Partial<ConfigSources>) => load(sources).foundingUsers?.map(({ name }) => name);
-const fromFile = { overrides: ["chronik.founding.users.file=users"] };
+const fromFile = { overrides: ["chronik.bootstrap.users.file=users"] };
 
-describe("the first users", () => {
-  it("are as for kafka-storage, and only their salted passwords go on", () => {
-    const broker = load({ overrides: [`chronik.founding.users=${ADMIN},${ELSA}`] });
+describe("bootstrap users", () => {
+  it("use the kafka-storage format, and only their salted passwords are kept", () => {
+    const broker = load({ overrides: [`chronik.bootstrap.users=${ADMIN},${ELSA}`] });
     const [admin, elsa] = broker.foundingUsers!;
     expect(admin).toMatchObject({ name: "admin", mechanism: "SCRAM-SHA-256", iterations: 4096 });
     expect(admin!.saltedPassword).toEqual(pbkdf2Sync("secret", admin!.salt, 4096, 32, "sha256"));
     expect(elsa).toMatchObject({ name: "Elsa Müller", mechanism: "SCRAM-SHA-512", iterations: 8192 });
     expect(elsa!.saltedPassword).toEqual(pbkdf2Sync("se,cr]et", elsa!.salt, 8192, 64, "sha512"));
-    const described = describeNodeConfigs(broker.nodeConfigs).find(({ name }) => name === "chronik.founding.users");
+    const described = describeNodeConfigs(broker.nodeConfigs).find(({ name }) => name === "chronik.bootstrap.users");
     expect(described).toMatchObject({ value: null, sensitive: true });
     expect(JSON.stringify([broker, ...broker.nodeConfigs])).not.toContain("secret");
   });
 
-  it("come from variables, too, and from the arguments that Kafka's image formats its folders with", () => {
-    expect(names({ environment: { KAFKA_CHRONIK_FOUNDING_USERS: ADMIN } })).toEqual(["admin"]);
+  it("can come from variables or from the storage format arguments of Kafka's image", () => {
+    expect(names({ environment: { KAFKA_CHRONIK_BOOTSTRAP_USERS: ADMIN } })).toEqual(["admin"]);
     const twice = `--add-scram '${ADMIN}' --ignore-formatted -S SCRAM-SHA-512=[name=bob,password=x]`;
     expect(names({ environment: { STORAGE_FORMAT_ARGS: twice } })).toEqual(["admin", "bob"]);
   });
 
-  it("come from a file, which may be gone once the data folder is in use", () => {
-    writeFileSync(join(folder, "users"), `${ADMIN}\n${ELSA}\n`);
+  it("can be set under the deprecated names chronik.founding.users and chronik.founding.users.file", () => {
+    writeFileSync(join(directory, "users"), ADMIN);
+    writeFileSync(join(directory, "old.properties"), `chronik.founding.users=${ADMIN}`);
+    expect(names({ file: "old.properties" })).toEqual(["admin"]);
+    expect(names({ environment: { KAFKA_CHRONIK_FOUNDING_USERS: ADMIN } })).toEqual(["admin"]);
+    expect(names({ overrides: ["chronik.founding.users.file=users"] })).toEqual(["admin"]);
+  });
+
+  it("can come from a file, which may be deleted once the data directory is formatted", () => {
+    writeFileSync(join(directory, "users"), `${ADMIN}\n${ELSA}\n`);
     expect(names(fromFile)).toEqual(["admin", "Elsa Müller"]);
-    rmSync(join(folder, "users"));
+    rmSync(join(directory, "users"));
     expect(() => names(fromFile)).toThrow(/users\.file: cannot read .*users: it does not exist/);
-    mkdirSync(join(folder, ".chronik/node-1"), { recursive: true });
-    writeFileSync(join(folder, ".chronik/node-1/meta.properties"), "");
+    mkdirSync(join(directory, ".chronik/node-1"), { recursive: true });
+    writeFileSync(join(directory, ".chronik/node-1/meta.properties"), "");
     expect(names(fromFile)).toBeUndefined();
   });
 
@@ -57,20 +71,20 @@ describe("the first users", () => {
     ["SCRAM-SHA-1=[name=a,password=secret]", /the mechanism must be SCRAM-SHA-256 or SCRAM-SHA-512/],
     [`${ADMIN},SCRAM-SHA-256=[password=secret]`, /user 2 of 2: has no name/],
     ["SCRAM-SHA-256=[name=a,password=a,secret]", /must be name=value; quote a value that has a comma/],
-    ["SCRAM-SHA-256=[name=a,password=a,secret=b]", /none of name, password.*quote a value that has a comma/],
+    ["SCRAM-SHA-256=[name=a,password=a,secret=b]", /other than name, password.*quote a value that has a comma/],
     ["SCRAM-SHA-256=[name=a]", /has no password/],
     ["SCRAM-SHA-256=[name=a,saltedpassword=secret]", /has no salt/],
     ["SCRAM-SHA-256=[name=a,salt=AQI=,saltedpassword=secret]", /must be 32 bytes in base64/],
     ["SCRAM-SHA-256=[name=a,iterations=4095,password=secret]", /from 4096 to 16384/],
-    [`${ADMIN} ${ADMIN}`, /there is admin for SCRAM-SHA-256 twice/],
-  ])("are refused without a word of a password: %s", (users, problem) => {
-    const refused = () => load({ overrides: [`chronik.founding.users=${users}`] });
-    expect(refused).toThrow(problem);
-    expect(refused).not.toThrow(/secret/);
+    [`${ADMIN} ${ADMIN}`, /duplicate user admin for SCRAM-SHA-256/],
+  ])("are rejected without revealing a password: %s", (users, problem) => {
+    const rejected = () => load({ overrides: [`chronik.bootstrap.users=${users}`] });
+    expect(rejected).toThrow(problem);
+    expect(rejected).not.toThrow(/secret/);
   });
 });
 
-it("has delegation tokens where there is a secret key, under its old name, too", () => {
+it("enables delegation tokens if a secret key is set, under either name", () => {
   expect(load({}).delegationTokens).toBeUndefined();
   const broker = load({ overrides: ["delegation.token.master.key=secret", "delegation.token.expiry.time.ms=1000"] });
   expect(broker.delegationTokens).toEqual({

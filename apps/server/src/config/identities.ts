@@ -1,23 +1,27 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import type { BrokerOptions, FoundingUser, NodeConfigValues } from "@chronik/broker";
+import type { BootstrapUser, BrokerOptions, NodeConfigValues } from "@chronik/broker";
 import { systemErrorCode } from "../error.ts";
-import { parseFoundingUsers } from "./founding-users.ts";
+import { parseBootstrapUsers } from "./bootstrap-users.ts";
 import type { SettingsParser } from "./parse-settings.ts";
 
-/** The longest that a timer runs. */
+/** The maximum delay of a Node.js timer. */
 const TIMER_MS_MAX = 2 ** 31 - 1;
 
-/** What the broker is told of users and delegation tokens. */
+/** The broker options for users and delegation tokens. */
 export type Identities = Pick<BrokerOptions, "foundingUsers" | "delegationTokens">;
 
-interface Folders {
-  readonly workingFolder: string;
+interface Directories {
+  readonly workingDir: string;
   readonly dataFolder: string;
 }
 
-export function resolveIdentities(values: NodeConfigValues, parser: SettingsParser, folders: Folders): Identities {
-  const foundingUsers = foundingUsersOf(values, parser, folders);
+export function resolveIdentities(
+  values: NodeConfigValues,
+  parser: SettingsParser,
+  directories: Directories,
+): Identities {
+  const foundingUsers = bootstrapUsersOf(values, parser, directories);
   const secretKey = values["delegation.token.secret.key"];
   return {
     ...(foundingUsers.length > 0 && { foundingUsers }),
@@ -32,30 +36,37 @@ export function resolveIdentities(values: NodeConfigValues, parser: SettingsPars
   };
 }
 
-function foundingUsersOf(values: NodeConfigValues, parser: SettingsParser, folders: Folders): readonly FoundingUser[] {
-  const { "chronik.founding.users": given, "chronik.founding.users.file": file } = values;
-  const name = given ? "chronik.founding.users" : "chronik.founding.users.file";
+function bootstrapUsersOf(
+  values: NodeConfigValues,
+  parser: SettingsParser,
+  directories: Directories,
+): readonly BootstrapUser[] {
+  const { "chronik.bootstrap.users": given, "chronik.bootstrap.users.file": file } = values;
+  const name = given ? "chronik.bootstrap.users" : "chronik.bootstrap.users.file";
   if (given && file) {
-    parser.problem("chronik.founding.users.file", "cannot be set beside chronik.founding.users: remove one of them");
+    parser.problem(
+      "chronik.bootstrap.users.file",
+      "cannot be combined with chronik.bootstrap.users; remove one of them",
+    );
     return [];
   }
-  const text = given || (file && readUsers(resolve(folders.workingFolder, file), folders.dataFolder, parser));
+  const text = given || (file && readUsers(resolve(directories.workingDir, file), directories.dataFolder, parser));
   if (!text) return [];
-  const parsed = parseFoundingUsers(text);
+  const parsed = parseBootstrapUsers(text);
   if (parsed.ok) return parsed.value;
   parser.problem(name, parsed.problem);
   return [];
 }
 
-/** Once there is a cluster the file may go, and with it the passwords. */
-function readUsers(path: string, dataFolder: string, parser: SettingsParser): string | undefined {
+/** A missing file is fine once the data directory is formatted, so that operators can delete the passwords. */
+function readUsers(path: string, dataDir: string, parser: SettingsParser): string | undefined {
   try {
     return readFileSync(path, "utf8");
   } catch (error) {
     const isMissing = systemErrorCode(error) === "ENOENT";
-    if (isMissing && existsSync(join(dataFolder, "meta.properties"))) return undefined;
+    if (isMissing && existsSync(join(dataDir, "meta.properties"))) return undefined;
     parser.problem(
-      "chronik.founding.users.file",
+      "chronik.bootstrap.users.file",
       `cannot read ${path}: ${isMissing ? "it does not exist" : (error as Error).message}`,
     );
     return undefined;

@@ -5,8 +5,8 @@ import { afterAll, describe, expect, it } from "vitest";
 import { KAFKA_SERVER_PROPERTIES } from "../../test/kafka-server-properties.ts";
 import { loadConfig } from "./load.ts";
 
-const folder = mkdtempSync(join(tmpdir(), "chronik-kafka-files-"));
-afterAll(() => rmSync(folder, { recursive: true }));
+const directory = mkdtempSync(join(tmpdir(), "chronik-kafka-files-"));
+afterAll(() => rmSync(directory, { recursive: true }));
 
 function load({
   text,
@@ -17,13 +17,13 @@ function load({
   environment?: object;
   overrides?: string[];
 }) {
-  const file = text === undefined ? undefined : join(folder, "server.properties");
+  const file = text === undefined ? undefined : join(directory, "server.properties");
   if (file !== undefined) writeFileSync(file, text!);
-  return loadConfig({ file, environment: { ...environment }, overrides, flags: [], workingFolder: folder }).config;
+  return loadConfig({ file, environment: { ...environment }, overrides, flags: [], workingDir: directory }).config;
 }
 
 describe("server.properties of an Apache Kafka download", () => {
-  it("founds a cluster of one", () => {
+  it("bootstraps a single-node cluster", () => {
     const config = load({ text: KAFKA_SERVER_PROPERTIES });
     expect(config).toMatchObject({
       clusterId: null,
@@ -53,11 +53,11 @@ describe("server.properties of an Apache Kafka download", () => {
     expect(voters.size).toBe(others.length === 0 ? 1 : 0);
   });
 
-  it.each(["broker", "controller"])("is what to take in place of %s.properties", (role) => {
+  it.each(["broker", "controller"])("is suggested instead of %s.properties", (role) => {
     const listeners = role === "broker" ? "PLAINTEXT://localhost:9092" : "CONTROLLER://:9093";
     const text = `process.roles=${role}\nnode.id=2\nlisteners=${listeners}\ncontroller.quorum.bootstrap.servers=localhost:9093`;
     expect(() => load({ text })).toThrow(
-      new RegExp(`^\\S+ line 1: process.roles=${role} is not supported: .* in place of ${role}.properties, [^\\n]*$`),
+      new RegExp(`^\\S+ line 1: process.roles=${role} is not supported: .* instead of ${role}.properties, [^\\n]*$`),
     );
   });
 });
@@ -77,7 +77,7 @@ const COMMON = {
   KAFKA_JMX_PORT: "9101",
 };
 
-/** As in the images of Bitnami. */
+/** The prefix that Bitnami's images use. */
 const CFG = Object.entries(COMMON).map(([name, value]) => [name.replace(/^KAFKA_/, "KAFKA_CFG_"), value]);
 
 describe("the variables of a compose file", () => {
@@ -95,10 +95,10 @@ describe("the variables of a compose file", () => {
       [1, 2],
     ],
     ["KAFKA_CFG_*", { ...Object.fromEntries(CFG), KAFKA_CFG_CONTROLLER_QUORUM_VOTERS: "2@kafka-2:9093" }, [2]],
-  ])("%s", (_, environment, founders) => {
+  ])("%s", (_, environment, initialVoters) => {
     const config = load({ environment });
     expect(config).toMatchObject({ nodeId: 2, clusterId: COMMON.CLUSTER_ID, dataFolder: COMMON.KAFKA_LOG_DIRS });
-    expect([...config.voters.keys()]).toEqual(founders);
+    expect([...config.voters.keys()]).toEqual(initialVoters);
     expect(config.broker.peering.address).toMatchObject({ host: "kafka-2", port: 9093 });
     expect(config.clientListeners.map(({ advertised }) => advertised.port)).toEqual([19_092, 39_092]);
   });

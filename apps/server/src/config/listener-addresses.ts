@@ -18,11 +18,11 @@ import { type ListenerSecurity, listenerSecurity, type SecurityProtocol } from "
 import type { SettingsParser } from "./parse-settings.ts";
 import type { Setting } from "./setting.ts";
 
-/** A listener for clients: where it is bound, and where clients are told to find it. */
+/** A client listener with its bind address and advertised address. */
 export interface ClientListenerConfig {
   readonly name: string;
   readonly bind: Address;
-  /** Port 0: the port that the listener gets. */
+  /** Port 0 stands for the port that the listener is bound to. */
   readonly advertised: Address;
   readonly security: ListenerSecurity;
 }
@@ -33,15 +33,15 @@ export interface ListenerAddresses {
   readonly raft: Address;
   /** PLAINTEXT or SSL. */
   readonly raftSecurity: ListenerSecurity;
-  /** Where other nodes are told to find this one. Port 0: the port that the listener gets. */
+  /** The address advertised to other nodes. Port 0 stands for the port that the listener is bound to. */
   readonly raftAdvertised: Address;
-  /** Nothing says that there are other nodes, and `raft` is open to this machine only. */
+  /** The configuration mentions no other nodes, so `raft` is bound to loopback. */
   readonly raftIsPrivate: boolean;
-  /** `listeners` gives clients no port, so that ports which nobody gave are free ones, too. */
+  /** All client listeners use port 0, so the other listeners also default to ephemeral ports. */
   readonly takesFreePorts: boolean;
 }
 
-/** Works out who listens where. Undefined where something is wrong; the parser then holds the sentences. */
+/** Resolves the addresses and security of all listeners. On error, reports to the parser and returns undefined. */
 export function resolveListeners(
   values: NodeConfigValues,
   context: {
@@ -49,7 +49,7 @@ export function resolveListeners(
     ownVoter: Voter | undefined;
     raftPortDefault: number;
     hasOthers: boolean;
-    /** All that was set, by name. */
+    /** All explicit settings, by name. */
     settings: ReadonlyMap<string, Setting>;
   },
 ): ListenerAddresses | undefined {
@@ -63,7 +63,7 @@ export function resolveListeners(
 
   const clients = listeners.filter(({ listener }) => listener !== controller);
   if (clients.length === 0) {
-    parser.problem("listeners", "names no listener for clients; add one, e.g. PLAINTEXT://localhost:9092");
+    parser.problem("listeners", "has no client listener; add one, e.g. PLAINTEXT://localhost:9092");
     return undefined;
   }
   const advertised = advertisedAddresses(values, clients, { parser, controller });
@@ -112,18 +112,23 @@ function checkListeners(
   }
   const between = protocols.get(controller);
   if (between?.startsWith("SASL_")) {
-    const words = `${controller}:${between}: nodes do not sign in with each other by SASL; use ${controller}:SSL with ssl.client.auth=required`;
-    parser.problem("listener.security.protocol.map", words);
+    const message =
+      `${controller}:${between}: SASL is not supported between nodes; use ${controller}:SSL ` +
+      "with ssl.client.auth=required";
+    parser.problem("listener.security.protocol.map", message);
   }
   const names = listeners.map(({ listener }) => listener);
   const twice = names.find((name, index) => names.indexOf(name) < index);
-  if (twice !== undefined) parser.problem("listeners", `${twice} is there twice`);
-  const taken = listeners.find((each, index) => listeners.slice(0, index).some((other) => isTaken(each, other)));
-  if (taken !== undefined) parser.problem("listeners", `port ${taken.port} is there twice`);
+  if (twice !== undefined) parser.problem("listeners", `${twice} is listed twice`);
+  const taken = listeners.find((each, index) => listeners.slice(0, index).some((other) => conflictsWith(each, other)));
+  if (taken !== undefined) parser.problem("listeners", `port ${taken.port} is listed twice`);
   return parser.problems.length === before;
 }
 
-/** By listener. Listeners that are named like a protocol have that one, and that of the other nodes has PLAINTEXT, unless the map says otherwise. */
+/**
+ * Returns the protocol of each listener. Unless the map overrides it, a listener named after a protocol uses that
+ * protocol, and the controller listener uses PLAINTEXT.
+ */
 function listenerProtocols(
   values: NodeConfigValues,
   listeners: readonly NamedAddress[],
@@ -153,8 +158,8 @@ function protocolMapProblems(entries: readonly ListenerProtocol[], listeners: re
   });
 }
 
-/** Two listeners can share a port where one has an IPv4 address and the other one an IPv6 address (KIP-797). */
-function isTaken(one: Address, other: Address): boolean {
+/** Two listeners can share a port if one has an IPv4 address and the other an IPv6 address (KIP-797). */
+function conflictsWith(one: Address, other: Address): boolean {
   if (one.port !== other.port || one.port === 0) return false;
   const families = [one, other].map(({ host }) => (isWildcard(host) ? 0 : isIP(host)));
   return !(families.includes(4) && families.includes(6));
@@ -176,7 +181,8 @@ function advertisedAddresses(
     } else if (host !== "" && isWildcard(host)) {
       parser.problem(
         "advertised.listeners",
-        `${listener === controller ? "other nodes" : "clients"} cannot connect to ${formatAddress({ host, port })}; name a host`,
+        `${listener === controller ? "other nodes" : "clients"} cannot connect to ` +
+          `${formatAddress({ host, port })}; name a host`,
       );
     }
     addresses.set(listener, { host: advertisableHost(host), port });
@@ -184,7 +190,7 @@ function advertisedAddresses(
   return parser.problems.length === before ? addresses : undefined;
 }
 
-/** A bind address that means all interfaces is no address to connect to: there, the machine's own name is. */
+/** A wildcard address cannot be advertised, so the machine's host name is used instead. */
 function advertisableHost(host: string): string {
   return isWildcard(host) ? hostname() : host;
 }

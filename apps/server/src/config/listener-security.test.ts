@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { loadConfig } from "./load.ts";
 
 function load(overrides: readonly string[], environment: Readonly<Record<string, string>> = {}) {
-  return loadConfig({ file: undefined, environment, overrides, flags: [], workingFolder: "/" });
+  return loadConfig({ file: undefined, environment, overrides, flags: [], workingDir: "/" });
 }
 
 const LISTENERS = [
@@ -11,8 +11,8 @@ const LISTENERS = [
   "listener.security.protocol.map=SSL:SSL,INSIDE.TWO:SASL_SSL,PLAINTEXT:PLAINTEXT,CONTROLLER:SSL",
 ];
 
-describe("what is set for listeners", () => {
-  it("reaches each, and counts more behind its own name, in small letters", () => {
+describe("listener settings", () => {
+  it("apply to every listener, and a lowercase listener prefix takes precedence", () => {
     const { config, warnings } = load([
       ...LISTENERS,
       "ssl.keystore.location=/all",
@@ -42,7 +42,7 @@ describe("what is set for listeners", () => {
     });
   });
 
-  it("is shown to clients without its secrets, and kept from the broker altogether", () => {
+  it("are described without secrets, and secrets never reach the broker", () => {
     const secrets = [
       "ssl.keystore.password",
       "listener.name.ssl.ssl.key.password",
@@ -59,7 +59,7 @@ describe("what is set for listeners", () => {
   });
 });
 
-it("a variable of another program stops no node", () => {
+it("another program's variable does not prevent startup", () => {
   const environment = {
     KAFKA_SSL_CLIENT_AUTH: "maybe",
     KAFKA_SSL_KEYSTORE_LOCATION: "/not/there",

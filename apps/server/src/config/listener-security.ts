@@ -3,17 +3,18 @@ import type { Setting } from "./setting.ts";
 
 export type SecurityProtocol = "PLAINTEXT" | "SSL" | "SASL_PLAINTEXT" | "SASL_SSL";
 
-/** How a listener knows its clients, and whether it encrypts. */
+/** How a listener authenticates its clients and whether it encrypts. */
 export interface ListenerSecurity {
   readonly protocol: SecurityProtocol;
   /**
-   * `ssl.*`, `sasl.*`, `<mechanism>.sasl.*`, `connections.max.reauth.ms` and the like, as they hold on this listener: names without `listener.name.<name>.`,
-   * which counts more than the plain name. Only what somebody has set; there are secrets among the values.
+   * The effective `ssl.*`, `sasl.*`, `<mechanism>.sasl.*`, `connections.max.reauth.ms` and similar settings of this
+   * listener, with the `listener.name.<name>.` prefix removed. Prefixed settings override plain ones. Contains only
+   * explicit settings, including secrets.
    */
   readonly settings: ReadonlyMap<string, string>;
 }
 
-/** @param settings All that was set for the node, by name. */
+/** @param settings All explicit settings of the node, by name. */
 export function listenerSecurity(
   listener: string,
   protocol: SecurityProtocol,
@@ -30,12 +31,12 @@ export function listenerSecurity(
   return { protocol, settings: new Map([...plain, ...prefixed]) };
 }
 
-/** As in Kafka: where clients sign in, only a listener's own setting asks them for a certificate, too. */
+/** As in Kafka, a SASL_SSL listener requests client certificates only if its own prefixed setting says so. */
 function isForSsl(name: string, protocol: SecurityProtocol): boolean {
   return name === "ssl.client.auth" && protocol === "SASL_SSL";
 }
 
-/** What `settings` has for one listener alone, without its name. */
+/** Returns the settings that have this listener's prefix, with the prefix removed. */
 export function ownSettings(listener: string, settings: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
   const own = ownPrefix(listener);
   return new Map(
@@ -43,7 +44,7 @@ export function ownSettings(listener: string, settings: ReadonlyMap<string, stri
   );
 }
 
-/** As in Kafka, listeners are written in small letters there, whatever they are called in `listeners`. */
+/** As in Kafka, the prefix has the listener name in lowercase, regardless of its case in `listeners`. */
 export function ownPrefix(listener: string): string {
   return `${LISTENER_PREFIX}${listener.toLowerCase()}.`;
 }

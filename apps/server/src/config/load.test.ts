@@ -6,14 +6,21 @@ import { ServerError } from "../error.ts";
 import { type ConfigSources, loadConfig } from "./load.ts";
 import { openToOthers } from "./open-to-others.ts";
 
-let folder: string;
+let directory: string;
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), "chronik-config-"));
+  directory = mkdtempSync(join(tmpdir(), "chronik-config-"));
 });
-afterEach(() => rmSync(folder, { recursive: true }));
+afterEach(() => rmSync(directory, { recursive: true }));
 
 function load(sources: Partial<ConfigSources>) {
-  return loadConfig({ file: undefined, environment: {}, overrides: [], flags: [], workingFolder: folder, ...sources });
+  return loadConfig({
+    file: undefined,
+    environment: {},
+    overrides: [],
+    flags: [],
+    workingDir: directory,
+    ...sources,
+  });
 }
 
 const overridden = (...overrides: string[]) => load({ overrides }).config;
@@ -32,12 +39,12 @@ function problems(...overrides: string[]): string[] {
 const THREE = "controller.quorum.voters=1@a:9192,2@b:9193,3@c:9194";
 
 describe("with no configuration at all", () => {
-  it("is a node of its own on localhost", () => {
+  it("is a standalone node on localhost", () => {
     const config = overridden();
     expect(config).toMatchObject({
       nodeId: 1,
       clusterId: null,
-      dataFolder: join(folder, ".chronik/node-1"),
+      dataFolder: join(directory, ".chronik/node-1"),
       raftListener: { host: "127.0.0.1", port: 9192 },
       adminListener: { host: "127.0.0.1", port: 9292 },
       clientListeners: [
@@ -57,7 +64,7 @@ describe("with no configuration at all", () => {
   });
 });
 
-it("takes replication factors that only a larger cluster will have nodes for", () => {
+it("accepts replication factors that exceed the current cluster size", () => {
   const { broker } = overridden("default.replication.factor=3", "offsets.topic.replication.factor=5");
   expect(broker).toMatchObject({ replicationFactorDefault: 3, offsetsTopicReplicationFactor: 5 });
 });
@@ -65,7 +72,7 @@ it("takes replication factors that only a larger cluster will have nodes for", (
 describe("a node that joins", () => {
   const JOINS = ["cluster.id=c", "node.id=4", "controller.quorum.bootstrap.servers=a:9192,[::1]:9193"];
 
-  it("has no founders, and tells where it is itself", () => {
+  it("has no initial voters and advertises its own address", () => {
     const config = overridden(...JOINS, "listeners=PLAINTEXT://:9095,CONTROLLER://four:9195");
     expect([...config.voters]).toEqual([]);
     expect(config.broker).toMatchObject({ voters: [], replicationFactorDefault: null });
@@ -82,14 +89,14 @@ describe("a node that joins", () => {
     expect(overridden(...JOINS, advertised).broker.peering.address).toEqual({ host: "four.example", port: 9195 });
   });
 
-  it("may know the founders by name; who is one of them does not join", () => {
+  it("may list the initial voters; a node that is one of them does not join", () => {
     expect(overridden(...JOINS, THREE).broker.voters).toEqual([]);
-    const founder = overridden(...JOINS, THREE, "node.id=2");
-    expect(founder.broker.voters).toEqual([1, 2, 3]);
-    expect(founder.broker.peering.address).toMatchObject({ host: "b", port: 9193 });
+    const initialVoter = overridden(...JOINS, THREE, "node.id=2");
+    expect(initialVoter.broker.voters).toEqual([1, 2, 3]);
+    expect(initialVoter.broker.peering.address).toMatchObject({ host: "b", port: 9193 });
   });
 
-  it("must know the cluster's name, and ports that can be dialled", () => {
+  it("requires the cluster id and nonzero ports", () => {
     expect(problems("controller.quorum.bootstrap.servers=a:1")).toEqual([expect.stringMatching(/^cluster.id: must/)]);
     const wrong = '--override: controller.quorum.bootstrap.servers: "a:0" is not host:port';
     expect(problems("cluster.id=c", "controller.quorum.bootstrap.servers=a:0")).toEqual([wrong]);
@@ -99,7 +106,7 @@ describe("a node that joins", () => {
 describe("segments are rolled by age", () => {
   const segmentMs = (...overrides: string[]) => overridden(...overrides).broker.topicDefaults.segmentMs;
 
-  it("as log.roll.ms says, or else log.roll.hours, or else after a week", () => {
+  it("uses log.roll.ms, then log.roll.hours, then one week", () => {
     expect(segmentMs()).toBe(7 * 24 * 3_600_000);
     expect(segmentMs("log.roll.hours=2")).toBe(7_200_000);
     expect(segmentMs("log.roll.hours=2", "log.roll.ms=5")).toBe(5);
@@ -107,10 +114,10 @@ describe("segments are rolled by age", () => {
   });
 });
 
-describe("records are kept", () => {
+describe("retention time", () => {
   const retentionMs = (...overrides: string[]) => overridden(...overrides).broker.topicDefaults.retentionMs;
 
-  it("as log.retention.ms says, or else .minutes, or else .hours, or else for a week", () => {
+  it("uses log.retention.ms, then .minutes, then .hours, then one week", () => {
     expect(retentionMs()).toBe(7 * 24 * 3_600_000);
     expect(retentionMs("log.retention.hours=2")).toBe(7_200_000);
     expect(retentionMs("log.retention.hours=2", "log.retention.minutes=3")).toBe(180_000);
@@ -122,7 +129,7 @@ describe("records are kept", () => {
 
 describe("precedence", () => {
   it("flag over override over environment over file over default", () => {
-    writeFileSync(join(folder, "p"), "num.partitions=1\nbroker.rack=file\nlog.dirs=file\nnode.id=11\n");
+    writeFileSync(join(directory, "p"), "num.partitions=1\nbroker.rack=file\nlog.dirs=file\nnode.id=11\n");
     const { config } = load({
       file: "p",
       environment: { KAFKA_BROKER_RACK: "environment", KAFKA_LOG_DIRS: "environment", KAFKA_NODE_ID: "12" },
@@ -131,17 +138,17 @@ describe("precedence", () => {
     });
     expect(config.broker.partitionCountDefault).toBe(1);
     expect(config.broker.rack).toBe("environment");
-    expect(config.dataFolder).toBe(join(folder, "override"));
+    expect(config.dataFolder).toBe(join(directory, "override"));
     expect(config.nodeId).toBe(14);
   });
 
-  it("knows Kafka's other spellings, which count as the same name", () => {
+  it("treats Kafka's synonyms as the same setting", () => {
     expect(overridden("broker.id=7", "log.dir=/data/x")).toMatchObject({ nodeId: 7, dataFolder: "/data/x" });
     expect(overridden("node.id=1", "broker.id=7").nodeId).toBe(7);
   });
 
-  it("within a file, log.dirs counts more than log.dir, wherever they stand", () => {
-    writeFileSync(join(folder, "p"), "log.dirs=/a\nlog.dir=/b\n");
+  it("prefers log.dirs to log.dir within a file, in either order", () => {
+    writeFileSync(join(directory, "p"), "log.dirs=/a\nlog.dir=/b\n");
     expect(load({ file: "p" }).config.dataFolder).toBe("/a");
   });
 
@@ -155,14 +162,14 @@ describe("precedence", () => {
 });
 
 describe("listeners", () => {
-  it("binds everywhere but never advertises that", () => {
+  it("binds to all interfaces but never advertises a wildcard", () => {
     expect(overridden("listeners=PLAINTEXT://:9092,CONTROLLER://:9093")).toMatchObject({
       raftListener: { host: "", port: 9093 },
       clientListeners: [{ bind: { host: "", port: 9092 }, advertised: { host: hostname(), port: 9092 } }],
     });
   });
 
-  it("takes Kafka's usual two listeners, advertised elsewhere", () => {
+  it("accepts Kafka's usual two listeners with different advertised addresses", () => {
     const config = overridden(
       "listeners=INSIDE://0.0.0.0:29092,OUTSIDE://0.0.0.0:9092,CONTROLLER://0.0.0.0:9093",
       "advertised.listeners=INSIDE://broker:29092,OUTSIDE://localhost:9092,CONTROLLER://broker:9093",
@@ -182,13 +189,13 @@ describe("listeners", () => {
     });
   });
 
-  it("can share a port where one has an IPv4 address and the other one an IPv6 address", () => {
+  it("allows an IPv4 and an IPv6 listener to share a port", () => {
     const map = "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,SIX:PLAINTEXT,CONTROLLER:PLAINTEXT";
     const { clientListeners } = overridden(map, "listeners=PLAINTEXT://127.0.0.1:1,SIX://[::1]:1");
     expect(clientListeners.map(({ bind }) => bind.host)).toEqual(["127.0.0.1", "::1"]);
   });
 
-  it("without a controller listener, the raft listener is where the voters dial", () => {
+  it("without a controller listener, listens for Raft on the node's voter port", () => {
     const voters = ["node.id=2", THREE, "cluster.id=c"];
     expect(overridden(...voters).raftListener).toEqual({ host: "0.0.0.0", port: 9193 });
     expect(overridden("listeners=PLAINTEXT://x:1", ...voters).raftListener).toEqual({ host: "0.0.0.0", port: 9193 });
@@ -196,17 +203,17 @@ describe("listeners", () => {
   });
 });
 
-describe("the flags for ports", () => {
+describe("port flags", () => {
   const listeners = (ports: ConfigSources["ports"], ...overrides: string[]) =>
     load({ ports: ports!, overrides }).config.broker.nodeConfigs.get("listeners")?.value;
 
-  it("make listeners", () => {
+  it("create listeners", () => {
     expect(listeners({ port: "1" })).toBe("PLAINTEXT://localhost:1");
     expect(listeners({ raftPort: "2" })).toBe("PLAINTEXT://localhost:9092,CONTROLLER://0.0.0.0:2");
     expect(listeners({ port: "1", raftPort: "2" })).toBe("PLAINTEXT://localhost:1,CONTROLLER://0.0.0.0:2");
   });
 
-  it("leave the listeners of the others as they are set", () => {
+  it("leave other configured listeners unchanged", () => {
     const set = ["listeners=PLAINTEXT://:5, Peers://a:6,SSL://:7", "controller.listener.names=Peers"];
     const map = "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,SSL:PLAINTEXT,Peers:PLAINTEXT";
     expect(listeners({ raftPort: "2" }, ...set, map)).toBe("PLAINTEXT://:5,SSL://:7,Peers://a:2");
@@ -214,10 +221,10 @@ describe("the flags for ports", () => {
   });
 });
 
-describe("the other nodes' listener, where listeners does not name it", () => {
+describe("the default controller listener", () => {
   const LOCAL = "listeners=PLAINTEXT://localhost:1";
 
-  it("is open to this machine only, until something says that there are other nodes", () => {
+  it("binds to loopback unless the configuration mentions other nodes", () => {
     const host = (...overrides: string[]) => overridden(...overrides).raftListener.host;
     expect([host(), host(LOCAL), host(LOCAL, "controller.quorum.voters=1@localhost:5")]).toEqual(
       Array(3).fill("127.0.0.1"),
@@ -235,7 +242,7 @@ describe("the other nodes' listener, where listeners does not name it", () => {
     expect(opened.broker.peering.address).toEqual({ host: hostname(), port: 9192 });
   });
 
-  it("takes a free port where clients get one, and so does the admin listener; ports that were given stay", () => {
+  it("uses an ephemeral port if clients do, as does the admin listener; explicit ports are kept", () => {
     const free = "listeners=PLAINTEXT://localhost:0";
     const ports = (...overrides: string[]) => {
       const { raftListener, adminListener } = overridden(free, ...overrides);
@@ -247,35 +254,37 @@ describe("the other nodes' listener, where listeners does not name it", () => {
   });
 });
 
-describe("what is wrong is said in one sentence each, all at once", () => {
+describe("reports all problems at once, one sentence each", () => {
   it.each([
     ["num.partitions=many", "--override: num.partitions=many must be a whole number from 1 to 2147483647"],
     ["node.id=-1", "--override: node.id=-1 must be a whole number from 0 to 2147483647"],
     [
       "remote.log.storage.system.enable=true",
-      "--override: remote.log.storage.system.enable is not supported: there is no tiered storage; remove it",
+      "--override: remote.log.storage.system.enable is not supported: Chronik has no tiered storage; remove it",
     ],
     ["log.retention.ms=-2", "--override: log.retention.ms=-2 must be a whole number from -1 to 9223372036854775807"],
     ["listeners=9092", '--override: listeners: "9092" is not name://host:port'],
     ["listeners=PLAINTEXT://x:70000", '--override: listeners: "PLAINTEXT://x:70000" is not name://host:port'],
     [
       "listeners=CONTROLLER://:9093",
-      "--override: listeners: names no listener for clients; add one, e.g. PLAINTEXT://localhost:9092",
+      "--override: listeners: has no client listener; add one, e.g. PLAINTEXT://localhost:9092",
     ],
     ["ssl.client.auth=yes", "--override: ssl.client.auth=yes must be none or requested or required"],
     [
       "listeners=INSIDE://:9092",
       "--override: listeners: INSIDE has no protocol; add INSIDE:PLAINTEXT to listener.security.protocol.map",
     ],
-    ["listeners=PLAINTEXT://a:1,PLAINTEXT://b:2", "--override: listeners: PLAINTEXT is there twice"],
-    ["listeners=PLAINTEXT://:1,CONTROLLER://:1", "--override: listeners: port 1 is there twice"],
+    ["listeners=PLAINTEXT://a:1,PLAINTEXT://b:2", "--override: listeners: PLAINTEXT is listed twice"],
+    ["listeners=PLAINTEXT://:1,CONTROLLER://:1", "--override: listeners: port 1 is listed twice"],
     [
       "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:SASL_SSL",
-      "--override: listener.security.protocol.map: CONTROLLER:SASL_SSL: nodes do not sign in with each other by SASL; use CONTROLLER:SSL with ssl.client.auth=required",
+      "--override: listener.security.protocol.map: CONTROLLER:SASL_SSL: SASL is not supported between nodes; " +
+        "use CONTROLLER:SSL with ssl.client.auth=required",
     ],
     [
       "listener.security.protocol.map=PLAINTEXT:TLS",
-      '--override: listener.security.protocol.map: "PLAINTEXT:TLS" is not name:protocol, with a protocol of PLAINTEXT, SSL, SASL_PLAINTEXT, SASL_SSL',
+      '--override: listener.security.protocol.map: "PLAINTEXT:TLS" is not name:protocol, where protocol is one ' +
+        "of PLAINTEXT, SSL, SASL_PLAINTEXT, SASL_SSL",
     ],
     ['node.id="1"', '--override: node.id="1": the quotes are part of the value; remove them'],
     ['listeners="PLAINTEXT://:1,B://:2"', "--override: listeners: the quotes are part of the value; remove them"],
@@ -283,10 +292,7 @@ describe("what is wrong is said in one sentence each, all at once", () => {
       "node.id=1 # the first",
       "--override: node.id=1 # the first: the comment is part of the value; put it on a line of its own",
     ],
-    [
-      "num.partitions=\u200b3",
-      "--override: num.partitions=\\u200b3: there are characters in it that editors do not show",
-    ],
+    ["num.partitions=\u200b3", "--override: num.partitions=\\u200b3: the value contains invisible characters"],
     ["num.partitions=", "--override: num.partitions (empty) must be a whole number from 1 to 2147483647"],
     [
       "advertised.listeners=PLAINTEXT://0.0.0.0:9092",
@@ -297,14 +303,16 @@ describe("what is wrong is said in one sentence each, all at once", () => {
     ["controller.quorum.voters=1@localhost", '--override: controller.quorum.voters: "1@localhost" is not id@host:port'],
     [
       "controller.quorum.voters=2@localhost:9192",
-      "--override: controller.quorum.voters: node.id=1 is not among them (2); add it, set node.id, or have it join with controller.quorum.bootstrap.servers",
+      "--override: controller.quorum.voters: node.id=1 is not among the voters (2); add it, change node.id, or " +
+        "join with controller.quorum.bootstrap.servers",
     ],
     [
       THREE,
-      "cluster.id: must be set, to the same on every node, where a cluster has several nodes (CLUSTER_ID, --cluster-id, or cluster.id in the file)",
+      "cluster.id: must be set to the same value on every node of a multi-node cluster (CLUSTER_ID, " +
+        "--cluster-id, or cluster.id in the file)",
     ],
     ["cluster.id=a b", "--override: cluster.id: must be 1 to 64 letters, digits, - and _"],
-    ["log.dirs=/a,/b", "--override: log.dirs: must name exactly one folder"],
+    ["log.dirs=/a,/b", "--override: log.dirs: must name exactly one directory"],
     [
       "group.min.session.timeout.ms=1800001",
       "--override: group.min.session.timeout.ms: 1800001 is more than group.max.session.timeout.ms, which is 1800000",
@@ -320,33 +328,33 @@ describe("what is wrong is said in one sentence each, all at once", () => {
     expect(problems(...lags)).toEqual([`--override: ${sentence}`]);
   });
 
-  it("all of them", () => {
+  it("several problems together", () => {
     expect(problems("authorizer.class.name=x", "num.partitions=0", "log.dirs=/a,/b")).toHaveLength(3);
   });
 
   it("names the line of the file and the variable", () => {
-    writeFileSync(join(folder, "p"), "\nnum.partitions=0\n");
+    writeFileSync(join(directory, "p"), "\nnum.partitions=0\n");
     const wrong = () => load({ file: "p", environment: { KAFKA_NODE_ID: "x" } });
     expect(wrong).toThrow(/\np line 2: num.partitions=0 must be/);
     expect(wrong).toThrow(/^KAFKA_NODE_ID: node.id=x must be/);
   });
 
-  it("a file that is not there", () => {
+  it("a missing file", () => {
     expect(() => load({ file: "nowhere.properties" })).toThrow(
       "cannot read the configuration file nowhere.properties: it does not exist",
     );
   });
 });
 
-describe("warns, and goes on", () => {
-  it("of what has no effect", () => {
+describe("warns and continues", () => {
+  it("for settings that have no effect", () => {
     expect(load({ environment: { KAFKA_PORT: "9092" } }).warnings).toEqual([
       expect.stringMatching(/^KAFKA_PORT: port has no effect: /),
     ]);
   });
 
-  it("of names that it does not know, with the likely one", () => {
-    writeFileSync(join(folder, "p"), "confluent.x=1\nlog.dris=1\nnum.partitions\u00a0=1\n");
+  it("for unknown names, with a suggestion", () => {
+    writeFileSync(join(directory, "p"), "confluent.x=1\nlog.dris=1\nnum.partitions\u00a0=1\n");
     expect(load({ file: "p", overrides: ["broker.rak=x"] }).warnings).toEqual([
       "p line 1: unknown configuration confluent.x has no effect",
       "p line 2: unknown configuration log.dris has no effect; did you mean log.dirs?",
@@ -355,7 +363,7 @@ describe("warns, and goes on", () => {
     ]);
   });
 
-  it("of other programs' variables in one line, and of near misses", () => {
+  it("for other programs' variables in one line, and for near misses", () => {
     const environment = {
       KAFKA_BROKERS: "a:9092",
       KAFKA_CLIENT_ID: "app",
@@ -365,14 +373,15 @@ describe("warns, and goes on", () => {
     };
     expect(load({ environment }).warnings).toEqual([
       "KAFKA_LOG__DIRS: unknown configuration log_dirs has no effect; did you mean KAFKA_LOG_DIRS (log.dirs)?",
-      "these variables name no configuration of a node, so they have no effect: KAFKA_BROKERS, KAFKA_CLIENT_ID, KAFKA_SASL_USERNAME",
+      "these variables are not node settings and have no effect: KAFKA_BROKERS, " +
+        "KAFKA_CLIENT_ID, KAFKA_SASL_USERNAME",
       expect.stringMatching(/^KAFKA_COMPRESSION_TYPE: compression.type=brotli .*; it has no effect$/),
     ]);
   });
 
-  it("of quotes and comments that Java leaves in a text", () => {
+  it("for quotes and comments that Java treats as part of the value", () => {
     const { config, warnings } = load({ overrides: ['log.dirs="/data"', "broker.rack=a # b"] });
-    expect([config.dataFolder, config.broker.rack]).toEqual([join(folder, '"/data"'), "a # b"]);
+    expect([config.dataFolder, config.broker.rack]).toEqual([join(directory, '"/data"'), "a # b"]);
     expect(warnings).toEqual([
       "--override: broker.rack=a # b: the comment is part of the value; put it on a line of its own",
       '--override: log.dirs="/data": the quotes are part of the value; remove them',
@@ -380,7 +389,7 @@ describe("warns, and goes on", () => {
   });
 });
 
-it("has consumers read from their rack by the one selector that is here, and says that others have no effect", () => {
+it("for replica selectors other than the rack-aware one", () => {
   const selector = (value: string) => load({ overrides: [`replica.selector.class=${value}`] });
   for (const name of ["RackAwareReplicaSelector", "org.apache.kafka.common.replica.RackAwareReplicaSelector"]) {
     expect(selector(name)).toMatchObject({ config: { broker: { replicaSelector: "rackAware" } }, warnings: [] });
@@ -392,12 +401,12 @@ it("has consumers read from their rack by the one selector that is here, and say
   });
 });
 
-it("takes empty lists for what is not set", () => {
+it("treats empty lists as unset", () => {
   const empty = ["controller.quorum.voters", "controller.quorum.bootstrap.servers", "authorizer.class.name"];
   expect(load({ overrides: empty.map((name) => `${name}=`) }).warnings).toEqual([]);
 });
 
-it("keeps what can do no harm, to be shown, without a word", () => {
+it("silently keeps harmless settings for DescribeConfigs", () => {
   const { config, warnings } = load({ overrides: ["num.io.threads=16", "ssl.protocol=TLSv1.3"] });
   expect(warnings).toEqual([]);
   expect(config.broker.nodeConfigs.get("num.io.threads")).toEqual({ value: "16", source: "static" });

@@ -7,40 +7,40 @@ import { listenersWith, type PortFlags } from "./port-flags.ts";
 import { readPropertiesFile } from "./properties-file.ts";
 import type { Setting, Settings } from "./setting.ts";
 
-/** Where a node's configuration is written down, from what counts least to what counts most. */
+/** The sources of a node's configuration, from lowest to highest precedence. */
 export interface ConfigSources {
   /** A `server.properties` file. */
   readonly file: string | undefined;
   readonly environment: Readonly<Record<string, string | undefined>>;
   /** `name=value`, each from one `--override`. */
   readonly overrides: readonly string[];
-  /** Flags that stand for one configuration each. */
+  /** Flags that each map to one setting. */
   readonly flags: readonly Setting[];
   readonly ports?: PortFlags;
-  /** What relative paths start from. */
-  readonly workingFolder: string;
+  /** Base directory for relative paths. */
+  readonly workingDir: string;
 }
 
-/** Which of {@link ConfigSources} somebody wrote a setting in; `flag` for `--override`, too. */
+/** Which of {@link ConfigSources} a setting came from. `--override` counts as `flag`. */
 export type SettingSource = "file" | "variable" | "flag";
 
 export interface LoadedConfig {
   readonly config: NodeConfig;
   readonly warnings: readonly string[];
-  /** Where the value comes from that counts, by the setting's name. What nobody has set is not there. */
+  /** The source of each explicit setting's effective value, by name. */
   readonly setIn: ReadonlyMap<string, SettingSource>;
 }
 
-/** A configuration that may have problems, one sentence each. There is no `config` where they leave none. */
+/** A configuration and its problems, one sentence each. `config` is undefined if they prevent resolving it. */
 export type ReadConfig = Omit<LoadedConfig, "config"> & {
   readonly config: NodeConfig | undefined;
   readonly problems: readonly string[];
 };
 
 /**
- * Reads and checks everything.
+ * Reads and validates the configuration.
  *
- * @throws ServerError whose message has one sentence a line, one for each thing that is wrong.
+ * @throws ServerError with one line per problem.
  */
 export function loadConfig(sources: ConfigSources): LoadedConfig {
   const { config, problems, ...more } = readConfig(sources);
@@ -48,9 +48,9 @@ export function loadConfig(sources: ConfigSources): LoadedConfig {
   return { config, ...more };
 }
 
-/** The same for those who want to know of warnings, too, where there are problems. */
+/** Like {@link loadConfig}, but returns the problems together with the warnings instead of throwing. */
 export function readConfig(sources: ConfigSources): ReadConfig {
-  const file = sources.file === undefined ? NOTHING : readPropertiesFile(sources.file, sources.workingFolder);
+  const file = sources.file === undefined ? NOTHING : readPropertiesFile(sources.file, sources.workingDir);
   const environment = readEnvironment(sources.environment);
   const overrides = parseOverrides(sources.overrides);
   const below = [...file.settings, ...environment, ...overrides.settings];
@@ -62,7 +62,7 @@ export function readConfig(sources: ConfigSources): ReadConfig {
   });
   const merged = mergeSettings([file.settings, variables, overrides.settings, flags], listeners);
   const { kept, prefixed } = merged;
-  const resolved = resolveNodeConfig(merged.settings, { workingFolder: sources.workingFolder, kept, prefixed });
+  const resolved = resolveNodeConfig(merged.settings, { workingDir: sources.workingDir, kept, prefixed });
   const sourceOf = (setting: Setting): SettingSource => {
     if (file.settings.includes(setting)) return "file";
     return variables.includes(setting) ? "variable" : "flag";

@@ -16,33 +16,33 @@ import { hasKnownPrefix } from "./prefixed-settings.ts";
 import type { Setting } from "./setting.ts";
 import { visible } from "./visible.ts";
 
-/** What counts of everything that was written down. */
+/** The effective settings after applying precedence. */
 export interface MergedSettings {
   readonly settings: ReadonlyMap<NodeConfigName, Setting>;
-  /** Settings for one listener or one mechanism, by their names, which begin with it. */
+  /** Settings with a listener or SASL mechanism prefix, by full name. */
   readonly prefixed: ReadonlyMap<string, Setting>;
-  /** Settings of Kafka's that Chronik only shows, by their names. */
+  /** Kafka settings that Chronik only reports in DescribeConfigs, by name. */
   readonly kept: ReadonlyMap<string, Setting>;
   /** One sentence each. */
   readonly problems: readonly string[];
-  /** What was written down but has no effect, one sentence each. */
+  /** Settings that have no effect, one sentence each. */
   readonly warnings: readonly string[];
 }
 
-/** Puts layers of settings over each other, the last on top. Within a layer, too, the last of a name counts. */
+/** Merges layers of settings. Later layers take precedence, as do later settings within a layer. */
 export function mergeSettings(layers: readonly (readonly Setting[])[], listeners: DeclaredListeners): MergedSettings {
   const merged = new Merged(listeners);
   for (const layer of layers) {
-    // As in Kafka, whichever of them comes first.
-    const hasFolders = layer.some(({ name }) => name === "log.dirs");
-    for (const setting of layer) if (!hasFolders || setting.name !== "log.dir") merged.add(setting);
+    // As in Kafka, log.dirs overrides log.dir regardless of their order.
+    const hasLogDirs = layer.some(({ name }) => name === "log.dirs");
+    for (const setting of layer) if (!hasLogDirs || setting.name !== "log.dir") merged.add(setting);
   }
   merged.reportUnknown();
   return merged;
 }
 
-/** What becomes of a configuration of Kafka's may depend on its value. */
-const answerTo: (name: string, value: string) => ReturnType<typeof foreignNodeConfig> = foreignNodeConfig;
+/** The treatment of a Kafka setting may depend on its value. */
+const treatmentOf: (name: string, value: string) => ReturnType<typeof foreignNodeConfig> = foreignNodeConfig;
 
 /** The security settings of Kafka clients that brokers do not have. */
 const CLIENT_NAMES: readonly string[] = ["security.protocol", "sasl.mechanism", "sasl.oauthbearer.header.urlencode"];
@@ -65,7 +65,7 @@ class Merged implements MergedSettings {
     const name = NODE_CONFIG_SYNONYMS.get(setting.name) ?? setting.name;
     if (isNodeConfigName(name)) this.settings.set(name, setting);
     else if (prefixedConfig(name) !== undefined && hasKnownPrefix(name)) this.prefixed.set(name, setting);
-    else if (answerTo(name, setting.value) === undefined) this.#unknown.push(setting);
+    else if (treatmentOf(name, setting.value) === undefined) this.#unknown.push(setting);
     else this.#addForeign(setting);
   }
 
@@ -79,12 +79,12 @@ class Merged implements MergedSettings {
     // One line for all of them: they belong to other programs, and there may be many.
     if (this.#unknownVariables.length === 0) return;
     const names = this.#unknownVariables.join(", ");
-    this.warnings.push(`these variables name no configuration of a node, so they have no effect: ${names}`);
+    this.warnings.push(`these variables are not node settings and have no effect: ${names}`);
   }
 
   #addForeign(setting: Setting): void {
     const { name, value, origin, isShared } = setting;
-    const { kind, reason }: { kind: string; reason: string } = answerTo(name, value)!;
+    const { kind, reason }: { kind: string; reason: string } = treatmentOf(name, value)!;
     if (kind === "kept") this.kept.set(name, setting);
     else if (kind === "unsupported" && !isShared) {
       this.problems.push(`${origin}: ${name} is not supported: ${reason}; remove it`);
@@ -122,10 +122,16 @@ class Merged implements MergedSettings {
     const wanted = value.trim().toUpperCase();
     if (wanted === "" || wanted === "PLAINTEXT") return undefined;
     if (name === "security.protocol" && !clients.some(({ protocol }) => protocol === wanted)) {
-      return `${name} is a client setting, and no listener uses ${visible(wanted)}; set listeners and listener.security.protocol.map, or remove it`;
+      return (
+        `${name} is a client setting, and no listener uses ${visible(wanted)}; set listeners and ` +
+        "listener.security.protocol.map, or remove it"
+      );
     }
     if (name === "sasl.mechanism" && !usesSasl) {
-      return `${name} is a client setting, and no listener uses SASL; set listeners and sasl.enabled.mechanisms, or remove it`;
+      return (
+        `${name} is a client setting, and no listener uses SASL; set listeners and ` +
+        "sasl.enabled.mechanisms, or remove it"
+      );
     }
     return undefined;
   }

@@ -1,3 +1,7 @@
+/**
+ * Turns merged settings into a validated {@link NodeConfig}. Checks report to a shared `SettingsParser` instead of
+ * throwing, so the operator sees all problems in one run.
+ */
 import { resolve as resolvePath } from "node:path";
 import {
   type BrokerOptions,
@@ -22,32 +26,34 @@ import { singleRoleProblem } from "./roles.ts";
 import type { Setting } from "./setting.ts";
 import { warnOfUnusedSecurity } from "./unused-security.ts";
 
-/** What a node is configured to be: everything that is known before its data folder has been looked at. */
+/** The configuration of a node: everything that is known before the data directory is read. */
 export interface NodeConfig {
   readonly nodeId: number;
-  /** Null: whatever the data folder says, or a new one. */
+  /** Null means the id stored in the data directory, or a new one. */
   readonly clusterId: string | null;
-  /** Absolute. */
+  /** An absolute path. */
   readonly dataFolder: string;
-  /** Who founds the cluster, this node included, by node id, ascending. Empty: this node joins a cluster that runs. */
+  /**
+   * The initial voters, including this node, in ascending order of node id. Empty if this node joins a running cluster.
+   */
   readonly voters: ReadonlyMap<number, Address>;
   readonly raftListener: Address;
   readonly raftSecurity: ListenerSecurity;
   readonly access: Access;
-  /** Only this machine reaches it, since nothing here says that there are other nodes; see `openToOthers`. */
+  /** The Raft listener is bound to loopback because no other nodes are configured. See `openToOthers`. */
   readonly raftIsPrivate: boolean;
   readonly clientListeners: readonly ClientListenerConfig[];
-  /** Null: none. Port 0: a free one. */
+  /** Null if disabled. Port 0 selects an ephemeral port. */
   readonly adminListener: Address | null;
-  /** So many nodes run on the machine, this one included. */
+  /** Number of nodes on this machine, including this one. */
   readonly nodeCount: number;
-  /** Whether tests control the node over it. */
+  /** Whether the admin listener serves the test control routes. */
   readonly testControls: boolean;
   readonly connectionsMax: number;
   readonly connectionsPerAddressMax: number;
   readonly connectionLimits: ConnectionLimits;
   readonly connectionIdleMsMax: number;
-  /** What goes to the broker as it is. */
+  /** Options that are passed to the broker unchanged. */
   readonly broker: Omit<BrokerOptions, "clusterId" | "incarnation" | "directoryId">;
 }
 
@@ -57,17 +63,17 @@ const MS_PER_MINUTE = 60_000;
 const MS_PER_HOUR = 3_600_000;
 
 /**
- * Turns settings into a configuration; `config` is undefined where there are problems. `kept` are settings that are only shown, `prefixed` those for one
- * listener or mechanism.
+ * Resolves settings into a configuration. `config` is undefined if there are problems. `kept` holds settings that are
+ * only described, and `prefixed` those for one listener or mechanism.
  */
 export function resolveNodeConfig(
   settings: ReadonlyMap<NodeConfigName, Setting>,
   {
-    workingFolder,
+    workingDir,
     kept,
     prefixed,
   }: {
-    readonly workingFolder: string;
+    readonly workingDir: string;
     readonly kept: ReadonlyMap<string, Setting>;
     readonly prefixed: ReadonlyMap<string, Setting>;
   },
@@ -96,14 +102,14 @@ export function resolveNodeConfig(
   const joins = ownVoter === undefined && others.length > 0;
   if (!joins && bootstrapServers) checkIsVoter(values, parser, voters ?? []);
   checkClusterId(values, parser, joins || (voters?.length ?? 1) > 1);
-  checkDataFolder(values, parser);
+  checkDataDir(values, parser);
   checkGroupTimeouts(values, parser);
   checkCompactionLags(values, parser);
   checkReplicaSelector(values, parser);
-  const access = resolveAccess(values, { parser, workingFolder, listeners, settings: all });
+  const access = resolveAccess(values, { parser, workingDir, listeners, settings: all });
   checkAcls(values, parser);
-  const dataFolder = resolvePath(workingFolder, logFolderOf(values));
-  const identities = resolveIdentities(values, parser, { workingFolder, dataFolder });
+  const dataFolder = resolvePath(workingDir, logDirOf(values));
+  const identities = resolveIdentities(values, parser, { workingDir, dataFolder });
   parser.checkPrefixed(prefixed);
   if (listeners) warnOfUnusedSecurity(values, parser, listeners, access);
   const misplaced = listeners && checkPrefixedSettings(prefixed, namedListeners(listeners, access));
@@ -122,7 +128,7 @@ export function resolveNodeConfig(
     joins,
     listeners,
     access,
-    workingFolder,
+    workingDir,
     dataFolder,
     identities,
   };
@@ -139,31 +145,33 @@ function namedListeners(listeners: ListenerAddresses, { adminSecurity }: Access)
 }
 
 /**
- * Where other nodes may be. Kafka's own `server.properties` names only the node itself: there is nobody to join, and it founds a cluster. A node that names
- * others beside itself founds none, or all that share the list would.
+ * Returns the bootstrap servers other than this node. Kafka's stock `server.properties` lists only the node itself,
+ * which then bootstraps a cluster. A node that also lists others must not bootstrap, or every node that shares the list
+ * would.
  */
 function otherServers(servers: readonly Address[], listeners: ListenerAddresses | undefined): readonly Address[] {
   return listeners === undefined ? servers : servers.filter((address) => !isOwnAddress(address, listeners));
 }
 
-/** An empty list stands for a node that is alone, or joins. */
+/** An empty list means that the node is standalone or joins a cluster. */
 function resolveVoters(values: NodeConfigValues, parser: SettingsParser): Voter[] | undefined {
   const voters = parser.items("controller.quorum.voters", values["controller.quorum.voters"] ?? [], parseVoter);
   if (voters === undefined || voters.length === 0) return voters;
   const ids = voters.map(({ nodeId }) => nodeId);
   const twice = ids.find((id, index) => ids.indexOf(id) < index);
-  if (twice !== undefined) parser.problem("controller.quorum.voters", `node ${twice} is there twice`);
+  if (twice !== undefined) parser.problem("controller.quorum.voters", `node ${twice} is listed twice`);
   return voters.sort((a, b) => a.nodeId - b.nodeId);
 }
 
-/** A node that joins nobody is among the founders, unless it is alone. */
+/** A node that does not join a cluster must be an initial voter, unless it is standalone. */
 function checkIsVoter(values: NodeConfigValues, parser: SettingsParser, voters: readonly Voter[]): void {
   const ids = voters.map(({ nodeId }) => nodeId);
   const own = values["node.id"];
   if (ids.length === 0 || ids.includes(own)) return;
   parser.problem(
     "controller.quorum.voters",
-    `node.id=${own} is not among them (${ids.join(", ")}); add it, set node.id, or have it join with controller.quorum.bootstrap.servers`,
+    `node.id=${own} is not among the voters (${ids.join(", ")}); add it, change node.id, or join with ` +
+      "controller.quorum.bootstrap.servers",
   );
 }
 
@@ -172,13 +180,13 @@ function checkClusterId(values: NodeConfigValues, parser: SettingsParser, hasOth
   if (given) parser.items("cluster.id", [given], parseClusterId);
   else if (hasOthers) {
     const how = "CLUSTER_ID, --cluster-id, or cluster.id in the file";
-    parser.problem("cluster.id", `must be set, to the same on every node, where a cluster has several nodes (${how})`);
+    parser.problem("cluster.id", `must be set to the same value on every node of a multi-node cluster (${how})`);
   }
 }
 
-function checkDataFolder(values: NodeConfigValues, parser: SettingsParser): void {
-  const folders = values["log.dirs"];
-  if (folders !== null && folders.length !== 1) parser.problem("log.dirs", "must name exactly one folder");
+function checkDataDir(values: NodeConfigValues, parser: SettingsParser): void {
+  const directories = values["log.dirs"];
+  if (directories !== null && directories.length !== 1) parser.problem("log.dirs", "must name exactly one directory");
 }
 
 function checkGroupTimeouts(values: NodeConfigValues, parser: SettingsParser): void {
@@ -191,16 +199,16 @@ function checkGroupTimeouts(values: NodeConfigValues, parser: SettingsParser): v
 function checkCompactionLags(values: NodeConfigValues, parser: SettingsParser): void {
   const [min, max] = [values["log.cleaner.min.compaction.lag.ms"], values["log.cleaner.max.compaction.lag.ms"]];
   if (min > max) {
-    const words = `${min} is more than log.cleaner.max.compaction.lag.ms, which is ${max}`;
-    parser.problem("log.cleaner.min.compaction.lag.ms", words);
+    const message = `${min} is more than log.cleaner.max.compaction.lag.ms, which is ${max}`;
+    parser.problem("log.cleaner.min.compaction.lag.ms", message);
   }
 }
 
-/** Kafka takes any class; here consumers then read from the leaders, as they do without one. */
+/** Kafka accepts any class. With an unknown one, consumers fetch from the leader, as they do by default. */
 function checkReplicaSelector(values: NodeConfigValues, parser: SettingsParser): void {
   const selector = values["replica.selector.class"];
   if (!selector || REPLICA_SELECTORS.includes(selector)) return;
-  parser.warning("replica.selector.class", "has no effect: the only class that is here is RackAwareReplicaSelector");
+  parser.warning("replica.selector.class", "has no effect: the only class supported is RackAwareReplicaSelector");
 }
 
 interface Resolved {
@@ -213,7 +221,7 @@ interface Resolved {
   readonly joins: boolean;
   readonly listeners: ListenerAddresses;
   readonly access: Access;
-  readonly workingFolder: string;
+  readonly workingDir: string;
   readonly dataFolder: string;
   readonly identities: Identities;
 }
@@ -221,22 +229,22 @@ interface Resolved {
 function assemble(resolved: Resolved): NodeConfig {
   const { values, settings, kept, prefixed, bootstrapServers, listeners, dataFolder, identities } = resolved;
   const nodeId = values["node.id"];
-  const founders = foundersOf(resolved);
+  const initialVoters = initialVotersOf(resolved);
   const rollHours = settings.has("log.roll.ms") ? null : values["log.roll.hours"];
   const segmentMs = rollHours === null ? values["log.roll.ms"] : rollHours * MS_PER_HOUR;
   const retentionMs = retentionOf(values, settings);
   const derived = {
     "log.roll.ms": String(segmentMs),
     "log.retention.ms": String(retentionMs),
-    "log.dirs": logFolderOf(values),
-    "controller.quorum.voters": founders.map((each) => `${each.nodeId}@${formatAddress(each)}`).join(","),
+    "log.dirs": logDirOf(values),
+    "controller.quorum.voters": initialVoters.map((each) => `${each.nodeId}@${formatAddress(each)}`).join(","),
     "advertised.listeners": listeners.clientListeners
       .map(({ name, advertised }) => `${name}://${formatAddress(advertised)}`)
       .join(","),
   };
   const adminPort =
     settings.has("chronik.admin.port") || !listeners.takesFreePorts ? values["chronik.admin.port"] : null;
-  const voters = new Map(founders.map(({ nodeId: id, host, port }) => [id, { host, port }]));
+  const voters = new Map(initialVoters.map(({ nodeId: id, host, port }) => [id, { host, port }]));
   return {
     nodeId,
     clusterId: values["cluster.id"] || null,
@@ -272,18 +280,18 @@ function assemble(resolved: Resolved): NodeConfig {
   };
 }
 
-/** As it is described: relative to the working folder. */
-function logFolderOf(values: NodeConfigValues): string {
+/** Returns the data directory as DescribeConfigs reports it, possibly relative to the working directory. */
+function logDirOf(values: NodeConfigValues): string {
   return values["log.dirs"]?.[0] ?? `.chronik/node-${values["node.id"]}`;
 }
 
-/** Nobody, where the node joins. */
-function foundersOf({ values, voters, joins, listeners }: Resolved): readonly Voter[] {
+/** Returns no voters if the node joins a cluster. */
+function initialVotersOf({ values, voters, joins, listeners }: Resolved): readonly Voter[] {
   if (joins) return [];
   return voters.length > 0 ? voters : [{ nodeId: values["node.id"], host: "localhost", port: listeners.raft.port }];
 }
 
-/** The smallest unit that is set counts; below 0 is for ever. */
+/** The setting with the smallest unit takes precedence. A negative value means unlimited. */
 function retentionOf(values: NodeConfigValues, settings: ReadonlyMap<NodeConfigName, Setting>): number {
   const { "log.retention.minutes": minutes, "log.retention.hours": hours } = values;
   if (settings.has("log.retention.ms")) return values["log.retention.ms"];
@@ -388,12 +396,15 @@ function brokerOptions(
   };
 }
 
-/** A part of the memory, unless it is set. */
+/** Defaults to a share of the machine's memory. */
 function queuedBytesMax(value: number, values: NodeConfigValues): number {
   return value > 0 ? value : queuedBytesDefault(values["chronik.nodes"]);
 }
 
-/** For DescribeConfigs: what was set as it was written, secrets without their values, and the defaults, those that follow from others included. */
+/**
+ * Builds the values for DescribeConfigs: explicit settings as written (secrets blanked) and defaults, including derived
+ * ones.
+ */
 function nodeConfigs(
   settings: ReadonlyMap<NodeConfigName, Setting>,
   derived: Readonly<Partial<Record<NodeConfigName, string>>>,

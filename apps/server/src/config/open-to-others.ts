@@ -1,7 +1,7 @@
 import { hostname } from "node:os";
 import type { NodeConfig } from "./node-config.ts";
 
-/** The same for a node whose metadata names others, which have to reach it. */
+/** Rebinds a loopback-only Raft listener to all interfaces. Used when the stored metadata lists other nodes. */
 export function openToOthers(config: NodeConfig): NodeConfig {
   if (!config.raftIsPrivate) return config;
   const { port } = config.raftListener;

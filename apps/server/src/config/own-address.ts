@@ -4,8 +4,8 @@ import { type Address, isWildcard } from "./endpoint.ts";
 import type { ListenerAddresses } from "./listener-addresses.ts";
 
 /**
- * Whether who connects to an address reaches this node's own raft listener. Names that only a name server knows for this machine are not found out: the
- * node would have to advertise them.
+ * Returns whether the address reaches this node's own Raft listener. DNS is not queried, so a name that only DNS knows
+ * for this machine is recognized only if the node advertises it.
  */
 export function isOwnAddress({ host, port }: Address, { raft, raftAdvertised }: ListenerAddresses): boolean {
   const name = host.toLowerCase();
@@ -21,7 +21,7 @@ function isThisMachine(name: string): boolean {
   return [name, ...addressesOf(name, hostsFile())].some((address) => isLoopback(address) || own.includes(address));
 }
 
-/** What a hosts file says: Kubernetes writes a pod's full name there. */
+/** Looks up a name in the text of a hosts file. Kubernetes writes a pod's fully qualified name there. */
 export function addressesOf(name: string, hosts: string): string[] {
   const lines = hosts.split("\n").map((line) => line.replace(/#.*/, "").trim().toLowerCase().split(/\s+/));
   return lines.flatMap(([address, ...names]) => (names.includes(name) ? [address!] : []));
@@ -31,7 +31,7 @@ function hostsFile(): string {
   try {
     return readFileSync("/etc/hosts", "utf8");
   } catch {
-    // Not every machine has one.
+    // Not every system has a hosts file.
     return "";
   }
 }

@@ -9,10 +9,10 @@ import {
 import type { Setting } from "./setting.ts";
 import { visible } from "./visible.ts";
 
-/** Parses values, and keeps the sentences about those that are wrong. */
+/** Parses setting values and collects problems and warnings. */
 export class SettingsParser {
   readonly problems: string[] = [];
-  /** What is taken, and may not be what was meant. */
+  /** Settings that are accepted but may be mistakes. */
   readonly warnings: string[] = [];
   readonly #settings: ReadonlyMap<NodeConfigName, Setting>;
 
@@ -20,7 +20,7 @@ export class SettingsParser {
     this.#settings = settings;
   }
 
-  /** Every node configuration's value, the default where nothing (or nothing valid) was written down. */
+  /** Returns the value of every node setting. Missing or invalid settings get their default. */
   values(): NodeConfigValues {
     const values: Record<string, unknown> = {};
     for (const name of Object.keys(NODE_CONFIGS) as NodeConfigName[]) values[name] = this.#value(name);
@@ -36,12 +36,12 @@ export class SettingsParser {
     return this.#settings.has(name);
   }
 
-  /** As it was written; empty where it was not. */
+  /** Returns the raw text of a setting, or an empty string if it is not set. */
   textOf(name: NodeConfigName): string {
     return this.#settings.get(name)?.value.trim() ?? "";
   }
 
-  /** Parses each item of a list further; undefined where one of them is wrong. */
+  /** Parses each item of a list setting. Returns undefined if any item is invalid. */
   items<Item>(
     name: NodeConfigName,
     items: readonly string[],
@@ -56,20 +56,20 @@ export class SettingsParser {
     }
     if (issues.length === 0) return values;
     const stray = strayText(this.#settings.get(name)?.value ?? "");
-    for (const issue of stray === undefined ? issues : [stray.words]) this.problem(name, visible(issue));
+    for (const issue of stray === undefined ? issues : [stray.message]) this.problem(name, visible(issue));
     return undefined;
   }
 
-  /** Notes what is wrong with a configuration, in words that go after its name. */
-  problem(name: NodeConfigName, words: string): void {
+  /** Records an error. `message` follows the setting's name. */
+  problem(name: NodeConfigName, message: string): void {
     const origin = this.#settings.get(name)?.origin;
-    this.problems.push(`${origin === undefined ? "" : `${origin}: `}${name}: ${words}`);
+    this.problems.push(`${origin === undefined ? "" : `${origin}: `}${name}: ${message}`);
   }
 
-  /** Notes what has no effect, in words that go after its name and value. */
-  warning(name: NodeConfigName, words: string): void {
+  /** Records a warning. `message` follows the setting's name and value. */
+  warning(name: NodeConfigName, message: string): void {
     const { origin, value } = this.#settings.get(name)!;
-    this.warnings.push(`${origin}: ${name}=${visible(value.trim())} ${words}`);
+    this.warnings.push(`${origin}: ${name}=${visible(value.trim())} ${message}`);
   }
 
   #value(name: NodeConfigName): unknown {
@@ -95,27 +95,30 @@ export class SettingsParser {
     const stray = strayText(value);
     const isCause = stray !== undefined && definition.parse(stray.rest).ok;
     const written = value.trim() === "" ? `${name} (empty)` : `${name}=${visible(value)}`;
-    const sentence = `${origin}: ${written}${isCause ? `: ${stray.words}` : ` ${problem}`}`;
-    if (isShared) this.warnings.push(`${sentence}; it has no effect`);
-    else this.problems.push(sentence);
+    const line = `${origin}: ${written}${isCause ? `: ${stray.message}` : ` ${problem}`}`;
+    if (isShared) this.warnings.push(`${line}; it has no effect`);
+    else this.problems.push(line);
   }
 
-  /** Java takes such a text as it is, and so does Chronik. */
+  /** Like Java, Chronik keeps the stray text as part of the value. */
   #warnOfStrayText(name: string, { value, origin }: Setting): void {
     const stray = strayText(value);
-    if (stray !== undefined) this.warnings.push(`${origin}: ${name}=${visible(value)}: ${stray.words}`);
+    if (stray !== undefined) this.warnings.push(`${origin}: ${name}=${visible(value)}: ${stray.message}`);
   }
 }
 
-/** What people write around a value out of habit, or copy with it, and what is left without it. In a properties file it belongs to the value. */
-function strayText(text: string): { readonly words: string; readonly rest: string } | undefined {
+/**
+ * Detects quotes, trailing comments and invisible characters, which a properties file treats as part of the value.
+ * `rest` is the value without them.
+ */
+function strayText(text: string): { readonly message: string; readonly rest: string } | undefined {
   const value = text.trim();
   const quoted = /^(["'`“”„‘’«])(.*)["'`“”‘’»]$/s.exec(value);
-  if (quoted !== null) return { words: "the quotes are part of the value; remove them", rest: quoted[2]! };
+  if (quoted !== null) return { message: "the quotes are part of the value; remove them", rest: quoted[2]! };
   const commented = /^(.*?)\s+#.*$/s.exec(value);
   if (commented !== null) {
-    return { words: "the comment is part of the value; put it on a line of its own", rest: commented[1]! };
+    return { message: "the comment is part of the value; put it on a line of its own", rest: commented[1]! };
   }
   const plain = value.replace(/\p{Z}/gu, " ").replace(/\p{C}/gu, "");
-  return plain === value ? undefined : { words: "there are characters in it that editors do not show", rest: plain };
+  return plain === value ? undefined : { message: "the value contains invisible characters", rest: plain };
 }

@@ -1,7 +1,7 @@
 import { type DeclaredListeners, declaredListeners } from "./declared-listeners.ts";
 import type { Setting, Settings } from "./setting.ts";
 
-/** `--port` and `--raft-port`. Each stands for a part of `listeners`. */
+/** `--port` and `--raft-port`. Each overrides a part of `listeners`. */
 export interface PortFlags {
   readonly port?: string;
   readonly raftPort?: string;
@@ -19,7 +19,9 @@ export function listenersWith({ port, raftPort }: PortFlags, below: readonly Set
   const { clients, controller } = declared;
   if (port !== undefined && clients.length > 1 && clients.some(({ protocol }) => protocol !== "PLAINTEXT")) {
     const names = clients.map(({ name }) => name).join(", ");
-    const problem = `--port: cannot replace the listeners ${names}, because not all of them are PLAINTEXT; change the port in listeners instead`;
+    const problem =
+      `--port: cannot replace the listeners ${names}, because not all of them are PLAINTEXT; change the ` +
+      "port in listeners instead";
     return { settings: [], problems: [problem] };
   }
   const name = clients.length === 1 && clients[0]!.text.includes("://") ? clients[0]!.name : "PLAINTEXT";

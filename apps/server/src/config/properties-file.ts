@@ -5,7 +5,7 @@ import { decodeText } from "./decode-text.ts";
 import { parseProperties } from "./properties.ts";
 import type { Settings } from "./setting.ts";
 
-/** Where the file cannot be read, that is the only problem. */
+/** Reads a properties file. An unreadable file is reported as a single problem. */
 export function readPropertiesFile(file: string, workingFolder: string): Settings {
   try {
     const decoded = decodeText(readFileSync(resolve(workingFolder, file)));

@@ -33,7 +33,7 @@ describe("parseProperties", () => {
     ]);
   });
 
-  it("joins continued lines without their indentation, even where the next looks like a comment", () => {
+  it("joins continued lines without their indentation, even if the next one looks like a comment", () => {
     expect(pairs("a=1,\\\n   2,\\\n\t#3\nb=4")).toEqual([
       ["a", "1,2,#3"],
       ["b", "4"],
@@ -47,13 +47,13 @@ describe("parseProperties", () => {
     ]);
   });
 
-  it("undoes escapes in names and values", () => {
+  it("unescapes names and values", () => {
     expect(pairs("a\\=b\\:c\\ d=\\u0041\\t\\n\\r\\f\\x\\\\")).toEqual([["a=b:c d", "A\t\n\r\fx\\"]]);
   });
 
-  it("takes a line with nothing but a backslash for none", () => expect(pairs("\\\n# a\nb=1")).toEqual([["b", "1"]]));
+  it("ignores a line with only a backslash", () => expect(pairs("\\\n# a\nb=1")).toEqual([["b", "1"]]));
 
-  it("drops byte-order marks before lines, as joined files have them", () => {
+  it("drops byte-order marks at the start of lines, as in concatenated files", () => {
     expect(pairs("\uFEFFa=1\n\uFEFF# b\n\uFEFFc=\uFEFF3")).toEqual([
       ["a", "1"],
       ["c", "\uFEFF3"],
@@ -62,11 +62,11 @@ describe("parseProperties", () => {
 
   it("drops a backslash at the very end", () => expect(pairs("a=b\\")).toEqual([["a", "b"]]));
 
-  it("says where each setting stands, by the line it begins on", () => {
+  it("reports the line on which each setting begins", () => {
     expect(parse("#\na=1\\\n2\nb=3").settings.map(({ origin }) => origin)).toEqual(["f line 2", "f line 4"]);
   });
 
-  it("reports a broken unicode escape and goes on", () => {
+  it("reports an invalid Unicode escape and continues", () => {
     expect(parse("a=\\u00\nb=2")).toEqual({
       settings: [{ name: "b", value: "2", origin: "f line 2" }],
       problems: ["f line 1: \\u must be followed by four hexadecimal digits"],

@@ -1,9 +1,9 @@
 import type { Setting, Settings } from "./setting.ts";
 
 /**
- * Reads Java's properties syntax (java.util.Properties.load): `#` and `!` comments, `=`, `:` or white space between name and
- * value, a `\` at the end of a line that continues on the next, `\t \n \r \f \uXXXX` escapes. A byte-order mark before a line is
- * no part of it: files that were joined have some.
+ * Parses the syntax of `java.util.Properties.load`: `#` and `!` comments; `=`, `:` or whitespace between name and
+ * value; a trailing `\` for line continuation; and the escapes `\t \n \r \f \uXXXX`. A byte-order mark at the start of
+ * any line is ignored, because concatenated files contain them.
  */
 export function parseProperties(text: string, fileName: string): Settings {
   const settings: Setting[] = [];
@@ -24,11 +24,11 @@ export function parseProperties(text: string, fileName: string): Settings {
 
 interface LogicalLine {
   content: string;
-  /** Of its first natural line, from 1. */
+  /** The 1-based number of the first physical line. */
   readonly lineNumber: number;
 }
 
-/** Lines without comments and blank ones, continuations joined. A comment line cannot be continued. */
+/** Drops comments and blank lines, and joins continuations. A comment line cannot be continued. */
 function logicalLines(text: string): LogicalLine[] {
   const lines: LogicalLine[] = [];
   let open: LogicalLine | undefined;
@@ -51,7 +51,7 @@ function endsInOddBackslashes(line: string): boolean {
   return trailing % 2 === 1;
 }
 
-/** The first separator that is not escaped: white space around at most one `=` or `:`. */
+/** Finds the first unescaped separator: whitespace around at most one `=` or `:`. */
 function findSeparator(line: string): { start: number; end: number } {
   const name = /^(?:\\.|[^\\=: \t\f])*/.exec(line)?.[0].length ?? 0;
   const separator = /^[ \t\f]*[=:]?[ \t\f]*/.exec(line.slice(name))?.[0].length ?? 0;
@@ -60,7 +60,7 @@ function findSeparator(line: string): { start: number; end: number } {
 
 const ESCAPED: Readonly<Record<string, string>> = { t: "\t", n: "\n", r: "\r", f: "\f" };
 
-/** Undefined where a `\u` is not followed by four hexadecimal digits. */
+/** Returns undefined if a `\u` is not followed by four hexadecimal digits. */
 function unescaped(text: string): string | undefined {
   let malformed = false;
   const plain = text.replace(/\\(u([0-9a-fA-F]{4})?|.)/g, (_, letter: string, hex: string | undefined) => {

@@ -10,7 +10,7 @@ const SECURED = [
 ];
 
 function read(sources: Partial<ConfigSources>) {
-  return readConfig({ file: undefined, environment: {}, overrides: [], flags: [], workingFolder: "/", ...sources });
+  return readConfig({ file: undefined, environment: {}, overrides: [], flags: [], workingDir: "/", ...sources });
 }
 
 const withSetting = (...settings: string[]) => read({ overrides: [...SECURED, ...settings] });
@@ -20,7 +20,7 @@ function withVariable(assignment: string, overrides = SECURED) {
   return read({ overrides, environment: { [name!]: value } });
 }
 
-describe("a security setting stops the start", () => {
+describe("a security setting prevents startup", () => {
   it.each([
     ["listener.name.tls.ssl.client.auth=REQUIRED", "must be none or requested or required"],
     ['listener.name.tls.ssl.client.auth="required"', "the quotes are part of the value"],
@@ -102,7 +102,7 @@ describe("a security setting stops the start", () => {
   });
 });
 
-describe("the start is not stopped", () => {
+describe("startup is not prevented", () => {
   it.each(
     `KAFKA_PORT=tcp://10.0.0.1:9092 KAFKA_SSL_PORT=tcp://10.0.0.1:9093 KAFKA_SSL_SERVICE_HOST=10.0.0.1 KAFKA_OPTS=-Dx=y
     KAFKA_SECURITY_PROTOCOL=SASL_PLAINTEXT KAFKA_SASL_PROTOCOL=SASL_SSL KAFKA_SASL_MECHANISM=PLAIN KAFKA_SASL_MECHANISMS=PLAIN

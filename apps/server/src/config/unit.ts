@@ -1,4 +1,4 @@
-/** Kafka's names say what a number counts, at their end for the most part. */
+/** Kafka's setting names include the unit, usually as a suffix. */
 const UNITS: readonly (readonly [RegExp, string])[] = [
   [/\.bytes\.per\.second$/, "bytes/s"],
   [/\.ms$/, "ms"],
@@ -9,7 +9,7 @@ const UNITS: readonly (readonly [RegExp, string])[] = [
   [/\.hours$/, "h"],
 ];
 
-/** What a setting's number counts; null where it has no unit. */
+/** Returns the unit of a numeric setting, or null if it has none. */
 export function unitOf(name: string): string | null {
   return UNITS.find(([end]) => end.test(name))?.[1] ?? null;
 }

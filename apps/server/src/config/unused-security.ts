@@ -30,7 +30,8 @@ export function warnOfUnusedSecurity(
   }
   if (hasPeerTls || clusterSecrets.length > 0) return;
   const unprotected =
-    "does not protect replication: nodes use the controller listener, which is PLAINTEXT; make it SSL or set chronik.cluster.secret";
+    "does not protect replication: nodes use the controller listener, which is PLAINTEXT; make it SSL or " +
+    "set chronik.cluster.secret";
   const interBroker = clientListeners.find(({ name }) => name === values["inter.broker.listener.name"]?.toUpperCase());
   if (interBroker !== undefined && interBroker.security.protocol !== "PLAINTEXT") {
     parser.warning("inter.broker.listener.name", unprotected);

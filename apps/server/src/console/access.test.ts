@@ -15,13 +15,13 @@ import {
 import { afterEach, expect, test, vi } from "vitest";
 import { nodeClock } from "../adapters/node-clock.ts";
 import type { Cluster } from "../cli/client/cluster.ts";
-import { plain } from "../cli/client/sign-in/plain.ts";
-import { scram } from "../cli/client/sign-in/scram.ts";
+import { plain } from "../cli/client/sasl/plain.ts";
+import { scram } from "../cli/client/sasl/scram.ts";
 import { issue } from "../security/tls/testing/certificates.ts";
 import { EventMemory } from "../timeline/event-memory.ts";
 import { SESSIONS_MAX } from "./access/sessions.ts";
 import { VISITS_MAX } from "./console.ts";
-import type { Answer } from "./testing/browser.ts";
+import type { Reply } from "./testing/browser.ts";
 import { TestConsole, type TestConsoleOptions } from "./testing/running-console.ts";
 
 const TOKEN = "the-token-of-this-test";
@@ -31,7 +31,7 @@ const SECURE = {
   "sasl.enabled.mechanisms": "SCRAM-SHA-256,PLAIN",
   "plain.sasl.jaas.config":
     'org.apache.kafka.common.security.plain.PlainLoginModule required user_carol="carol-secret";',
-  "chronik.founding.users":
+  "chronik.bootstrap.users":
     "SCRAM-SHA-256=[name=admin,password=admin-secret],SCRAM-SHA-256=[name=bob,password=bob-secret]",
   "super.users": "User:admin",
   "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
@@ -47,7 +47,7 @@ for (const topicPartition of ["open-0", "open-1-0"]) {
 const timeline = {
   between: (...range: Parameters<EventMemory["between"]>) => ({ events: events.between(...range) }) as never,
 };
-const textsOf = ({ body }: Answer) => (body as Timeline).events.map(({ text }) => text);
+const textsOf = ({ body }: Reply) => (body as Timeline).events.map(({ text }) => text);
 
 let node: TestConsole | undefined;
 afterEach(async () => {
@@ -60,7 +60,7 @@ async function start(options?: TestConsoleOptions): Promise<TestConsole> {
   return node;
 }
 
-/** With headers that `fetch` gives to nobody to choose. */
+/** Sends headers that `fetch` does not allow callers to set. */
 function statusFor(url: string, headers: Record<string, string>): Promise<number | undefined> {
   return new Promise((resolve, reject) => {
     request(url, { headers }, (response) => resolve(response.resume().statusCode))
@@ -69,7 +69,7 @@ function statusFor(url: string, headers: Record<string, string>): Promise<number
   });
 }
 
-test("the page of somebody else gets nothing, and changes nothing", async () => {
+test("cross-site pages can neither read nor change anything", async () => {
   const running = await start();
   const { url } = running;
   const browser = running.browser();
@@ -93,7 +93,7 @@ test("the page of somebody else gets nothing, and changes nothing", async () => 
   expect(await withToken(csrfToken.replace(/^./, (letter) => (letter === "a" ? "b" : "a")))).toMatchObject({
     status: 403,
   });
-  // It is let through, and there is no such topic.
+  // The request passes the check and fails because the topic does not exist.
   expect(await withToken(csrfToken)).toMatchObject({ status: 404 });
   const other = running.browser();
   await other.open();
@@ -102,7 +102,7 @@ test("the page of somebody else gets nothing, and changes nothing", async () => 
   });
 });
 
-test("where the admin port has a token, the page asks for it once", async () => {
+test("asks for the admin token once if one is configured", async () => {
   const browser = (await start({ configs: { "chronik.admin.token": TOKEN }, timeline })).browser();
   expect((await browser.get("/")).body).toContain("this installation has no console");
   for (const path of ["/api/session", "/api/overview", "/api/nothing", "/api/timeline"]) {
@@ -111,7 +111,7 @@ test("where the admin port has a token, the page asks for it once", async () => 
   expect(await browser.send("POST", "/api/topics/x/records", {})).toMatchObject({ status: 401 });
   expect(await browser.send("POST", "/api/token", { token: "another-token-of-this-test" })).toMatchObject({
     status: 401,
-    body: { error: "This is not the token of this node's admin port.", needsToken: true },
+    body: { error: "This is not a valid access token for this node.", needsToken: true },
   });
   expect(await browser.send("POST", "/api/token", "no JSON")).toMatchObject({ status: 400 });
   const foreign = { origin: "http://pages.example" };
@@ -122,7 +122,7 @@ test("where the admin port has a token, the page asks for it once", async () => 
   });
   expect((await browser.get("/api/overview")).status).toBe(200);
   expect(textsOf(await browser.get("/api/timeline"))).toHaveLength(3);
-  // The rest of the port wants the token as ever.
+  // Other admin routes still require the bearer token.
   expect((await browser.get("/status")).status).toBe(401);
   expect((await browser.get("/readyz")).status).toBe(200);
   const script = { authorization: `Bearer ${TOKEN}` };
@@ -131,14 +131,14 @@ test("where the admin port has a token, the page asks for it once", async () => 
   expect((await browser.get("/api/overview")).status).toBe(200);
 });
 
-test("a viewer who signs in may do what the user may", async () => {
+test("an authenticated viewer has the permissions of the Kafka user", async () => {
   const running = await start({ configs: SECURE });
-  const client = running.client({ signIn: scram(ADMIN) });
+  const client = running.client({ sasl: scram(ADMIN) });
   const topics = ["open", "closed"].map((name) => ({ name, numPartitions: 1, replicationFactor: 1 }));
-  await client.ask("any", createTopics, { topics, timeoutMs: 30_000 });
+  await client.request("any", createTopics, { topics, timeoutMs: 30_000 });
   const acl = { resourceType: 2, resourceName: "open", resourcePatternType: 3, host: "*", permissionType: 3 };
   const creations = [{ ...acl, principal: "User:bob", operation: 3 }];
-  expect((await client.ask("any", createAcls, { creations })).results[0]!.errorCode).toBe(0);
+  expect((await client.request("any", createAcls, { creations })).results[0]!.errorCode).toBe(0);
 
   const browser = running.browser();
   const before = await browser.open();
@@ -187,13 +187,13 @@ test("a restricted user with the console token cannot read the name of a hidden 
   const consoleToken = "the-console-token-of-this-test";
   const configs = { ...SECURE, "chronik.admin.token": TOKEN, "chronik.console.token": consoleToken };
   const running = await start({ configs, timeline });
-  const client = running.client({ signIn: scram(ADMIN) });
+  const client = running.client({ sasl: scram(ADMIN) });
   const hidden = "open-1";
   const topics = ["open", hidden].map((name) => ({ name, numPartitions: 1, replicationFactor: 1 }));
-  await client.ask("any", createTopics, { topics, timeoutMs: 30_000 });
+  await client.request("any", createTopics, { topics, timeoutMs: 30_000 });
   const acl = { resourceName: "open", resourcePatternType: 3, host: "*", permissionType: 3, operation: 3 };
   const creations = [2, 3].map((resourceType) => ({ ...acl, resourceType, principal: "User:bob" }));
-  await client.ask("any", createAcls, { creations });
+  await client.request("any", createAcls, { creations });
   await joinWithAssignment(client, "open", hidden);
 
   const browser = running.browser();
@@ -225,14 +225,14 @@ async function joinWithAssignment(client: Cluster, groupId: string, topic: strin
   const coordinator = await client.coordinatorOf(groupId);
   const { memberId, generationId } = await vi.waitFor(
     async () => {
-      const joined = await client.ask(coordinator, joinGroup, join, { versionMax: 3 });
+      const joined = await client.request(coordinator, joinGroup, join, { versionMax: 3 });
       expect(joined.errorCode).toBe(0);
       return joined;
     },
     { timeout: 30_000 },
   );
   const sync = { groupId, memberId, generationId, assignments: [{ memberId, assignment }] };
-  expect((await client.ask(coordinator, syncGroup, sync, { versionMax: 3 })).errorCode).toBe(0);
+  expect((await client.request(coordinator, syncGroup, sync, { versionMax: 3 })).errorCode).toBe(0);
 }
 
 test("incomplete token requests do not keep viewers out", async () => {
@@ -246,24 +246,24 @@ test("incomplete token requests do not keep viewers out", async () => {
   for (const each of stalled) each.destroy();
 });
 
-test("only so many browsers can sign in, and the next one hears why it cannot", async () => {
+test("limits the number of sessions and explains the rejection", async () => {
   const running = await start({ configs: SECURE });
   const enter = async () => {
     const browser = running.browser();
     await browser.open();
-    return { browser, answer: await browser.send("POST", "/api/session", ADMIN) };
+    return { browser, response: await browser.send("POST", "/api/session", ADMIN) };
   };
   const first = await enter();
-  for (let count = 1; count < SESSIONS_MAX; count++) expect((await enter()).answer.status).toBe(200);
-  expect((await enter()).answer).toEqual({
+  for (let count = 1; count < SESSIONS_MAX; count++) expect((await enter()).response.status).toBe(200);
+  expect((await enter()).response).toEqual({
     status: 503,
     body: { error: expect.stringContaining("Sign out in one of them") },
   });
   await first.browser.send("DELETE", "/api/session");
-  expect((await enter()).answer.status).toBe(200);
+  expect((await enter()).response.status).toBe(200);
 });
 
-test("the node itself is reached where it listens, wherever it sends clients", async () => {
+test("connects to the node's bind address, regardless of its advertised address", async () => {
   const onClient = vi.fn();
   const elsewhere = createServer(onClient);
   await new Promise<void>((resolve) => elsewhere.listen(0, "127.0.0.1", resolve));
@@ -277,10 +277,10 @@ test("the node itself is reached where it listens, wherever it sends clients", a
   elsewhere.close();
 });
 
-test("readiness is answered while as many browsers look as can", async () => {
+test("serves readiness probes while the maximum number of browsers is connected", async () => {
   const running = await start();
   const topics = [{ name: "orders", numPartitions: 1, replicationFactor: 1 }];
-  await running.client().ask("any", createTopics, { topics, timeoutMs: 30_000 });
+  await running.client().request("any", createTopics, { topics, timeoutMs: 30_000 });
   const gone = new AbortController();
   const browser = running.browser();
   const follow = () => browser.fetch("/api/topics/orders/follow", { signal: gone.signal });
@@ -297,7 +297,7 @@ test("readiness is answered while as many browsers look as can", async () => {
   await vi.waitFor(async () => expect((await browser.get("/api/overview")).status).toBe(200), { timeout: 60_000 });
 });
 
-test("where the node encrypts, its own certificate is enough, whoever has signed it", async () => {
+test("trusts the node's own certificate on a TLS listener, regardless of its issuer", async () => {
   const { key, certificate } = issue({ subject: ["CN=localhost"] });
   const configs = {
     ...SECURE,
@@ -312,7 +312,7 @@ test("where the node encrypts, its own certificate is enough, whoever has signed
   expect((await browser.get("/api/configs/broker/1")).status).toBe(200);
 });
 
-test("a node whose clients need certificates says what to do", async () => {
+test("explains what to do if the listener requires client certificates", async () => {
   const { key, certificate } = issue({ subject: ["CN=localhost"] });
   const configs = {
     listeners: "SSL://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
@@ -323,7 +323,7 @@ test("a node whose clients need certificates says what to do", async () => {
   };
   const browser = (await start({ configs, certificate })).browser();
   const { problem } = await browser.open();
-  expect(problem).toContain("Add a listener where users sign in by SCRAM");
+  expect(problem).toContain("Add a listener with SCRAM authentication");
   expect(await browser.get("/api/overview")).toEqual({ status: 503, body: { error: problem } });
 });
 
@@ -334,12 +334,12 @@ test("deleting a user ends the user's session, even if the user is created again
   await Promise.all([bob.send("POST", "/api/session", BOB), admin.send("POST", "/api/session", ADMIN)]);
   expect((await bob.get("/api/topics")).status).toBe(200);
 
-  const client = running.client({ signIn: scram(ADMIN) });
+  const client = running.client({ sasl: scram(ADMIN) });
   const salt = Buffer.from("salt");
   const saltedPassword = pbkdf2Sync(BOB.password, salt, 4096, 32, "sha256");
   const user = { name: "bob", mechanism: 1 };
   for (const change of [{ deletions: [user] }, { upsertions: [{ ...user, iterations: 4096, salt, saltedPassword }] }]) {
-    expect((await client.ask("any", alterUserScramCredentials, change)).results).toMatchObject([{ errorCode: 0 }]);
+    expect((await client.request("any", alterUserScramCredentials, change)).results).toMatchObject([{ errorCode: 0 }]);
   }
   expect((await bob.get("/api/topics")).status).toBe(401);
   expect((await bob.open()).principal).toBeNull();
@@ -349,14 +349,14 @@ test("deleting a user ends the user's session, even if the user is created again
 
 test("removing a PLAIN user from a running node closes the user's connections", async () => {
   const running = await start({ configs: { ...SECURE, "node.id": "1" } });
-  const carol = running.client({ signIn: plain({ username: "carol", password: "carol-secret" }) });
-  await carol.ask("any", metadata, { topics: [] });
+  const carol = running.client({ sasl: plain({ username: "carol", password: "carol-secret" }) });
+  await carol.request("any", metadata, { topics: [] });
   const name = "listener.name.clients.plain.sasl.jaas.config";
   const value = 'org.apache.kafka.common.security.plain.PlainLoginModule required user_dave="dave-secret";';
   const resources = [{ resourceType: 4, resourceName: "1", configs: [{ name, configOperation: 0, value }] }];
   const { responses } = await running
-    .client({ signIn: scram(ADMIN) })
-    .ask("any", incrementalAlterConfigs, { resources });
+    .client({ sasl: scram(ADMIN) })
+    .request("any", incrementalAlterConfigs, { resources });
   expect(responses).toMatchObject([{ errorCode: 0 }]);
-  await expect(carol.ask("any", metadata, { topics: [] })).rejects.toThrow();
+  await expect(carol.request("any", metadata, { topics: [] })).rejects.toThrow();
 });

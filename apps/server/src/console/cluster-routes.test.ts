@@ -17,12 +17,12 @@ beforeAll(async () => {
     replicationFactor: 1,
     configs: at === 0 ? [{ name: "retention.ms", value: "60000" }] : [],
   }));
-  const answer = await node.client().ask("any", createTopics, { topics, timeoutMs: 30_000 });
-  expect(answer.topics.map(({ errorCode }) => errorCode)).toEqual([0, 0, 0]);
+  const response = await node.client().request("any", createTopics, { topics, timeoutMs: 30_000 });
+  expect(response.topics.map(({ errorCode }) => errorCode)).toEqual([0, 0, 0]);
 });
 afterAll(() => node.close());
 
-test("a node that asks for no user shows its cluster at once", async () => {
+test("shows the cluster without sign-in if the node requires no authentication", async () => {
   expect(await browser.open()).toMatchObject({
     nodeId: 1,
     clusterId: "test",
@@ -42,7 +42,7 @@ test("a node that asks for no user shows its cluster at once", async () => {
   });
 });
 
-test("topics are listed by name, searched in, and paged", async () => {
+test("lists topics by name, with search and paging", async () => {
   const names = async (query: string) => {
     const { body } = await browser.get(`/api/topics${query}`);
     return [body.total, body.topics.map(({ name }: { name: string }) => name)];
@@ -56,7 +56,7 @@ test("topics are listed by name, searched in, and paged", async () => {
   expect((await browser.get("/api/topics?limit=many")).status).toBe(400);
 });
 
-test("a topic has its partitions and its configurations, with where they come from", async () => {
+test("shows a topic's partitions and its settings with their sources", async () => {
   const { body } = await browser.get("/api/topics/payments?offset=1");
   expect(body).toMatchObject({ name: "payments", partitionCount: 2, configsDenied: null });
   expect(body.partitions).toEqual([
@@ -68,26 +68,26 @@ test("a topic has its partitions and its configurations, with where they come fr
   expect(retention).toMatchObject({ value: "60000", source: "topic", documentation: expect.any(String) });
 });
 
-test("what is not there, and names that make no sense, get a sentence", async () => {
+test("explains unknown resources and invalid names", async () => {
   const sentences: Record<string, [number, string]> = {
     "/api/topics/nothing": [404, "there is no topic nothing."],
     "/api/topics/a%20b": [400, "INVALID_TOPIC_EXCEPTION"],
-    "/api/topics/%zz": [400, "% stands before two hexadecimal digits"],
+    "/api/topics/%zz": [400, "% must be followed by two hexadecimal digits"],
     "/api/topics/..%2f..%2fetc": [400, "INVALID_TOPIC_EXCEPTION"],
     "/api/groups/nobody": [404, "there is no group nobody."],
-    "/api/configs/broker/9": [503, "node 9 of the cluster is not up."],
-    "/api/configs/broker/x": [400, "a node goes by its number"],
-    "/api/nothing": [404, "there is no /api/nothing."],
+    "/api/configs/broker/9": [503, "node 9 is offline."],
+    "/api/configs/broker/x": [400, "the node id must be a number"],
+    "/api/nothing": [404, "unknown path /api/nothing."],
   };
   for (const [path, [status, words]] of Object.entries(sentences)) {
     expect(await browser.get(path), path).toEqual({ status, body: { error: expect.stringContaining(words) } });
   }
-  // Whoever only looks has made no topic.
+  // Viewing created no topics.
   expect((await browser.get("/api/topics")).body.total).toBe(3);
   expect(await browser.send("DELETE", "/api/overview")).toMatchObject({ status: 405 });
 });
 
-test("a node tells its configurations, and no secret", async () => {
+test("shows a node's settings without secrets", async () => {
   const { body } = await browser.get("/api/configs/broker/1");
   const byName = new Map(body.map((config: { name: string }) => [config.name, config]));
   expect(byName.get("offsets.topic.num.partitions")).toMatchObject({ value: "2", source: "static" });
@@ -95,7 +95,7 @@ test("a node tells its configurations, and no secret", async () => {
   expect(byName.get("delegation.token.secret.key")).toMatchObject({ value: null, source: "static" });
 });
 
-test("groups show how far they lag behind", async () => {
+test("shows consumer group lag", async () => {
   const cluster = node.client();
   const produced = await browser.send("POST", "/api/topics/orders/records", { key: null, value: "1" });
   expect(produced).toEqual({ status: 200, body: { partition: 0, offset: "0" } });
@@ -122,9 +122,9 @@ test("groups show how far they lag behind", async () => {
   });
 });
 
-test("a record that makes no sense is not written", async () => {
+test("rejects an invalid record", async () => {
   const write = (topic: string, record: unknown) => browser.send("POST", `/api/topics/${topic}/records`, record);
-  expect((await write("orders", { key: 5, value: "" })).body.error).toContain("key is wrong");
+  expect((await write("orders", { key: 5, value: "" })).body.error).toContain("key is invalid");
   expect((await write("orders", "{")).status).toBe(400);
   expect(await write("nothing", { key: null, value: "" })).toMatchObject({ status: 404 });
   expect(await write("orders", { key: null, value: "", partition: 7 })).toMatchObject({ status: 404 });

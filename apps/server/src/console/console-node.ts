@@ -5,26 +5,26 @@ import type { Broker } from "../node/broker.ts";
 import type { ClientListeners } from "../node/client-listeners.ts";
 import type { StartupProgress } from "../node/startup-progress.ts";
 import { readVersion } from "../version.ts";
-import { Authorities } from "./authorities.ts";
-import { chooseDoor, type Door, ownHost } from "./entrance.ts";
-import type { Entrance, NodeFacts } from "./thread/messages.ts";
+import { chooseListener, type ListenerChoice, ownHost } from "./listener-choice.ts";
+import type { ConsoleEndpoint, NodeFacts } from "./thread/messages.ts";
+import { TrustedCas } from "./trusted-cas.ts";
 
 export interface ConsoleNodeOptions {
   readonly config: NodeConfig;
   readonly clusterId: string;
   readonly logger: Logger;
-  readonly progress: Pick<StartupProgress, "isReady" | "words">;
-  /** As they are now; undefined where there is none yet. */
+  readonly progress: Pick<StartupProgress, "isReady" | "description">;
+  /** Return the current instance, or undefined before it has started. */
   readonly broker: () => Pick<Broker, "credentialVersion" | "fullNodes"> | undefined;
   readonly listeners: () =>
     | (Pick<ClientListeners, "ports" | "certificateOf"> & Partial<Pick<ClientListeners, "gates">>)
     | undefined;
-  /** How much the node does now. */
+  /** Returns the node's current throughput. */
   readonly rates: () => NodeFacts["rates"];
   readonly nowMs: () => number;
 }
 
-/** What the console knows of the node that serves it. */
+/** The console's view of the node that serves it. */
 export class ConsoleNode {
   readonly nodeId: number;
   readonly clusterId: string;
@@ -34,12 +34,12 @@ export class ConsoleNode {
   readonly consoleToken: string | null;
   /** Whether ACLs can hide topics from a viewer. */
   readonly hasAuthorizer: boolean;
-  /** Whether the admin port speaks HTTPS. */
+  /** Whether the admin port uses HTTPS. */
   readonly isEncrypted: boolean;
-  /** How the console gets in; a sentence for the viewer where it cannot. */
-  readonly door: Door | string;
+  /** The listener that the console connects to, or a message for the viewer if none is usable. */
+  readonly listenerChoice: ListenerChoice | string;
   readonly #options: ConsoleNodeOptions;
-  readonly #authorities: Authorities;
+  readonly #trustedCas: TrustedCas;
   #version: string | undefined;
 
   constructor(options: ConsoleNodeOptions) {
@@ -52,14 +52,16 @@ export class ConsoleNode {
     this.consoleToken = config.access.consoleToken;
     this.hasAuthorizer = config.broker.acls !== undefined;
     this.isEncrypted = config.access.adminSecurity !== null;
-    this.door = chooseDoor(config.clientListeners);
-    this.#authorities = new Authorities({ stores: storesOf(config, this.door), nowMs });
+    this.listenerChoice = chooseListener(config.clientListeners);
+    this.#trustedCas = new TrustedCas({ stores: storesOf(config, this.listenerChoice), nowMs });
   }
 
-  /** Why the console cannot ask the cluster now; null where it can. */
-  get hindrance(): string | null {
+  /** The reason why the console cannot query the cluster now, or null. */
+  get unavailableReason(): string | null {
     const { progress } = this.#options;
-    return progress.isReady ? null : `This node does not serve clients now (${progress.words}). Try again in a moment.`;
+    return progress.isReady
+      ? null
+      : `This node is not serving clients (${progress.description}). Try again in a moment.`;
   }
 
   get version(): string {
@@ -67,11 +69,11 @@ export class ConsoleNode {
     return this.#version;
   }
 
-  async entranceAt({ listener }: Door): Promise<Entrance> {
+  async endpointOf({ listener }: ListenerChoice): Promise<ConsoleEndpoint> {
     const { listeners } = this.#options;
     const own = listeners();
     const certificate = own?.certificateOf(listener.name) ?? null;
-    const tls = certificate === null ? null : { certificate, authorities: await this.#authorities.get() };
+    const tls = certificate === null ? null : { certificate, authorities: await this.#trustedCas.get() };
     return {
       nodeId: this.nodeId,
       host: ownHost(listener),
@@ -81,7 +83,7 @@ export class ConsoleNode {
   }
 
   /** Returns a function that reports whether the user has been deleted since this call, even if created again. */
-  watchUser({ listener }: Door, { mechanism, username }: SignIn): () => boolean {
+  watchUser({ listener }: ListenerChoice, { mechanism, username }: SignIn): () => boolean {
     const { broker, listeners } = this.#options;
     const currentVersion = () => broker()?.credentialVersion?.(mechanism, username);
     const version = currentVersion();
@@ -99,7 +101,7 @@ export class ConsoleNode {
   }
 }
 
-function storesOf({ raftSecurity }: NodeConfig, door: Door | string): ReadonlyMap<string, string>[] {
+function storesOf({ raftSecurity }: NodeConfig, door: ListenerChoice | string): ReadonlyMap<string, string>[] {
   const own = typeof door === "string" ? [] : [door.listener.security];
   return [...own, raftSecurity].filter(({ protocol }) => protocol.endsWith("SSL")).map(({ settings }) => settings);
 }

@@ -1,4 +1,4 @@
-// The other side of `ConsoleThread`.
+// The worker thread of `ConsoleThread`.
 import { parentPort } from "node:worker_threads";
 import { serveJobs } from "./thread/job-server.ts";
 

@@ -8,19 +8,19 @@ import { timelineRoute } from "../timeline/timeline-route.ts";
 import { SessionCookie } from "./access/cookie.ts";
 import { Sessions } from "./access/sessions.ts";
 import type { Visit } from "./access/visit.ts";
-import { answerJson, refuse } from "./answers.ts";
 import { readBody } from "./body.ts";
 import type { ConsoleNode } from "./console-node.ts";
-import type { Door } from "./entrance.ts";
-import { answerFile, isPagePath } from "./files/static-files.ts";
+import { isPagePath, serveFile } from "./files/static-files.ts";
 import { ask, forward } from "./forward.ts";
+import type { ListenerChoice } from "./listener-choice.ts";
+import { sendError, sendJson } from "./responses.ts";
 import { SessionRoutes } from "./session-routes.ts";
 import { ConsoleThread, type ConsoleThreadOptions } from "./thread/console-thread.ts";
 import type { Job, Viewer } from "./thread/messages.ts";
 
 export interface ConsoleOptions {
   readonly node: ConsoleNode;
-  /** Where the files of the page are. */
+  /** The directory of the static assets. */
   readonly files: URL;
   /** Served at `/api/timeline`. */
   readonly timeline?: Pick<NodeTimeline, "between"> | undefined;
@@ -29,12 +29,15 @@ export interface ConsoleOptions {
 
 const API = "/api/";
 const CSRF_HEADER = "x-chronik-console";
-/** So many requests are under way at a time: readiness and health need connections, too. */
+/** Maximum number of concurrent requests, which leaves connections for health checks. */
 export const VISITS_MAX = 32;
 const BODY_BYTES_MAX = 8 * 1024 * 1024;
 const SIGN_IN_FIRST = { error: "Sign in first.", signIn: true };
 
-/** What a node serves to browsers: the page, and what the page asks for. It decides itself who may. */
+/**
+ * Serves the console's page and its `/api/` routes. It handles tokens, sessions and CSRF checks itself, and forwards
+ * cluster queries to a {@link ConsoleThread}, which runs them as a Kafka client with the viewer's credentials.
+ */
 export class Console {
   readonly #node: ConsoleNode;
   readonly #files: URL;
@@ -56,21 +59,26 @@ export class Console {
     this.#thread = thread;
     this.#sessions = sessions;
     this.#cookie = cookie;
-    this.#sessionRoutes = new SessionRoutes({ node, sessions, cookie, tryOut: (signIn) => this.#tryOut(signIn) });
+    this.#sessionRoutes = new SessionRoutes({
+      node,
+      sessions,
+      cookie,
+      verifyCredentials: (signIn) => this.#verifyCredentials(signIn),
+    });
   }
 
-  /** For the admin port. False where the path is none of the console. */
-  answers(request: IncomingMessage, response: ServerResponse): boolean {
+  /** The route handler for the admin port. Returns false for paths that do not belong to the console. */
+  handle(request: IncomingMessage, response: ServerResponse): boolean {
     const path = request.url?.split("?")[0] ?? "";
     const isPage = isPagePath(path);
     if (!isPage && !path.startsWith(API)) return false;
     this.#count(request, response);
-    const work = isPage ? this.#answerPage(request, response) : this.#answerApi(request, response);
+    const work = isPage ? this.#servePage(request, response) : this.#serveApi(request, response);
     work.catch((error: Error) => {
       if (response.destroyed) return;
       this.#node.logger.error("a request to the console failed", { path, error });
       if (response.headersSent) response.destroy();
-      else refuse(response, 500, { error: "The node failed at this, by a fault of its own: its log says more." });
+      else sendError(response, 500, { error: "Internal error. See the node's log for details." });
     });
     return true;
   }
@@ -80,7 +88,7 @@ export class Console {
     await this.#thread.close();
   }
 
-  /** Readiness and health need connections, too: browsers keep none where many are open. */
+  /** Disables keep-alive when many sockets are open, which leaves connections for health checks. */
   #count({ socket }: IncomingMessage, response: ServerResponse): void {
     if (!this.#sockets.has(socket)) {
       this.#sockets.add(socket);
@@ -89,17 +97,17 @@ export class Console {
     if (this.#sockets.size > VISITS_MAX) response.setHeader("connection", "close");
   }
 
-  /** There is no secret in the page, so that who has no token yet can be asked for it there. */
-  async #answerPage(request: IncomingMessage, response: ServerResponse): Promise<void> {
+  /** The page has no secrets, so it is served without the token and can prompt for it. */
+  async #servePage(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const denial = this.#node.adminToken === null ? denialOf(request, null) : null;
-    if (denial === null) return answerFile(request, response, this.#files);
-    response.writeHead(denial.status, { "content-type": "text/plain; charset=utf-8" }).end(`${denial.words}\n`);
+    if (denial === null) return serveFile(request, response, this.#files);
+    response.writeHead(denial.status, { "content-type": "text/plain; charset=utf-8" }).end(`${denial.description}\n`);
   }
 
-  async #answerApi(request: IncomingMessage, response: ServerResponse): Promise<void> {
+  async #serveApi(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const requiresToken = this.#node.adminToken !== null;
     const crossSiteProblem = findCrossSiteProblem(request.headers, requiresToken);
-    if (crossSiteProblem !== null) return refuse(response, 403, { error: `${crossSiteProblem}.` });
+    if (crossSiteProblem !== null) return sendError(response, 403, { error: `${crossSiteProblem}.` });
     const id = this.#cookie.read(request.headers.cookie);
     const visit = { request, response, url: request.url!.slice(API.length - 1), id, session: this.#sessions.find(id) };
     const path = visit.url.split("?")[0]!;
@@ -108,7 +116,7 @@ export class Console {
     const denial = this.#denialOf(visit);
     if (denial !== null) return deny(visit, denial);
     if (this.#visits >= VISITS_MAX) {
-      return refuse(response, 503, { error: "This node answers as many browsers as it can at a time. Try again." });
+      return sendError(response, 503, { error: "This node is handling too many console requests. Try again." });
     }
     this.#visits++;
     const release = this.#sessions.hold(id);
@@ -118,11 +126,11 @@ export class Console {
     });
     const isReading = request.method === "GET" || request.method === "HEAD";
     if (!isReading && !this.#sessions.isCsrfToken(request.headers[CSRF_HEADER], id)) {
-      const error = `This needs the header ${CSRF_HEADER} with the csrfToken of the session. Load the page again.`;
-      return refuse(response, 403, { error });
+      const error = `The ${CSRF_HEADER} header must contain the session's csrfToken. Reload the page.`;
+      return sendError(response, 403, { error });
     }
-    if (path === "/timeline" && this.#timeline !== undefined) return this.#answerTimeline(visit, this.#timeline);
-    return path === "/session" ? this.#sessionRoutes.answer(visit) : this.#ask(visit);
+    if (path === "/timeline" && this.#timeline !== undefined) return this.#serveTimeline(visit, this.#timeline);
+    return path === "/session" ? this.#sessionRoutes.handle(visit) : this.#forward(visit);
   }
 
   #denialOf({ request, session }: Visit): Denial | null {
@@ -134,54 +142,58 @@ export class Console {
    * A request without a session cookie has passed the same check as one for `/metrics`, and gets every event. A viewer
    * gets only the events of topics that the viewer may describe.
    */
-  async #answerTimeline(visit: Visit, timeline: Pick<NodeTimeline, "between">): Promise<void> {
+  async #serveTimeline(visit: Visit, timeline: Pick<NodeTimeline, "between">): Promise<void> {
     const { request, response, id, session } = visit;
-    const { door, hindrance, hasAuthorizer } = this.#node;
+    const { listenerChoice, unavailableReason, hasAuthorizer } = this.#node;
     const send = (visibleTopics?: ReadonlySet<string>): void => {
       timelineRoute({ between: (fromMs, toMs) => timeline.between(fromMs, toMs, visibleTopics) })(request, response);
     };
     if (id === null) return send();
-    if (typeof door === "string") return send(new Set());
-    if (door.mechanisms.length > 0 && session.signIn === null) return refuse(response, 401, SIGN_IN_FIRST);
+    if (typeof listenerChoice === "string") return send(new Set());
+    if (listenerChoice.mechanisms.length > 0 && session.signIn === null) return sendError(response, 401, SIGN_IN_FIRST);
     if (!hasAuthorizer) return send();
     // The events of nodes are most useful when the cluster is unavailable, so they are sent even then.
-    if (hindrance !== null) return send(new Set());
-    const question = { method: "GET", url: "/topic-names", body: new Uint8Array(0) };
-    const { status, body } = await ask(this.#thread, await this.#jobOf(question, viewerOf(visit), door));
-    if (status === 401) return answerJson(response, status, body);
+    if (unavailableReason !== null) return send(new Set());
+    const apiRequest = { method: "GET", url: "/topic-names", body: new Uint8Array(0) };
+    const { status, body } = await ask(this.#thread, await this.#jobOf(apiRequest, viewerOf(visit), listenerChoice));
+    if (status === 401) return sendJson(response, status, body);
     send(new Set(status === 200 ? (body as string[]) : []));
   }
 
-  /** Has the cluster asked, as the viewer. */
-  async #ask(visit: Visit): Promise<void> {
+  /** Queries the cluster with the viewer's identity. */
+  async #forward(visit: Visit): Promise<void> {
     const { request, response, url, session } = visit;
-    const { door, hindrance } = this.#node;
-    if (typeof door === "string") return refuse(response, 503, { error: door });
-    if (hindrance !== null) return refuse(response, 503, { error: hindrance });
-    if (door.mechanisms.length > 0 && session.signIn === null) return refuse(response, 401, SIGN_IN_FIRST);
+    const { listenerChoice, unavailableReason } = this.#node;
+    if (typeof listenerChoice === "string") return sendError(response, 503, { error: listenerChoice });
+    if (unavailableReason !== null) return sendError(response, 503, { error: unavailableReason });
+    if (listenerChoice.mechanisms.length > 0 && session.signIn === null) return sendError(response, 401, SIGN_IN_FIRST);
     const body = await readBody(request, BODY_BYTES_MAX);
     if (body === null) {
-      const error = `A request can have ${BODY_BYTES_MAX / 1024 / 1024} MiB at most. A Kafka client can send more.`;
-      return refuse(response, 413, { error });
+      const error = `The request exceeds ${BODY_BYTES_MAX / 1024 / 1024} MiB. Use a Kafka client for larger records.`;
+      return sendError(response, 413, { error });
     }
-    const job = await this.#jobOf({ method: request.method!, url, body }, viewerOf(visit), door);
-    // It may have gone while its request was read.
+    const job = await this.#jobOf({ method: request.method!, url, body }, viewerOf(visit), listenerChoice);
+    // The browser may have disconnected while the body was being read.
     if (!response.destroyed) forward(this.#thread, job, response);
   }
 
-  async #tryOut(signIn: SignIn): Promise<{ readonly status: number; readonly body: unknown } | null> {
-    const { door } = this.#node;
-    if (typeof door === "string") return { status: 503, body: { error: door } };
-    // An id of its own: others may try at the same time.
+  async #verifyCredentials(signIn: SignIn): Promise<{ readonly status: number; readonly body: unknown } | null> {
+    const { listenerChoice } = this.#node;
+    if (typeof listenerChoice === "string") return { status: 503, body: { error: listenerChoice } };
+    // Use a fresh id, because other sign-in attempts may be in progress.
     const viewer = { id: Sessions.idOf(null), signIn };
-    const question = { method: "POST", url: "/session", body: new Uint8Array(0) };
-    const answer = await ask(this.#thread, await this.#jobOf(question, viewer, door));
+    const apiRequest = { method: "POST", url: "/session", body: new Uint8Array(0) };
+    const result = await ask(this.#thread, await this.#jobOf(apiRequest, viewer, listenerChoice));
     this.#thread.forget(viewer.id);
-    return answer.status === 200 ? null : answer;
+    return result.status === 200 ? null : result;
   }
 
-  async #jobOf(question: Pick<Job, "method" | "url" | "body">, viewer: Viewer, door: Door): Promise<Omit<Job, "id">> {
-    return { ...question, viewer, entrance: await this.#node.entranceAt(door), facts: this.#node.facts() };
+  async #jobOf(
+    apiRequest: Pick<Job, "method" | "url" | "body">,
+    viewer: Viewer,
+    listenerChoice: ListenerChoice,
+  ): Promise<Omit<Job, "id">> {
+    return { ...apiRequest, viewer, endpoint: await this.#node.endpointOf(listenerChoice), facts: this.#node.facts() };
   }
 }
 
@@ -189,8 +201,8 @@ function viewerOf({ id, session: { signIn } }: Visit): Viewer {
   return signIn === null ? { id: "", signIn: null } : { id: id!, signIn };
 }
 
-function deny({ response }: Visit, { status, words }: Denial): void {
-  if (status === 403) return refuse(response, 403, { error: `${words}.` });
+function deny({ response }: Visit, { status, description }: Denial): void {
+  if (status === 403) return sendError(response, 403, { error: `${description}.` });
   const error = "Enter the access token of this node: the value of chronik.console.token or chronik.admin.token.";
-  refuse(response, 401, { error, needsToken: true });
+  sendError(response, 401, { error, needsToken: true });
 }

@@ -1,14 +1,14 @@
 import type { ServerResponse } from "node:http";
-import { beginAnswer, refuse } from "./answers.ts";
+import { beginResponse, sendError } from "./responses.ts";
 import type { ConsoleThread } from "./thread/console-thread.ts";
 import type { Job } from "./thread/messages.ts";
 
-const FAILED = "The part of the node that looks things up for the console has failed. Try again.";
+const FAILED = "The console's worker thread failed. Try again.";
 
-/** Gives a browser the thread's answer as it comes, and has the work ended when the browser goes away. */
+/** Streams the thread's response to the browser, and cancels the job if the browser disconnects. */
 export function forward(thread: ConsoleThread, job: Omit<Job, "id">, response: ServerResponse): void {
   const cancel = thread.run(job, {
-    head: (status, headers) => beginAnswer(response, status, headers).flushHeaders(),
+    head: (status, headers) => beginResponse(response, status, headers).flushHeaders(),
     chunk(bytes, next) {
       if (response.write(bytes)) next();
       else response.once("drain", next);
@@ -19,13 +19,13 @@ export function forward(thread: ConsoleThread, job: Omit<Job, "id">, response: S
     },
     failed() {
       if (response.headersSent) response.destroy();
-      else refuse(response, 503, { error: FAILED });
+      else sendError(response, 503, { error: FAILED });
     },
   });
   response.once("close", cancel);
 }
 
-/** The whole answer. */
+/** Runs a job and returns its buffered JSON response. */
 export function ask(
   thread: ConsoleThread,
   job: Omit<Job, "id">,

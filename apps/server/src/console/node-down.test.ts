@@ -23,7 +23,7 @@ afterAll(async () => {
   await kafka.close();
 });
 
-test("a node that is down is there, with what is missing because of it; and the rest can be read", async () => {
+test("lists an offline node and its unavailable partitions, and still reads the rest", async () => {
   await kafka.createTopic({ name: "orders", partitions: 3, records: ["1", "2", "3"] });
   await kafka.createTopic({ name: "careful", partitions: 2, configs: { "min.insync.replicas": 3 } });
   await kafka.createTopic({ name: "alone", partitions: 3, replicationFactor: 1 });
@@ -50,7 +50,7 @@ test("a node that is down is there, with what is missing because of it; and the 
   const record = { key: null, value: "x", partition: offline.partition };
   expect(await browser.send("POST", "/api/topics/alone/records", record)).toMatchObject({
     status: 503,
-    body: { error: expect.stringContaining("has no leader now: is a node down?") },
+    body: { error: expect.stringContaining("has no leader; a node may be down") },
   });
   expect(await browser.get(`/api/topics/alone/records?partition=${offline.partition}`)).toMatchObject({ status: 503 });
   expect((await browser.send("POST", "/api/topics/alone/records", { key: null, value: "x" })).status).toBe(200);

@@ -9,7 +9,7 @@ import type { Browser } from "./testing/browser.ts";
 import { TestConsole } from "./testing/running-console.ts";
 
 const WAIT = { timeout: 60_000, interval: 50 };
-/** Longer than a follower waits for one answer. */
+/** Longer than a follower's fetch timeout. */
 const SILENCE_MS = 2500;
 
 let node: TestConsole;
@@ -26,11 +26,11 @@ afterAll(() => node.close());
 
 async function createTopic(name: string, numPartitions = 1): Promise<void> {
   const topics = [{ name, numPartitions, replicationFactor: 1 }];
-  const answer = await cluster.ask("any", createTopics, { topics, timeoutMs: 30_000 });
-  expect(answer.topics[0]!.errorCode).toBe(0);
+  const reply = await cluster.request("any", createTopics, { topics, timeoutMs: 30_000 });
+  expect(reply.topics[0]!.errorCode).toBe(0);
 }
 
-/** Values from `from` on, one after the other into all partitions; each is a millisecond younger than the one before. */
+/** Writes values starting at `from`, round-robin across partitions, with timestamps 1 ms apart. */
 async function write(topic: string, count: number, { from = 0, codec = "none" as CompressionCodec } = {}) {
   const { partitions } = (await cluster.describe([topic])).topics[0]!;
   const producer = await Producer.open(cluster, { topic, compression: codec });
@@ -60,7 +60,7 @@ function range(from: number, to: number): number[] {
   return Array.from({ length: to - from }, (_, at) => from + at);
 }
 
-test("the newest records of all partitions come first, and pages lead back to the beginning and to the end again", async () => {
+test("lists the newest records first, and pages back to the start and forward to the end", async () => {
   await createTopic("paged", 3);
   await write("paged", 100);
   const first = await list("paged", "?limit=40");
@@ -80,7 +80,7 @@ test("the newest records of all partitions come first, and pages lead back to th
   expect(valuesOf(await list("paged", `?cursor=${rest.newer}`))).toEqual([100, 101]);
 });
 
-test("a place is an offset, or a time", async () => {
+test("seeks by offset or timestamp", async () => {
   await createTopic("places", 2);
   await write("places", 20);
   expect(valuesOf(await list("places", "?partition=1&offset=3&limit=2"))).toEqual([7, 9]);
@@ -94,7 +94,7 @@ test("a place is an offset, or a time", async () => {
   }
 });
 
-test("a search finds text in keys, values and headers, and says how much it has read", async () => {
+test("searches keys, values and headers, and reports how many records it scanned", async () => {
   await createTopic("searched", 2);
   await write("searched", 3000);
   const headers = { trace: "abc-1777" };
@@ -108,13 +108,13 @@ test("a search finds text in keys, values and headers, and says how much it has 
   expect(valuesOf(await list("searched", "?search=value%2029&timestamp=1000&limit=2"))).toEqual([29, 290]);
 });
 
-test.each(["gzip", "snappy", "lz4", "zstd"] as const)("reads what was compressed with %s", async (codec) => {
+test.each(["gzip", "snappy", "lz4", "zstd"] as const)("reads batches compressed with %s", async (codec) => {
   await createTopic(codec);
   await write(codec, 30, { codec });
   expect(valuesOf(await list(codec, "?limit=5"))).toEqual(range(25, 30));
 });
 
-test("records of aborted transactions are left out, and those of open ones wait", async () => {
+test("omits aborted records and holds back those of open transactions", async () => {
   await createTopic("ledger");
   const kafka = new Kafka({ brokers: [`127.0.0.1:${node.port}`], logLevel: logLevel.NOTHING });
   const producer = kafka.producer({ transactionalId: "ledger", idempotent: true, maxInFlightRequests: 1 });
@@ -129,7 +129,7 @@ test("records of aborted transactions are left out, and those of open ones wait"
     await (await send("value 2")).abort();
     await (await send("value 3")).commit();
     const open = await send("value 4");
-    // The producer hears of the end before the partition has it.
+    // The producer gets the EndTxn response before the partition has the marker.
     const values = async () => valuesOf(await list("ledger"));
     await vi.waitFor(async () => expect(await values()).toEqual([1, 3]), WAIT);
     expect(valuesOf(await list("ledger", "?offset=0"))).toEqual([1, 3]);
@@ -141,9 +141,9 @@ test("records of aborted transactions are left out, and those of open ones wait"
   }
 });
 
-test("a list has the beginning of what is large, and a download has all of it", async () => {
+test("lists a prefix of a large value, and downloads all of it", async () => {
   await createTopic("large");
-  const text = JSON.stringify({ words: "ü".repeat(6_000_000) });
+  const text = JSON.stringify({ description: "ü".repeat(6_000_000) });
   const bytes = Buffer.from(text);
   const producer = await Producer.open(cluster, { topic: "large", compression: "none" });
   const record = { key: Buffer.from([0, 255]), value: bytes, headers: [], timestamp: 1, partition: 0, line: 1 };
@@ -160,7 +160,7 @@ test("a list has the beginning of what is large, and a download has all of it", 
   expect(Buffer.from(await (await browser.fetch("/api/topics/large/records/0/0/key")).arrayBuffer())).toHaveLength(2);
 });
 
-/** Events as they come; the connection ends with the test's signal. */
+/** Yields server-sent events until the test's signal aborts. */
 async function* follow(path: string, signal: AbortSignal): AsyncGenerator<{ event: string; data: unknown }> {
   const response = await browser.fetch(path, { signal });
   expect(response.headers.get("content-type")).toBe("text/event-stream; charset=utf-8");
@@ -176,7 +176,7 @@ async function* follow(path: string, signal: AbortSignal): AsyncGenerator<{ even
   }
 }
 
-test("who follows a topic gets what comes, and hears that it was deleted", async () => {
+test("streams new records to a follower and reports topic deletion", async () => {
   await createTopic("followed", 2);
   await write("followed", 2);
   const { newer } = await list("followed");
@@ -189,13 +189,13 @@ test("who follows a topic gets what comes, and hears that it was deleted", async
   expect(first).toEqual(["value 2", "value 3"]);
   await write("followed", 1, { from: 4 });
   expect(await next()).toMatchObject({ event: "message", data: { partition: 0, value: { text: "value 4" } } });
-  await cluster.ask("any", deleteTopics, { topicNames: ["followed"], timeoutMs: 30_000 }, { versionMax: 5 });
+  await cluster.request("any", deleteTopics, { topicNames: ["followed"], timeoutMs: 30_000 }, { versionMax: 5 });
   expect(await next()).toEqual({ event: "end", data: { error: "topic followed was deleted." } });
   expect((await events.next()).done).toBe(true);
   expect(await browser.get("/api/topics/followed/follow")).toMatchObject({ status: 404 });
 });
 
-test("nobody reads on for a viewer who has gone", async () => {
+test("stops fetching when the viewer disconnects", async () => {
   await createTopic("left");
   const gone = new AbortController();
   const events = follow("/api/topics/left/follow?partition=0", gone.signal);

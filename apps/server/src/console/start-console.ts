@@ -4,7 +4,7 @@ import type { Lifetime } from "../node/lifetime.ts";
 import { Console, type ConsoleOptions } from "./console.ts";
 import { ConsoleNode, type ConsoleNodeOptions } from "./console-node.ts";
 
-/** What the node's admin port serves to browsers; nothing where it has none. */
+/** Starts the console and returns its routes, or none if the admin listener is disabled. */
 export async function startConsole(
   lifetime: Lifetime,
   options: Omit<ConsoleNodeOptions, "nowMs"> & Pick<ConsoleOptions, "timeline">,
@@ -13,10 +13,10 @@ export async function startConsole(
   const served = await lifetime.start(
     () => {
       const node = new ConsoleNode({ ...options, nowMs: nodeClock.monotonicMs });
-      // The build puts the page beside the bundle.
+      // The build puts the page next to the bundle.
       return new Console({ node, files: new URL("./console/", import.meta.url), timeline: options.timeline });
     },
     (console) => console.close(),
   );
-  return [(request, response) => served.answers(request, response)];
+  return [(request, response) => served.handle(request, response)];
 }

@@ -1,19 +1,19 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { describeGroups, errorCodes, leaveGroup, listGroups } from "@chronik/kafka-protocol";
-import type { OwnNodes } from "./controls/own-nodes.ts";
+import type { LocalNodes } from "./controls/local-nodes.ts";
 
 const POLL_MS = 5;
 
 /**
- * Takes all members out of the consumer groups of a copy: they talk to the Kafka that was copied, and never come here. Whoever joins a group would else have to
- * wait until their sessions end.
+ * Removes all members from the consumer groups of a fork. They are connected to the original and never contact the
+ * fork, so a new member would otherwise have to wait for their sessions to expire.
  */
-export async function removeAbsentMembers(nodes: OwnNodes): Promise<void> {
-  await Promise.all(nodes.answering.map((nodeId) => removeFrom(nodes, nodeId)));
+export async function removeAbsentMembers(nodes: LocalNodes): Promise<void> {
+  await Promise.all(nodes.responsive.map((nodeId) => removeFrom(nodes, nodeId)));
 }
 
-/** Each node answers for the groups that it coordinates. */
-async function removeFrom(nodes: OwnNodes, nodeId: number): Promise<void> {
+/** Removes the members of the groups that this node coordinates. */
+async function removeFrom(nodes: LocalNodes, nodeId: number): Promise<void> {
   const listed = await loadedGroups(nodes, nodeId);
   if (listed.length === 0) return;
   const { groups } = await nodes.ask(nodeId, describeGroups, { groups: listed });
@@ -23,7 +23,7 @@ async function removeFrom(nodes: OwnNodes, nodeId: number): Promise<void> {
   }
 }
 
-async function loadedGroups(nodes: OwnNodes, nodeId: number): Promise<string[]> {
+async function loadedGroups(nodes: LocalNodes, nodeId: number): Promise<string[]> {
   for (;;) {
     const { errorCode, groups } = await nodes.ask(nodeId, listGroups, {});
     if (errorCode !== errorCodes.COORDINATOR_LOAD_IN_PROGRESS) return groups.map(({ groupId }) => groupId);

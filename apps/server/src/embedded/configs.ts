@@ -4,52 +4,58 @@ import type { ConfigValues } from "./member.ts";
 
 export const HOST = "127.0.0.1";
 
-/** What a node has where it serves tests: Kafka's defaults are made for clusters that run for years. */
+/** Overrides for tests. Kafka's defaults are designed for long-running clusters. */
 const FOR_TESTS: ConfigValues = {
-  // A rebalance waits three seconds for members that may come.
+  // By default, the first rebalance waits three seconds for more members.
   "group.initial.rebalance.delay.ms": 0,
   "offsets.topic.num.partitions": 5,
   "transaction.state.log.num.partitions": 5,
   "chronik.admin.port": 0,
 };
 
-export interface Place {
+export interface NodeLocation {
   readonly nodeId: number;
-  /** 0: a free one. */
+  /** 0 selects an ephemeral port. */
   readonly port: number;
-  /** 0: a free one. */
+  /** 0 selects an ephemeral port. */
   readonly raftPort: number;
-  readonly dataFolder: string;
+  readonly dataDir: string;
 }
 
-export function nodeConfigs({ nodeId, port, raftPort, dataFolder }: Place): ConfigValues {
+export function nodeConfigs({ nodeId, port, raftPort, dataDir }: NodeLocation): ConfigValues {
   return {
     ...FOR_TESTS,
     "node.id": nodeId,
-    "log.dirs": dataFolder,
-    // On both loopback addresses, because clients resolve localhost to either.
+    "log.dirs": dataDir,
+    // Binds both loopback addresses, because clients may resolve localhost to either.
     listeners: `PLAINTEXT://localhost:${port},CONTROLLER://${HOST}:${raftPort}`,
     "advertised.listeners": `PLAINTEXT://${HOST}:${port}`,
   };
 }
 
-export interface Founder {
+export interface InitialVoter {
   readonly nodeId: number;
-  /** Where the others reach it. */
+  /** The address by which peers reach the node. */
   readonly address: Address;
 }
 
-/** The same for one of several that found a cluster. */
-export function memberConfigs(place: Place, founders: readonly Founder[], clusterId: string): ConfigValues {
+/** Like {@link nodeConfigs}, for an initial voter of a cluster. */
+export function memberConfigs(
+  location: NodeLocation,
+  initialVoters: readonly InitialVoter[],
+  clusterId: string,
+): ConfigValues {
   return {
-    ...nodeConfigs(place),
+    ...nodeConfigs(location),
     "cluster.id": clusterId,
-    "controller.quorum.voters": founders.map(({ nodeId, address }) => `${nodeId}@${formatAddress(address)}`).join(","),
-    "default.replication.factor": founders.length,
-    "min.insync.replicas": Math.floor(founders.length / 2) + 1,
+    "controller.quorum.voters": initialVoters
+      .map(({ nodeId, address }) => `${nodeId}@${formatAddress(address)}`)
+      .join(","),
+    "default.replication.factor": initialVoters.length,
+    "min.insync.replicas": Math.floor(initialVoters.length / 2) + 1,
   };
 }
 
-export function folderOf(dataFolder: string, nodeId: number): string {
-  return join(dataFolder, `node-${nodeId}`);
+export function nodeDirOf(dataDir: string, nodeId: number): string {
+  return join(dataDir, `node-${nodeId}`);
 }

@@ -1,42 +1,43 @@
 import { mkdirSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { readMetaProperties } from "../data-folder/meta-properties.ts";
-import { makeTemporaryFolder } from "../data-folder/temporary-folder.ts";
+import { readMetaProperties } from "../data-dir/meta-properties.ts";
+import { makeTemporaryDir } from "../data-dir/temporary-dir.ts";
 import type { Lifetime } from "../node/lifetime.ts";
 import { thisComputer } from "../node/machine.ts";
-import { folderOf } from "./configs.ts";
-import { copyDataFolder } from "./copy-data-folder.ts";
-import type { NodePlace, Storage } from "./storage.ts";
+import { nodeDirOf } from "./configs.ts";
+import { copyDataDir } from "./copy-data-dir.ts";
+import type { Storage, StorageLocation } from "./storage.ts";
 
 export class DiskStorage implements Storage {
-  readonly #folders: ReadonlyMap<number, string>;
+  readonly #directories: ReadonlyMap<number, string>;
 
-  /** @param folders The data folder of each node. */
-  constructor(folders: ReadonlyMap<number, string>) {
-    this.#folders = folders;
+  /** @param directories The data directory of each node. */
+  constructor(directories: ReadonlyMap<number, string>) {
+    this.#directories = directories;
   }
 
-  /** Gone at the end of the lifetime. */
+  /** Creates temporary storage that is deleted when the lifetime ends. */
   static async temporary(lifetime: Lifetime, nodeIds: Iterable<number>): Promise<DiskStorage> {
-    // Test runners may name one that nobody has made yet.
+    // Test runners may set a temporary directory that does not exist yet.
     mkdirSync(tmpdir(), { recursive: true });
-    const { path } = await lifetime.start(makeTemporaryFolder, (folder) => folder.remove());
-    return new DiskStorage(new Map(Array.from(nodeIds, (nodeId) => [nodeId, folderOf(path, nodeId)])));
+    const { path } = await lifetime.start(makeTemporaryDir, (directory) => directory.remove());
+    return new DiskStorage(new Map(Array.from(nodeIds, (nodeId) => [nodeId, nodeDirOf(path, nodeId)])));
   }
 
   get clusterId(): string | null {
-    const [first] = this.#folders.values();
+    const [first] = this.#directories.values();
     return readMetaProperties(first!)?.clusterId ?? null;
   }
 
-  placeOf(nodeId: number): NodePlace {
-    return { machine: thisComputer, dataFolder: this.#folders.get(nodeId)! };
+  locationOf(nodeId: number): StorageLocation {
+    return { machine: thisComputer, dataDir: this.#directories.get(nodeId)! };
   }
 
   async copy(lifetime: Lifetime): Promise<DiskStorage> {
-    const copy = await DiskStorage.temporary(lifetime, this.#folders.keys());
-    // On one turn: the nodes run in this process, so that none of them writes meanwhile, and all files are from the same moment.
-    for (const [nodeId, folder] of this.#folders) copyDataFolder(folder, copy.#folders.get(nodeId)!);
+    const copy = await DiskStorage.temporary(lifetime, this.#directories.keys());
+    // Copy within one event loop turn. The nodes run in this process, so none can write meanwhile and the snapshot is
+    // consistent.
+    for (const [nodeId, directory] of this.#directories) copyDataDir(directory, copy.#directories.get(nodeId)!);
     return copy;
   }
 }

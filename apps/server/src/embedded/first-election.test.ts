@@ -8,14 +8,14 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-/** A node that says what it is told to, and counts how often it asked to lead. */
+/** A stub node with a settable status that counts its campaigns. */
 function node(lastIndex: number) {
   const raft = { role: "follower", leader: null as number | null, lastIndex };
   const campaign = vi.fn();
   return { raft, campaign, status: () => ({ raft }) as never };
 }
 
-test("the node with the longest log asks to lead once all are there, and asks again when nobody is elected", () => {
+test("the node with the longest log campaigns once all have joined, and retries if no leader is elected", () => {
   const election = new FirstElection();
   const [one, two] = [node(7), node(9)];
   election.join(1, one, 2);
@@ -35,12 +35,12 @@ test("the node with the longest log asks to lead once all are there, and asks ag
   expect(one.campaign).not.toHaveBeenCalled();
 });
 
-test("nodes that found a cluster are left alone, and those that elect nobody are in the end", () => {
-  const founders = [node(0), node(0)];
+test("does not interfere with bootstrap, and eventually gives up if no leader is elected", () => {
+  const initialVoters = [node(0), node(0)];
   const election = new FirstElection();
-  for (const [nodeId, founder] of founders.entries()) election.join(nodeId, founder, 2);
+  for (const [nodeId, initialVoter] of initialVoters.entries()) election.join(nodeId, initialVoter, 2);
   vi.advanceTimersByTime(5000);
-  expect(founders[0]!.campaign).not.toHaveBeenCalled();
+  expect(initialVoters[0]!.campaign).not.toHaveBeenCalled();
   const alone = node(3);
   new FirstElection().join(1, alone, 1);
   vi.advanceTimersByTime(60_000);

@@ -6,11 +6,11 @@ import { KafkaUser } from "../../test/kafka-user.ts";
 import { startCluster, startNode } from "./start.ts";
 import type { RunningKafka } from "./types.ts";
 
-let folder: string;
+let directory: string;
 beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), "fork-"));
+  directory = mkdtempSync(join(tmpdir(), "fork-"));
 });
-afterAll(() => rmSync(folder, { recursive: true }));
+afterAll(() => rmSync(directory, { recursive: true }));
 afterEach(() => {
   vi.unstubAllEnvs();
 });
@@ -33,7 +33,7 @@ const ways = [
 ];
 
 describe.each(ways)("a node $where", ({ memory }) => {
-  test("has a fork with all that it has, and neither sees what becomes of the other", async () => {
+  test("forks with all its data, and the two are independent afterwards", async () => {
     const kafka = await startNode({ memory });
     await prepare(kafka);
     const fork = await kafka.fork();
@@ -51,7 +51,7 @@ describe.each(ways)("a node $where", ({ memory }) => {
     await expect(kafka.fork()).rejects.toThrow("this Kafka is closed; fork it before you close it");
   });
 
-  test("has nothing less in its fork than it had acknowledged, however that was asked for", async () => {
+  test("forks with every acknowledged record, regardless of the flush settings", async () => {
     const kafka = await startNode({ memory });
     await KafkaUser.of(kafka, async ({ admin, producer }) => {
       // Acknowledged before it is on disk.
@@ -75,7 +75,7 @@ describe.each(ways)("a node $where", ({ memory }) => {
   });
 });
 
-test("whoever is in a consumer group is not in it in a fork, where others would wait for him", async () => {
+test("a fork removes group members so that new members do not wait for them", async () => {
   const kafka = await startNode({ memory: true });
   await prepare(kafka);
   await KafkaUser.of(kafka, async (user) => {
@@ -91,7 +91,7 @@ test("whoever is in a consumer group is not in it in a fork, where others would 
 });
 
 describe.each(ways)("a cluster $where", ({ memory }) => {
-  test("has forks that are clusters of their own", async () => {
+  test("forks into independent clusters", async () => {
     const kafka = await startCluster({ memory });
     await prepare(kafka);
     const fork = await kafka.fork();
@@ -107,14 +107,14 @@ describe.each(ways)("a cluster $where", ({ memory }) => {
   });
 });
 
-test("with memory: true nothing is written to the disk, and a folder makes no sense", async () => {
-  vi.stubEnv("TMPDIR", folder);
+test("memory: true writes nothing to disk and cannot be combined with dataDir", async () => {
+  vi.stubEnv("TMPDIR", directory);
   const kafka = await startNode({ memory: true });
   await write(kafka, "one");
   const fork = await kafka.fork();
-  expect(readdirSync(folder)).toEqual([]);
+  expect(readdirSync(directory)).toEqual([]);
   await Promise.all([kafka.close(), fork.close()]);
-  await expect(startNode({ memory: true, dataFolder: folder })).rejects.toThrow(
-    `with memory: true nothing is written to a folder; leave out either memory or dataFolder (${folder})`,
+  await expect(startNode({ memory: true, dataDir: directory })).rejects.toThrow(
+    `memory: true cannot be combined with dataDir (${directory}); remove one of them`,
   );
 });

@@ -7,11 +7,11 @@ import { untilReplicated } from "./until-replicated.ts";
 export interface ForksOptions<Kafka> {
   readonly members: readonly Member[];
   readonly storage: Storage;
-  /** Starts the same with other data. What it starts lives as long as `lifetime`. */
+  /** Starts the same nodes on other storage. They run until `lifetime` ends. */
   readonly start: (storage: Storage, lifetime: Lifetime) => Promise<Kafka>;
 }
 
-/** Makes copies of a running Kafka. */
+/** Creates forks of a running node or cluster. */
 export class Forks<Kafka> {
   readonly #options: ForksOptions<Kafka>;
   readonly #copying = new Set<Promise<Storage>>();
@@ -23,7 +23,7 @@ export class Forks<Kafka> {
 
   async fork(): Promise<Kafka> {
     if (this.#hasEnded) throw new ServerError("NODE_FAILED", "this Kafka is closed; fork it before you close it");
-    return living(async (lifetime) => {
+    return withLifetime(async (lifetime) => {
       const copying = this.#copy(lifetime);
       this.#copying.add(copying);
       const storage = await copying.finally(() => this.#copying.delete(copying));
@@ -31,13 +31,13 @@ export class Forks<Kafka> {
     });
   }
 
-  /** There are no more; those that were asked for have their data. */
+  /** Rejects new forks and waits until those in progress have copied their data. */
   async end(): Promise<void> {
     this.#hasEnded = true;
     await Promise.allSettled(this.#copying);
   }
 
-  /** Nothing is missing of what was acknowledged before this call. */
+  /** The copy contains everything that was acknowledged before this call. */
   async #copy(lifetime: Lifetime): Promise<Storage> {
     const { members, storage } = this.#options;
     await untilReplicated(members);
@@ -46,8 +46,8 @@ export class Forks<Kafka> {
   }
 }
 
-/** Nothing is left of what failed to start. */
-export async function living<Result>(start: (lifetime: Lifetime) => Promise<Result>): Promise<Result> {
+/** Runs `start` with a new lifetime, and releases everything it started if it fails. */
+export async function withLifetime<Result>(start: (lifetime: Lifetime) => Promise<Result>): Promise<Result> {
   const lifetime = new Lifetime();
   try {
     return await start(lifetime);

@@ -5,12 +5,12 @@ import { systemErrorCode } from "../error.ts";
 import type { HeldPort } from "../node/held-port.ts";
 
 const RETRY_MS = 2;
-/** A node that stops closes its ports sooner. */
+/** A stopping node closes its ports well within this many retries. */
 const RETRIES_MAX = 30_000;
 
 /**
- * Takes over the port of a node that stops, as soon as the node has closed it, so that it is still there when the node starts again: whoever
- * connects is disconnected.
+ * Binds the port of a stopping node as soon as the node closes it, so that it is still available at restart. Incoming
+ * connections are closed immediately.
  */
 export async function keepPort(address: Address): Promise<HeldPort> {
   for (let retries = 0; ; retries++) {

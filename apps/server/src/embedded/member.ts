@@ -10,21 +10,21 @@ import { controlRoutes } from "./controls/http/control-routes.ts";
 import type { Testbed } from "./controls/testbed.ts";
 import type { KafkaLogger } from "./types.ts";
 
-/** Kafka's broker configurations by name. */
+/** Kafka broker settings by name. */
 export type ConfigValues = Readonly<Record<string, string | number | boolean>>;
 
 export interface MemberOptions {
   readonly configs: ConfigValues;
   readonly logger: KafkaLogger;
-  /** Gets each sentence about a configuration that has no effect. Default: `logger`. */
-  readonly warn?: ((sentence: string) => void) | undefined;
-  /** Default: this computer. */
+  /** Receives each warning about a setting that has no effect. Default: `logger`. */
+  readonly warn?: ((message: string) => void) | undefined;
+  /** Default: the real machine. */
   readonly machine?: Machine;
-  /** Default: nobody controls it. */
+  /** Default: no test controls. */
   readonly testbed?: Testbed;
 }
 
-/** One node in somebody else's process: whatever happens to it ends the node, and never the process. */
+/** One node embedded in a host process. A fatal error stops the node, never the process. */
 export class Member {
   readonly #options: MemberOptions;
   #node: ChronikNode | null = null;
@@ -36,11 +36,11 @@ export class Member {
   }
 
   /**
-   * Resolves when it serves clients, with where.
+   * Starts the node and resolves with its ports once it serves clients.
    *
-   * @param raftPort For its raft listener, where somebody has found it already.
-   * @param clientPort The same for its first listener for clients.
-   * @throws ServerError that says in one sentence what to do.
+   * @param raftPort A port that is already reserved for the Raft listener.
+   * @param clientPort A port that is already reserved for the first client listener.
+   * @throws ServerError if the node cannot start.
    */
   async start(raftPort?: HeldPort, clientPort?: HeldPort): Promise<NodePorts> {
     const { logger, machine, testbed } = this.#options;
@@ -61,7 +61,7 @@ export class Member {
     this.#node = node;
     try {
       const ports = await node.start();
-      if (ports === null) throw this.#failure ?? new Error("the node was stopped while it started");
+      if (ports === null) throw this.#failure ?? new Error("the node was stopped while it was starting");
       return ports;
     } catch (error) {
       this.#node = null;
@@ -70,7 +70,7 @@ export class Member {
     }
   }
 
-  /** @throws Error where it could not go on at some time since its start, or did not end cleanly. */
+  /** @throws Error if the node had a fatal error since it started, or did not shut down cleanly. */
   async stop(): Promise<void> {
     const node = this.#node;
     const failure = this.#failure;
@@ -81,12 +81,12 @@ export class Member {
     if (failure !== null) throw failure;
   }
 
-  /** Null where it does not run. */
+  /** Returns null if the node is not running. */
   status(): ReturnType<Broker["status"]> {
     return this.#broker?.status() ?? null;
   }
 
-  /** Resolves when all that it has acknowledged is in its data folder, for whoever copies that. */
+  /** Resolves when all acknowledged data is in the data directory, so that it can be copied. */
   checkpoint(): Promise<void> {
     const broker = this.#broker;
     if (broker === null) return Promise.resolve();
@@ -96,17 +96,17 @@ export class Member {
   }
 
   #config() {
-    const { configs, logger, warn = (sentence) => logger.warn(sentence) } = this.#options;
+    const { configs, logger, warn = (message) => logger.warn(message) } = this.#options;
     const flags = Object.entries(configs).map(([name, value]) => ({ name, value: String(value), origin: "configs" }));
-    const sources = { file: undefined, environment: {}, overrides: [], flags, workingFolder: process.cwd() };
+    const sources = { file: undefined, environment: {}, overrides: [], flags, workingDir: process.cwd() };
     const { config, warnings } = loadConfig(sources);
     for (const warning of warnings) warn(warning);
     return config;
   }
 
   #fail(node: ChronikNode, error: Error): void {
-    this.#failure ??= new ServerError("NODE_FAILED", `the node could not go on: ${error.message}`, { cause: error });
-    this.#options.logger.error(`this node cannot go on: ${error.message}`, { error });
+    this.#failure ??= new ServerError("NODE_FAILED", `the node failed: ${error.message}`, { cause: error });
+    this.#options.logger.error(`fatal error, shutting down: ${error.message}`, { error });
     void node.stop().catch(() => {});
   }
 }

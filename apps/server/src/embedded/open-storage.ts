@@ -1,24 +1,30 @@
 import { resolve } from "node:path";
 import { ServerError } from "../error.ts";
 import type { Lifetime } from "../node/lifetime.ts";
-import { folderOf } from "./configs.ts";
+import { nodeDirOf } from "./configs.ts";
 import { DiskStorage } from "./disk-storage.ts";
 import { MemoryStorage } from "./memory/memory-storage.ts";
+import { dataDirOf } from "./start-options.ts";
 import type { Storage } from "./storage.ts";
 import type { StorageOptions } from "./types.ts";
 
-/** @param nodeIds Of a cluster, whose nodes have a folder each in `dataFolder`. Left out for a node alone, whose own folder that is. */
+/**
+ * @param nodeIds The nodes of a cluster, each with a subdirectory of `dataDir`. Omit for a single node, which uses
+ * `dataDir` itself.
+ */
 export async function openStorage(
-  { memory = false, dataFolder }: StorageOptions,
+  options: StorageOptions,
   lifetime: Lifetime,
   nodeIds?: readonly number[],
 ): Promise<Storage> {
-  if (memory && dataFolder !== undefined) {
-    const sentence = `with memory: true nothing is written to a folder; leave out either memory or dataFolder (${dataFolder})`;
-    throw new ServerError("INVALID_CONFIGURATION", sentence);
+  const { memory = false } = options;
+  const dataDir = dataDirOf(options);
+  if (memory && dataDir !== undefined) {
+    const message = `memory: true cannot be combined with dataDir (${dataDir}); remove one of them`;
+    throw new ServerError("INVALID_CONFIGURATION", message);
   }
   if (memory) return MemoryStorage.empty(lifetime, nodeIds ?? [1]);
-  if (dataFolder === undefined) return DiskStorage.temporary(lifetime, nodeIds ?? [1]);
-  const path = resolve(dataFolder);
-  return new DiskStorage(new Map(nodeIds?.map((nodeId) => [nodeId, folderOf(path, nodeId)]) ?? [[1, path]]));
+  if (dataDir === undefined) return DiskStorage.temporary(lifetime, nodeIds ?? [1]);
+  const path = resolve(dataDir);
+  return new DiskStorage(new Map(nodeIds?.map((nodeId) => [nodeId, nodeDirOf(path, nodeId)]) ?? [[1, path]]));
 }

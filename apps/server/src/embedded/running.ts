@@ -4,15 +4,15 @@ import type { Testbed } from "./controls/testbed.ts";
 import type { Forks } from "./forks.ts";
 import type { KafkaNode, RunningCluster, RunningKafka, RunningNode } from "./types.ts";
 
-/** What there is besides the nodes that a program runs inside itself. */
+/** The resources that belong to a set of embedded nodes. */
 export interface RunningParts<Kafka> {
-  /** Of everything that was started for them. */
+  /** Owns everything that was started for the nodes. */
   readonly lifetime: Lifetime;
   readonly forks: Forks<Kafka>;
   readonly testbed: Testbed;
 }
 
-/** The nodes that a program runs inside itself, as it sees them. */
+/** The handle that `startNode` and `startCluster` return. */
 export class Running<Kafka> extends Controls implements RunningKafka {
   readonly nodes: readonly KafkaNode[];
   readonly brokers: string[];
@@ -45,10 +45,10 @@ export class Running<Kafka> extends Controls implements RunningKafka {
   }
 }
 
-export class RunningTogether extends Running<RunningCluster> implements RunningCluster {}
+export class EmbeddedCluster extends Running<RunningCluster> implements RunningCluster {}
 
-/** A single one. */
-export class RunningAlone extends Running<RunningNode> implements RunningNode {
+/** The handle of a single node. */
+export class EmbeddedNode extends Running<RunningNode> implements RunningNode {
   get nodeId(): number {
     return this.nodes[0]!.nodeId;
   }

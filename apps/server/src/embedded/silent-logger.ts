@@ -1,4 +1,4 @@
 import type { KafkaLogger } from "./types.ts";
 
-/** A guest says nothing in somebody else's process unless it is asked to. */
+/** The default logger: an embedded node does not write to the host process's output. */
 export const silentLogger: KafkaLogger = { debug() {}, info() {}, warn() {}, error() {} };

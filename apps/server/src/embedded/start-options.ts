@@ -1,39 +1,50 @@
 import { invalid } from "./controls/control-error.ts";
 import { expectOptions } from "./controls/known-options.ts";
 import { visible } from "./controls/visible.ts";
-import type { ClusterOptions, NodeOptions } from "./types.ts";
+import type { ClusterOptions, NodeOptions, StorageOptions } from "./types.ts";
 
 const PORT_MAX = 65_535;
 const LEVELS = ["debug", "info", "warn", "error"] as const;
 
 /**
- * For programs that no compiler checks.
+ * Validates the options for untyped callers.
  *
- * @throws ControlError that says what to write instead.
+ * @throws ControlError that describes the expected value.
  */
 export function expectStartOptions(
-  taker: "startNode()" | "startCluster()",
+  caller: "startNode()" | "startCluster()",
   options: NodeOptions | ClusterOptions,
 ): void {
-  expectOptions(taker, options);
-  const { logger, dataFolder, configs } = options;
+  expectOptions(caller, options);
+  const { logger, configs } = options;
+  const dataDir = dataDirOf(options);
   if (logger !== undefined && LEVELS.some((level) => typeof logger?.[level] !== "function"))
-    throw invalid(`logger must have the functions ${LEVELS.join(", ")}, as console has them; not ${visible(logger)}`);
-  if (dataFolder !== undefined && (typeof dataFolder !== "string" || dataFolder === ""))
-    throw invalid(`dataFolder must be the path of a folder, not ${visible(dataFolder)}`);
+    throw invalid(`logger must have the methods ${LEVELS.join(", ")}, like console; got ${visible(logger)}`);
+  if (dataDir !== undefined && (typeof dataDir !== "string" || dataDir === ""))
+    throw invalid(`dataDir must be the path of a directory, not ${visible(dataDir)}`);
   const port = "port" in options ? (options.port ?? 0) : 0;
-  // A text from the environment is one, too.
+  // A numeric string, as from an environment variable, is also accepted.
   if (!/^\d+$/.test(String(port)) || Number(port) > PORT_MAX)
     throw invalid(`port must be a whole number from 0 to ${PORT_MAX}, not ${visible(port)}`);
   if (configs !== undefined && (typeof configs !== "object" || configs === null || Array.isArray(configs)))
     throw invalid(`configs must be an object, like { "num.partitions": 3 }; not ${visible(configs)}`);
 }
 
-const told = new Set<string>();
+/**
+ * Returns `dataDir` or its deprecated alias.
+ *
+ * @throws ControlError if both are set and differ.
+ */
+export function dataDirOf({ dataFolder, dataDir = dataFolder }: StorageOptions): string | undefined {
+  if (dataFolder === undefined || dataFolder === dataDir) return dataDir;
+  throw invalid(`dataDir is ${visible(dataDir)} but its alias dataFolder is ${visible(dataFolder)}; remove dataFolder`);
+}
 
-/** Shows a sentence as Node.js shows its own warnings: once, however many nodes it is about. */
-export function warnOnce(sentence: string): void {
-  if (told.has(sentence)) return;
-  told.add(sentence);
-  process.emitWarning(sentence, "ChronikWarning");
+const emitted = new Set<string>();
+
+/** Emits a Node.js process warning once, regardless of how many nodes it applies to. */
+export function warnOnce(message: string): void {
+  if (emitted.has(message)) return;
+  emitted.add(message);
+  process.emitWarning(message, "ChronikWarning");
 }

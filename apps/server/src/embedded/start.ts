@@ -5,16 +5,16 @@ import type { Lifetime } from "../node/lifetime.ts";
 import type { Machine } from "../node/machine.ts";
 import { RAFT_LISTENER } from "../node/peer-network.ts";
 import { removeAbsentMembers } from "./absent-members.ts";
-import { ClusterWires, nameOf } from "./cluster-wires.ts";
+import { ClusterNetwork, virtualAddressOf } from "./cluster-network.ts";
 import { HOST, memberConfigs, nodeConfigs } from "./configs.ts";
 import type { Controls } from "./controls/controls.ts";
 import { Testbed } from "./controls/testbed.ts";
 import { visible } from "./controls/visible.ts";
-import { Forks, type ForksOptions, living } from "./forks.ts";
+import { Forks, type ForksOptions, withLifetime } from "./forks.ts";
 import { type ConfigValues, Member } from "./member.ts";
 import { openStorage } from "./open-storage.ts";
-import { OwnMember } from "./own-member.ts";
-import { RunningAlone, RunningTogether } from "./running.ts";
+import { RestartableNode } from "./restartable-node.ts";
+import { EmbeddedCluster, EmbeddedNode } from "./running.ts";
 import { silentLogger } from "./silent-logger.ts";
 import { expectStartOptions, warnOnce } from "./start-options.ts";
 import type { Storage } from "./storage.ts";
@@ -24,39 +24,49 @@ import { untilAllKnow } from "./until-replicated.ts";
 const NODES_DEFAULT = 3;
 
 /**
- * Runs one Kafka node in this process. Resolves when clients can use it.
+ * Starts a single Kafka node in this process. Resolves when it serves clients.
  *
- * @throws Error whose message says in one sentence what to do.
+ * @throws Error if an option or setting is invalid, or the port or data directory is in use.
+ * @example
+ * ```ts
+ * await using kafka = await startNode({ memory: true, topics: ["orders"] });
+ * const client = new Kafka({ brokers: kafka.brokers });
+ * ```
  */
 export async function startNode(options: NodeOptions = {}): Promise<RunningNode> {
   expectStartOptions("startNode()", options);
-  return living(async (lifetime) => {
-    const ground = { storage: await openStorage(options, lifetime), lifetime, testbed: new Testbed() };
-    return withTopics(await runNode(options, ground), options);
+  return withLifetime(async (lifetime) => {
+    const environment = { storage: await openStorage(options, lifetime), lifetime, testbed: new Testbed() };
+    return withTopics(await runNode(options, environment), options);
   });
 }
 
 /**
- * Runs a cluster of Kafka nodes in this process. Resolves when clients can use all of them.
+ * Starts a cluster of Kafka nodes in this process. Resolves when all of them serve clients.
  *
- * @throws Error whose message says in one sentence what to do.
+ * @throws Error if an option or setting is invalid, or the data directory is in use.
+ * @example
+ * ```ts
+ * await using cluster = await startCluster({ nodes: 3, topics: ["orders"] });
+ * await cluster.nodes[0].stop(); // the other two nodes take over
+ * ```
  */
 export async function startCluster(options: ClusterOptions = {}): Promise<RunningCluster> {
   expectStartOptions("startCluster()", options);
   const { nodes: count = NODES_DEFAULT } = options;
   if (!Number.isInteger(count) || count < 1)
-    throw new ServerError("INVALID_CONFIGURATION", `nodes must be a whole number from 1 on, not ${visible(count)}`);
+    throw new ServerError("INVALID_CONFIGURATION", `nodes must be an integer of at least 1, not ${visible(count)}`);
   const nodeIds = Array.from({ length: count }, (_, at) => at + 1);
-  return living(async (lifetime) => {
-    const ground = { storage: await openStorage(options, lifetime, nodeIds), lifetime, testbed: new Testbed() };
-    return withTopics(await runCluster(nodeIds, options, ground), options);
+  return withLifetime(async (lifetime) => {
+    const environment = { storage: await openStorage(options, lifetime, nodeIds), lifetime, testbed: new Testbed() };
+    return withTopics(await runCluster(nodeIds, options, environment), options);
   });
 }
 
-/** What nodes are started on. */
-interface Ground {
+/** The resources on which nodes are started. */
+interface Environment {
   readonly storage: Storage;
-  /** Of everything that is started. */
+  /** Owns everything that is started. */
   readonly lifetime: Lifetime;
   readonly testbed: Testbed;
 }
@@ -69,26 +79,26 @@ async function withTopics<Kafka extends RunningNode | RunningCluster>(
   return kafka;
 }
 
-async function runNode(options: NodeOptions, ground: Ground): Promise<RunningAlone> {
-  const { storage, lifetime, testbed } = ground;
-  const { machine, dataFolder } = storage.placeOf(1);
-  const configs = nodeConfigs({ nodeId: 1, port: options.port ?? 0, raftPort: 0, dataFolder });
-  const { member, node } = await startMember(ground, configs, { options, machine });
-  const start = (copy: Storage, life: Lifetime) =>
-    copied(testbed, (own) => runNode({ ...options, port: 0 }, { storage: copy, lifetime: life, testbed: own }));
+async function runNode(options: NodeOptions, environment: Environment): Promise<EmbeddedNode> {
+  const { storage, lifetime, testbed } = environment;
+  const { machine, dataDir } = storage.locationOf(1);
+  const configs = nodeConfigs({ nodeId: 1, port: options.port ?? 0, raftPort: 0, dataDir });
+  const { member, node } = await startMember(environment, configs, { options, machine });
+  const start = (copy: Storage, forkLifetime: Lifetime) =>
+    copied(testbed, (own) => runNode({ ...options, port: 0 }, { storage: copy, lifetime: forkLifetime, testbed: own }));
   const forks = await forksOf(lifetime, { members: [member], storage, start });
-  return new RunningAlone([node], { lifetime, forks, testbed });
+  return new EmbeddedNode([node], { lifetime, forks, testbed });
 }
 
 async function runCluster(
   nodeIds: readonly number[],
   options: ClusterOptions,
-  ground: Ground,
-): Promise<RunningTogether> {
-  const { storage, lifetime, testbed } = ground;
+  environment: Environment,
+): Promise<EmbeddedCluster> {
+  const { storage, lifetime, testbed } = environment;
   const clusterId = storage.clusterId ?? drawKafkaUuid();
-  const founders = nodeIds.map((nodeId) => ({ nodeId, address: nameOf(nodeId) }));
-  const wires = new ClusterWires();
+  const initialVoters = nodeIds.map((nodeId) => ({ nodeId, address: virtualAddressOf(nodeId) }));
+  const wires = new ClusterNetwork();
   const held = new Map<number, HeldPort>();
   for (const nodeId of nodeIds) {
     const raftPort = await lifetime.start(
@@ -98,22 +108,22 @@ async function runCluster(
     held.set(nodeId, raftPort);
     wires.add(nodeId, raftPort.port);
   }
-  // At the same time, since they wait for each other.
+  // Start concurrently, because the nodes wait for each other.
   const started = await allOf(
     nodeIds.map((nodeId) => {
-      const { machine, dataFolder } = storage.placeOf(nodeId);
+      const { machine, dataDir } = storage.locationOf(nodeId);
       const raftPort = held.get(nodeId)!;
-      const configs = memberConfigs({ nodeId, port: 0, raftPort: raftPort.port, dataFolder }, founders, clusterId);
-      return startMember(ground, configs, { options, machine: { ...machine, wires }, raftPort });
+      const configs = memberConfigs({ nodeId, port: 0, raftPort: raftPort.port, dataDir }, initialVoters, clusterId);
+      return startMember(environment, configs, { options, machine: { ...machine, wires }, raftPort });
     }),
   );
   const members = started.map(({ member }) => member);
   await untilAllKnow(members);
-  const start = (copy: Storage, life: Lifetime) =>
-    copied(testbed, (own) => runCluster(nodeIds, options, { storage: copy, lifetime: life, testbed: own }));
+  const start = (copy: Storage, forkLifetime: Lifetime) =>
+    copied(testbed, (own) => runCluster(nodeIds, options, { storage: copy, lifetime: forkLifetime, testbed: own }));
   const nodes = started.map(({ node }) => node);
   const forks = await forksOf(lifetime, { members, storage, start });
-  return new RunningTogether(nodes, { lifetime, forks, testbed });
+  return new EmbeddedCluster(nodes, { lifetime, forks, testbed });
 }
 
 async function copied<Kafka>(testbed: Testbed, run: (own: Testbed) => Promise<Kafka>): Promise<Kafka> {
@@ -123,7 +133,7 @@ async function copied<Kafka>(testbed: Testbed, run: (own: Testbed) => Promise<Ka
   return kafka;
 }
 
-/** To be called when all else has started: these end first. */
+/** Call after everything else has started, so that pending forks finish before the nodes stop. */
 function forksOf<Kafka>(lifetime: Lifetime, options: ForksOptions<Kafka>): Promise<Forks<Kafka>> {
   return lifetime.start(
     () => new Forks(options),
@@ -132,7 +142,7 @@ function forksOf<Kafka>(lifetime: Lifetime, options: ForksOptions<Kafka>): Promi
 }
 
 async function startMember(
-  { lifetime, testbed }: Ground,
+  { lifetime, testbed }: Environment,
   configs: ConfigValues,
   how: { readonly options: KafkaOptions; readonly machine: Machine; readonly raftPort?: HeldPort },
 ): Promise<{ member: Member; node: KafkaNode }> {
@@ -140,7 +150,7 @@ async function startMember(
   const { logger = silentLogger } = options;
   const warn = options.logger === undefined ? warnOnce : undefined;
   const member = new Member({ configs: { ...configs, ...options.configs }, logger, warn, machine, testbed });
-  const node = new OwnMember({ nodeId: Number(configs["node.id"]), member, testbed, raftPort });
+  const node = new RestartableNode({ nodeId: Number(configs["node.id"]), member, testbed, raftPort });
   await lifetime.start(
     () => node.start(),
     () => node.close(),
@@ -148,7 +158,7 @@ async function startMember(
   return { member, node };
 }
 
-/** @throws The first error, once all have ended. */
+/** Like `Promise.all`, but waits for every promise to settle before it throws the first error. */
 async function allOf<Result>(promises: readonly Promise<Result>[]): Promise<Result[]> {
   const outcomes = await Promise.allSettled(promises);
   return outcomes.map((outcome) => {

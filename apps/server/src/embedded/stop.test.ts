@@ -18,11 +18,11 @@ const clientWith = (retries: number) =>
     retry: { retries, initialRetryTime: 20, maxRetryTime: 100 },
   });
 
-async function until(isSo: () => boolean): Promise<void> {
-  while (!isSo()) await new Promise((resolve) => setImmediate(resolve));
+async function until(condition: () => boolean): Promise<void> {
+  while (!condition()) await new Promise((resolve) => setImmediate(resolve));
 }
 
-test("a node that stops acknowledges the records that it has got, so that nobody writes them twice", async () => {
+test("a stopping node acknowledges the records it has received, so that retries create no duplicates", async () => {
   const producers = await Promise.all(Array.from({ length: PRODUCERS }, () => connect(clientWith(0).producer())));
   await Promise.all(producers.map((producer) => send(producer, "first")));
   const sent = producers.map((producer) => send(producer, "second"));
@@ -34,7 +34,7 @@ test("a node that stops acknowledges the records that it has got, so that nobody
   await Promise.all(producers.map((producer) => producer.disconnect()));
 });
 
-test("a consumer goes on when its only node is back, however it was busy when that stopped", async () => {
+test("a consumer resumes after its only node restarts, whatever it was doing at the time", async () => {
   const got = new Set<string>();
   const consumer = clientWith(1000).consumer({ groupId: "shop", maxWaitTimeInMs: 50 });
   await consumer.connect();
@@ -47,7 +47,7 @@ test("a consumer goes on when its only node is back, however it was busy when th
     await node.stop();
     await node.start();
   }
-  // KafkaJS repeats a commit that got lost with the next record only.
+  // KafkaJS retries a lost commit only with the next record.
   await node.produce("orders", ["4"]);
   await node.untilConsumed("shop");
   expect([...got]).toEqual(["1", "2", "3", "4"]);

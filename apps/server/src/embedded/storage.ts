@@ -1,20 +1,21 @@
 import type { Lifetime } from "../node/lifetime.ts";
 import type { Machine } from "../node/machine.ts";
 
-/** What a node runs on, and where its data is there. */
-export interface NodePlace {
+/** The machine that a node runs on, and its data directory there. */
+export interface StorageLocation {
   readonly machine: Machine;
-  readonly dataFolder: string;
+  readonly dataDir: string;
 }
 
-/** Where the nodes of one Kafka have their data. */
+/** Holds the data of all nodes of one embedded cluster. */
 export interface Storage {
-  /** Of the cluster that has data here; null where there is none yet. */
+  /** The id of the cluster whose data is stored here, or null if there is no data yet. */
   readonly clusterId: string | null;
-  /** The same each time. */
-  placeOf(nodeId: number): NodePlace;
+  /** Returns the same location on every call. */
+  locationOf(nodeId: number): StorageLocation;
   /**
-   * All of it as it is at one moment, as a crash of all nodes would leave it, for nodes that live no longer than `lifetime`. The nodes may be running.
+   * Takes a point-in-time copy, equivalent to a crash of all nodes. The nodes may be running. The copy is deleted when
+   * `lifetime` ends.
    */
   copy(lifetime: Lifetime): Storage | Promise<Storage>;
 }

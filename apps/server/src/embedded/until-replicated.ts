@@ -2,10 +2,10 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { Member } from "./member.ts";
 
 const POLL_MS = 5;
-/** Where a node does not answer, the others have gone on without it by then. */
+/** By then, the other nodes have continued without an unresponsive one. */
 const WAIT_MS_MAX = 5000;
 
-/** Resolves when all that is in the partitions of these nodes now has reached every replica that is in sync. */
+/** Resolves when all current records have reached every in-sync replica. */
 export async function untilReplicated(members: readonly Member[]): Promise<void> {
   const wanted = members.map((member) => ({ member, endOffsets: ledBy(member, "logEndOffset") }));
   await until(() =>
@@ -16,14 +16,14 @@ export async function untilReplicated(members: readonly Member[]): Promise<void>
   );
 }
 
-/** Resolves when every node has learned of the cluster what one of them knows now: where all of them are. */
+/** Resolves when every node has applied the metadata that any of them has now, including all registrations. */
 export async function untilAllKnow(members: readonly Member[]): Promise<void> {
   const applied = () => members.flatMap((member) => member.status()?.raft.appliedIndex ?? []);
   const wanted = Math.max(...applied());
   await until(() => applied().every((index) => index >= wanted));
 }
 
-/** An offset of each partition that the node leads. */
+/** Returns the given offset of each partition that the node leads. */
 function ledBy(member: Member, offset: "logEndOffset" | "highWatermark"): ReadonlyMap<string, number> {
   const status = member.status();
   const led = status?.partitions.filter(({ leader }) => leader === status.nodeId) ?? [];

@@ -1,6 +1,6 @@
 import type { BrokerNode, BrokerNodeInit } from "@chronik/broker";
 
-/** What this process needs of the broker: {@link BrokerNode} is one; tests have simpler ones. */
+/** The part of {@link BrokerNode} that the process uses. Tests substitute simpler implementations. */
 export type Broker = Pick<
   BrokerNode,
   | "recover"

@@ -11,20 +11,20 @@ import { loadConfig } from "../config/load.ts";
 import type { Broker } from "./broker.ts";
 import { ChronikNode } from "./chronik-node.ts";
 
-let folder: string;
+let directory: string;
 let node: ChronikNode | undefined;
 const servers: Server[] = [];
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), "chronik-node-"));
+  directory = mkdtempSync(join(tmpdir(), "chronik-node-"));
 });
 afterEach(async () => {
   await node?.stop().catch(() => {});
   node = undefined;
   for (const server of servers.splice(0)) server.close();
-  rmSync(folder, { recursive: true });
+  rmSync(directory, { recursive: true });
 });
 
-/** A broker that does nothing but write down what is asked of it. */
+/** A broker that only records its calls. */
 class FakeBroker implements Broker {
   readonly calls: string[] = [];
   endpoints: readonly Endpoint[] = [];
@@ -78,7 +78,7 @@ function build(options: { broker?: FakeBroker; overrides?: string[] } = {}) {
   const logger: Logger = { debug: () => {}, info: note, warn: note, error: note };
   const listeners = "listeners=PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0";
   const overrides = [listeners, "chronik.admin.port=0", ...(options.overrides ?? [])];
-  const { config } = loadConfig({ file: undefined, environment: {}, overrides, flags: [], workingFolder: folder });
+  const { config } = loadConfig({ file: undefined, environment: {}, overrides, flags: [], workingDir: directory });
   node = new ChronikNode({ config, logger, createBroker: () => broker, onFatal: () => {} });
   return { node, broker, lines };
 }
@@ -90,10 +90,10 @@ async function greeting(port: number): Promise<string> {
   return String(bytes);
 }
 
-it("goes through seven steps, one line each, and serves clients at the end", async () => {
+it("logs seven startup steps and then serves clients", async () => {
   const { node, broker, lines } = build();
   const ports = await node.start();
-  const path = join(folder, ".chronik/node-1");
+  const path = join(directory, ".chronik/node-1");
   const [endpoint] = broker.endpoints;
   expect(ports).toEqual({
     bootstrapServers: `127.0.0.1:${endpoint?.port}`,
@@ -102,7 +102,7 @@ it("goes through seven steps, one line each, and serves clients at the end", asy
     admin: null,
   });
   expect(lines.filter((line) => line.startsWith("startup"))).toEqual([
-    `startup 1/7 data folder made and locked: ${path}`,
+    `startup 1/7 data directory created and locked: ${path}`,
     "startup 2/7 journals recovered, partition logs opened",
     "startup 3/7 raft message loop started",
     expect.stringMatching(/^startup 4\/7 peer receiver listens on 127\.0\.0\.1:\d+$/),
@@ -114,7 +114,7 @@ it("goes through seven steps, one line each, and serves clients at the end", asy
   expect(await greeting(endpoint!.port)).toBe("hello");
 });
 
-it("advertises the ports it got", async () => {
+it("advertises the assigned ports", async () => {
   const { node, broker } = build({
     overrides: [
       "listeners=A://127.0.0.1:0,B://localhost:0,CONTROLLER://127.0.0.1:0",
@@ -130,13 +130,13 @@ it("advertises the ports it got", async () => {
   expect(await greeting(b!.port)).toBe("hello");
 });
 
-it("stops in the reverse order, once, and leaves folder and ports free", async () => {
+it("stops once, in reverse order, and releases its directory and ports", async () => {
   const { node, broker } = build();
   await node.start();
   const port = broker.endpoints[0]!.port;
   await Promise.all([node.stop(), node.stop()]);
   expect(broker.calls.filter((call) => call === "shutdown")).toHaveLength(1);
-  expect(existsSync(join(folder, ".chronik/node-1/.lock.1"))).toBe(false);
+  expect(existsSync(join(directory, ".chronik/node-1/.lock.1"))).toBe(false);
   expect(await probeAddress({ host: "127.0.0.1", port }, { what: "", setting: "" })).toBe(port);
   await build().node.start();
 });
@@ -159,7 +159,7 @@ it.each([
   expect(lines.some((line) => line.startsWith("startup 7/7"))).toBe(false);
 });
 
-it("can be stopped at once", async () => {
+it("can be stopped immediately", async () => {
   const { node, broker } = build();
   const started = node.start();
   await node.stop();
@@ -167,18 +167,18 @@ it("can be stopped at once", async () => {
   expect(broker.calls).toEqual([]);
 });
 
-it("says which folder it is that the system cannot sync", async () => {
+it("names the directory when a sync fails", async () => {
   const recoverError = Object.assign(new Error("EIO: i/o error, fdatasync"), { code: "EIO", syscall: "fdatasync" });
   const broker = Object.assign(new FakeBroker(), { recoverError });
   const { node } = build({ broker });
-  const said = expect.stringMatching(
-    new RegExp(`^the data folder ${folder}.* cannot be used: EIO: i/o error, fdatasync`),
+  const logged = expect.stringMatching(
+    new RegExp(`^the data directory ${directory}.* cannot be used: EIO: i/o error, fdatasync`),
   );
-  await expect(node.start()).rejects.toMatchObject({ code: "FOLDER_NOT_USABLE", message: said });
+  await expect(node.start()).rejects.toMatchObject({ code: "FOLDER_NOT_USABLE", message: logged });
   await node.stop();
 });
 
-it("passes on why the storage cannot be recovered, and closes the rest", async () => {
+it("propagates a recovery error and closes everything else", async () => {
   const broker = Object.assign(new FakeBroker(), { recoverError: new Error("journal 3 is damaged at 4096") });
   const { node } = build({ broker });
   await expect(node.start()).rejects.toThrow("journal 3 is damaged at 4096");
@@ -187,7 +187,7 @@ it("passes on why the storage cannot be recovered, and closes the rest", async (
   await build().node.start();
 });
 
-it("says that it did not stop cleanly, but closes everything all the same", async () => {
+it("reports an unclean shutdown but still closes everything", async () => {
   const broker = Object.assign(new FakeBroker(), { shutdownError: new Error("EIO") });
   const { node } = build({ broker });
   await node.start();
@@ -207,7 +207,7 @@ it.each([
     /^raft listener: port \d+ is in use/,
   ],
   ["admin", (port: number) => `chronik.admin.port=${port}`, /^admin listener: port \d+ is in use/],
-])("finds out that the %s port is taken before it does any work", async (_, override, sentence) => {
+])("detects that the %s port is in use before doing any work", async (_, override, sentence) => {
   const server = createServer();
   servers.push(server);
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
@@ -217,19 +217,19 @@ it.each([
   expect(broker.calls).toEqual([]);
 });
 
-it("is ready with a full disk too, since it serves reads, and says so", async () => {
+it("is ready for reads with a full disk, and reports it", async () => {
   const port = await probeAddress({ host: "127.0.0.1", port: 0 }, { what: "", setting: "" });
   const broker = Object.assign(new FakeBroker(), { diskFull: true });
   const { node } = build({ broker, overrides: [`chronik.admin.port=${port}`] });
   await node.start();
-  const answer = await fetch(`http://127.0.0.1:${port}/readyz`);
-  expect(answer.status).toBe(200);
-  expect(await answer.text()).toMatch(/^ready for fetch requests only: the disk is full/);
+  const response = await fetch(`http://127.0.0.1:${port}/readyz`);
+  expect(response.status).toBe(200);
+  expect(await response.text()).toMatch(/^ready for fetch requests only: the disk is full/);
   broker.diskFull = false;
   expect(await (await fetch(`http://127.0.0.1:${port}/readyz`)).text()).toBe("ready\n");
 });
 
-it("shows on its admin listener what it is at", async () => {
+it("reports its startup step on the admin listener", async () => {
   const port = await probeAddress({ host: "127.0.0.1", port: 0 }, { what: "", setting: "" });
   const broker = Object.assign(new FakeBroker(), { registers: false });
   const { node } = build({ broker, overrides: [`chronik.admin.port=${port}`] });
@@ -242,7 +242,7 @@ it("shows on its admin listener what it is at", async () => {
   await started;
 });
 
-it("says in /readyz that other nodes have another secret", async () => {
+it("reports in /readyz that other nodes have a different secret", async () => {
   const sockets = secureSockets({
     credentials: { keys: [clusterKey("the secret of the others", "orders")] },
     credentialName: "the secret",

@@ -15,8 +15,8 @@ import { type Address, formatAddress } from "../config/endpoint.ts";
 import type { NodeConfig } from "../config/node-config.ts";
 import { openToOthers } from "../config/open-to-others.ts";
 import { startConsole } from "../console/start-console.ts";
-import type { DataFolder } from "../data-folder/data-folder.ts";
-import { naming } from "../data-folder/naming.ts";
+import type { DataDir } from "../data-dir/data-dir.ts";
+import { withDirectoryErrors } from "../data-dir/directory-errors.ts";
 import type { NodeTelemetry } from "../telemetry/node-telemetry.ts";
 import type { Broker, BrokerFactory } from "./broker.ts";
 import { ClientListeners } from "./client-listeners.ts";
@@ -26,7 +26,7 @@ import { Lifetime } from "./lifetime.ts";
 import { type Machine, thisComputer } from "./machine.ts";
 import { pageCacheBytes } from "./memory-shares.ts";
 import { Observers } from "./observers.ts";
-import { type OpenFiles, sayLowLimit, shareOpenFiles } from "./open-files.ts";
+import { type OpenFiles, shareOpenFiles, warnOfLowFileLimit } from "./open-files.ts";
 import { listenForPeers, RAFT_LISTENER, startPeerNetwork, unreachablePeers } from "./peer-network.ts";
 import type { NodePorts } from "./ready-message.ts";
 import { StartupProgress } from "./startup-progress.ts";
@@ -37,22 +37,22 @@ export interface ChronikNodeOptions {
   readonly config: NodeConfig;
   readonly logger: Logger;
   readonly createBroker: BrokerFactory;
-  /** The node cannot go on, and must end at once. */
+  /** Called on a fatal error. The node must exit immediately. */
   readonly onFatal: (error: Error) => void;
-  /** Default: this computer. */
+  /** Default: the real machine. */
   readonly machine?: Machine;
-  /** For the raft listener, where somebody has found it already. */
+  /** A port that is already reserved for the Raft listener. */
   readonly raftPort?: HeldPort;
-  /** The same for the first listener for clients. */
+  /** A port that is already reserved for the first client listener. */
   readonly clientPort?: HeldPort;
-  /** Of the admin listener. */
+  /** Additional routes for the admin listener. */
   readonly moreRoutes?: MoreRoutes | undefined;
 }
 
 /** How long the broker may take to hand off its leaderships and to flush. */
 const SHUTDOWN_MS_MAX = 10_000;
-/** How long clients may wait for the answers to what they have sent before that. */
-const LAST_ANSWERS_MS_MAX = 2_000;
+/** How long shutdown waits for the responses to requests that were already received. */
+const DRAIN_MS_MAX = 2_000;
 
 const LIBRARIES = {
   allocate: nodeAllocate,
@@ -61,24 +61,25 @@ const LIBRARIES = {
   hashing: nodeHashing,
 } as const;
 
-/** What the first step has opened. */
+/** The resources that step 1 has opened. */
 interface Opened {
-  readonly folder: DataFolder;
+  readonly directory: DataDir;
   readonly listeners: ClientListeners;
-  /** With the raft listener as it is now that the folder has been looked at. */
+  /** The configuration with the Raft listener adjusted to the stored metadata. */
   readonly config: NodeConfig;
-  /** Of the raft listener. */
+  /** The port of the Raft listener. */
   readonly raftPort: HeldPort;
 }
 
 /**
- * One node: the broker, with the real network, disk and clock around it.
+ * One node: the broker together with the real network, disk and clock.
  *
- * Its parts are in two lifetimes. What stays as long as the node runs (its folder, ports, the admin listener) starts in `#prepare`. What begins anew where the
- * cluster lets the node in only under another directory id (broker, network, threads) starts in `#assemble`.
+ * Its parts have two lifetimes. `#prepare` starts those that last as long as the node: the data directory, the ports
+ * and the admin listener. `#assemble` starts those that are recreated if the node must rejoin under a new directory id:
+ * the broker, the peer network and the threads.
  *
- * Invariant: `stop` closes everything that `start` has opened, whatever step the start was at, and nothing is opened
- * after it.
+ * Invariant: `stop` closes everything that `start` has opened, at whatever step it is called, and nothing is opened
+ * afterwards.
  */
 export class ChronikNode {
   readonly #options: ChronikNodeOptions;
@@ -92,10 +93,10 @@ export class ChronikNode {
   #starting: Promise<unknown> = Promise.resolve();
   #stopping: Promise<void> | undefined;
 
-  #folder: DataFolder | undefined;
+  #directory: DataDir | undefined;
   #admin: AdminServer | undefined;
   #network: TcpPeerNetwork | undefined;
-  /** Set once it has recovered. */
+  /** Set after recovery. */
   #broker: Broker | undefined;
   #listeners: ClientListeners | undefined;
 
@@ -110,15 +111,15 @@ export class ChronikNode {
     this.#progress = new StartupProgress(options.logger, isFull, () => this.#network?.distrust ?? null, standing);
   }
 
-  /** What monitoring can learn of it. */
+  /** The node's metrics and traces. */
   get telemetry(): NodeTelemetry {
     return this.#observers.telemetry;
   }
 
   /**
-   * Resolves when the node serves clients, with where; with null where it was stopped before that.
+   * Starts the node. Resolves with its ports once it serves clients, or with null if it was stopped first.
    *
-   * @throws ServerError, or the storage's error, whose message says what is wrong. Call {@link stop} then, too.
+   * @throws ServerError or a storage error. The caller must still call {@link stop}.
    */
   start(): Promise<NodePorts | null> {
     const started = this.#start();
@@ -127,9 +128,9 @@ export class ChronikNode {
   }
 
   /**
-   * Stops accepting, hands off leaderships, flushes and closes. Resolves when nothing of the node is left.
+   * Stops accepting connections, hands off leaderships, flushes and closes. Resolves when all resources are released.
    *
-   * @throws Error where the broker did not shut down cleanly, or not in time; everything else is closed all the same.
+   * @throws Error if the broker did not shut down cleanly or in time. Everything else is still closed.
    */
   stop(): Promise<void> {
     this.#stopping ??= this.#stop();
@@ -166,53 +167,54 @@ export class ChronikNode {
   }
 
   /**
-   * Steps 2 to 6, or as many as there are before the node is stopped.
+   * Runs steps 2 to 6, unless the node is stopped first.
    *
-   * @throws ForgottenError where the data folder is not what the cluster takes it for.
+   * @throws ForgottenError if the data directory lacks state that the cluster expects it to have.
    */
   async #join(opened: Opened): Promise<void> {
     const forgotten = new AbortController();
     const signal = AbortSignal.any([this.#abort.signal, forgotten.signal]);
     const { broker, network } = await this.#assemble(opened, (error) => forgotten.abort(error));
-    // Before the recovery, which may take long: others that have lost their disks see then that somebody is there, and found no cluster.
+    // Listen before recovery, which may be slow. Peers that lost their disks then see that this node exists and do not
+    // bootstrap a new cluster.
     await opened.raftPort.release();
     await listenForPeers(network, opened.config);
     if (this.#isStopping) return;
-    await this.#recover(broker, opened.folder);
+    await this.#recover(broker, opened.directory);
     this.#openPeerReceiver(network, opened);
     await this.#awaitLeader(broker, network, signal);
     if (!signal.aborted) await this.#register(broker, opened.listeners, signal);
     forgotten.signal.throwIfAborted();
   }
 
-  /** Under another directory id the others let the node in again, and give it what it lacks. */
+  /** Assigns a new directory id, under which the cluster admits the node again and sends it the missing state. */
   async #renew(opened: Opened, error: ForgottenError): Promise<Opened> {
-    const { path, directoryId } = opened.folder;
+    const { path, directoryId } = opened.directory;
     const message = `${error.message}; the node joins its cluster again with another directory id`;
     this.#options.logger.warn(message, { path, directoryId });
     this.#broker = undefined;
-    // It begins anew, however it has ended.
+    // The node restarts whether or not this shutdown is clean.
     await this.#membership.stop().catch((cause: Error) => this.#options.logger.warn(cause.message));
-    const folder = this.#machine.renewFolder(opened.folder, error);
-    this.#folder = folder;
+    const directory = this.#machine.renewDirectory(opened.directory, error);
+    this.#directory = directory;
     this.#progress.again();
-    return { ...opened, folder };
+    return { ...opened, directory };
   }
 
   get #isStopping(): boolean {
     return this.#abort.signal.aborted;
   }
 
-  /** Step 1. Addresses are tried here too, so that one that is taken is found out before any work is done. */
+  /** Step 1. Also probes the addresses, so that a port conflict is reported before any work is done. */
   async #prepare(): Promise<Opened> {
     const { logger, onFatal: onLost } = this.#options;
     const { nodeId, clusterId, dataFolder } = this.#options.config;
     const onWait = (message: string) => logger.warn(message);
-    const folder = await this.#running.start(
-      () => this.#machine.openFolder({ path: dataFolder, nodeId, clusterId, onLost, onWait }),
+    const directory = await this.#running.start(
+      () => this.#machine.openDirectory({ path: dataFolder, nodeId, clusterId, onLost, onWait }),
       (opened) => opened.release(),
     );
-    this.#folder = folder;
+    this.#directory = directory;
     const { config: given, moreRoutes } = this.#options;
     await this.#observers.start(this.#running, { config: given, progress: this.#progress });
     const more = [...this.#observers.routes, ...(moreRoutes === undefined ? [] : [moreRoutes])];
@@ -224,11 +226,11 @@ export class ChronikNode {
       rates,
       timeline,
     };
-    const open = await startConsole(this.#running, { ...parts, config: given, clusterId: folder.clusterId, logger });
+    const open = await startConsole(this.#running, { ...parts, config: given, clusterId: directory.clusterId, logger });
     const connectionsMax = this.#files.adminConnections;
     const source = { progress: this.#progress, status: () => this.#status(), more, open, connectionsMax };
     this.#admin = await startAdmin(this.#running, { config: given, logger, source });
-    const config = given.raftIsPrivate && this.#hasOthers(folder) ? openToOthers(given) : given;
+    const config = given.raftIsPrivate && this.#hasOthers(directory) ? openToOthers(given) : given;
     const raftPort = await this.#running.start(
       () => this.#options.raftPort ?? holdPort(config.raftListener, RAFT_LISTENER),
       (port) => port.release(),
@@ -241,18 +243,18 @@ export class ChronikNode {
       (planned) => planned.close(),
     );
     this.#listeners = listeners;
-    const how = folder.isNew ? "made and locked" : "locked";
-    this.#progress.completed(`data folder ${how}: ${folder.path}`, { nodeId, clusterId: folder.clusterId });
-    return { folder, listeners, config, raftPort };
+    const how = directory.isNew ? "created and locked" : "locked";
+    this.#progress.completed(`data directory ${how}: ${directory.path}`, { nodeId, clusterId: directory.clusterId });
+    return { directory, listeners, config, raftPort };
   }
 
   async #assemble(
-    { folder, config, listeners, raftPort: { port: raftPort } }: Opened,
+    { directory, config, listeners, raftPort: { port: raftPort } }: Opened,
     onForgotten: (error: ForgottenError) => void,
   ): Promise<{ broker: Broker; network: TcpPeerNetwork }> {
     const { logger, createBroker, onFatal } = this.#options;
     const { clock, timers, random, storage, wires } = this.#machine;
-    const { clusterId, directoryId, earlierDirectoryIds = [] } = folder;
+    const { clusterId, directoryId, earlierDirectoryIds = [] } = directory;
     const { peering } = config.broker;
     const own = { clusterId, directoryId, incarnation: random.uuid() };
     const membership = this.#membership;
@@ -263,7 +265,7 @@ export class ChronikNode {
     const toBroker = { config, raftPort, ...own, logger, wires, broker: () => broker };
     const network = await startPeerNetwork(membership, { ...toBroker, gates: listeners.gates });
     this.#network = network;
-    const disk = this.#machine.diskOf(folder, this.#observers.onSynced);
+    const disk = this.#machine.diskOf(directory, this.#observers.onSynced);
     const threads = { recordsReader, recompressor, compactionThread };
     const settings = { listenerSettings: listeners.settings, ...this.#observers.ports };
     const broker = createBroker({
@@ -289,20 +291,23 @@ export class ChronikNode {
   }
 
   /** Steps 2 and 3. */
-  async #recover(broker: Broker, folder: DataFolder): Promise<void> {
+  async #recover(broker: Broker, directory: DataDir): Promise<void> {
     const { config } = this.#options;
     const { clock } = this.#machine;
     const startMs = clock.monotonicMs();
     await this.#membership.start(
-      () => naming(folder.path, () => broker.recover()),
+      () => withDirectoryErrors(directory.path, () => broker.recover()),
       () => shutDown(broker, this.#listeners),
     );
     this.#broker = broker;
     const tookMs = Math.round(clock.monotonicMs() - startMs);
     this.#progress.completed("journals recovered, partition logs opened", { tookMs });
     broker.startRaft();
-    const founders = [...config.voters.keys()].join(",");
-    this.#progress.completed("raft message loop started", founders === "" ? { joins: true } : { voters: founders });
+    const initialVoters = [...config.voters.keys()].join(",");
+    this.#progress.completed(
+      "raft message loop started",
+      initialVoters === "" ? { joins: true } : { voters: initialVoters },
+    );
   }
 
   /** Step 4. */
@@ -336,15 +341,15 @@ export class ChronikNode {
     });
     if (signal.aborted) return;
     this.#progress.completed("node is registered, its metadata is applied");
-    this.#sayLowLimit(broker);
+    this.#warnOfLowFileLimit(broker);
   }
 
-  #sayLowLimit(broker: Broker): void {
+  #warnOfLowFileLimit(broker: Broker): void {
     const { config, logger } = this.#options;
     const partitions = broker.status()?.partitions.length ?? 0;
     // A limit that is too low regardless of the partitions is among the startup warnings.
     if (partitions <= this.#files.partitionFiles) return;
-    sayLowLimit(this.#files, { partitions, connectionsMax: configuredConnectionsMax(config) }, logger);
+    warnOfLowFileLimit(this.#files, { partitions, connectionsMax: configuredConnectionsMax(config) }, logger);
   }
 
   async #stop(): Promise<void> {
@@ -361,8 +366,10 @@ export class ChronikNode {
     }
   }
 
-  #hasOthers(folder: DataFolder): boolean {
-    return !folder.isNew && hasStoredPeers(this.#machine.diskOf(folder), folder.path, this.#options.config.nodeId);
+  #hasOthers(directory: DataDir): boolean {
+    return (
+      !directory.isNew && hasStoredPeers(this.#machine.diskOf(directory), directory.path, this.#options.config.nodeId)
+    );
   }
 
   #status(): object {
@@ -370,17 +377,17 @@ export class ChronikNode {
     const peers = (this.#network?.status() ?? []).map(({ node, host, port, reachable, error }) => {
       return { nodeId: node, address: formatAddress({ host, port }), reachable, error: error?.message ?? null };
     });
-    const clusterId = this.#folder?.clusterId ?? null;
+    const clusterId = this.#directory?.clusterId ?? null;
     return { nodeId, clusterId, dataFolder, ...this.#broker?.status(), peers };
   }
 }
 
-/** Port 0 stands for the one that the listener gets. */
+/** Replaces port 0 with the port that the listener was assigned. */
 function withPort({ host, port }: Address, listened: number): Address {
   return { host, port: port || listened };
 }
 
-/** @throws Error that says why the broker did not shut down cleanly, or not in time. */
+/** @throws Error if the broker did not shut down cleanly or in time. */
 function shutDown(broker: Broker, clients: ClientListeners | undefined): Promise<void> {
   return new Promise((resolve, reject) => {
     const deadline = nodeTimers.set(SHUTDOWN_MS_MAX, () => {
@@ -392,17 +399,18 @@ function shutDown(broker: Broker, clients: ClientListeners | undefined): Promise
       else reject(error);
     };
     broker.shutdown(done, (stop) => {
-      // A client that hears nothing of its records writes them again, and one that hears that its group is nowhere may give up.
+      // Finish the requests in flight. A producer without an acknowledgment would write its records again, and a
+      // consumer that is told its group has no coordinator may give up.
       clients?.stopReading();
       let isOver = false;
       const end = () => {
         if (isOver) return;
         isOver = true;
-        patience.cancel();
+        drainTimer.cancel();
         clients?.end();
         stop();
       };
-      const patience = nodeTimers.set(LAST_ANSWERS_MS_MAX, end);
+      const drainTimer = nodeTimers.set(DRAIN_MS_MAX, end);
       broker.checkpoint(end);
     });
   });

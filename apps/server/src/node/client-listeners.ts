@@ -6,7 +6,7 @@ import {
   type ListenerSettings,
   type Logger,
 } from "@chronik/broker";
-import { ClientPlaces } from "../adapters/client-places.ts";
+import { ConnectionLimiter } from "../adapters/connection-limiter.ts";
 import { nodeClock } from "../adapters/node-clock.ts";
 import { nodeTimers } from "../adapters/node-timers.ts";
 import { TcpClientListener } from "../adapters/tcp-client-listener.ts";
@@ -15,46 +15,46 @@ import { UnauthenticatedConnections } from "../adapters/unauthenticated-connecti
 import { formatAddress } from "../config/endpoint.ts";
 import type { ClientListenerConfig } from "../config/listener-addresses.ts";
 import type { NodeConfig } from "../config/node-config.ts";
-import { changingGates } from "../security/changing-gates.ts";
-import { type Gate, openGate } from "../security/gate.ts";
+import { dynamicListenerSettings } from "../security/dynamic-listener-settings.ts";
+import { type ListenerGuard, openListenerGuard } from "../security/listener-guard.ts";
 import { type HeldPort, holdPort } from "./held-port.ts";
 
 export interface ClientListenersOptions {
   readonly config: NodeConfig;
   readonly logger: Logger;
   readonly accept: (connection: ClientConnection) => ClientSession;
-  /** How many connections the process may have open, those that wait included. */
+  /** Maximum number of open client sockets, including those that wait for a slot. */
   readonly openMax: number;
-  /** How many connections a second an address may open, by its quota. Default: as many as it likes. */
+  /** Returns the connection rate quota of an address, per second. Default: unlimited. */
   readonly connectionRate?: (address: string) => number | undefined;
-  /** For the first listener, where somebody has found it already. */
+  /** A port that is already reserved for the first listener. */
   readonly firstPort?: HeldPort | undefined;
 }
 
-/** So many may wait for a place; fewer where few can be open. */
+/** Maximum number of connections waiting for a slot. Lower if the file limit is low. */
 const WAITING_MAX = 1024;
 const WAITING_SHARE = 1 / 8;
 
-/** All listeners for clients of one node. */
+/** The client listeners of a node, which share one set of connection limits. */
 export class ClientListeners {
-  /** Where clients are told to connect to. */
+  /** The advertised endpoints. */
   readonly endpoints: readonly Endpoint[];
-  /** By the listener's name: where it listens itself. */
+  /** The bound port of each listener, by name. */
   readonly ports: ReadonlyMap<string, number>;
-  /** For the broker. */
+  /** Lets the broker change listener settings dynamically. */
   readonly settings: ListenerSettings;
   /** The TLS and SASL state of each listener. */
-  readonly gates: readonly Gate[];
+  readonly gates: readonly ListenerGuard[];
   readonly #held: readonly HeldPort[];
   readonly #listeners: readonly TcpClientListener[];
 
-  private constructor(options: ClientListenersOptions, held: readonly HeldPort[], gates: readonly Gate[]) {
+  private constructor(options: ClientListenersOptions, held: readonly HeldPort[], gates: readonly ListenerGuard[]) {
     const { config, logger, accept } = options;
     const limits = { ...connectionLimiters(options), idleMsMax: config.connectionIdleMsMax };
     const named = config.clientListeners.map((listener, at) => ({ ...listener, port: held[at]!.port }));
     this.#held = held;
     this.gates = gates;
-    this.settings = changingGates(gates, logger);
+    this.settings = dynamicListenerSettings(gates, logger);
     this.ports = new Map(named.map(({ name, port }) => [name, port]));
     this.endpoints = named.map(({ name, advertised, port }) => {
       return { listener: name, host: advertised.host, port: advertised.port || port };
@@ -67,16 +67,16 @@ export class ClientListeners {
   }
 
   /**
-   * Tries every address, and so finds the ports, but lets nobody in yet.
+   * Loads the security settings and reserves the ports, but does not accept connections yet.
    *
-   * @throws ServerError (ADDRESS_NOT_USABLE, INVALID_CONFIGURATION) that says what to do.
+   * @throws ServerError (ADDRESS_NOT_USABLE or INVALID_CONFIGURATION).
    */
   static async plan(options: ClientListenersOptions): Promise<ClientListeners> {
-    const gates: Gate[] = [];
+    const gates: ListenerGuard[] = [];
     const held: HeldPort[] = options.firstPort === undefined ? [] : [options.firstPort];
     try {
       const tools = { clock: nodeClock, logger: options.logger };
-      for (const listener of options.config.clientListeners) gates.push(await openGate(listener, tools));
+      for (const listener of options.config.clientListeners) gates.push(await openListenerGuard(listener, tools));
       for (const listener of options.config.clientListeners.slice(held.length)) {
         held.push(await holdPort(listener.bind, purposeOf(listener)));
       }
@@ -88,13 +88,13 @@ export class ClientListeners {
     return new ClientListeners(options, held, gates);
   }
 
-  /** What a listener shows to its clients now, as a PEM text; null where it does not encrypt. */
+  /** Returns a listener's current certificate as PEM, or null if it does not use TLS. */
   certificateOf(name: string): string | null {
     const { cert } = this.gates.find(({ listener }) => listener.name === name)?.tls?.rules.context ?? {};
     return typeof cert === "string" ? cert : null;
   }
 
-  /** Opens them all. */
+  /** Starts accepting connections on all listeners. */
   async listen(): Promise<void> {
     for (const [at, listener] of this.#listeners.entries()) {
       await this.#held[at]!.release();
@@ -102,27 +102,27 @@ export class ClientListeners {
     }
   }
 
-  /** How many connections each listener serves, by its name. */
+  /** Returns the number of connections of each listener, by name. */
   connectionCounts(): ReadonlyMap<string, number> {
     return new Map([...this.ports.keys()].map((name, at) => [name, this.#listeners[at]!.connectionCount]));
   }
 
-  /** Lets nobody else in; those who are in stay. */
+  /** Stops accepting connections. Existing ones stay open. */
   stopAccepting(): void {
     for (const listener of this.#listeners) listener.stopAccepting();
   }
 
-  /** Takes no more requests; those that it has taken are answered still. */
+  /** Ignores further requests. Requests already received still get responses. */
   stopReading(): void {
     for (const listener of this.#listeners) listener.stopReading();
   }
 
-  /** Ends every connection behind its last response. */
+  /** Closes every connection after its last response. */
   end(): void {
     for (const listener of this.#listeners) listener.end();
   }
 
-  /** Ends every connection at once. */
+  /** Closes every connection immediately. */
   close(): void {
     for (const port of this.#held) void port.release();
     for (const listener of this.#listeners) listener.close();
@@ -136,7 +136,7 @@ export class ClientListeners {
 }
 
 function connectionLimiters({ config, openMax, connectionRate: addressMax }: ClientListenersOptions): {
-  places: ClientPlaces;
+  limiter: ConnectionLimiter;
   unauthenticated: UnauthenticatedConnections;
 } {
   const { connectionsMax, connectionsPerAddressMax: perAddressMax, connectionLimits } = config;
@@ -151,7 +151,7 @@ function connectionLimiters({ config, openMax, connectionRate: addressMax }: Cli
     listenerMax,
     ...(addressMax && { addressMax }),
   });
-  const places = new ClientPlaces({
+  const limiter = new ConnectionLimiter({
     max,
     waitingMax,
     listenerMax: new Map(Array.from(byListener, ([name, limit]) => [name, limit.connectionsMax])),
@@ -160,10 +160,10 @@ function connectionLimiters({ config, openMax, connectionRate: addressMax }: Cli
     pace: { of: pace, timers: nodeTimers },
   });
   const unauthenticated = new UnauthenticatedConnections({
-    capacity: () => openMax - places.taken - places.waiting,
+    capacity: () => openMax - limiter.taken - limiter.waiting,
     pace: { of: pace, timers: nodeTimers },
   });
-  return { places, unauthenticated };
+  return { limiter, unauthenticated };
 }
 
 function purposeOf({ name }: ClientListenerConfig): AddressPurpose {

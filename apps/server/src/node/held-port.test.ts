@@ -4,7 +4,7 @@ import { holdPort } from "./held-port.ts";
 
 const PURPOSE = { what: "a listener", setting: "a setting" };
 
-it("keeps a free port that it found until it is released, and leaves alone one that was given", async () => {
+it("holds an ephemeral port until it is released, but does not hold a fixed port", async () => {
   const held = await holdPort({ host: "localhost", port: 0 }, PURPOSE);
   const address = { host: "127.0.0.1", port: held.port };
   await expect(probeAddress(address, PURPOSE)).rejects.toThrow(/^a listener: port \d+ is in use/);

@@ -2,21 +2,24 @@ import { type AddressPurpose, closeServers, openServers } from "../adapters/tcp-
 import type { Address } from "../config/endpoint.ts";
 import { systemErrorCode } from "../error.ts";
 
-/** `localhost` needs the same port on two addresses, and a free one on the first may be taken on the second. */
+/**
+ * `localhost` needs the same port on two addresses, and a port that is free on the first may be taken on the second.
+ */
 const TRIES_MAX = 20;
 
-/** A port on which somebody is going to listen. */
+/** A port that is reserved for a listener. */
 export interface HeldPort {
   readonly port: number;
-  /** To be called right before that. Resolves when the port is free; later calls do nothing. */
+  /** Call just before listening. Resolves when the port is free. Idempotent. */
   release(): Promise<void>;
 }
 
 /**
- * Finds out whether an address can be listened on. A free port that the system chose (port 0) stays taken until it is released, so that nobody
- * else gets it; one that was given is left alone, since clients that know it are better refused than cut off.
+ * Checks that an address can be bound. An ephemeral port (port 0) stays bound until it is released, so that no other
+ * process takes it. A fixed port is released immediately, because clients that already know it handle a refused
+ * connection better than a dropped one.
  *
- * @throws ServerError (ADDRESS_NOT_USABLE) that says what to do.
+ * @throws ServerError (ADDRESS_NOT_USABLE) if the address cannot be bound.
  */
 export async function holdPort(address: Address, purpose: AddressPurpose): Promise<HeldPort> {
   for (let tries = 1; ; tries++) {

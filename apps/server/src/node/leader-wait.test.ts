@@ -36,7 +36,7 @@ function begin(unreachable: readonly string[] = [], joins = false) {
   return { errors, abort, done, elapse, elect: () => leaderKnown?.(), pending: () => [timer, leaderKnown] };
 }
 
-it("ends when a leader is known", async () => {
+it("resolves when a leader is known", async () => {
   const { elect, done, errors, pending } = begin();
   elect();
   await done;
@@ -44,20 +44,21 @@ it("ends when a leader is known", async () => {
   expect(pending()[0]).toBeNull();
 });
 
-it("after 30 s says which peers cannot be reached, and goes on waiting", async () => {
+it("logs the unreachable peers after 30 s and keeps waiting", async () => {
   const { elapse, elect, done, errors } = begin([
     "cannot reach node 2 at b:1 (ECONNREFUSED)",
     "cannot reach node 3 at c:1 (ETIMEDOUT)",
   ]);
   elapse();
   expect(errors).toEqual([
-    "no leader after 30 s: cannot reach node 2 at b:1 (ECONNREFUSED); cannot reach node 3 at c:1 (ETIMEDOUT); still waiting",
+    "no leader after 30 s: cannot reach node 2 at b:1 (ECONNREFUSED); cannot reach node 3 at c:1 " +
+      "(ETIMEDOUT); still waiting",
   ]);
   elect();
   await done;
 });
 
-it("says so where it is not the peers", () => {
+it("reports when all peers are reachable", () => {
   const { elapse, errors } = begin();
   elapse();
   expect(errors).toEqual([
@@ -65,13 +66,13 @@ it("says so where it is not the peers", () => {
   ]);
 });
 
-it("says who founds a cluster where there is none to join", () => {
+it("explains how to bootstrap if there is no cluster to join", () => {
   const { elapse, errors } = begin([], true);
   elapse();
   expect(errors).toEqual([expect.stringContaining("belongs to a cluster; to start a new cluster")]);
 });
 
-it("can be ended, before and during, and leaves nothing behind", async () => {
+it("can be aborted before or during the wait, and cleans up", async () => {
   const { abort, done, pending } = begin();
   abort.abort();
   await done;

@@ -1,28 +1,29 @@
 import type { Logger, Timers } from "@chronik/broker";
 import type { Broker } from "./broker.ts";
 
-/** How long a node waits for a leader before it says what may be wrong. */
+/** How long a node waits for a leader before it logs a diagnosis. */
 export const LEADER_WAIT_MS_MAX = 30_000;
 
 export interface LeaderWaitOptions {
   readonly broker: Pick<Broker, "whenLeaderKnown">;
-  /** Why each peer that cannot be reached cannot be, in words that name it and its address. */
+  /** Returns one message per unreachable peer, with its id, address and error. */
   readonly unreachablePeers: () => readonly string[];
-  /** It was to join a cluster, and founds none. */
+  /** Whether the node joins a cluster instead of bootstrapping one. */
   readonly joins: boolean;
   readonly timers: Timers;
   readonly logger: Logger;
-  /** Ends the wait. */
+  /** Aborts the wait. */
   readonly signal: AbortSignal;
 }
 
-const NOBODY_ELECTED = "all peers can be reached, but none was elected leader";
-const NOBODY_TO_JOIN =
-  "no node in controller.quorum.bootstrap.servers belongs to a cluster; to start a new cluster, set controller.quorum.voters";
+const NO_LEADER_ELECTED = "all peers can be reached, but none was elected leader";
+const NO_CLUSTER_TO_JOIN =
+  "no node in controller.quorum.bootstrap.servers belongs to a cluster; to start a new cluster, " +
+  "set controller.quorum.voters";
 
 /**
- * Waits for a leader for as long as it takes; after a while logs an error that names the peers that cannot be reached.
- * Resolves when a leader is known, and when the wait is ended.
+ * Waits indefinitely for a leader, and logs an error with the unreachable peers if that takes long. Resolves when a
+ * leader is known or the signal aborts.
  */
 export function waitForLeader(options: LeaderWaitOptions): Promise<void> {
   const { broker, unreachablePeers, joins, timers, logger, signal } = options;
@@ -30,7 +31,7 @@ export function waitForLeader(options: LeaderWaitOptions): Promise<void> {
     if (signal.aborted) return resolve();
     const complaint = timers.set(LEADER_WAIT_MS_MAX, () => {
       const unreachable = unreachablePeers();
-      const why = unreachable.length > 0 ? unreachable.join("; ") : joins ? NOBODY_TO_JOIN : NOBODY_ELECTED;
+      const why = unreachable.length > 0 ? unreachable.join("; ") : joins ? NO_CLUSTER_TO_JOIN : NO_LEADER_ELECTED;
       logger.error(`no leader after ${LEADER_WAIT_MS_MAX / 1000} s: ${why}; still waiting`);
     });
     const cancelWait = broker.whenLeaderKnown(end);

@@ -1,11 +1,11 @@
 /**
- * Parts that live equally long. Each is named here with how it stops, in the moment in which it has started: what a node does beside all else is one
- * call of {@link start}.
+ * A group of resources that are stopped together. {@link start} registers each one with its cleanup as soon as it has
+ * started, so a partial startup can always be undone.
  */
 export class Lifetime {
   readonly #stops: (() => void | Promise<void>)[] = [];
 
-  /** Where `start` fails there is nothing to stop. */
+  /** Starts a part and registers its cleanup. Registers nothing if `start` fails. */
   async start<Part>(start: () => Part | Promise<Part>, stop: (part: Part) => void | Promise<void>): Promise<Part> {
     const part = await start();
     this.#stops.push(() => stop(part));
@@ -13,9 +13,9 @@ export class Lifetime {
   }
 
   /**
-   * Stops all parts, the last one first, whatever becomes of the others.
+   * Stops all parts in reverse order, even if some fail.
    *
-   * @throws The first error of theirs.
+   * @throws The first error.
    */
   async stop(): Promise<void> {
     const errors: unknown[] = [];

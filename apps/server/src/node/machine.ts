@@ -5,37 +5,36 @@ import { nodeClock } from "../adapters/node-clock.ts";
 import { makeNodeDisk } from "../adapters/node-disk.ts";
 import { nodeRandom } from "../adapters/node-random.ts";
 import { nodeTimers } from "../adapters/node-timers.ts";
-import {
-  type DataFolder,
-  type DataFolderOptions,
-  openDataFolder,
-  renewDirectoryId,
-} from "../data-folder/data-folder.ts";
+import { type DataDir, type DataDirOptions, openDataDir, renewDirectoryId } from "../data-dir/data-dir.ts";
 import type { Broker } from "./broker.ts";
 
-/** What a node runs on: this computer, or what stands for it in a test. */
+/** The environment that a node runs in: the real machine or a test substitute. */
 export interface Machine {
   readonly clock: Clock;
   readonly timers: Timers;
   readonly random: Random;
-  /** @throws ServerError that says in one sentence what to do. */
-  openFolder(options: DataFolderOptions): Promise<DataFolder>;
+  /** @throws ServerError if the directory cannot be used. */
+  openDirectory(options: DataDirOptions): Promise<DataDir>;
   /** See `renewDirectoryId`. */
-  renewFolder(folder: DataFolder, forgotten: { readonly keepsLogs: boolean }): DataFolder;
-  /** The file system that the folder is in, for as long as it is held. @param onSynced Told how long each sync took. */
-  diskOf(folder: Pick<DataFolder, "requireHeld">, onSynced?: (tookMs: number) => void): Disk;
-  /** How the storage is laid out, where this disk is not like others. */
+  renewDirectory(directory: DataDir, forgotten: { readonly keepsLogs: boolean }): DataDir;
+  /**
+   * Returns the file system of a locked data directory.
+   *
+   * @param onSynced Called with the duration of each sync.
+   */
+  diskOf(directory: Pick<DataDir, "requireHeld">, onSynced?: (tookMs: number) => void): Disk;
+  /** Storage options for disks that need other than the defaults. */
   readonly storage?: BrokerNodeInit["storage"];
-  /** What connects it with the other nodes. Default: TCP, with whoever has the cluster's id. */
-  readonly wires?: Wires;
+  /** The network to the other nodes. Default: TCP, to any node with the same cluster id. */
+  readonly wires?: PrivateNetwork;
 }
 
-/** What connects some nodes with each other, and with nobody else. */
-export interface Wires {
-  /** Tells them from others with the same cluster id. */
+/** A private network that connects one set of nodes. */
+export interface PrivateNetwork {
+  /** Distinguishes these nodes from others with the same cluster id. */
   readonly id: string;
   readonly sockets: Sockets;
-  /** A node can vote from now on, and waits for a leader. */
+  /** Called when a node can vote and starts waiting for a leader. */
   awaitsLeader(nodeId: number, broker: Broker): void;
 }
 
@@ -43,7 +42,7 @@ export const thisComputer: Machine = {
   clock: nodeClock,
   timers: nodeTimers,
   random: nodeRandom,
-  openFolder: openDataFolder,
-  renewFolder: renewDirectoryId,
+  openDirectory: openDataDir,
+  renewDirectory: renewDirectoryId,
   diskOf: ({ requireHeld }, onSynced) => makeNodeDisk(requireHeld, onSynced),
 };

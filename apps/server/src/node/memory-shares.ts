@@ -4,26 +4,31 @@ import { getHeapStatistics } from "node:v8";
 const SHARE = 1 / 8;
 
 /**
- * What the requests of all clients may take together, and again what the responses may, where nothing is configured.
+ * Returns the default size of the request memory pool, which is also that of the response pool.
  *
- * @param nodeCount How many nodes share the memory.
+ * @param nodeCount How many nodes share the machine's memory.
  */
 export function queuedBytesDefault(nodeCount: number): number {
   return Math.floor(processMemoryBytes(nodeCount) * SHARE);
 }
 
-/** How much of what a node has written or read last is sure to be in the system's page cache, which other programs use, too. */
+/**
+ * Returns how much recently written or read data can be assumed to be in the page cache, which other programs share.
+ */
 export function pageCacheBytes(nodeCount: number): number {
   return Math.floor((memoryBytes() / nodeCount) * SHARE);
 }
 
-/** What this process may use. Buffers lie outside of V8's heap, but its limit says how large an operator wants the process to be. */
+/**
+ * Returns the memory budget of this process. Buffers are outside the V8 heap, but the heap limit indicates how large
+ * the operator wants the process to be.
+ */
 function processMemoryBytes(nodeCount: number): number {
   return Math.min(memoryBytes() / nodeCount, getHeapStatistics().heap_size_limit);
 }
 
-/** Of the container, or of the machine. */
+/** Returns the memory of the container or the machine. */
 function memoryBytes(): number {
-  // 0 where there is no limit, or a number beyond all memory.
+  // Without a limit, this is 0 or larger than physical memory.
   return Math.min(totalmem(), process.constrainedMemory?.() || Number.POSITIVE_INFINITY);
 }

@@ -7,7 +7,7 @@ import { NO_RATES, type Rates } from "../timeline/counter-memory.ts";
 import { type NodeTimeline, type NodeTimelineOptions, startTimeline } from "../timeline/node-timeline.ts";
 import type { Lifetime } from "./lifetime.ts";
 
-/** Who watches a node while it works: monitoring, and the timeline where somebody could ask for it. */
+/** The node's observability: metrics, traces and, if there is an admin listener, the timeline. */
 export class Observers {
   readonly telemetry: NodeTelemetry;
   readonly #clock: Clock;
@@ -30,7 +30,7 @@ export class Observers {
     this.telemetry.stop();
   }
 
-  /** What they answer on the admin port. */
+  /** Their routes on the admin port. */
   get routes(): readonly MoreRoutes[] {
     return [metricsRoute(() => this.telemetry.sources())];
   }
@@ -40,15 +40,15 @@ export class Observers {
     return this.#timeline;
   }
 
-  /** By which the broker tells them. */
+  /** The ports through which the broker reports to them. */
   get ports(): Pick<BrokerPorts, "produceTracer" | "onEvent"> {
     return { produceTracer: this.telemetry.traces, ...this.#timeline?.ports };
   }
 
-  /** How much the node does now. */
+  /** Returns the node's current throughput. */
   readonly rates = (): Rates => this.#timeline?.rates ?? NO_RATES;
 
-  /** To be told how long each sync of a file took. */
+  /** Call with the duration of each file sync. */
   readonly onSynced = (tookMs: number): void => {
     this.telemetry.onSynced(tookMs);
     this.#timeline?.onSynced(tookMs);

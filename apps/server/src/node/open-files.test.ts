@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
 import { limitIn } from "../adapters/file-limit.ts";
-import { sayLowLimit, shareOpenFiles } from "./open-files.ts";
+import { shareOpenFiles, warnOfLowFileLimit } from "./open-files.ts";
 
 function warnings(limit: number, needed: { partitions: number; connectionsMax: number | null }): string[] {
   const lines: string[] = [];
   const files = shareOpenFiles(limit, needed.connectionsMax ?? 100_000);
-  sayLowLimit(files, needed, { warn: (message) => void lines.push(message) });
+  warnOfLowFileLimit(files, needed, { warn: (message) => void lines.push(message) });
   return lines;
 }
 
@@ -16,7 +16,7 @@ it("reads the limit of this process from the system", () => {
 });
 
 it.each([64, 110, 1024, 2000, 20_000, 1_048_576])(
-  "leaves something for everybody, and no more than there is, of %i",
+  "gives every user a share and stays within a limit of %i",
   (limit) => {
     for (const connectionsMax of [1, 100, 100_000, 2 ** 31 - 1]) {
       const { partitionFiles, connections } = shareOpenFiles(limit, connectionsMax);
@@ -27,7 +27,7 @@ it.each([64, 110, 1024, 2000, 20_000, 1_048_576])(
   },
 );
 
-it("names a limit that is enough for the partitions and the connections that there are", () => {
+it("suggests a limit that covers the current partitions and connections", () => {
   for (const needed of [
     { partitions: 3000, connectionsMax: null },
     { partitions: 10, connectionsMax: 50_000 },

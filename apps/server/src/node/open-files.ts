@@ -1,8 +1,8 @@
 import type { Logger } from "@chronik/broker";
 
-/** What the process opens besides the files of partitions and client connections: journals, other nodes, threads, removed files. */
+/** Descriptors reserved for everything but partition files and clients: journals, peers, threads and deleted files. */
 const OWN_FILES = 128;
-/** Of a small limit, the part that these get. */
+/** With a small limit, the reserve is this share of it instead. */
 const OWN_SHARE = 0.45;
 /** Connections of the admin port. They are part of {@link OWN_FILES}. */
 export const ADMIN_CONNECTIONS_MIN = 64;
@@ -11,12 +11,12 @@ const ADMIN_CONNECTIONS_EXTRA = 960;
 const HIGH_LIMIT = 16_384;
 const PARTITION_FILES_MAX = 10_000;
 const PARTITION_FILES_MIN = 8;
-/** Of the rest, the part that partitions get at least. */
+/** The minimum share of the remainder that goes to partition files. */
 const PARTITION_SHARE = 1 / 3;
-/** So many clients are expected where `max.connections` is not set. */
+/** The number of clients to plan for if `max.connections` is not set. */
 const CONNECTIONS_EXPECTED = 1000;
 
-/** How a process shares out what it may open, so that clients never take what storage needs. */
+/** The file descriptor budget of the process, divided so that clients cannot starve storage. */
 export interface OpenFiles {
   /** `ulimit -n`; null for none. */
   readonly limit: number | null;
@@ -37,21 +37,21 @@ export function shareOpenFiles(limit: number | null, connectionsMax: number): Op
   return { limit, partitionFiles, connections: Math.max(1, rest - partitionFiles), adminConnections };
 }
 
-/** What there is to open. */
+/** The node's demand for descriptors. */
 export interface FilesNeeded {
   readonly partitions: number;
-  /** `max.connections`; null where it was not set. */
+  /** `max.connections`, or null if it is not set. */
   readonly connectionsMax: number | null;
 }
 
-/** Says where the limit is too low for what there is, and what to set it to. */
-export function sayLowLimit(files: OpenFiles, needed: FilesNeeded, logger: Pick<Logger, "warn">): void {
+/** Warns if the file limit is too low for the demand, and suggests a value. */
+export function warnOfLowFileLimit(files: OpenFiles, needed: FilesNeeded, logger: Pick<Logger, "warn">): void {
   const { limit, partitionFiles, connections } = files;
   const partitions = Math.min(needed.partitions, PARTITION_FILES_MAX);
   const clients = needed.connectionsMax ?? CONNECTIONS_EXPECTED;
   const effects: string[] = [];
   if (partitions > partitionFiles) {
-    const why = `of ${needed.partitions} partitions ${partitionFiles} can have a file open, and the others take turns`;
+    const why = `only ${partitionFiles} of ${needed.partitions} partitions can have a file open at a time`;
     effects.push(why);
   }
   if (clients > connections) effects.push(`no more than ${connections} clients can be connected`);
@@ -60,7 +60,7 @@ export function sayLowLimit(files: OpenFiles, needed: FilesNeeded, logger: Pick<
   const roundUp = (count: number) => Math.ceil(count / 1000) * 1000;
   const base = OWN_FILES + share;
   const enough = roundUp(roundUp(base) < HIGH_LIMIT ? base : base + ADMIN_CONNECTIONS_EXTRA);
-  logger.warn(`this process may open too few files: ${effects.join("; ")}. Set ulimit -n to ${enough} or more`, {
+  logger.warn(`the open file limit is too low: ${effects.join("; ")}. Set ulimit -n to ${enough} or more`, {
     limit,
   });
 }

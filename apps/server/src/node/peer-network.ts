@@ -3,34 +3,38 @@ import { type LogRecord, TcpPeerNetwork, TransportError } from "@chronik/transpo
 import { listenError } from "../adapters/tcp-servers.ts";
 import { isWildcard } from "../config/endpoint.ts";
 import type { NodeConfig } from "../config/node-config.ts";
-import type { Gate } from "../security/gate.ts";
+import type { ListenerGuard } from "../security/listener-guard.ts";
 import { openPeerSecurity, type PeerSecurity } from "../security/peers/peer-security.ts";
 import type { Broker } from "./broker.ts";
 import type { Lifetime } from "./lifetime.ts";
-import type { Wires } from "./machine.ts";
+import type { PrivateNetwork } from "./machine.ts";
 
-/** Beside a batch, a message between nodes has its header. */
+/** Allowance for the header of a peer message that carries a batch. */
 const FRAME_MARGIN_BYTES = 1024 * 1024;
 const FRAME_BYTES_MIN = 64 * 1024 * 1024;
 
 export interface PeerNetworkOptions {
   readonly config: NodeConfig;
-  /** In place of 0. */
+  /** The assigned port, if the configured one is 0. */
   readonly raftPort: number;
   readonly clusterId: string;
   readonly directoryId: string;
   /** As in `BrokerOptions`. */
   readonly incarnation: string;
   readonly logger: Logger;
-  /** Whom messages are for; asked only once the network is listening. */
+  /** Returns the receiver of messages. Called only once the network is listening. */
   readonly broker: () => Broker;
-  readonly wires?: Wires | undefined;
+  readonly wires?: PrivateNetwork | undefined;
 }
 
-/** The network to the other nodes, for as long as they belong together. Opens nothing yet. @throws ServerError that says what to change. */
+/**
+ * Creates the peer network for the given lifetime. Does not listen or connect yet.
+ *
+ * @throws ServerError if the security settings are invalid.
+ */
 export async function startPeerNetwork(
   lifetime: Lifetime,
-  options: PeerNetworkOptions & { readonly gates: readonly Gate[] },
+  options: PeerNetworkOptions & { readonly gates: readonly ListenerGuard[] },
 ): Promise<TcpPeerNetwork> {
   const { config, gates, clusterId, logger, wires } = options;
   const { sockets } = await lifetime.start(
@@ -54,26 +58,26 @@ export function createPeerNetwork(options: PeerNetworkOptions, sockets = options
     incarnation: connectionIncarnation(incarnation),
     directoryId,
     featureLevel: FEATURE_LEVEL,
-    // No host: IPv4 and, where the machine has it, IPv6.
+    // Without a host, Node.js binds IPv4 and, if available, IPv6.
     listen: { host: isWildcard(host) ? "" : host, port: raftPort },
     peers,
     // A batch came in one request, so it is no larger than the largest request.
     limits: { frameBytesMax: Math.max(FRAME_BYTES_MIN, config.broker.requestBytesMax + FRAME_MARGIN_BYTES) },
     logger: ({ level, message, attributes }: LogRecord) => logger[level](message, attributes),
     handlers: {
-      onRaftMessage: (message, birth) => broker().onRaftMessage(message, birth),
+      onRaftMessage: (message, clusterInstanceId) => broker().onRaftMessage(message, clusterInstanceId),
       onReplicationMessage: (node, message) => broker().onReplicationMessage(node, message),
       onReplicationWritable: (node) => broker().onReplicationWritable(node),
       onConnection: (event) => broker().onPeerConnection(event),
-      onQuestion: (question, answer) => broker().onQuestion(question, answer),
+      onQuestion: (request, respond) => broker().onQuestion(request, respond),
     },
   });
 }
 
 /**
- * Opens the raft listener; returns its port.
+ * Opens the Raft listener and returns its port.
  *
- * @throws ServerError (ADDRESS_NOT_USABLE) that says what to do.
+ * @throws ServerError (ADDRESS_NOT_USABLE) if the address cannot be bound.
  */
 export async function listenForPeers(network: TcpPeerNetwork, config: NodeConfig): Promise<number> {
   try {
@@ -89,12 +93,12 @@ export const RAFT_LISTENER = {
   setting: "the controller listener in listeners (--raft-port)",
 } as const;
 
-/** Why each peer that cannot be reached cannot be, in words that name it and its address. */
+/** Returns one message per unreachable peer, with its id, address and error. */
 export function unreachablePeers(network: TcpPeerNetwork): string[] {
   const peers = network.status();
-  // It is to join, and has not found anybody.
+  // A joining node that has not found any peer yet.
   if (peers.length === 0) {
-    return [network.distrust ?? "no cluster answers at controller.quorum.bootstrap.servers (--join)"];
+    return [network.distrust ?? "no cluster responds at controller.quorum.bootstrap.servers (--join)"];
   }
   return peers.flatMap(({ reachable, error }) => (reachable || error === null ? [] : [error.message]));
 }

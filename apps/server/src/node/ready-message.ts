@@ -1,16 +1,16 @@
-/** Where a node listens that is ready. */
+/** The ports of a node that is ready. */
 export interface NodePorts {
-  /** What clients are to be given: `host:port`, comma-separated. */
+  /** The addresses for clients, as comma-separated `host:port`. */
   readonly bootstrapServers: string;
-  /** By the name of each listener for clients. */
+  /** The port of each client listener, by name. */
   readonly listeners: Readonly<Record<string, number>>;
-  /** For the other nodes. */
+  /** The port of the controller listener. */
   readonly peers: number;
-  /** Null where there is no admin listener. */
+  /** Null if the admin listener is disabled. */
   readonly admin: number | null;
 }
 
-/** What a node tells its parent process over the IPC channel, where there is one. */
+/** Sent to the parent process over the IPC channel, if there is one. */
 export interface ReadyMessage extends NodePorts {
   readonly kind: "ready";
 }

@@ -1,8 +1,8 @@
 import type { LogFields, Logger, NodeStanding } from "@chronik/broker";
 
-/** What a node goes through before it is ready, in this order. */
+/** The startup steps, in order. */
 export const STARTUP_STEPS = [
-  "configuration and data folder",
+  "configuration and data directory",
   "recovery of journals and partition logs",
   "raft message loop",
   "peer receiver",
@@ -11,50 +11,50 @@ export const STARTUP_STEPS = [
   "Kafka listener",
 ] as const;
 
-/** How far a node is, for its log and for whoever waits for it. */
+/** Tracks the startup progress, for the log and the readiness check. */
 export class StartupProgress {
   readonly #standing: () => NodeStanding | null;
   readonly #logger: Logger;
   readonly #diskFull: () => boolean;
-  readonly #hindrance: () => string | null;
-  /** Hears of each step when it is done, and of the end. */
+  readonly #blocker: () => string | null;
+  /** Called after each step and at shutdown. */
   onStep: (message: string) => void = () => {};
   #done = 0;
   #stopping = false;
 
   /**
-   * @param hindrance Why the start does not go on, where that is known.
-   * @param standing Null before the node has recovered.
+   * @param blocker Returns why startup is stuck, if known.
+   * @param standing Returns null before recovery.
    */
   constructor(
     logger: Logger,
     diskFull: () => boolean,
-    hindrance: () => string | null = () => null,
+    blocker: () => string | null = () => null,
     standing: () => NodeStanding | null = () => null,
   ) {
     this.#logger = logger;
     this.#diskFull = diskFull;
-    this.#hindrance = hindrance;
+    this.#blocker = blocker;
     this.#standing = standing;
   }
 
-  /** How the node stands in its cluster. Null while it serves no clients. */
+  /** The node's replication and quorum status. Null while it serves no clients. */
   get standing(): NodeStanding | null {
     return this.isReady ? this.#standing() : null;
   }
 
-  /** Also with a full disk: the node serves reads, and to start it again would help nobody. */
+  /** True even with a full disk, because the node still serves reads and a restart would not help. */
   get isReady(): boolean {
     return this.#done === STARTUP_STEPS.length && !this.#stopping;
   }
 
-  /** In a few words: "ready", "stopping", or the step that is under way. */
-  get words(): string {
+  /** A short description: "ready", "stopping", or the current step. */
+  get description(): string {
     if (this.#stopping) return "stopping";
     const step = STARTUP_STEPS[this.#done];
     if (step !== undefined) {
-      const hindrance = this.#hindrance();
-      const why = hindrance === null ? "" : `: ${hindrance}`;
+      const blocker = this.#blocker();
+      const why = blocker === null ? "" : `: ${blocker}`;
       return `startup ${this.#done + 1}/${STARTUP_STEPS.length}: ${step}${why}`;
     }
     return this.#diskFull()
@@ -62,20 +62,20 @@ export class StartupProgress {
       : "ready";
   }
 
-  /** The step under way has been done; logs the one line about it. */
+  /** Completes the current step and logs it. */
   completed(message: string, fields?: LogFields): void {
     this.#done++;
     this.#logger.info(`startup ${this.#done}/${STARTUP_STEPS.length} ${message}`, fields);
     this.onStep(message);
   }
 
-  /** The folder is known, and everything after that begins anew. */
+  /** Restarts the sequence after step 1, keeping the data directory. */
   again(): void {
     this.#done = 1;
   }
 
   stopping(): void {
     this.#stopping = true;
-    this.onStep("the node stops");
+    this.onStep("the node is stopping");
   }
 }

@@ -1,8 +1,8 @@
 import type { Logger } from "@chronik/broker";
-import { sayMissingParts } from "../adapters/native-parts.ts";
+import { warnOfMissingBinaries } from "../adapters/native-parts.ts";
 import type { NodeConfig } from "../config/node-config.ts";
-import { openToAnybody } from "../security/peers/open-to-anybody.ts";
-import { type OpenFiles, sayLowLimit } from "./open-files.ts";
+import { unprotectedPeerPortWarning } from "../security/peers/unprotected-peer-port.ts";
+import { type OpenFiles, warnOfLowFileLimit } from "./open-files.ts";
 
 export interface StartupFacts {
   readonly config: NodeConfig;
@@ -16,10 +16,10 @@ export interface StartupFacts {
  * Both a starting node and `chronik config check` call this, so it must not open a port or write a file.
  */
 export function logStartupWarnings({ config, peerPort, files }: StartupFacts, logger: Pick<Logger, "warn">): void {
-  const unprotected = peerPort === null ? null : openToAnybody(config, peerPort);
+  const unprotected = peerPort === null ? null : unprotectedPeerPortWarning(config, peerPort);
   if (unprotected !== null) logger.warn(unprotected);
-  sayLowLimit(files, { partitions: 0, connectionsMax: configuredConnectionsMax(config) }, logger);
-  sayMissingParts(logger);
+  warnOfLowFileLimit(files, { partitions: 0, connectionsMax: configuredConnectionsMax(config) }, logger);
+  warnOfMissingBinaries(logger);
 }
 
 /** Returns `max.connections`, or null if it is not set. */

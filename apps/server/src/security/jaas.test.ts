@@ -30,7 +30,7 @@ describe("parseJaas", () => {
       { 'user_a,"b': "c", user_müller: "grün" },
     ],
     ["comments", `a=b // c="d"\n /* ; */ e=f`, { a: "b", e: "f" }],
-    ["signs in quotes", `a=";=//"`, { a: ";=//" }],
+    ["punctuation in quotes", `a=";=//"`, { a: ";=//" }],
   ])("understands %s", (_what, options, expected) => {
     expect(optionsOf(`${PLAIN} required ${options};`)).toEqual(expected);
   });
@@ -44,13 +44,13 @@ describe("parseJaas", () => {
     [`${PLAIN} required password=s3cret!;`, /option 2 is not name="value"/],
     [`${PLAIN} required password;`, /option 1 is not/],
     [`${PLAIN} required password=s3cret; x`, /only one login module/],
-  ])("says what is wrong with %j, and no part of it", (line, problem) => {
+  ])("explains the error in %j without quoting the input", (line, problem) => {
     const parsed = parseJaas(line);
     expect(parsed).toEqual({ ok: false, problem: expect.stringMatching(problem) });
     expect(JSON.stringify(parsed)).not.toContain("s3cret");
   });
 
-  it("gives back whatever was quoted", () => {
+  it("round-trips any quoted value", () => {
     fc.assert(
       fc.property(fc.string({ unit: fc.constantFrom(...AWKWARD) }), (value) => {
         const quoted = value.replace(/["\\]/g, "\\$&").replace(/\n/g, "\\n").replace(/\r/g, "\\r");

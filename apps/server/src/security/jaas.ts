@@ -1,10 +1,10 @@
 import type { ParsedConfig } from "@chronik/broker";
 
-/** What `sasl.jaas.config` has: a Java class, and its options. */
+/** The contents of `sasl.jaas.config`: a Java class and its options. */
 export interface LoginModule {
-  /** As it is written: Kafka's own stand in packages such as `org.apache.kafka.common.security.plain`. */
+  /** As written. Kafka's own modules are in packages such as `org.apache.kafka.common.security.plain`. */
   readonly className: string;
-  /** There are passwords among them. */
+  /** May contain passwords. */
   readonly options: ReadonlyMap<string, string>;
 }
 
@@ -16,9 +16,9 @@ type Token =
   | { readonly kind: "sign"; readonly text: string };
 
 /**
- * Reads a line such as `org.apache.kafka.common.security.plain.PlainLoginModule required username="a" password="b";` as Kafka does: words of letters,
- * digits and `.-_$`, text in single or double quotes with Java's escapes, and comments. What is wrong is said without a word of the line, since that may
- * be a part of a password.
+ * Parses a line such as `org.apache.kafka.common.security.plain.PlainLoginModule required username="a" password="b";`
+ * as Kafka does: words of letters, digits and `.-_$`, single- or double-quoted strings with Java escapes, and comments.
+ * Errors never quote the input, which may contain a password.
  */
 export function parseJaas(line: string): ParsedConfig<LoginModule> {
   const tokens = tokensOf(line);
@@ -34,21 +34,21 @@ export function parseJaas(line: string): ParsedConfig<LoginModule> {
     const [key, equals, value] = tokens.slice(at, at + 3);
     if (key!.kind === "sign" || equals?.kind !== "sign" || equals.text !== "=" || !value || value.kind === "sign") {
       const place = `option ${options.size + 1} is not name="value"`;
-      return { ok: false, problem: `${place}, with quotes where the value has more than letters and digits` };
+      return { ok: false, problem: `${place}; quote values that contain more than letters and digits` };
     }
     options.set(key!.text, value.text);
   }
-  if (at >= tokens.length) return { ok: false, problem: "there is no semicolon behind the last option" };
+  if (at >= tokens.length) return { ok: false, problem: "there is no semicolon after the last option" };
   if (at < tokens.length - 1)
     return { ok: false, problem: "something follows the semicolon: there can be only one login module" };
   return { ok: true, value: { className: name.text, options } };
 }
 
-/** One at a time: whitespace, a comment, quoted text, a word, anything else. */
+/** Matches one token: whitespace, a comment, a quoted string, a word, or any other character. */
 const TOKEN =
   /\s+|\/\/[^\r\n]*|\/\*.*?\*\/|"((?:[^"\\\r\n]|\\[^\r\n])*)"|'((?:[^'\\\r\n]|\\[^\r\n])*)'|([\w.$\u00a0-\uffff-]+)|(.)/gsu;
 
-/** Or what is wrong. */
+/** Returns the tokens, or an error message. */
 function tokensOf(line: string): Token[] | string {
   const tokens: Token[] = [];
   for (const [, double, single, word, sign] of line.matchAll(TOKEN)) {
@@ -71,7 +71,10 @@ const ESCAPES: Readonly<Record<string, string>> = {
   v: "\v",
 };
 
-/** Up to three octal digits stand for a character, some letters for those that cannot be seen, and all else for itself. */
+/**
+ * Decodes octal escapes of up to three digits and control character escapes. Any other escaped character stands for
+ * itself.
+ */
 function unescaped(text: string): string {
   return text.replace(/\\([0-3][0-7]{0,2}|[4-7][0-7]?|.)/gsu, (_, code: string) => {
     return /^[0-7]/.test(code) ? String.fromCharCode(Number.parseInt(code, 8)) : (ESCAPES[code] ?? code);

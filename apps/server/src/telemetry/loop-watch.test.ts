@@ -2,23 +2,23 @@ import { expect, test } from "vitest";
 import { LoopWatch } from "./loop-watch.ts";
 import { ManualTimers } from "./testing/manual-timers.ts";
 
-test("tells all who listen how late the event loop was, as often as one of them wants, and looks no more when nobody does", () => {
+test("reports the event loop delay to all listeners at the shortest interval, and stops without listeners", () => {
   const time = new ManualTimers();
   const watch = new LoopWatch({ clock: time, timers: time });
   expect(time.isSet).toBe(false);
-  const heard: (readonly [string, number])[] = [];
-  const seldom = watch.tell((lateMs) => heard.push(["seldom", lateMs]), 250);
+  const received: (readonly [string, number])[] = [];
+  const seldom = watch.subscribe((lateMs) => received.push(["seldom", lateMs]), 250);
   time.pass(250);
   time.pass(600);
-  expect(heard.splice(0)).toEqual([
+  expect(received.splice(0)).toEqual([
     ["seldom", 0],
     ["seldom", 350],
   ]);
-  const often = watch.tell((lateMs) => heard.push(["often", lateMs]), 50);
-  // What it was already waiting for comes first.
+  const often = watch.subscribe((lateMs) => received.push(["often", lateMs]), 50);
+  // The timer that is already pending fires first.
   time.pass(250);
   time.pass(70);
-  expect(heard.splice(0)).toEqual([
+  expect(received.splice(0)).toEqual([
     ["seldom", 0],
     ["often", 0],
     ["seldom", 20],
@@ -27,7 +27,7 @@ test("tells all who listen how late the event loop was, as often as one of them 
   often();
   time.pass(50);
   time.pass(250);
-  expect(heard).toEqual([
+  expect(received).toEqual([
     ["seldom", 0],
     ["seldom", 0],
   ]);

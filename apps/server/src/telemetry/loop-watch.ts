@@ -1,13 +1,13 @@
 import type { Clock, Timers } from "@chronik/broker";
 
-/** @param lateMs How much later than it should the event loop came back. */
+/** @param lateMs How late the timer fired. */
 export type LoopListener = (lateMs: number, nowMs: number) => void;
 
-/** Looks every so often how late the event loop is, for all in a node who want to know. */
+/** Samples the event loop delay with one timer that all of a node's listeners share. */
 export class LoopWatch {
   readonly #clock: Clock;
   readonly #timers: Timers;
-  /** With how often each wants to hear of it. */
+  /** Maps each listener to its sampling interval. */
   readonly #listeners = new Map<LoopListener, number>();
   #timer: { cancel(): void } | undefined;
 
@@ -17,10 +17,10 @@ export class LoopWatch {
   }
 
   /**
-   * @param everyMs The listener hears of it so often at least: others may want to know more often.
-   * @returns Ends it.
+   * @param everyMs The maximum interval. Another listener may cause more frequent calls.
+   * @returns A function that unsubscribes.
    */
-  tell(listener: LoopListener, everyMs: number): () => void {
+  subscribe(listener: LoopListener, everyMs: number): () => void {
     this.#listeners.set(listener, everyMs);
     this.#timer ??= this.#next();
     return () => {

@@ -12,7 +12,7 @@ function sourceOf(samples: Metric["samples"], more: Partial<MetricSource> = {}):
 }
 
 async function open(source: MetricSource, token: string | null = null): Promise<string> {
-  const progress = { isReady: true, words: "ready" };
+  const progress = { isReady: true, description: "ready" };
   const more = [metricsRoute(() => [source])];
   server = await AdminServer.open({ host: "127.0.0.1", port: 0 }, { progress, status: () => ({}), more, token });
   return `http://127.0.0.1:${server.port}/metrics`;
@@ -22,7 +22,7 @@ function* many(count: number) {
   for (let index = 0; index < count; index++) yield { labels: { topic: "t".repeat(100), index }, value: index };
 }
 
-it("answers with everything, on as many turns of the event loop as it takes", async () => {
+it("sends all metrics, spread over several event loop turns", async () => {
   const url = await open(sourceOf(() => many(50_000)));
   let turns = 0;
   const timer = setInterval(() => turns++, 0);
@@ -35,7 +35,7 @@ it("answers with everything, on as many turns of the event loop as it takes", as
   expect(turns).toBeGreaterThan(2);
 });
 
-it("waits for what other nodes have to say", async () => {
+it("waits for values from other nodes", async () => {
   let heard = 0;
   const ask = (done: () => void) => {
     setTimeout(() => {
@@ -47,7 +47,7 @@ it("waits for what other nodes have to say", async () => {
   expect(await (await fetch(url)).text()).toContain("\nm 7\n");
 });
 
-it("reads no further for a client that takes nothing, or is gone", async () => {
+it("stops producing output for a stalled or disconnected client", async () => {
   let read = 0;
   const url = await open(
     sourceOf(function* () {
@@ -61,14 +61,14 @@ it("reads no further for a client that takes nothing, or is gone", async () => {
   socket.on("error", () => {});
   socket.write("GET /metrics HTTP/1.1\r\nhost: localhost\r\n\r\n");
   await new Promise((resolve) => socket.once("readable", resolve));
-  // What the system keeps for the connection is full at some time.
+  // The socket's kernel buffer eventually fills up.
   for (let before = -1; before !== read; await new Promise((resolve) => setTimeout(resolve, 100))) before = read;
   socket.destroy();
   expect(read).toBeLessThan(1_000_000);
   expect((await fetch(url.replace("metrics", "livez"))).status).toBe(200);
 });
 
-it("says what went wrong, and never passes half an answer off as a whole one", async () => {
+it("reports errors, and never presents a partial response as complete", async () => {
   const url = await open(
     sourceOf(() => {
       throw new Error("bug");
@@ -83,7 +83,7 @@ it("says what went wrong, and never passes half an answer off as a whole one", a
       throw new Error("bug");
     }),
   );
-  await expect(fetch(half).then((answer) => answer.text())).rejects.toThrow();
+  await expect(fetch(half).then((result) => result.text())).rejects.toThrow();
 });
 
 it("has the access rules of the admin port", async () => {

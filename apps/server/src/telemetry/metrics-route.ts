@@ -3,15 +3,15 @@ import type { ServerResponse } from "node:http";
 import type { MetricSource } from "@chronik/broker";
 import { nodeClock } from "../adapters/node-clock.ts";
 import type { MoreRoutes } from "../admin/admin-server.ts";
-import { asked } from "./asked.ts";
 import { PROMETHEUS_TEXT, prometheusText } from "./prometheus-text.ts";
+import { refreshSource } from "./refresh-source.ts";
 
-/** For so long at once clients wait for the metrics, however many there are. */
+/** Maximum time that a scrape blocks the event loop at once, regardless of the number of metrics. */
 const TURN_MS_MAX = 2;
-/** The clock is looked at after so many lines. */
-const LINES_PER_LOOK = 32;
-/** Who takes nothing for so long is disconnected. */
-const PATIENCE_MS = 30_000;
+/** Number of lines between clock checks. */
+const LINES_PER_CHECK = 32;
+/** A client that reads nothing for this long is disconnected. */
+const IDLE_TIMEOUT_MS = 30_000;
 
 /** `GET /metrics`, for Prometheus. */
 export function metricsRoute(sources: () => readonly MetricSource[]): MoreRoutes {
@@ -23,13 +23,13 @@ export function metricsRoute(sources: () => readonly MetricSource[]): MoreRoutes
   };
 }
 
-/** Writes one piece on a turn of the event loop, as long as the client takes them. */
+/** Writes one chunk per event loop turn, with backpressure. */
 async function send(response: ServerResponse, sources: readonly MetricSource[]): Promise<void> {
   const gone = new AbortController();
   response.once("close", () => gone.abort());
-  response.setTimeout(PATIENCE_MS, () => response.destroy());
+  response.setTimeout(IDLE_TIMEOUT_MS, () => response.destroy());
   try {
-    await Promise.all(sources.map(asked));
+    await Promise.all(sources.map(refreshSource));
     for (const piece of pieces(prometheusText(sources))) {
       if (!response.headersSent) response.writeHead(200, { "content-type": PROMETHEUS_TEXT });
       if (!response.write(piece)) await once(response, "drain", { signal: gone.signal });
@@ -38,20 +38,20 @@ async function send(response: ServerResponse, sources: readonly MetricSource[]):
     }
     response.end();
   } catch (error) {
-    // Half an answer must not look like a whole one.
+    // A partial response must not look complete.
     if (response.headersSent) response.destroy();
     else response.writeHead(500).end(`cannot read the metrics: ${(error as Error).message}\n`);
   }
 }
 
-/** As much at once as may be read on one turn. */
+/** Groups lines into chunks that each fit in one time slice. */
 function* pieces(lines: Iterable<string>): Iterable<string> {
   let piece = "";
   let count = 0;
   let endMs = nodeClock.monotonicMs() + TURN_MS_MAX;
   for (const line of lines) {
     piece += line;
-    if (++count % LINES_PER_LOOK !== 0 || nodeClock.monotonicMs() < endMs) continue;
+    if (++count % LINES_PER_CHECK !== 0 || nodeClock.monotonicMs() < endMs) continue;
     yield piece;
     piece = "";
     endMs = nodeClock.monotonicMs() + TURN_MS_MAX;

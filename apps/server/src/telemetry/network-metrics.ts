@@ -5,12 +5,12 @@ import type { ClientListeners } from "../node/client-listeners.ts";
 type Peer = ReturnType<TcpPeerNetwork["status"]>[number];
 
 export interface NetworkSource {
-  /** The other nodes that this one is to be connected with. */
+  /** The nodes that this one should be connected to. */
   peers(): readonly Peer[];
   listeners(): ClientListeners | undefined;
 }
 
-/** Connections with clients and with other nodes. */
+/** Metrics for client and peer connections. */
 export function networkMetrics({ peers, listeners }: NetworkSource): readonly Metric[] {
   const replicated = (way: "in" | "out", help: string, read: (peer: Peer) => number): Metric => ({
     name: `kafka_server_brokertopicmetrics_replicationbytes${way}_total`,
@@ -25,22 +25,18 @@ export function networkMetrics({ peers, listeners }: NetworkSource): readonly Me
     {
       name: "kafka_server_socket_server_metrics_connection_count",
       type: "gauge",
-      help: "Connections of clients",
+      help: "Number of client connections",
       labels: ["listener"],
       *samples(): Iterable<Sample> {
         for (const [listener, value] of listeners()?.connectionCounts() ?? []) yield { labels: { listener }, value };
       },
     },
-    replicated(
-      "in",
-      "Bytes that came from other nodes to be replicated",
-      (peer) => peer.channels.replication.bytesReceived,
-    ),
-    replicated("out", "Bytes that other nodes were sent to replicate", (peer) => peer.channels.replication.bytesSent),
+    replicated("in", "Replication bytes received from other nodes", (peer) => peer.channels.replication.bytesReceived),
+    replicated("out", "Replication bytes sent to other nodes", (peer) => peer.channels.replication.bytesSent),
     {
       name: "chronik_peer_reachable",
       type: "gauge",
-      help: "1 where this node is connected with another one, 0 where it is not",
+      help: "1 if this node is connected to the peer, otherwise 0",
       labels: ["peer"],
       *samples(): Iterable<Sample> {
         for (const { node: peer, reachable } of peers()) yield { labels: { peer }, value: Number(reachable) };

@@ -10,17 +10,17 @@ import { OpenFiles, processMetrics } from "./process-metrics.ts";
 import { ProduceTraces } from "./produce-traces.ts";
 import { syncMetrics } from "./sync-metrics.ts";
 
-/** The parts of a node as they are now, as far as there are any. */
+/** The current parts of a node. Each is undefined until it has started. */
 export interface NodeParts {
   readonly broker: Broker | undefined;
   readonly network: TcpPeerNetwork | undefined;
   readonly listeners: ClientListeners | undefined;
 }
 
-/** What monitoring can learn of one node. Costs nothing until somebody asks, but for a few numbers that are counted. */
+/** The metrics and traces of one node. Apart from a few counters, they cost nothing until they are scraped. */
 export class NodeTelemetry {
   readonly parts: () => NodeParts;
-  /** For the broker. */
+  /** Passed to the broker. */
   readonly traces = new ProduceTraces();
   readonly #syncs = new DurationHistogram();
   readonly #loop: EventLoop;
@@ -38,15 +38,15 @@ export class NodeTelemetry {
         ...this.#loop.metrics,
         ...processMetrics(files),
       ],
-      ask: (done) => files.look(done),
+      ask: (done) => files.sample(done),
       prepare: () => {
-        this.#loop.look();
+        this.#loop.sample();
         return [];
       },
     };
   }
 
-  /** To be told how long each sync of a file took. */
+  /** Call with the duration of each file sync. */
   readonly onSynced = (tookMs: number): void => this.#syncs.add(tookMs, nodeClock.monotonicMs());
 
   sources(): readonly MetricSource[] {

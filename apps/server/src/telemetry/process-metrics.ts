@@ -2,51 +2,51 @@ import { readdir } from "node:fs";
 import { counter, gauge, type Metric } from "@chronik/broker";
 import { openFilesLimit } from "../adapters/file-limit.ts";
 
-/** How many files and connections this process has open; undefined where that is not known. */
+/** Counts the process's open file descriptors. `count` is undefined if the system does not report them. */
 export class OpenFiles {
   count: number | undefined;
 
-  /** On another thread, since it takes long where there are thousands. */
-  look(done: () => void): void {
-    // Only Linux has it.
+  /** Reads asynchronously, because listing thousands of descriptors is slow. */
+  sample(done: () => void): void {
+    // Only Linux has this directory.
     readdir("/proc/self/fd", (_, names) => {
-      // One is that of the folder.
+      // One descriptor belongs to the directory listing itself.
       this.count = names && names.length - 1;
       done();
     });
   }
 }
 
-/** What Prometheus' libraries say of every program, and that for Node.js of its memory. */
+/** The standard process metrics of Prometheus client libraries, plus the Node.js memory metrics. */
 export function processMetrics(files: OpenFiles): readonly Metric[] {
-  // On some systems it takes long to find out.
+  // Cached, because the lookup is slow on some systems.
   let filesMax: number | null | undefined;
   const startS = Date.now() / 1000 - process.uptime();
   const memory = (name: string, help: string, read: (usage: NodeJS.MemoryUsage) => number) =>
     gauge(name, help, () => read(process.memoryUsage()));
   return [
-    counter("process_cpu_seconds_total", "Processor time that this process has used", () => {
+    counter("process_cpu_seconds_total", "Total user and system CPU time in seconds", () => {
       const { user, system } = process.cpuUsage();
       return (user + system) / 1e6;
     }),
-    gauge("process_start_time_seconds", "When this process was started, since the Unix epoch", () => startS),
-    gauge("process_open_fds", "Files and connections that this process has open", () => files.count),
-    gauge("process_max_fds", "How many it may have open", () => {
+    gauge("process_start_time_seconds", "Start time of the process in seconds since the Unix epoch", () => startS),
+    gauge("process_open_fds", "Number of open file descriptors", () => files.count),
+    gauge("process_max_fds", "Maximum number of open file descriptors", () => {
       if (filesMax === undefined) filesMax = openFilesLimit();
       return filesMax ?? undefined;
     }),
-    memory("process_resident_memory_bytes", "Memory that this process has of the machine", ({ rss }) => rss),
-    memory("nodejs_heap_size_total_bytes", "Size of the JavaScript heap", ({ heapTotal }) => heapTotal),
-    memory("nodejs_heap_size_used_bytes", "What is used of the JavaScript heap", ({ heapUsed }) => heapUsed),
+    memory("process_resident_memory_bytes", "Resident memory size in bytes", ({ rss }) => rss),
+    memory("nodejs_heap_size_total_bytes", "Total size of the JavaScript heap in bytes", ({ heapTotal }) => heapTotal),
+    memory("nodejs_heap_size_used_bytes", "Used size of the JavaScript heap in bytes", ({ heapUsed }) => heapUsed),
     memory(
       "nodejs_external_memory_bytes",
-      "Memory of buffers and libraries beside the heap",
+      "Memory used by buffers and native libraries outside the heap, in bytes",
       ({ external }) => external,
     ),
     {
       name: "nodejs_version_info",
       type: "gauge",
-      help: "1, with the label version: that of Node.js",
+      help: "Always 1; the version label gives the Node.js version",
       labels: ["version"],
       samples: () => [{ labels: { version: process.version }, value: 1 }],
     },

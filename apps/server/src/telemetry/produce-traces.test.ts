@@ -4,7 +4,7 @@ import { ProduceTraces } from "./produce-traces.ts";
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-it("wants no request before it is started, a hundred a second then, and none afterwards", () => {
+it("traces no requests before start, 100 per second while running, and none after stop", () => {
   const traces = new ProduceTraces();
   const wanted = () => Array.from({ length: 50 }, () => traces.wants()).filter(Boolean).length;
   expect(wanted()).toBe(0);

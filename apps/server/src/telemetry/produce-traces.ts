@@ -1,10 +1,10 @@
 import type { ProduceTrace, ProduceTracer } from "@chronik/broker";
 
-/** So many requests a second are traced at most: the sampler of OpenTelemetry chooses among them. */
+/** Maximum number of traced requests per second. The OpenTelemetry sampler chooses among them. */
 const TRACES_PER_SECOND_MAX = 100;
 const REFILL_MS = 100;
 
-/** Chooses the produce requests that are traced: none until {@link start}. */
+/** Selects the produce requests to trace. Selects none until {@link start}. */
 export class ProduceTraces implements ProduceTracer {
   #left = 0;
   #send: ((trace: ProduceTrace) => void) | null = null;

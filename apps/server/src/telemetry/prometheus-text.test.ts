@@ -7,7 +7,7 @@ function textOf(metric: Partial<Metric>): string {
   return [...prometheusText([{ metrics, prepare: () => [] }])].join("");
 }
 
-it("has a line for each sample, below what the metric is", () => {
+it("writes HELP and TYPE lines followed by one line per sample", () => {
   const samples = () => [
     { labels: {}, value: 1.5 },
     { labels: { topic: "orders", partition: 0 }, value: 1e21 },
@@ -18,7 +18,7 @@ it("has a line for each sample, below what the metric is", () => {
   );
 });
 
-it("escapes what strangers have named, and numbers that are none", () => {
+it("escapes client-supplied labels and formats non-finite numbers", () => {
   const samples = () =>
     [Number.NaN, Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY].map((value) => {
       return { labels: { group: 'a"b\\c\nd' }, value };
@@ -29,7 +29,7 @@ it("escapes what strangers have named, and numbers that are none", () => {
   );
 });
 
-it("pauses while it prepares, and reads nothing before it is asked for", () => {
+it("yields during preparation and reads metrics lazily", () => {
   const steps: string[] = [];
   const metric: Metric = {
     name: "m",

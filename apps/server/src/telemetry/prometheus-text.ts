@@ -3,8 +3,8 @@ import type { Metric, MetricSource, Sample } from "@chronik/broker";
 export const PROMETHEUS_TEXT = "text/plain; version=0.0.4; charset=utf-8";
 
 /**
- * Metrics in the text format of Prometheus, line by line. Nothing is read before it is asked for, so that the caller can do something else between
- * any two. Empty texts are pauses.
+ * Yields metrics in the Prometheus text format, line by line. Values are read lazily, so the caller can yield to the
+ * event loop between lines. Empty strings are additional yield points.
  */
 export function* prometheusText(sources: readonly MetricSource[]): Iterable<string> {
   for (const source of sources) {
@@ -29,7 +29,7 @@ function lineOf(name: string, { suffix, labels, value }: Sample): string {
   return `${name}${suffix ?? ""}${inner === "" ? "" : `{${inner}}`} ${numberText(value)}\n`;
 }
 
-/** Most have nothing to escape. */
+/** Fast path: most values need no escaping. */
 function escaped(text: string): string {
   return /[\\"\n]/.test(text) ? text.replace(/[\\"]/g, "\\$&").replace(/\n/g, "\\n") : text;
 }

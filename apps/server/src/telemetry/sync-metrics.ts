@@ -7,14 +7,14 @@ const QUANTILES: readonly (readonly [label: string, share: number])[] = [
   ["0.999", 0.999],
 ];
 
-/** How long the disk takes to make records durable: under Kafka's name, and as a histogram that can be summed over nodes. */
+/** Disk sync latency, both under Kafka's metric name and as a histogram that can be aggregated across nodes. */
 export function syncMetrics(times: DurationHistogram): readonly Metric[] {
   const name = "kafka_log_logflushstats_logflushrateandtimems";
   return [
     {
       name,
       type: "gauge",
-      help: "Milliseconds that the disk took to make what was written durable (fdatasync), in the last minutes",
+      help: "Disk sync (fdatasync) latency in milliseconds over the last few minutes",
       labels: ["quantile"],
       *samples(): Iterable<Sample> {
         for (const [quantile, share] of QUANTILES) {
@@ -26,13 +26,13 @@ export function syncMetrics(times: DurationHistogram): readonly Metric[] {
     {
       name: `${name}_count`,
       type: "counter",
-      help: "Times that something written was made durable",
+      help: "Number of disk syncs",
       samples: () => [{ labels: {}, value: times.count }],
     },
     {
       name: "chronik_fsync_duration_seconds",
       type: "histogram",
-      help: "Time that the disk took to make what was written durable (fdatasync)",
+      help: "Disk sync (fdatasync) latency in seconds",
       samples: () => times.samples({}),
     },
   ];

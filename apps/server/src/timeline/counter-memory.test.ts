@@ -12,7 +12,7 @@ test("counters become rates", () => {
   add(null, 5);
   add(100, 10, { delayMs: 1, syncMs: 0 });
   add(600, 15, { delayMs: 12, syncMs: 3 });
-  // Another broker in the same process begins at 0.
+  // A new broker in the same process starts counting from 0.
   add(10, 20);
   const series = memory.between(0, 25_000, 3);
   const at = (...values: readonly number[]) => values.map((value, index) => [5000 * (index + 2), value]);
@@ -27,7 +27,7 @@ test("counters become rates", () => {
   ]);
 });
 
-test("what a node does now is over the last seconds, and there from the start on", () => {
+test("current rates cover the last few seconds and are available from startup", () => {
   const memory = new CounterMemory(1000);
   expect(memory.ratesAt(1000, counts(0)).recordsInPerS).toBe(0);
   expect(memory.ratesAt(3000, counts(50))).toEqual({ recordsInPerS: 25, bytesInPerS: 2500, bytesOutPerS: 0 });
@@ -42,7 +42,7 @@ test("what a node does now is over the last seconds, and there from the start on
   expect(memory.ratesAt(20_000, counts(90)).recordsInPerS).toBe(10);
 });
 
-test("hours have as many points as minutes, and keep their peaks", () => {
+test("downsamples long ranges and keeps their peaks", () => {
   const memory = new CounterMemory(-SAMPLE_MS);
   for (let index = 0; index < 2 * SAMPLES_MAX; index++) {
     const highMs = index === 2 * SAMPLES_MAX - 5 ? 700 : 1;

@@ -6,41 +6,41 @@ import type { Latencies } from "./request-latencies.ts";
 export const SAMPLE_MS = 5000;
 /** 12 hours. */
 export const SAMPLES_MAX = (12 * 60 * 60 * 1000) / SAMPLE_MS;
-/** More would not be seen on a screen. */
+/** More points would not be visible on a screen. */
 const POINTS_MAX = 600;
 
 type Counts = Pick<BrokerStats, "recordsIn" | "bytesIn" | "bytesOut">;
 
-/** How much a node does. */
+/** A node's throughput. */
 export type Rates = Overview["rates"];
 
-/** What was measured since the last look. */
+/** The measurements since the previous sample. */
 interface Measured extends Latencies {
-  /** How late the event loop was at worst. */
+  /** The maximum event loop delay. */
   readonly delayMs: number;
-  /** How long the disk took at most to make something durable. */
+  /** The maximum disk sync latency. */
   readonly syncMs: number;
 }
 
 const NOTHING: Counts = { recordsIn: 0, bytesIn: 0, bytesOut: 0 };
 export const NO_RATES: Rates = { recordsInPerS: 0, bytesInPerS: 0, bytesOutPerS: 0 };
 
-/** What the broker had counted at a moment. */
-interface Mark {
+/** A snapshot of the broker's counters. */
+interface CounterSnapshot {
   readonly counts: Counts;
-  /** By a clock that never goes back. */
+  /** Monotonic time. */
   readonly ms: number;
 }
 
 interface Row {
   readonly atMs: number;
-  /** One for each column; NaN where there is none. Numbers in an array take a quarter of what they take in an object. */
+  /** One value per column, or NaN if missing. An array of numbers takes a quarter of the memory of an object. */
   readonly values: readonly number[];
 }
 
 interface Column extends Pick<TimelineSeries, "name" | "unit" | "curve"> {
   readonly of: keyof (Rates & Measured);
-  /** Of several rows the highest value counts, else their mean. */
+  /** Downsample by maximum instead of mean. */
   readonly isHighest?: true;
 }
 
@@ -56,32 +56,32 @@ const COLUMNS: readonly Column[] = [
   { name: "Event loop delay", unit: "ms", of: "delayMs", isHighest: true },
 ];
 
-/** What a node did in the last hours, every few seconds, and what it does now. */
+/** Keeps a node's throughput and latency samples of the last 12 hours, and computes its current rates. */
 export class CounterMemory {
   readonly #rows: Row[] = [];
-  /** The last two. */
-  #marks: readonly [Mark, Mark];
+  /** The last two snapshots. */
+  #snapshots: readonly [CounterSnapshot, CounterSnapshot];
 
-  /** @param nowMs By a clock that never goes back, as in {@link add} and {@link ratesAt}. */
+  /** @param nowMs Monotonic time, as in {@link add} and {@link ratesAt}. */
   constructor(nowMs: number) {
     const start = { counts: NOTHING, ms: nowMs };
-    this.#marks = [start, start];
+    this.#snapshots = [start, start];
   }
 
   /** @param counts Null while there is no broker. */
   add(counts: Counts | null, { atMs, nowMs, ...measured }: Measured & { atMs: number; nowMs: number }): void {
-    const before = this.#marks[1];
+    const before = this.#snapshots[1];
     const { recordsIn, bytesIn, bytesOut } = counts ?? NOTHING;
-    this.#marks = [before, { counts: { recordsIn, bytesIn, bytesOut }, ms: nowMs }];
+    this.#snapshots = [before, { counts: { recordsIn, bytesIn, bytesOut }, ms: nowMs }];
     if (counts === null || nowMs <= before.ms) return;
     const all: Rates & Measured = { ...ratesSince(before, counts, nowMs), ...measured };
     this.#rows.push({ atMs, values: COLUMNS.map(({ of }) => all[of] ?? Number.NaN) });
     if (this.#rows.length >= SAMPLES_MAX * 1.1) this.#rows.splice(0, this.#rows.length - SAMPLES_MAX);
   }
 
-  /** Over the last 5 to 10 seconds. */
+  /** Returns the rates over the last 5 to 10 seconds. */
   ratesAt(nowMs: number, counts: Counts): Rates {
-    const rates = ratesSince(this.#marks[0], counts, nowMs);
+    const rates = ratesSince(this.#snapshots[0], counts, nowMs);
     return {
       recordsInPerS: Math.round(rates.recordsInPerS),
       bytesInPerS: Math.round(rates.bytesInPerS),
@@ -89,7 +89,7 @@ export class CounterMemory {
     };
   }
 
-  /** Of a long time, fewer points that stand for several. */
+  /** Returns the series for a time range, downsampled if it is long. */
   between(fromMs: number, toMs: number, node: number): TimelineSeries[] {
     const rows = this.#rows.filter(({ atMs }) => atMs >= fromMs && atMs < toMs);
     const size = Math.ceil(rows.length / POINTS_MAX);
@@ -99,7 +99,7 @@ export class CounterMemory {
     return COLUMNS.map(({ of: _, isHighest, ...column }, index) => {
       const points = groups.flatMap((group) => {
         const values = group.map((row) => row.values[index]!).filter((value) => !Number.isNaN(value));
-        // Nobody asked: there is nothing to be told, not even 0.
+        // There were no requests, so the latency is missing, not 0.
         if (values.length === 0) return [];
         const value = isHighest ? Math.max(...values) : values.reduce((sum, each) => sum + each, 0) / values.length;
         return [[group[0]!.atMs, Math.round(value * 100) / 100] as const];
@@ -109,8 +109,8 @@ export class CounterMemory {
   }
 }
 
-/** A broker begins with nothing, and so does another one in the same process. */
-function ratesSince({ counts: before, ms }: Mark, counts: Counts, nowMs: number): Rates {
+/** Handles a counter reset, which happens when a new broker starts in the same process. */
+function ratesSince({ counts: before, ms }: CounterSnapshot, counts: Counts, nowMs: number): Rates {
   if (nowMs <= ms) return NO_RATES;
   const isOther = counts.bytesIn < before.bytesIn || counts.bytesOut < before.bytesOut;
   const perS = (name: keyof Counts) => ((counts[name] - (isOther ? 0 : before[name])) * 1000) / (nowMs - ms);

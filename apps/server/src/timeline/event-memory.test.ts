@@ -15,7 +15,7 @@ class Rig {
   }
 }
 
-test("a time has what happened in it, and what went on", () => {
+test("a range includes the events that start in it or overlap it", () => {
   const rig = new Rig();
   const { memory } = rig;
   memory.add({ kind: "fencing", node: 2, phase: "begins", message: "node fenced" });
@@ -32,7 +32,7 @@ test("a time has what happened in it, and what went on", () => {
   expect(memory.between(0, 1_000_000)).toEqual([]);
 });
 
-test("of 20,000 changes at once the first are kept, and the others counted without a word of them", () => {
+test("keeps the first events of a burst of 20,000 and only counts the rest", () => {
   const rig = new Rig();
   let asked = 0;
   const fields = () => {

@@ -1,24 +1,26 @@
 import type { Clock, ClusterEvent, LogFields } from "@chronik/broker";
 import type { TimelineEvent, TimelineKind } from "@chronik/console/timeline";
-import { eventText, type ToldEvent, withEnds } from "@chronik/console/timeline/told";
+import { eventText, type ReportedEvent, withEnds } from "@chronik/console/timeline/told";
 
-/** Of each kind: a night of ISR changes leaves the elections before it alone. */
+/** A limit per kind, so that a night of ISR changes does not evict earlier elections. */
 export const EVENTS_PER_KIND_MAX = 2000;
-/** Of so many events with the same message about the same node within {@link BURST_MS} each is kept; the others are counted. */
+/**
+ * Events with the same message and node within {@link BURST_MS} are kept up to this number. The rest are only counted.
+ */
 export const EVENTS_PER_BURST_MAX = 100;
 export const BURST_MS = 10_000;
 
 export interface NodeEvent extends Omit<ClusterEvent, "kind" | "message" | "fields"> {
   readonly kind: TimelineKind;
   readonly fields?: () => LogFields;
-  /** One of a few: what differs from event to event is in the fields. */
+  /** A constant text. Values that vary belong in the fields. */
   readonly message: string;
-  /** Of one that has lasted until now. Default: it begins now. */
+  /** The duration of an event that ends now. Default: the event starts now. */
   readonly lastedMs?: number;
 }
 
-type Kept = { -readonly [Name in keyof ToldEvent]: ToldEvent[Name] } & {
-  /** It stands for events that were only counted, and its text is their message. */
+type StoredEvent = { -readonly [Name in keyof ReportedEvent]: ReportedEvent[Name] } & {
+  /** If set, this entry summarizes that many events, and its text is their message. */
   counted?: number;
   /** The topic that its text names. */
   topic?: string | undefined;
@@ -27,14 +29,14 @@ type Kept = { -readonly [Name in keyof ToldEvent]: ToldEvent[Name] } & {
 interface Burst {
   readonly fromMs: number;
   count: number;
-  rest: Kept | null;
+  rest: StoredEvent | null;
 }
 
-/** The last events of a cluster, in the memory of one of its nodes. */
+/** A bounded in-memory history of the cluster's events, kept by each node. */
 export class EventMemory {
   readonly #clock: Clock;
-  readonly #kinds = new Map<TimelineKind, Kept[]>();
-  /** By message and node, of which there are few. */
+  readonly #kinds = new Map<TimelineKind, StoredEvent[]>();
+  /** Keyed by message and node, both of which have few values. */
   readonly #bursts = new Map<string, Map<number | null, Burst>>();
 
   constructor(clock: Clock) {
@@ -64,9 +66,9 @@ export class EventMemory {
    * @param visibleTopics If given, events that name any other topic are left out.
    */
   between(fromMs: number, toMs: number, visibleTopics?: ReadonlySet<string>): TimelineEvent[] {
-    const isVisible = ({ topic }: Kept) => topic === undefined || (visibleTopics?.has(topic) ?? true);
+    const isVisible = ({ topic }: StoredEvent) => topic === undefined || (visibleTopics?.has(topic) ?? true);
     const visible = [...this.#kinds.values()].flat().filter(isVisible);
-    const all = visible.map(({ counted, topic: _topic, ...event }): ToldEvent => {
+    const all = visible.map(({ counted, topic: _topic, ...event }): ReportedEvent => {
       return counted === undefined ? event : { ...event, text: `${event.text}: and ${counted} more` };
     });
     all.sort((one, other) => one.atMs - other.atMs);
@@ -87,11 +89,11 @@ export class EventMemory {
     return burst;
   }
 
-  #keep(event: Kept): Kept {
+  #keep(event: StoredEvent): StoredEvent {
     const events = this.#kinds.get(event.kind) ?? [];
     this.#kinds.set(event.kind, events);
     events.push(event);
-    // Not one by one: that would move all the others each time.
+    // Evict in bulk to amortize the cost of shifting the array.
     if (events.length >= EVENTS_PER_KIND_MAX * 1.25) events.splice(0, events.length - EVENTS_PER_KIND_MAX);
     return event;
   }

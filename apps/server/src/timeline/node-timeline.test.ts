@@ -24,7 +24,7 @@ async function rig(adminListener: { host: string; port: number } | null = { host
   return { time, stats, produced, progress, lifetime, timeline };
 }
 
-test("a node tells of its start, its stalls and its counters, and says whose processes it does not know", async () => {
+test("records the node's start, stalls and counters, and lists the nodes whose process events are unknown", async () => {
   const { time, stats, progress, timeline } = await rig();
   for (const step of STARTUP_STEPS) progress.completed(step);
   for (let turn = 0; turn < 41; turn++) {
@@ -35,20 +35,20 @@ test("a node tells of its start, its stalls and its counters, and says whose pro
   time.pass(1000);
   const { nodes, withoutProcess, events, series, fromMs } = timeline!.between(0, time.nowMs() + 1);
   expect({ nodes, withoutProcess, fromMs }).toEqual({ nodes: [1, 2, 3], withoutProcess: [1, 3], fromMs: 1_005_000 });
-  expect(events[0]).toMatchObject({ kind: "process", node: 2, text: "the process starts", endMs: 1_005_000 });
+  expect(events[0]).toMatchObject({ kind: "process", node: 2, text: "the process is starting", endMs: 1_005_000 });
   const lasted = events.slice(-2).map(({ atMs, endMs }) => endMs! - atMs);
   expect(lasted).toEqual([700, 750]);
   expect(events.slice(-2)).toMatchObject([
-    { kind: "stall", node: 2, text: "the disk was slow to make records durable" },
-    { kind: "stall", node: 2, text: "the event loop stood still" },
+    { kind: "stall", node: 2, text: "slow disk sync" },
+    { kind: "stall", node: 2, text: "the event loop stalled" },
   ]);
   expect(series[0]).toMatchObject({ name: "Records in", points: [1_010_000, 1_015_000].map((atMs) => [atMs, 100]) });
 });
 
-test("a node tells how long requests took, and how much it does now", async () => {
+test("records request latencies and current rates", async () => {
   const { time, stats, produced, timeline } = await rig();
   for (let turn = 0; turn < 40; turn++) {
-    // For five seconds there are none.
+    // No requests for five seconds.
     if (turn < 20) produced.add(turn === 7 ? 80 : 2, 0);
     stats.recordsIn += 25;
     time.pass(250);
@@ -62,7 +62,7 @@ test("a node tells how long requests took, and how much it does now", async () =
   expect(timeline!.rates).toEqual({ recordsInPerS: 100, bytesInPerS: 0, bytesOutPerS: 0 });
 });
 
-test("an answer has a limited size, and says where to go on", async () => {
+test("limits the response size and reports where to continue", async () => {
   const { time, timeline } = await rig();
   for (const kind of ["isr", "leader", "election", "disk"] as const) {
     for (let count = 0; count < 2000; count++) {
@@ -79,7 +79,7 @@ test("an answer has a limited size, and says where to go on", async () => {
   expect(all).toHaveLength(8000);
 });
 
-test("a node that nobody can ask remembers nothing, and one that stops sets no timer", async () => {
+test("records nothing without an admin listener, and sets no timer after stopping", async () => {
   const asked = await rig();
   expect(asked.time.isSet).toBe(true);
   await asked.lifetime.stop();

@@ -14,20 +14,20 @@ export interface NodeTimelineOptions {
   readonly clock: Clock;
   readonly loop: LoopWatch;
   readonly progress: StartupProgress;
-  /** Undefined before it has recovered. */
+  /** Returns undefined before recovery. */
   readonly broker: () => Broker | undefined;
 }
 
-/** How often the node looks at least whether its event loop turns. */
-const LOOK_MS = 250;
-/** A turn that is so much too late is told. Clients notice such a thing. */
+/** Maximum interval between event loop delay samples. */
+const TICK_MS = 250;
+/** An event loop delay of this length is recorded as a stall, because clients notice it. */
 const STALL_MS = 250;
-/** As much for the disk: whoever waits for records to be durable has waited so long. */
+/** The same threshold for disk syncs, which delay produce acknowledgments. */
 const SYNC_MS = 500;
-/** Of one answer. */
+/** Maximum number of events per response. */
 export const EVENTS_MAX = 5000;
 
-/** Undefined where nobody could ask for it. */
+/** Returns undefined if there is no admin listener to serve the timeline. */
 export function startTimeline(lifetime: Lifetime, options: NodeTimelineOptions): Promise<NodeTimeline | undefined> {
   return lifetime.start(
     () => (options.config.adminListener === null ? undefined : new NodeTimeline(options)),
@@ -36,8 +36,9 @@ export function startTimeline(lifetime: Lifetime, options: NodeTimelineOptions):
 }
 
 /**
- * What happened to the cluster since this process began, as far as memory goes. All nodes hear of elections, leaders, ISRs, fencing, restarts and full
- * disks, since all have the metadata log. Stalls and counters are of this node only.
+ * The cluster's recent history since this process started, kept in bounded memory. Every node learns of elections,
+ * leader and ISR changes, fencing, restarts and full disks from the metadata log. Stalls and counters cover only this
+ * node.
  */
 export class NodeTimeline {
   readonly #options: NodeTimelineOptions;
@@ -46,7 +47,7 @@ export class NodeTimeline {
   readonly #latencies = new RequestLatencies();
   readonly #sinceMs: number;
   readonly ports: Required<Pick<BrokerPorts, "onEvent">>;
-  /** Ends its looks. */
+  /** Stops sampling. */
   readonly stop: () => void;
   #sampledMs: number;
   #delayMs = 0;
@@ -59,33 +60,33 @@ export class NodeTimeline {
     this.#sinceMs = clock.nowMs();
     this.ports = { onEvent: (event) => this.#events.add(event) };
     const about = { kind: "process", node: config.nodeId } as const;
-    this.#events.add({ ...about, phase: "begins", message: "the process starts" });
+    this.#events.add({ ...about, phase: "begins", message: "the process is starting" });
     progress.onStep = (message) => {
       this.#events.add({ ...about, ...(progress.isReady && { phase: "ends" }), message });
     };
     this.#sampledMs = clock.monotonicMs();
     this.#counters = new CounterMemory(this.#sampledMs);
-    this.stop = loop.tell((lateMs, nowMs) => this.#look(lateMs, nowMs), LOOK_MS);
+    this.stop = loop.subscribe((lateMs, nowMs) => this.#onTick(lateMs, nowMs), TICK_MS);
   }
 
-  /** How much the node does now. */
+  /** The node's current throughput. */
   get rates(): Rates {
     const { clock, broker } = this.#options;
     const stats = broker()?.stats;
     return stats === undefined ? NO_RATES : this.#counters.ratesAt(clock.monotonicMs(), stats);
   }
 
-  /** To be told how long each sync of a file took. */
+  /** Call with the duration of each file sync. */
   readonly onSynced = (tookMs: number): void => {
     if (tookMs > this.#syncMs) this.#syncMs = tookMs;
     if (tookMs < SYNC_MS) return;
-    const message = "the disk was slow to make records durable";
+    const message = "slow disk sync";
     this.#events.add({ kind: "stall", node: this.#options.config.nodeId, message, lastedMs: tookMs });
   };
 
   /**
-   * From one time until before another; the newest events where there are more than {@link EVENTS_MAX}. `fromMs` says from when on everything is there: who
-   * wants to know what was before that asks for what is before that.
+   * Returns the timeline from `fromMs` (inclusive) to `toMs` (exclusive), limited to the newest {@link EVENTS_MAX}
+   * events. The result is complete from its own `fromMs` on; request an earlier range to get the rest.
    *
    * @param visibleTopics If given, events that name any other topic are left out.
    */
@@ -94,7 +95,7 @@ export class NodeTimeline {
     const { nodeId } = config;
     const all = this.#events.between(fromMs, toMs, visibleTopics);
     const excess = all.length - EVENTS_MAX;
-    // All of a millisecond, or nothing of it.
+    // Never split the events of one millisecond.
     const cutMs = excess > 0 ? all[excess - 1]!.atMs + 1 : Number.NEGATIVE_INFINITY;
     const events = excess > 0 ? all.filter(({ atMs }) => atMs >= cutMs) : all;
     const completeMs = Math.min(Math.max(fromMs, this.#sinceMs, cutMs), toMs);
@@ -111,10 +112,10 @@ export class NodeTimeline {
     };
   }
 
-  #look(lateMs: number, nowMs: number): void {
+  #onTick(lateMs: number, nowMs: number): void {
     this.#delayMs = Math.max(this.#delayMs, lateMs);
     if (lateMs >= STALL_MS) {
-      const message = "the event loop stood still";
+      const message = "the event loop stalled";
       this.#events.add({ kind: "stall", node: this.#options.config.nodeId, message, lastedMs: lateMs });
     }
     if (nowMs - this.#sampledMs >= SAMPLE_MS) this.#sample(nowMs);
@@ -124,7 +125,7 @@ export class NodeTimeline {
     const { clock, broker } = this.#options;
     const { stats = null, metrics } = broker() ?? {};
     const worst = { delayMs: this.#delayMs, syncMs: this.#syncMs };
-    this.#counters.add(stats, { atMs: clock.nowMs(), nowMs, ...worst, ...this.#latencies.look(metrics?.requests) });
+    this.#counters.add(stats, { atMs: clock.nowMs(), nowMs, ...worst, ...this.#latencies.sample(metrics?.requests) });
     this.#sampledMs = nowMs;
     this.#delayMs = 0;
     this.#syncMs = 0;

@@ -3,7 +3,7 @@ import { type AnyApi, fetch, produce } from "@chronik/kafka-protocol";
 import { expect, test } from "vitest";
 import { type Latencies, RequestLatencies } from "./request-latencies.ts";
 
-/** A broker's, of which only this is asked. */
+/** A stub of the broker's request meter. */
 function meterOf(histograms: ReadonlyMap<AnyApi, DurationHistogram>) {
   const of = (api: AnyApi) => histograms.has(api) && { latencies: histograms.get(api) };
   return { of } as unknown as BrokerNode["metrics"]["requests"];
@@ -13,11 +13,11 @@ function add(histogram: DurationHistogram, ...durationsMs: readonly number[]): v
   for (const durationMs of durationsMs) histogram.add(durationMs, 0);
 }
 
-/** As powers of two: a quantile is up to an eighth off. */
+/** Rounds to powers of two, because a quantile may be off by an eighth. */
 const powers = (latencies: Latencies) => Object.values(latencies).map((ms) => ms && Math.round(Math.log2(ms)));
 const NOTHING = [undefined, undefined, undefined, undefined];
 
-test("tells of the requests since the last look, and nothing where there were none", () => {
+test("reports the requests since the last sample, or nothing if there were none", () => {
   const [produced, fetched] = [new DurationHistogram(), new DurationHistogram()];
   const meter = meterOf(
     new Map<AnyApi, DurationHistogram>([
@@ -26,21 +26,21 @@ test("tells of the requests since the last look, and nothing where there were no
     ]),
   );
   const latencies = new RequestLatencies();
-  expect(powers(latencies.look(undefined))).toEqual(NOTHING);
+  expect(powers(latencies.sample(undefined))).toEqual(NOTHING);
   add(produced, ...Array.from({ length: 100 }, (_, index) => (index < 98 ? 16 : 256)));
-  expect(powers(latencies.look(meter))).toEqual([4, 8, undefined, undefined]);
-  expect(powers(latencies.look(meter))).toEqual(NOTHING);
+  expect(powers(latencies.sample(meter))).toEqual([4, 8, undefined, undefined]);
+  expect(powers(latencies.sample(meter))).toEqual(NOTHING);
   add(produced, 4, 4, 4);
   add(fetched, 2, 2, 2);
-  expect(powers(latencies.look(meter))).toEqual([2, 2, 1, 1]);
+  expect(powers(latencies.sample(meter))).toEqual([2, 2, 1, 1]);
 });
 
-test("begins anew with another broker", () => {
+test("resets for a new broker", () => {
   const latencies = new RequestLatencies();
   for (const power of [5, 1]) {
     const histogram = new DurationHistogram();
     add(histogram, 2 ** power);
-    const [p50] = powers(latencies.look(meterOf(new Map([[produce, histogram]]))));
+    const [p50] = powers(latencies.sample(meterOf(new Map([[produce, histogram]]))));
     expect(p50).toBe(power);
   }
 });

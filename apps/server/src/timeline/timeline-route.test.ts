@@ -9,7 +9,7 @@ const nowMs = Date.UTC(2026, 11, 24, 15);
 
 async function ask(query: string, method = "GET") {
   const between = (fromMs: number, toMs: number) => ({ fromMs, toMs }) as never;
-  const source = { progress: { isReady: true, words: "ready" }, status: () => ({}) };
+  const source = { progress: { isReady: true, description: "ready" }, status: () => ({}) };
   server = await AdminServer.open(
     { host: "127.0.0.1", port: 0 },
     { ...source, more: [timelineRoute({ between }, () => nowMs)] },
@@ -18,7 +18,7 @@ async function ask(query: string, method = "GET") {
   return [response.status, (await response.json()) as { readonly error?: string }] as const;
 }
 
-test("answers with the last 15 minutes, or with the time that is asked for", async () => {
+test("returns the last 15 minutes or the requested range", async () => {
   expect(await ask("")).toEqual([200, { fromMs: nowMs + 1 - 900_000, toMs: nowMs + 1 }]);
   expect(await ask("?from=1000&to=2000.5")).toEqual([200, { fromMs: 1000, toMs: 2000 }]);
   const iso = "?from=2026-12-24T15:00:00+01:00&to=2026-12-24T15:00:00Z";
@@ -26,14 +26,14 @@ test("answers with the last 15 minutes, or with the time that is asked for", asy
 });
 
 test.each(["?from=yesterday", "?to=at 3", "?from=-1", "?to=1e99"])(
-  "refuses %s, and says what a time is",
+  "rejects %s and explains the time format",
   async (query) => {
     const [status, { error }] = await ask(query);
     expect([status, error]).toEqual([400, expect.stringContaining("such as 2026-12-24T15:00:00Z")]);
   },
 );
 
-test("has the headers of all that the console answers", async () => {
+test("sends the same headers as other console responses", async () => {
   await ask("");
   const { headers } = await fetch(`http://127.0.0.1:${server!.port}/api/timeline`);
   expect(Object.fromEntries(headers)).toMatchObject({
@@ -45,7 +45,7 @@ test("has the headers of all that the console answers", async () => {
   });
 });
 
-test("refuses a time that ends before it begins, and changes nothing", async () => {
+test("rejects an inverted range and methods that modify state", async () => {
   expect(await ask("?from=2000&to=1000")).toEqual([400, { error: "from must be before to" }]);
   expect((await ask("", "POST"))[0]).toBe(405);
 });

@@ -10,11 +10,11 @@ const FILE = join(DEPLOY, "server.properties");
 const TEXT = readFileSync(FILE, "utf8");
 
 function load(options: { file?: string; environment?: Record<string, string>; overrides?: string[] }) {
-  const sources = { file: undefined, environment: {}, overrides: [], flags: [], workingFolder: DEPLOY };
+  const sources = { file: undefined, environment: {}, overrides: [], flags: [], workingDir: DEPLOY };
   return loadConfig({ ...sources, ...options });
 }
 
-/** Lines of server.properties that are comments, and would be settings without what stands before them. */
+/** Returns the settings in server.properties that are commented out with this prefix. */
 function commented(prefix: string): [string, string][] {
   const lines = TEXT.split("\n").flatMap((line) => (line.startsWith(prefix) ? [line.slice(prefix.length)] : []));
   return lines.flatMap((line) => {
@@ -23,7 +23,7 @@ function commented(prefix: string): [string, string][] {
   });
 }
 
-it("server.properties is a node's configuration as it is", () => {
+it("server.properties is a valid configuration as shipped", () => {
   const { config, warnings } = load({ file: FILE });
   expect(warnings).toEqual([]);
   expect(config).toMatchObject({ nodeId: 1, dataFolder: "/var/lib/chronik" });
@@ -34,10 +34,10 @@ it.each(commented("#"))("server.properties has the default of %s: %s", (name, va
   expect(value).toBe(definition?.default);
 });
 
-it("server.properties has defaults and examples that a node takes, all at once", () => {
+it("server.properties stays valid with all defaults and examples enabled", () => {
   const settings = [...commented("#"), ...commented("# Example: ")];
   expect(settings.length).toBeGreaterThan(15);
-  // The file with the secret is not there.
+  // The secret file does not exist here.
   const overrides = settings.filter(([name]) => !name.endsWith(".file")).map(([name, value]) => `${name}=${value}`);
   expect(load({ file: FILE, overrides }).warnings).toEqual([]);
 });
@@ -55,7 +55,7 @@ it("compose.yaml configures three nodes that find each other", () => {
   expect(nodes).toEqual([1, 2, 3]);
 });
 
-it("statefulset.yaml configures founders, and nodes that join them where there are more replicas", () => {
+it("statefulset.yaml configures initial voters, and additional replicas join them", () => {
   const pods = new StatefulSet("/nowhere", 0);
   const configOf = (ordinal: number) => load({ environment: pods.variables(ordinal) });
   const [first, fourth] = [configOf(0), configOf(3)];

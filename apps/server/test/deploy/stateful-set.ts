@@ -41,20 +41,20 @@ const SECRET = "the-secret-of-this-test";
 const NAMESPACE = "messages";
 
 /**
- * Does with processes what Kubernetes does with the pods of deploy/kubernetes/statefulset.yaml. Only addresses differ: each port of each pod is another one
- * on 127.0.0.1, and a folder stands for the volume.
+ * Emulates the pods of deploy/kubernetes/statefulset.yaml with local processes. Each port of each pod maps to its own
+ * port on 127.0.0.1, and a directory stands in for the volume.
  */
 export class StatefulSet {
   readonly #manifest = parse(readFileSync(join(DEPLOY, "kubernetes/statefulset.yaml"), "utf8")) as Manifest;
-  readonly #folder: string;
+  readonly #directory: string;
   readonly #basePort: number;
   readonly #pods = new Map<number, ChronikProcess>();
-  /** What all processes have logged that have ended. */
+  /** The output of processes that have exited. */
   #logged = "";
 
-  /** @param basePort As `findBasePort` gives it. */
-  constructor(folder: string, basePort: number) {
-    this.#folder = folder;
+  /** @param basePort A result of `findBasePort`. */
+  constructor(directory: string, basePort: number) {
+    this.#directory = directory;
     this.#basePort = basePort;
   }
 
@@ -70,21 +70,21 @@ export class StatefulSet {
     return [this.#logged, ...Array.from(this.#pods.values(), ({ stdout }) => stdout)].join("");
   }
 
-  /** Where clients reach the pods. */
+  /** Returns the client addresses of the pods. */
   servers(): Address[] {
     return this.ordinals.map((ordinal) => ({ host: "127.0.0.1", port: this.#port(ordinal, "kafka") }));
   }
 
-  /** The pod is made; it need not be ready yet. */
+  /** Starts a pod without waiting for readiness. */
   create(ordinal: number): void {
     const env = this.#environment(ordinal);
     this.#pods.set(
       ordinal,
-      new ChronikProcess(["start", join(DEPLOY, "docker/server.properties")], { cwd: this.#folder, env }),
+      new ChronikProcess(["start", join(DEPLOY, "docker/server.properties")], { cwd: this.#directory, env }),
     );
   }
 
-  /** By the readiness probe. */
+  /** Runs the readiness probe. */
   async isReady(ordinal: number): Promise<boolean> {
     return (await this.ask(ordinal, this.#container.readinessProbe)).status === 200;
   }
@@ -95,12 +95,16 @@ export class StatefulSet {
     );
   }
 
-  /** The preStop hook. Resolves when it lets the pod go. */
+  /** Runs the preStop hook. Resolves when the hook returns. */
   async preStop(ordinal: number): Promise<number> {
     return (await this.ask(ordinal, this.#container.lifecycle.preStop)).status;
   }
 
-  /** As `kubectl delete pod`. @returns The exit code. */
+  /**
+   * Emulates `kubectl delete pod`.
+   *
+   * @returns The exit code.
+   */
   async delete(ordinal: number): Promise<number | null> {
     await this.preStop(ordinal);
     return this.kill(ordinal, "SIGTERM");
@@ -115,7 +119,11 @@ export class StatefulSet {
     return code;
   }
 
-  /** As after a change of the template: the last pod first, each when the one before is ready. @returns The exit codes. */
+  /**
+   * Restarts the pods from last to first, waiting for each to be ready.
+   *
+   * @returns The exit codes.
+   */
   async rollingUpdate(): Promise<(number | null)[]> {
     const codes: (number | null)[] = [];
     for (const ordinal of this.ordinals.reverse()) {
@@ -140,12 +148,12 @@ export class StatefulSet {
     return this.#basePort + 100 * index + ordinal;
   }
 
-  /** What the container of a pod gets. */
+  /** Returns the environment of a pod's container. */
   variables(ordinal: number): Record<string, string> {
     const variables: Record<string, string> = {};
     for (const { name, value = "", valueFrom } of this.#container.env) {
       const given = valueFrom === undefined ? value : this.#source(valueFrom, ordinal);
-      // As Kubernetes does it: with the variables that stand before.
+      // Like Kubernetes, expand references to earlier variables.
       variables[name] = given.replace(/\$\((\w+)\)/g, (text, other) => variables[other] ?? text);
     }
     return variables;
@@ -160,7 +168,7 @@ export class StatefulSet {
       ...Object.fromEntries(local),
       KAFKA_CHRONIK_ADMIN_HOST: "127.0.0.1",
       KAFKA_CHRONIK_ADMIN_PORT: String(this.#port(ordinal, "admin")),
-      KAFKA_LOG_DIRS: join(this.#folder, `volume-${ordinal}`),
+      KAFKA_LOG_DIRS: join(this.#directory, `volume-${ordinal}`),
     };
   }
 
@@ -176,7 +184,10 @@ export class StatefulSet {
     return field;
   }
 
-  /** The service gives each pod a name, `chronik-0.chronik`; without one it is the pod itself. */
+  /**
+   * Maps pod addresses to loopback. The service names each pod like `chronik-0.chronik`, and an empty host means the
+   * pod itself.
+   */
   #onLoopback(value: string, ordinal: number): string {
     const { metadata, spec } = this.#manifest;
     const names = new RegExp(

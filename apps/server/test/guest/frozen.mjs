@@ -1,4 +1,5 @@
-// A program that stops the clock, as `vi.useFakeTimers()` does, while Kafka runs inside it. It tells its parent what was in a topic, before and after a week.
+// Freezes the clock, like `vi.useFakeTimers()`, while Kafka is embedded. Sends its parent the records of a topic before
+// and after advancing the time by a week.
 import process from "node:process";
 import { startNode } from "../../dist/index.js";
 

@@ -1,4 +1,5 @@
-// A program that runs Kafka inside itself: `host.mjs import|require`. It tells its parent how it was before that, and after it, and has nothing to end it.
+// Embeds Kafka: `host.mjs import|require`. Sends its parent the process state from before and after, and must then exit
+// without being forced to.
 import { createRequire } from "node:module";
 import process from "node:process";
 import { changed, sharedProperties, traces } from "./traces.mjs";

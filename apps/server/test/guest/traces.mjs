@@ -1,4 +1,4 @@
-// What a guest can leave behind in a process, as a picture to compare with a later one.
+// Takes comparable snapshots of the process state that an embedded library could modify.
 import events from "node:events";
 import { readdirSync } from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
@@ -11,16 +11,16 @@ import v8 from "node:v8";
 import protobuf from "protobufjs/minimal.js";
 import { z } from "zod";
 
-/** What others in the process use, too. Of the libraries from npm the program of a user may have the same copy. */
+/** Objects shared with the host program, which may use the same copies of npm libraries. */
 const SHARED = { globalThis, events, net, stream, protobuf, zod: z.config() };
 
-// Node and these libraries make some things only when they are asked for them first. (Node warns of who asks for storage.)
+// Trigger the lazy initialization of Node.js and these libraries. Accessing the storage globals would print a warning.
 for (const name of Object.getOwnPropertyNames(globalThis)) if (!name.endsWith("Storage")) void globalThis[name];
 z.object({ one: z.array(z.string()) }).parse({ one: [] });
 protobuf.Writer.create();
 protobuf.Reader.create(new Uint8Array());
 
-/** Node tells nobody what flags V8 has: so it is written down who sets one. */
+/** V8 flags cannot be read back, so record every call that sets one. */
 const flags = [];
 const { setFlagsFromString } = v8;
 v8.setFlagsFromString = (flag) => {
@@ -30,14 +30,14 @@ v8.setFlagsFromString = (flag) => {
 syncBuiltinESMExports();
 
 export async function traces() {
-  // The system has closed a socket some turns of the loop after Node says so.
+  // The kernel closes a socket a few event loop turns after Node.js reports it closed.
   for (let turn = 0; turn < 10; turn++) await setImmediate();
   return {
     flags: [...flags],
     listeners: process.eventNames().map((name) => [String(name), process.listenerCount(name)]),
     exitCode: process.exitCode,
     resources: process.getActiveResourcesInfo().sort(),
-    workingFolder: process.cwd(),
+    workingDir: process.cwd(),
     title: process.title,
     environment: { ...process.env },
     temporaryFiles: readdirSync(tmpdir()),
@@ -48,19 +48,19 @@ export async function traces() {
 export function sharedProperties() {
   const properties = new Map();
   const seen = new Set();
-  const look = (path, owner) => {
+  const visit = (path, owner) => {
     if (seen.has(owner)) return;
     seen.add(owner);
     for (const [key, { value }] of Object.entries(Object.getOwnPropertyDescriptors(owner))) {
       properties.set(`${path}.${key}`, value);
-      if (typeof value === "function" || (key === "prototype" && value)) look(`${path}.${key}`, value);
+      if (typeof value === "function" || (key === "prototype" && value)) visit(`${path}.${key}`, value);
     }
   };
-  for (const [name, library] of Object.entries(SHARED)) look(name, library);
+  for (const [name, library] of Object.entries(SHARED)) visit(name, library);
   return properties;
 }
 
-/** The paths of those that are not what they were. */
+/** Returns the paths of the properties that differ. */
 export function changed(before, after) {
   const paths = new Set([...before.keys(), ...after.keys()]);
   return [...paths].filter(

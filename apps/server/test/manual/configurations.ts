@@ -14,6 +14,7 @@ const OTHERS = new Set([
   "SCRAM-SHA-256",
   "auto.offset.reset",
   "bootstrap.servers",
+  "client.id",
   "client.rack",
   "connection_creation_rate",
   "consumer_byte_rate",

@@ -2,23 +2,27 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
-import { anchorsOf } from "./markdown.ts";
 
 const ROOT = fileURLToPath(new URL("../../../../", import.meta.url));
-const PAGE = readFileSync(join(ROOT, "docs/operations.md"), "utf8");
-/** The rows of the first table that are about recipes. */
-const ROWS = ["every day", "the cluster changes", "something is wrong"];
+/** The index sections whose pages describe procedures. Each such page names its tests in a "tried by" comment. */
+const PROCEDURE_SECTIONS = ["Routine tasks", "Change a cluster", "Recover from failures"];
 
-function recipes(): string[] {
-  const rows = PAGE.split("\n").filter((line) => ROWS.some((row) => line.startsWith(`| ${row} |`)));
-  return rows.flatMap((row) => Array.from(row.matchAll(/\]\(#([\w-]+)\)/g), ([, anchor]) => anchor!));
+function readPage(name: string): string {
+  return readFileSync(join(ROOT, "docs/operations", name), "utf8");
 }
 
-it("docs/operations.md has recipes", () => expect(recipes().length).toBeGreaterThan(10));
+function procedurePages(): string[] {
+  return readPage("README.md")
+    .split(/^## /m)
+    .filter((section) => PROCEDURE_SECTIONS.some((heading) => section.startsWith(`${heading}\n`)))
+    .flatMap((section) => Array.from(section.matchAll(/\]\(([\w-]+\.md)\)/g), ([, name]) => name!));
+}
 
-it.each(recipes())("the recipe #%s says what tries it, and that is there", (anchor) => {
-  const section = PAGE.split(/^## /m).find((text) => anchorsOf({ path: "", text: `## ${text}` }).has(anchor));
-  const files = /^<!-- tried by (.+) -->$/m.exec(section ?? "")?.[1]?.split(", ") ?? [];
+it("the operations index lists procedures", () => expect(procedurePages().length).toBeGreaterThan(10));
+
+it.each(procedurePages())("%s names existing tests that exercise it", (name) => {
+  const comments = readPage(name).matchAll(/^<!-- tried by (.+) -->$/gm);
+  const files = Array.from(comments, ([, list]) => list!.split(", ")).flat();
   expect(files).not.toEqual([]);
   expect(files.filter((file) => !existsSync(join(ROOT, file)))).toEqual([]);
 });

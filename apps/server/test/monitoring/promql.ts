@@ -1,15 +1,15 @@
-/** A metric as an expression names it. */
+/** A metric referenced by an expression. */
 export interface NamedMetric {
   readonly name: string;
-  /** By which it is selected. */
+  /** The labels in its selector. */
   readonly labels: readonly string[];
 }
 
-/** What stands between two metrics, or says by which labels something is done. */
+/** Binary operators and grouping clauses. */
 const WORDS = /\b(?:and|or|unless|bool|offset)\b|\b(?:by|without|on|ignoring|group_left|group_right) *\([^)]*\)/g;
 const METRIC = /([a-zA-Z_:][\w:]*) *(?:\{([^}]*)\})?/g;
 
-/** The metrics in an expression of PromQL, as far as dashboards and alerts use that language. */
+/** Extracts the metrics from a PromQL expression. Supports only the syntax that the dashboards and alerts use. */
 export function metricsIn(expression: string): readonly NamedMetric[] {
   const bare = expression
     .replace(WORDS, " ")

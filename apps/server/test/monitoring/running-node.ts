@@ -7,11 +7,11 @@ import { ChronikNode } from "../../src/node/chronik-node.ts";
 
 const SILENT: Logger = { debug: () => {}, info: () => {}, warn: () => {}, error: () => {} };
 
-/** The metrics that a node has which has just started. */
+/** Returns the metrics of a freshly started node. */
 export async function metricsOfRunningNode(): Promise<readonly Metric[]> {
-  const workingFolder = mkdtempSync(join(tmpdir(), "chronik-monitoring-"));
+  const workingDir = mkdtempSync(join(tmpdir(), "chronik-monitoring-"));
   const overrides = ["listeners=PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0", "chronik.admin.port=0"];
-  const { config } = loadConfig({ file: undefined, environment: {}, overrides, flags: [], workingFolder });
+  const { config } = loadConfig({ file: undefined, environment: {}, overrides, flags: [], workingDir });
   const fail = (error: Error) => {
     throw error;
   };
@@ -26,6 +26,6 @@ export async function metricsOfRunningNode(): Promise<readonly Metric[]> {
     return node.telemetry.sources().flatMap(({ metrics }) => metrics);
   } finally {
     await node.stop();
-    rmSync(workingFolder, { recursive: true });
+    rmSync(workingDir, { recursive: true });
   }
 }

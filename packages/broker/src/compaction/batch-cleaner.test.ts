@@ -26,7 +26,7 @@ const record = (name: string, value: string | null = "v"): RecordInput => {
   return { timestamp: 500, key: key(name), value: value === null ? null : key(value) };
 };
 
-/** `latest`: where the keys were last met. */
+/** @param latest The latest offset of each key. */
 function rules(latest: Record<string, number>, changed: Partial<CleaningRules> = {}): CleaningRules {
   const keys = KeyOffsets.make(new KeyHash([1, 2, 3, 4]), { bytesMax: 1e6, keysMax: 10 });
   for (const [name, offset] of Object.entries(latest)) keys.set(key(name), offset);
@@ -63,13 +63,13 @@ const BATCH: BatchInput = {
 };
 
 describe("cleanBatch", () => {
-  it("gives a batch back as it is where all of it stays", () => {
+  it("returns the same batch if all records are kept", () => {
     const batch = encodeBatch(BATCH);
     expect(clean(batch, rules({ a: 10, b: 11 }))).toBe(batch);
     expect(clean(batch, rules({ a: 50, b: 50, c: 50 }, { endOffset: 10 }))).toBe(batch);
   });
 
-  it("takes out what came again later; offsets, sequences and epoch stay", () => {
+  it("removes superseded records and preserves offsets, sequences and epoch", () => {
     const cleaned = clean(encodeBatch(BATCH), rules({ a: 50, c: 60 }))!;
     expect(verifyBatchCrc(cleaned)).toBe(true);
     expect(offsetsOf(cleaned)).toEqual([11]);
@@ -78,7 +78,7 @@ describe("cleanBatch", () => {
     expect(headerOf(cleaned)).toMatchObject({ ...kept, lastOffsetDelta: 2, recordsCount: 1, maxTimestamp: 500 });
   });
 
-  it("keeps the header of an empty batch only where a producer is known by it", () => {
+  it("keeps the header of an empty batch only if producer state depends on it", () => {
     const all = { a: 50, b: 50, c: 50 };
     expect(clean(encodeBatch(BATCH), rules(all))).toBeNull();
     const header = clean(encodeBatch(BATCH), rules(all, { needsHeader: (id, offset) => id === 5 && offset === 12 }))!;
@@ -91,7 +91,7 @@ describe("cleanBatch", () => {
     expect(offsetsOf(clean(encodeBatch({ ...BATCH, records }), rules({}))!)).toEqual([11]);
   });
 
-  it("gives tombstones a time, and drops them after it where all replicas have them", () => {
+  it("gives tombstones a delete horizon and drops them after it if all replicas have them", () => {
     const batch = encodeBatch({ ...BATCH, records: [record("a", null), record("b")] });
     const met = clean(batch, rules({ a: 10, b: 11 }))!;
     expect(hasDeleteHorizon(headerOf(met).attributes)).toBe(true);
@@ -102,7 +102,7 @@ describe("cleanBatch", () => {
     expect(offsetsOf(clean(met, rules({}, { nowMs: 1060 }))!)).toEqual([11]);
   });
 
-  it("keeps what cannot be decoded, and every tombstone behind it: it may hide one of those records", () => {
+  it("keeps an undecodable batch and all later tombstones, which may delete its records", () => {
     const buried = clean(encodeBatch({ ...BATCH, records: [record("a", null)] }), rules({ a: 10 }))!;
     const broken = encodeBatch(BATCH);
     broken[61]! = 99;
@@ -113,14 +113,14 @@ describe("cleanBatch", () => {
     expect(clean(buried, rules({}, { nowMs: 5000 }))).not.toBe(buried);
   });
 
-  it("compresses with gzip what was compressed", () => {
+  it("recompresses compressed batches with gzip", () => {
     const batch = encodeBatch({ ...BATCH, compression: { codec: "zstd", with: compression } });
     const cleaned = clean(batch, rules({ b: 50 }))!;
     expect(batchCompression(headerOf(cleaned).attributes)).toBe("gzip");
     expect(offsetsOf(cleaned)).toEqual([10, 12]);
   });
 
-  it("keeps the time of the append", () => {
+  it("preserves the log append time", () => {
     const cleaned = clean(encodeBatch({ ...BATCH, logAppendTimeMs: 900 }), rules({ b: 50 }))!;
     expect(decodeRecords(cleaned).map(({ timestamp }) => timestamp)).toEqual([900, 900]);
   });

@@ -16,24 +16,25 @@ import type { JobRules } from "../ports.ts";
 import type { KeyOffsets } from "./key-offsets.ts";
 import type { UnreadableBatches } from "./unreadable-batches.ts";
 
-/** By what records stay or go. */
+/** Rules that decide which records are kept. */
 export interface CleaningRules extends Omit<JobRules, "needsHeader"> {
-  /** The last offset of each key that has a record between where the log was dirty and `endOffset`. */
+  /** Latest offset of each key between the first dirty offset and `endOffset`. */
   readonly keys: KeyOffsets;
   /** Whether a batch without records has to keep its header. */
   readonly needsHeader: (producerId: number, lastOffset: number) => boolean;
   readonly compression: Compression;
-  /** Takes note of those that this pass meets. */
+  /** Tracks the undecodable batches found in this pass. */
   readonly unreadable: UnreadableBatches;
 }
 
 /**
- * Takes out of one batch what a later record of the same key replaces, and tombstones whose time has passed.
+ * Removes superseded records and expired tombstones from one batch.
  *
- * Tombstones get that time when they are met first (KIP-534): by then this pass has removed the older records of their keys, since it goes from
- * the start of the log to its end. So a tombstone never goes before what it deletes.
+ * A tombstone gets its delete horizon the first time a pass reaches it (KIP-534). Passes start at the beginning of the
+ * log, so older records with the same key are already gone by then, and a tombstone is never removed before the records
+ * it deletes.
  *
- * @returns The batch itself where all of it stays; another one; or null where nothing does.
+ * @returns The same batch if unchanged, a rewritten batch, or null if nothing is kept.
  */
 export function cleanBatch(batch: Uint8Array, header: BatchHeader, rules: CleaningRules): Uint8Array | null {
   const { baseOffset, attributes } = header;
@@ -52,13 +53,16 @@ export function cleanBatch(batch: Uint8Array, header: BatchHeader, rules: Cleani
   return rewritten(header, kept, rules, isNewlyDeleted ? rules.stampMs + rules.deleteRetentionMs : horizonMs);
 }
 
-/** For a batch none of whose records stays: whether tombstones or a marker may go with it for their age, or have gone from it before. */
+/**
+ * For a batch with no remaining records: whether it may contain expired tombstones or an expired marker, or had some
+ * removed earlier.
+ */
 export function takesTombstones(header: BatchHeader, { tombstonesMayGo, nowMs }: CleaningRules): boolean {
   const isDue = tombstonesMayGo && hasDeleteHorizon(header.attributes) && header.baseTimestamp <= nowMs;
   return isDue || hasRemovedTombstones(header);
 }
 
-/** What stays of a batch none of whose records does: its header, where its producer is known by it. */
+/** Reduces a batch to its header if producer state depends on it. Otherwise returns null. */
 export function withoutRecords(batch: Uint8Array, header: BatchHeader, rules: CleaningRules): Uint8Array | null {
   if (header.baseOffset >= rules.endOffset) return batch;
   if (!rules.needsHeader(header.producerId, lastOffsetOf(header))) return null;
@@ -67,10 +71,10 @@ export function withoutRecords(batch: Uint8Array, header: BatchHeader, rules: Cl
 }
 
 /**
- * What stays of a control batch. A marker whose transaction has no batches any more gets a time like a tombstone, and goes after it: until then, whoever has read of
- * the transaction before comes to its end.
+ * Cleans a control batch. Once its transaction has no batches left, a marker gets a delete horizon like a tombstone.
+ * The delay lets consumers that already read part of the transaction reach its end.
  *
- * @param rules `hasBatches`: of the transaction that it ends.
+ * @param rules `hasBatches` is true if the marker's transaction still has batches in the log.
  */
 export function cleanMarker(
   marker: Uint8Array,
@@ -90,14 +94,17 @@ function lastOffsetOf({ baseOffset, lastOffsetDelta }: BatchHeader): number {
   return baseOffset + lastOffsetDelta;
 }
 
-/** Records without a key were written before the topic was compacted. They go, as in Kafka. */
+/** Records without a key predate compaction of the topic. They are dropped, as in Kafka. */
 function stays({ key, value, offset }: DecodedRecord, rules: CleaningRules, tombstonesGo: boolean): boolean {
   if (offset >= rules.endOffset) return true;
   if (key === null || rules.keys.get(key) > offset) return false;
   return value !== null || !tombstonesGo;
 }
 
-/** Offsets, sequences and times stay. What was compressed is compressed with gzip, which every client reads. */
+/**
+ * Preserves offsets, sequences and timestamps. Compressed batches are recompressed with gzip, which every client
+ * supports.
+ */
 function rewritten(
   header: BatchHeader,
   records: readonly DecodedRecord[],

@@ -4,7 +4,7 @@ import { cleanBatch } from "./batch-cleaner.ts";
 import { KeyOffsets } from "./key-offsets.ts";
 import { UnreadableBatches } from "./unreadable-batches.ts";
 
-/** Does on any thread what compaction does with one batch. */
+/** Runs the compaction work for one batch. Can be called on any thread. */
 export function runBatchJob({ batch, keys, rules }: BatchJob, compression: Compression): BatchJobResult {
   const table = KeyOffsets.of(keys);
   const unreadable = new UnreadableBatches();
@@ -12,7 +12,7 @@ export function runBatchJob({ batch, keys, rules }: BatchJob, compression: Compr
   if (rules === null) learnKeys(table, unreadable.decode(batch, 0, compression) ?? []);
   else {
     const read = readBatchHeader(batch);
-    if (!read.ok) throw new Error(`no batch: ${read.problem}`);
+    if (!read.ok) throw new Error(`invalid batch: ${read.problem}`);
     const needsHeader = () => rules.needsHeader;
     cleaned = cleanBatch(batch, read.header, { ...rules, needsHeader, keys: table, compression, unreadable });
   }
@@ -20,7 +20,7 @@ export function runBatchJob({ batch, keys, rules }: BatchJob, compression: Compr
   return { keyCount: table.size, readable, cleaned: cleaned === batch ? "same" : cleaned };
 }
 
-/** Records come in the order of their offsets. */
+/** `records` must be in offset order. */
 export function learnKeys(
   keys: KeyOffsets,
   records: Iterable<{ readonly key: Uint8Array | null; readonly offset: number }>,

@@ -13,9 +13,9 @@ import { UnreadableBatches } from "./unreadable-batches.ts";
 const DELETE_RETENTION_MS = 60;
 
 let replica: ReplicaState;
-/** What is left of the log. */
+/** The remaining batches of the log. */
 let log: Uint8Array[];
-/** Producers by whose last batches retries are recognised. */
+/** Producers whose last batches are needed for duplicate detection. */
 let active: Set<number>;
 
 beforeEach(() => {
@@ -25,12 +25,12 @@ beforeEach(() => {
   active = new Set();
 });
 
-/** One record in a transaction. */
+/** Writes one transactional record. */
 function write(producerId: number, key: string): void {
   const records = [{ timestamp: 1, key: Buffer.from(key), value: Uint8Array.of(1) }];
   const producer = { producerId, producerEpoch: 0, baseSequence: replica.logEndOffset, transactional: true };
   const checked = checkProducedBatch(encodeBatch({ records, ...producer }), { bytesMax: 1e6 });
-  if (checked.kind === "refused") throw new Error(`refused: ${checked.message}`);
+  if (checked.kind === "refused") throw new Error(`rejected: ${checked.message}`);
   replica.appendAsLeader(checked.batch, 0, () => {});
   log.push(checked.batch.bytes);
 }
@@ -41,7 +41,10 @@ function end(producerId: number, result: "commit" | "abort"): void {
   log.push(batch.bytes);
 }
 
-/** What a pass leaves, as `offset`, or `(offset)` where it has no records. @param latest Where the keys were met last. */
+/**
+ * Runs a pass and lists the remaining batches as `offset`, or `(offset)` if empty.
+ * @param latest The latest offset of each key.
+ */
 function pass(latest: Record<string, number> = {}, changed: Partial<CleaningRules> = {}): string[] {
   const keys = KeyOffsets.make(new KeyHash([1, 2, 3, 4]), { bytesMax: 1e6, keysMax: 10 });
   for (const [key, offset] of Object.entries(latest)) keys.set(Buffer.from(key), offset);
@@ -70,7 +73,7 @@ function pass(latest: Record<string, number> = {}, changed: Partial<CleaningRule
 }
 
 describe("a pass over transactions", () => {
-  it("takes out the records of aborted ones, whatever came later, and no others of their producers", () => {
+  it("removes the records of aborted transactions and no other records of their producers", () => {
     write(7, "a");
     write(8, "a");
     end(7, "abort");
@@ -90,7 +93,7 @@ describe("a pass over transactions", () => {
     expect(pass({}, { nowMs: 2060 })).toEqual([]);
   });
 
-  it("keeps the marker of a batch of which only the header is left", () => {
+  it("keeps the marker of a batch that was reduced to its header", () => {
     write(7, "a");
     end(7, "abort");
     active.add(7);
@@ -102,7 +105,7 @@ describe("a pass over transactions", () => {
     expect([pass({}, { nowMs: 6000 }), pass({}, { nowMs: 7000 })]).toEqual([["end 1"], []]);
   });
 
-  it("keeps a marker by which alone the epoch of its producer is known", () => {
+  it("keeps a marker that is the only record of its producer's epoch", () => {
     end(7, "commit");
     active.add(7);
     expect([pass({}, { nowMs: 1000 }), pass({}, { nowMs: 5000 })]).toEqual([["end 0"], ["end 0"]]);
@@ -120,7 +123,7 @@ describe("a pass over transactions", () => {
     expect(replica.abortedTransactions(0, 100)).toEqual([{ producerId: 8, firstOffset: 2, lastOffset: 3 }]);
   });
 
-  it("touches nothing beyond its end", () => {
+  it("changes nothing past its end offset", () => {
     write(7, "a");
     end(7, "abort");
     expect(pass({}, { endOffset: 0 })).toEqual(["0", "end 1"]);

@@ -3,36 +3,37 @@ import type { ReplicaState } from "../partition/replica-state.ts";
 import { type CleaningRules, cleanBatch, cleanMarker, withoutRecords } from "./batch-cleaner.ts";
 
 /**
- * What a pass over a log, from its start on, does with transactions. It goes no further than the last stable offset, so all have ended.
+ * Tracks transactions during a compaction pass. The pass runs from the log start to at most the last stable offset, so
+ * every transaction it sees is complete.
  *
- * Invariant: a marker stays as long as there is a batch of its transaction, with records or without. Else whoever reads the log would take the transaction for an
- * open one.
+ * Invariant: a marker is kept while any batch of its transaction remains, even an empty one. Otherwise readers would
+ * consider the transaction open.
  */
 export class CleanedTransactions {
   readonly #replica: Pick<ReplicaState, "abortedTransactions" | "retainAborted">;
   /** Producers that have a batch since their last marker. */
   readonly #written = new Set<number>();
-  /** Markers of aborted transactions that stay, since the last {@link retain}. */
+  /** Offsets of the abort markers kept since the last {@link retain}. */
   #markers = new Set<number>();
 
   constructor(replica: Pick<ReplicaState, "abortedTransactions" | "retainAborted">) {
     this.#replica = replica;
   }
 
-  /** Whether the batch is one of an aborted transaction, whose records nobody is to see. */
+  /** Whether the batch belongs to an aborted transaction. */
   isAborted({ attributes, producerId, baseOffset }: BatchHeader): boolean {
     if (!isTransactionalBatch(attributes) || isControlBatch(attributes)) return false;
     return this.#aborted(baseOffset).some((one) => one.producerId === producerId);
   }
 
-  /** What stays of a batch, as {@link cleanBatch} says it. */
+  /** Cleans a batch. The result has the same meaning as that of {@link cleanBatch}. */
   clean(batch: Uint8Array, header: BatchHeader, rules: CleaningRules): Uint8Array | null {
     if (this.isAborted(header)) return withoutRecords(batch, header, rules);
     if (!isControlBatch(header.attributes)) return cleanBatch(batch, header, rules);
     return cleanMarker(batch, header, { ...rules, hasBatches: this.#written.has(header.producerId) });
   }
 
-  /** The batch, or some of it, stays in the log. To be called for each one, in their order, and with false where it goes. */
+  /** Records whether any part of a batch was kept. Must be called for every batch, in offset order. */
   cleaned({ attributes, producerId, baseOffset }: BatchHeader, stays: boolean): void {
     if (!isTransactionalBatch(attributes)) return;
     if (!isControlBatch(attributes)) {
@@ -45,13 +46,13 @@ export class CleanedTransactions {
     }
   }
 
-  /** All between these offsets is in the log as it was cleaned: aborted transactions without a marker are forgotten. */
+  /** Called once the cleaned range is committed. Forgets aborted transactions whose marker was removed. */
   retain(fromOffset: number, endOffset: number): void {
     this.#replica.retainAborted({ fromOffset, endOffset }, this.#markers);
     this.#markers = new Set();
   }
 
-  /** Aborted transactions that were open at this offset, or end there. */
+  /** Aborted transactions that are open at this offset or end at it. */
   #aborted(offset: number) {
     return this.#replica.abortedTransactions(offset, offset + 1);
   }

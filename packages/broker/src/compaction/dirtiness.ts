@@ -2,24 +2,26 @@ import { readBatchHeader } from "@chronik/kafka-protocol";
 import type { SegmentInfo } from "@chronik/wal";
 import type { Partition } from "../partition/partition.ts";
 
-/** What there is to compact in a log. */
+/** The part of a log that needs compaction. */
 export interface Dirtiness {
-  /** Of the bytes that may be compacted, how many came since the last time. */
+  /** Fraction of the compactable bytes that were appended since the last pass. */
   readonly ratio: number;
-  /** Exclusive, and the end of a segment. */
+  /** Exclusive. Always a segment boundary. */
   readonly endOffset: number;
 }
 
 /**
- * Null where the log need not be compacted now, or must not be. What lies beyond the high watermark may still be cut off, and then an older
- * record would be the last of its key (KAFKA-13194); and what an open transaction holds may be aborted yet. So nothing from there on is touched, nor is the
- * segment that is appended to.
+ * Returns null if the log need not or must not be compacted now.
+ *
+ * Records above the high watermark may still be truncated, which would make an older record the latest for its key
+ * (KAFKA-13194), and open transactions may still abort. Compaction therefore stops at the last stable offset. It never
+ * touches the active segment.
  */
 export function dirtinessOf(partition: Partition, nowMs: number): Dirtiness | null {
   return dirtinessBelow(partition, partition.replica.log.replaceable.endOffset, nowMs);
 }
 
-/** Whether the log would have to be compacted now, had there been a checkpoint since its last segments were closed. */
+/** Whether the log would be due for compaction if a checkpoint covered its most recently sealed segments. */
 export function awaitsCheckpoint(partition: Partition, nowMs: number): boolean {
   const { log } = partition.replica;
   const sealedEndOffset = log.segments().at(-1)?.baseOffset ?? 0;
@@ -28,7 +30,7 @@ export function awaitsCheckpoint(partition: Partition, nowMs: number): boolean {
 }
 
 function dirtinessBelow(partition: Partition, replaceableEndOffset: number, nowMs: number): Dirtiness | null {
-  // To know the last stable offset, a follower may have to read its log: it does so only where there may be something to compact.
+  // A follower may have to read its log to find the last stable offset, so do the cheap check first.
   if (dirtinessUpTo(partition, replaceableEndOffset, nowMs) === null) return null;
   const endOffsetMax = Math.min(partition.lastStableOffset, replaceableEndOffset);
   return dirtinessUpTo(partition, endOffsetMax, nowMs);
@@ -54,7 +56,7 @@ function dirtinessUpTo(partition: Partition, endOffsetMax: number, nowMs: number
   return due ? { ratio, endOffset } : null;
 }
 
-/** Without `min.compaction.lag.ms` no time matters, not even one in the future. */
+/** Without `min.compaction.lag.ms`, timestamps are ignored, including those in the future. */
 function isTooYoung({ maxTimestamp }: SegmentInfo, { nowMs, lagMsMin }: { nowMs: number; lagMsMin: number }): boolean {
   return lagMsMin > 0 && maxTimestamp > nowMs - lagMsMin;
 }

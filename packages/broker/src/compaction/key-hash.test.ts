@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { KeyHash } from "./key-hash.ts";
 
-/** The test vectors of SipHash's authors: key 00 01 … 0f, message 00 01 … of so many bytes. */
+/** The SipHash reference vectors: key 00 01 … 0f, message 00 01 … of the given length. */
 const VECTORS: readonly (readonly [length: number, hash: string])[] = [
   [0, "a3817f04ba25a8e66df67214c7550293"],
   [1, "da87c1d86b99af44347659119b22fc45"],
@@ -10,7 +10,7 @@ const VECTORS: readonly (readonly [length: number, hash: string])[] = [
   [15, "5493e99933b0a8117e08ec0f97cfc3d9"],
 ];
 
-it.each(VECTORS)("is SipHash-2-4 of 128 bits, for %i bytes", (length, expected) => {
+it.each(VECTORS)("computes 128-bit SipHash-2-4 of %i bytes", (length, expected) => {
   const hash = new KeyHash([0x03020100, 0x07060504, 0x0b0a0908, 0x0f0e0d0c]);
   const words = hash.hash(Uint8Array.from({ length }, (_, at) => at));
   expect(Buffer.from(words.buffer, words.byteOffset, 16).toString("hex")).toBe(expected);

@@ -1,16 +1,16 @@
 import type { HashKey } from "../ports.ts";
 
-/** Where {@link KeyHash.hash} leaves its result: four words of 32 bits. */
+/** Result of {@link KeyHash.hash}: four 32-bit words. */
 export type HashWords = Int32Array;
 
 /**
- * SipHash-2-4 with 128 bits, by words of 32, since JavaScript has no larger ones that are fast.
+ * 128-bit SipHash-2-4, computed on 32-bit words because JavaScript has no fast 64-bit integers.
  *
- * Compaction takes keys with equal hashes for equal. With a key of its own in every process nobody can look for two that collide, and by chance
- * n keys have such a pair with a probability of n² / 2¹²⁹: for 5 million keys about 4 × 10⁻²⁶.
+ * Compaction treats keys with equal hashes as equal. Each process uses a random hash key, so clients cannot construct
+ * collisions. The probability of an accidental collision among n keys is n² / 2¹²⁹, about 4 × 10⁻²⁶ for 5 million keys.
  */
 export class KeyHash {
-  /** @internal For the same hash on another thread. */
+  /** @internal Lets another thread compute the same hash. */
   readonly key: HashKey;
   /** v0 to v3, each as its low and its high word. */
   readonly #state = new Int32Array(8);
@@ -87,7 +87,7 @@ function sipRound(state: Int32Array): void {
   swap(state, 4);
 }
 
-/** Adds the second number of 64 bits to the first. */
+/** 64-bit addition: `state[to] += state[from]`. */
 function add(state: Int32Array, to: number, from: number): void {
   const low = (state[to]! >>> 0) + (state[from]! >>> 0);
   state[to] = low;

@@ -5,7 +5,7 @@ import { KeyOffsets } from "./key-offsets.ts";
 
 const HASH = new KeyHash([1, 2, 3, 4]);
 
-it("is a map from keys to their last offsets, up to its last slot", () => {
+it("maps keys to their latest offsets up to full capacity", () => {
   const keys = fc.array(fc.uint8Array({ maxLength: 2 }), { maxLength: 57 });
   fc.assert(
     fc.property(keys, (written) => {
@@ -23,7 +23,7 @@ it("is a map from keys to their last offsets, up to its last slot", () => {
   );
 });
 
-it("takes no more memory than it may, and no more than it needs", () => {
+it("allocates no more memory than allowed or needed", () => {
   expect(KeyOffsets.make(HASH, { bytesMax: 24_000, keysMax: 1e9 }).hasRoomFor(900)).toBe(true);
   expect(KeyOffsets.make(HASH, { bytesMax: 24_000, keysMax: 1e9 }).hasRoomFor(901)).toBe(false);
   const few = KeyOffsets.make(HASH, { bytesMax: 2 ** 40, keysMax: 1000 });

@@ -3,11 +3,14 @@ import { type HashWords, KeyHash } from "./key-hash.ts";
 
 /** Four words of the key's hash, and the offset. */
 const SLOT_BYTES = 24;
-/** Beyond this look-ups become slow. Kafka's `log.cleaner.io.buffer.load.factor`. */
+/** Lookups become slow above this load factor. Kafka's `log.cleaner.io.buffer.load.factor`. */
 const LOAD_MAX = 0.9;
 const SLOTS_MIN = 64;
 
-/** `bytesMax`: what it may take. `keysMax`: so many come at most, so it need not be larger than they want. `shared`: other threads can use it, too. */
+/**
+ * `bytesMax` is the memory limit, `keysMax` an upper bound on the number of keys, and `shared` makes the table
+ * accessible to other threads.
+ */
 export interface KeyOffsetsLimits {
   readonly bytesMax: number;
   readonly keysMax: number;
@@ -15,8 +18,8 @@ export interface KeyOffsetsLimits {
 }
 
 /**
- * The last offset of each key in a part of a log, in memory that is bounded beforehand: open addressing over typed arrays, which the garbage
- * collector does not walk.
+ * Maps each key in a log range to its latest offset, in bounded memory. Uses open addressing over typed arrays, which
+ * the garbage collector does not scan.
  */
 export class KeyOffsets {
   readonly #hash: KeyHash;
@@ -42,7 +45,7 @@ export class KeyOffsets {
     return new KeyOffsets(hash, { words, offsets, size: 0 });
   }
 
-  /** One on another thread that shares its memory. */
+  /** Wraps the shared memory of a table created on another thread. */
   static of(table: KeyTable): KeyOffsets {
     return new KeyOffsets(new KeyHash(table.hashKey), table);
   }
@@ -55,17 +58,17 @@ export class KeyOffsets {
     return this.#size;
   }
 
-  /** Another thread has added keys. */
+  /** Updates the size after another thread has added keys. */
   set size(size: number) {
     this.#size = size;
   }
 
-  /** Whether so many keys more have room, were all of them new. */
+  /** Whether `count` new keys would fit. */
   hasRoomFor(count: number): boolean {
     return this.#size + count <= this.#slots * LOAD_MAX;
   }
 
-  /** Offsets come in their order: the last one counts. */
+  /** Must be called in offset order: the last call for a key wins. */
   set(key: Uint8Array, offset: number): void {
     const words = this.#hash.hash(key);
     const slot = this.#find(words);
@@ -76,12 +79,12 @@ export class KeyOffsets {
     this.#offsets[slot] = offset + 1;
   }
 
-  /** −1 where the key is not there. */
+  /** Returns −1 if the key is absent. */
   get(key: Uint8Array): number {
     return this.#offsets[this.#find(this.#hash.hash(key))]! - 1;
   }
 
-  /** The slot of a key, or the one that it would get. */
+  /** Returns the key's slot, or the empty slot where it would be inserted. */
   #find(hash: HashWords): number {
     const words = this.#words;
     for (let slot = (hash[0]! >>> 0) % this.#slots; ; slot = slot + 1 === this.#slots ? 0 : slot + 1) {

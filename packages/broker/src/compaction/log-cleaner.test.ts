@@ -57,7 +57,7 @@ beforeEach(() => {
   cleaner.start();
 });
 
-/** A replica whose log is committed to its end. */
+/** Creates a replica whose log is fully committed. */
 function partitionOf(topic: string): Partition {
   const topicId = topic.repeat(32);
   const replica = new ReplicaState(wal.createPartition({ topicId, topic, partition: 0 }));
@@ -75,7 +75,7 @@ function partitionOf(topic: string): Partition {
   return partition as unknown as Partition;
 }
 
-/** Writes one key again and again, in `count` batches. */
+/** Writes `count` batches with the same key. */
 function fill(partition: Partition, count: number): void {
   append(partition, count);
   wal.checkpoint((error) => expect(error).toBeNull());
@@ -94,7 +94,7 @@ function append({ replica }: Partition, count: number): void {
 const sizes = () => partitions.map(({ replica }) => replica.log.sizeBytes);
 
 describe("LogCleaner", () => {
-  it("compacts one log after the other, and again when enough of it is new", () => {
+  it("compacts logs one at a time, and again when the dirty ratio is reached", () => {
     for (const partition of partitions) fill(partition, 20);
     const before = sizes();
     scheduler.advance(BACKOFF_MS + 100);
@@ -107,7 +107,7 @@ describe("LogCleaner", () => {
     expect(sizes()[0]).toBeLessThan(before[0]! / 3);
   });
 
-  it("does not pass the last stable offset: what an open transaction holds may be aborted yet", () => {
+  it("stops at the last stable offset, since open transactions may still abort", () => {
     const [partition] = partitions as [Partition];
     const producer = { producerId: 7, producerEpoch: 0, baseSequence: 0, transactional: true };
     const records = [{ timestamp: 0, key: Uint8Array.of(1), value: new Uint8Array(200) }];
@@ -131,7 +131,7 @@ describe("LogCleaner", () => {
     expect(sizes()[0]).toBeLessThan(before / 3);
   });
 
-  it("asks for a checkpoint where only that is in the way, and not again for some seconds", () => {
+  it("requests a checkpoint if only that blocks compaction, at most once every few seconds", () => {
     const [partition] = partitions as [Partition];
     append(partition, 20);
     const before = sizes()[0]!;
@@ -146,7 +146,7 @@ describe("LogCleaner", () => {
     expect(checkpoints).toBe(2);
   });
 
-  it("leaves a log as it was where the disk fails, tells why, and goes on with the next; later it tries again", () => {
+  it("leaves a log unchanged on disk failure, logs the cause, moves on and retries later", () => {
     for (const partition of partitions) fill(partition, 20);
     const before = sizes();
     const lift = disk.plant({ on: "write", path: "/a-0/", code: "EIO" });
@@ -159,7 +159,7 @@ describe("LogCleaner", () => {
     expect(sizes()[0]).toBeLessThan(before[0]! / 3);
   });
 
-  it("goes on with the next where a log cannot be read to see how old it is", () => {
+  it("moves on to the next log if reading a log's age fails", () => {
     const [unreadable, other] = partitions as [Partition, Partition];
     Object.assign(unreadable.config, { compaction: { ...compaction, dirtyRatioMin: 1, lagMsMax: 1 } });
     for (const partition of partitions) fill(partition, 20);
@@ -171,7 +171,7 @@ describe("LogCleaner", () => {
     expect(logger.lines.join()).toContain("log compaction failed");
   });
 
-  it("lets no more tombstones go once there is a replica that may lack them, in the middle of a pass", () => {
+  it("stops removing tombstones mid-pass once a replica may be missing them", () => {
     const [partition] = partitions as [Partition];
     Object.assign(partition.config, { compaction: { ...compaction, deleteRetentionMs: 0 } });
     const tombstones = () => {
@@ -209,7 +209,7 @@ describe("LogCleaner", () => {
     expect(left).toBeLessThan(before - 10);
   });
 
-  it("compacts around what cannot be decoded, and says where that is", () => {
+  it("compacts around undecodable batches and logs their offset", () => {
     const [partition] = partitions as [Partition];
     fill(partition, 20);
     const broken = encodeBatch({
@@ -228,7 +228,7 @@ describe("LogCleaner", () => {
     expect(logger.lines.join()).toContain("records that cannot be decoded");
   });
 
-  it("does nothing any more when it is stopped, in the middle of a log", () => {
+  it("does no more work after being stopped mid-pass", () => {
     fill(partitions[0]!, 40);
     const before = sizes();
     scheduler.advance(BACKOFF_MS);
@@ -247,11 +247,11 @@ describe("a follower that starts with an old copy of the log", () => {
 
   function produce({ replica }: Partition, batch: BatchInput): void {
     const checked = checkProducedBatch(encodeBatch(batch), RULES);
-    if (checked.kind !== "accepted") throw new Error("the batch is refused");
+    if (checked.kind !== "accepted") throw new Error("the batch was rejected");
     replica.appendAsLeader(checked.batch, 0, () => {});
   }
 
-  /** Each writes something at offset 0, and what ends it at offset 1. */
+  /** Each history writes a record at offset 0 and the tombstone or marker for it at offset 1. */
   const HISTORIES: Record<string, (partition: Partition) => void> = {
     "a tombstone": (partition) => {
       for (const one of [VALUE, TOMBSTONE]) produce(partition, { records: [one] });
@@ -273,7 +273,7 @@ describe("a follower that starts with an old copy of the log", () => {
     },
   };
 
-  /** As a leader sends it. */
+  /** Returns batches as a leader would send them. */
   function batchesFrom({ replica }: Partition, offset: number): Uint8Array {
     const bytes = replica.read({ offset, bytesMax: 1e6 });
     const { baseOffset, sizeBytes } = kafkaBatchFraming.frame(bytes, 0)!;
@@ -302,7 +302,7 @@ describe("a follower that starts with an old copy of the log", () => {
       copy.push(leader.replica.read({ offset, bytesMax: 1 }).slice());
       offset = kafkaBatchFraming.frame(copy.at(-1)!, 0)!.lastOffset + 1;
     }
-    // The trace outlives later passes.
+    // The marker for removed tombstones survives later passes.
     for (let pass = 0; pass < 5; pass++) {
       fill(leader, 20);
       scheduler.advance(BACKOFF_MS + 100);
@@ -321,14 +321,14 @@ describe("a follower that starts with an old copy of the log", () => {
     }
   }
 
-  it.each(Object.keys(HISTORIES))("is refused where it has missed %s, and only then", (history) => {
+  it.each(Object.keys(HISTORIES))("is rejected if and only if it has missed %s", (history) => {
     const [leader] = partitions as [Partition];
     const copy = compactAfter(history, leader);
     const counts = Array.from({ length: copy.length + 1 }, (_, count) => count);
     expect(counts.filter((count) => !goesOn(followerWith(copy.slice(0, count)), leader))).toEqual([1]);
   });
 
-  it("is like one that is filled anew, and has got its first records from another leader", () => {
+  it("is treated like a refilled follower that got its first records from another leader", () => {
     const [leader] = partitions as [Partition];
     const [first] = compactAfter("a tombstone", leader);
     const outcomes = [1, 2].map((nextLeader) => {

@@ -6,26 +6,27 @@ import { awaitsCheckpoint, type Dirtiness, dirtinessOf } from "./dirtiness.ts";
 import { KeyHash } from "./key-hash.ts";
 import { LogCompaction, type Progress } from "./log-compaction.ts";
 
-/** How long the event loop is held up at a time, but for a single large batch. */
+/** Maximum time the event loop is blocked per slice. A single large batch can exceed it. */
 const SLICE_MS_MAX = 2;
-/** A simulated clock stands still during a slice. */
+/** Also bounds a slice by steps, because a simulated clock does not advance during one. */
 const SLICE_STEPS_MAX = 8;
-/** What is left to everybody else in between. */
+/** Pause between slices, for other work. */
 const PAUSE_MS = 4;
-/** Checkpoints are asked for at most this often. */
+/** Minimum interval between checkpoint requests. */
 const CHECKPOINT_INTERVAL_MS = 5000;
-/** Partitions that are looked at on one turn. */
-const LOOKS_PER_TURN = 250;
+/** Number of partitions checked per event loop turn. */
+const CHECKS_PER_TURN = 250;
 
 const UNREADABLE =
-  "log compaction kept records that cannot be decoded; consumers cannot read them either. Delete them with kafka-delete-records, or seek past them";
+  "log compaction kept records that cannot be decoded; consumers cannot read them either. Delete them with " +
+  "kafka-delete-records, or seek past them";
 
 export interface LogCleanerInit {
   readonly partitions: () => Iterable<Partition>;
-  /** Makes a checkpoint of all logs: only what that covers may be compacted. */
+  /** Checkpoints all logs. Only segments covered by a checkpoint may be compacted. */
   readonly checkpoint: (done: (error: Error | null) => void) => void;
   readonly clock: Clock;
-  /** By which records and tombstones grow old; −Infinity while nobody can tell. */
+  /** Clock used to age records and tombstones. Returns −Infinity while the time is unknown. */
   readonly retentionTime: { nowMs(): number };
   readonly timers: Timers;
   readonly random: Random;
@@ -40,17 +41,17 @@ export interface LogCleanerInit {
 }
 
 /**
- * Compacts the logs of this node's replicas, led or followed, one at a time, the dirtiest first. It works in slices of a few
- * milliseconds, so that nobody notices.
+ * Compacts the logs of this node's leader and follower replicas, one at a time, dirtiest first. Works in slices of a
+ * few milliseconds to keep the event loop responsive.
  */
 export class LogCleaner {
   readonly #init: LogCleanerInit;
   readonly #hash: KeyHash;
-  /** Failed since the last pause: their turn comes after it. */
+  /** Partitions that failed since the last backoff. They are retried after the next one. */
   readonly #failed = new Set<Partition>();
   #compaction: LogCompaction | null = null;
   #timer: TimerHandle | null = null;
-  /** When a checkpoint was asked for last. */
+  /** Time of the last checkpoint request. */
   #checkpointMs = Number.NEGATIVE_INFINITY;
   #stopped = false;
 
@@ -61,24 +62,24 @@ export class LogCleaner {
   }
 
   start(): void {
-    this.#later(this.#init.backoffMs, () => this.#look());
+    this.#later(this.#init.backoffMs, () => this.#scan());
   }
 
-  /** What was written and not committed is dropped. */
+  /** Stops the cleaner and discards uncommitted output. */
   stop(): void {
     this.#stopped = true;
     this.#timer?.cancel();
     this.#compaction?.abort();
   }
 
-  /** Finds the log that is to be compacted next. */
-  #look(): void {
+  /** Finds the next log to compact. */
+  #scan(): void {
     const partitions = [...this.#init.partitions()].filter(({ config }) => config.compaction !== null);
     let best: { readonly partition: Partition; readonly dirtiness: Dirtiness } | null = null;
     let next = 0;
     let isCheckpointDue = false;
     const some = () => {
-      for (const end = Math.min(next + LOOKS_PER_TURN, partitions.length); next < end; next++) {
+      for (const end = Math.min(next + CHECKS_PER_TURN, partitions.length); next < end; next++) {
         const partition = partitions[next]!;
         if (this.#failed.has(partition)) continue;
         const dirtiness = this.#guarded(partition, dirtinessOf);
@@ -96,30 +97,30 @@ export class LogCleaner {
     some();
   }
 
-  /** Nothing but a checkpoint is in the way of some log. */
+  /** Requests a checkpoint because a log cannot be compacted without one. */
   #awaitCheckpoint(): void {
     const nowMs = this.#init.clock.monotonicMs();
     if (nowMs - this.#checkpointMs < CHECKPOINT_INTERVAL_MS) return this.start();
     this.#checkpointMs = nowMs;
     SIMULATION: globalThis.chronikSometimes?.("the log cleaner asks for a checkpoint");
     this.#init.checkpoint((error) => {
-      if (error === null) this.#later(PAUSE_MS, () => this.#look());
+      if (error === null) this.#later(PAUSE_MS, () => this.#scan());
       else this.start();
     });
   }
 
-  /** Null for a log that cannot be read, too. */
-  #guarded<Answer>(partition: Partition, look: (partition: Partition, nowMs: number) => Answer): Answer | null {
+  /** Runs `check`. If the log cannot be read, postpones the partition and returns null. */
+  #guarded<Result>(partition: Partition, check: (partition: Partition, nowMs: number) => Result): Result | null {
     try {
-      return look(partition, this.#init.retentionTime.nowMs());
+      return check(partition, this.#init.retentionTime.nowMs());
     } catch (error) {
-      this.#putOff(partition, error as Error);
+      this.#postpone(partition, error as Error);
       return null;
     }
   }
 
-  /** The log is as good as before. Where it cannot be read, its partition has heard of that. */
-  #putOff(partition: Partition, { message: reason }: Error): void {
+  /** The log is unchanged. If it is unreadable, its partition has already been notified. */
+  #postpone(partition: Partition, { message: reason }: Error): void {
     const fields = { topic: partition.topic, partition: partition.key.partition, reason };
     this.#failed.add(partition);
     this.#init.logger.warn("log compaction failed and will be retried", fields);
@@ -140,7 +141,7 @@ export class LogCleaner {
         nowMs: retentionTime.nowMs(),
         stampMs: clock.nowMs(),
         deleteRetentionMs: config.compaction?.deleteRetentionMs ?? 0,
-        // Asked for each group of segments: a replica may be added while the pass goes on.
+        // Evaluated per segment group, because a replica may be added during the pass.
         get tombstonesMayGo() {
           return partition.isr.length === partition.image.replicas.length;
         },
@@ -158,13 +159,13 @@ export class LogCleaner {
         const { firstOffset } = compaction.unreadable;
         if (firstOffset !== null) this.#init.logger.warn(UNREADABLE, { ...fields, firstOffset });
       } else {
-        this.#putOff(partition, error);
+        this.#postpone(partition, error);
       }
-      this.#later(PAUSE_MS, () => this.#look());
+      this.#later(PAUSE_MS, () => this.#scan());
     });
   }
 
-  /** Works for a few milliseconds, and again after a pause. */
+  /** Works for a few milliseconds, then schedules the next slice. */
   #slice(compaction: LogCompaction, done: (error: Error | null) => void): void {
     if (this.#stopped) return;
     const { clock } = this.#init;

@@ -42,13 +42,13 @@ interface Written {
 
 /** What was written at one offset. */
 interface Entry extends Partial<Written> {
-  /** Of a transaction; undefined outside of one. */
+  /** Undefined outside a transaction. */
   readonly producerId?: number;
-  /** A marker's. */
+  /** Set for markers. */
   readonly result?: "commit" | "abort";
 }
 
-/** Producers of transactions. */
+/** Transactional producer ids. */
 const TRANSACTIONAL = [8, 9];
 
 /** One replica, and what was written to it. */
@@ -63,7 +63,7 @@ class System {
   readonly #epochs = new Map<number, number>();
   #nowMs = 1000;
   passes = 0;
-  /** Another thread, which gets copies of all but the shared memory. */
+  /** Simulates a worker thread: everything except shared memory is copied. */
   readonly #thread: BatchJobRunner = {
     run: (job, done) => {
       const sent = { ...job, batch: job.batch.slice() };
@@ -84,7 +84,7 @@ class System {
     this.#scheduler.drain();
   }
 
-  /** @param producerId Null for one without an id. */
+  /** @param producerId Null for a non-idempotent producer. */
   append(written: readonly Written[], producerId: number | null): void {
     const records = written.map(({ key, value }) => ({
       timestamp: this.#nowMs,
@@ -94,7 +94,7 @@ class System {
     const transactional = producerId !== null && TRANSACTIONAL.includes(producerId);
     const batch = producerId === null ? { records } : { records, ...this.#producer(producerId, records.length) };
     const checked = checkProducedBatch(encodeBatch({ ...batch, transactional }), RULES);
-    if (checked.kind === "refused") throw new Error(`refused: ${checked.message}`);
+    if (checked.kind === "refused") throw new Error(`rejected: ${checked.message}`);
     this.#replica.appendAsLeader(checked.batch, 0, () => {});
     this.#written.push(...written.map((one) => (transactional ? { ...one, producerId } : one)));
   }
@@ -124,7 +124,7 @@ class System {
     this.settle();
   }
 
-  /** From now on there is nothing that must not be compacted but the last segment. */
+  /** Makes everything except the last segment eligible for compaction. */
   ripen(): void {
     this.settle();
     this.commit(1);
@@ -142,7 +142,7 @@ class System {
     this.#nowMs += timeMs;
   }
 
-  /** What was never committed may go, as far as batches allow. */
+  /** Truncates uncommitted records at a batch boundary. */
   truncate(part: number): void {
     const { logEndOffset } = this.#replica;
     const offset = Math.ceil(this.#highWatermark + part * (logEndOffset - this.#highWatermark));
@@ -164,7 +164,7 @@ class System {
     this.#written.length = Math.min(this.#written.length, this.#replica.logEndOffset);
   }
 
-  /** Some steps of a pass, or all of it. */
+  /** Runs up to `stepsMax` steps of a pass. */
   compact(stepsMax: number): void {
     const { log } = this.#replica;
     const config = { compaction, segmentBytes: SEGMENT_BYTES };
@@ -206,7 +206,7 @@ class System {
     pass.abort();
   }
 
-  /** Whoever reads the log, up to any committed offset or to its end, comes to what was written, but for what was aborted. */
+  /** Checks that reading up to any committed offset, or to the end, yields the written state minus aborted records. */
   check(): void {
     const { log } = this.#replica;
     if (log.readableEndOffset < log.logEndOffset) return;
@@ -235,7 +235,7 @@ class System {
     this.#checkTransactions();
   }
 
-  /** No marker goes before the batches of its transaction: who reads the log from its start on finds none open but those that are. */
+  /** Checks that no marker is removed before its transaction's batches, so no completed transaction looks open. */
   #checkTransactions(): void {
     const open = new Map<number, number>();
     this.#written.forEach(({ producerId, result }, offset) => {
@@ -273,7 +273,7 @@ class System {
   #open(): Wal {
     return Wal.open({
       disk: this.#disk,
-      folder: "/data",
+      directory: "/data",
       framing: kafkaBatchFraming,
       defer: this.#scheduler.defer,
       timers: this.#scheduler.timers,
@@ -293,7 +293,7 @@ function isWithin(offset: number, { firstOffset, lastOffset }: { firstOffset: nu
   return firstOffset <= offset && offset <= lastOffset;
 }
 
-/** By their offsets; undefined for markers, and for what was aborted. */
+/** Indexed by offset. Markers and aborted records are undefined. */
 function withoutAborted(entries: readonly Entry[]): (Written | undefined)[] {
   const left = entries.map(({ key, value }) => (key === undefined ? undefined : { key, value: value ?? null }));
   const open = new Map<number, number[]>(TRANSACTIONAL.map((producerId) => [producerId, []]));
@@ -377,7 +377,7 @@ const operation: fc.Arbitrary<Operation> = fc.oneof(
   },
 );
 
-it("leaves the last value of every key to whoever reads the log, whatever happens to it", () => {
+it("preserves the latest value of every key under any sequence of operations", () => {
   let passes = 0;
   fc.assert(
     fc.property(fc.nat(), fc.array(operation, { minLength: 20, maxLength: 80 }), (seed, operations) => {
@@ -390,6 +390,6 @@ it("leaves the last value of every key to whoever reads the log, whatever happen
     }),
     { numRuns: runs(60) },
   );
-  // About three in two runs, by chance.
+  // Random inputs give about three passes per two runs.
   expect(passes).toBeGreaterThan(0);
 });

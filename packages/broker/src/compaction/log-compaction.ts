@@ -17,44 +17,44 @@ import { KeyOffsets } from "./key-offsets.ts";
 import { SteadyReader } from "./steady-reader.ts";
 import { UnreadableBatches } from "./unreadable-batches.ts";
 
-/** How much is read and worked on in one step: 1.5 ms where records have 100 bytes. A larger batch is one step. */
+/** Bytes processed per step, about 1.5 ms with 100-byte records. A larger batch takes one step. */
 const STEP_BYTES = 32 * 1024;
-/** A batch of more records takes longer than that. */
+/** Batches with more records than this exceed the time budget of a step. */
 const RECORDS_HERE_MAX = 1000;
-/** What the header of a batch can say of its last offset. */
+/** Largest last-offset delta that a batch header can hold. */
 const OFFSET_DELTA_MAX = 2 ** 31 - 1;
 
-/** `waits`: for the disk, until it is called back. */
+/** `waits` means that the step is blocked until its callback runs. */
 export type Progress = "more" | "waits" | "finished";
 
 export interface LogCompactionInit {
   readonly replica: ReplicaState;
-  /** Exclusive, and the end of a segment: nothing from here on is touched. */
+  /** Exclusive, and a segment boundary. Nothing at or after it is modified. */
   readonly endOffset: number;
-  /** Segments that are together no larger than this become one. */
+  /** Adjacent segments are merged up to this total size. */
   readonly segmentBytes: number;
   readonly keyBytesMax: number;
   readonly hash: KeyHash;
   readonly compression: Compression;
-  /** Does what takes long on another thread: compressed batches, and those of many records. Default: they are worked on here. */
+  /** Worker thread for expensive batches (compressed, or with many records). By default they are processed inline. */
   readonly thread?: BatchJobRunner | undefined;
-  /** A batch of more records goes there. Default 1,000. */
+  /** Batches with more records go to `thread`. Default 1,000. */
   readonly recordsHereMax?: number | undefined;
   readonly rules: Pick<CleaningRules, "nowMs" | "stampMs" | "deleteRetentionMs" | "tombstonesMayGo">;
 }
 
-/** Writes some segments anew. */
+/** Rewrites a group of adjacent segments into one. */
 class GroupCompaction {
   readonly #replica: ReplicaState;
   readonly #rules: CleaningRules;
   readonly #transactions: CleanedTransactions;
-  readonly #elsewhere: Pick<LogCompactionInit, "thread" | "recordsHereMax">;
+  readonly #worker: Pick<LogCompactionInit, "thread" | "recordsHereMax">;
   readonly #replacement: SegmentReplacement;
   readonly #reader: SteadyReader;
   readonly #endOffset: number;
   readonly #segments: readonly SegmentInfo[];
   #offset: number;
-  /** Without records, and not written yet: the next may join. */
+  /** Pending range without records. It is not written yet because the next batch may extend it. */
   #empty: EmptyRange | null = null;
   #rewritten = false;
   #writtenBytes = 0;
@@ -63,24 +63,24 @@ class GroupCompaction {
     replica: ReplicaState,
     segments: readonly SegmentInfo[],
     { rules, transactions }: { readonly rules: CleaningRules; readonly transactions: CleanedTransactions },
-    elsewhere: Pick<LogCompactionInit, "thread" | "recordsHereMax">,
+    worker: Pick<LogCompactionInit, "thread" | "recordsHereMax">,
   ) {
     const { baseOffset } = segments[0]!;
     this.#replica = replica;
     this.#reader = new SteadyReader(replica.log);
     this.#rules = rules;
     this.#transactions = transactions;
-    this.#elsewhere = elsewhere;
+    this.#worker = worker;
     this.#endOffset = segments.at(-1)!.endOffset;
     this.#segments = segments;
     this.#offset = baseOffset;
     this.#replacement = replica.log.replaceable.begin({ baseOffset, endOffset: this.#endOffset });
   }
 
-  /** `finished` where there is nothing left to do but {@link finish}. */
+  /** Returns `finished` when only {@link finish} remains to be called. */
   step(resume: (error: Error | null) => void): Progress {
     if (this.#offset >= this.#endOffset) return "finished";
-    const { thread, recordsHereMax } = this.#elsewhere;
+    const { thread, recordsHereMax } = this.#worker;
     const output: Uint8Array[] = [];
     const offset = Math.max(this.#offset, this.#replica.logStartOffset);
     const bytes = this.#reader.read({ offset, bytesMax: STEP_BYTES, endOffset: this.#endOffset }, resume);
@@ -88,10 +88,10 @@ class GroupCompaction {
     if (bytes.length === 0) throw unreadable(offset);
     for (const { header, position } of readBatches(bytes)) {
       const batch = bytes.subarray(position, position + header.sizeBytes);
-      if (thread !== undefined && takesLong(header, recordsHereMax) && !this.#transactions.isAborted(header)) {
-        // It is the first of the next step.
+      if (thread !== undefined && isExpensive(header, recordsHereMax) && !this.#transactions.isAborted(header)) {
+        // Leave this batch for the start of the next step.
         if (position > 0) break;
-        this.#cleanElsewhere(thread, batch, header, resume);
+        this.#cleanOnWorker(thread, batch, header, resume);
         return "waits";
       }
       this.#take(header, { batch, cleaned: this.#transactions.clean(batch, header, this.#rules) }, output);
@@ -100,7 +100,7 @@ class GroupCompaction {
     return "more";
   }
 
-  #cleanElsewhere(
+  #cleanOnWorker(
     thread: BatchJobRunner,
     batch: Uint8Array,
     header: BatchHeader,
@@ -123,13 +123,13 @@ class GroupCompaction {
     });
   }
 
-  /** @param result The batch, and what stays of it. */
+  /** @param result The original batch and its cleaned form. */
   #take(
     header: BatchHeader,
     { batch, cleaned }: { readonly batch: Uint8Array; readonly cleaned: Uint8Array | null },
     output: Uint8Array[],
   ): void {
-    // What lies below the start of the log can only be passed over.
+    // Offsets below the log start can only be skipped.
     if (header.baseOffset > this.#offset) this.#remove({ ...header, lastOffsetDelta: -1 }, false, output);
     this.#transactions.cleaned(header, cleaned !== null);
     if (cleaned === null) this.#remove(header, takesTombstones(header, this.#rules), output);
@@ -149,7 +149,7 @@ class GroupCompaction {
     this.#writtenBytes += written.length;
   }
 
-  /** Puts them in the place of the old ones, where that changes anything. */
+  /** Replaces the old segments with the new one, if anything changed. */
   finish(resume: (error: Error | null) => void): Progress {
     const [first, ...others] = this.#segments;
     const changed = this.#rewritten || others.length > 0 || first!.sizeBytes !== this.#writtenBytes;
@@ -175,7 +175,7 @@ class GroupCompaction {
     const lastOffset = baseOffset + lastOffsetDelta;
     const before = this.#empty;
     if (before?.leaderEpoch !== leaderEpoch || lastOffset - before.baseOffset > OFFSET_DELTA_MAX) this.#flush(output);
-    // The trace of tombstones ends with them: a follower that ends behind them has had them.
+    // End the range with the removed tombstones: a follower whose log ends after them has received them.
     else if (before.hadTombstones === true && !hadTombstones) this.#flush(output);
     this.#empty = { baseOffset: this.#empty?.baseOffset ?? this.#offset, lastOffset, leaderEpoch, hadTombstones };
   }
@@ -187,13 +187,14 @@ class GroupCompaction {
 }
 
 /**
- * One pass over one log: learns the last offset of every key in its dirty part, and then writes all segments anew, from the first on,
- * without what is replaced by that.
+ * One compaction pass over one log. It first maps every key in the dirty range to its latest offset, then rewrites all
+ * segments from the start of the log without the superseded records.
  *
  * Invariants:
- * - Segments are replaced in their order, each before the next is begun. So when a tombstone gets its time, or goes, what it deletes is gone.
- * - Every offset stays taken: see {@link emptyBatch}.
- * - An end before the last segment leaves a log of which a part is compacted, which is as good a log.
+ * - Segments are replaced in order, each before the next is started. So by the time a tombstone gets its delete horizon
+ *   or is removed, the records it deletes are gone.
+ * - Offsets stay contiguous: see {@link emptyBatch}.
+ * - An aborted pass leaves a valid, partly compacted log.
  */
 export class LogCompaction {
   readonly unreadable = new UnreadableBatches();
@@ -218,12 +219,13 @@ export class LogCompaction {
   }
 
   /**
-   * Does a little. Where it `waits`, for the disk or another thread, `resume` is called once, later, with null or with why the pass is to be aborted.
+   * Does one step of work. If it returns `waits` (for the disk or the worker thread), `resume` is called once,
+   * asynchronously, with null or with an error that must abort the pass.
    *
-   * @throws What the log throws; the pass is to be aborted then.
+   * @throws Any error of the log. The caller must then abort the pass.
    */
   step(resume: (error: Error | null) => void): Progress {
-    if (!this.#mapped) return this.#learn(resume);
+    if (!this.#mapped) return this.#mapKeys(resume);
     this.#group ??= this.#nextGroup();
     if (this.#group === null) {
       this.#init.replica.compacted.finish(this.#offset);
@@ -241,8 +243,8 @@ export class LogCompaction {
     this.#group = null;
   }
 
-  /** Takes note of the keys of the next dirty batches. */
-  #learn(resume: (error: Error | null) => void): Progress {
+  /** Adds the keys of the next dirty batches to the offset map. */
+  #mapKeys(resume: (error: Error | null) => void): Progress {
     const { endOffset, compression, thread, recordsHereMax } = this.#init;
     const from = this.#offset;
     let full = false;
@@ -257,16 +259,16 @@ export class LogCompaction {
         }
         full = !this.#keys.hasRoomFor(header.recordsCount);
         if (full) break;
-        if (thread !== undefined && takesLong(header, recordsHereMax)) {
-          // It is the first of the next step.
+        if (thread !== undefined && isExpensive(header, recordsHereMax)) {
+          // Leave this batch for the start of the next step.
           if (position > 0) return "more";
           const batch = bytes.subarray(0, header.sizeBytes);
           thread.run({ batch, keys: this.#keys.table, rules: null }, ({ keyCount, readable }) => {
-            // Where a thread has ended in the middle, some of its keys may be there.
+            // If the thread exited mid-batch, some of the keys may already be in the table.
             this.#keys.size = readable ? keyCount : this.#keys.size + header.recordsCount;
             if (!readable) this.unreadable.note(header.baseOffset);
             this.#offset = offsetAfter(header);
-            if (this.#offset >= endOffset) this.#endLearning();
+            if (this.#offset >= endOffset) this.#finishMapping();
             resume(null);
           });
           return "waits";
@@ -277,16 +279,16 @@ export class LogCompaction {
       if (this.#offset === from && this.#keys.size === 0)
         throw new Error("log.cleaner.dedupe.buffer.size is too small");
     }
-    if (full || this.#offset >= endOffset) this.#endLearning();
+    if (full || this.#offset >= endOffset) this.#finishMapping();
     return "more";
   }
 
-  #endLearning(): void {
+  #finishMapping(): void {
     this.#mapped = true;
     this.#plan();
   }
 
-  /** Segments that become one. */
+  /** Groups the segments to be merged. */
   #plan(): void {
     const { replica, endOffset, segmentBytes } = this.#init;
     let groupBytes = Number.POSITIVE_INFINITY;
@@ -317,8 +319,8 @@ export class LogCompaction {
   }
 }
 
-/** A compressed batch may hold a thousand times its size. */
-function takesLong(
+/** Whether a batch is expensive to process. A compressed batch may expand a thousandfold. */
+function isExpensive(
   { attributes, recordsCount, sizeBytes }: BatchHeader,
   recordsHereMax: number = RECORDS_HERE_MAX,
 ): boolean {
@@ -330,9 +332,9 @@ function offsetAfter({ baseOffset, lastOffsetDelta }: BatchHeader): number {
   return baseOffset + lastOffsetDelta + 1;
 }
 
-/** A truncation is under way, or the disk is full. */
+/** A truncation is in progress, or the disk is full. */
 function unreadable(offset: number): Error {
-  return new Error(`the log cannot be read at offset ${offset} for the moment`);
+  return new Error(`the log is temporarily unreadable at offset ${offset}`);
 }
 
 function joined(parts: readonly Uint8Array[]): Uint8Array {

@@ -2,7 +2,7 @@ import type { LoadedPart } from "@chronik/wal";
 import { expect, it } from "vitest";
 import { SteadyReader } from "./steady-reader.ts";
 
-it("has old records read ahead, for many reads at once, and reads recent ones at once", () => {
+it("prefetches old records for many reads at once and reads recent ones directly", () => {
   const ends: ((part: LoadedPart | null) => void)[] = [];
   let resumed = 0;
   const reader = new SteadyReader({
@@ -14,7 +14,7 @@ it("has old records read ahead, for many reads at once, and reads recent ones at
   expect([read(0), resumed]).toEqual([null, 0]);
   ends.shift()!({ bytes: new Uint8Array(100) });
   expect([resumed, read(0), read(1), read(2), read(3)]).toEqual([1, 40, 40, 40, null]);
-  // The disk cannot read ahead, or there is something wrong, which the read has to say.
+  // Read-ahead is unsupported or failed. The read itself reports any error.
   ends.shift()!(null);
   expect([resumed, read(3), read(100), read(101)]).toEqual([2, 40, 40, 40]);
   expect(ends).toEqual([]);

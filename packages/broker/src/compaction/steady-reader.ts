@@ -1,11 +1,11 @@
 import type { PartitionLog, ReadRange } from "@chronik/wal";
 
-/** So much is read ahead at once. */
+/** Size of one read-ahead. */
 const AHEAD_BYTES = 1024 * 1024;
 
 /**
- * Reads a log from some offset on, a little at a time. What may have to come from the disk another thread reads before, for many reads at once: it is in the
- * system's page cache then, and nobody waits for it on the event loop.
+ * Reads a log sequentially in small pieces. Data that may not be cached is first prefetched into the page cache on
+ * another thread, in large chunks, so the event loop never blocks on the disk.
  */
 export class SteadyReader {
   readonly #log: Pick<PartitionLog, "isRecent" | "read" | "readAhead">;
@@ -16,7 +16,10 @@ export class SteadyReader {
     this.#log = log;
   }
 
-  /** Null where the disk has to be waited for: `resume` is called then, once, when the same read will not wait. Throws what the log throws. */
+  /**
+   * Returns null if the data must be prefetched. `resume` is then called once, when the same read will not block.
+   * Propagates errors of the log.
+   */
   read(range: ReadRange, resume: (error: null) => void): Uint8Array | null {
     if (this.#aheadBytes <= 0 && !this.#log.isRecent(range.offset)) {
       SIMULATION: globalThis.chronikSometimes?.("compaction waits for the disk");

@@ -1,23 +1,24 @@
 import { type DecodedRecord, type Decompression, decodeRecords, ProtocolError } from "@chronik/kafka-protocol";
 
 /**
- * Batches that one pass over a log could not decode: earlier versions took them unread, and other replicas may hold them. They stay as they
- * are. What keys they have is not known, so from the first one on no tombstone goes: it may be what hides one of their records.
+ * Tracks the batches that a pass could not decode. Earlier versions accepted batches without decoding them, and other
+ * replicas may hold such batches. They are kept unchanged. Their keys are unknown, so no tombstone after the first one
+ * is removed: it may delete one of their records.
  */
 export class UnreadableBatches {
   #firstOffset: number | null = null;
 
-  /** The base offset of the first one; null where there was none. */
+  /** Base offset of the first undecodable batch, or null if there is none. */
   get firstOffset(): number | null {
     return this.#firstOffset;
   }
 
-  /** Takes note of one that another thread could not decode. */
+  /** Records a batch that the worker thread could not decode. */
   note(baseOffset: number): void {
     this.#firstOffset ??= baseOffset;
   }
 
-  /** The records of the batch at `position`; null where they cannot be decoded. */
+  /** Returns the records of the batch at `position`, or null if they cannot be decoded. */
   decode(bytes: Uint8Array, position: number, compression: Decompression): readonly DecodedRecord[] | null {
     try {
       return decodeRecords(bytes, position, { compression });

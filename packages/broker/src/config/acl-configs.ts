@@ -1,22 +1,25 @@
 import { booleanConfig, type ConfigDefinition } from "./config-definition.ts";
 
-/** Kafka's authorizer, and what it was called before version 4. */
+/** Class names of Kafka's authorizer: the current one, and the one used before Kafka 4. */
 const CLASSES = [
   "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
   "kafka.security.authorizer.AclAuthorizer",
 ] as const;
 
-/** Whether ACLs say who may do what. */
+/** Parses to whether ACL authorization is enabled. */
 const authorizerClass: ConfigDefinition<boolean, null> = {
   type: "string",
   default: null,
-  doc: `With ${CLASSES[0]} the cluster's ACLs say who may do what, and kafka-acls changes them. Set super.users, too, or nobody can add the first one. The same on all nodes. Default: everybody may do everything.`,
+  doc:
+    `Set to ${CLASSES[0]} to authorize requests with the cluster's ACLs, which are managed with kafka-acls. Also ` +
+    "set super.users, or no user can add the first ACL. Must be the same on all nodes. By default, all requests " +
+    "are allowed.",
   parse(text) {
     const name = text.trim();
     if (name === "" || CLASSES.some((known) => known === name)) return { ok: true, value: name !== "" };
     return {
       ok: false,
-      problem: `is not supported: only ${CLASSES[0]} is, since classes for the Java machine cannot be loaded`,
+      problem: `is not supported: only ${CLASSES[0]} is, because Java classes cannot be loaded`,
     };
   },
 };
@@ -34,19 +37,20 @@ export const principalListConfig = (doc: string): ConfigDefinition<readonly stri
     const wrong = users.find((user) => !user.includes(":"));
     if (wrong !== undefined) return { ok: false, problem: `has ${wrong}, which needs a type: write User:${wrong}` };
     const joined = users.find((user) => /,\s*User:/.test(user));
-    if (joined !== undefined) return { ok: false, problem: `has commas between users: write ; there` };
+    if (joined !== undefined) return { ok: false, problem: "separates users with commas: use semicolons instead" };
     return { ok: true, value: users };
   },
 });
 
-/** Who may do what. */
+/** Authorization settings. */
 export const ACL_CONFIGS = {
   "authorizer.class.name": authorizerClass,
   "super.users": principalListConfig(
-    "Who may do everything, whatever the ACLs say, as in User:admin;User:CN=ops,O=Example: separated by semicolons, since names can have commas.",
+    "Principals that are allowed every operation regardless of ACLs, as in User:admin;User:CN=ops,O=Example. The " +
+      "separator is a semicolon because names can contain commas.",
   ),
   "allow.everyone.if.no.acl.found": booleanConfig({
     default: false,
-    doc: "Whether everybody may use a resource that no ACL is about. The same on all nodes.",
+    doc: "Whether all users may access a resource that has no ACLs. Must be the same on all nodes.",
   }),
 } as const;

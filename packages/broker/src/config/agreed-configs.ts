@@ -1,2 +1,4 @@
-/** Topics' configurations that decide who may lead a partition: all nodes have to agree on them, so none can have its own. */
+/**
+ * Topic configurations that affect leader eligibility. All nodes must agree on them, so they cannot be set per node.
+ */
 export const AGREED_CONFIGS = ["min.insync.replicas", "unclean.leader.election.enable"] as const;

@@ -5,40 +5,40 @@ import type { TopicConfig } from "./topic-configs.ts";
 
 /** How the nodes of a cluster find each other. */
 export interface PeeringOptions {
-  /** Where other nodes reach this one. */
+  /** Address at which other nodes reach this node. */
   readonly address: Address;
-  /** Where the founders are. */
+  /** Addresses of the initial voters. */
   readonly voters: ReadonlyMap<NodeId, Address>;
-  /** Where a node that joins, or has lost the others, may find somebody. */
+  /** Addresses to contact when joining a cluster, or after losing contact with all known peers. */
   readonly bootstrapServers: readonly Address[];
-  /** Whether it becomes a voter without being told to. */
+  /** Whether the node becomes a voter automatically. */
   readonly autoJoin: boolean;
 }
 
-/** Over which time a rate is measured: so many windows, the last of which is under way. */
+/** Sampling period of a rate: `count` windows, including the current one. */
 export interface QuotaWindows {
   readonly count: number;
   readonly sizeMs: number;
 }
 
-/** When partitions forget producers that are idle. */
+/** Expiration of idle producers' state. */
 export interface ProducerExpirationOptions {
   readonly idleMsMax: number;
   readonly checkIntervalMs: number;
 }
 
 export interface LogCleanerOptions {
-  /** What it may take for the keys of a log. */
+  /** Memory limit for the key map of one log. */
   readonly keyBytesMax: number;
   readonly backoffMs: number;
 }
 
 export interface TransactionOptions {
-  /** The longest that a transaction may take, whatever its producer asks for. */
+  /** Maximum transaction timeout that a producer may request. */
   readonly timeoutMsMax: number;
-  /** How often transactions are looked for that have taken too long. */
+  /** Interval between checks for timed-out transactions. */
   readonly abortIntervalMs: number;
-  /** For how long a transactional id is remembered that nobody uses. */
+  /** How long an unused transactional id is retained. */
   readonly idExpirationMs: number;
   readonly idExpirationIntervalMs: number;
   readonly topicPartitionCount: number;
@@ -47,28 +47,28 @@ export interface TransactionOptions {
   readonly topicSegmentBytes: number;
 }
 
-/** Who may do something without an ACL. */
+/** Access that is granted without an ACL. */
 export interface AclOptions {
-  /** May do everything: principals such as `User:admin`. */
+  /** Principals that are allowed every operation, such as `User:admin`. */
   readonly superUsers: ReadonlySet<string>;
-  /** Whether everybody may use what no ACL is about. */
+  /** Whether all users may access a resource that has no ACLs. */
   readonly allowsEveryoneWithoutAcl: boolean;
 }
 
-/** Delegation tokens, which clients get to sign in with for a while. */
+/** Settings for delegation tokens, which are temporary client credentials. */
 export interface DelegationTokenOptions {
-  /** What their passwords follow from. The same on every node. */
+  /** Key from which token passwords are derived. Must be the same on all nodes. */
   readonly secretKey: string;
-  /** For how long one can be renewed. */
+  /** Maximum lifetime of a token, after which it cannot be renewed. */
   readonly lifetimeMsMax: number;
-  /** How long one lasts that is not renewed. */
+  /** How long a token is valid unless it is renewed. */
   readonly expiryMs: number;
-  /** How often those that are over are removed. */
+  /** Interval between removals of expired tokens. */
   readonly checkIntervalMs: number;
 }
 
-/** Somebody who can sign in as soon as there is a cluster. The password is salted as in RFC 5802. */
-export interface FoundingUser {
+/** A SCRAM user that is created when the cluster is bootstrapped. The password is salted as in RFC 5802. */
+export interface BootstrapUser {
   readonly name: string;
   readonly mechanism: "SCRAM-SHA-256" | "SCRAM-SHA-512";
   readonly iterations: number;
@@ -76,40 +76,43 @@ export interface FoundingUser {
   readonly saltedPassword: Uint8Array;
 }
 
-/** What a node is told at its start. Every value is validated; none changes while the node runs. */
+/** A node's startup options. All values are validated and do not change while the node runs. */
 export interface BrokerOptions {
   readonly nodeId: NodeId;
   readonly clusterId: string;
-  /** Names this process life: a UUID as 32 lower-case hexadecimal digits, drawn at every start. */
+  /** Identifies this process incarnation: a UUID as 32 lowercase hexadecimal digits, generated at every start. */
   readonly incarnation: string;
-  /** Names the data folder's contents: drawn when the folder is first used, kept in it. */
+  /** Identifies the contents of the data directory. Generated on first use and stored in the directory. */
   readonly directoryId: string;
-  /** What the folder was called before it was given another id for a {@link ForgottenError} that keeps its logs. Default: none. */
+  /** Previous ids of a directory that kept its logs but got a new id after a {@link ForgottenError}. Default: none. */
   readonly earlierDirectoryIds?: readonly string[];
   readonly rack: string | null;
   /**
-   * The first of the nodes on this one's machine, which gets one replica of a partition as long as there are other machines. Default: this node, which is
-   * alone there or the first.
+   * Id of the first node on the same machine. A machine gets only one replica of a partition while other machines are
+   * available. Default: this node.
    */
   readonly machine?: NodeId;
-  /** Absolute; locked by this process. All that the node stores lies in it. */
+  /** Absolute path of the directory that holds all of the node's data. Locked by this process. */
   readonly dataFolder: string;
-  /** Who founds the cluster, this node included, ascending. Counts until members change. Empty: this node joins a cluster that runs. */
+  /**
+   * The initial voters, including this node, in ascending order. Applies until the membership changes. Empty if this
+   * node joins a running cluster.
+   */
   readonly voters: readonly NodeId[];
   readonly peering: PeeringOptions;
 
-  /** What topics have that do not set it for themselves. */
+  /** Defaults for configurations that a topic does not override. */
   readonly topicDefaults: TopicConfig;
   readonly autoCreateTopics: boolean;
-  /** Whether new topics get `unclean.leader.election.enable=true` where nobody says it. Default: false. */
+  /** Whether new topics get `unclean.leader.election.enable=true` unless the request sets it. Default: false. */
   readonly uncleanElections?: boolean;
   /** Whether clients may delete topics through this node. Default: true. */
   readonly deletesTopics?: boolean;
   readonly partitionCountDefault: number;
-  /** Null: 3, or as many as the cluster has nodes where those are fewer. */
+  /** If null, 3 or the number of nodes in the cluster, whichever is less. */
   readonly replicationFactorDefault: number | null;
 
-  /** The ACLs in the cluster's metadata say who may do what. Default: there are none, and everybody may do everything. */
+  /** Enables authorization with the ACLs in the cluster metadata. Default: all requests are allowed. */
   readonly acls?: AclOptions;
 
   readonly offsetsTopicPartitionCount: number;
@@ -128,31 +131,31 @@ export interface BrokerOptions {
     readonly sizeMax: number;
   };
   readonly transactions: TransactionOptions;
-  /** The first users of a new cluster. Default: none. Clusters that have, or have had, users take no notice. */
-  readonly foundingUsers?: readonly FoundingUser[];
-  /** Default: there are none. */
+  /** The first users of a new cluster. Ignored if the cluster has ever had users. Default: none. */
+  readonly foundingUsers?: readonly BootstrapUser[];
+  /** Default: delegation tokens are disabled. */
   readonly delegationTokens?: DelegationTokenOptions;
 
-  /** Null where the node compacts no log. */
+  /** Null if log compaction is disabled. */
   readonly logCleaner: LogCleanerOptions | null;
   readonly journalCommitDelayMsMax: number;
   readonly requestBytesMax: number;
-  /** How many clients may have a fetch session at once. Default: 1000. */
+  /** Maximum number of concurrent fetch sessions. Default: 1000. */
   readonly fetchSessionsMax?: number;
-  /** Where consumers read that say in which rack they are. Default: from leaders. */
+  /** Selects the replica for consumers that specify a rack. Default: the leader. */
   readonly replicaSelector?: "leader" | "rackAware";
-  /** What requests of all clients together may take in memory. Default: no limit. */
+  /** Memory limit for requests, across all clients. Default: no limit. */
   readonly queuedRequestBytesMax?: number;
-  /** What responses that clients have not taken may take, of all of them together. Default: no limit. */
+  /** Memory limit for responses that clients have not read yet, across all clients. Default: no limit. */
   readonly queuedResponseBytesMax?: number;
-  /** Over which time the rates of client quotas are measured. Default: 11 windows of a second. */
+  /** Sampling periods of client quotas. Default: 11 windows of one second. */
   readonly quotaWindows?: { readonly clients: QuotaWindows; readonly mutations: QuotaWindows };
-  /** How often partitions are looked at for what they need not keep. */
+  /** Interval between retention checks. */
   readonly retentionCheckIntervalMs: number;
   readonly producerExpiration: ProducerExpirationOptions;
   readonly replicaLagTimeMsMax: number;
   readonly brokerSessionTimeoutMs: number;
-  /** How often leadership is given back to preferred leaders; null for never. */
+  /** Interval between automatic preferred leader elections; null disables them. */
   readonly leaderImbalanceCheckIntervalMs: number | null;
 
   /** All node configurations that have a value, by Kafka's names, for DescribeConfigs. */

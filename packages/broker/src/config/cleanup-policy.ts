@@ -1,12 +1,15 @@
 import { type ConfigDefinition, splitList } from "./config-definition.ts";
 
-/** What happens to old records: one of these, or both, or nothing. */
+/** The retention policies that apply to old records. May be empty. */
 export type CleanupPolicy = ReadonlySet<"delete" | "compact">;
 
 export const cleanupPolicyConfig: ConfigDefinition<CleanupPolicy, string> = {
   type: "list",
   default: "delete",
-  doc: "What happens to old records: delete, by retention.ms and retention.bytes; compact, where a later record has the same key; or both. Empty: they are kept for ever.",
+  doc:
+    "The retention policy for log segments. The delete policy discards old segments according to retention.ms " +
+    "and retention.bytes. The compact policy retains the latest record for each key. Both can be given, " +
+    "separated by a comma. If empty, records are retained forever.",
   parse(text) {
     const given = splitList(text);
     const known = given.filter((policy) => policy === "delete" || policy === "compact");

@@ -27,11 +27,11 @@ describe("intConfig", () => {
     expect(config.parse(text)).toEqual({ ok: false, problem: "must be a whole number from 1 to 2147483647" }),
   );
 
-  it("spells its default as text", () => expect(config.default).toBe("5"));
+  it("formats its default as text", () => expect(config.default).toBe("5"));
   it("may have no default", () => expect(intConfig({ default: null, min: 1, doc }).default).toBeNull());
 });
 
-it("longConfig reads what does not fit an int, and takes what is beyond exact numbers for no limit", () => {
+it("longConfig parses values beyond the int range and treats unsafe integers as no limit", () => {
   const config = longConfig({ default: 0, min: -1, doc });
   expect(config.parse("4294967296")).toEqual({ ok: true, value: 4_294_967_296 });
   for (const text of ["9007199254740993", " +9223372036854775807"]) {
@@ -51,17 +51,17 @@ it("listConfig trims items and drops empty ones", () => {
   expect(listConfig({ default: null, doc }).parse(" a, b ,,c")).toEqual({ ok: true, value: ["a", "b", "c"] });
 });
 
-it("stringConfig takes text as it is", () => {
+it("stringConfig accepts text unchanged", () => {
   expect(stringConfig({ default: null, doc }).parse(" x ")).toEqual({ ok: true, value: " x " });
 });
 
-it("choiceConfig names its choices", () => {
+it("choiceConfig lists its choices in the error", () => {
   const config = choiceConfig({ choices: ["CreateTime", "LogAppendTime"], default: "CreateTime", doc });
   expect(config.parse("LogAppendTime")).toEqual({ ok: true, value: "LogAppendTime" });
   expect(config.parse("createtime")).toEqual({ ok: false, problem: "must be CreateTime or LogAppendTime" });
 });
 
-it("fixedConfig takes the one value that is true and says of others that they are not supported", () => {
+it("fixedConfig accepts its only value and rejects others as unsupported", () => {
   const config = fixedConfig({ type: "list", value: "broker,controller", meaning: "every node is both", doc });
   for (const text of ["broker, controller", "controller,broker"]) {
     expect(config.parse(text)).toEqual({ ok: true, value: "broker,controller" });

@@ -1,17 +1,23 @@
-/** The types that Kafka's DescribeConfigs tells configurations apart by. */
+/** The configuration types of Kafka's DescribeConfigs. */
 export type ConfigType = "boolean" | "string" | "int" | "long" | "double" | "list" | "password";
 
 /**
- * One configuration under Kafka's own name. What Kafka accepts, {@link parse} accepts, unless silence would break a promise: a value that
- * asks for what nobody here does is refused.
+ * Defines one configuration under its Kafka name. {@link parse} accepts whatever Kafka accepts, except that it rejects
+ * a value if ignoring it would silently break a guarantee.
  */
 export interface ConfigDefinition<Value, Default extends string | null = string | null> {
   readonly type: ConfigType;
-  /** As a properties file would spell it; null where there is none, or where it follows from others (`doc` says how). */
+  /**
+   * The default as written in a properties file. Null if there is none, or if it is derived from other configurations
+   * as described in `doc`.
+   */
   readonly default: Default;
-  /** One sentence for people, units included. */
+  /** Description for users, including the unit. */
   readonly doc: string;
-  /** Nothing reads it, and that does no harm: it is checked, kept and shown, so that what tools write they find again. */
+  /**
+   * Set if the configuration has no effect and is harmless. It is still validated, stored and described, so that tools
+   * read back what they wrote.
+   */
   readonly kept?: true;
   /** Never throws. */
   parse(text: string): ParsedConfig<Value>;
@@ -25,7 +31,7 @@ export interface ConfigProblem {
   readonly problem: string;
 }
 
-/** What {@link ConfigDefinition.parse} yields for a definition. */
+/** The value type that {@link ConfigDefinition.parse} returns for a definition. */
 export type ConfigValue<Definition> = Definition extends ConfigDefinition<infer Value> ? Value : never;
 
 export const INT_MAX = 2_147_483_647;
@@ -33,7 +39,7 @@ export const INT_MAX = 2_147_483_647;
 interface NumberOptions<Default extends number | null> {
   readonly default: Default;
   readonly min: number;
-  /** Kafka's own `min`, where that is less: what lies between the two is taken for `min`. */
+  /** Kafka's minimum, if it is lower than `min`. Values between the two are accepted and raised to `min`. */
   readonly minTaken?: number;
   readonly max?: number;
   readonly doc: string;
@@ -48,13 +54,13 @@ export function intConfig<Default extends number | null>(
   return numberConfig("int", { ...options, max: options.max ?? INT_MAX });
 }
 
-/** Kafka's largest 64-bit integer, by which it says "never" and "no limit". */
+/** The largest 64-bit integer, which Kafka uses for "never" and "no limit". */
 export const LONG_MAX = "9223372036854775807";
 
-/** What {@link longConfig} makes of {@link LONG_MAX}, and of all that JavaScript has no exact number for: no limit. */
+/** The value that {@link longConfig} returns for {@link LONG_MAX} and any other unsafe integer. Means "no limit". */
 export const NO_LIMIT = Number.MAX_SAFE_INTEGER;
 
-/** Kafka's 64-bit integer. From 2^53 − 1 on it says that there is no limit ({@link NO_LIMIT}), unless there is a `max`. */
+/** A 64-bit integer. Unless `max` is given, values from 2^53 − 1 upward parse to {@link NO_LIMIT}. */
 export function longConfig<Default extends number | null>(
   options: NumberOptions<Default>,
 ): ConfigDefinition<number, TextOf<Default>> {
@@ -72,25 +78,25 @@ export function longConfig<Default extends number | null>(
   };
 }
 
-/** Whether it is a 64-bit integer of 2^53 or more. */
+/** Returns whether `text` is a 64-bit integer of at least 2^53. */
 export function isLargeLong(text: string): boolean {
   const digits = text.trim().replace(/^\+/, "");
   return /^\d{16,}$/.test(digits) && BigInt(digits) > NO_LIMIT && BigInt(digits) <= BigInt(LONG_MAX);
 }
 
-/** A {@link longConfig} that is without a limit by default. */
+/** A {@link longConfig} that defaults to no limit. */
 export function limitConfig(options: { default?: number; min: number; doc: string }): ConfigDefinition<number, string> {
   return longConfig({ ...options, default: options.default ?? NO_LIMIT });
 }
 
-/** What is checked, kept and shown, and has no effect; its `doc` says why that does no harm. */
+/** Marks a configuration as validated, stored and described, but without effect. Its `doc` explains why. */
 export function keptConfig<Value, Default extends string | null>(
   config: ConfigDefinition<Value, Default>,
 ): ConfigDefinition<Value, Default> {
-  return { ...config, doc: `Kept and shown, without effect: ${config.doc}`, kept: true };
+  return { ...config, doc: `Accepted for compatibility but has no effect: ${config.doc}`, kept: true };
 }
 
-/** A number that may have a fraction. */
+/** A floating-point number. */
 export function doubleConfig(options: {
   default: number;
   min: number;
@@ -123,7 +129,7 @@ export function booleanConfig(options: { default: boolean; doc: string }): Confi
   };
 }
 
-/** Any text, as it is. */
+/** Arbitrary text, returned unchanged. */
 export function stringConfig<Default extends string | null>(options: {
   default: Default;
   doc: string;
@@ -136,7 +142,7 @@ export function passwordConfig(options: { doc: string }): ConfigDefinition<strin
   return { ...stringConfig({ default: null, doc: options.doc }), type: "password" };
 }
 
-/** Items separated by commas. */
+/** A comma-separated list. */
 export function listConfig<Default extends string | null>(options: {
   default: Default;
   doc: string;
@@ -149,7 +155,7 @@ export function listConfig<Default extends string | null>(options: {
   };
 }
 
-/** One of a few words, spelled exactly so. */
+/** One of a fixed set of case-sensitive values. */
 export function choiceConfig<const Choice extends string>(options: {
   choices: readonly Choice[];
   default: Choice;
@@ -168,13 +174,13 @@ export function choiceConfig<const Choice extends string>(options: {
 }
 
 /**
- * A Kafka configuration of which Chronik does only one thing: that value is accepted, because it is the truth; every
- * other value is refused, because it would be a promise that nobody keeps.
+ * A Kafka configuration for which Chronik implements only one value. Other values are rejected, because accepting them
+ * would promise behavior that does not exist.
  */
 export function fixedConfig(options: {
   type: ConfigType;
   value: string;
-  /** What the one value means, to complete "only <value> (…)". */
+  /** Explanation of the value, completing "only <value> (…)". */
   meaning: string;
   doc: string;
 }): ConfigDefinition<string, string> {

@@ -1,4 +1,4 @@
-/** A configuration that the broker cannot act on although it was validated where it came in: never a client's fault. */
+/** Thrown if the broker cannot use a configuration that passed validation earlier. Never caused by a client. */
 export class ConfigError extends Error {
   override readonly name = "ConfigError";
   readonly code = "INVALID_CONFIG";

@@ -14,48 +14,48 @@ const tables: [string, Record<string, ConfigDefinition<unknown>>][] = [
 ];
 
 describe.each(tables)("%s", (_, table) => {
-  it.each(Object.entries(table))("%s: its default is a value it takes", (_name, definition) => {
+  it.each(Object.entries(table))("%s: accepts its own default", (_name, definition) => {
     if (definition.default === null) return expect(definition.doc).not.toBe("");
     expect(definition.parse(definition.default).ok).toBe(true);
   });
 
-  it.each(Object.entries(table))("%s: says what it is, in sentences", (_name, definition) => {
+  it.each(Object.entries(table))("%s: is documented in full sentences", (_name, definition) => {
     expect(definition.doc).toMatch(/^[A-Z].*\.$/);
   });
 });
 
-it("a topic configuration and its node synonym have the same default and take the same values", () => {
+it("a topic configuration and its node synonym have the same default and accept the same values", () => {
   for (const [name, synonym] of Object.entries(NODE_SYNONYMS)) {
     const topic = TOPIC_CONFIGS[name as TopicConfigName];
     expect(NODE_CONFIGS[synonym].default).toBe(topic.default);
-    // New topics get the node's for themselves.
+    // The node's value is copied to new topics instead of being inherited.
     if (name !== "unclean.leader.election.enable") expect(NODE_CONFIGS[synonym].parse).toBe(topic.parse);
   }
 });
 
-it("what a node can have is not also called foreign", () => {
+it("no node configuration is also listed as foreign", () => {
   for (const name of Object.keys(NODE_CONFIGS)) expect(foreignNodeConfig(name)).toBeUndefined();
   for (const name of NODE_CONFIG_SYNONYMS.keys()) expect(foreignNodeConfig(name)).toBeUndefined();
 });
 
-it("other spellings lead to configurations that exist", () => {
+it("synonyms refer to existing configurations", () => {
   for (const name of NODE_CONFIG_SYNONYMS.values()) expect(isNodeConfigName(name)).toBe(true);
 });
 
-describe("whoever writes back all that Kafka has by default", () => {
-  it.each(KAFKA_TOPIC_CONFIGS)("may give a topic %s=%s", (name, value) => {
-    // Kafka's own tests set it, and nobody else.
+describe("a tool that writes back all of Kafka's defaults", () => {
+  it.each(KAFKA_TOPIC_CONFIGS)("can set %s=%s on a topic", (name, value) => {
+    // Only Kafka's own tests set this.
     if (name === "internal.segment.bytes") return;
     expect(validateTopicConfigs([{ name, value }], FEATURE_LEVEL)).toBeNull();
   });
 
-  it("has all of a topic's configurations shown", () => {
+  it("sees all topic configurations described", () => {
     const names = KAFKA_TOPIC_CONFIGS.map(([name]) => name).filter((name) => name !== "internal.segment.bytes");
     expect(describeTopicConfigs(new Map(), new Map()).map(({ name }) => name)).toEqual(names);
   });
 
-  it.each(KAFKA_NODE_CONFIGS)("may give a node %s=%s", (given, value) => {
-    // Kafka refuses it, too, beside a node.id.
+  it.each(KAFKA_NODE_CONFIGS)("can set %s=%s on a node", (given, value) => {
+    // Kafka also rejects this default if node.id is set.
     if (given === "broker.id") return;
     const name = NODE_CONFIG_SYNONYMS.get(given) ?? given;
     if (!isNodeConfigName(name)) expect(foreignNodeConfig(name, value ?? "")?.kind).toBe("kept");
@@ -64,7 +64,7 @@ describe("whoever writes back all that Kafka has by default", () => {
 });
 
 describe("foreignNodeConfig", () => {
-  it.each(["num.replica.fetcher", "lisseners"])("does not know %s, which is not Kafka's", (name) => {
+  it.each(["num.replica.fetcher", "lisseners"])("does not recognize %s, which is not a Kafka configuration", (name) => {
     expect(foreignNodeConfig(name)).toBeUndefined();
   });
 
@@ -79,7 +79,7 @@ describe("foreignNodeConfig", () => {
     ["transaction.two.phase.commit.enable", "true", "ignored"],
   ])("%s=%s is %s", (name, value, kind) => expect(foreignNodeConfig(name, value)).toMatchObject({ kind }));
 
-  it("takes a value that it is not told for one that asks for something", () => {
+  it("treats an unspecified value as a non-default value", () => {
     expect(foreignNodeConfig("ssl.provider")).toMatchObject({ kind: "ignored" });
   });
 });

@@ -1,26 +1,35 @@
 import { type ConfigDefinition, INT_MAX, intConfig, type ParsedConfig, splitList } from "./config-definition.ts";
 import { canonicalAddress } from "./ip-address.ts";
 
-/** How many clients may be connected, and how fast they may come. */
+/** Limits on the number and creation rate of client connections. */
 export const CONNECTION_CONFIGS = {
   "max.connections": intConfig({
     default: 100_000,
     min: 1,
-    doc: "The most client connections at once; further ones wait until others are closed. Fewer where the process may open no more files (ulimit -n). With listener.name.<name>. before it: the most on that listener.",
+    doc:
+      "The maximum number of client connections. New connections wait until others are closed. The effective limit " +
+      "is lower if the open file limit (ulimit -n) requires it. Prefix with listener.name.<name>. to limit a single " +
+      "listener.",
   }),
   "max.connections.per.ip": intConfig({
     default: INT_MAX,
     min: 1,
-    doc: "The most client connections at once from one address; further ones are closed as they come.",
+    doc:
+      "The maximum number of client connections from each IP address. New connections above the limit are closed " +
+      "immediately.",
   }),
   "max.connections.per.ip.overrides": perAddressConfig({
-    doc: "What counts for some addresses in place of max.connections.per.ip, as address:number, separated by commas. 0 keeps an address out. Names of hosts are not looked up.",
+    doc:
+      "Per-address overrides of max.connections.per.ip, as a comma-separated list of address:number. A limit of 0 " +
+      "blocks the address. Host names are not resolved.",
   }),
   "max.connection.creation.rate": intConfig({
     default: INT_MAX,
     min: 1,
     minTaken: 0,
-    doc: "The most new client connections a second; further ones are served later. With listener.name.<name>. before it: the most on that listener.",
+    doc:
+      "The maximum number of new client connections per second. Connections above the rate are delayed. Prefix with " +
+      "listener.name.<name>. to limit a single listener.",
   }),
 } as const;
 
@@ -36,7 +45,7 @@ function parsePerAddress(text: string): ParsedConfig<ReadonlyMap<string, number>
     const address = canonicalAddress(item.slice(0, colon).trim());
     const number = item.slice(colon + 1).trim();
     if (colon < 0 || address === undefined || !/^\d{1,9}$/.test(number)) {
-      return { ok: false, problem: `must be a list of address:number, such as 10.0.0.1:5, and ${item} is none` };
+      return { ok: false, problem: `must be a list of address:number, such as 10.0.0.1:5, but contains ${item}` };
     }
     numbers.set(address, Number(number));
   }

@@ -16,7 +16,7 @@ const nodeConfigs: NodeConfigMap = new Map([
   ["node.id", { value: "7", source: "static" }],
 ]);
 
-it("shows every topic configuration once, in the order of names, and former ones only where they are set", () => {
+it("lists each topic configuration once, sorted by name, and removed ones only if they are set", () => {
   const own = new Map(Object.keys(FORMER_TOPIC_CONFIGS).map((name) => [name, "1"]));
   const names = describeTopicConfigs(own, nodeConfigs).map((config) => config.name);
   expect(names).toEqual(Object.keys(TOPIC_CONFIGS).sort());
@@ -24,13 +24,13 @@ it("shows every topic configuration once, in the order of names, and former ones
   expect(current).toEqual(names.filter((name) => !own.has(name)));
 });
 
-it("shows no default of the node's for flush.messages: written back, it would ask for losses", () => {
+it("shows no node default for flush.messages, because writing it back would allow data loss", () => {
   const flushing: NodeConfigMap = new Map([["log.flush.interval.messages", { value: "10000", source: "static" }]]);
   const described = describeTopicConfigs(new Map(), flushing).find((config) => config.name === "flush.messages");
   expect(described).toMatchObject({ value: "9223372036854775807", source: CONFIG_SOURCE.default });
 });
 
-it("shows a topic's own value before the node's before the default", () => {
+it("orders values as topic override, node setting, default", () => {
   const described = describeTopicConfigs(new Map([["min.insync.replicas", "1"]]), nodeConfigs);
   expect(described.find((config) => config.name === "min.insync.replicas")).toMatchObject({
     value: "1",
@@ -45,7 +45,7 @@ it("shows a topic's own value before the node's before the default", () => {
   });
 });
 
-it("names the node's synonym where the name differs", () => {
+it("names the node synonym if its name differs", () => {
   const described = describeTopicConfigs(new Map(), nodeConfigs).find((config) => config.name === "segment.bytes");
   expect(described).toMatchObject({
     value: "1073741824",
@@ -54,7 +54,7 @@ it("names the node's synonym where the name differs", () => {
   });
 });
 
-it("shows every node configuration, with where its value comes from, and whether it changes while the node runs", () => {
+it("lists every node configuration with its source and whether it is dynamic", () => {
   const described = describeNodeConfigs(nodeConfigs);
   expect(described.map((config) => config.name)).toEqual(expect.arrayContaining(Object.keys(NODE_CONFIGS)));
   const changing = described.filter(({ readOnly }) => !readOnly).map(({ name }) => name);
@@ -66,7 +66,7 @@ it("shows every node configuration, with where its value comes from, and whether
   expect(source("broker.rack")).toMatchObject({ value: null, source: CONFIG_SOURCE.default, synonyms: [] });
 });
 
-describe("what was set while the node runs", () => {
+describe("a dynamic configuration", () => {
   const dynamic = { node: new Map([["log.segment.bytes", "3"]]), all: new Map([["log.segment.bytes", "2"]]) };
   const started: NodeConfigMap = new Map([["log.segment.bytes", { value: "1", source: "static" }]]);
   const synonyms = [
@@ -76,24 +76,24 @@ describe("what was set while the node runs", () => {
     { name: "log.segment.bytes", value: "1073741824", source: CONFIG_SOURCE.default },
   ];
 
-  it("counts before what it was started with, for the node before for all", () => {
+  it("overrides the static value, and a per-node value overrides the cluster-wide one", () => {
     const described = describeNodeConfigs(started, dynamic).find(({ name }) => name === "log.segment.bytes");
     expect(described).toMatchObject({ value: "3", source: CONFIG_SOURCE.dynamicBroker, synonyms });
   });
 
-  it("is what topics have by default", () => {
+  it("becomes the default for topics", () => {
     const described = describeTopicConfigs(new Map(), started, dynamic).find(({ name }) => name === "segment.bytes");
     expect(described).toMatchObject({ value: "3", source: CONFIG_SOURCE.dynamicBroker, synonyms });
   });
 
-  it("is shown alone where the default of all nodes is asked for", () => {
+  it("is the only entry when the cluster-wide defaults are requested", () => {
     expect(describeDefaultConfigs(dynamic)).toMatchObject([
       { name: "log.segment.bytes", value: "2", source: CONFIG_SOURCE.dynamicDefaultBroker, synonyms: [synonyms[1]] },
     ]);
   });
 });
 
-it("shows each unit of time as it was set, and the topic what comes of it", () => {
+it("shows each time unit as it was set, and the resulting value on the topic", () => {
   const started: NodeConfigMap = new Map([
     ["log.retention.ms", { value: "7200000", source: "default" }],
     ["log.retention.hours", { value: "2", source: "static" }],

@@ -14,9 +14,9 @@ export interface DescribedConfig {
   readonly documentation: string;
   /** Cannot be changed while the node runs. */
   readonly readOnly: boolean;
-  /** Must not be shown: it has no value here. */
+  /** Whether the value is secret and therefore omitted. */
   readonly sensitive: boolean;
-  /** Everything that was set for it, what counts first, its default last. */
+  /** All values that apply, in order of precedence, ending with the default. */
   readonly synonyms: readonly ConfigSynonym[];
 }
 
@@ -26,7 +26,7 @@ export interface ConfigSynonym {
   readonly source: ConfigSource;
 }
 
-/** Kafka's numbers for where a value comes from, as far as Chronik has such places. */
+/** Kafka's ids for the configuration sources that exist in Chronik. */
 export const CONFIG_SOURCE = {
   dynamicTopic: 1,
   dynamicBroker: 2,
@@ -36,7 +36,7 @@ export const CONFIG_SOURCE = {
 } as const;
 export type ConfigSource = (typeof CONFIG_SOURCE)[keyof typeof CONFIG_SOURCE];
 
-/** What a node was started with; see `BrokerOptions.nodeConfigs`. */
+/** A node's startup configuration; see `BrokerOptions.nodeConfigs`. */
 export type NodeConfigMap = ReadonlyMap<string, NodeConfigSetting>;
 
 export interface NodeConfigSetting {
@@ -45,7 +45,7 @@ export interface NodeConfigSetting {
   readonly source: "default" | "static";
 }
 
-/** Kafka's numbers of configuration types. */
+/** Kafka's ids for configuration types. */
 const CONFIG_TYPE: Readonly<Record<ConfigType, number>> = {
   boolean: 1,
   string: 2,
@@ -56,21 +56,21 @@ const CONFIG_TYPE: Readonly<Record<ConfigType, number>> = {
   password: 9,
 };
 
-/** What was set for a node while it runs (KIP-226). */
+/** Dynamic node configurations (KIP-226). */
 export interface DynamicConfigs {
-  /** For this node alone. */
+  /** Per-node values. */
   readonly node: ReadonlyMap<string, string>;
-  /** For all nodes; counts where nothing was set for the node. */
+  /** Cluster-wide defaults, which per-node values override. */
   readonly all: ReadonlyMap<string, string>;
 }
 
 const NOTHING_SET: DynamicConfigs = { node: new Map(), all: new Map() };
 
-/** What a node is started with counts when a topic is created, which then has it for itself. */
+/** Topics do not inherit the static value of this configuration. It is copied to a topic at creation. */
 const UNCLEAN_ELECTIONS = "unclean.leader.election.enable";
 const NOT_INHERITED: NodeConfigMap = new Map();
 
-/** Every configuration of a topic, in the order of their names. */
+/** Describes all configurations of a topic, sorted by name. */
 export function describeTopicConfigs(
   overrides: ReadonlyMap<string, string>,
   nodeConfigs: NodeConfigMap,
@@ -83,13 +83,13 @@ export function describeTopicConfigs(
     const inherited = synonym === UNCLEAN_ELECTIONS ? NOT_INHERITED : nodeConfigs;
     const synonyms = synonym === null ? [] : nodeSynonyms(synonym, inherited, dynamic);
     if (own !== undefined) synonyms.unshift({ name, value: own, source: CONFIG_SOURCE.dynamicTopic });
-    // What follows from another unit of time has no synonym of its name.
+    // A value that is derived from another time unit has no synonym with this name.
     const value = synonyms[0]?.value ?? nodeConfigs.get(synonym ?? "")?.value ?? TOPIC_CONFIGS[name].default;
     return { ...described(name, TOPIC_CONFIGS[name], { synonyms, readOnly: false }), value };
   });
 }
 
-/** Every configuration of a node, in the order of their names. */
+/** Describes all configurations of a node, sorted by name. */
 export function describeNodeConfigs(
   nodeConfigs: NodeConfigMap,
   dynamic: DynamicConfigs = NOTHING_SET,
@@ -100,7 +100,7 @@ export function describeNodeConfigs(
   return names.map((name) => describedOfNode(name, nodeSynonyms(name, nodeConfigs, dynamic)));
 }
 
-/** What was set for all nodes while they run, in the order of names. */
+/** Describes the dynamic cluster-wide defaults, sorted by name. */
 export function describeDefaultConfigs({ all }: DynamicConfigs): DescribedConfig[] {
   return [...all].sort().map(([name, value]) => {
     return describedOfNode(name, [{ name, value, source: CONFIG_SOURCE.dynamicDefaultBroker }]);
@@ -138,15 +138,15 @@ function described(
   };
 }
 
-/** The same in several units, the one that counts first. The first has no default of its own. */
+/** Configurations that set one value in different units, in order of precedence. The first has no default. */
 const UNITS: readonly (readonly string[])[] = [
   ["log.retention.ms", "log.retention.minutes", "log.retention.hours"],
   ["log.roll.ms", "log.roll.hours"],
 ];
 
 /**
- * What was set on the node, what counts first, then its default; a default that follows from other configurations comes from the node. As in Kafka, what is
- * before the first of this very name is left out.
+ * Returns the values set on the node in order of precedence, followed by the default. Derived defaults come from the
+ * node. As in Kafka, entries before the first one with exactly this name are omitted.
  */
 function nodeSynonyms(name: string, nodeConfigs: NodeConfigMap, { node, all }: DynamicConfigs): ConfigSynonym[] {
   const names = UNITS.find((units) => units.includes(name)) ?? [name];

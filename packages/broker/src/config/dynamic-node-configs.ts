@@ -1,6 +1,7 @@
 /**
- * Which configurations of a node change while it runs: those that Apache Kafka calls "cluster-wide" dynamic ones. Of its "per-broker" ones, which are about
- * listeners, only the certificates change; the others hold from a node's start to its end here.
+ * A node configuration that can be updated at runtime. These are Apache Kafka's "cluster-wide" dynamic configurations.
+ * Of its "per-broker" configurations, which concern listeners, only the credentials are dynamic; the others require a
+ * restart.
  */
 import { AGREED_CONFIGS } from "./agreed-configs.ts";
 import {
@@ -19,7 +20,7 @@ import { NODE_SYNONYMS, TOPIC_CONFIGS } from "./topic-configs.ts";
 
 export interface DynamicNodeConfig {
   readonly definition: ConfigDefinition<unknown>;
-  /** Shown as it was set; nothing acts on it. */
+  /** Whether the value is only stored and described, without effect. */
   readonly isKept: boolean;
 }
 
@@ -30,14 +31,17 @@ const ACTED_ON: ReadonlySet<string> = new Set<NodeConfigName>([
   "producer.id.expiration.ms",
 ]);
 
-const PACE = "Kept and shown, and of no effect: replicas catch up a little faster than producers write.";
-const TIERS = "Kept and shown, and of no effect: there is no tiered storage.";
-const UNKNOWN = stringConfig({ default: null, doc: "Kept, and of no effect: Chronik does not know it." });
-const NOTHING = "Kept and shown, and of no effect: Chronik has nothing like it.";
+const PACE = "Accepted for compatibility but has no effect: replicas catch up slightly faster than producers write.";
+const TIERS = "Accepted for compatibility but has no effect: tiered storage is not supported.";
+const UNKNOWN = stringConfig({
+  default: null,
+  doc: "Stored but has no effect: Chronik does not " + "recognize this configuration.",
+});
+const NOTHING = "Accepted for compatibility but has no effect: Chronik has no equivalent.";
 
 const atLeast = (min: number, standard: number, doc: string) => intConfig({ default: standard, min, doc });
 
-/** Those that a node can be started with, and that change nothing while it runs. */
+/** Static node configurations whose dynamic updates are accepted but have no effect. */
 const KEPT_NAMES: readonly NodeConfigName[] = [
   "background.threads",
   "compression.gzip.level",
@@ -67,7 +71,7 @@ const KEPT_NAMES: readonly NodeConfigName[] = [
   "num.replica.fetchers",
 ];
 
-/** The others with Kafka's defaults. */
+/** All dynamic configurations that have no effect, with Kafka's defaults. */
 const KEPT: ReadonlyMap<string, ConfigDefinition<unknown>> = new Map<string, ConfigDefinition<unknown>>([
   ...KEPT_NAMES.map((name): [string, ConfigDefinition<unknown>] => [name, NODE_CONFIGS[name]]),
   ["follower.fetch.last.tiered.offset.enable", booleanConfig({ default: false, doc: TIERS })],
@@ -91,10 +95,10 @@ const KEPT: ReadonlyMap<string, ConfigDefinition<unknown>> = new Map<string, Con
   ["transaction.partition.verification.enable", booleanConfig({ default: true, doc: NOTHING })],
 ]);
 
-/** Undefined for what does not change while a node runs. */
+/** Returns undefined if the configuration cannot be updated at runtime. */
 export function dynamicNodeConfig(name: string): DynamicNodeConfig | undefined {
   const agreed = AGREED_CONFIGS.find((one) => one === name);
-  // All nodes act on what is set for all, so they need no agreement beforehand.
+  // A cluster-wide value applies to all nodes, so they agree on it by construction.
   if (agreed !== undefined) return { definition: TOPIC_CONFIGS[agreed], isKept: false };
   if (isDynamicListenerConfig(name)) return { definition: prefixedConfig(name)!, isKept: false };
   if (isUnknownConfig(name)) return { definition: UNKNOWN, isKept: true };
@@ -103,7 +107,10 @@ export function dynamicNodeConfig(name: string): DynamicNodeConfig | undefined {
   return { definition, isKept: definition.kept === true || !ACTED_ON.has(name) };
 }
 
-/** Whether neither Kafka nor Chronik has it: something of somebody's own. As in Kafka it is kept, and not shown, since it may be a secret. */
+/**
+ * Returns whether the name is a custom one that neither Kafka nor Chronik defines. As in Kafka, its value is stored but
+ * not described, because it may be a secret.
+ */
 export function isUnknownConfig(name: string): boolean {
   const isKnown =
     isNodeConfigName(name) ||
@@ -113,12 +120,12 @@ export function isUnknownConfig(name: string): boolean {
   return !isKnown && foreignNodeConfig(name) === undefined;
 }
 
-/** All of them and those of {@link NODE_CONFIGS}. */
+/** Sorted names of the dynamic configurations and of {@link NODE_CONFIGS}. */
 export const SHOWN_NODE_CONFIGS: readonly string[] = [
   ...new Set([...Object.keys(NODE_CONFIGS), ...KEPT.keys()]),
 ].sort();
 
-/** Whether its value is for nobody's eyes. */
+/** Returns whether the value must be hidden. */
 export function isSecretConfig(name: string): boolean {
   return isUnknownConfig(name) || dynamicNodeConfig(name)?.definition.type === "password";
 }

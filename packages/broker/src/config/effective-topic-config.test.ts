@@ -7,11 +7,11 @@ import type { TopicConfig } from "./topic-configs.ts";
 const defaults: TopicConfig = { ...STANDARD_TOPIC_CONFIG, minInsyncReplicas: 2 };
 
 describe("effectiveTopicConfig", () => {
-  it("is the node's where the topic sets nothing", () => {
+  it("uses the node's defaults if the topic has no overrides", () => {
     expect(effectiveTopicConfig(defaults, new Map())).toBe(defaults);
   });
 
-  it("puts the topic's own over the node's", () => {
+  it("prefers topic overrides to node defaults", () => {
     const own = new Map([
       ["min.insync.replicas", "1"],
       ["message.timestamp.type", "LogAppendTime"],
@@ -46,7 +46,7 @@ describe("effectiveTopicConfig", () => {
     });
   });
 
-  it("takes Kafka 3's distance of timestamps for both of today's, unless they are set or it has no limit", () => {
+  it("applies Kafka 3's timestamp difference to both current limits, unless they are set or it is unlimited", () => {
     const timestamps = (...own: [string, string][]) => {
       const config = effectiveTopicConfig(defaults, new Map(own));
       return [config.messageTimestampBeforeMaxMs, config.messageTimestampAfterMaxMs];
@@ -57,11 +57,11 @@ describe("effectiveTopicConfig", () => {
     expect(timestamps([name, "9223372036854775807"])).toEqual([NO_LIMIT, 3_600_000]);
   });
 
-  it("leaves alone what a newer version may have set", () => {
+  it("ignores configurations that a newer version may have set", () => {
     expect(effectiveTopicConfig(defaults, new Map([["from.the.future", "1"]]))).toEqual(defaults);
   });
 
-  it("does not guess where the metadata holds what was never valid", () => {
+  it("throws if the metadata contains an invalid value", () => {
     expect(() => effectiveTopicConfig(defaults, new Map([["min.insync.replicas", "lots"]]))).toThrow(ConfigError);
   });
 });

@@ -2,7 +2,7 @@ import { type ConfigDefinition, NO_LIMIT } from "./config-definition.ts";
 import { ConfigError } from "./config-error.ts";
 import { TOPIC_CONFIGS, type TopicConfig } from "./topic-configs.ts";
 
-/** What a topic has where neither it nor its node says anything else. */
+/** The built-in defaults, used if neither the topic nor the node sets a value. */
 export const STANDARD_TOPIC_CONFIG: Required<TopicConfig> = {
   minInsyncReplicas: standard("min.insync.replicas"),
   segmentBytes: standard("segment.bytes"),
@@ -36,12 +36,12 @@ type Table = typeof TOPIC_CONFIGS;
 type ValueOf<Name extends keyof Table> = Table[Name] extends ConfigDefinition<infer Value> ? Value : never;
 
 /**
- * What the broker acts on for a topic: the node's defaults, with what the topic sets for itself.
+ * Returns a topic's effective configuration: the node's defaults with the topic's overrides applied.
  *
- * `overrides` are a topic's configurations in the metadata image, so `validateTopicConfigs` has passed them. Names that
- * this version does not know (a newer node may have let them in) change nothing.
+ * `overrides` come from the metadata image, so they have passed `validateTopicConfigs`. Unknown names, which a newer
+ * node may have accepted, are ignored.
  *
- * @throws ConfigError where a value that was validated does not parse: the image is damaged.
+ * @throws ConfigError if a validated value does not parse, which means that the image is corrupt.
  */
 export function effectiveTopicConfig(nodeDefaults: TopicConfig, overrides: ReadonlyMap<string, string>): TopicConfig {
   if (overrides.size === 0) return nodeDefaults;
@@ -81,13 +81,13 @@ export function effectiveTopicConfig(nodeDefaults: TopicConfig, overrides: Reado
   };
 }
 
-/** What Kafka 3 had for both directions. Its default, no limit, says nothing. */
+/** Kafka 3's single limit for both directions. Its default, no limit, counts as unset. */
 function formerTimestampDistance(overrides: ReadonlyMap<string, string>): number | undefined {
   const distance = ownTopicConfig("message.timestamp.difference.max.ms", overrides);
   return distance === NO_LIMIT ? undefined : distance;
 }
 
-/** What the topic sets for itself; undefined where it does not. Throws as {@link effectiveTopicConfig} does. */
+/** Returns the topic's override, or undefined if it has none. Throws like {@link effectiveTopicConfig}. */
 export function ownTopicConfig<Name extends keyof Table>(
   name: Name,
   overrides: ReadonlyMap<string, string>,
@@ -95,6 +95,6 @@ export function ownTopicConfig<Name extends keyof Table>(
   const text = overrides.get(name);
   if (text === undefined) return undefined;
   const parsed = TOPIC_CONFIGS[name].parse(text);
-  if (!parsed.ok) throw new ConfigError(`the metadata holds ${name}=${text}, which ${parsed.problem}`);
+  if (!parsed.ok) throw new ConfigError(`the metadata contains ${name}=${text}, which ${parsed.problem}`);
   return parsed.value as ValueOf<Name>;
 }

@@ -1,63 +1,64 @@
 import { isNodeConfigName } from "./node-configs.ts";
 
 /**
- * Node configurations of Apache Kafka that are not in `NODE_CONFIGS`. They deserve different answers: one that can do no harm is kept; one that asks
- * for what is not here is ignored, with a warning; and it is refused where silence would break a promise.
+ * Classifies an Apache Kafka node configuration that is not in `NODE_CONFIGS`. A harmless one is kept, one that
+ * requests a missing feature is ignored with a warning, and one is rejected as unsupported if ignoring it would break a
+ * guarantee.
  */
 export type ForeignConfig =
   | { readonly kind: "unsupported"; readonly reason: string }
   | { readonly kind: "ignored"; readonly reason: string }
-  /** Taken without a word. */
+  /** Accepted without a warning. */
   | { readonly kind: "kept"; readonly reason: string };
 
-type Answer = readonly [kind: ForeignConfig["kind"], reason: string];
+type Classification = readonly [kind: ForeignConfig["kind"], reason: string];
 
-const OPENSSL = "TLS is that of Node.js (OpenSSL)";
-const NO_ZOOKEEPER = "nodes agree among themselves, through controller.quorum.voters";
-const NO_CLASSES = "classes for the Java machine cannot be loaded";
-const NO_TIERS = "there is no tiered storage";
+const OPENSSL = "Chronik uses the TLS implementation of Node.js (OpenSSL)";
+const NO_ZOOKEEPER = "Chronik uses a Raft quorum instead of ZooKeeper; set controller.quorum.voters";
+const NO_CLASSES = "Java classes cannot be loaded";
+const NO_TIERS = "Chronik has no tiered storage";
 const NO_METRICS = "Chronik has no JMX metrics";
-const NO_RATES = "a replica that catches up leaves producers their share by itself";
-const NO_SHARE_GROUPS = "there are no share groups";
-const ASKS_AGAIN = "the client asks again by itself";
-const FORMER = "Apache Kafka has not had it since version 4";
+const NO_RATES = "catch-up replication is throttled automatically";
+const NO_SHARE_GROUPS = "share groups are not supported";
+const CLIENT_RETRIES = "the client retries automatically";
+const FORMER = "Apache Kafka removed it in version 4";
 
-const NAMES: ReadonlyMap<string, Answer> = new Map<string, Answer>([
-  ["add.partitions.to.txn.retry.backoff.max.ms", ["kept", ASKS_AGAIN]],
-  ["add.partitions.to.txn.retry.backoff.ms", ["kept", ASKS_AGAIN]],
-  ["advertised.host.name", ["ignored", "advertised.listeners says where clients connect to"]],
-  ["advertised.port", ["ignored", "advertised.listeners says where clients connect to"]],
+const NAMES: ReadonlyMap<string, Classification> = new Map<string, Classification>([
+  ["add.partitions.to.txn.retry.backoff.max.ms", ["kept", CLIENT_RETRIES]],
+  ["add.partitions.to.txn.retry.backoff.ms", ["kept", CLIENT_RETRIES]],
+  ["advertised.host.name", ["ignored", "use advertised.listeners instead"]],
+  ["advertised.port", ["ignored", "use advertised.listeners instead"]],
   ["alter.config.policy.class.name", ["unsupported", NO_CLASSES]],
   ["client.quota.callback.class", ["unsupported", NO_CLASSES]],
-  ["config.providers", ["unsupported", "values are taken as they are written"]],
-  ["cordoned.log.dirs", ["unsupported", "a node has one data folder"]],
+  ["config.providers", ["unsupported", "values are used literally"]],
+  ["cordoned.log.dirs", ["unsupported", "a node has one data directory"]],
   ["create.topic.policy.class.name", ["unsupported", NO_CLASSES]],
   ["follower.fetch.last.tiered.offset.enable", ["kept", NO_TIERS]],
   ["follower.replication.throttled.rate", ["kept", NO_RATES]],
-  ["host.name", ["ignored", "listeners says where the node listens"]],
+  ["host.name", ["ignored", "use listeners instead"]],
   ["kafka.metrics.reporters", ["ignored", NO_METRICS]],
   ["leader.replication.throttled.rate", ["kept", NO_RATES]],
-  ["log.initial.task.delay.ms", ["kept", "the log cleaner and retention begin when the node is ready"]],
-  ["metadata.log.dir", ["ignored", "the metadata log lies in the data folder"]],
+  ["log.initial.task.delay.ms", ["kept", "the log cleaner and retention start when the node is ready"]],
+  ["metadata.log.dir", ["ignored", "the metadata log is stored in the data directory"]],
   ["metric.reporters", ["ignored", NO_METRICS]],
-  ["port", ["ignored", "listeners says where the node listens"]],
+  ["port", ["ignored", "use listeners instead"]],
   ["principal.builder.class", ["unsupported", NO_CLASSES]],
   ["remote.log.storage.system.enable", ["unsupported", NO_TIERS]],
-  ["replica.alter.log.dirs.io.max.bytes.per.second", ["kept", "a node has one data folder"]],
+  ["replica.alter.log.dirs.io.max.bytes.per.second", ["kept", "a node has one data directory"]],
   ["sasl.client.callback.handler.class", ["unsupported", NO_CLASSES]],
   ["sasl.login.callback.handler.class", ["unsupported", NO_CLASSES]],
   ["sasl.login.class", ["unsupported", NO_CLASSES]],
   ["sasl.oauthbearer.jwt.retriever.class", ["unsupported", NO_CLASSES]],
   ["sasl.oauthbearer.jwt.validator.class", ["unsupported", NO_CLASSES]],
   ["security.providers", ["unsupported", NO_CLASSES]],
-  ["server.max.startup.time.ms", ["kept", "a start takes as long as it takes"]],
+  ["server.max.startup.time.ms", ["kept", "startup has no time limit"]],
   ["ssl.engine.factory.class", ["unsupported", NO_CLASSES]],
   ["ssl.keymanager.algorithm", ["kept", OPENSSL]],
   ["ssl.provider", ["ignored", OPENSSL]],
   ["ssl.secure.random.implementation", ["kept", OPENSSL]],
   ["ssl.trustmanager.algorithm", ["kept", OPENSSL]],
-  ["transaction.partition.verification.enable", ["kept", "what belongs to a transaction is always verified"]],
-  ["transaction.two.phase.commit.enable", ["ignored", "there is no two-phase commit with other systems"]],
+  ["transaction.partition.verification.enable", ["kept", "transactional writes are always verified"]],
+  ["transaction.two.phase.commit.enable", ["ignored", "two-phase commit with external systems is not supported"]],
   ["unclean.leader.election.interval.ms", ["kept", "unclean elections are held as soon as they are possible"]],
   ["unstable.api.versions.enable", ["kept", "there are no unstable versions"]],
   ["unstable.feature.versions.enable", ["kept", "there are no unstable versions"]],
@@ -73,25 +74,25 @@ const NAMES: ReadonlyMap<string, Answer> = new Map<string, Answer>([
     "log.message.timestamp.difference.max.ms",
     "offsets.commit.required.acks",
     "reserved.broker.max.id",
-  ].map((name): [string, Answer] => [name, ["ignored", FORMER]]),
+  ].map((name): [string, Classification] => [name, ["ignored", FORMER]]),
 ]);
 
-/** Where Chronik has nothing of a whole family, by the beginning of the name. */
-const FAMILIES: readonly (readonly [prefix: string, answer: Answer])[] = [
-  ["controller.performance.", ["kept", "there are no such samples"]],
+/** Unsupported feature areas, by name prefix. */
+const FAMILIES: readonly (readonly [prefix: string, classification: Classification])[] = [
+  ["controller.performance.", ["kept", "controller performance is not sampled"]],
   ["errors.deadletterqueue.", ["kept", NO_SHARE_GROUPS]],
-  ["group.consumer.", ["kept", "groups of the consumer protocol have no such setting"]],
+  ["group.consumer.", ["kept", "Chronik has no such setting for consumer groups"]],
   ["group.share.", ["kept", NO_SHARE_GROUPS]],
-  ["group.streams.", ["kept", "there are no streams groups"]],
+  ["group.streams.", ["kept", "streams groups are not supported"]],
   ["internal.", ["kept", "only Kafka's own tests set it"]],
   ["password.encoder.", ["ignored", FORMER]],
   ["remote.", ["kept", NO_TIERS]],
-  ["sasl.kerberos.", ["ignored", "there is no sign-in by Kerberos (GSSAPI)"]],
+  ["sasl.kerberos.", ["ignored", "Kerberos (GSSAPI) authentication is not supported"]],
   ["share.coordinator.", ["kept", NO_SHARE_GROUPS]],
   ["zookeeper.", ["unsupported", NO_ZOOKEEPER]],
 ];
 
-/** Kafka's, of what is not kept whatever it is, and neither empty nor a number by default. */
+/** Kafka's defaults for ignored or unsupported configurations, except those that are empty or numeric. */
 const DEFAULTS: ReadonlyMap<string, string> = new Map([
   ["metric.reporters", "org.apache.kafka.common.metrics.JmxReporter"],
   ["principal.builder.class", "org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder"],
@@ -104,24 +105,28 @@ const DEFAULTS: ReadonlyMap<string, string> = new Map([
 ]);
 
 /**
- * What Chronik makes of a Kafka configuration that it does not have; undefined where the name is not Kafka's.
+ * Classifies a Kafka configuration that Chronik does not implement. Returns undefined for any other name.
  *
- * @param value What it is set to. Kafka's default asks for nothing, so it is always kept. Default: something else.
+ * @param value The configured value. Kafka's default requests no feature, so it is always kept. If omitted, a
+ * non-default value is assumed.
  */
 export function foreignNodeConfig(name: string, value?: string): ForeignConfig | undefined {
   if (isNodeConfigName(name)) return undefined;
   const ofOneListener = /^listener\.name\..+?\.((?:ssl|sasl|principal)\..+)$/.exec(name)?.[1];
   if (ofOneListener !== undefined) return foreignNodeConfig(ofOneListener, value);
-  const answer = NAMES.get(name) ?? FAMILIES.find(([prefix]) => name.startsWith(prefix))?.[1];
-  if (answer === undefined) return undefined;
-  const [kind, reason] = answer;
+  const classification = NAMES.get(name) ?? FAMILIES.find(([prefix]) => name.startsWith(prefix))?.[1];
+  if (classification === undefined) return undefined;
+  const [kind, reason] = classification;
   if (kind !== "kept" && value !== undefined && isDefault(name, value)) {
     return { kind: "kept", reason: "it is Kafka's default" };
   }
   return { kind, reason };
 }
 
-/** Nothing, or what {@link DEFAULTS} has. Timeouts and other numbers ask for no security by themselves. */
+/**
+ * Returns whether the value is empty or matches {@link DEFAULTS}. Numeric security settings such as timeouts also
+ * count, because they enable nothing on their own.
+ */
 function isDefault(name: string, value: string): boolean {
   const given = value.trim().toLowerCase();
   if (given === "" || given === DEFAULTS.get(name)?.toLowerCase()) return true;

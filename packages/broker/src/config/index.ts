@@ -1,6 +1,7 @@
-export type { BrokerOptions, FoundingUser, LogCleanerOptions, QuotaWindows } from "./broker-options.ts";
+export type { BootstrapUser, BrokerOptions, LogCleanerOptions, QuotaWindows } from "./broker-options.ts";
 export type { ConfigDefinition, ConfigProblem, ConfigType, ConfigValue, ParsedConfig } from "./config-definition.ts";
 export { ConfigError } from "./config-error.ts";
+export type { FoundingUser } from "./deprecated.ts";
 export {
   CONFIG_SOURCE,
   type ConfigSource,

@@ -1,7 +1,7 @@
 const IPV4 = /^(?:(?:25[0-5]|2[0-4]\d|1?\d?\d)(?:\.(?!$)|$)){4}$/;
 const MAPPED_IPV4 = /^::ffff:([0-9a-f]{1,4}):([0-9a-f]{1,4})$/;
 
-/** The one way to write an address that can be written in several; undefined for what is none. */
+/** Returns the canonical form of an IP address, or undefined if `text` is not an IP address. */
 export function canonicalAddress(text: string): string | undefined {
   if (IPV4.test(text)) return text.split(".").map(Number).join(".");
   if (!/^[0-9a-f:.]*:[0-9a-f:.]*$/i.test(text)) return undefined;

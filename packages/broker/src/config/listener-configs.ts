@@ -3,7 +3,7 @@ import { CONNECTION_CONFIGS } from "./connection-configs.ts";
 import { SASL_CONFIGS } from "./sasl-configs.ts";
 import { TLS_CONFIGS } from "./tls-configs.ts";
 
-/** What can be different on each listener. */
+/** Configurations that can be set per listener. */
 const LISTENER_CONFIGS: Readonly<Record<string, ConfigDefinition<unknown>>> = {
   "max.connections": CONNECTION_CONFIGS["max.connections"],
   "max.connection.creation.rate": CONNECTION_CONFIGS["max.connection.creation.rate"],
@@ -11,14 +11,14 @@ const LISTENER_CONFIGS: Readonly<Record<string, ConfigDefinition<unknown>>> = {
   ...SASL_CONFIGS,
 };
 
-/** Whether it is about the security of listeners, with or without a prefix. */
+/** Returns whether the name is a per-listener configuration, with or without a prefix. */
 export function isListenerConfig(name: string): boolean {
   return Object.hasOwn(LISTENER_CONFIGS, name) || prefixedConfig(name) !== undefined;
 }
 
 /**
- * What `listener.name.<name>.<config>`, `listener.name.<name>.<mechanism>.<config>` or `<mechanism>.<config>` sets; undefined for other names, those without a
- * prefix included. Names of listeners can have dots.
+ * Returns the definition for `listener.name.<name>.<config>`, `listener.name.<name>.<mechanism>.<config>` or
+ * `<mechanism>.<config>`, and undefined for other names, including unprefixed ones. Listener names may contain dots.
  */
 export function prefixedConfig(name: string): ConfigDefinition<unknown> | undefined {
   const isOfListener = name.startsWith(LISTENER_PREFIX);
@@ -33,7 +33,10 @@ export function prefixedConfig(name: string): ConfigDefinition<unknown> | undefi
 
 export const LISTENER_PREFIX = "listener.name.";
 
-/** Whether it can be changed while the node runs: the certificates of single listeners, as in Kafka, and who signs in there with PLAIN. */
+/**
+ * Returns whether the configuration can be updated at runtime: a listener's certificates, as in Kafka, and its PLAIN
+ * users.
+ */
 export function isDynamicListenerConfig(name: string): boolean {
   if (!name.startsWith(LISTENER_PREFIX) || prefixedConfig(name) === undefined) return false;
   return DYNAMIC.some((one) => name.endsWith(`.${one}`));
@@ -53,7 +56,7 @@ const DYNAMIC: readonly (keyof typeof TLS_CONFIGS | keyof typeof SASL_CONFIGS)[]
   "ssl.truststore.type",
 ];
 
-/** Those among a node's dynamic configurations. */
+/** Selects the listener settings from a node's dynamic configurations. */
 export function listenerSettings(configs: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
   return new Map([...configs].filter(([name]) => isDynamicListenerConfig(name)));
 }

@@ -1,7 +1,7 @@
 /**
- * The candidate that a misspelled name most likely meant, or undefined where none is near: at most a quarter of its
- * letters may differ (but two always may), so that an unrelated name gets no misleading suggestion. Or one that has the
- * same words in another order.
+ * Returns the candidate that a misspelled name most likely means, or undefined if none is close. The edit distance may
+ * be at most a quarter of the name's length (2 is always allowed), so that unrelated names get no misleading
+ * suggestion. A candidate with the same words in another order also matches.
  */
 export function nearestName(name: string, candidates: Iterable<string>): string | undefined {
   const lower = name.toLowerCase();
@@ -25,7 +25,7 @@ function sortedWords(name: string): string {
   return name.split(".").sort().join(".");
 }
 
-/** How many letters must be inserted, removed or replaced to make one word of the other (Wagner and Fischer, two rows). */
+/** Returns the edit distance between two strings (Wagner-Fischer algorithm with two rows). */
 export function levenshtein(from: string, to: string): number {
   let previous = Array.from({ length: to.length + 1 }, (_, column) => column);
   for (let row = 1; row <= from.length; row++) {

@@ -21,12 +21,12 @@ import { SASL_CONFIGS } from "./sasl-configs.ts";
 import { TLS_CONFIGS } from "./tls-configs.ts";
 import { TOPIC_CONFIGS } from "./topic-configs.ts";
 
-/** The node's default of a topic configuration: the same values, described as a default. */
+/** Derives the node-level default of a topic configuration. */
 function defaultOf<Value>(topicConfig: ConfigDefinition<Value, string>): ConfigDefinition<Value, string> {
-  return { ...topicConfig, doc: `${topicConfig.doc} The default for topics that do not set it.` };
+  return { ...topicConfig, doc: `${topicConfig.doc} This is the default for topics that do not override it.` };
 }
 
-/** Takes what Kafka takes, and does the most that it can ask for. */
+/** Accepts the same values as Kafka but always applies the strictest one, 1. */
 function strict(config: ConfigDefinition<number, string>): ConfigDefinition<number, string> {
   return {
     ...config,
@@ -41,69 +41,96 @@ function neverBelowZero(config: ConfigDefinition<number, string>): ConfigDefinit
   return { ...config, parse: (text) => config.parse(/^\s*-\d+\s*$/.test(text) ? LONG_MAX : text) };
 }
 
-/** Who the node is, and where it is reached. */
+/** The node's identity and addresses. */
 const IDENTITY = {
   "process.roles": fixedConfig({
     type: "list",
     value: "broker,controller",
     meaning: "every node is both",
-    doc: "What the node does. Only broker,controller.",
+    doc: "The roles of this node. Only broker,controller is supported.",
   }),
-  "node.id": intConfig({ default: 1, min: 0, doc: "The node's number, unique in the cluster. Synonym: broker.id." }),
+  "node.id": intConfig({
+    default: 1,
+    min: 0,
+    doc: "The node ID, which must be unique in the " + "cluster. Synonym: broker.id.",
+  }),
   "cluster.id": stringConfig({
     default: null,
-    doc: "Names the cluster: up to 64 letters, digits, - and _. A node that is alone draws one at its first start; the nodes of a larger cluster must all be given the same.",
+    doc:
+      "The cluster ID: up to 64 letters, digits, hyphens and underscores. A single-node cluster generates one at " +
+      "first start. In a larger cluster, it must be set to the same value on all nodes.",
   }),
   "broker.rack": stringConfig({
     default: null,
-    doc: "The rack that the node stands in. The replicas of a new partition go to different racks, as far as there are any. Shown to clients.",
+    doc:
+      "The rack of this node, which is reported to clients. The replicas of a new partition are spread " +
+      "across racks where possible.",
   }),
   listeners: listConfig({
     default: "PLAINTEXT://localhost:9092",
-    doc: "Where the node listens, as name://host:port. No host: all interfaces. Host localhost: 127.0.0.1 and ::1. Port 0: a free one. Without the controller's listener in it, that is at the port that controller.quorum.voters names, or else 9192: on all interfaces, but on 127.0.0.1 where clients are served on this machine only and no other node is known.",
+    doc:
+      "Comma-separated list of addresses to listen on, as name://host:port. An empty host binds to all " +
+      "interfaces, localhost binds to 127.0.0.1 and ::1, and port 0 selects a free port. If the controller " +
+      "listener is omitted, it uses the port from controller.quorum.voters, or else 9192. It then binds to all " +
+      "interfaces, or to 127.0.0.1 if all client listeners are local and no other node is configured.",
   }),
   "advertised.listeners": listConfig({
     default: null,
-    doc: "Where clients are told to connect to, and with the controller listener's name other nodes, as name://host:port. Default: listeners, with the machine's host name in place of all interfaces.",
+    doc:
+      "The addresses that clients use to connect, as name://host:port. An entry for the controller listener is " +
+      "advertised to other nodes. Defaults to listeners, with the machine's host name in place of all interfaces.",
   }),
   "listener.security.protocol.map": listConfig({
     default: "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT",
-    doc: "The security protocol of each listener, as name:protocol: PLAINTEXT, SSL (TLS), SASL_PLAINTEXT or SASL_SSL. Listeners that are named like a protocol have that one.",
+    doc:
+      "The security protocol of each listener, as name:protocol. The protocols are PLAINTEXT, SSL (TLS), " +
+      "SASL_PLAINTEXT and SASL_SSL. A listener that is named after a protocol uses that protocol.",
   }),
   "controller.listener.names": listConfig({
     default: "CONTROLLER",
-    doc: "The listener on which the nodes talk to each other. One name.",
+    doc: "The name of the listener used for communication between nodes. Only one name is supported.",
   }),
   "controller.quorum.voters": listConfig({
     default: null,
-    doc: "The nodes that found the cluster, as id@host:port of their controller listeners. Default: this node alone, unless controller.quorum.bootstrap.servers is set.",
+    doc:
+      "The initial voters of the metadata quorum, as id@host:port of their controller listeners. Defaults to " +
+      "this node alone, unless controller.quorum.bootstrap.servers is set.",
   }),
   "controller.quorum.bootstrap.servers": listConfig({
     default: null,
-    doc: "Controller listeners of some nodes of a running cluster, as host:port: a node that is not one of controller.quorum.voters joins it. The node's own listener does not count.",
+    doc:
+      "The controller listeners of some nodes in a running cluster, as host:port. A node that is not in " +
+      "controller.quorum.voters uses them to join the cluster. The node's own listener is ignored.",
   }),
   "controller.quorum.auto.join.enable": booleanConfig({
     default: false,
-    doc: "Whether a node that joins becomes a voter of the metadata quorum by itself. Otherwise an operator makes it one.",
+    doc:
+      "Whether a joining node automatically becomes a voter in the metadata quorum. If false, an " +
+      "operator must add it as a voter.",
   }),
   "log.dirs": listConfig({
     default: null,
-    doc: "The node's data folder. One folder. Default: .chronik/node-<node.id> in the working folder. Synonym: log.dir.",
+    doc:
+      "The data directory of this node. Only one directory is supported. Defaults to .chronik/node-<node.id> in " +
+      "the working directory. Synonym: log.dir.",
   }),
 } as const;
 
-/** Topics: how they are created, and what they are without configuration of their own. */
+/** Topic creation and topic defaults. */
 const TOPICS = {
   "auto.create.topics.enable": booleanConfig({
     default: true,
-    doc: "Whether a topic that a client asks for by name is created, where the client allows it.",
+    doc: "Whether a topic is created automatically when a client requests it by name and allows auto-creation.",
   }),
-  "num.partitions": intConfig({ default: 1, min: 1, doc: "Partitions of a topic that is created without a number." }),
+  "num.partitions": intConfig({ default: 1, min: 1, doc: "The default number of partitions for new topics." }),
   "default.replication.factor": intConfig({
     default: null,
     min: 1,
     max: 32_767,
-    doc: "Replicas of a topic that is created without a number. While there are fewer nodes it has one on each, and gets the others as nodes come. Default: 3, or the number of nodes in the cluster where that is less.",
+    doc:
+      "The default replication factor for new topics. If the cluster has fewer nodes, a topic gets one replica " +
+      "per node and the remaining replicas as nodes join. Defaults to 3 or the number of nodes, whichever is " +
+      "less.",
   }),
   "min.insync.replicas": defaultOf(TOPIC_CONFIGS["min.insync.replicas"]),
   "message.max.bytes": defaultOf(TOPIC_CONFIGS["max.message.bytes"]),
@@ -112,7 +139,7 @@ const TOPICS = {
   "log.roll.hours": intConfig({
     default: 168,
     min: 1,
-    doc: "The same as log.roll.ms in hours, where that is not set.",
+    doc: "The maximum time before a new log segment is rolled, in hours. Used if log.roll.ms is not set.",
   }),
   "log.message.timestamp.after.max.ms": defaultOf(TOPIC_CONFIGS["message.timestamp.after.max.ms"]),
   "log.message.timestamp.before.max.ms": defaultOf(TOPIC_CONFIGS["message.timestamp.before.max.ms"]),
@@ -125,7 +152,9 @@ const TOPICS = {
   "log.flush.interval.messages": strict(
     limitConfig({
       min: 1,
-      doc: "After how many records Kafka has them on disk. Here that is always before they are acknowledged; a topic that would rather lose records sets flush.messages for itself.",
+      doc:
+        "In Kafka, the number of records after which a log is flushed to disk. Chronik always flushes records " +
+        "before acknowledging them. To relax this at the risk of data loss, set flush.messages on the topic.",
     }),
   ),
   "log.flush.interval.ms": defaultOf(TOPIC_CONFIGS["flush.ms"]),
@@ -142,18 +171,18 @@ const TOPICS = {
   "log.retention.minutes": intConfig({
     default: null,
     min: -1,
-    doc: "The same as log.retention.ms in minutes, where that is not set.",
+    doc: "The log retention time in minutes. Used if log.retention.ms is not set.",
   }),
   "log.retention.hours": intConfig({
     default: 168,
     min: -1,
-    doc: "The same as log.retention.ms in hours, where neither that nor log.retention.minutes is set.",
+    doc: "The log retention time in hours. Used if neither log.retention.ms nor log.retention.minutes is set.",
   }),
   "log.retention.bytes": defaultOf(TOPIC_CONFIGS["retention.bytes"]),
   "log.retention.check.interval.ms": longConfig({
     default: 300_000,
     min: 1,
-    doc: "How often the node looks for log segments that need not be kept, in milliseconds.",
+    doc: "The interval in milliseconds between checks for log segments that are eligible for deletion.",
   }),
   "compression.gzip.level": defaultOf(TOPIC_CONFIGS["compression.gzip.level"]),
   "compression.lz4.level": defaultOf(TOPIC_CONFIGS["compression.lz4.level"]),
@@ -161,11 +190,14 @@ const TOPICS = {
   "compression.zstd.level": defaultOf(TOPIC_CONFIGS["compression.zstd.level"]),
   "delete.topic.enable": booleanConfig({
     default: true,
-    doc: "Whether clients may delete topics. Holds for requests to this node: set it on all of them.",
+    doc: "Whether clients may delete topics. Applies only to requests sent to this node, so set it on all nodes.",
   }),
   "unclean.leader.election.enable": booleanConfig({
     default: false,
-    doc: "Whether topics that are created through this node without saying it get unclean.leader.election.enable=true. Those that there are stay as they are; kafka-configs --entity-default sets it for all that do not say it.",
+    doc:
+      "Whether topics created through this node get unclean.leader.election.enable=true unless the request sets " +
+      "it. Existing topics are not affected. To change the default for all topics, use kafka-configs " +
+      "--entity-default.",
   }),
 } as const;
 
@@ -174,106 +206,118 @@ const GROUPS = {
   "offsets.topic.num.partitions": intConfig({
     default: 50,
     min: 1,
-    doc: "Partitions of __consumer_offsets. Counts when that topic is created, at first use.",
+    doc: "The number of partitions of __consumer_offsets. Applies when the topic is created, on first use.",
   }),
   "offsets.topic.replication.factor": intConfig({
     default: 3,
     min: 1,
     max: 32_767,
-    doc: "Replicas of __consumer_offsets. Counts when that topic is created. While there are fewer nodes it has one on each, and gets the others as nodes come.",
+    doc:
+      "The replication factor of __consumer_offsets. Applies when the topic is created. If the cluster has fewer " +
+      "nodes, the topic gets one replica per node and the remaining replicas as nodes join.",
   }),
   "offsets.topic.segment.bytes": intConfig({
     default: 104_857_600,
     min: 1_048_576,
     minTaken: 1,
-    doc: "The size in bytes at which a log segment of __consumer_offsets is closed. What is in the last one is not compacted yet.",
+    doc: "The segment size of __consumer_offsets in bytes. The active segment is not compacted.",
   }),
   "offsets.retention.minutes": intConfig({
     default: 10_080,
     min: 1,
-    doc: "For how many minutes the offsets of a group that has no members are kept.",
+    doc: "How long the committed offsets of an empty group are retained, in minutes.",
   }),
   "offset.metadata.max.bytes": intConfig({
     default: 4096,
     min: 0,
-    doc: "The longest text, in bytes, that can be committed along with an offset.",
+    doc: "The maximum size in bytes of the metadata in an offset commit.",
   }),
   "group.initial.rebalance.delay.ms": intConfig({
     default: 3000,
     min: 0,
-    doc: "How many milliseconds an empty group waits for more members before its first rebalance.",
+    doc: "How long an empty group waits for more members before its first rebalance, in milliseconds.",
   }),
   "group.min.session.timeout.ms": intConfig({
     default: 6000,
     min: 1,
-    doc: "The shortest session timeout, in milliseconds, that a group member may ask for.",
+    doc: "The minimum session timeout that a group member may request, in milliseconds.",
   }),
   "group.max.session.timeout.ms": intConfig({
     default: 1_800_000,
     min: 1,
-    doc: "The longest session timeout, in milliseconds, that a group member may ask for.",
+    doc: "The maximum session timeout that a group member may request, in milliseconds.",
   }),
-  "group.max.size": intConfig({ default: INT_MAX, min: 1, doc: "The most members that a group can have." }),
+  "group.max.size": intConfig({ default: INT_MAX, min: 1, doc: "The maximum number of members in a group." }),
   "group.consumer.session.timeout.ms": intConfig({
     default: 45_000,
     min: 1,
-    doc: "How long a member of the consumer protocol may be silent before its partitions go to others, in milliseconds.",
+    doc:
+      "The session timeout for members that use the consumer group protocol, in milliseconds. When it expires, " +
+      "the member's partitions are reassigned.",
   }),
   "group.consumer.heartbeat.interval.ms": intConfig({
     default: 5000,
     min: 1,
-    doc: "How often members of the consumer protocol send heartbeats, in milliseconds.",
+    doc: "The heartbeat interval for members that use the consumer group protocol, in milliseconds.",
   }),
   "group.consumer.max.size": intConfig({
     default: INT_MAX,
     min: 1,
-    doc: "The most members that a group of the consumer protocol can have.",
+    doc: "The maximum number of members in a group that uses the consumer group protocol.",
   }),
 } as const;
 
-/** Transactions, and the topic that says how they stand. */
+/** Transactions and the transaction state topic. */
 const TRANSACTIONS = {
   "transaction.max.timeout.ms": intConfig({
     default: 900_000,
     min: 1,
-    doc: "The longest transaction timeout, in milliseconds, that a producer may ask for. Consumers of committed records wait for open transactions.",
+    doc:
+      "The maximum transaction timeout that a producer may request, in milliseconds. An open transaction blocks " +
+      "read_committed consumers.",
   }),
   "transactional.id.expiration.ms": intConfig({
     default: 604_800_000,
     min: 1,
-    doc: "After how many milliseconds without a transaction a transactional id is forgotten.",
+    doc: "The time in milliseconds without a transaction after which a transactional ID expires.",
   }),
   "transaction.abort.timed.out.transaction.cleanup.interval.ms": intConfig({
     default: 10_000,
     min: 1,
-    doc: "How often a coordinator looks for transactions that have taken longer than their timeout, and aborts them, in milliseconds.",
+    doc: "The interval in milliseconds at which the coordinator aborts transactions that have timed out.",
   }),
   "transaction.remove.expired.transaction.cleanup.interval.ms": intConfig({
     default: 3_600_000,
     min: 1,
-    doc: "How often a coordinator looks for transactional ids to forget, in milliseconds.",
+    doc: "The interval in milliseconds at which the coordinator removes expired transactional IDs.",
   }),
   "transaction.state.log.num.partitions": intConfig({
     default: 50,
     min: 1,
-    doc: "Partitions of __transaction_state. Counts when that topic is created, at the first use of a transactional id.",
+    doc:
+      "The number of partitions of __transaction_state. Applies when the topic is created, on the first " +
+      "use of a transactional ID.",
   }),
   "transaction.state.log.replication.factor": intConfig({
     default: 3,
     min: 1,
     max: 32_767,
-    doc: "Replicas of __transaction_state. Counts when that topic is created. While there are fewer nodes it has one on each, and gets the others as nodes come.",
+    doc:
+      "The replication factor of __transaction_state. Applies when the topic is created. If the cluster has " +
+      "fewer nodes, the topic gets one replica per node and the remaining replicas as nodes join.",
   }),
   "transaction.state.log.min.isr": intConfig({
     default: 2,
     min: 1,
-    doc: "The topic configuration min.insync.replicas of __transaction_state. Counts when that topic is created; no more than the cluster has nodes then.",
+    doc:
+      "The min.insync.replicas value of __transaction_state. Applies when the topic is created, and is capped at " +
+      "the number of nodes at that time.",
   }),
   "transaction.state.log.segment.bytes": intConfig({
     default: 104_857_600,
     min: 1_048_576,
     minTaken: 1,
-    doc: "The size in bytes at which a log segment of __transaction_state is closed. What is in the last one is not compacted yet.",
+    doc: "The segment size of __transaction_state in bytes. The active segment is not compacted.",
   }),
 } as const;
 
@@ -282,110 +326,149 @@ const NODE = {
   "socket.request.max.bytes": intConfig({
     default: 104_857_600,
     min: 1024,
-    doc: "The largest request in bytes; a connection that announces a larger one is closed. The same on all nodes, which pass on what came in it.",
+    doc:
+      "The maximum size of a request in bytes. A connection that announces a larger request is closed. Must be " +
+      "the same on all nodes, because they forward request data to each other.",
   }),
   "connections.max.idle.ms": neverBelowZero(
     longConfig({
       default: 600_000,
       min: 1000,
       minTaken: 0,
-      doc: "After how many milliseconds without a byte in either direction a client connection is closed; -1 for never.",
+      doc:
+        "The time in milliseconds after which a client connection with no traffic in either direction is closed. " +
+        "Set to -1 to keep idle connections open.",
     }),
   ),
   "queued.max.request.bytes": longConfig({
     default: -1,
     min: -1,
-    doc: "How many bytes of requests, whole or not, the node keeps in memory for all clients together. Beyond that it reads from one after the other; -1: an eighth of what the process may use, which is the least of the machine's memory, the container's limit and V8's heap limit.",
+    doc:
+      "The maximum memory in bytes for complete and partial requests, across all clients. Above this limit, the " +
+      "node reads from one connection at a time. A value of -1 means one eighth of the available memory, which " +
+      "is the smallest of the machine's memory, the container limit and the V8 heap limit.",
   }),
   "queued.max.response.bytes": longConfig({
     default: -1,
     min: -1,
-    doc: "How many bytes of responses that clients have not taken the node keeps in memory for all of them together. Beyond that fetches wait; -1: an eighth of what the process may use, which is the least of the machine's memory, the container's limit and V8's heap limit.",
+    doc:
+      "The maximum memory in bytes for responses that clients have not read yet, across all clients. Above this " +
+      "limit, fetches are delayed. A value of -1 means one eighth of the available memory, which is the smallest " +
+      "of the machine's memory, the container limit and the V8 heap limit.",
   }),
   "max.incremental.fetch.session.cache.slots": intConfig({
     default: 1000,
     min: 0,
-    doc: "How many clients can have a fetch session at once, with which a fetch names only the partitions that have changed. The others name all of theirs each time. A client has a session with every node that it reads from.",
+    doc:
+      "The maximum number of incremental fetch sessions on this node. With a session, a fetch request lists only " +
+      "the partitions that changed; without one, it lists all of them. A client uses one session for each node " +
+      "that it fetches from.",
   }),
   "replica.selector.class": stringConfig({
     default: null,
-    doc: "RackAwareReplicaSelector, with or without its package, has consumers that set client.rack read from an in-sync follower in their rack, where broker.rack says that there is one. Default: everybody reads from the leaders. The same on all nodes.",
+    doc:
+      "Set to RackAwareReplicaSelector (the package name is optional) to let consumers that set client.rack " +
+      "fetch from an in-sync follower with a matching broker.rack. By default, consumers fetch from the leader. " +
+      "Must be the same on all nodes.",
   }),
   "replica.lag.time.max.ms": longConfig({
     default: 30_000,
     min: 100,
-    doc: "After how many milliseconds behind the leader's log a live follower leaves the ISR.",
+    doc: "The time in milliseconds that a live follower may lag behind the leader before it is removed from the ISR.",
   }),
   "producer.id.expiration.ms": intConfig({
     default: 86_400_000,
     min: 1,
-    doc: "For how many milliseconds a partition remembers an idempotent producer that writes nothing and has no open transaction. A batch that it sends again later than that can be written twice.",
+    doc:
+      "The time in milliseconds after which a partition expires an idle idempotent producer that has no open " +
+      "transaction. A batch that is retried after this time can be written twice.",
   }),
   "producer.id.expiration.check.interval.ms": intConfig({
     default: 600_000,
     min: 1,
-    doc: "How often the node looks for idle producers to forget, in milliseconds.",
+    doc: "The interval in milliseconds at which expired producer IDs are removed.",
   }),
   "log.cleaner.enable": booleanConfig({
     default: true,
-    doc: "Whether the node compacts the logs of topics with cleanup.policy=compact. Without, they and __consumer_offsets grow for ever.",
+    doc:
+      "Whether the node compacts topics with cleanup.policy=compact. If disabled, these topics, including " +
+      "__consumer_offsets, grow without limit.",
   }),
   "log.cleaner.dedupe.buffer.size": longConfig({
     default: 134_217_728,
     min: 1_048_576,
-    doc: "How many bytes of memory the compaction of a log may take for the keys in it, 24 for each. It takes them while it works.",
+    doc:
+      "The maximum memory in bytes for deduplicating the keys of a log, at 24 bytes per key. The memory is " +
+      "used only during compaction.",
   }),
   "log.cleaner.backoff.ms": longConfig({
     default: 15_000,
     min: 1,
     minTaken: 0,
-    doc: "How many milliseconds the node waits until it looks again for logs to compact, where there were none.",
+    doc: "The time in milliseconds that the log cleaner sleeps when there are no logs to compact.",
   }),
   "broker.session.timeout.ms": intConfig({
     default: 1000,
-    // Some three heartbeats.
+    // About three heartbeats.
     min: 500,
     minTaken: 1,
-    doc: "After how many milliseconds of silence a node is taken for dead and loses its leaderships. Less than Kafka's 9000: to be wrong costs an election, and no data.",
+    doc:
+      "The time in milliseconds without a heartbeat after which a node is considered dead and loses its " +
+      "leaderships. The default is lower than Kafka's 9000 because a false positive costs only an election, not " +
+      "data.",
   }),
   "auto.leader.rebalance.enable": booleanConfig({
     default: true,
-    doc: "Whether leadership goes back to the preferred leaders, the first replicas, once they are in sync again.",
+    doc:
+      "Whether leadership automatically returns to the preferred leader (the first replica) " +
+      "once it is in sync again.",
   }),
   "leader.imbalance.check.interval.seconds": longConfig({
     default: 300,
     min: 1,
-    doc: "How often the controller looks for partitions that another replica leads than the preferred one, in seconds.",
+    doc:
+      "The interval in seconds at which the controller checks for partitions that are not led " +
+      "by their preferred leader.",
   }),
   "journal.commit.max.delay.ms": intConfig({
     default: 0,
     min: 0,
     max: 1000,
-    doc: "How many milliseconds batches may wait for others before they are written to the journal together, while its disk is idle: larger groups for later answers. 0: what gathers while the disk is busy is a group.",
+    doc:
+      "The maximum time in milliseconds that a batch waits for a group commit while the journal's disk is idle. " +
+      "Higher values give larger groups but add latency. With 0, only batches that arrive while the disk is busy " +
+      "are grouped.",
   }),
   "chronik.admin.host": stringConfig({
     default: "127.0.0.1",
-    doc: "Where the admin HTTP listener (readiness, status, metrics, the console) is bound.",
+    doc: "The address that the admin HTTP listener (readiness, status, metrics and the console) binds to.",
   }),
   "chronik.admin.port": intConfig({
     default: 9292,
     min: 0,
     max: 65_535,
-    doc: "Port of the admin HTTP listener; 0 for none. Where it is not set and listeners takes free ports, it is a free one, too.",
+    doc:
+      "The port of the admin HTTP listener, or 0 to disable it. If it is not set and listeners uses port " +
+      "0, a free port is selected.",
   }),
   "chronik.nodes": intConfig({
     default: 1,
     min: 1,
     max: 100,
-    doc: "How many nodes chronik start runs on this machine, for its processor cores: each further one has a node.id higher by 1, ports higher by 10, and a folder of its own. What else is set holds for all of them.",
+    doc:
+      "The number of nodes that chronik start runs on this machine, to use several CPU cores. For each " +
+      "additional node, node.id increases by 1 and the ports by 10, and the node has its own data directory. All " +
+      "other settings apply to every node.",
   }),
   "chronik.test.controls": booleanConfig({
     default: false,
-    doc: "Whether the admin HTTP listener lets tests control the node: make requests fail, skip time, read and write records. For nodes with data that nobody needs.",
+    doc:
+      "Whether the admin HTTP listener exposes test controls, which inject request failures, advance time, and " +
+      "read and write records. Enable this only on nodes with disposable data.",
   }),
 } as const;
 
-/** Every configuration that a node can have, by Kafka's name; `chronik.*` and `journal.*` where Kafka has none. */
+/** All node configurations, under their Kafka names. Those that Kafka lacks are named `chronik.*` or `journal.*`. */
 export const NODE_CONFIGS = {
   ...KEPT_NODE_CONFIGS,
   ...ACL_CONFIGS,
@@ -411,8 +494,10 @@ export type NodeConfigValues = {
     : ConfigValue<(typeof NODE_CONFIGS)[Name]> | null;
 };
 
-/** Other spellings of Kafka's for the same configuration. */
+/** Alternative names of configurations. */
 export const NODE_CONFIG_SYNONYMS: ReadonlyMap<string, NodeConfigName> = new Map([
+  ["chronik.founding.users", "chronik.bootstrap.users"],
+  ["chronik.founding.users.file", "chronik.bootstrap.users.file"],
   ["broker.id", "node.id"],
   ["delegation.token.master.key", "delegation.token.secret.key"],
   ["log.dir", "log.dirs"],

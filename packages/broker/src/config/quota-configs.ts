@@ -1,25 +1,31 @@
 import { intConfig } from "./config-definition.ts";
 
-/** Over which time quotas are measured. */
+/** Sampling windows for quotas. */
 export const QUOTA_CONFIGS = {
   "quota.window.num": intConfig({
     default: 11,
     min: 1,
-    doc: "Over how many windows the rates of clients and connections are measured that have a quota, the current one included.",
+    doc:
+      "The number of windows, including the current one, over which client and connection rates are measured for " +
+      "quotas.",
   }),
   "quota.window.size.seconds": intConfig({
     default: 1,
     min: 1,
-    doc: "How long each of these windows is, in seconds. A client whose quota is request_percentage, or whose connection comes too early, waits no longer than that at once.",
+    doc:
+      "The length of each quota window in seconds. This is also the longest single delay imposed by a " +
+      "request_percentage quota or a connection rate quota.",
   }),
   "controller.quota.window.num": intConfig({
     default: 11,
     min: 1,
-    doc: "With controller.quota.window.size.seconds, how many partitions a client may make or remove at once that has the quota controller_mutation_rate: as many as that allows in so many windows.",
+    doc:
+      "The number of windows for the controller_mutation_rate quota. A client may create or delete, in one burst, as " +
+      "many partitions as its rate allows in this many windows of controller.quota.window.size.seconds.",
   }),
   "controller.quota.window.size.seconds": intConfig({
     default: 1,
     min: 1,
-    doc: "How long each window of controller.quota.window.num is, in seconds.",
+    doc: "The length of each controller mutation quota window in seconds.",
   }),
 } as const;

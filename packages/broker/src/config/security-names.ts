@@ -1,6 +1,6 @@
 /**
- * Recognizes unknown configuration names that were probably meant as security settings. Ignoring such a name would leave
- * a node less protected than its operator believes, so callers report an error instead of a warning.
+ * Recognizes unknown configuration names that were probably meant as security settings. Ignoring such a name would
+ * leave a node less protected than its operator believes, so callers report an error instead of a warning.
  */
 import { ACCESS_CONFIGS } from "./access-configs.ts";
 import { ACL_CONFIGS } from "./acl-configs.ts";
@@ -30,7 +30,7 @@ const SECURITY_NAMES: readonly string[] = [
 
 /** Every name in these namespaces concerns security. */
 const NAMESPACE =
-  /^(ssl|m?tls|sasl|security|authorizer|acls?|super|delegation\.token|chronik\.(admin|cluster|founding|ssl|tls|sasl))\./;
+  /^(ssl|m?tls|sasl|security|authorizer|acls?|super|delegation\.token|chronik\.(admin|cluster|bootstrap(?!\.servers)|founding|ssl|tls|sasl))\./;
 
 /** Variants that are too far from the real name for an edit distance, and that no client uses. */
 const VARIANTS: readonly (readonly [pattern: RegExp, meant: string])[] = [

@@ -1,64 +1,80 @@
 import { booleanConfig, choiceConfig, listConfig, passwordConfig, stringConfig } from "./config-definition.ts";
 
-/** TLS. Each can stand behind `listener.name.<name>.` for one listener. */
+/** TLS settings. Each can be prefixed with `listener.name.<name>.` to apply to one listener. */
 export const TLS_CONFIGS = {
   "ssl.keystore.location": stringConfig({
     default: null,
-    doc: "The file with the certificate that the node shows, and its key: PEM or PKCS12. Read again when it changes.",
+    doc: "The PEM or PKCS12 file that contains the node's certificate and private key. It is reloaded when it changes.",
   }),
   "ssl.keystore.type": stringConfig({
     default: "JKS",
-    doc: "PEM or PKCS12. The file itself says what it is; only PEM texts in ssl.keystore.key need the type PEM.",
+    doc:
+      "The keystore format: PEM or PKCS12. The format of a file is detected automatically. Must be PEM if " +
+      "ssl.keystore.key is used.",
   }),
   "ssl.keystore.password": passwordConfig({ doc: "The password of a PKCS12 keystore." }),
-  "ssl.key.password": passwordConfig({ doc: "The password of the key, where it is encrypted by itself." }),
-  "ssl.keystore.key": passwordConfig({ doc: "The key itself, as PEM text, in place of ssl.keystore.location." }),
+  "ssl.key.password": passwordConfig({ doc: "The password of the private key, if the key is encrypted separately." }),
+  "ssl.keystore.key": passwordConfig({
+    doc: "The private key in PEM format, as an alternative to ssl.keystore.location.",
+  }),
   "ssl.keystore.certificate.chain": passwordConfig({
-    doc: "The certificate itself, as PEM text, then those of the authorities between it and the root.",
+    doc: "The certificate chain in PEM format: the node's certificate followed by any intermediate CA certificates.",
   }),
   "ssl.truststore.location": stringConfig({
     default: null,
-    doc: "The file with the authorities whose certificates are trusted: PEM or PKCS12. Read again when it changes. Default: those that Node.js trusts.",
+    doc:
+      "The PEM or PKCS12 file that contains the trusted CA certificates. It is reloaded when it changes. Defaults to " +
+      "the CAs that Node.js trusts.",
   }),
   "ssl.truststore.type": stringConfig({
     default: "JKS",
-    doc: "PEM or PKCS12. The file itself says what it is; only PEM texts in ssl.truststore.certificates need the type PEM.",
+    doc:
+      "The truststore format: PEM or PKCS12. The format of a file is detected automatically. Must be PEM if " +
+      "ssl.truststore.certificates is used.",
   }),
   "ssl.truststore.password": passwordConfig({ doc: "The password of a PKCS12 truststore." }),
   "ssl.truststore.certificates": passwordConfig({
-    doc: "The trusted certificates themselves, as PEM text, in place of ssl.truststore.location.",
+    doc: "The trusted certificates in PEM format, as an alternative to ssl.truststore.location.",
   }),
   "ssl.client.auth": choiceConfig({
     choices: ["none", "requested", "required"],
     default: "none",
-    doc: "Whether clients show a certificate: required, requested (they may), or none.",
+    doc: "Whether clients must present a certificate: required, requested (optional) or none.",
   }),
   "ssl.enabled.protocols": listConfig({
     default: "TLSv1.2,TLSv1.3",
-    doc: "The versions of TLS that a connection may use.",
+    doc: "The TLS versions that connections may use.",
   }),
   "ssl.protocol": stringConfig({
     default: "TLSv1.3",
-    doc: "The highest version of TLS, where ssl.enabled.protocols has higher ones.",
+    doc: "The highest TLS version to use, even if ssl.enabled.protocols lists a higher one.",
   }),
   "ssl.cipher.suites": listConfig({
     default: "",
-    doc: "The cipher suites that a connection may use, by Java's names or those of OpenSSL. Default: those of Node.js.",
+    doc:
+      "The cipher suites that connections may use, as Java or OpenSSL names. Defaults to the cipher suites of " +
+      "Node.js.",
   }),
   "ssl.principal.mapping.rules": stringConfig({
     default: "DEFAULT",
-    doc: "How the name in a client's certificate becomes a user name: rules as RULE:pattern/replacement/[LU], the first that fits. DEFAULT: the whole name.",
+    doc:
+      "Rules that map the distinguished name of a client certificate to a user name, as " +
+      "RULE:pattern/replacement/[LU]. The first matching rule applies. DEFAULT uses the full distinguished name.",
   }),
   "ssl.endpoint.identification.algorithm": stringConfig({
     default: "https",
-    doc: "Whether whoever connects to another node checks that its certificate names the host: https, or empty for no.",
+    doc:
+      "Set to https to verify the host name in a node's certificate when connecting to that node. Leave empty to " +
+      "disable host name verification.",
   }),
   "ssl.allow.dn.changes": booleanConfig({
     default: false,
-    doc: "Whether a keystore that is read again may have a certificate for another distinguished name.",
+    doc: "Whether a reloaded keystore may contain a certificate with a different distinguished name.",
   }),
   "ssl.allow.san.changes": booleanConfig({
     default: false,
-    doc: "Whether a keystore that is read again may have a certificate that lacks host names of the former one.",
+    doc:
+      "Whether a reloaded keystore may contain a certificate that lacks subject alternative names of the previous " +
+      "one.",
   }),
 } as const;

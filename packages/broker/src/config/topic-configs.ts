@@ -17,119 +17,144 @@ import { FORMER_TOPIC_CONFIGS, KEPT_TOPIC_CONFIGS } from "./kept-topic-configs.t
 const gzipLevelConfig: ConfigDefinition<number, string> = {
   type: "int",
   default: "-1",
-  doc: "How hard the leader compresses where compression.type is gzip: 1 to 9, or -1 for gzip's default.",
+  doc: "The compression level to use if compression.type is gzip: 1 to 9, or -1 for the gzip default.",
   parse(text) {
     if (/^(-1|\+?[1-9])$/.test(text.trim())) return { ok: true, value: Number(text) };
     return { ok: false, problem: "must be a whole number from 1 to 9, or -1" };
   },
 };
 
-/** What topics do. */
-const HONOURED = {
+/** Topic configurations that take effect. */
+const IMPLEMENTED = {
   "cleanup.policy": cleanupPolicyConfig,
   "compression.gzip.level": gzipLevelConfig,
   "compression.type": choiceConfig({
     choices: ["producer", "uncompressed", "gzip", "snappy", "lz4", "zstd"],
     default: "producer",
-    doc: "The codec that batches are stored with: the leader compresses those anew that come with another one. producer: as they came.",
+    doc:
+      "The compression codec for stored batches. The leader recompresses batches that use a different codec. The " +
+      "value producer retains the producer's codec.",
   }),
   "compression.zstd.level": intConfig({
     default: 3,
     min: -131_072,
     max: 22,
-    doc: "How hard the leader compresses where compression.type is zstd.",
+    doc: "The compression level to use if compression.type is zstd.",
   }),
   "delete.retention.ms": longConfig({
     default: 86_400_000,
     min: 0,
-    doc: "For how many milliseconds a compacted log keeps a tombstone after it has removed what the tombstone deletes: so long a consumer has to read from the start to the end.",
+    doc:
+      "The time in milliseconds that a compacted log retains a tombstone after removing the records that it " +
+      "deletes. A consumer that reads from the beginning must reach the end within this time.",
   }),
   "flush.messages": limitConfig({
     min: 1,
-    doc: "Fewer records than this may be acknowledged and not be on disk yet: a node that crashes has lost them. 1, and the largest number, which is Kafka's default: whatever is acknowledged is on disk.",
+    doc:
+      "Limits unflushed data: fewer than this many records may be acknowledged before they are on disk, and a " +
+      "node that crashes loses them. With 1, or with Kafka's default (the maximum value), records are always on " +
+      "disk before they are acknowledged.",
   }),
   "max.compaction.lag.ms": limitConfig({
     min: 1,
-    doc: "After how many milliseconds a record of a compacted log is compacted, however little else there is to do.",
+    doc: "The maximum time in milliseconds that a record remains uncompacted, regardless of the dirty ratio.",
   }),
   "max.message.bytes": intConfig({
     default: 1_048_588,
     min: 0,
-    doc: "The largest record batch that the topic takes, in bytes, after compression, headers included. It also has to fit a request (socket.request.max.bytes), and 256 MiB.",
+    doc:
+      "The largest record batch that the topic accepts, in bytes, after compression and including headers. A " +
+      "batch is also limited by socket.request.max.bytes and to 256 MiB.",
   }),
   "message.timestamp.after.max.ms": limitConfig({
     default: 3_600_000,
     min: 0,
-    doc: "How many milliseconds the timestamp of a record may be ahead of the leader's clock. What is further ahead is refused: it would never grow old.",
+    doc:
+      "The maximum time in milliseconds that a record's timestamp may be ahead of the leader's clock. Records " +
+      "with later timestamps are rejected, because retention would not expire them.",
   }),
   "message.timestamp.before.max.ms": limitConfig({
     min: 0,
-    doc: "How many milliseconds the timestamp of a record may be behind the leader's clock. What is older is refused.",
+    doc:
+      "The maximum time in milliseconds that a record's timestamp may be behind the leader's clock. " +
+      "Older records are rejected.",
   }),
   "message.timestamp.type": choiceConfig({
     choices: ["CreateTime", "LogAppendTime"],
     default: "CreateTime",
-    doc: "Whether records carry the time their producer gave them, or the time the leader appended them.",
+    doc:
+      "Whether a record's timestamp is set by the producer (CreateTime) or by the leader when it appends " +
+      "the record (LogAppendTime).",
   }),
   "min.cleanable.dirty.ratio": doubleConfig({
     default: 0.5,
     min: 0,
     max: 1,
-    doc: "Which part of a compacted log has to be new since the last time for it to be compacted again.",
+    doc: "The minimum fraction of a log that must be uncompacted before the log is compacted again.",
   }),
   "min.compaction.lag.ms": longConfig({
     default: 0,
     min: 0,
-    doc: "For how many milliseconds at least a record of a compacted log stays, whatever comes after it.",
+    doc: "The minimum time in milliseconds that a record remains uncompacted.",
   }),
   "min.insync.replicas": intConfig({
     default: 1,
     min: 1,
-    doc: "How many in-sync replicas, the leader included, must hold a batch before a produce request with acks=all succeeds.",
+    doc:
+      "The minimum number of in-sync replicas, including the leader, that must have a batch for a produce " +
+      "request with acks=all to succeed.",
   }),
   "remote.storage.enable": fixedConfig({
     type: "boolean",
     value: "false",
-    meaning: "there is no tiered storage, and all records are kept on the nodes' disks",
-    doc: "Whether old log segments go to a remote storage. Only false.",
+    meaning: "Chronik has no tiered storage, so all records stay on the nodes' disks",
+    doc: "Whether old log segments are moved to remote storage. Only false is supported.",
   }),
   "retention.bytes": longConfig({
     default: -1,
     min: -Number.MAX_SAFE_INTEGER,
-    doc: "How many bytes of a partition are kept at least, where there are so many; -1 for all. Whole log segments are deleted.",
+    doc:
+      "The size in bytes to retain per partition. The oldest segments are deleted as long as at least this much " +
+      "remains. Set to -1 for no size limit.",
   }),
   "retention.ms": longConfig({
     default: 604_800_000,
     min: -1,
-    doc: "For how many milliseconds records are kept at least, counted from their timestamps; -1 for ever. Whole log segments are deleted.",
+    doc:
+      "The minimum time in milliseconds to retain records, measured from their timestamps. Only whole segments " +
+      "are deleted. Set to -1 for no time limit.",
   }),
   "segment.bytes": intConfig({
     default: 1_073_741_824,
     min: 1_048_576,
-    doc: "The size in bytes at which a log segment is closed and a new one begun.",
+    doc: "The size in bytes at which a new log segment is rolled.",
   }),
   "segment.ms": longConfig({
     default: 604_800_000,
     min: 1,
-    doc: "By how many milliseconds a batch's timestamp must be later than that of the first batch in the log segment to begin a new one.",
+    doc:
+      "The time in milliseconds after which a new log segment is rolled, measured from the timestamp of the " +
+      "segment's first batch to that of the new batch.",
   }),
   "unclean.leader.election.enable": booleanConfig({
     default: false,
-    doc: "Whether a replica that may lack acknowledged records leads where no other one can. What it lacks is lost.",
+    doc:
+      "Whether a replica that may lack acknowledged records can be elected leader as a last resort. Any " +
+      "records that it lacks are lost.",
   }),
 };
 
 /**
- * Every configuration that a topic can have, by Kafka's name. What a topic does not set comes from the node's
- * configuration named in {@link NODE_SYNONYMS}.
+ * All topic configurations, under their Kafka names. Defaults come from the node configurations in
+ * {@link NODE_SYNONYMS}.
  */
-export const TOPIC_CONFIGS = { ...HONOURED, ...KEPT_TOPIC_CONFIGS, ...FORMER_TOPIC_CONFIGS };
+export const TOPIC_CONFIGS = { ...IMPLEMENTED, ...KEPT_TOPIC_CONFIGS, ...FORMER_TOPIC_CONFIGS };
 
 export type TopicConfigName = keyof typeof TOPIC_CONFIGS;
 
 /**
- * The node's configuration that holds a topic configuration's default, where there is one. Not for `flush.messages`: early acknowledgements are asked
- * for topic by topic.
+ * Maps a topic configuration to the node configuration that holds its default. `flush.messages` has none, because each
+ * topic must opt in to early acknowledgments.
  */
 export const NODE_SYNONYMS = {
   "cleanup.policy": "log.cleanup.policy",
@@ -163,33 +188,33 @@ export const NODE_SYNONYMS = {
   "unclean.leader.election.enable": "unclean.leader.election.enable",
 } as const satisfies Partial<Record<TopicConfigName, string>>;
 
-/** What the leader stores batches with. */
+/** Compression settings for stored batches. */
 export interface StoredCompression {
   readonly type: ConfigValue<(typeof TOPIC_CONFIGS)["compression.type"]>;
   readonly gzipLevel: number;
   readonly zstdLevel: number;
 }
 
-/** What the broker acts on, topic by topic. */
+/** The effective configuration of a topic. */
 export interface TopicConfig {
   readonly minInsyncReplicas: number;
   readonly segmentBytes: number;
   readonly segmentMs: number;
   readonly messageBytesMax: number;
-  /** Fewer records may be acknowledged and not be on disk. */
+  /** Fewer than this many records may be acknowledged before they are on disk. */
   readonly flushMessages: number;
-  /** −1 for ever. */
+  /** −1 for no time limit. */
   readonly retentionMs: number;
-  /** −1 for all. */
+  /** −1 for no size limit. */
   readonly retentionBytes: number;
   readonly messageTimestampType: ConfigValue<(typeof TOPIC_CONFIGS)["message.timestamp.type"]>;
   /** How far a record's timestamp may be from the leader's clock. Default: Kafka's. */
   readonly messageTimestampAfterMaxMs?: number;
   readonly messageTimestampBeforeMaxMs?: number;
   readonly cleanupPolicy: CleanupPolicy;
-  /** Acted on where `cleanupPolicy` has `compact`. */
+  /** Applies if `cleanupPolicy` includes `compact`. */
   readonly compaction: CompactionConfig;
-  /** What batches are stored with. Default: as they came. */
+  /** Compression of stored batches. Default: the producer's codec is retained. */
   readonly compression?: StoredCompression;
 }
 

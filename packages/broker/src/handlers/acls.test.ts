@@ -39,14 +39,14 @@ beforeEach(() => {
   client = new SimClient(sim);
 });
 
-/** The names of the resources of those that match. */
+/** Returns the resource names of the matching ACLs. */
 function namesOf(filter: Partial<RequestInputOf<typeof describeAcls>> = {}): string[] {
   const { errorCode, resources } = client.ask(describeAcls, { ...everything, ...filter })!;
   expect(errorCode).toBe(errorCodes.NONE);
   return resources.map(({ resourceName }) => resourceName).sort();
 }
 
-it("keeps ACLs, once each, and across a restart", () => {
+it("stores ACLs without duplicates, across a restart", () => {
   const creations = [readOrders, readOrders, readPay, { ...readOrders, host: "10.0.0.1" }];
   for (const _ of ["first", "again"]) {
     const { results } = client.ask(createAcls, { creations })!;
@@ -62,7 +62,7 @@ it("keeps ACLs, once each, and across a restart", () => {
   ]);
 });
 
-it("finds ACLs by every field, and those that concern a name", () => {
+it("filters ACLs by each field, and by the names that they match", () => {
   const all = { ...readOrders, resourceName: "*" };
   client.ask(createAcls, { creations: [readOrders, readPay, all] });
   expect(namesOf()).toEqual(["*", "orders", "pay"]);
@@ -74,7 +74,7 @@ it("finds ACLs by every field, and those that concern a name", () => {
   expect(namesOf({ operation: 4 })).toEqual([]);
 });
 
-it("removes what a filter matches, and says what that was", () => {
+it("deletes and returns the ACLs that match a filter", () => {
   client.ask(createAcls, { creations: [readOrders, readPay] });
   const { filterResults } = client.ask(deleteAcls, {
     filters: [
@@ -103,13 +103,13 @@ describe("refuses", () => {
   it.each<[string, Partial<typeof readOrders>, RegExp]>([
     ["another name for the cluster", { resourceType: CLUSTER }, /kafka-cluster/],
     ["no name", { resourceName: "" }, /no name/],
-    ["any type of resource", { resourceType: ANY }, /1 is no type of resource/],
-    ["a pattern for filters", { resourcePatternType: 2 }, /2 is no type of pattern/],
-    ["any operation", { operation: ANY }, /1 is no operation/],
-    ["an unknown permission", { permissionType: 7 }, /7 is no type of permission/],
+    ["any type of resource", { resourceType: ANY }, /invalid resource type 1/],
+    ["a pattern for filters", { resourcePatternType: 2 }, /invalid pattern type 2/],
+    ["any operation", { operation: ANY }, /invalid operation 1/],
+    ["an unknown permission", { permissionType: 7 }, /invalid permission type 7/],
     ["a principal without a type", { principal: "alice" }, /write User:name/],
     ["no host", { host: "" }, /host is empty/],
-    ["a range that is none", { host: "10.0.0.0/40" }, /no range of addresses/],
+    ["an invalid address range", { host: "10.0.0.0/40" }, /not an address range/],
   ])("%s, and adds the others", (_title, wrong, message) => {
     const { results } = client.ask(createAcls, { creations: [{ ...readOrders, ...wrong }, readPay] })!;
     expect(results).toEqual([
@@ -133,7 +133,7 @@ it("without an authorizer there are no ACLs", () => {
 describe("the log", () => {
   const linesOf = (message: string) => sim.logger.lines.filter((line) => line.message === message);
 
-  it("says who changed what, and nothing of what was only tried", () => {
+  it("records who changed what, and omits validate-only requests", () => {
     const topics = [{ name: "orders", numPartitions: 1, replicationFactor: 1 }];
     client.ask(createTopics, { topics, validateOnly: true, timeoutMs: 1000 });
     client.ask(createTopics, { topics, timeoutMs: 1000 });
@@ -150,7 +150,7 @@ describe("the log", () => {
     ]);
   });
 
-  it("says once a minute who is refused the same again, and nothing of what clients did not name", () => {
+  it("logs repeated denials once a minute, and omits resources that the client did not name", () => {
     const acls = { superUsers: new Set<string>(), allowsEveryoneWithoutAcl: false };
     sim = new SimNode({ seed: 7, options: { acls } });
     sim.start();

@@ -6,10 +6,10 @@ import { type Handler, handler } from "./handler.ts";
 /**
  * AddOffsetsToTxn (key 25).
  *
- * Behavior: the partition of `__consumer_offsets` that holds the group's offsets belongs to the transaction from then on. Clients that have an epoch for each
- * transaction (KIP-890) do without this request.
+ * Behavior: adds the group's partition of `__consumer_offsets` to the transaction. Clients with an epoch per
+ * transaction (KIP-890) do not send this request.
  *
- * Version notes: v0 and v1 know INVALID_PRODUCER_EPOCH instead of PRODUCER_FENCED (KIP-588).
+ * Version notes: v0 and v1 return INVALID_PRODUCER_EPOCH instead of PRODUCER_FENCED (KIP-588).
  */
 export function addOffsetsToTxnHandler(transactions: TransactionCoordinator): Handler<typeof addOffsetsToTxn> {
   return handler(addOffsetsToTxn, (request, { apiVersion }, respond) => {

@@ -9,27 +9,28 @@ import type { AddPartitionsRequest } from "../coordinator/delivery/ports.ts";
 import type { TransactionCoordinator } from "../coordinator/transactions/transaction-coordinator.ts";
 import { EPOCH_PER_TRANSACTION } from "../coordinator/transactions/transaction-metadata.ts";
 import { isCoordinatorTopic } from "../metadata/internal-topics.ts";
-import { answerEach } from "./answer-each.ts";
 import { fencedError } from "./end-txn.ts";
 import { type ElementOf, type Handler, handler } from "./handler.ts";
+import { mapConcurrently } from "./map-concurrently.ts";
 
 type Request = RequestOf<typeof addPartitionsToTxn>;
 type Topics = Request["v3AndBelowTopics"];
 type TopicResults = ResponseOf<typeof addPartitionsToTxn>["resultsByTopicV3AndBelow"];
 type TransactionResult = ElementOf<ResponseInputOf<typeof addPartitionsToTxn>["resultsByTransaction"]>;
 
-/** From here on only brokers ask, for several transactions at once. */
+/** First version that is sent only by brokers and batches several transactions. */
 const BROKERS_VERSION = 4;
 
 /**
  * AddPartitionsToTxn (key 24).
  *
- * Behavior: the partitions belong to the producer's transaction from then on, which the first ones open. Where one of them cannot be added, none is, and the
- * others are answered OPERATION_NOT_ATTEMPTED. To verify means to say of each whether it belongs to the transaction (KIP-890).
+ * Behavior: adds partitions to the producer's transaction; the first ones open it. If one partition cannot be added,
+ * none is, and the others get OPERATION_NOT_ATTEMPTED. In verify-only mode, reports whether each partition is in the
+ * transaction (KIP-890).
  *
- * Version notes: v0 and v1 know INVALID_PRODUCER_EPOCH instead of PRODUCER_FENCED (KIP-588). Up to v3 clients ask, who cannot write to the topics of
- * coordinators. From v4 on brokers do, for several transactions at once, and when they add partitions their clients have an epoch for each transaction. v5
- * has nothing new but TRANSACTION_ABORTABLE.
+ * Version notes: v0 and v1 return INVALID_PRODUCER_EPOCH instead of PRODUCER_FENCED (KIP-588). Up to v3 the sender is a
+ * client, which may not add the coordinators' internal topics. From v4 on it is a broker, which batches transactions
+ * and adds partitions only for clients with an epoch per transaction. v5 only adds TRANSACTION_ABORTABLE.
  */
 export function addPartitionsToTxnHandler(transactions: TransactionCoordinator): Handler<typeof addPartitionsToTxn> {
   return handler(addPartitionsToTxn, (request, { apiVersion }, respond) => {
@@ -45,7 +46,7 @@ export function addPartitionsToTxnHandler(transactions: TransactionCoordinator):
         done({ transactionalId: one.transactionalId, topicResults }),
       );
     };
-    answerEach(request.transactions, add, (resultsByTransaction) => respond({ resultsByTransaction }));
+    mapConcurrently(request.transactions, add, (resultsByTransaction) => respond({ resultsByTransaction }));
   });
 }
 
@@ -86,7 +87,7 @@ function addAll(
   });
 }
 
-/** `errorOf` is called once for each partition, in their order. */
+/** Calls `errorOf` once per partition, in order. */
 function resultsOf(topics: Topics, errorOf: (topic: string) => number): TopicResults {
   return topics.map(({ name, partitions }) => ({
     name,

@@ -2,38 +2,39 @@ import { addRaftVoter, errorCodes } from "@chronik/kafka-protocol";
 import { membersOf } from "@chronik/raft-core";
 import { type Handler, handler } from "./handler.ts";
 import { operationTimeoutMs } from "./operation-timeout.ts";
-import { directoryUuidOf, seat, voterBeside } from "./quorum-members.ts";
+import { changeRole, directoryUuidOf, voterOnSameHost } from "./quorum-members.ts";
 import type { Services } from "./services.ts";
 
 /**
- * AddRaftVoter (key 80): a node that follows the metadata log gets a vote (KIP-853).
+ * AddRaftVoter (key 80): promotes a node that replicates the metadata log to a voter (KIP-853).
  *
- * Behavior: any node takes the request. The node to be added must have joined, with the data folder that is named; where it is reached it has
- * said itself, so the listeners here are not looked at. Other than in Kafka, a machine with several nodes gets one vote. The answer comes when it votes, which it does once it has the log.
+ * Behavior: any node accepts the request. The new voter must have joined with the given directory id. It has registered
+ * its own address, so the request's listeners are ignored. Unlike in Kafka, a host with several nodes has only one
+ * voter. The response is sent when the node has caught up and become a voter.
  *
- * Version notes: v1 can ask for an answer as soon as the wish is written down.
+ * Version notes: v1 can request a response as soon as the desired role is committed.
  */
 export function addRaftVoterHandler(services: Services): Handler<typeof addRaftVoter> {
   return handler(addRaftVoter, (request, _context, respond) => {
     const { voterId: nodeId, voterDirectoryId, ackWhenCommitted, clusterId } = request;
     const { quorum, options } = services;
-    const refuse = (errorCode: number, errorMessage: string) => respond({ errorCode, errorMessage });
+    const reject = (errorCode: number, errorMessage: string) => respond({ errorCode, errorMessage });
     if (clusterId !== null && clusterId !== options.clusterId) {
-      return refuse(errorCodes.INCONSISTENT_CLUSTER_ID, `this is cluster ${options.clusterId}`);
+      return reject(errorCodes.INCONSISTENT_CLUSTER_ID, `this is cluster ${options.clusterId}`);
     }
     if (!membersOf(quorum.configuration).includes(nodeId)) {
-      return refuse(errorCodes.INVALID_REQUEST, `node ${nodeId} has not joined the cluster: it must be running first`);
+      return reject(errorCodes.INVALID_REQUEST, `node ${nodeId} has not joined the cluster; start it first`);
     }
-    const neighbour = voterBeside(services, nodeId);
-    if (neighbour !== undefined) {
-      const message = `node ${nodeId} is on one machine with node ${neighbour}, which is a voter: both votes would be lost together`;
-      return refuse(errorCodes.INVALID_REQUEST, message);
+    const colocatedVoter = voterOnSameHost(services, nodeId);
+    if (colocatedVoter !== undefined) {
+      const message = `node ${nodeId} is on the same host as voter ${colocatedVoter}; a failure would lose both votes`;
+      return reject(errorCodes.INVALID_REQUEST, message);
     }
     if (directoryUuidOf(services, nodeId) !== voterDirectoryId) {
-      return refuse(errorCodes.INVALID_REQUEST, `node ${nodeId} has joined with another data folder`);
+      return reject(errorCodes.INVALID_REQUEST, `node ${nodeId} has joined with a different data directory id`);
     }
-    if (quorum.isVoter(nodeId)) return refuse(errorCodes.DUPLICATE_VOTER, `node ${nodeId} is a voter already`);
-    const wish = { nodeId, role: "voter", timeoutMs: operationTimeoutMs(request), waits: ackWhenCommitted } as const;
-    seat(services, wish, ({ error, message }) => respond({ errorCode: error, errorMessage: message }));
+    if (quorum.isVoter(nodeId)) return reject(errorCodes.DUPLICATE_VOTER, `node ${nodeId} is already a voter`);
+    const change = { nodeId, role: "voter", timeoutMs: operationTimeoutMs(request), waits: ackWhenCommitted } as const;
+    changeRole(services, change, ({ error, message }) => respond({ errorCode: error, errorMessage: message }));
   });
 }

@@ -1,15 +1,15 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { AccessChange } from "../metadata/access.ts";
 import type { CommandResult } from "../metadata/command.ts";
-import { proposerFor } from "./answer-in-turn.ts";
+import { proposerFor } from "./map-throttled.ts";
 import type { Services } from "./services.ts";
 
-/** These requests name no timeout: Kafka's default of `request.timeout.ms`. */
+/** These requests carry no timeout, so use Kafka's default `request.timeout.ms`. */
 const TIMEOUT_MS = 30_000;
-/** So much fits into one command, whatever the characters are. */
+/** Total ACL length that always fits into one command, whatever the characters. */
 const COMMAND_LENGTH_MAX = 150_000;
 
-/** Adds entries, or removes them: all at once, or where there are thousands part by part, until one fails. */
+/** Adds or removes ACLs. Very large changes are split into several commands, which stop at the first failure. */
 export function alterAcls(
   services: Services,
   { stored, adds }: { readonly stored: readonly string[]; readonly adds: boolean },
@@ -26,7 +26,7 @@ export function alterAcls(
   proposeFrom(0);
 }
 
-/** One at least, so that there is an answer of the metadata log even to no change. */
+/** Returns at least one part, so that even an empty change gets a result from the metadata log. */
 function inParts(changes: readonly AccessChange[]): readonly (readonly AccessChange[])[] {
   const parts: AccessChange[][] = [[]];
   let length = 0;

@@ -35,7 +35,7 @@ function describe(filter: readonly [string, number, string | null][], strict = f
 
 const [EXACT, DEFAULT, ANY] = [0, 1, 2];
 
-it("keeps quotas, and describes those that a filter fits", () => {
+it("stores quotas and describes those that match a filter", () => {
   const ann = { user: "ann, a=1" };
   sim.eventually(() => alter([[ann, { producer_byte_rate: 1000, request_percentage: 12.5 }]])[0] === errorCodes.NONE);
   const both = { "client-id": null, user: "ann, a=1" };
@@ -55,15 +55,15 @@ it("keeps quotas, and describes those that a filter fits", () => {
   expect(describe([["client-id", ANY, null]])).toEqual([[both, { consumer_byte_rate: 5 }]]);
   expect(describe([["ip", EXACT, "10.0.0.1"]])).toEqual([[{ ip: "10.0.0.1" }, { connection_creation_rate: 3 }]]);
   expect(describe([]).length).toBe(4);
-  // The other quota of an entity stays.
+  // The entity's other quota is kept.
   expect(alter([[ann, { producer_byte_rate: null, consumer_byte_rate: null }]])).toEqual([0]);
   expect(describe([["user", EXACT, ann.user]], true)).toEqual([[ann, { request_percentage: 12.5 }]]);
 });
 
-it("refuses what makes no sense, does the rest, and only tries where that is asked for", () => {
+it("rejects invalid entries, applies the others, and supports validate-only", () => {
   const before = describe([]).length;
   const bob = { user: "bob" };
-  const refused: [Entity, Values][] = [
+  const rejected: [Entity, Values][] = [
     [{}, { producer_byte_rate: 1 }],
     [{ role: "x" }, { producer_byte_rate: 1 }],
     [{ user: "" }, { producer_byte_rate: 1 }],
@@ -76,8 +76,8 @@ it("refuses what makes no sense, does the rest, and only tries where that is ask
     [{ user: "x3" }, { producer_byte_rate: 1.5 }],
     [{ user: "x4" }, { request_percentage: Number.NaN }],
   ];
-  expect(alter([...refused, [bob, { producer_byte_rate: 1 }], [bob, { consumer_byte_rate: 1 }]])).toEqual([
-    ...refused.map(() => errorCodes.INVALID_REQUEST),
+  expect(alter([...rejected, [bob, { producer_byte_rate: 1 }], [bob, { consumer_byte_rate: 1 }]])).toEqual([
+    ...rejected.map(() => errorCodes.INVALID_REQUEST),
     errorCodes.NONE,
     errorCodes.INVALID_REQUEST,
   ]);

@@ -3,19 +3,19 @@ import type { AccessChange } from "../metadata/access.ts";
 import type { CommandResult } from "../metadata/command.ts";
 import { LEVELS } from "../metadata/feature-level.ts";
 import { type ElementOf, type Handler, handler } from "./handler.ts";
-import { judgeAlteration } from "./quota-alterations.ts";
+import { validateAlteration } from "./quota-alterations.ts";
 import type { Services } from "./services.ts";
 
-type Answer = ElementOf<ResponseInputOf<typeof alterClientQuotas>["entries"]>;
+type EntryResult = ElementOf<ResponseInputOf<typeof alterClientQuotas>["entries"]>;
 
-/** Clients do not say how long they wait. */
+/** The request carries no timeout. */
 const TIMEOUT_MS = 30_000;
 const SUCCESS: CommandResult = { error: errorCodes.NONE, message: null };
 const NAMED_TWICE: CommandResult = {
   error: errorCodes.INVALID_REQUEST,
-  message: "the request names this entity more than once; only the first counts",
+  message: "the request names this entity more than once; only the first entry is applied",
 };
-const NOT_AGREED: CommandResult = {
+const FEATURE_LEVEL_TOO_LOW: CommandResult = {
   error: errorCodes.UNSUPPORTED_VERSION,
   message: "quotas can be set once every node of the cluster is up and runs this version",
 };
@@ -23,8 +23,9 @@ const NOT_AGREED: CommandResult = {
 /**
  * AlterClientQuotas (key 49).
  *
- * Behavior: each entity is judged for itself, and what is in order is changed by one command of the metadata log. An entity that is named again is
- * refused the second time. Where a quota is for an ip, that is an address: names of hosts are not looked up.
+ * Behavior: each entity is validated separately, and all valid changes are applied by one metadata log command. A
+ * repeated entity is rejected after its first occurrence. An `ip` entity must be an address; host names are not
+ * resolved.
  *
  * Version notes: v1 is flexible.
  */
@@ -33,24 +34,24 @@ export function alterClientQuotasHandler(services: Services): Handler<typeof alt
     const { access, featureLevel } = services.image();
     const changes: AccessChange[] = [];
     const entities = new Set<string>();
-    const judged = entries.map((entry): CommandResult => {
-      const alteration = judgeAlteration(entry);
+    const validated = entries.map((entry): CommandResult => {
+      const alteration = validateAlteration(entry);
       if ("error" in alteration) return alteration;
       if (entities.has(alteration.entity)) return NAMED_TWICE;
       entities.add(alteration.entity);
-      const news = [...alteration.values].filter(([key, value]) => value !== (access.clientQuotas.get(key) ?? null));
-      if (news.length > 0 && featureLevel < LEVELS.access) return NOT_AGREED;
-      for (const [key, value] of news) changes.push({ kind: "clientQuotas", key, value });
+      const changed = [...alteration.values].filter(([key, value]) => value !== (access.clientQuotas.get(key) ?? null));
+      if (changed.length > 0 && featureLevel < LEVELS.access) return FEATURE_LEVEL_TOO_LOW;
+      for (const [key, value] of changed) changes.push({ kind: "clientQuotas", key, value });
       return SUCCESS;
     });
-    const answer = (result: CommandResult) => {
-      const answers = entries.map(({ entity }, index): Answer => {
-        const { error, message } = judged[index] === SUCCESS ? result : judged[index]!;
+    const finish = (result: CommandResult) => {
+      const results = entries.map(({ entity }, index): EntryResult => {
+        const { error, message } = validated[index] === SUCCESS ? result : validated[index]!;
         return { errorCode: error, errorMessage: message, entity };
       });
-      respond({ entries: answers });
+      respond({ entries: results });
     };
-    if (validateOnly || changes.length === 0) answer(SUCCESS);
-    else services.propose({ kind: "alterAccess", changes }, { timeoutMs: TIMEOUT_MS }, answer);
+    if (validateOnly || changes.length === 0) finish(SUCCESS);
+    else services.propose({ kind: "alterAccess", changes }, { timeoutMs: TIMEOUT_MS }, finish);
   });
 }

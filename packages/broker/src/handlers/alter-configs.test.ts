@@ -40,7 +40,7 @@ function alterOne(...configs: Change[]) {
   return alter([resource(configs)])[0]!;
 }
 
-/** What the topic has set for itself. */
+/** Returns the topic's configuration overrides. */
 function ownConfigs(): Record<string, string | null> {
   const resources = [{ resourceType: TOPIC, resourceName: "t", configurationKeys: null }];
   const { configs } = client.ask(describeConfigs, { resources })!.results[0]!;
@@ -50,7 +50,7 @@ function ownConfigs(): Record<string, string | null> {
 }
 
 describe("IncrementalAlterConfigs", () => {
-  it("changes what it names, and the partitions act on it at once", () => {
+  it("changes the named configurations, which take effect immediately", () => {
     expect(alterOne(["max.message.bytes", SET, "10"], ["segment.ms", SET, "1000"])).toEqual({
       errorCode: 0,
       errorMessage: null,
@@ -64,12 +64,12 @@ describe("IncrementalAlterConfigs", () => {
     expect(client.produce("t", ["fits"])).toMatchObject({ errorCode: 0 });
   });
 
-  it("adds to lists", () => {
+  it("appends to lists", () => {
     expect(alterOne(["cleanup.policy", APPEND, "delete"])).toMatchObject({ errorCode: 0 });
     expect(ownConfigs()).toEqual({ "cleanup.policy": "delete" });
   });
 
-  it("changes nothing where it is only to validate", () => {
+  it("changes nothing in validate-only mode", () => {
     const valid = resource([["segment.ms", SET, "1000"]]);
     const invalid = resource([["segment.ms", SET, "soon"]], "t");
     expect(alter([valid], true)).toMatchObject([{ errorCode: 0 }]);
@@ -77,7 +77,7 @@ describe("IncrementalAlterConfigs", () => {
     expect(ownConfigs()).toEqual({});
   });
 
-  it("answers each resource for itself, in their order", () => {
+  it("returns a result for each resource, in order", () => {
     client.createTopic("other");
     const responses = alter([
       resource([["segment.ms", SET, "1000"]]),
@@ -95,11 +95,11 @@ describe("IncrementalAlterConfigs", () => {
 
   it.each<[string, number, Change[], string?, number?]>([
     ["an unknown name", errorCodes.INVALID_CONFIG, [["segment.mx", SET, "1"]]],
-    ["an item for what is no list", errorCodes.INVALID_CONFIG, [["segment.ms", APPEND, "1"]]],
+    ["an append to a non-list", errorCodes.INVALID_CONFIG, [["segment.ms", APPEND, "1"]]],
     ["no value", errorCodes.INVALID_REQUEST, [["segment.ms", SET, null]]],
     ["an unknown operation", errorCodes.INVALID_REQUEST, [["segment.ms", 4, "1"]]],
     [
-      "a name that comes twice",
+      "a duplicate name",
       errorCodes.INVALID_REQUEST,
       [
         ["segment.ms", SET, "1"],
@@ -114,12 +114,12 @@ describe("IncrementalAlterConfigs", () => {
     expect(ownConfigs()).toEqual({});
   });
 
-  it("takes away what a node was never given, as Kafka's tools do after a reassignment", () => {
+  it("deletes unset node configurations, as Kafka's tools do after a reassignment", () => {
     const changes: Change[] = [["leader.replication.throttled.rate", DELETE, null]];
     expect(alter([resource(changes, "1", BROKER)])).toMatchObject([{ errorCode: 0 }]);
   });
 
-  it("refuses a resource that comes twice, both times", () => {
+  it("rejects both occurrences of a duplicate resource", () => {
     const twice = [resource([["segment.ms", SET, "1"]]), resource([["segment.bytes", SET, "1048576"]])];
     expect(alter(twice).map(({ errorCode }) => errorCode)).toEqual([
       errorCodes.INVALID_REQUEST,
@@ -128,7 +128,7 @@ describe("IncrementalAlterConfigs", () => {
     expect(ownConfigs()).toEqual({});
   });
 
-  it("does not know a topic that is deleted before it", () => {
+  it("reports a concurrently deleted topic as unknown", () => {
     const deletion = client.send(deleteTopics, { topics: [{ name: "t" }], timeoutMs: 1000 });
     expect(alterOne(["segment.ms", SET, "1"])).toMatchObject({ errorCode: errorCodes.UNKNOWN_TOPIC_OR_PARTITION });
     expect(deletion.response!.responses[0]!.errorCode).toBe(0);
@@ -142,7 +142,7 @@ describe("AlterConfigs", () => {
       validateOnly: false,
     })!.responses[0]!;
 
-  it("replaces all that the topic has set", () => {
+  it("replaces all of the topic's overrides", () => {
     alterOne(["max.message.bytes", SET, "10"], ["segment.ms", SET, "1000"]);
     expect(replace([{ name: "segment.ms", value: "2000" }])).toMatchObject({ errorCode: 0 });
     expect(ownConfigs()).toEqual({ "segment.ms": "2000" });
@@ -150,7 +150,7 @@ describe("AlterConfigs", () => {
     expect(ownConfigs()).toEqual({});
   });
 
-  it("refuses a configuration without a value", () => {
+  it("rejects a configuration without a value", () => {
     expect(replace([{ name: "segment.ms", value: null }])).toMatchObject({ errorCode: errorCodes.INVALID_REQUEST });
   });
 });

@@ -6,9 +6,9 @@ import type { Services } from "./services.ts";
 /**
  * AlterConfigs (key 33).
  *
- * Behavior: each topic, or node, gets exactly the configurations that the request names, by one command of the metadata log: what it had set
- * besides is the default again. Otherwise as IncrementalAlterConfigs, which takes the place of this API since Kafka 2.3, because
- * two who change different configurations undo each other's here.
+ * Behavior: replaces all configurations of each topic or node with one metadata log command; omitted ones revert to
+ * their defaults. Otherwise like IncrementalAlterConfigs, which supersedes this API since Kafka 2.3 because clients
+ * that change different configurations overwrite each other here.
  *
  * Version notes: v2 is flexible.
  */

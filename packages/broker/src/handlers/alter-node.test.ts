@@ -13,7 +13,7 @@ const BROKER = 4;
 const SET = 0;
 const DELETE = 1;
 const APPEND = 2;
-/** In place of a node's name. */
+/** The resource name for all nodes. */
 const ALL = "";
 
 const KEYSTORE = "listener.name.ssl.ssl.keystore.location";
@@ -36,7 +36,7 @@ function alter(resourceName: string, changes: Change[], validateOnly = false) {
   return client.ask(incrementalAlterConfigs, { resources, validateOnly })!.responses[0]!;
 }
 
-/** What was set while the node runs, with its source. */
+/** Returns the dynamic configurations with their sources. */
 function dynamicConfigs(resourceName: string): Record<string, [string | null, number]> {
   const resources = [{ resourceType: BROKER, resourceName, configurationKeys: null }];
   const { configs } = client.ask(describeConfigs, { resources })!.results[0]!;
@@ -44,7 +44,7 @@ function dynamicConfigs(resourceName: string): Record<string, [string | null, nu
   return Object.fromEntries(set.map(({ name, value, configSource }) => [name, [value, configSource]]));
 }
 
-it("changes what topics have by default, for one node before all, and partitions act on it at once", () => {
+it("changes topic defaults immediately, and a per-node value overrides the cluster-wide one", () => {
   expect(alter(ALL, [["message.max.bytes", SET, "10"]])).toMatchObject({ errorCode: 0 });
   expect(client.produce("t", ["too large"])).toMatchObject({ errorCode: errorCodes.MESSAGE_TOO_LARGE });
   expect(alter("1", [["message.max.bytes", SET, "1000"]])).toMatchObject({ errorCode: 0 });
@@ -55,7 +55,7 @@ it("changes what topics have by default, for one node before all, and partitions
   expect(client.produce("t", ["too large"])).toMatchObject({ errorCode: errorCodes.MESSAGE_TOO_LARGE });
 });
 
-it("keeps it across a restart", () => {
+it("keeps changes across a restart", () => {
   alter(ALL, [["message.max.bytes", SET, "10"]]);
   sim.cutPower();
   sim.start();
@@ -64,7 +64,7 @@ it("keeps it across a restart", () => {
   expect(client.produce("t", ["too large"])).toMatchObject({ errorCode: errorCodes.MESSAGE_TOO_LARGE });
 });
 
-it("adds to lists, and replaces everything where it is asked to", () => {
+it("appends to lists, and replaces all configurations on request", () => {
   alter(ALL, [["log.cleanup.policy", APPEND, "compact"]]);
   expect(dynamicConfigs(ALL)["log.cleanup.policy"]?.[0]).toBe("delete,compact");
   const configs = [{ name: "num.io.threads", value: "4" }];
@@ -72,12 +72,12 @@ it("adds to lists, and replaces everything where it is asked to", () => {
   expect(dynamicConfigs(ALL)).toEqual({ "num.io.threads": ["4", CONFIG_SOURCE.dynamicDefaultBroker] });
 });
 
-it("keeps what nobody knows, as Kafka does, and does not show it", () => {
+it("stores an unknown configuration, as Kafka does, and hides its value", () => {
   expect(alter("1", [["my.plugin.password", SET, "secret"]])).toMatchObject({ errorCode: 0 });
   expect(dynamicConfigs("1")).toEqual({ "my.plugin.password": [null, CONFIG_SOURCE.dynamicBroker] });
 });
 
-it("changes nothing where it is only to validate", () => {
+it("changes nothing in validate-only mode", () => {
   expect(alter(ALL, [["log.segment.bytes", SET, "2000000"]], true)).toMatchObject({ errorCode: 0 });
   expect(alter(ALL, [["log.segment.bytes", SET, "2"]], true)).toMatchObject({ errorCode: errorCodes.INVALID_REQUEST });
   expect(dynamicConfigs(ALL)).toEqual({});
@@ -85,18 +85,18 @@ it("changes nothing where it is only to validate", () => {
 
 describe("refuses", () => {
   it.each<[string, string, Change, number, RegExp]>([
-    ["another node", "2", ["num.io.threads", SET, "4"], errorCodes.INVALID_REQUEST, /ask node 2 itself/],
-    ["what is set at the start", ALL, ["num.partitions", SET, "2"], errorCodes.INVALID_REQUEST, /restart it/],
-    ["what is not there", ALL, ["ssl.provider", SET, "x"], errorCodes.INVALID_REQUEST, /OpenSSL/],
+    ["another node", "2", ["num.io.threads", SET, "4"], errorCodes.INVALID_REQUEST, /send the request to node 2/],
+    ["a static configuration", ALL, ["num.partitions", SET, "2"], errorCodes.INVALID_REQUEST, /restart it/],
+    ["an unsupported configuration", ALL, ["ssl.provider", SET, "x"], errorCodes.INVALID_REQUEST, /OpenSSL/],
     [
-      "what listeners have",
+      "a listener setting without a listener prefix",
       "1",
       ["ssl.keystore.type", SET, "PEM"],
       errorCodes.INVALID_REQUEST,
       /as listener.name.<name>/,
     ],
-    ["one listener's, for all nodes", ALL, [KEYSTORE, SET, "/k"], errorCodes.INVALID_REQUEST, /--entity-name/],
-    ["a typing error", ALL, ["log.segment.byte", SET, "2"], errorCodes.INVALID_CONFIG, /mean log.segment.bytes/],
+    ["a listener setting for all nodes", ALL, [KEYSTORE, SET, "/k"], errorCodes.INVALID_REQUEST, /--entity-name/],
+    ["a misspelled name", ALL, ["log.segment.byte", SET, "2"], errorCodes.INVALID_CONFIG, /mean log.segment.bytes/],
     ["a misspelled security setting", "1", [`${KEYSTORE}s`, SET, "/k"], errorCodes.INVALID_CONFIG, /keystore.location/],
     ["an unknown security setting", ALL, ["ssl.enabled", SET, "true"], errorCodes.INVALID_CONFIG, /security setting/],
     [
@@ -107,9 +107,15 @@ describe("refuses", () => {
       /unknown configuration/,
     ],
     ["a connection limit", ALL, ["max.connections.per.ip", SET, "5"], errorCodes.INVALID_REQUEST, /restart it/],
-    ["a wrong value", "1", ["num.io.threads", SET, "0"], errorCodes.INVALID_REQUEST, /whole number/],
-    ["an item for what is no list", ALL, ["num.io.threads", APPEND, "4"], errorCodes.INVALID_CONFIG, /no list/],
-    ["what nodes agree about", "1", ["min.insync.replicas", SET, "1"], errorCodes.INVALID_CONFIG, /--entity-default/],
+    ["an invalid value", "1", ["num.io.threads", SET, "0"], errorCodes.INVALID_REQUEST, /whole number/],
+    ["an append to a non-list", ALL, ["num.io.threads", APPEND, "4"], errorCodes.INVALID_CONFIG, /not a list/],
+    [
+      "a cluster-wide setting for one node",
+      "1",
+      ["min.insync.replicas", SET, "1"],
+      errorCodes.INVALID_CONFIG,
+      /--entity-default/,
+    ],
   ])("%s", (_, resourceName, change, errorCode, message) => {
     const errorMessage = expect.stringMatching(message);
     expect(alter(resourceName, [change])).toMatchObject({ errorCode, errorMessage });
@@ -118,7 +124,7 @@ describe("refuses", () => {
   });
 });
 
-it("gives listeners other certificates where they can have them, also where only the files are others", () => {
+it("reloads valid listener certificates, even if only the files have changed", () => {
   const used: string[] = [];
   const listenerSettings: ListenerSettings = {
     check: (settings, done) => done(settings.get(KEYSTORE) === "/broken" ? "/broken is broken" : null),
@@ -128,8 +134,8 @@ it("gives listeners other certificates where they can have them, also where only
   sim.start();
   client = new SimClient(sim);
   const password = "listener.name.ssl.ssl.keystore.password";
-  const refusal = { errorCode: errorCodes.INVALID_REQUEST, errorMessage: "/broken is broken" };
-  expect(alter("1", [[KEYSTORE, SET, "/broken"]])).toMatchObject(refusal);
+  const rejection = { errorCode: errorCodes.INVALID_REQUEST, errorMessage: "/broken is broken" };
+  expect(alter("1", [[KEYSTORE, SET, "/broken"]])).toMatchObject(rejection);
   expect(alter("1", [[KEYSTORE, SET, "/a"]], true)).toMatchObject({ errorCode: 0 });
   expect(used).toEqual([]);
   for (let count = 1; count <= 2; count++) {
@@ -173,18 +179,18 @@ it("checks the listeners when AlterConfigs removes their settings by omitting th
   expect(responses).toMatchObject([{ errorMessage: "the static keystore has expired" }]);
 });
 
-it("changes nothing until all nodes can read it, and takes away what was never there", () => {
+it("allows only deletions until all nodes support dynamic configurations", () => {
   const services = { options: { nodeId: 1 }, image: () => EMPTY_IMAGE } as Services;
-  const answers: CommandResult[] = [];
+  const responses: CommandResult[] = [];
   for (const operation of ["set", "delete"] as const) {
     const changes = [{ name: "num.io.threads", operation, value: "4" }];
     const resource = { resourceType: BROKER, resourceName: ALL, replace: false, changes };
-    alterNode(services, resource, { validateOnly: false, propose: () => expect.unreachable() }, (answer) =>
-      answers.push(answer),
+    alterNode(services, resource, { validateOnly: false, propose: () => expect.unreachable() }, (response) =>
+      responses.push(response),
     );
   }
   const message = expect.stringContaining("every node is up and runs this version");
-  expect(answers).toEqual([
+  expect(responses).toEqual([
     { error: errorCodes.INVALID_CONFIG, message },
     { error: 0, message: null },
   ]);

@@ -8,7 +8,7 @@ import { applyCommand } from "../metadata/apply/apply-command.ts";
 import type { AlterNodeConfigs, CommandResult } from "../metadata/command.ts";
 import { LEVELS } from "../metadata/feature-level.ts";
 import { ALL_NODES, type MetadataImage } from "../metadata/image.ts";
-import type { ProposeInTime } from "./answer-in-turn.ts";
+import type { ProposeInTime } from "./map-throttled.ts";
 import type { ResourceChanges } from "./resource-changes.ts";
 import type { Services } from "./services.ts";
 
@@ -16,7 +16,7 @@ const SUCCESS: CommandResult = { error: errorCodes.NONE, message: null };
 /** As in Kafka. */
 const VALUE_LENGTH_MAX = 32_767;
 
-/** Changes the configurations of this node, or where the resource has no name what all nodes have by default. */
+/** Changes the dynamic configuration of this node, or the cluster-wide defaults if the resource name is empty. */
 export function alterNode(
   services: Services,
   { resourceName, changes, replace }: ResourceChanges,
@@ -35,9 +35,9 @@ export function alterNode(
     }),
   };
   const image = services.image();
-  if (image.featureLevel < LEVELS.nodeConfigs) return done(beforeAgreement(command));
-  const refusal = whyRefused(services, image, command);
-  if (refusal !== null) return done(refusal);
+  if (image.featureLevel < LEVELS.nodeConfigs) return done(belowFeatureLevel(command));
+  const rejection = validate(services, image, command);
+  if (rejection !== null) return done(rejection);
   const proceed = () => (validateOnly ? done(SUCCESS) : propose(command, done));
   // A replacement also removes the listener settings that it does not name.
   const removes = replace && listenerSettings(image.nodeConfigs.get(command.nodeId) ?? new Map()).size > 0;
@@ -46,7 +46,7 @@ export function alterNode(
   } else proceed();
 }
 
-/** What listeners cannot have is refused. Whoever sets again what holds already wants files to be read again. */
+/** Rejects settings that the listeners cannot use. Setting an unchanged value reloads the files. */
 function checkListeners(
   { ports, image, metadataRules }: Services,
   command: AlterNodeConfigs,
@@ -64,23 +64,23 @@ function checkListeners(
   });
 }
 
-/** What Kafka answers to a request for the configurations of a node that somebody else is. */
+/** Kafka's error for a configuration request that names another node. */
 export function otherNode(self: number, asked: string): CommandResult {
-  return { error: errorCodes.INVALID_REQUEST, message: `this is node ${self}; ask node ${asked} itself` };
+  return { error: errorCodes.INVALID_REQUEST, message: `this is node ${self}; send the request to node ${asked}` };
 }
 
 /**
- * Nothing was ever set then that could be taken away, which Kafka's tools do as a precaution. With UNSUPPORTED_VERSION they would say that
- * the whole API is missing.
+ * Below the required feature level nothing has been set, so the precautionary deletions of Kafka's tools succeed.
+ * UNSUPPORTED_VERSION would make the tools report that the whole API is missing.
  */
-function beforeAgreement({ changes }: AlterNodeConfigs): CommandResult {
+function belowFeatureLevel({ changes }: AlterNodeConfigs): CommandResult {
   if (changes.every(({ operation }) => operation === "delete")) return SUCCESS;
-  const message = "configurations of nodes can be changed while they run once every node is up and runs this version";
+  const message = "node configurations can be changed dynamically once every node is up and runs this version";
   return { error: errorCodes.INVALID_CONFIG, message };
 }
 
-/** Only what is changed is looked at: what another version has stored must not be in the way. */
-function whyRefused(services: Services, image: MetadataImage, command: AlterNodeConfigs): CommandResult | null {
+/** Validates only the changed entries, so that values stored by another version do not block a change. */
+function validate(services: Services, image: MetadataImage, command: AlterNodeConfigs): CommandResult | null {
   const set = command.changes.filter(({ operation }) => operation !== "delete").map(({ name }) => name);
   for (const name of set) {
     const rejection = whyNameRejected(services, command.nodeId, name);
@@ -100,7 +100,9 @@ function whyRefused(services: Services, image: MetadataImage, command: AlterNode
   return null;
 }
 
-/** A security setting either takes effect or is rejected. Other settings may be stored without effect, as tools expect. */
+/**
+ * A security setting either takes effect or is rejected. Other settings may be stored without effect, as tools expect.
+ */
 function whyNameRejected({ ports }: Services, nodeId: number, name: string): CommandResult | null {
   const dynamic = dynamicNodeConfig(name);
   if (dynamic === undefined || (dynamic.isKept && isSecurityConfig(name))) return notDynamic(name);
@@ -120,7 +122,7 @@ function whyNameRejected({ ports }: Services, nodeId: number, name: string): Com
 function ofOneNode(name: string): CommandResult {
   return {
     error: errorCodes.INVALID_REQUEST,
-    message: `${name} cannot be set for all nodes: name one (--entity-name)`,
+    message: `${name} cannot be set for all nodes; specify one with --entity-name`,
   };
 }
 
@@ -128,6 +130,6 @@ function notDynamic(name: string): CommandResult {
   const ofListener = `${LISTENER_PREFIX}<name>.${name}`;
   const reason = isDynamicListenerConfig(ofListener)
     ? `set it for one listener, as ${ofListener}`
-    : (foreignNodeConfig(name)?.reason ?? "change it where the node is configured, and restart it");
+    : (foreignNodeConfig(name)?.reason ?? "change it in the node's configuration and restart it");
   return { error: errorCodes.INVALID_REQUEST, message: `${name} cannot be changed while a node runs: ${reason}` };
 }

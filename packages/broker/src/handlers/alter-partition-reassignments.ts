@@ -1,5 +1,5 @@
 import { alterPartitionReassignments, errorCodes, type RequestOf, type ResponseInputOf } from "@chronik/kafka-protocol";
-import type { PartitionRefusal, Reassignment } from "../metadata/command.ts";
+import type { PartitionRejection, Reassignment } from "../metadata/command.ts";
 import { type MetadataImage, topicNamed } from "../metadata/image.ts";
 import { type ElementOf, type Handler, handler } from "./handler.ts";
 import { operationTimeoutMs } from "./operation-timeout.ts";
@@ -9,11 +9,11 @@ type TopicRequest = RequestOf<typeof alterPartitionReassignments>["topics"][numb
 type TopicResponse = ElementOf<ResponseInputOf<typeof alterPartitionReassignments>["responses"]>;
 
 /**
- * AlterPartitionReassignments (key 45, KIP-455): moves replicas while their partitions are in use.
+ * AlterPartitionReassignments (key 45, KIP-455): moves replicas while their partitions stay online.
  *
- * Behavior: one command of the metadata log for all partitions; the answer comes when this node has applied it, and says of each
- * partition whether its reassignment has begun, not whether it is over: ListPartitionReassignments tells. Null in place of replicas cancels
- * what is under way.
+ * Behavior: all partitions are changed by one metadata log command. The response is sent when this node has applied it,
+ * and reports whether each reassignment has started; ListPartitionReassignments shows the progress. A null replica list
+ * cancels a running reassignment.
  *
  * Version notes: v1 can forbid a change of the replication factor (KIP-860).
  */
@@ -22,28 +22,28 @@ export function alterPartitionReassignmentsHandler(services: Services): Handler<
     const { topics, allowReplicationFactorChange } = request;
     const before = services.image();
     const reassignments = topics.flatMap((topic) => reassignmentsOf(before, topic));
-    const answer = (refused: readonly PartitionRefusal[]) => {
-      const refusals = new Map(refused.map((refusal) => [keyOf(refusal), refusal]));
+    const finish = (refused: readonly PartitionRejection[]) => {
+      const rejections = new Map(refused.map((rejection) => [keyOf(rejection), rejection]));
       respond({
         allowReplicationFactorChange,
         errorCode: errorCodes.NONE,
         errorMessage: null,
-        responses: topics.map((topic) => responseOf(before, topic, refusals)),
+        responses: topics.map((topic) => responseOf(before, topic, rejections)),
       });
     };
-    if (reassignments.length === 0) return answer([]);
+    if (reassignments.length === 0) return finish([]);
     services.propose(
       { kind: "alterReassignments", reassignments, keepsReplicationFactor: !allowReplicationFactorChange },
       { timeoutMs: operationTimeoutMs(request) },
       ({ error, message, refused }) => {
-        if (error === errorCodes.NONE) return answer(refused ?? []);
+        if (error === errorCodes.NONE) return finish(refused ?? []);
         respond({ allowReplicationFactorChange, errorCode: error, errorMessage: message, responses: [] });
       },
     );
   });
 }
 
-/** Of partitions that there are: the others have no place in the metadata log. */
+/** Skips unknown partitions, which must not reach the metadata log. */
 function reassignmentsOf(image: MetadataImage, { name, partitions }: TopicRequest): Reassignment[] {
   const topic = topicNamed(image, name);
   if (topic === undefined) return [];
@@ -52,25 +52,29 @@ function reassignmentsOf(image: MetadataImage, { name, partitions }: TopicReques
     .map(({ partitionIndex, replicas }) => ({ topicId: topic.topicId, partition: partitionIndex, target: replicas }));
 }
 
-function keyOf({ topicId, partition }: Pick<PartitionRefusal, "topicId" | "partition">): string {
+function keyOf({ topicId, partition }: Pick<PartitionRejection, "topicId" | "partition">): string {
   return `${topicId}-${partition}`;
 }
 
 function responseOf(
   image: MetadataImage,
   { name, partitions }: TopicRequest,
-  refusals: ReadonlyMap<string, PartitionRefusal>,
+  rejections: ReadonlyMap<string, PartitionRejection>,
 ): TopicResponse {
   const topic = topicNamed(image, name);
   return {
     name,
     partitions: partitions.map(({ partitionIndex }) => {
       if (topic?.partitions[partitionIndex] === undefined) {
-        const errorMessage = `there is no partition ${name}-${partitionIndex}`;
+        const errorMessage = `partition ${name}-${partitionIndex} does not exist`;
         return { partitionIndex, errorCode: errorCodes.UNKNOWN_TOPIC_OR_PARTITION, errorMessage };
       }
-      const refusal = refusals.get(keyOf({ topicId: topic.topicId, partition: partitionIndex }));
-      return { partitionIndex, errorCode: refusal?.error ?? errorCodes.NONE, errorMessage: refusal?.message ?? null };
+      const rejection = rejections.get(keyOf({ topicId: topic.topicId, partition: partitionIndex }));
+      return {
+        partitionIndex,
+        errorCode: rejection?.error ?? errorCodes.NONE,
+        errorMessage: rejection?.message ?? null,
+      };
     }),
   };
 }

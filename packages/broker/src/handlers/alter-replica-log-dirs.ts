@@ -6,10 +6,11 @@ import type { Services } from "./services.ts";
 /**
  * AlterReplicaLogDirs (key 34).
  *
- * Behavior: a node has one data folder, so a replica is where it is to be, or the folder is LOG_DIR_NOT_FOUND. One that is not on this node, or not
- * yet, is REPLICA_NOT_AVAILABLE. `kafka-reassign-partitions` names folders in the plan that it gives for the way back.
+ * Behavior: a node has one data directory, so the request either succeeds without moving anything or fails with
+ * LOG_DIR_NOT_FOUND. A replica that is not (yet) on this node gets REPLICA_NOT_AVAILABLE. The API is needed because the
+ * rollback plans of `kafka-reassign-partitions` name directories.
  *
- * Version notes: none that matter here.
+ * Version notes: no relevant differences.
  */
 export function alterReplicaLogDirsHandler(services: Services): Handler<typeof alterReplicaLogDirs> {
   return handler(alterReplicaLogDirs, (request, _context, respond) => {

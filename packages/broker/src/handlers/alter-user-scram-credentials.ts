@@ -12,8 +12,8 @@ import {
   usersDeletedBy,
 } from "../metadata/scram-credentials.ts";
 import type { Hashing } from "../ports.ts";
-import { answerInTurn, proposerFor } from "./answer-in-turn.ts";
 import { type ElementOf, type Handler, handler } from "./handler.ts";
+import { mapThrottled, proposerFor } from "./map-throttled.ts";
 import type { Services } from "./services.ts";
 
 type Request = RequestOf<typeof alterUserScramCredentials>;
@@ -21,18 +21,19 @@ type Upsertion = Request["upsertions"][number];
 type Result = ElementOf<ResponseInputOf<typeof alterUserScramCredentials>["results"]>;
 type Alteration = Request["deletions"][number] | Upsertion;
 
-/** Every node keeps them in memory. */
+/** Limits on credentials, which every node keeps in memory. */
 const NAME_LENGTH_MAX = 1024;
 const SALT_BYTES_MAX = 1024;
-/** The request has no time limit of its own. */
+/** The request carries no timeout. */
 const TIMEOUT_MS = 10_000;
 
 /**
  * AlterUserScramCredentials (key 51, KIP-554).
  *
- * Behavior: each user's credential is changed or refused for itself. The client sends a password that it has salted; what is stored can check the password,
- * and cannot stand for it. A request that names a user twice changes nothing for that user, even where it is for two mechanisms.
- * Deleting a user's last credential deletes the user, and the same command removes the user's delegation tokens.
+ * Behavior: each user's change succeeds or fails separately. The client sends a salted password; the stored keys can
+ * verify the password but cannot replace it. If a request names a user twice, even for different mechanisms, nothing
+ * changes for that user. Deleting a user's last credential deletes the user, and the same command removes the user's
+ * delegation tokens.
  *
  * Version notes: there is one version.
  */
@@ -43,8 +44,8 @@ export function alterUserScramCredentialsHandler(
   return handler(alterUserScramCredentials, ({ deletions, upsertions }, _context, respond) => {
     const propose = proposerFor(services, { timeoutMs: TIMEOUT_MS });
     const alter = ([first, ...more]: readonly Alteration[], done: (result: CommandResult) => void) => {
-      const refusal = whyRefused(services.image(), first!, more.length > 0);
-      if (refusal !== null) return done(refusal);
+      const rejection = validate(services.image(), first!, more.length > 0);
+      if (rejection !== null) return done(rejection);
       const mechanism = mechanismOf(first!.mechanism)!;
       const credential = isUpsertion(first!) ? scramCredentialFrom(hashing, mechanism, first) : null;
       const changes = scramChanges(mechanism, first!.name, credential);
@@ -53,7 +54,7 @@ export function alterUserScramCredentialsHandler(
       propose({ kind: "alterAccess", changes: [...changes, ...tokenRemovals] }, done);
     };
     const users = [...byUser([...deletions, ...upsertions])];
-    answerInTurn(
+    mapThrottled(
       users,
       services,
       ([user, alterations], done: (result: Result) => void) => {
@@ -78,17 +79,17 @@ function isUpsertion(alteration: Alteration): alteration is Upsertion {
   return "saltedPassword" in alteration;
 }
 
-/** Kafka's errors, in its order. */
-function whyRefused(image: MetadataImage, alteration: Alteration, isTwice: boolean): CommandResult | null {
+/** Applies Kafka's checks, in Kafka's order. */
+function validate(image: MetadataImage, alteration: Alteration, isDuplicate: boolean): CommandResult | null {
   const { name, mechanism } = alteration;
   if (image.featureLevel < LEVELS.access) {
     const message = "SCRAM credentials can be changed once every node is up and runs this version";
     return { error: errorCodes.UNSUPPORTED_VERSION, message };
   }
-  if (name === "") return unacceptable("the user's name is empty");
+  if (name === "") return unacceptable("the user name is empty");
   const mechanismName = mechanismOf(mechanism);
   if (mechanismName === undefined) {
-    const message = `there is no SCRAM mechanism ${mechanism}: use 1 (SCRAM-SHA-256) or 2 (SCRAM-SHA-512)`;
+    const message = `unknown SCRAM mechanism ${mechanism}; use 1 (SCRAM-SHA-256) or 2 (SCRAM-SHA-512)`;
     return { error: errorCodes.UNSUPPORTED_SASL_MECHANISM, message };
   }
   if (isUpsertion(alteration)) {
@@ -97,7 +98,7 @@ function whyRefused(image: MetadataImage, alteration: Alteration, isTwice: boole
   } else if (scramCredential(image, mechanismName, name) === undefined) {
     return { error: errorCodes.RESOURCE_NOT_FOUND, message: `user ${name} has no credential for ${mechanismName}` };
   }
-  if (!isTwice) return null;
+  if (!isDuplicate) return null;
   const message = `the request changes user ${name} twice: send one request for each mechanism`;
   return { error: errorCodes.DUPLICATE_RESOURCE, message };
 }
@@ -106,7 +107,7 @@ function problemOf({ name, iterations, salt, saltedPassword }: Upsertion): strin
   const { min, max } = SCRAM_ITERATIONS;
   if (iterations < min) return `too few iterations: ${iterations}; at least ${min} are needed`;
   if (iterations > max) return `too many iterations: ${iterations}; at most ${max} are allowed`;
-  if (name.length > NAME_LENGTH_MAX) return `the user's name is longer than ${NAME_LENGTH_MAX} characters`;
+  if (name.length > NAME_LENGTH_MAX) return `the user name is longer than ${NAME_LENGTH_MAX} characters`;
   if (salt.length > SALT_BYTES_MAX) return `the salt is longer than ${SALT_BYTES_MAX} bytes`;
   return salt.length === 0 || saltedPassword.length === 0 ? "the salt or the salted password is empty" : null;
 }

@@ -18,24 +18,24 @@ function handlerAt(featureLevel: number) {
 }
 
 describe("ApiVersions", () => {
-  it("sends away who means another node or cluster", () => {
+  it("rejects a client that expects another node or cluster", () => {
     const handler = handlerAt(LEVELS.first);
-    const ask = (identity: { clusterId?: string; nodeId?: number }, version = 5) =>
-      call(handler, version, { ...SOFTWARE, ...identity }).answer!;
+    const send = (identity: { clusterId?: string; nodeId?: number }, version = 5) =>
+      call(handler, version, { ...SOFTWARE, ...identity }).response!;
     for (const meant of [{}, { nodeId: 3 }, { clusterId: "here", nodeId: 2 }]) {
-      expect(ask(meant)).toMatchObject({ errorCode: 0, apiKeys: [{ apiKey: apiVersions.key, maxVersion: 5 }] });
+      expect(send(meant)).toMatchObject({ errorCode: 0, apiKeys: [{ apiKey: apiVersions.key, maxVersion: 5 }] });
     }
     for (const meant of [
       { clusterId: "here", nodeId: 1 },
       { clusterId: "there", nodeId: 2 },
     ]) {
-      expect(ask(meant)).toMatchObject({ errorCode: errorCodes.REBOOTSTRAP_REQUIRED, apiKeys: [] });
+      expect(send(meant)).toMatchObject({ errorCode: errorCodes.REBOOTSTRAP_REQUIRED, apiKeys: [] });
     }
   });
 
-  it("finalizes transaction.version once the cluster has agreed on transactions, in a later epoch", () => {
-    const before = call(handlerAt(LEVELS.transactions - 1), 4, SOFTWARE).answer!;
-    const after = call(handlerAt(LEVELS.transactions), 4, SOFTWARE).answer!;
+  it("finalizes transaction.version in a later epoch once the feature level allows transactions", () => {
+    const before = call(handlerAt(LEVELS.transactions - 1), 4, SOFTWARE).response!;
+    const after = call(handlerAt(LEVELS.transactions), 4, SOFTWARE).response!;
     const elr = { name: "eligible.leader.replicas.version", minVersionLevel: 1, maxVersionLevel: 1 };
     expect(before.finalizedFeatures).toEqual([elr]);
     expect(after.finalizedFeatures).toEqual([
@@ -47,9 +47,9 @@ describe("ApiVersions", () => {
     expect(after.supportedFeatures).toContainEqual({ name: "transaction.version", minVersion: 0, maxVersion: 2 });
   });
 
-  it("shows clients of version 3 no supported feature that begins at version 0, which they cannot read", () => {
-    const answer = call(handlerAt(LEVELS.transactions), 3, SOFTWARE).answer!;
-    expect(answer.supportedFeatures).toEqual([]);
-    expect(answer.finalizedFeatures.map(({ name }) => name)).toContain("transaction.version");
+  it("omits features with minimum version 0 for version 3 clients, which cannot parse them", () => {
+    const response = call(handlerAt(LEVELS.transactions), 3, SOFTWARE).response!;
+    expect(response.supportedFeatures).toEqual([]);
+    expect(response.finalizedFeatures.map(({ name }) => name)).toContain("transaction.version");
   });
 });

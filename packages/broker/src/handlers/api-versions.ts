@@ -11,7 +11,7 @@ import type { MetadataImage } from "../metadata/image.ts";
 import { KAFKA_FEATURES } from "../metadata/kafka-features.ts";
 import { type Handler, handler } from "./handler.ts";
 
-/** What the answer depends on. */
+/** The inputs of an ApiVersions response. */
 export interface ApiVersionsSource {
   readonly options: Pick<BrokerOptions, "clusterId" | "nodeId">;
   image(): Pick<MetadataImage, "featureLevel">;
@@ -20,13 +20,13 @@ export interface ApiVersionsSource {
 /**
  * ApiVersions (key 18).
  *
- * Behavior: lists every API that has a handler, and the features that the cluster has agreed on: Java's producers use the second part of
- * KIP-890 only where `transaction.version` is finalized at 2.
+ * Behavior: lists every API that has a handler, and the cluster's finalized features. Java producers use KIP-890 part 2
+ * only if `transaction.version` is finalized at 2.
  *
- * Version notes: from v3 on the client names its software; a malformed name is INVALID_REQUEST (KIP-511). What an unknown
- * version is answered is the session's business. v3 leaves out supported features that begin at version 0, which its clients cannot read
- * (KAFKA-17492). From v5 on it may say which node of which cluster it believes to talk to; another one is
- * REBOOTSTRAP_REQUIRED, since its addresses lead elsewhere now (KIP-1242).
+ * Version notes: from v3 on the client names its software; a malformed name is INVALID_REQUEST (KIP-511). The session
+ * handles unsupported versions. v3 omits supported features with minimum version 0, which its clients cannot parse
+ * (KAFKA-17492). From v5 on the client may name the cluster and node that it expects; a mismatch means that its
+ * addresses are stale and returns REBOOTSTRAP_REQUIRED (KIP-1242).
  */
 export function apiVersionsHandler(
   handlers: ReadonlyMap<number, Handler>,
@@ -44,7 +44,7 @@ export function apiVersionsHandler(
   });
 }
 
-/** As in Kafka, the node counts only where the cluster is named. */
+/** As in Kafka, the node id is checked only if a cluster id is given. */
 function isMeantForAnother(
   { clusterId, nodeId }: RequestOf<typeof apiVersions>,
   self: ApiVersionsSource["options"],

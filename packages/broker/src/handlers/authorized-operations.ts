@@ -2,12 +2,12 @@ import type { ResourceOperation } from "../ports.ts";
 import { OPERATION } from "./authorization/acls.ts";
 
 /**
- * What "authorized operations" say to who may do everything: all that makes sense for the kind of resource (KIP-430). One bit per operation,
- * numbered as Kafka numbers them. The rules of `authorization/` take away what a client may not do.
+ * The "authorized operations" bit fields (KIP-430) for a client with all permissions: one bit per applicable operation,
+ * at Kafka's operation code. The rules in `authorization/` clear the bits that a client lacks.
  */
 type Operation = keyof typeof OPERATION;
 
-/** The client did not ask. */
+/** The client did not request authorized operations. */
 export const OPERATIONS_NOT_ASKED = -2147483648;
 
 export const TOPIC_OPERATIONS = bits([
@@ -37,7 +37,7 @@ function bits(operations: readonly Operation[]): number {
   return operations.reduce((sum, operation) => sum | (1 << OPERATION[operation]), 0);
 }
 
-/** Those of the operations that pass. */
+/** Filters a bit field of operations. */
 export function operationsThat(passes: (operation: ResourceOperation) => boolean, operations: number): number {
   if (operations === OPERATIONS_NOT_ASKED) return operations;
   const all = Object.keys(OPERATION) as Operation[];

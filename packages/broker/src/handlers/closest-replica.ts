@@ -3,9 +3,9 @@ import { brokerOn } from "../metadata/cluster-view.ts";
 import type { MetadataImage } from "../metadata/image.ts";
 import type { Partition } from "../partition/partition.ts";
 
-const NOBODY = -1;
+const NO_REPLICA = -1;
 
-/** Where a consumer reads that says in which rack it is (KIP-392), by the rules of Kafka's RackAwareReplicaSelector. */
+/** Selects the preferred read replica for a consumer with a rack (KIP-392), like Kafka's RackAwareReplicaSelector. */
 export class ClosestReplica {
   readonly #rack: string;
   readonly #listener: string;
@@ -16,11 +16,12 @@ export class ClosestReplica {
   }
 
   /**
-   * The in-sync follower in the consumer's rack that has what it wants, and of several the one that has most. −1 where there is none, where the leader is
-   * in that rack, too, or where this node does not lead: the consumer is to go on here.
+   * Returns the most caught-up in-sync follower in the consumer's rack that has the fetch offset. Returns -1, so that
+   * the consumer stays on this node, if there is none, if the leader is in that rack, or if this node is not the
+   * leader.
    */
   find(image: MetadataImage, partition: Partition, fetchOffset: number): NodeId {
-    let closest = NOBODY;
+    let closest = NO_REPLICA;
     let most = { endOffset: -1, caughtUpMs: 0 };
     if (!this.hasCandidate(image, partition)) return closest;
     for (const node of partition.isr) {
@@ -34,7 +35,7 @@ export class ClosestReplica {
     return closest;
   }
 
-  /** Whether a follower might serve the consumer better than this node, which leads, once it has what is wanted. */
+  /** Whether this node leads from another rack and the consumer's rack has a replica. */
   hasCandidate(image: MetadataImage, partition: Partition): boolean {
     const { leader, replicas } = partition.image;
     if (partition.leadingEpoch === undefined || this.#isNear(image, leader)) return false;

@@ -4,49 +4,49 @@ import { namedTwice } from "../metadata/apply/named-twice.ts";
 import type { AlterTopicConfigs, CommandResult } from "../metadata/command.ts";
 import { topicNamed } from "../metadata/image.ts";
 import { alterNode } from "./alter-node.ts";
-import { answerInTurn, type ProposeInTime, proposerFor } from "./answer-in-turn.ts";
+import { mapThrottled, type ProposeInTime, proposerFor } from "./map-throttled.ts";
 import type { ResourceChanges } from "./resource-changes.ts";
 import type { Services } from "./services.ts";
 
-/** Kafka's numbers for what has configurations. */
+/** Kafka's codes for configuration resource types. */
 export const CONFIG_RESOURCE = { topic: 2, broker: 4 } as const;
 
-/** These requests name no timeout: Kafka's default of `request.timeout.ms`. */
+/** These requests carry no timeout, so use Kafka's default `request.timeout.ms`. */
 const TIMEOUT_MS = 30_000;
 
-interface ResourceAnswer {
+interface ResourceResult {
   readonly errorCode: number;
   readonly errorMessage: string | null;
   readonly resourceType: number;
   readonly resourceName: string;
 }
 
-/** Changes the configurations of each resource for itself, or refuses to, and hands over the answers in their order. */
+/** Alters each resource independently and returns the results in order. */
 export function alterResources(
   services: Services,
   { resources, validateOnly }: { readonly resources: readonly ResourceChanges[]; readonly validateOnly: boolean },
-  done: (answers: readonly ResourceAnswer[]) => void,
+  done: (results: readonly ResourceResult[]) => void,
 ): void {
   const twice = namedTwice(resources.map(idOf));
   const propose = proposerFor(services, { timeoutMs: TIMEOUT_MS });
-  const alter = (resource: ResourceChanges, answer: (answer: ResourceAnswer) => void) => {
+  const alter = (resource: ResourceChanges, onResult: (onResult: ResourceResult) => void) => {
     const { resourceType, resourceName } = resource;
     const respond = ({ error, message }: CommandResult) =>
-      answer({ errorCode: error, errorMessage: message, resourceType, resourceName });
+      onResult({ errorCode: error, errorMessage: message, resourceType, resourceName });
     const problem = requestProblem(resource, twice);
     if (problem !== null) return respond({ error: errorCodes.INVALID_REQUEST, message: problem });
     if (resourceType === CONFIG_RESOURCE.broker)
       return alterNode(services, resource, { validateOnly, propose }, respond);
     alterTopic(services, resource, { validateOnly, propose }, respond);
   };
-  answerInTurn(resources, services, alter, done);
+  mapThrottled(resources, services, alter, done);
 }
 
 function idOf({ resourceType, resourceName }: ResourceChanges): string {
   return `${resourceType} ${resourceName}`;
 }
 
-/** Why Kafka would not even look at it. */
+/** Returns why Kafka would reject the resource as an invalid request, or null. */
 function requestProblem(resource: ResourceChanges, namedAgain: ReadonlySet<string>): string | null {
   const { resourceType, resourceName, changes } = resource;
   if (namedAgain.has(idOf(resource))) return "the request names this resource more than once";
@@ -57,7 +57,7 @@ function requestProblem(resource: ResourceChanges, namedAgain: ReadonlySet<strin
   if (resourceType === CONFIG_RESOURCE.broker) return null;
   if (resourceType !== CONFIG_RESOURCE.topic) return `resources of type ${resourceType} have no configuration`;
   return resourceName === ""
-    ? "what topics have by default is set for brokers (--entity-type brokers --entity-default)"
+    ? "the topic name is empty; set topic defaults with --entity-type brokers --entity-default"
     : null;
 }
 
@@ -69,7 +69,7 @@ function alterTopic(
 ): void {
   const image = services.image();
   const topic = topicNamed(image, resourceName);
-  const unknown = { error: errorCodes.UNKNOWN_TOPIC_OR_PARTITION, message: `there is no topic ${resourceName}` };
+  const unknown = { error: errorCodes.UNKNOWN_TOPIC_OR_PARTITION, message: `topic ${resourceName} does not exist` };
   if (topic === undefined) return done(unknown);
   const command: AlterTopicConfigs = {
     kind: "alterTopicConfigs",
@@ -80,6 +80,6 @@ function alterTopic(
   if (validateOnly) {
     return done(applyCommand(image, command, image.appliedIndex + 1, services.metadataRules).result);
   }
-  // Deleted meanwhile, where its id is unknown.
+  // An unknown id means that the topic was deleted concurrently.
   propose(command, (result) => done(result.error === errorCodes.UNKNOWN_TOPIC_ID ? unknown : result));
 }

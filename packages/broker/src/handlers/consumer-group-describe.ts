@@ -5,16 +5,16 @@ import type { GroupCoordinator } from "../coordinator/groups/group-coordinator.t
 import { GROUP_OPERATIONS, OPERATIONS_NOT_ASKED } from "./authorized-operations.ts";
 import { type Handler, handler } from "./handler.ts";
 
-/** As Kafka numbers the protocols of members. */
+/** Kafka's member type for the consumer protocol. */
 const CONSUMER_MEMBER = 1;
 
 /**
  * ConsumerGroupDescribe (key 69, KIP-848).
  *
- * Behavior: each group of the consumer protocol for itself, with what its members own and are to own. A group of the classic protocol is GROUP_ID_NOT_FOUND: tools ask
- * DescribeGroups then.
+ * Behavior: describes each consumer protocol group, with its members' current and target assignments. A classic group
+ * gets GROUP_ID_NOT_FOUND, which makes tools fall back to DescribeGroups.
  *
- * Version notes: v1 tells by which protocol a member takes part.
+ * Version notes: v1 adds each member's protocol type.
  */
 export function consumerGroupDescribeHandler(groups: GroupCoordinator): Handler<typeof consumerGroupDescribe> {
   return handler(consumerGroupDescribe, (request, _context, respond) => {

@@ -8,7 +8,7 @@ import { consumerGroupHeartbeatHandler } from "./consumer-group-heartbeat.ts";
 
 const { INVALID_GROUP_ID, INVALID_REQUEST, NONE, UNSUPPORTED_ASSIGNOR, UNSUPPORTED_VERSION } = errorCodes;
 
-/** All that a member has to send to join, but its subscription. */
+/** The fields required to join, except the subscription. */
 const JOIN = { groupId: "group", memberId: "a", memberEpoch: 0, rebalanceTimeoutMs: 60_000, topicPartitions: [] };
 
 /** Topic `orders` has four partitions. */
@@ -18,7 +18,7 @@ function setUp(featureLevel: number = LEVELS.consumerGroups) {
   const heartbeat = (more: object) => {
     const sent = call(handler, 1, { ...JOIN, ...more });
     bench.turns.endTurn();
-    return sent.answer!;
+    return sent.response!;
   };
   const allOfOrders = { topicPartitions: [{ topicId: bench.topicIds.get("orders")!, partitions: [0, 1, 2, 3] }] };
   return { heartbeat, allOfOrders };
@@ -38,7 +38,7 @@ describe("ConsumerGroupHeartbeat", () => {
   );
 
   test.each([{ subscribedTopicNames: ["orders"] }, { subscribedTopicRegex: "ord.*" }])(
-    "a member with %j that has missed an answer sends all fields, and gets its assignment again",
+    "a member with %j that missed a response sends all fields and gets its assignment again",
     (subscription) => {
       const { heartbeat, allOfOrders } = setUp();
       const { memberEpoch } = heartbeat(subscription);
@@ -55,14 +55,14 @@ describe("ConsumerGroupHeartbeat", () => {
     [{ memberEpoch: -2 }, INVALID_REQUEST],
     [{ groupId: "" }, INVALID_GROUP_ID],
     [{ serverAssignor: "sticky" }, UNSUPPORTED_ASSIGNOR],
-  ])("%j is refused with a reason", (wrong, errorCode) => {
-    const answer = setUp().heartbeat({ subscribedTopicNames: ["orders"], ...wrong });
-    expect(answer).toMatchObject({ errorCode, errorMessage: expect.any(String) });
+  ])("%j is rejected with a reason", (wrong, errorCode) => {
+    const response = setUp().heartbeat({ subscribedTopicNames: ["orders"], ...wrong });
+    expect(response).toMatchObject({ errorCode, errorMessage: expect.any(String) });
   });
 
-  test("is refused until all nodes know the consumer protocol", () => {
-    const answer = setUp(LEVELS.consumerGroups - 1).heartbeat({ subscribedTopicNames: ["orders"] });
-    expect(answer).toMatchObject({
+  test("is rejected until all nodes support the consumer protocol", () => {
+    const response = setUp(LEVELS.consumerGroups - 1).heartbeat({ subscribedTopicNames: ["orders"] });
+    expect(response).toMatchObject({
       errorCode: UNSUPPORTED_VERSION,
       errorMessage: expect.stringContaining("all nodes"),
     });

@@ -1,20 +1,20 @@
 import { consumerGroupHeartbeat, errorCodes, type RequestOf } from "@chronik/kafka-protocol";
 import { ASSIGNORS } from "../coordinator/groups/consumer/assignors.ts";
-import { type HeartbeatAnswer, refusedHeartbeat } from "../coordinator/groups/consumer/heartbeat-messages.ts";
-import { LEFT_FOR_A_WHILE } from "../coordinator/groups/consumer/member.ts";
+import { failedHeartbeat, type HeartbeatResult } from "../coordinator/groups/consumer/heartbeat-messages.ts";
+import { LEAVE_STATIC_MEMBER_EPOCH } from "../coordinator/groups/consumer/member.ts";
 import { partitionsOf } from "../coordinator/groups/consumer/owned-partitions.ts";
 import type { GroupCoordinator } from "../coordinator/groups/group-coordinator.ts";
 import { LEVELS } from "../metadata/feature-level.ts";
 import { type Handler, handler } from "./handler.ts";
 import type { Services } from "./services.ts";
 
-/** Another node might not know what this one writes. */
-const NOT_YET = refusedHeartbeat(
+/** Older nodes could not read the records of these groups. */
+const FEATURE_LEVEL_TOO_LOW = failedHeartbeat(
   errorCodes.UNSUPPORTED_VERSION,
-  "groups of the consumer protocol begin when all nodes of the cluster run a version that knows them",
+  "the consumer group protocol is available once all nodes of the cluster run a version that supports it",
 );
 
-/** They are stored in one record, which has to fit a batch. */
+/** A member's topic names are stored in one record, which must fit into a batch. */
 const TOPIC_NAMES_LENGTH_MAX = 256 * 1024;
 
 type Request = RequestOf<typeof consumerGroupHeartbeat>;
@@ -22,10 +22,10 @@ type Request = RequestOf<typeof consumerGroupHeartbeat>;
 /**
  * ConsumerGroupHeartbeat (key 68, KIP-848).
  *
- * Behavior: joins a group of the consumer protocol, says what the member wants and owns, hears what it is to own, and leaves. What has not changed since the last
- * request is null.
+ * Behavior: joins or leaves a consumer protocol group, reports the member's subscription and owned partitions, and
+ * returns its assignment. Fields that are unchanged since the last request are null.
  *
- * Version notes: from v1 on the client chooses the member's id (KIP-1082), and may subscribe by a regular expression.
+ * Version notes: from v1 on the client generates the member id (KIP-1082) and may subscribe by regular expression.
  */
 export function consumerGroupHeartbeatHandler(
   groups: GroupCoordinator,
@@ -34,8 +34,8 @@ export function consumerGroupHeartbeatHandler(
   return handler(consumerGroupHeartbeat, (request, context, respond) => {
     const { apiVersion, clientId, clientHost } = context;
     const isOffered = image().featureLevel >= LEVELS.consumerGroups;
-    const refusal = isOffered ? refusalOf(request, apiVersion) : NOT_YET;
-    if (refusal !== null) return respond(toResponse(refusal));
+    const rejection = isOffered ? validate(request, apiVersion) : FEATURE_LEVEL_TOO_LOW;
+    if (rejection !== null) return respond(toResponse(rejection));
     const { rebalanceTimeoutMs, topicPartitions } = request;
     const heartbeat = {
       ...request,
@@ -48,39 +48,39 @@ export function consumerGroupHeartbeatHandler(
       assignor: request.serverAssignor,
       owned: topicPartitions === null ? null : partitionsOf(topicPartitions),
     };
-    groups.heartbeatOfConsumer(heartbeat, (answer) => respond(toResponse(answer)));
+    groups.heartbeatOfConsumer(heartbeat, (result) => respond(toResponse(result)));
   });
 }
 
-function toResponse({ assignment, ...answer }: HeartbeatAnswer) {
-  return { ...answer, assignment: assignment === null ? null : { topicPartitions: assignment } };
+function toResponse({ assignment, ...result }: HeartbeatResult) {
+  return { ...result, assignment: assignment === null ? null : { topicPartitions: assignment } };
 }
 
-/** What is wrong with a request, whatever the group; null for nothing. */
-function refusalOf(request: Request, apiVersion: number): HeartbeatAnswer | null {
+/** Validates a request independently of its group. Returns the error response, or null. */
+function validate(request: Request, apiVersion: number): HeartbeatResult | null {
   const { memberEpoch, serverAssignor } = request;
-  if (request.groupId === "") return refusedHeartbeat(errorCodes.INVALID_GROUP_ID, "the group id is empty");
+  if (request.groupId === "") return failedHeartbeat(errorCodes.INVALID_GROUP_ID, "the group id is empty");
   const problem = problemOf(request, apiVersion);
-  if (problem !== null) return refusedHeartbeat(errorCodes.INVALID_REQUEST, problem);
+  if (problem !== null) return failedHeartbeat(errorCodes.INVALID_REQUEST, problem);
   if (memberEpoch < 0 || serverAssignor === null || ASSIGNORS.has(serverAssignor)) return null;
   const names = [...ASSIGNORS.keys()].join(", ");
-  return refusedHeartbeat(errorCodes.UNSUPPORTED_ASSIGNOR, `there is no assignor ${serverAssignor}, only: ${names}`);
+  return failedHeartbeat(errorCodes.UNSUPPORTED_ASSIGNOR, `unknown assignor ${serverAssignor}; use one of: ${names}`);
 }
 
 function problemOf(request: Request, apiVersion: number): string | null {
   const { memberId, memberEpoch, instanceId, rackId, subscribedTopicNames: names } = request;
-  if (instanceId === "" || rackId === "") return "an instance id or a rack is null, or not empty";
+  if (instanceId === "" || rackId === "") return "the instance id and the rack id must be null or non-empty";
   if (memberId === "" && (memberEpoch !== 0 || apiVersion > 0)) return "the member id is empty";
-  if (memberEpoch < LEFT_FOR_A_WHILE) return `there is no member epoch ${memberEpoch}`;
-  if (memberEpoch === LEFT_FOR_A_WHILE && instanceId === null)
-    return "only a member with an instance id can leave for a while";
+  if (memberEpoch < LEAVE_STATIC_MEMBER_EPOCH) return `invalid member epoch ${memberEpoch}`;
+  if (memberEpoch === LEAVE_STATIC_MEMBER_EPOCH && instanceId === null)
+    return "only a static member can leave temporarily; the instance id is missing";
   if ((names ?? []).reduce((sum, name) => sum + name.length, 0) > TOPIC_NAMES_LENGTH_MAX) {
-    return "it subscribes to too many topics: use a regular expression";
+    return "the subscription has too many topics; use a regular expression";
   }
   if (memberEpoch !== 0) return null;
-  if (request.rebalanceTimeoutMs === -1) return "who joins has to say its rebalance timeout";
-  if (request.topicPartitions?.length !== 0) return "who joins owns no partitions";
+  if (request.rebalanceTimeoutMs === -1) return "a joining member must send its rebalance timeout";
+  if (request.topicPartitions?.length !== 0) return "a joining member must send an empty list of owned partitions";
   // The subscription may be empty: the Java consumer joins while its java.util.regex.Pattern matches no topic.
   const hasSubscription = names !== null || request.subscribedTopicRegex !== null;
-  return hasSubscription ? null : "a member that joins has to send topic names or a regular expression";
+  return hasSubscription ? null : "a joining member must send topic names or a regular expression";
 }

@@ -9,10 +9,10 @@ import type { Services } from "./services.ts";
 /**
  * CreateAcls (key 30).
  *
- * Behavior: what is there already stays, and is no error. INVALID_REQUEST for each entry that nobody could mean; the others are added.
- * SECURITY_DISABLED where `authorizer.class.name` is not set.
+ * Behavior: an entry that already exists is not an error. Each invalid entry gets INVALID_REQUEST; the others are
+ * added. Returns SECURITY_DISABLED if `authorizer.class.name` is not set.
  *
- * Version notes: none that matter here.
+ * Version notes: no relevant differences.
  */
 export function createAclsHandler(services: Services): Handler<typeof createAcls> {
   return handler(createAcls, ({ creations }, _context, respond) => {
@@ -20,7 +20,7 @@ export function createAclsHandler(services: Services): Handler<typeof createAcls
     const acls = creations.map(({ resourcePatternType: patternType, ...acl }) => ({ ...acl, patternType }));
     const problems = acls.map(aclProblem);
     const stored = acls.filter((_acl, index) => problems[index] === null).map(writeAcl);
-    const answer = (errorCode: number, errorMessage: string | null) =>
+    const finish = (errorCode: number, errorMessage: string | null) =>
       respond({
         results: problems.map((problem) =>
           problem === null
@@ -28,7 +28,7 @@ export function createAclsHandler(services: Services): Handler<typeof createAcls
             : { errorCode: errorCodes.INVALID_REQUEST, errorMessage: problem },
         ),
       });
-    if (stored.length === 0) return answer(errorCodes.NONE, null);
-    alterAcls(services, { stored, adds: true }, ({ error, message }) => answer(error, message));
+    if (stored.length === 0) return finish(errorCodes.NONE, null);
+    alterAcls(services, { stored, adds: true }, ({ error, message }) => finish(error, message));
   });
 }

@@ -7,40 +7,41 @@ import {
 } from "@chronik/kafka-protocol";
 import { type DelegationToken, ENTRIES_PER_TOKEN, issueToken, userDeletions } from "../metadata/delegation-tokens.ts";
 import type { Random, RequestContext } from "../ports.ts";
-import { DelegationTokens, mayAskForTokens, NO_TIME, principalOf, textOf, USER } from "./delegation-tokens.ts";
+import { DelegationTokens, mayRequestTokens, NO_TIME, principalOf, textOf, USER } from "./delegation-tokens.ts";
 import { type Handler, handler } from "./handler.ts";
 import type { Services } from "./services.ts";
 
 type Request = RequestOf<typeof createDelegationToken>;
 type Response = ResponseInputOf<typeof createDelegationToken>;
 
-/** Every node keeps all of them in memory, and anybody who has signed in can ask for any number. */
+/** Every node keeps all tokens in memory, and any authenticated client can request them. */
 const TOKENS_MAX = 10_000;
-/** As it is stored, with the names of all who may renew it. */
+/** Maximum stored size of a token, including its renewers. */
 const TOKEN_LENGTH_MAX = 4096;
 
 /**
  * CreateDelegationToken (key 38, KIP-48).
  *
- * Behavior: the client gets a password that stands for its owner until it expires, unless it is renewed. DELEGATION_TOKEN_REQUEST_NOT_ALLOWED for clients that have not
- * signed in, or have with a token; DELEGATION_TOKEN_AUTH_DISABLED without `delegation.token.secret.key`;
- * POLICY_VIOLATION where there are too many tokens, or too many renewers for one.
+ * Behavior: issues a renewable password that authenticates as the token's owner until it expires. Returns
+ * DELEGATION_TOKEN_REQUEST_NOT_ALLOWED if the client is unauthenticated or authenticated with a token,
+ * DELEGATION_TOKEN_AUTH_DISABLED without `delegation.token.secret.key`, and POLICY_VIOLATION if there are too many
+ * tokens or renewers.
  *
- * Version notes: v3 is for tokens of others (KIP-373).
+ * Version notes: v3 can create tokens for other users (KIP-373).
  */
 export function createDelegationTokenHandler(services: Services): Handler<typeof createDelegationToken> {
   const tokens = new DelegationTokens(services);
   return handler(createDelegationToken, (request, context, respond) => {
-    const errorCode = whyRefused(tokens, request, context);
-    if (errorCode !== errorCodes.NONE) return respond(tokenRefused(request, context, errorCode));
-    const tokenId = drawTokenId(services.ports.random);
+    const errorCode = validate(tokens, request, context);
+    if (errorCode !== errorCodes.NONE) return respond(tokenErrorResponse(request, context, errorCode));
+    const tokenId = generateTokenId(services.ports.random);
     const token = tokenFor(services, tokens, request, context);
     const { size } = services.image().access.delegationTokens;
     if (size >= TOKENS_MAX * ENTRIES_PER_TOKEN || JSON.stringify(token).length > TOKEN_LENGTH_MAX) {
-      return respond(tokenRefused(request, context, errorCodes.POLICY_VIOLATION));
+      return respond(tokenErrorResponse(request, context, errorCodes.POLICY_VIOLATION));
     }
     tokens.change(issueToken(tokenId, token), (error) => {
-      if (error !== errorCodes.NONE) return respond(tokenRefused(request, context, error));
+      if (error !== errorCodes.NONE) return respond(tokenErrorResponse(request, context, error));
       respond({
         ...partiesOf(request, context),
         issueTimestampMs: token.issuedAtMs,
@@ -53,19 +54,19 @@ export function createDelegationTokenHandler(services: Services): Handler<typeof
   });
 }
 
-/** Whom the token is to stand for. */
+/** Returns the principal that the token will represent. */
 export function ownerOf({ ownerPrincipalType, ownerPrincipalName }: Request, { principal }: RequestContext): string {
   if (!ownerPrincipalName) return principal;
   return textOf({ principalType: ownerPrincipalType || USER, principalName: ownerPrincipalName });
 }
 
-export function tokenRefused(request: Request, context: RequestContext, errorCode: number): Response {
+export function tokenErrorResponse(request: Request, context: RequestContext, errorCode: number): Response {
   const noTimes = { issueTimestampMs: NO_TIME, expiryTimestampMs: NO_TIME, maxTimestampMs: NO_TIME };
   return { errorCode, ...partiesOf(request, context), ...noTimes };
 }
 
-function whyRefused(tokens: DelegationTokens, { renewers }: Request, context: RequestContext): number {
-  if (!mayAskForTokens(context)) return errorCodes.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED;
+function validate(tokens: DelegationTokens, { renewers }: Request, context: RequestContext): number {
+  if (!mayRequestTokens(context)) return errorCodes.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED;
   if (renewers.some(({ principalType }) => principalType !== USER)) return errorCodes.INVALID_PRINCIPAL_TYPE;
   return tokens.whyNotChanged();
 }
@@ -74,7 +75,7 @@ function partiesOf(request: Request, context: RequestContext) {
   const requester = principalOf(context.principal);
   return {
     ...principalOf(ownerOf(request, context)),
-    // Only since version 3.
+    // Added in version 3.
     ...(context.apiVersion >= 3 && {
       tokenRequesterPrincipalType: requester.principalType,
       tokenRequesterPrincipalName: requester.principalName,
@@ -104,8 +105,8 @@ function tokenFor(
   };
 }
 
-/** As Kafka's, which never begin with a dash: that would look like a flag of a command. */
-function drawTokenId(random: Random): string {
+/** As in Kafka, an id never starts with a dash, which would look like a command-line flag. */
+function generateTokenId(random: Random): string {
   for (;;) {
     const tokenId = uuidToBase64(random.uuid());
     if (!tokenId.startsWith("-")) return tokenId;

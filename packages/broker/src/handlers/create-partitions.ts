@@ -4,10 +4,10 @@ import { namedTwice } from "../metadata/apply/named-twice.ts";
 import { topicNamed } from "../metadata/image.ts";
 import { isInternalTopic } from "../metadata/internal-topics.ts";
 import type { RequestContext } from "../ports.ts";
-import { answerInTurn, type ProposeInTime, proposerFor } from "./answer-in-turn.ts";
 import { type ElementOf, type Handler, handler } from "./handler.ts";
+import { mapThrottled, type ProposeInTime, proposerFor } from "./map-throttled.ts";
 import { overMutationQuota } from "./mutation-quota.ts";
-import { costOfPartitions, whyTooManyPartitions } from "./partitions-to-make.ts";
+import { costOfPartitions, whyTooManyPartitions } from "./partition-limits.ts";
 import type { Services } from "./services.ts";
 
 type TopicRequest = RequestOf<typeof createPartitions>["topics"][number];
@@ -16,12 +16,12 @@ type TopicResponse = ElementOf<ResponseInputOf<typeof createPartitions>["results
 /**
  * CreatePartitions (key 37).
  *
- * Behavior: each topic gets its new partitions, or is refused, for itself, by a command of the metadata log; the answer comes when
- * this node has applied it. `count` is how many partitions the topic has then; it can only grow. A topic that is named twice is
- * refused twice, and so are internal topics, whose number of partitions decides who coordinates which group. `validateOnly` applies the command to
- * the present image and forgets the outcome. POLICY_VIOLATION where the topics would have more than 100,000 partitions together.
+ * Behavior: each topic is expanded by its own metadata log command, and the response is sent when this node has applied
+ * them. `count` is the new total and can only grow. Duplicate topics are rejected, as are internal topics, whose
+ * partition count determines the coordinators. `validateOnly` applies the command to the current image and discards the
+ * result. Returns POLICY_VIOLATION if the topics would have more than 100,000 partitions in total.
  *
- * Version notes: v2 is flexible; v3 may answer THROTTLING_QUOTA_EXCEEDED (KIP-599).
+ * Version notes: v2 is flexible; v3 may return THROTTLING_QUOTA_EXCEEDED (KIP-599).
  */
 export function createPartitionsHandler(services: Services): Handler<typeof createPartitions> {
   return handler(createPartitions, (request, context, respond) => {
@@ -36,7 +36,7 @@ export function createPartitionsHandler(services: Services): Handler<typeof crea
         done({ name, errorCode, errorMessage }),
       );
     };
-    answerInTurn(
+    mapThrottled(
       request.topics,
       services,
       grow,
@@ -56,7 +56,7 @@ function growOne(
   const image = services.image();
   const topic = topicNamed(image, name);
   if (isInternalTopic(topic ?? { name })) return done(errorCodes.INVALID_REQUEST, `${name} is internal`);
-  if (topic === undefined) return done(errorCodes.UNKNOWN_TOPIC_OR_PARTITION, `there is no topic ${name}`);
+  if (topic === undefined) return done(errorCodes.UNKNOWN_TOPIC_OR_PARTITION, `topic ${name} does not exist`);
   const command = services.topics.growth({
     topicId: topic.topicId,
     partitionCount: count,
@@ -69,8 +69,8 @@ function growOne(
     return done(result.error, result.message);
   }
   options.propose(command, ({ error, message }) => {
-    // Deleted meanwhile.
-    const gone = error === errorCodes.UNKNOWN_TOPIC_ID;
-    done(gone ? errorCodes.UNKNOWN_TOPIC_OR_PARTITION : error, message);
+    // The topic was deleted concurrently.
+    const isDeleted = error === errorCodes.UNKNOWN_TOPIC_ID;
+    done(isDeleted ? errorCodes.UNKNOWN_TOPIC_OR_PARTITION : error, message);
   });
 }

@@ -5,13 +5,13 @@ import { namedTwice } from "../metadata/apply/named-twice.ts";
 import type { CommandResult } from "../metadata/command.ts";
 import { isCoordinatorTopic } from "../metadata/internal-topics.ts";
 import type { RequestContext } from "../ports.ts";
-import { answerInTurn, type ProposeInTime, proposerFor } from "./answer-in-turn.ts";
 import { type ElementOf, type Handler, handler } from "./handler.ts";
+import { mapThrottled, type ProposeInTime, proposerFor } from "./map-throttled.ts";
 import { overMutationQuota } from "./mutation-quota.ts";
-import { costOfPartitions, whyTooManyPartitions } from "./partitions-to-make.ts";
+import { costOfPartitions, whyTooManyPartitions } from "./partition-limits.ts";
 import type { Services } from "./services.ts";
 
-/** Where a request is for more topics, the answer leaves out what they are like: 10,000 have 300,000 configurations. */
+/** For requests with more topics, the response omits their details: 10,000 topics have 300,000 configurations. */
 const DESCRIBED_MAX = 1000;
 
 type TopicRequest = RequestOf<typeof createTopics>["topics"][number];
@@ -20,12 +20,13 @@ type TopicResponse = ElementOf<ResponseInputOf<typeof createTopics>["topics"]>;
 /**
  * CreateTopics (key 19).
  *
- * Behavior: each topic is created, or refused, for itself, by a command of the metadata log; the answer comes when this node
- * has applied it. −1 asks for the node's defaults. A topic that is named twice is refused twice. `validateOnly` applies the
- * command to the present image and forgets the outcome. POLICY_VIOLATION where the topics have more than 100,000 partitions together.
+ * Behavior: each topic is created by its own metadata log command, and the response is sent when this node has applied
+ * them. -1 selects the node's defaults. All occurrences of a duplicate topic are rejected. `validateOnly` applies the
+ * command to the current image and discards the result. Returns POLICY_VIOLATION if the topics have more than 100,000
+ * partitions in total.
  *
- * Version notes: v5 returns the topic's size and configuration (KIP-525), where there are not more than 1,000 topics; v6 may answer
- * THROTTLING_QUOTA_EXCEEDED (KIP-599); v7 returns the topic's id.
+ * Version notes: v5 returns each topic's size and configuration (KIP-525) for requests of up to 1,000 topics; v6 may
+ * return THROTTLING_QUOTA_EXCEEDED (KIP-599); v7 returns the topic id.
  */
 export function createTopicsHandler(services: Services): Handler<typeof createTopics> {
   return handler(createTopics, (request, context, respond) => {
@@ -35,14 +36,14 @@ export function createTopicsHandler(services: Services): Handler<typeof createTo
     const propose = proposerFor(services, request);
     const tooMany = whyTooManyPartitions(request.topics.map(({ numPartitions }) => numPartitions));
     const create = (topic: TopicRequest, done: (response: TopicResponse) => void) => {
-      if (tooMany !== null) return done(refused(topic.name, { error: errorCodes.POLICY_VIOLATION, message: tooMany }));
+      if (tooMany !== null) return done(rejected(topic.name, { error: errorCodes.POLICY_VIOLATION, message: tooMany }));
       createOne(services, topic, { context, validateOnly, propose, describes, twice: twice.has(topic.name) }, done);
     };
-    answerInTurn(
+    mapThrottled(
       request.topics,
       services,
       create,
-      // Whoever hears that thousands are there may write to them at once.
+      // Wait for the replicas to open, because the client may produce immediately.
       (topics) => services.replicas.afterChanges(() => respond({ topics })),
       ({ numPartitions }) => costOfPartitions(numPartitions),
     );
@@ -63,11 +64,11 @@ function createOne(
 ): void {
   const { name } = topic;
   const problem = options.twice ? "the request names this topic more than once" : requestProblem(topic);
-  if (problem !== null) return done(refused(name, { error: errorCodes.INVALID_REQUEST, message: problem }));
+  if (problem !== null) return done(rejected(name, { error: errorCodes.INVALID_REQUEST, message: problem }));
   const assignments = manualAssignment(topic);
   if (assignments === undefined) {
-    const message = "the assignment must name each partition from 0 on once";
-    return done(refused(name, { error: errorCodes.INVALID_REPLICA_ASSIGNMENT, message }));
+    const message = "the assignment must list each partition exactly once, numbered from 0";
+    return done(rejected(name, { error: errorCodes.INVALID_REPLICA_ASSIGNMENT, message }));
   }
   const command = services.topics.command({
     name,
@@ -78,20 +79,20 @@ function createOne(
   });
   const partitions = assignments?.length ?? command.partitionCount;
   const exceeded = overMutationQuota(services, options.context, command, partitions);
-  if (exceeded !== null) return done(refused(name, exceeded));
+  if (exceeded !== null) return done(rejected(name, exceeded));
   if (options.validateOnly) {
     const image = services.image();
     const { image: outcome, result } = applyCommand(image, command, image.appliedIndex + 1, services.metadataRules);
-    if (result.error !== errorCodes.NONE) return done(refused(name, result));
+    if (result.error !== errorCodes.NONE) return done(rejected(name, result));
     if (!options.describes) return done(undescribed(name, ZERO_UUID));
     return done(created(services, outcome.topics.get(command.topicId)!, ZERO_UUID));
   }
   options.propose(command, (result) => {
-    if (result.error !== errorCodes.NONE) return done(refused(name, result));
-    const made = services.image().topics.get(command.topicId);
-    // Deleted again before the answer: it was created all the same.
-    if (made === undefined || !options.describes) return done(undescribed(name, command.topicId));
-    done(created(services, made, command.topicId));
+    if (result.error !== errorCodes.NONE) return done(rejected(name, result));
+    const createdTopic = services.image().topics.get(command.topicId);
+    // A topic that was deleted again before the response still counts as created.
+    if (createdTopic === undefined || !options.describes) return done(undescribed(name, command.topicId));
+    done(created(services, createdTopic, command.topicId));
   });
 }
 
@@ -105,7 +106,9 @@ function requestProblem(topic: TopicRequest): string | null {
   return null;
 }
 
-/** Replicas by partition number; null where the nodes are to choose; undefined where the numbers make no sense. */
+/**
+ * Returns the replicas by partition, null for automatic assignment, or undefined if the partition numbers are invalid.
+ */
 function manualAssignment(topic: TopicRequest): number[][] | null | undefined {
   if (topic.assignments.length === 0) return null;
   const replicas: number[][] = [];
@@ -116,11 +119,11 @@ function manualAssignment(topic: TopicRequest): number[][] | null | undefined {
   return replicas;
 }
 
-function refused(name: string, result: CommandResult): TopicResponse {
+function rejected(name: string, result: CommandResult): TopicResponse {
   return { name, errorCode: result.error, errorMessage: result.message, configs: null };
 }
 
-/** Clients take it that this version cannot say more. */
+/** Clients treat this like the response of a version without these details. */
 function undescribed(name: string, topicId: string): TopicResponse {
   return { name, topicId, errorCode: errorCodes.NONE, errorMessage: null };
 }

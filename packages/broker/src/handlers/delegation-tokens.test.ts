@@ -26,7 +26,7 @@ const delegationTokens = {
   checkIntervalMs: 3_600_000,
 };
 
-/** `principal operation type name` of what is allowed. */
+/** Allowed actions, as `principal operation type name`. */
 let allowed: string[] = [];
 const authorizer: Authorizer = {
   allows: ({ principal }, operation, type, name) => allowed.includes(`${principal} ${operation} ${type} ${name}`),
@@ -46,44 +46,44 @@ const alice: Client = { principal: "User:alice" };
 const bob: Client = { principal: "User:bob" };
 const carol: Client = { principal: "User:carol" };
 
-/** Asks as somebody who has signed in. */
-function ask<Api extends AnyApi>(api: Api, client: Client, request: RequestInputOf<Api>, version = api.versionMax) {
+/** Sends a request as an authenticated client. */
+function send<Api extends AnyApi>(api: Api, client: Client, request: RequestInputOf<Api>, version = api.versionMax) {
   const context: RequestContext = {
     ...{ apiVersion: version, clientId: null, clientHost: "/127.0.0.1", listener: "SASL", principal: "User:ANONYMOUS" },
     ...client,
     close: () => expect.unreachable(),
   };
-  let answer: ResponseOf<Api> | undefined;
-  const decoded = api.request.decode(api.request.encode(request as never, version), version) as RequestOf<Api>;
+  let decoded: ResponseOf<Api> | undefined;
+  const decodedRequest = api.request.decode(api.request.encode(request as never, version), version) as RequestOf<Api>;
   inspectNode(sim.node)!
     .handlers.get(api.key)!
-    .handle(decoded as never, context, (response) => {
-      answer = api.response.decode(api.response.encode(response as never, version), version) as ResponseOf<Api>;
+    .handle(decodedRequest as never, context, (response) => {
+      decoded = api.response.decode(api.response.encode(response as never, version), version) as ResponseOf<Api>;
     });
-  sim.until(() => answer !== undefined);
-  return answer!;
+  sim.until(() => decoded !== undefined);
+  return decoded!;
 }
 
 const create = (client: Client, request: RequestInputOf<typeof createDelegationToken> = {}) =>
-  ask(createDelegationToken, client, request);
+  send(createDelegationToken, client, request);
 const user = (principalName: string) => ({ principalType: "User", principalName });
 
-/** Whose tokens a client sees. */
+/** Returns the owners of the tokens that a client can see. */
 function seen(client: Client, owners: string[] | null = null): string[] {
   const request = { owners: owners?.map(user) ?? null };
-  return ask(describeDelegationToken, client, request)
+  return send(describeDelegationToken, client, request)
     .tokens.map(({ principalName }) => principalName)
     .sort();
 }
 
-/** What a client signs in with. */
+/** Returns the credentials of a token. */
 function secretOf(tokenId: string) {
   const { image } = inspectNode(sim.node)!.metadata;
   const passwords = tokenPasswords({ delegationTokens }, { hashing: nodeHashing });
   return credentialsOf(image, 1_700_000_000_000 + sim.scheduler.nowMs(), passwords).delegationToken(tokenId);
 }
 
-it("issues a token that stands for its owner, and stores nothing that could", () => {
+it("issues a token for its owner without storing its password", () => {
   const token = create(alice, { renewers: [user("bob")], maxLifetimeMs: 2 * DAY_MS });
   const { issueTimestampMs: issuedMs } = token;
   expect(token).toMatchObject({
@@ -101,7 +101,7 @@ it("issues a token that stands for its owner, and stores nothing that could", ()
   });
   const stored = [...inspectNode(sim.node)!.metadata.image.access.delegationTokens].join();
   expect(stored).not.toContain(password.slice(0, 20));
-  expect(ask(describeDelegationToken, bob, { owners: null }).tokens).toEqual([
+  expect(send(describeDelegationToken, bob, { owners: null }).tokens).toEqual([
     {
       ...user("alice"),
       tokenRequesterPrincipalType: "User",
@@ -116,17 +116,17 @@ it("issues a token that stands for its owner, and stores nothing that could", ()
   ]);
 });
 
-it("is renewed by its owner and its renewers until its last day, and then expires", () => {
+it("can be renewed by its owner and renewers up to its maximum lifetime, then expires", () => {
   const { hmac, tokenId, issueTimestampMs, maxTimestampMs } = create(alice, {
     renewers: [user("bob")],
     maxLifetimeMs: DAY_MS + 5000,
   });
-  const renew = (client: Client, renewPeriodMs: number) => ask(renewDelegationToken, client, { hmac, renewPeriodMs });
+  const renew = (client: Client, renewPeriodMs: number) => send(renewDelegationToken, client, { hmac, renewPeriodMs });
   expect(renew(carol, -1)).toMatchObject({ errorCode: errorCodes.DELEGATION_TOKEN_OWNER_MISMATCH });
   expect(renew(bob, 60_000).expiryTimestampMs - issueTimestampMs).toBeLessThan(61_000);
   sim.advance(10_000);
   expect(renew(alice, -1)).toMatchObject({ errorCode: 0, expiryTimestampMs: maxTimestampMs });
-  expect(ask(expireDelegationToken, bob, { hmac, expiryTimePeriodMs: 2000 })).toMatchObject({ errorCode: 0 });
+  expect(send(expireDelegationToken, bob, { hmac, expiryTimePeriodMs: 2000 })).toMatchObject({ errorCode: 0 });
   sim.advance(2500);
   expect(secretOf(tokenId)).toBeUndefined();
   expect(renew(alice, -1)).toEqual({
@@ -136,9 +136,9 @@ it("is renewed by its owner and its renewers until its last day, and then expire
   });
 });
 
-it("is gone at once where its owner says so", () => {
+it("can be expired immediately by its owner", () => {
   const { hmac, tokenId } = create(alice);
-  const expire = (client: Client) => ask(expireDelegationToken, client, { hmac, expiryTimePeriodMs: -1 }).errorCode;
+  const expire = (client: Client) => send(expireDelegationToken, client, { hmac, expiryTimePeriodMs: -1 }).errorCode;
   expect(expire(bob)).toBe(errorCodes.DELEGATION_TOKEN_OWNER_MISMATCH);
   expect(expire(alice)).toBe(0);
   expect(secretOf(tokenId)).toBeUndefined();
@@ -146,7 +146,7 @@ it("is gone at once where its owner says so", () => {
   expect([...inspectNode(sim.node)!.metadata.image.access.delegationTokens]).toEqual([]);
 });
 
-it("is asked for by others, and seen by others, only where they are allowed to", () => {
+it("can be created and described by other users only with permission", () => {
   const forAlice = { ownerPrincipalType: "User", ownerPrincipalName: "alice" };
   expect(create(bob, forAlice)).toMatchObject({
     errorCode: errorCodes.DELEGATION_TOKEN_AUTHORIZATION_FAILED,
@@ -172,29 +172,29 @@ it("is asked for by others, and seen by others, only where they are allowed to",
 describe("refuses", () => {
   const requests = () =>
     [
-      ask(createDelegationToken, client, {}),
-      ask(renewDelegationToken, client, {}),
-      ask(expireDelegationToken, client, {}),
-      ask(describeDelegationToken, client, {}),
+      send(createDelegationToken, client, {}),
+      send(renewDelegationToken, client, {}),
+      send(expireDelegationToken, client, {}),
+      send(describeDelegationToken, client, {}),
     ].map(({ errorCode }) => errorCode);
   let client: Client = {};
 
   it.each<[string, Client]>([
-    ["who has not signed in", {}],
-    ["who has signed in with a token", { ...alice, hasDelegationToken: true }],
+    ["an unauthenticated client", {}],
+    ["a client that authenticated with a token", { ...alice, hasDelegationToken: true }],
   ])("%s", (_, who) => {
     client = who;
     expect(new Set(requests())).toEqual(new Set([errorCodes.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED]));
   });
 
-  it("everybody without a secret key", () => {
+  it("all clients if there is no secret key", () => {
     sim = new SimNode({ seed: 3 });
     sim.start();
     client = alice;
     expect(new Set(requests())).toEqual(new Set([errorCodes.DELEGATION_TOKEN_AUTH_DISABLED]));
   });
 
-  it("renewers that are no users or too many, and passwords that are none", () => {
+  it("non-user renewers, too many renewers, and invalid passwords", () => {
     const crowd = Array.from({ length: 500 }, (_, index) => user(`renewer-${index}`));
     expect(create(alice, { renewers: crowd })).toMatchObject({ errorCode: errorCodes.POLICY_VIOLATION });
     expect(create(alice, { renewers: [{ principalType: "Group", principalName: "g" }] })).toMatchObject({
@@ -203,7 +203,7 @@ describe("refuses", () => {
     const { hmac } = create(alice);
     for (const index of [0, hmac.length - 1]) {
       const wrong = hmac.map((byte, at) => (at === index ? byte ^ 1 : byte));
-      expect(ask(renewDelegationToken, alice, { hmac: wrong, renewPeriodMs: -1 })).toMatchObject({
+      expect(send(renewDelegationToken, alice, { hmac: wrong, renewPeriodMs: -1 })).toMatchObject({
         errorCode: errorCodes.DELEGATION_TOKEN_NOT_FOUND,
       });
     }
@@ -216,18 +216,18 @@ describe("a token that one user requests for another", () => {
     allowed = ["User:bob createTokens user User:alice", "User:carol alter cluster kafka-cluster"];
   });
 
-  it.each([1, 2, 3])("is listed for its requester in version %i, who cannot renew it", (version) => {
+  it.each([1, 2, 3])("is listed in version %i for its requester, which cannot renew it", (version) => {
     const { hmac } = create(bob, forAlice);
     create(alice);
     const list = (client: Client, owners: ReturnType<typeof user>[] | null) =>
-      ask(describeDelegationToken, client, { owners }, version).tokens.map((token) => token.hmac);
+      send(describeDelegationToken, client, { owners }, version).tokens.map((token) => token.hmac);
     expect([list(bob, null), list(bob, [user("bob")]), list(carol, null)]).toEqual([[hmac], [hmac], []]);
-    expect(ask(renewDelegationToken, bob, { hmac }).errorCode).toBe(errorCodes.DELEGATION_TOKEN_OWNER_MISMATCH);
+    expect(send(renewDelegationToken, bob, { hmac }).errorCode).toBe(errorCodes.DELEGATION_TOKEN_OWNER_MISMATCH);
   });
 
   it.each(["alice", "bob"])("is removed with the last credential of %s, and stays removed", (name) => {
     const alter = (request: RequestInputOf<typeof alterUserScramCredentials>) =>
-      expect(ask(alterUserScramCredentials, carol, request).results).toMatchObject([{ errorCode: 0 }]);
+      expect(send(alterUserScramCredentials, carol, request).results).toMatchObject([{ errorCode: 0 }]);
     const password = { iterations: 4096, salt: Uint8Array.of(1), saltedPassword: Uint8Array.of(2) };
     for (const mechanism of [1, 2]) alter({ upsertions: [{ name, mechanism, ...password }] });
     const { tokenId } = create(bob, forAlice);

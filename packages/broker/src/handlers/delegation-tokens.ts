@@ -6,14 +6,14 @@ import { type TokenPasswords, tokenPasswords } from "../metadata/token-passwords
 import type { RequestContext } from "../ports.ts";
 import type { Services } from "./services.ts";
 
-/** The requests have no time limit of their own. */
+/** These requests carry no timeout. */
 const TIMEOUT_MS = 10_000;
 
-/** The type of all principals that clients sign in as. */
+/** The principal type of all authenticated clients. */
 export const USER = "User";
 const ANONYMOUS = "User:ANONYMOUS";
 
-/** Kafka's way to say that there is no time to tell. */
+/** Kafka's value for a missing timestamp. */
 export const NO_TIME = -1;
 
 interface Principal {
@@ -26,10 +26,10 @@ interface FoundToken extends DelegationToken {
 }
 
 /**
- * Whether a client may ask for tokens at all: it has to be somebody, and not by a token, which would otherwise never end. The handlers say so to others; no right
- * changes it.
+ * Whether a client may send token requests. It must be authenticated, and not with a token, which could otherwise
+ * extend itself forever. No ACL overrides this.
  */
-export function mayAskForTokens({ principal, hasDelegationToken }: RequestContext): boolean {
+export function mayRequestTokens({ principal, hasDelegationToken }: RequestContext): boolean {
   return principal !== ANONYMOUS && hasDelegationToken !== true;
 }
 
@@ -45,7 +45,7 @@ export function textOf({
   return `${principalType}:${principalName}`;
 }
 
-/** Who may renew a token, end it and see it without asking anybody. */
+/** Whether the principal may renew, expire and describe the token without an ACL. */
 export function isOwnerOrRenewer(
   { owner, renewers }: Pick<DelegationToken, "owner" | "renewers">,
   principal: string,
@@ -53,9 +53,9 @@ export function isOwnerOrRenewer(
   return owner === principal || renewers.includes(principal);
 }
 
-/** What the APIs for delegation tokens have in common. */
+/** Logic shared by the delegation token handlers. */
 export class DelegationTokens {
-  /** Undefined where there are none (`delegation.token.secret.key`). */
+  /** Undefined if `delegation.token.secret.key` is not set. */
   readonly passwords: TokenPasswords | undefined;
   readonly #services: Services;
 
@@ -68,24 +68,27 @@ export class DelegationTokens {
     return this.#services.ports.clock.nowMs();
   }
 
-  /** When a token expires that was issued or renewed now. `forMs`: as the client wants it; 0 and less for as long as possible. */
+  /**
+   * Returns the expiry time of a token issued or renewed now. `forMs` is the requested period; 0 or less selects the
+   * maximum.
+   */
   expiresAtMs(maxMs: number, forMs: number): number {
     const { expiryMs = 0 } = this.#services.options.delegationTokens ?? {};
     return Math.min(maxMs, this.nowMs + (forMs > 0 ? Math.min(expiryMs, forMs) : expiryMs));
   }
 
-  /** NONE, or why tokens cannot be changed. */
+  /** Returns NONE, or the error that prevents token changes. */
   whyNotChanged(): number {
     if (this.passwords === undefined) return errorCodes.DELEGATION_TOKEN_AUTH_DISABLED;
     const { featureLevel } = this.#services.image();
     return featureLevel < LEVELS.access ? errorCodes.UNSUPPORTED_VERSION : errorCodes.NONE;
   }
 
-  /** The token that a client names, or why it cannot change any. Whether this one is its own has still to be asked. */
+  /** Returns the token for a password, or an error code. The caller must still check ownership. */
   find(password: Uint8Array, context: RequestContext): FoundToken | number {
-    if (!mayAskForTokens(context)) return errorCodes.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED;
-    const refusal = this.whyNotChanged();
-    if (refusal !== errorCodes.NONE) return refusal;
+    if (!mayRequestTokens(context)) return errorCodes.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED;
+    const error = this.whyNotChanged();
+    if (error !== errorCodes.NONE) return error;
     const tokenId = this.passwords?.tokenId(password);
     const token = tokenId && delegationToken(this.#services.image(), tokenId);
     return token ? { ...token, tokenId } : errorCodes.DELEGATION_TOKEN_NOT_FOUND;

@@ -1,29 +1,29 @@
 import { deleteAcls, errorCodes, type RequestOf } from "@chronik/kafka-protocol";
 import { alterAcls } from "./alter-acls.ts";
-import { describeInTurn } from "./answer-in-turn.ts";
 import { filterProblem } from "./authorization/acl-problems.ts";
 import { type AclFilter, matches, readAcl } from "./authorization/acls.ts";
 import { type ElementOf, type Handler, handler } from "./handler.ts";
+import { describeInChunks } from "./map-throttled.ts";
 import { NO_AUTHORIZER } from "./no-authorizer.ts";
 import type { Services } from "./services.ts";
 
 /**
  * DeleteAcls (key 31).
  *
- * Behavior: removes the entries that a filter matches, and names them. INVALID_REQUEST for each filter that nobody could mean.
- * SECURITY_DISABLED where `authorizer.class.name` is not set.
+ * Behavior: deletes and returns the entries that match each filter. An invalid filter gets INVALID_REQUEST. Returns
+ * SECURITY_DISABLED if `authorizer.class.name` is not set.
  *
- * Version notes: none that matter here.
+ * Version notes: no relevant differences.
  */
 export function deleteAclsHandler(services: Services): Handler<typeof deleteAcls> {
   return handler(deleteAcls, ({ filters }, _context, respond) => {
-    const refuse = (errorCode: number, errorMessage: string | null) =>
+    const reject = (errorCode: number, errorMessage: string | null) =>
       respond({ filterResults: filters.map(() => ({ errorCode, errorMessage, matchingAcls: [] })) });
-    if (services.options.acls === undefined) return refuse(NO_AUTHORIZER.errorCode, NO_AUTHORIZER.errorMessage);
+    if (services.options.acls === undefined) return reject(NO_AUTHORIZER.errorCode, NO_AUTHORIZER.errorMessage);
     const wanted = filters.map(filterOf);
-    // No change, but this node has applied by then what others were told before this request: nothing that they have added stays.
+    // An empty change acts as a read barrier, so that the filters see every ACL acknowledged before this request.
     alterAcls(services, { stored: [], adds: false }, ({ error, message }) => {
-      if (error !== errorCodes.NONE) return refuse(error, message);
+      if (error !== errorCodes.NONE) return reject(error, message);
       findMatches(services, wanted, (found) => {
         const stored = [...new Set(found.flat())];
         const filterResults = wanted.map((filter, index) => {
@@ -37,7 +37,7 @@ export function deleteAclsHandler(services: Services): Handler<typeof deleteAcls
         if (stored.length === 0) return respond({ filterResults });
         alterAcls(services, { stored, adds: false }, (result) => {
           if (result.error === errorCodes.NONE) respond({ filterResults });
-          else refuse(result.error, result.message);
+          else reject(result.error, result.message);
         });
       });
     });
@@ -57,7 +57,7 @@ function filterOf(filter: ElementOf<RequestOf<typeof deleteAcls>["filters"]>): A
   };
 }
 
-/** For each filter the entries that it matches, as they are stored. */
+/** Returns the matching entries of each filter, in stored form. */
 function findMatches(
   services: Services,
   filters: readonly AclFilter[],
@@ -65,12 +65,12 @@ function findMatches(
 ): void {
   const found = filters.map((): string[] => []);
   const valid = filters.map((filter) => filterProblem(filter) === null);
-  const look = (stored: string) => {
+  const collect = (stored: string) => {
     const acl = readAcl(stored);
     for (const [index, filter] of filters.entries()) {
       if (valid[index] && matches(filter, acl)) found[index]!.push(stored);
     }
   };
   const perTurn = Math.ceil(1000 / Math.max(1, filters.length));
-  describeInTurn([...services.image().access.acls.keys()], services, look, () => done(found), perTurn);
+  describeInChunks([...services.image().access.acls.keys()], services, collect, () => done(found), perTurn);
 }

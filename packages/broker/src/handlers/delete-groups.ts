@@ -1,17 +1,17 @@
 import { deleteGroups, errorInfo, type ResponseInputOf } from "@chronik/kafka-protocol";
 import type { GroupCoordinator } from "../coordinator/groups/group-coordinator.ts";
-import { answerEach } from "./answer-each.ts";
 import { type ElementOf, type Handler, handler } from "./handler.ts";
+import { mapConcurrently } from "./map-concurrently.ts";
 
 type Result = ElementOf<ResponseInputOf<typeof deleteGroups>["results"]>;
 
 /**
  * DeleteGroups (key 42).
  *
- * Behavior: removes groups with all their offsets, each for itself, and answers when that is committed. NON_EMPTY_GROUP for one
- * that has members, GROUP_ID_NOT_FOUND for one that does not exist.
+ * Behavior: deletes each group with its offsets and responds after the commit. A group with members gets
+ * NON_EMPTY_GROUP, an unknown one GROUP_ID_NOT_FOUND.
  *
- * Version notes: each error has a message from v3 on.
+ * Version notes: v3 adds error messages.
  */
 export function deleteGroupsHandler(groups: GroupCoordinator): Handler<typeof deleteGroups> {
   return handler(deleteGroups, (request, _context, respond) => {
@@ -20,6 +20,6 @@ export function deleteGroupsHandler(groups: GroupCoordinator): Handler<typeof de
       groups.deleteGroup(groupId, (errorCode) => {
         done({ groupId, errorCode, errorMessage: errorInfo(errorCode)?.message ?? null });
       });
-    answerEach(groupIds, remove, (results) => respond({ results }));
+    mapConcurrently(groupIds, remove, (results) => respond({ results }));
   });
 }

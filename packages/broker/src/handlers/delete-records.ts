@@ -2,8 +2,8 @@ import { deleteRecords, errorCodes, type RequestOf, type ResponseInputOf } from 
 import { LEVELS } from "../metadata/feature-level.ts";
 import { topicNamed } from "../metadata/image.ts";
 import { isInternalTopic } from "../metadata/internal-topics.ts";
-import { answerInTurn } from "./answer-in-turn.ts";
 import { type ElementOf, type Handler, handler } from "./handler.ts";
+import { mapThrottled } from "./map-throttled.ts";
 import { operationTimeoutMs } from "./operation-timeout.ts";
 import { findLed, findTopic } from "./partition-lookup.ts";
 import type { Services } from "./services.ts";
@@ -12,16 +12,16 @@ type Topic = RequestOf<typeof deleteRecords>["topics"][number];
 type TopicResponse = ElementOf<ResponseInputOf<typeof deleteRecords>["topics"]>;
 type PartitionResponse = ElementOf<TopicResponse["partitions"]>;
 
-/** Stands for the high watermark. */
+/** Selects the high watermark. */
 const ALL_COMMITTED = -1;
 
 /**
  * DeleteRecords (key 21, KIP-107).
  *
- * Behavior: the log of each partition starts at the offset from then on. It is answered when that is durable on every replica whose node is
- * up, so that the records do not come back with another leader, or with REQUEST_TIMED_OUT; they are gone then all the same. Nothing above the
- * high watermark is deleted: OFFSET_OUT_OF_RANGE. POLICY_VIOLATION for topics whose `cleanup.policy` does not delete. Internal topics are
- * none of a client's business.
+ * Behavior: advances each partition's log start offset. Responds when the new offset is durable on all live replicas,
+ * so that a leader change cannot bring the records back. After REQUEST_TIMED_OUT the records are still deleted. Returns
+ * OFFSET_OUT_OF_RANGE above the high watermark, and POLICY_VIOLATION if `cleanup.policy` does not include `delete`.
+ * Internal topics are rejected.
  *
  * Version notes: v2 is flexible.
  */
@@ -30,15 +30,15 @@ export function deleteRecordsHandler(services: Services): Handler<typeof deleteR
     const deadlineMs = services.ports.clock.monotonicMs() + operationTimeoutMs({ timeoutMs });
     const ofTopic = (topic: Topic, done: (response: TopicResponse) => void) => {
       const { name } = topic;
-      const ofPartition = (wanted: Topic["partitions"][number], answer: (response: PartitionResponse) => void) => {
+      const ofPartition = (wanted: Topic["partitions"][number], onResult: (response: PartitionResponse) => void) => {
         const { partitionIndex, offset } = wanted;
         deleteBefore(services, { name, partitionIndex, offset, deadlineMs }, (errorCode, lowWatermark) =>
-          answer({ partitionIndex, errorCode, lowWatermark }),
+          onResult({ partitionIndex, errorCode, lowWatermark }),
         );
       };
-      answerInTurn(topic.partitions, services, ofPartition, (partitions) => done({ name, partitions }));
+      mapThrottled(topic.partitions, services, ofPartition, (partitions) => done({ name, partitions }));
     };
-    answerInTurn(topics, services, ofTopic, (responses) => respond({ topics: responses }));
+    mapThrottled(topics, services, ofTopic, (responses) => respond({ topics: responses }));
   });
 }
 
@@ -49,7 +49,7 @@ function deleteBefore(
 ): void {
   const { name, partitionIndex, offset, deadlineMs } = wanted;
   const image = services.image();
-  // Followers of an older version would keep the records, and bring them back.
+  // Followers that run an older version would keep the records and could restore them.
   if (image.featureLevel < LEVELS.operations) return done(errorCodes.UNSUPPORTED_VERSION, -1);
   if (isInternalTopic(topicNamed(image, name) ?? { name })) return done(errorCodes.INVALID_TOPIC_EXCEPTION, -1);
   const led = findLed(services, findTopic(image, { name }), { partition: partitionIndex });

@@ -9,8 +9,8 @@ it("delete.topic.enable=false keeps topics", () => {
   const client = new SimClient(sim);
   client.createTopic("t");
   const topics = [{ name: "t", topicId: ZERO_UUID }];
-  const answer = client.ask(deleteTopics, { topics, timeoutMs: 1000 }, { version: 6 })!.responses[0]!;
-  expect(answer).toMatchObject({ errorCode: errorCodes.TOPIC_DELETION_DISABLED });
-  expect(answer.errorMessage).toContain("delete.topic.enable");
+  const response = client.ask(deleteTopics, { topics, timeoutMs: 1000 }, { version: 6 })!.responses[0]!;
+  expect(response).toMatchObject({ errorCode: errorCodes.TOPIC_DELETION_DISABLED });
+  expect(response.errorMessage).toContain("delete.topic.enable");
   expect(client.produce("t", ["kept"])).toMatchObject({ errorCode: 0 });
 });

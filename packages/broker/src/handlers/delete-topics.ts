@@ -3,8 +3,8 @@ import type { CommandResult } from "../metadata/command.ts";
 import { topicNamed } from "../metadata/image.ts";
 import { isInternalTopic } from "../metadata/internal-topics.ts";
 import type { RequestContext } from "../ports.ts";
-import { answerInTurn, type ProposeInTime, proposerFor } from "./answer-in-turn.ts";
 import { type ElementOf, type Handler, handler } from "./handler.ts";
+import { mapThrottled, type ProposeInTime, proposerFor } from "./map-throttled.ts";
 import { overMutationQuota } from "./mutation-quota.ts";
 import type { Services } from "./services.ts";
 
@@ -13,10 +13,12 @@ type TopicResponse = ElementOf<ResponseInputOf<typeof deleteTopics>["responses"]
 /**
  * DeleteTopics (key 20).
  *
- * Behavior: each topic is deleted for itself, by a command of the metadata log; the answer comes when this node has applied it.
- * The nodes remove the logs when they apply it. Internal topics cannot be deleted, nor others where `delete.topic.enable` is false.
+ * Behavior: each topic is deleted by its own metadata log command, and the response is sent when this node has applied
+ * them. Each node removes the logs when it applies the command. Internal topics cannot be deleted, and no topic can if
+ * `delete.topic.enable` is false.
  *
- * Version notes: from v5 on THROTTLING_QUOTA_EXCEEDED may be answered (KIP-599). From v6 on a topic may be named by its id instead of its name, not by both.
+ * Version notes: from v5 on it may return THROTTLING_QUOTA_EXCEEDED (KIP-599). From v6 on a topic is identified by
+ * either name or id, not both.
  */
 export function deleteTopicsHandler(services: Services): Handler<typeof deleteTopics> {
   return handler(deleteTopics, (request, context, respond) => {
@@ -25,7 +27,7 @@ export function deleteTopicsHandler(services: Services): Handler<typeof deleteTo
     const propose = proposerFor(services, request);
     const remove = (topic: (typeof wanted)[number], done: (response: TopicResponse) => void) =>
       deleteOne(services, topic, { context, propose }, done);
-    answerInTurn(wanted, services, remove, (responses) => respond({ responses }));
+    mapThrottled(wanted, services, remove, (responses) => respond({ responses }));
   });
 }
 
@@ -42,7 +44,7 @@ function deleteOne(
   const image = services.image();
   const byId = wanted.topicId !== ZERO_UUID;
   if (byId === (wanted.name !== null)) {
-    const errorMessage = "a topic is named either by its name or by its id";
+    const errorMessage = "specify exactly one of topic name and topic id";
     return done({ ...wanted, errorCode: errorCodes.INVALID_REQUEST, errorMessage });
   }
   const topic = byId ? image.topics.get(wanted.topicId) : topicNamed(image, wanted.name!);
@@ -55,9 +57,9 @@ function deleteOne(
     return done({ name, topicId, errorCode: errorCodes.INVALID_REQUEST, errorMessage: `${name} is internal` });
   }
   const command = { kind: "deleteTopic", topicId } as const;
-  const answer = (result: CommandResult) =>
+  const finish = (result: CommandResult) =>
     done({ name, topicId, errorCode: result.error, errorMessage: result.message });
   const exceeded = overMutationQuota(services, context, command, topic.partitions.length);
-  if (exceeded !== null) answer(exceeded);
-  else propose(command, answer);
+  if (exceeded !== null) finish(exceeded);
+  else propose(command, finish);
 }

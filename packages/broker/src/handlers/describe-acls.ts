@@ -1,17 +1,18 @@
 import { describeAcls, errorCodes } from "@chronik/kafka-protocol";
-import { describeInTurn } from "./answer-in-turn.ts";
 import { filterProblem } from "./authorization/acl-problems.ts";
 import { type Acl, type AclFilter, matches, readAcl } from "./authorization/acls.ts";
 import { type Handler, handler } from "./handler.ts";
+import { describeInChunks } from "./map-throttled.ts";
 import { NO_AUTHORIZER } from "./no-authorizer.ts";
 import type { Services } from "./services.ts";
 
 /**
  * DescribeAcls (key 29).
  *
- * Behavior: the entries that the filter matches, by resource, as this node knows them. SECURITY_DISABLED where `authorizer.class.name` is not set.
+ * Behavior: returns the matching entries from this node's metadata, grouped by resource. Returns SECURITY_DISABLED if
+ * `authorizer.class.name` is not set.
  *
- * Version notes: none that matter here.
+ * Version notes: no relevant differences.
  */
 export function describeAclsHandler(services: Services): Handler<typeof describeAcls> {
   return handler(describeAcls, (request, _context, respond) => {
@@ -27,7 +28,7 @@ export function describeAclsHandler(services: Services): Handler<typeof describe
     };
     const errorMessage = filterProblem(filter);
     if (errorMessage !== null) return respond({ errorCode: errorCodes.INVALID_REQUEST, errorMessage, resources: [] });
-    describeInTurn([...services.image().access.acls.keys()], services, readAcl, (acls) => {
+    describeInChunks([...services.image().access.acls.keys()], services, readAcl, (acls) => {
       respond({ errorMessage: null, resources: byResource(acls.filter((acl) => matches(filter, acl))) });
     });
   });

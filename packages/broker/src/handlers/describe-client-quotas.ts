@@ -8,24 +8,24 @@ import type { Services } from "./services.ts";
 
 type Component = RequestOf<typeof describeClientQuotas>["components"][number];
 type Entry = ElementOf<ResponseInputOf<typeof describeClientQuotas>["entries"]>;
-type Refusal = { readonly errorCode: number; readonly errorMessage: string };
+type Rejection = { readonly errorCode: number; readonly errorMessage: string };
 
-/** How a component is compared: with a name, with the default of its type, with any name. */
+/** Match types: 0 is an exact name, 1 the default entity, 2 any name. */
 const MATCH_EXACT = 0;
 const MATCH_ANY = 2;
 
 /**
  * DescribeClientQuotas (key 48).
  *
- * Behavior: an entity is described where each part of the filter fits. With `strict` it must have no types besides. A filter that makes no sense
- * is refused as in Kafka.
+ * Behavior: returns the entities that match every filter component. With `strict`, an entity must have no other types.
+ * Invalid filters are rejected as in Kafka.
  *
- * Version notes: none that matter here.
+ * Version notes: no relevant differences.
  */
 export function describeClientQuotasHandler({ image }: Services): Handler<typeof describeClientQuotas> {
   return handler(describeClientQuotas, ({ components, strict }, _context, respond) => {
-    const refusal = whyRefused(components);
-    if (refusal !== null) return respond({ ...refusal, entries: null });
+    const rejection = validate(components);
+    if (rejection !== null) return respond({ ...rejection, entries: null });
     const fits = (entity: QuotaEntity) =>
       (!strict || entity.size === components.length) && components.every((component) => isMatch(component, entity));
     respond({ errorCode: errorCodes.NONE, errorMessage: null, entries: entriesFor(image().access.clientQuotas, fits) });
@@ -53,14 +53,14 @@ function isMatch({ entityType, matchType, match }: Component, entity: QuotaEntit
   return name === (entityType === "ip" && match !== null ? (canonicalAddress(match) ?? match) : match);
 }
 
-function whyRefused(components: readonly Component[]): Refusal | null {
+function validate(components: readonly Component[]): Rejection | null {
   const types = new Set<string>();
   for (const component of components) {
     const { entityType } = component;
     if (entityType === "") return invalid("an entity type is empty");
-    if (types.has(entityType)) return invalid(`the entity type ${entityType} is there twice`);
+    if (types.has(entityType)) return invalid(`duplicate entity type ${entityType}`);
     if (!ENTITY_TYPES.includes(entityType)) {
-      const errorMessage = `there is no entity type ${entityType}: it must be ${ENTITY_TYPES.join(", ")}`;
+      const errorMessage = `unknown entity type ${entityType}; use one of: ${ENTITY_TYPES.join(", ")}`;
       return { errorCode: errorCodes.UNSUPPORTED_VERSION, errorMessage };
     }
     const problem = matchProblem(component);
@@ -71,11 +71,11 @@ function whyRefused(components: readonly Component[]): Refusal | null {
 }
 
 function matchProblem({ entityType, matchType, match }: Component): string | null {
-  if (matchType < MATCH_EXACT || matchType > MATCH_ANY) return `there is no match type ${matchType}`;
-  if (matchType === MATCH_EXACT) return match === null ? `the name to match ${entityType} with is missing` : null;
+  if (matchType < MATCH_EXACT || matchType > MATCH_ANY) return `unknown match type ${matchType}`;
+  if (matchType === MATCH_EXACT) return match === null ? `an exact match on ${entityType} requires a name` : null;
   return match === null ? null : `a name is given for ${entityType}, but match type ${matchType} takes none`;
 }
 
-function invalid(errorMessage: string): Refusal {
+function invalid(errorMessage: string): Rejection {
   return { errorCode: errorCodes.INVALID_REQUEST, errorMessage };
 }

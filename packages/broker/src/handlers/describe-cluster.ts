@@ -9,17 +9,17 @@ const ENDPOINT_TYPE_BROKERS = 1;
 /**
  * DescribeCluster (key 60).
  *
- * Behavior: the brokers by their endpoints on the listener that the request came in on, and the node that leads the metadata log.
+ * Behavior: returns the brokers' endpoints on the request's listener, and the leader of the metadata log.
  *
- * Version notes: v1 can ask for controllers instead (KIP-919), which have no listener of their own for clients here. v2 can
- * ask for fenced brokers too.
+ * Version notes: v1 can request controllers instead (KIP-919), which have no separate client listener in Chronik. v2
+ * can include fenced brokers.
  */
 export function describeClusterHandler(services: Services): Handler<typeof describeCluster> {
   return handler(describeCluster, (request, context, respond) => {
     const { clusterId } = services.options;
     const { endpointType } = request;
     if (endpointType !== ENDPOINT_TYPE_BROKERS) {
-      const errorMessage = "controllers have no endpoint of their own; ask for brokers";
+      const errorMessage = "controllers have no separate endpoint; request the brokers instead";
       const errorCode = errorCodes.UNSUPPORTED_ENDPOINT_TYPE;
       return respond({ errorCode, errorMessage, clusterId, endpointType, brokers: [] });
     }

@@ -10,9 +10,9 @@ import type { CommandResult } from "../metadata/command.ts";
 import { topicNamed } from "../metadata/image.ts";
 import { shownTopicConfigs } from "../metadata/internal-topics.ts";
 import { otherNode } from "./alter-node.ts";
-import { describeInTurn } from "./answer-in-turn.ts";
 import { CONFIG_RESOURCE } from "./config-resources.ts";
 import { type ElementOf, type Handler, handler } from "./handler.ts";
+import { describeInChunks } from "./map-throttled.ts";
 import { once } from "./once.ts";
 import type { Services } from "./services.ts";
 
@@ -20,21 +20,22 @@ type Request = RequestOf<typeof describeConfigs>;
 type Resource = Request["resources"][number];
 type Result = ElementOf<ResponseInputOf<typeof describeConfigs>["results"]>;
 
-/** Each has dozens of configurations, a node nearly two hundred. */
+/** Resources per event loop turn. A topic has dozens of configurations, a node nearly 200. */
 const PER_TURN = 5;
 
 /**
  * DescribeConfigs (key 32).
  *
- * Behavior: every configuration of a topic, from the metadata image, or of this node; without a name what was set for all nodes while they run.
- * Another node's are known to that node alone: INVALID_REQUEST, as Kafka answers. Other kinds of resources have no configuration here.
+ * Behavior: returns the configuration of a topic or of this node. An empty broker name returns the dynamic cluster-wide
+ * defaults. As in Kafka, a request for another node gets INVALID_REQUEST, because only that node knows its
+ * configuration. Other resource types have no configuration.
  *
- * Version notes: synonyms from v1 on; types and documentation from v3 on.
+ * Version notes: v1 adds synonyms; v3 adds types and documentation.
  */
 export function describeConfigsHandler(services: Services): Handler<typeof describeConfigs> {
   return handler(describeConfigs, (request, _context, respond) => {
     const done = (results: readonly Result[]) => respond({ throttleTimeMs: 0, results });
-    describeInTurn(
+    describeInChunks(
       once(request.resources, JSON.stringify),
       services,
       (resource) => describe(services, resource, request),
@@ -50,7 +51,7 @@ function describe(services: Services, resource: Resource, request: Request): Res
   if ("error" in configs) {
     return { errorCode: configs.error, errorMessage: configs.message, resourceType, resourceName, configs: [] };
   }
-  // Null asks for all of them; so does, for the clients that send it, an empty list.
+  // Null requests all keys. So does an empty list, which some clients send.
   const all = configurationKeys === null || configurationKeys.length === 0;
   return {
     errorCode: errorCodes.NONE,
@@ -82,18 +83,18 @@ function lookUp(services: Services, resource: Resource): DescribedConfig[] | Com
     if (topic !== undefined) {
       return describeTopicConfigs(shownTopicConfigs(topic, services.options), nodeConfigs, dynamic);
     }
-    return { error: errorCodes.UNKNOWN_TOPIC_OR_PARTITION, message: `there is no topic ${resourceName}` };
+    return { error: errorCodes.UNKNOWN_TOPIC_OR_PARTITION, message: `topic ${resourceName} does not exist` };
   }
   if (resourceType === CONFIG_RESOURCE.broker) {
-    if (resourceName === String(nodeId)) return describeNodeConfigs(withDefaultOfNow(services), dynamic);
+    if (resourceName === String(nodeId)) return describeNodeConfigs(withCurrentDefaults(services), dynamic);
     if (resourceName === "") return describeDefaultConfigs(dynamic);
     return otherNode(nodeId, resourceName);
   }
   return { error: errorCodes.INVALID_REQUEST, message: `resources of type ${resourceType} have no configuration` };
 }
 
-/** One default depends on how many nodes the cluster has. */
-function withDefaultOfNow({ options, topics }: Services): NodeConfigMap {
+/** The default replication factor depends on the current number of nodes. */
+function withCurrentDefaults({ options, topics }: Services): NodeConfigMap {
   const name = "default.replication.factor";
   if (options.nodeConfigs.has(name)) return options.nodeConfigs;
   const value = String(topics.replicationFactorDefault);

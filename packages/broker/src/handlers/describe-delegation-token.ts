@@ -1,9 +1,9 @@
 import { describeDelegationToken, errorCodes, type ResponseInputOf } from "@chronik/kafka-protocol";
 import { type DelegationToken, delegationToken, delegationTokenIds } from "../metadata/delegation-tokens.ts";
 import type { RequestContext } from "../ports.ts";
-import { describeInTurn } from "./answer-in-turn.ts";
-import { DelegationTokens, mayAskForTokens, principalOf, textOf } from "./delegation-tokens.ts";
+import { DelegationTokens, mayRequestTokens, principalOf, textOf } from "./delegation-tokens.ts";
 import { type ElementOf, type Handler, handler } from "./handler.ts";
+import { describeInChunks } from "./map-throttled.ts";
 import type { Services } from "./services.ts";
 
 export type DescribedToken = ElementOf<ResponseInputOf<typeof describeDelegationToken>["tokens"]> & {
@@ -14,15 +14,15 @@ export type DescribedToken = ElementOf<ResponseInputOf<typeof describeDelegation
 /**
  * DescribeDelegationToken (key 41, KIP-48).
  *
- * Behavior: tokens with their passwords, of all owners or of those that are named; the rule of this API leaves out what the client may not see. A token that has expired is
- * there until it is removed.
+ * Behavior: returns the tokens of all or the given owners, with their passwords. The authorization rule removes those
+ * that the client may not see. An expired token is listed until it is removed.
  *
- * Version notes: v3 tells who has asked for the token (KIP-373).
+ * Version notes: v3 adds the token's requester (KIP-373).
  */
 export function describeDelegationTokenHandler(services: Services): Handler<typeof describeDelegationToken> {
   const tokens = new DelegationTokens(services);
   return handler(describeDelegationToken, ({ owners }, context, respond) => {
-    if (!mayAskForTokens(context)) {
+    if (!mayRequestTokens(context)) {
       return respond({ errorCode: errorCodes.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED, tokens: [] });
     }
     const { passwords } = tokens;
@@ -35,11 +35,11 @@ export function describeDelegationTokenHandler(services: Services): Handler<type
       return isWanted ? [describedToken(token, { tokenId, hmac: passwords.of(tokenId) }, context)] : [];
     };
     const respondWith = (found: readonly (readonly DescribedToken[])[]) => respond({ tokens: found.flat() });
-    describeInTurn([...delegationTokenIds(image)], services, describe, respondWith, DESCRIBED_PER_TURN);
+    describeInChunks([...delegationTokenIds(image)], services, describe, respondWith, DESCRIBED_PER_TURN);
   });
 }
 
-/** Each takes an HMAC: about 3 ms for all of them. */
+/** Each token needs an HMAC; this many take about 3 ms. */
 const DESCRIBED_PER_TURN = 300;
 
 /** Whether one of these principals is the token's owner, its requester or a renewer. */

@@ -32,8 +32,8 @@ function setUp() {
 describe("DescribeGroups", () => {
   test.each(versionsOf(setUp().describeGroups))("version %i", (version) => {
     const { describeGroups, memberId } = setUp();
-    const { answer } = call(describeGroups, version, { groups: ["group", "simple", "none"] });
-    expect(answer?.groups).toMatchObject([
+    const { response } = call(describeGroups, version, { groups: ["group", "simple", "none"] });
+    expect(response?.groups).toMatchObject([
       {
         groupId: "group",
         errorCode: 0,
@@ -63,25 +63,25 @@ describe("DescribeGroups", () => {
     ]);
   });
 
-  test("tells what is allowed, where it is asked", () => {
+  test("reports the authorized operations on request", () => {
     const { describeGroups } = setUp();
-    const { answer } = call(describeGroups, 3, { groups: ["group"], includeAuthorizedOperations: true });
-    expect(answer?.groups[0]?.authorizedOperations).toBe(GROUP_OPERATIONS);
+    const { response } = call(describeGroups, 3, { groups: ["group"], includeAuthorizedOperations: true });
+    expect(response?.groups[0]?.authorizedOperations).toBe(GROUP_OPERATIONS);
   });
 
-  test("of another coordinator's group", () => {
+  test("for a group of another coordinator", () => {
     const { describeGroups, groups } = setUp();
     groups.close();
-    const { answer } = call(describeGroups, 6, { groups: ["group"] });
-    expect(answer?.groups).toMatchObject([{ errorCode: errorCodes.NOT_COORDINATOR, groupState: "", members: [] }]);
+    const { response } = call(describeGroups, 6, { groups: ["group"] });
+    expect(response?.groups).toMatchObject([{ errorCode: errorCodes.NOT_COORDINATOR, groupState: "", members: [] }]);
   });
 });
 
 describe("ListGroups", () => {
   test.each(versionsOf(setUp().listGroups))("version %i", (version) => {
-    const { answer } = call(setUp().listGroups, version, {});
+    const { response } = call(setUp().listGroups, version, {});
     const type = version >= 5 ? "classic" : "";
-    expect(answer).toMatchObject({
+    expect(response).toMatchObject({
       errorCode: 0,
       groups: [
         { groupId: "group", protocolType: "consumer", groupState: version >= 4 ? "Stable" : "", groupType: type },
@@ -96,14 +96,14 @@ describe("ListGroups", () => {
     [[], ["consumer"], []],
     [["nonsense"], [], []],
   ])("with states %j and types %j", (statesFilter, typesFilter, expected) => {
-    const { answer } = call(setUp().listGroups, 5, { statesFilter, typesFilter });
-    expect(answer?.groups.map(({ groupId }) => groupId)).toEqual(expected);
+    const { response } = call(setUp().listGroups, 5, { statesFilter, typesFilter });
+    expect(response?.groups.map(({ groupId }) => groupId)).toEqual(expected);
   });
 
-  test("while there may be more", () => {
+  test("while a partition is loading", () => {
     const { bench, listGroups } = setUp();
     bench.nodes[0]!.becameLeader(0, bench.log.elect(0, 0));
-    expect(call(listGroups, 5, {}).answer).toMatchObject({
+    expect(call(listGroups, 5, {}).response).toMatchObject({
       errorCode: errorCodes.COORDINATOR_LOAD_IN_PROGRESS,
       groups: [],
     });
@@ -113,13 +113,13 @@ describe("ListGroups", () => {
 test.each(versionsOf(setUp().deleteGroups))("DeleteGroups, version %i", (version) => {
   const { bench, deleteGroups, groups } = setUp();
   const deleting = call(deleteGroups, version, { groupsNames: ["simple", "group", "none", "simple"] });
-  expect(deleting.answer).toBeUndefined();
+  expect(deleting.response).toBeUndefined();
   bench.turns.endTurn();
-  expect(deleting.answer?.results).toMatchObject([
+  expect(deleting.response?.results).toMatchObject([
     { groupId: "simple", errorCode: 0 },
     { groupId: "group", errorCode: errorCodes.NON_EMPTY_GROUP },
     { groupId: "none", errorCode: errorCodes.GROUP_ID_NOT_FOUND },
   ]);
   expect(groups.describe("simple")).toBe(errorCodes.GROUP_ID_NOT_FOUND);
-  expect(call(deleteGroups, version, { groupsNames: [] }).answer?.results).toEqual([]);
+  expect(call(deleteGroups, version, { groupsNames: [] }).response?.results).toEqual([]);
 });

@@ -6,10 +6,10 @@ import { type Handler, handler } from "./handler.ts";
 /**
  * DescribeGroups (key 15).
  *
- * Behavior: each group for itself. What the members say about themselves is shown while the group is Stable.
+ * Behavior: describes each group independently. Member metadata is included only while the group is Stable.
  *
- * Version notes: a group that does not exist is Dead without an error up to v5, and GROUP_ID_NOT_FOUND from v6 on
- * (KIP-1043). v3 tells the allowed operations, v4 the instance ids of static members.
+ * Version notes: an unknown group is reported as Dead without an error up to v5, and as GROUP_ID_NOT_FOUND from v6 on
+ * (KIP-1043). v3 adds the authorized operations, v4 the instance ids of static members.
  */
 export function describeGroupsHandler(groups: GroupCoordinator): Handler<typeof describeGroups> {
   return handler(describeGroups, (request, { apiVersion }, respond) => {

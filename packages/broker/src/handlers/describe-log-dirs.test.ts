@@ -22,40 +22,46 @@ beforeAll(() => {
 });
 
 describe("DescribeLogDirs", () => {
-  const ask = (topics: { topic: string; partitions: number[] }[] | null) =>
+  const send = (topics: { topic: string; partitions: number[] }[] | null) =>
     client.ask(describeLogDirs, { topics })!.results;
 
-  it("tells the size of each replica, and of those that are asked for alone", () => {
-    const [folder, ...others] = ask(null);
+  it("reports the size of all replicas, or only of the requested ones", () => {
+    const [directory, ...others] = send(null);
     expect(others).toEqual([]);
-    expect(folder).toMatchObject({ errorCode: 0, logDir: "/data", totalBytes: -1, usableBytes: -1, isCordoned: false });
+    expect(directory).toMatchObject({
+      errorCode: 0,
+      logDir: "/data",
+      totalBytes: -1,
+      usableBytes: -1,
+      isCordoned: false,
+    });
     const empty = { partitionIndex: 0, partitionSize: 0, offsetLag: 0, isFutureKey: false };
     const filled = { ...empty, partitionSize: 77 };
-    expect(folder!.topics).toEqual([
+    expect(directory!.topics).toEqual([
       { name: "a", partitions: [filled] },
       { name: "b", partitions: [empty] },
     ]);
-    const some = ask([
+    const some = send([
       { topic: "b", partitions: [0, 1] },
       { topic: "c", partitions: [0] },
     ]);
     expect(some[0]!.topics).toEqual([{ name: "b", partitions: [empty] }]);
-    expect(ask([])[0]!.topics).toEqual([]);
+    expect(send([])[0]!.topics).toEqual([]);
   });
 
-  it("tells how large the volume is, where the disk knows, and that it cannot", () => {
+  it("reports the volume size if available, and an error if it cannot be read", () => {
     Object.assign(sim.disk, { volume: () => ({ totalBytes: 5e12, usableBytes: 7 }) });
-    expect(ask([])).toMatchObject([{ totalBytes: 5e12, usableBytes: 7 }]);
+    expect(send([])).toMatchObject([{ totalBytes: 5e12, usableBytes: 7 }]);
     Object.assign(sim.disk, {
       volume: () => {
         throw new Error("EIO");
       },
     });
-    expect(ask(null)).toMatchObject([{ errorCode: errorCodes.KAFKA_STORAGE_ERROR, topics: [] }]);
+    expect(send(null)).toMatchObject([{ errorCode: errorCodes.KAFKA_STORAGE_ERROR, topics: [] }]);
   });
 });
 
-it("AlterReplicaLogDirs finds replicas where they are to be, since there is one folder", () => {
+it("AlterReplicaLogDirs accepts only the single data directory", () => {
   const topics = [{ name: "b", partitions: [0, 1] }];
   const dirs = ["/data", "/elsewhere"].map((path) => ({ path, topics }));
   const { results } = client.ask(alterReplicaLogDirs, { dirs })!;
@@ -65,7 +71,7 @@ it("AlterReplicaLogDirs finds replicas where they are to be, since there is one 
   ]);
 });
 
-it("DescribeProducers tells who has written to a partition, and why it cannot", () => {
+it("DescribeProducers lists a partition's producers, or returns an error", () => {
   const { producerId } = client.ask(initProducerId, { transactionalId: null, transactionTimeoutMs: 1000 })!;
   const producer = { producerId, producerEpoch: 0, baseSequence: 0 };
   client.ask(produce, produceBody("b", ["x", "y"], { producer }), { version: 9 });

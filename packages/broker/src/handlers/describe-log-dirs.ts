@@ -7,24 +7,25 @@ type Request = RequestOf<typeof describeLogDirs>;
 type DirResponse = ElementOf<ResponseInputOf<typeof describeLogDirs>["results"]>;
 type TopicResponse = ElementOf<DirResponse["topics"]>;
 
-/** The first version that tells how large the volume is. */
+/** The first version that reports the volume size. */
 const VOLUME_VERSION = 4;
 
 /**
  * DescribeLogDirs (key 35).
  *
- * Behavior: the replicas on this node with their sizes, all in the one data folder; clients ask each node for its own. What is asked for and not
- * here is left out. No replica is on its way to another folder, and no folder is cordoned.
+ * Behavior: returns this node's replicas and their sizes, all in the single data directory. Clients query each node
+ * separately. Requested replicas that are not on this node are omitted. There are no future replicas or cordoned
+ * directories.
  *
- * Version notes: the size of the volume, and what is free of it, from v4 on.
+ * Version notes: v4 adds the total and usable size of the volume.
  */
 export function describeLogDirsHandler(services: Services): Handler<typeof describeLogDirs> {
   return handler(describeLogDirs, (request, context, respond) => {
-    respond({ errorCode: errorCodes.NONE, results: [describeFolder(services, request, context.apiVersion)] });
+    respond({ errorCode: errorCodes.NONE, results: [describeDirectory(services, request, context.apiVersion)] });
   });
 }
 
-function describeFolder(services: Services, { topics }: Request, version: number): DirResponse {
+function describeDirectory(services: Services, { topics }: Request, version: number): DirResponse {
   const { dataFolder: logDir } = services.options;
   try {
     const volume = version >= VOLUME_VERSION ? services.ports.disk.volume?.(logDir) : undefined;

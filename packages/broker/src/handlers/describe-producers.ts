@@ -1,10 +1,10 @@
 import { describeProducers, errorCodes, type RequestOf, type ResponseInputOf } from "@chronik/kafka-protocol";
-import { whyInvalidTopicName } from "../metadata/apply/topic-name.ts";
+import { validateTopicName } from "../metadata/apply/topic-name.ts";
 import { topicNamed } from "../metadata/image.ts";
 import type { Partition } from "../partition/partition.ts";
 import type { ActiveProducer } from "../partition/producer-state.ts";
-import { describeInTurn } from "./answer-in-turn.ts";
 import { type ElementOf, type Handler, handler } from "./handler.ts";
+import { describeInChunks } from "./map-throttled.ts";
 import type { Services } from "./services.ts";
 
 type TopicResponse = ElementOf<ResponseInputOf<typeof describeProducers>["topics"]>;
@@ -14,7 +14,8 @@ type Failure = Pick<PartitionResponse, "errorCode" | "errorMessage">;
 /**
  * DescribeProducers (key 61).
  *
- * Behavior: the idempotent producers that a replica on this node remembers, leader or not, with their last sequences, and where their open transactions begin.
+ * Behavior: returns the idempotent producers known to the local replica, leader or follower, with their last sequence
+ * numbers and the start offsets of their open transactions.
  *
  * Version notes: there is one version.
  */
@@ -24,7 +25,7 @@ export function describeProducersHandler(services: Services): Handler<typeof des
       Array.from(partitions, (partitionIndex) => ({ name, partitionIndex })),
     );
     const found = new Map<string, PartitionResponse[]>(request.topics.map(({ name }) => [name, []]));
-    describeInTurn(
+    describeInChunks(
       wanted,
       services,
       ({ name, partitionIndex }) => found.get(name)!.push(describePartition(services, name, partitionIndex)),
@@ -33,7 +34,7 @@ export function describeProducersHandler(services: Services): Handler<typeof des
   });
 }
 
-/** Each once, however often it is named: a partition may have thousands of producers. */
+/** Removes duplicates, because a partition may have thousands of producers. */
 function partitionsOf({ topics }: RequestOf<typeof describeProducers>): ReadonlyMap<string, ReadonlySet<number>> {
   const named = new Map<string, Set<number>>();
   for (const { name, partitionIndexes } of topics) {
@@ -46,7 +47,7 @@ function partitionsOf({ topics }: RequestOf<typeof describeProducers>): Readonly
 
 function describePartition(services: Services, name: string, partitionIndex: number): PartitionResponse {
   const failed = (failure: Failure): PartitionResponse => ({ partitionIndex, activeProducers: [], ...failure });
-  const invalid = whyInvalidTopicName(name);
+  const invalid = validateTopicName(name);
   if (invalid !== null) return failed({ errorCode: errorCodes.INVALID_TOPIC_EXCEPTION, errorMessage: invalid });
   const topic = topicNamed(services.image(), name);
   if (topic?.partitions[partitionIndex] === undefined) {
@@ -63,7 +64,7 @@ function describePartition(services: Services, name: string, partitionIndex: num
   };
 }
 
-/** Null where the log cannot be read. */
+/** Returns null if the log cannot be read. */
 function producersOf(partition: Partition): readonly ActiveProducer[] | null {
   if (partition.fault !== null) return null;
   try {

@@ -8,19 +8,19 @@ import type { Services } from "./services.ts";
 type Topic = ElementOf<ResponseInputOf<typeof describeQuorum>["topics"]>;
 type Partition = ElementOf<Topic["partitions"]>;
 
-/** What Kafka calls the one log that its quorum keeps. */
+/** Kafka's name for the metadata log. */
 const METADATA_TOPIC = "__cluster_metadata";
-/** On which nodes talk to each other, by Kafka's usual name. */
+/** Kafka's conventional name for the inter-node quorum listener. */
 const CONTROLLER_LISTENER = "CONTROLLER";
 
 /**
- * DescribeQuorum (key 55): who votes in the metadata quorum, who only follows, and how far each is.
+ * DescribeQuorum (key 55): lists the voters and observers of the metadata quorum and their progress.
  *
- * Behavior: any node answers; one that does not lead asks the leader first, since only that knows. Where there is none, or it does not
- * answer, the error is NOT_LEADER_OR_FOLLOWER, which clients take for a reason to try again. Offsets are those of the metadata log, one more
- * than Raft's indexes. The leader's own times are those of the answer.
+ * Behavior: any node accepts the request; a follower fetches the state from the leader. If there is no leader or it
+ * does not respond, the error is NOT_LEADER_OR_FOLLOWER, which clients retry. Offsets are metadata log offsets, one
+ * more than Raft indexes. The leader's own timestamps are the time of the response.
  *
- * Version notes: v1 has the times (KIP-836). v2 has the data folders, and where the nodes are (KIP-853).
+ * Version notes: v1 adds timestamps (KIP-836). v2 adds directory ids and node endpoints (KIP-853).
  */
 export function describeQuorumHandler(services: Services): Handler<typeof describeQuorum> {
   return handler(describeQuorum, (request, context, respond) => {

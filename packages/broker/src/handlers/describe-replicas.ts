@@ -3,12 +3,12 @@ import type { NodeId } from "@chronik/raft-core";
 import { brokersOn } from "../metadata/cluster-view.ts";
 import { type MetadataImage, NO_LEADER, type PartitionImage } from "../metadata/image.ts";
 
-/** The cluster as it looks on the listener that a request came in on. */
+/** The cluster as seen from one listener. */
 export interface ListenerView {
   readonly image: MetadataImage;
-  /** Who is up, and can be reached there. */
+  /** The live nodes that have this listener. */
   readonly reachable: ReadonlySet<NodeId>;
-  /** Older clients know only that there is no leader. */
+  /** Older clients understand only LEADER_NOT_AVAILABLE. */
   readonly knowsListenerNotFound: boolean;
 }
 
@@ -22,8 +22,8 @@ export function viewOn(
 }
 
 /**
- * A partition as the answers of Metadata and DescribeTopicPartitions have it. A leader that clients have no address of is none for them. Offline are
- * replicas that cannot lead as they are, or cannot be reached.
+ * Describes a partition for Metadata and DescribeTopicPartitions. A leader without an address on the listener is
+ * reported as no leader. Failed and unreachable replicas are reported as offline.
  */
 export function describeReplicas(view: ListenerView, partition: PartitionImage) {
   const { reachable } = view;
@@ -40,7 +40,7 @@ export function describeReplicas(view: ListenerView, partition: PartitionImage) 
   };
 }
 
-/** A leader that is up, and does not listen where the client is, is for somebody to configure. */
+/** A live leader without this listener indicates a configuration error. */
 function whyUnreachable({ image, knowsListenerNotFound }: ListenerView, leader: NodeId): number {
   const isUp = image.nodes.get(leader)?.fenced === false;
   return isUp && knowsListenerNotFound ? errorCodes.LISTENER_NOT_FOUND : errorCodes.LEADER_NOT_AVAILABLE;

@@ -24,17 +24,17 @@ function setup() {
       topics: (request.names ?? []).map((name) => ({ name })),
       responsePartitionLimit: request.limit ?? 2000,
       cursor: request.cursor === undefined ? null : { topicName, partitionIndex },
-    }).answer!;
+    }).response!;
   };
 }
 
-type Answer = ReturnType<ReturnType<typeof setup>>;
+type Response = ReturnType<ReturnType<typeof setup>>;
 
-const partitionsOf = ({ topics }: Answer) =>
+const partitionsOf = ({ topics }: Response) =>
   topics.flatMap(({ name, partitions }) => partitions.map(({ partitionIndex }) => `${name}-${partitionIndex}`));
 
 describe("DescribeTopicPartitions", () => {
-  it("shows who is eligible to lead without being in sync", () => {
+  it("lists eligible leader replicas that are not in the ISR", () => {
     const [topic] = setup()({ names: ["b"] }).topics;
     expect(topic).toMatchObject({ errorCode: 0, name: "b", topicId: "b".repeat(32), isInternal: false });
     expect(topic!.partitions).toMatchObject([
@@ -42,15 +42,15 @@ describe("DescribeTopicPartitions", () => {
     ]);
   });
 
-  it("goes through all topics by name, in as many answers as the limit makes of them", () => {
-    const ask = setup();
-    expect(partitionsOf(ask({}))).toEqual(["a-0", "a-1", "a-2", "b-0", "c-0", "c-1"]);
+  it("pages through all topics in name order", () => {
+    const send = setup();
+    expect(partitionsOf(send({}))).toEqual(["a-0", "a-1", "a-2", "b-0", "c-0", "c-1"]);
     const pages: string[][] = [];
     let cursor: [string, number] | undefined;
     do {
-      const answer = ask({ limit: 2, ...(cursor === undefined ? {} : { cursor }) });
-      pages.push(partitionsOf(answer));
-      const { nextCursor } = answer;
+      const response = send({ limit: 2, ...(cursor === undefined ? {} : { cursor }) });
+      pages.push(partitionsOf(response));
+      const { nextCursor } = response;
       cursor = nextCursor === null ? undefined : [nextCursor.topicName, nextCursor.partitionIndex];
     } while (cursor !== undefined);
     expect(pages).toEqual([
@@ -60,13 +60,13 @@ describe("DescribeTopicPartitions", () => {
     ]);
   });
 
-  it("answers one partition at least, and goes on behind a topic that was deleted meanwhile", () => {
-    const ask = setup();
-    expect(partitionsOf(ask({ limit: 0 }))).toEqual(["a-0"]);
-    expect(partitionsOf(ask({ cursor: ["aa", 7] }))).toEqual(["b-0", "c-0", "c-1"]);
+  it("returns at least one partition, and continues after a topic that was deleted meanwhile", () => {
+    const send = setup();
+    expect(partitionsOf(send({ limit: 0 }))).toEqual(["a-0"]);
+    expect(partitionsOf(send({ cursor: ["aa", 7] }))).toEqual(["b-0", "c-0", "c-1"]);
   });
 
-  it("says of each topic that is not there why", () => {
+  it("returns an error for each missing topic", () => {
     const { topics } = setup()({ names: ["no", "b", "not/a/name", "b"] });
     expect(topics.map(({ name, errorCode }) => [name, errorCode])).toEqual([
       ["b", errorCodes.NONE],

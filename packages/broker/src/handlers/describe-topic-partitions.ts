@@ -5,7 +5,7 @@ import {
   type ResponseInputOf,
   ZERO_UUID,
 } from "@chronik/kafka-protocol";
-import { whyInvalidTopicName } from "../metadata/apply/topic-name.ts";
+import { validateTopicName } from "../metadata/apply/topic-name.ts";
 import { type PartitionImage, type TopicImage, topicNamed } from "../metadata/image.ts";
 import { isCoordinatorTopic } from "../metadata/internal-topics.ts";
 import { TOPIC_OPERATIONS } from "./authorized-operations.ts";
@@ -21,11 +21,12 @@ type TopicResponse = ElementOf<Response["topics"]>;
 const PARTITIONS_MAX = 2000;
 
 /**
- * DescribeTopicPartitions (key 75): topics and their partitions with eligible leader replicas, page by page (KIP-966).
+ * DescribeTopicPartitions (key 75): pages through topics and their partitions, including eligible leader replicas
+ * (KIP-966).
  *
- * Behavior: topics come in the order of their names, all of them where none is named. An answer has as many partitions as the request
- * allows, one at least and 2000 at most; where there are more, the cursor says where the next request has to begin. Topics before the
- * cursor are left out. `lastKnownElr` is always empty: unclean elections ask the replicas themselves.
+ * Behavior: topics are sorted by name; an empty list selects all. A response has as many partitions as the request
+ * allows, between 1 and 2000, and a cursor for the next request if there are more. Topics before the cursor are
+ * omitted. `lastKnownElr` is always empty, because unclean elections query the replicas directly.
  */
 export function describeTopicPartitionsHandler(services: Services): Handler<typeof describeTopicPartitions> {
   return handler(describeTopicPartitions, (request, { listener }, respond) => {
@@ -43,19 +44,19 @@ function page(view: ListenerView, { topics: wanted, cursor, responsePartitionLim
   const names = wanted.length > 0 ? wanted.map(({ name }) => name) : [...image.topicIdByName.keys()];
   const inOrder = [...new Set(names)].sort().filter((name) => cursor === null || name >= cursor.topicName);
   const topics: TopicResponse[] = [];
-  let room = Math.min(PARTITIONS_MAX, Math.max(1, responsePartitionLimit));
+  let remaining = Math.min(PARTITIONS_MAX, Math.max(1, responsePartitionLimit));
   for (const name of inOrder) {
     const first = name === cursor?.topicName ? cursor.partitionIndex : 0;
-    if (room === 0) return { topics, nextCursor: { topicName: name, partitionIndex: first } };
+    if (remaining === 0) return { topics, nextCursor: { topicName: name, partitionIndex: first } };
     const topic = topicNamed(image, name);
     if (topic === undefined) {
-      const isValid = whyInvalidTopicName(name) === null;
+      const isValid = validateTopicName(name) === null;
       topics.push(missing(name, isValid ? errorCodes.UNKNOWN_TOPIC_OR_PARTITION : errorCodes.INVALID_TOPIC_EXCEPTION));
       continue;
     }
-    const partitions = topic.partitions.slice(first, first + room);
+    const partitions = topic.partitions.slice(first, first + remaining);
     topics.push(describe(view, topic, partitions));
-    room -= partitions.length;
+    remaining -= partitions.length;
     const next = first + partitions.length;
     if (next < topic.partitions.length) return { topics, nextCursor: { topicName: name, partitionIndex: next } };
   }
@@ -78,7 +79,7 @@ function describe(
     isInternal: isCoordinatorTopic(name),
     partitions: partitions.map((partition) => ({
       ...describeReplicas(view, partition),
-      // What is wrong with a partition shows in its leader alone.
+      // A partition's problems show only in its leader field.
       errorCode: errorCodes.NONE,
       eligibleLeaderReplicas: partition.elr ?? [],
       lastKnownElr: [],

@@ -7,8 +7,8 @@ type Described = ElementOf<ResponseInputOf<typeof describeTransactions>["transac
 /**
  * DescribeTransactions (key 65).
  *
- * Behavior: how each transactional id stands, with the partitions of its transaction that may wait for their markers. An id that nobody has used, or not for
- * long, is TRANSACTIONAL_ID_NOT_FOUND; one of another coordinator, NOT_COORDINATOR.
+ * Behavior: returns the state of each transactional id, with the partitions that may still need a marker. An unknown or
+ * expired id gets TRANSACTIONAL_ID_NOT_FOUND, an id of another coordinator NOT_COORDINATOR.
  */
 export function describeTransactionsHandler(
   transactions: TransactionCoordinator,

@@ -2,18 +2,19 @@ import type { Timers } from "../ports.ts";
 import type { FetchedPartition } from "./fetched-partition.ts";
 
 /**
- * So many fetches read from the disk at once, each one partition after the other: a thread is busy with each, of which a process has four, and the journal needs some
- * for its syncs. It also bounds what is in memory and cannot be sent yet.
+ * Maximum number of fetches that read from disk concurrently, each one partition at a time. Each occupies one of the
+ * four pool threads, which the journal also needs for fsync. The limit also bounds the data that is read but not yet
+ * sent.
  */
 const FETCHES_MAX = 2;
-/** For one response. The client asks for the others again. */
+/** Maximum number of disk reads per response. The client fetches the other partitions again. */
 const PARTITIONS_MAX = 64;
 
-/** A fetch for which there is enough. */
+/** A fetch that has enough data available and is ready to read. */
 export interface ReadingFetch {
-  /** Takes over what is so now. Drops what was read of a partition that this node has not led all the time since. */
-  lookAgain(parts: Iterable<FetchedPartition>): void;
-  /** All is read that will be. */
+  /** Refreshes the state of the partitions. Drops data read from a partition whose leadership has changed since. */
+  refresh(parts: Iterable<FetchedPartition>): void;
+  /** Called when all reads are complete. */
   respond(): void;
 }
 
@@ -37,13 +38,13 @@ class DiskFetch {
     this.#ended = ended;
   }
 
-  goOn(): void {
+  resume(): void {
     while (this.#at < this.#parts.length && (this.#bytesLeft > 0 || this.#isFirst)) {
       const part = this.#parts[this.#at++]!;
       if (part.isRecent) this.#read(part);
       else if (this.#loads < PARTITIONS_MAX) return this.#load(part);
     }
-    this.#fetch.lookAgain(this.#parts);
+    this.#fetch.refresh(this.#parts);
     this.#fetch.respond();
     this.#ended();
   }
@@ -51,9 +52,9 @@ class DiskFetch {
   #load(part: FetchedPartition): void {
     this.#loads++;
     part.load(this.#bytesLeft, () => {
-      this.#fetch.lookAgain([part]);
+      this.#fetch.refresh([part]);
       this.#read(part);
-      this.goOn();
+      this.resume();
     });
   }
 
@@ -65,8 +66,8 @@ class DiskFetch {
 }
 
 /**
- * Fetches that want records which are not in the system's page cache. They wait for their turn, and for the disk, while everybody else goes on. What has happened to their
- * partitions meanwhile is seen before they are answered.
+ * Queues fetches for records that are not in the page cache and reads them asynchronously, so that other requests are
+ * not blocked. Partitions are revalidated before the response is sent.
  */
 export class DiskFetches {
   readonly #timers: Timers;
@@ -77,10 +78,10 @@ export class DiskFetches {
     this.#timers = timers;
   }
 
-  /** @param parts Those for which there are records, in the order in which they may take what the response has room for. */
+  /** @param parts The partitions with records, in the order in which they may use the response's byte budget. */
   read(fetch: ReadingFetch, parts: readonly FetchedPartition[], bytesMax: number): void {
     SIMULATION: globalThis.chronikSometimes?.("a fetch reads from the disk");
-    const begin = () => new DiskFetch(fetch, parts, { bytesMax, ended: () => this.#end() }).goOn();
+    const begin = () => new DiskFetch(fetch, parts, { bytesMax, ended: () => this.#end() }).resume();
     if (this.#running === FETCHES_MAX) {
       this.#waiting.push(begin);
       return;

@@ -12,25 +12,27 @@ type Result = ElementOf<ResponseInputOf<typeof electLeaders>["replicaElectionRes
 type PartitionResult = ElementOf<Result["partitionResult"]>;
 type Verdict = Pick<PartitionResult, "errorCode" | "errorMessage">;
 
-/** Kafka's numbers. */
+/** Kafka's election types. */
 const PREFERRED = 0;
 const UNCLEAN = 1;
 
 /**
- * ElectLeaders (key 43): leadership goes back to the preferred leaders, the first replicas; or a partition that nobody can lead without loss
- * is led with it.
+ * ElectLeaders (key 43): moves leadership to the preferred (first) replicas, or runs an unclean election, which may
+ * lose data.
  *
- * Behavior: one command of the metadata log for all that is asked; the answer comes when this node has applied it, and says of each
- * partition what became of it. Preferred: ELECTION_NOT_NEEDED where the preferred replica led already, PREFERRED_LEADER_NOT_AVAILABLE where it
- * is down or not in sync. Unclean: ELECTION_NOT_NEEDED where the partition had a leader, ELIGIBLE_LEADERS_NOT_AVAILABLE where no replica is
- * there to lead; the answer waits, for the request's timeout at most, until the live replicas have said how far their logs go. Null asks for
- * all partitions, and is answered for those that were not led as asked.
+ * Behavior: all elections share one metadata log command. The response is sent when this node has applied it and has a
+ * result per partition. Null selects all partitions that need the election.
  *
- * Version notes: v1 has the type (KIP-460) and an error for the whole request.
+ * - Preferred: ELECTION_NOT_NEEDED if the preferred replica already leads; PREFERRED_LEADER_NOT_AVAILABLE if it is down
+ *   or out of sync.
+ * - Unclean: ELECTION_NOT_NEEDED if the partition has a leader; ELIGIBLE_LEADERS_NOT_AVAILABLE if no replica is
+ *   available. The response waits, up to the request's timeout, until the live replicas have reported their log ends.
+ *
+ * Version notes: v1 adds the election type (KIP-460) and a top-level error.
  */
 export function electLeadersHandler(services: Services): Handler<typeof electLeaders> {
   return handler(electLeaders, (request, context, respond) => {
-    const refuse = (errorCode: number, message: string | null) => {
+    const reject = (errorCode: number, message: string | null) => {
       const named = request.topicPartitions ?? [];
       const replicaElectionResults = named.map(({ topic, partitions }) => ({
         topic,
@@ -40,33 +42,33 @@ export function electLeadersHandler(services: Services): Handler<typeof electLea
     };
     const type = context.apiVersion === 0 ? PREFERRED : request.electionType;
     if (type !== PREFERRED && type !== UNCLEAN) {
-      return refuse(errorCodes.INVALID_REQUEST, `there is no election type ${type}`);
+      return reject(errorCodes.INVALID_REQUEST, `unknown election type ${type}`);
     }
     const unclean = type === UNCLEAN;
-    const isAsAsked = unclean ? isLed : isLedAsPreferred;
+    const isSatisfied = unclean ? isLed : isLedAsPreferred;
     const before = services.image();
-    const wanted = request.topicPartitions ?? partitionsWhere(before, (partition) => !isAsAsked(partition));
+    const wanted = request.topicPartitions ?? partitionsWhere(before, (partition) => !isSatisfied(partition));
     const partitions = wanted.flatMap(({ topic, partitions }): TopicPartitions[] => {
       const topicId = before.topicIdByName.get(topic);
       return topicId === undefined ? [] : [{ topicId, partitions: partitions.filter((partition) => partition >= 0) }];
     });
-    const judge = unclean ? judgeUnclean : judgePreferred;
-    const answer = () => {
+    const evaluate = unclean ? evaluateUnclean : evaluatePreferred;
+    const finish = () => {
       const after = services.image();
-      respond({ replicaElectionResults: wanted.map((topic) => resultOf(topic, { before, after, judge })) });
+      respond({ replicaElectionResults: wanted.map((topic) => resultOf(topic, { before, after, judge: evaluate })) });
     };
-    if (partitions.length === 0) return answer();
+    if (partitions.length === 0) return finish();
     const timeoutMs = operationTimeoutMs(request);
     const decided = ({ error, message }: CommandResult) => {
-      if (error !== errorCodes.NONE) return refuse(error, message);
-      if (unclean) whenOffered(services, { partitions, timeoutMs }, answer);
-      else answer();
+      if (error !== errorCodes.NONE) return reject(error, message);
+      if (unclean) whenOffered(services, { partitions, timeoutMs }, finish);
+      else finish();
     };
     services.propose({ kind: "electLeaders", partitions, ...(unclean && { unclean }) }, { timeoutMs }, decided);
   });
 }
 
-/** Calls back once none of the partitions waits for offers of replicas any more, or after the timeout. */
+/** Calls back when no partition is waiting for its replicas' offers, or after the timeout. */
 function whenOffered(
   services: Services,
   { partitions, timeoutMs }: { readonly partitions: readonly TopicPartitions[]; readonly timeoutMs: number },
@@ -105,44 +107,52 @@ function partitionsWhere({ topics }: MetadataImage, isWanted: (partition: Partit
     .filter(({ partitions }) => partitions.length > 0);
 }
 
-type Judge = (before: PartitionImage | undefined, partition: PartitionImage, after: MetadataImage) => Verdict;
+type Evaluate = (before: PartitionImage | undefined, partition: PartitionImage, after: MetadataImage) => Verdict;
 
 function resultOf(
   { topic, partitions }: Wanted,
-  { before, after, judge }: { readonly before: MetadataImage; readonly after: MetadataImage; readonly judge: Judge },
+  {
+    before,
+    after,
+    judge: evaluate,
+  }: { readonly before: MetadataImage; readonly after: MetadataImage; readonly judge: Evaluate },
 ): Result {
   const partitionResult = partitions.map((partitionId): PartitionResult => {
     const partition = topicNamed(after, topic)?.partitions[partitionId];
     if (partition === undefined) {
-      const errorMessage = `there is no partition ${topic}-${partitionId}`;
+      const errorMessage = `partition ${topic}-${partitionId} does not exist`;
       return { partitionId, errorCode: errorCodes.UNKNOWN_TOPIC_OR_PARTITION, errorMessage };
     }
-    return { partitionId, ...judge(topicNamed(before, topic)?.partitions[partitionId], partition, after) };
+    return { partitionId, ...evaluate(topicNamed(before, topic)?.partitions[partitionId], partition, after) };
   });
   return { topic, partitionResult };
 }
 
 const ELECTED: Verdict = { errorCode: errorCodes.NONE, errorMessage: null };
 
-function judgePreferred(before: PartitionImage | undefined, partition: PartitionImage, after: MetadataImage): Verdict {
+function evaluatePreferred(
+  before: PartitionImage | undefined,
+  partition: PartitionImage,
+  after: MetadataImage,
+): Verdict {
   const [preferred] = partition.replicas;
   if (isLedAsPreferred(partition)) {
     if (before === undefined || !isLedAsPreferred(before)) return ELECTED;
-    return { errorCode: errorCodes.ELECTION_NOT_NEEDED, errorMessage: `node ${preferred} leads already` };
+    return { errorCode: errorCodes.ELECTION_NOT_NEEDED, errorMessage: `node ${preferred} is already the leader` };
   }
   const errorMessage = awaitsPreferredLeader(after, partition)
-    ? `node ${preferred} could lead, and another one was elected meanwhile`
+    ? `node ${preferred} is eligible, but another node was elected meanwhile`
     : `node ${preferred} is down or not in sync`;
   return { errorCode: errorCodes.PREFERRED_LEADER_NOT_AVAILABLE, errorMessage };
 }
 
-function judgeUnclean(before: PartitionImage | undefined, partition: PartitionImage): Verdict {
+function evaluateUnclean(before: PartitionImage | undefined, partition: PartitionImage): Verdict {
   if (!isLed(partition)) {
-    const errorMessage = "no replica is up that could lead";
+    const errorMessage = "no live replica is available to become leader";
     return { errorCode: errorCodes.ELIGIBLE_LEADERS_NOT_AVAILABLE, errorMessage };
   }
   if (before === undefined || !isLed(before)) return ELECTED;
-  return { errorCode: errorCodes.ELECTION_NOT_NEEDED, errorMessage: `node ${partition.leader} leads` };
+  return { errorCode: errorCodes.ELECTION_NOT_NEEDED, errorMessage: `node ${partition.leader} is already the leader` };
 }
 
 function isLed({ leader }: PartitionImage): boolean {

@@ -3,7 +3,7 @@ import type { Partition } from "../partition/partition.ts";
 import type { FetchedPartition } from "./fetched-partition.ts";
 import type { FetchedTopic, FetchRequest, WantedPartition } from "./received-fetch.ts";
 
-/** So many letters of a topic's name count as much as a partition. */
+/** This many characters of a topic name cost as much as one partition. */
 const NAME_LENGTH = 250;
 const EPOCH_MAX = 0x7fffffff;
 
@@ -11,29 +11,29 @@ interface SessionTopic extends FetchedTopic {
   readonly partitions: Map<number, SessionPartition>;
 }
 
-/** What a fetch that is answered now has found. */
-export interface Findings {
+/** The results of a fetch that is about to respond. */
+export interface FetchResults {
   readonly parts: readonly FetchedPartition[];
-  /** Whether the client may have to be told more of a partition, though that itself stays as it is. */
+  /** Whether the partition may have more for the client even if it does not change. */
   mayHaveMore(part: FetchedPartition): boolean;
 }
 
-/** The fetch of a session that waits, or reads. */
+/** A session's current fetch, which is waiting or reading. */
 export interface SessionReader {
-  /** There may be news. */
+  /** Called when a partition may have changed. */
   wake(): void;
-  /** The session cannot go on with it: it is answered with the error, or not at all where that is null. */
+  /** Aborts the fetch with an error response, or with no response if `errorCode` is null. */
   end(errorCode: number | null): void;
 }
 
-/** What a client wants of one partition, and what it was told of it last. */
+/** One partition in a session: the client's fetch parameters and the offsets last sent to it. */
 export class SessionPartition implements FetchWaiter<Partition> {
   readonly topic: FetchedTopic;
   wanted: WantedPartition;
-  /** What the fetch under way has found; null where it has not looked. */
+  /** The result of the current fetch; null if it has not examined this partition. */
   found: FetchedPartition | null = null;
   #session: FetchSession | null;
-  /** Tells it when it changes. */
+  /** The partition whose changes wake this object. */
   #partition: Partition | null = null;
   #highWatermark = -1;
   #lastStableOffset = -1;
@@ -53,31 +53,31 @@ export class SessionPartition implements FetchWaiter<Partition> {
     this.#session?.wake(this);
   }
 
-  /** Hears from the partition from now on. */
+  /** Subscribes to changes of the partition. */
   listenTo(partition: Partition | null): void {
     if (partition === null || partition === this.#partition) return;
     this.#partition = partition;
     partition.addFetchWaiter(this);
   }
 
-  /** Notes what the client is told. False where it knows that already: then it need not be told. */
-  tell(found: FetchedPartition): boolean {
+  /** Records the state sent to the client. Returns false if it is unchanged and can be omitted from the response. */
+  recordSent(found: FetchedPartition): boolean {
     const { highWatermark, lastStableOffset, logStartOffset } = found;
-    const isNews =
+    const hasChanged =
       found.records.byteLength > 0 ||
       found.isUrgent ||
       found.preferredReadReplica >= 0 ||
       highWatermark !== this.#highWatermark ||
       lastStableOffset !== this.#lastStableOffset ||
       logStartOffset !== this.#logStartOffset;
-    // When an error is over, the client has to hear of it.
+    // Ensures that the client is notified when the error clears.
     this.#highWatermark = found.isUrgent ? -1 : highWatermark;
     this.#lastStableOffset = lastStableOffset;
     this.#logStartOffset = logStartOffset;
-    return isNews;
+    return hasChanged;
   }
 
-  /** The partition may keep this object for a while, and must not keep the session. */
+  /** Drops the references, because the partition may retain this object for a while and must not retain the session. */
   forget(): void {
     this.#session = null;
     this.#partition = null;
@@ -86,23 +86,24 @@ export class SessionPartition implements FetchWaiter<Partition> {
 }
 
 /**
- * The partitions that a client fetches again and again (KIP-227), so that it need not name them, nor hear of those without news.
+ * An incremental fetch session (KIP-227). It remembers a client's partitions, so that requests and responses include
+ * only changes.
  *
- * Invariant: what is not due has nothing that the client does not know, since each partition says when it changes. So a fetch costs as much as there is
- * news, however many partitions there are.
+ * Invariant: a partition that is not in `#due` has nothing new for the client, because partitions report their own
+ * changes. The cost of a fetch is therefore proportional to the changes, not to the size of the session.
  */
 export class FetchSession {
   readonly id: number;
   readonly usesTopicIds: boolean;
   readonly createdMs: number;
   lastUsedMs: number;
-  /** That the next request has to have. */
+  /** The epoch expected in the next request. */
   epoch = 1;
   readonly #topics = new Map<string, SessionTopic>();
-  /** Those that may have news. First come those that have waited for room in a response. */
+  /** Partitions that may have changes. Those that did not fit into the last response come first. */
   readonly #due = new Set<SessionPartition>();
   #reader: SessionReader | null = null;
-  /** What decides, beside the partitions, what there is for the client. */
+  /** Request parameters that affect the result for all partitions. */
   #terms: Pick<FetchRequest, "isolationLevel" | "rackId">;
   #size = 0;
   #namesCost = 0;
@@ -115,17 +116,17 @@ export class FetchSession {
     this.#terms = termsOf(options.request);
   }
 
-  /** How many partitions it has. */
+  /** Number of partitions. */
   get size(): number {
     return this.#size;
   }
 
-  /** What it takes of the memory for sessions, in partitions. */
+  /** Memory use of the session, in units of one partition. */
   get cost(): number {
     return this.#size + this.#namesCost;
   }
 
-  /** Takes over what a request says, which follows the last one. */
+  /** Applies an incremental request. */
   update(request: FetchRequest): void {
     this.epoch = this.epoch === EPOCH_MAX ? 1 : this.epoch + 1;
     for (const topic of request.topics) {
@@ -137,29 +138,29 @@ export class FetchSession {
     const terms = termsOf(request);
     if (terms.isolationLevel === this.#terms.isolationLevel && terms.rackId === this.#terms.rackId) return;
     this.#terms = terms;
-    this.lookAtTopics(() => true);
+    this.markTopicsDue(() => true);
   }
 
-  /** Something has changed for topics that their partitions do not know of. */
-  lookAtTopics(isMeant: (topic: FetchedTopic) => boolean): void {
+  /** Marks topics as due after a change that their partitions do not report. */
+  markTopicsDue(isAffected: (topic: FetchedTopic) => boolean): void {
     for (const topic of this.#topics.values()) {
-      if (isMeant(topic)) for (const one of topic.partitions.values()) this.#due.add(one);
+      if (isAffected(topic)) for (const one of topic.partitions.values()) this.#due.add(one);
     }
   }
 
-  /** Begins with what a full fetch found, which is answered now. */
-  begin(fetch: Findings): void {
-    const looked = new Set<SessionPartition>();
+  /** Initializes the session from a full fetch that is about to respond. */
+  begin(fetch: FetchResults): void {
+    const examined = new Set<SessionPartition>();
     for (const part of fetch.parts) {
       const one = this.#want(part.topic, part.wanted);
       one.found = part;
       one.listenTo(part.partition);
-      looked.add(one);
+      examined.add(one);
     }
-    this.settle(fetch, looked);
+    this.settle(fetch, examined);
   }
 
-  /** A request has come. One that is under way still is overtaken: its answer would say what the client does not expect any more. */
+  /** Starts a fetch. A previous one that is still pending fails, because the client no longer expects its response. */
   read(reader: SessionReader, overtakenError: number): void {
     this.#reader?.end(overtakenError);
     this.#reader = reader;
@@ -170,42 +171,42 @@ export class FetchSession {
     this.#reader?.wake();
   }
 
-  /** Those that may have news. Whoever takes them settles them, or gives them back. */
+  /** Removes and returns the due partitions. The caller must settle or requeue them. */
   takeDue(): readonly SessionPartition[] {
     const due = [...this.#due];
     this.#due.clear();
     return due;
   }
 
-  /** A fetch is not answered with what it has found. */
-  giveBack(looked: Iterable<SessionPartition>): void {
+  /** Marks partitions as due again when a fetch ends without sending its results. */
+  requeue(examined: Iterable<SessionPartition>): void {
     this.#reader = null;
-    for (const one of looked) {
+    for (const one of examined) {
       one.found = null;
       if (!one.isOver) this.#due.add(one);
     }
   }
 
-  /** A fetch is answered now. Returns what the client does not know yet, and notes that it does. */
-  settle(fetch: Findings, looked: Iterable<SessionPartition>): readonly FetchedPartition[] {
+  /** Completes a fetch. Returns the partitions with changes and records them as sent. */
+  settle(fetch: FetchResults, examined: Iterable<SessionPartition>): readonly FetchedPartition[] {
     this.#reader = null;
     const woken = this.takeDue();
-    const news: FetchedPartition[] = [];
+    const changed: FetchedPartition[] = [];
     const served: SessionPartition[] = [];
-    for (const one of looked) {
+    for (const one of examined) {
       const found = one.found!;
       one.found = null;
-      if (one.tell(found)) news.push(found);
+      if (one.recordSent(found)) changed.push(found);
       if (found.records.byteLength > 0) served.push(one);
       else if (fetch.mayHaveMore(found)) this.#due.add(one);
     }
     for (const one of woken) this.#due.add(one);
-    // Whoever was given records comes after all others next time, so that each gets its turn.
+    // Partitions that returned records move to the end of the queue, so that none starves.
     for (const one of served) {
       this.#due.delete(one);
       this.#due.add(one);
     }
-    return news;
+    return changed;
   }
 
   end(errorCode: number | null): void {

@@ -24,7 +24,7 @@ const change = fc.oneof(
 const steps = fc.array(
   fc.record({
     change,
-    /** What the client does about it: a fetch that waits while it happens, one afterwards, or none. */
+    /** When the client fetches: during the change, after it, or not at all. */
     fetch: fc.constantFrom("meanwhile", "afterwards", "never"),
     isChecked: fc.boolean(),
   }),
@@ -75,20 +75,20 @@ class System {
   }
 }
 
-it.each([12, 16])("a client with a session sees what one without sees, in version %i", (version) => {
+it.each([12, 16])("fetches with and without a session see the same state, in version %i", (version) => {
   fc.assert(
     fc.property(steps, (all) => {
       const system = new System(version);
       const { client } = system;
       for (const { change, fetch, isChecked } of all) {
-        // A lost connection takes what was asked on it along.
+        // A lost connection also loses its pending request.
         const meanwhile = fetch === "meanwhile" && change.kind !== "reconnect";
-        const answered = meanwhile ? client.begin({ maxWaitMs: 50 }) : null;
+        const awaitResponse = meanwhile ? client.begin({ maxWaitMs: 50 }) : null;
         if (fetch === "meanwhile" && change.kind === "reconnect") client.begin({ maxWaitMs: 50 });
-        // Of what it does not want any more, the client would not take an answer.
-        if (meanwhile && (change.kind === "forget" || change.kind === "want")) answered!();
+        // The client would reject a response for a partition that it has removed.
+        if (meanwhile && (change.kind === "forget" || change.kind === "want")) awaitResponse!();
         system.apply(change);
-        if (meanwhile && change.kind !== "forget" && change.kind !== "want") answered!();
+        if (meanwhile && change.kind !== "forget" && change.kind !== "want") awaitResponse!();
         if (fetch === "afterwards") client.poll({ maxBytes: 100 });
         if (isChecked) check(client);
       }

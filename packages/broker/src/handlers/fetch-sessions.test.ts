@@ -1,6 +1,6 @@
 import { errorCodes, type FetchRequestInput, type FetchResponse, fetch, produce } from "@chronik/kafka-protocol";
 import { beforeEach, describe, expect, it, vi } from "vitest";
-import type { Authorizer, ConnectionLife, RequestContext } from "../ports.ts";
+import type { Authorizer, ConnectionLifetime, RequestContext } from "../ports.ts";
 import { inspectNode } from "../testing/index.ts";
 import { produceBody, SimClient } from "../testing/sim-client.ts";
 import { SimConnection } from "../testing/sim-connection.ts";
@@ -18,7 +18,7 @@ describe("a fetch with a session", () => {
   let sim: SimNode;
   let admin: SimClient;
   let client: SessionClient;
-  /** A topic that nobody may read. */
+  /** A topic that no client may read. */
   let forbidden: string | null;
 
   beforeEach(() => {
@@ -37,37 +37,37 @@ describe("a fetch with a session", () => {
     }
   });
 
-  /** The topics that an answer has records of. */
-  const told = ({ responses }: FetchResponse) => responses.map(({ topic }) => topic);
+  /** The topics in a response. */
+  const topicsOf = ({ responses }: FetchResponse) => responses.map(({ topic }) => topic);
 
-  it("is told only of partitions with news, and has the node look at no other", () => {
-    expect(told(client.poll())).toEqual(TOPICS);
-    const look = vi.spyOn(inspectNode(sim.node)!.replicas, "partition");
-    expect(told(client.poll({ maxWaitMs: 100 }))).toEqual([]);
-    expect(look).not.toHaveBeenCalled();
+  it("returns and examines only the partitions that have changed", () => {
+    expect(topicsOf(client.poll())).toEqual(TOPICS);
+    const spy = vi.spyOn(inspectNode(sim.node)!.replicas, "partition");
+    expect(topicsOf(client.poll({ maxWaitMs: 100 }))).toEqual([]);
+    expect(spy).not.toHaveBeenCalled();
     admin.produceAcked("b", ["1"]);
-    look.mockClear();
-    expect(told(client.poll())).toEqual(["b"]);
-    expect(look).toHaveBeenCalledTimes(1);
-    expect(told(client.poll())).toEqual([]);
+    spy.mockClear();
+    expect(topicsOf(client.poll())).toEqual(["b"]);
+    expect(spy).toHaveBeenCalledTimes(1);
+    expect(topicsOf(client.poll())).toEqual([]);
   });
 
   it("waits until there are enough bytes, and no longer", () => {
     client.poll();
-    const answer = client.begin({ maxWaitMs: 20_000, minBytes: 100 });
+    const response = client.begin({ maxWaitMs: 20_000, minBytes: 100 });
     const startedMs = sim.scheduler.nowMs();
     admin.produceAcked("a", ["1"]);
     sim.advance(1000);
     admin.produceAcked("c", ["2"]);
-    expect(told(answer())).toEqual(["a", "c"]);
+    expect(topicsOf(response())).toEqual(["a", "c"]);
     expect(sim.scheduler.nowMs() - startedMs).toBeLessThan(2000);
   });
 
-  it("gives each partition its turn, where the answer has room for one only", () => {
+  it("rotates the partitions if only one fits into a response", () => {
     client.poll();
     for (const topic of TOPICS) admin.produceAcked(topic, ["1"]);
     const turns = Array.from({ length: 7 }, () => {
-      // There is always more in the first one.
+      // The first partition always has more records.
       admin.produceAcked("a", ["1"]);
       const { responses } = client.poll({ maxBytes: 1 });
       return responses.filter(({ partitions }) => partitions[0]!.records!.length > 0).map(({ topic }) => topic);
@@ -76,7 +76,7 @@ describe("a fetch with a session", () => {
     expect(new Set(turns.slice(0, 3).flat())).toEqual(new Set(TOPICS));
   });
 
-  it("ends when no partition is left, or when the client says so", () => {
+  it("ends when it has no partitions, or when the client closes it", () => {
     client.poll();
     client.forget(() => true);
     expect(client.poll()).toMatchObject({ errorCode: errorCodes.NONE, sessionId: 0, responses: [] });
@@ -88,51 +88,51 @@ describe("a fetch with a session", () => {
     expect(client.poll({ sessionId, sessionEpoch: 2 }).errorCode).toBe(errorCodes.FETCH_SESSION_ID_NOT_FOUND);
   });
 
-  it("says what is wrong with the session", () => {
+  it("returns the error for an invalid session", () => {
     client.poll();
     const { sessionId } = client;
     const connection = new SimConnection(sim);
-    const ask = (fields: FetchRequestInput, version = NAMES_VERSION) =>
+    const send = (fields: FetchRequestInput, version = NAMES_VERSION) =>
       connection.ask(fetch, { maxWaitMs: 0, minBytes: 0, ...fields }, version).errorCode;
-    // That of somebody else.
-    expect(ask({ sessionId, sessionEpoch: 1 })).toBe(errorCodes.FETCH_SESSION_ID_NOT_FOUND);
+    // The session of another connection.
+    expect(send({ sessionId, sessionEpoch: 1 })).toBe(errorCodes.FETCH_SESSION_ID_NOT_FOUND);
     const topics = [{ topic: "a", partitions: [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 1 }] }];
     const body = { maxWaitMs: 0, minBytes: 0, sessionEpoch: 0, topics };
     const own = connection.ask(fetch, body, NAMES_VERSION).sessionId;
-    expect(ask({ sessionId: own, sessionEpoch: 2 })).toBe(errorCodes.INVALID_FETCH_SESSION_EPOCH);
-    expect(ask({ sessionId: own, sessionEpoch: 1 }, IDS_VERSION)).toBe(errorCodes.FETCH_SESSION_TOPIC_ID_ERROR);
-    expect(ask({ sessionId: own, sessionEpoch: 1 })).toBe(errorCodes.NONE);
+    expect(send({ sessionId: own, sessionEpoch: 2 })).toBe(errorCodes.INVALID_FETCH_SESSION_EPOCH);
+    expect(send({ sessionId: own, sessionEpoch: 1 }, IDS_VERSION)).toBe(errorCodes.FETCH_SESSION_TOPIC_ID_ERROR);
+    expect(send({ sessionId: own, sessionEpoch: 1 })).toBe(errorCodes.NONE);
   });
 
-  it("is answered when the next one comes, which finds what the first one would have been told", () => {
+  it("is superseded by the next fetch, which returns its results", () => {
     client.poll();
     const first = client.begin({ maxWaitMs: 20_000, minBytes: 1000 });
     admin.produceAcked("b", ["1"]);
     const second = client.begin({ sessionEpoch: 2 });
     expect(first().errorCode).toBe(errorCodes.INVALID_FETCH_SESSION_EPOCH);
-    expect(told(second())).toEqual(["b"]);
+    expect(topicsOf(second())).toEqual(["b"]);
   });
 
-  it("is told more when it wants to read what is not committed", () => {
+  it("returns more after a switch to read_uncommitted", () => {
     client.poll({ isolationLevel: 1 });
-    const look = vi.spyOn(inspectNode(sim.node)!.replicas, "partition");
+    const spy = vi.spyOn(inspectNode(sim.node)!.replicas, "partition");
     client.poll({ isolationLevel: 0 });
-    expect(look).toHaveBeenCalledTimes(TOPICS.length);
+    expect(spy).toHaveBeenCalledTimes(TOPICS.length);
   });
 
-  it("is told when it may not read a topic any more", () => {
+  it("reports a topic that is no longer authorized", () => {
     client.poll();
-    expect(told(client.poll())).toEqual([]);
+    expect(topicsOf(client.poll())).toEqual([]);
     forbidden = "b";
-    const refused = client.poll();
-    expect(told(refused)).toEqual(["b"]);
-    expect(refused.responses[0]!.partitions[0]!.errorCode).toBe(errorCodes.TOPIC_AUTHORIZATION_FAILED);
+    const rejected = client.poll();
+    expect(topicsOf(rejected)).toEqual(["b"]);
+    expect(rejected.responses[0]!.partitions[0]!.errorCode).toBe(errorCodes.TOPIC_AUTHORIZATION_FAILED);
     forbidden = null;
-    expect(told(client.poll())).toEqual(["b"]);
-    expect(told(client.poll())).toEqual([]);
+    expect(topicsOf(client.poll())).toEqual(["b"]);
+    expect(topicsOf(client.poll())).toEqual([]);
   });
 
-  it("goes on when the client is gone that had read the partition before it", () => {
+  it("continues after an earlier reader of the partition disconnects", () => {
     client.poll();
     const other = new SessionClient(sim, NAMES_VERSION);
     other.want({ name: "a", topicId: "" }, 0);
@@ -140,20 +140,20 @@ describe("a fetch with a session", () => {
     client.reconnect();
     for (const value of ["1", "2", "3"]) {
       admin.produceAcked("a", [value]);
-      expect(told(other.poll())).toEqual(["a"]);
-      expect(told(other.poll())).toEqual([]);
+      expect(topicsOf(other.poll())).toEqual(["a"]);
+      expect(topicsOf(other.poll())).toEqual([]);
     }
   });
 
-  it("costs a partition nothing when its client is gone", () => {
+  it("causes no work for a partition after its client disconnects", () => {
     client.poll();
     client.begin({ maxWaitMs: 1000 });
     client.reconnect();
-    const look = vi.spyOn(inspectNode(sim.node)!.replicas, "partition");
+    const spy = vi.spyOn(inspectNode(sim.node)!.replicas, "partition");
     new SimConnection(sim).ask(produce, produceBody("a", ["1"]), 9);
     sim.advance(2000);
-    // The producer's own.
-    expect(look).toHaveBeenCalledTimes(1);
+    // The call made by the produce request.
+    expect(spy).toHaveBeenCalledTimes(1);
     expect(sim.logger.lines.filter(({ level }) => level === "error")).toEqual([]);
   });
 });
@@ -173,7 +173,7 @@ describe("the sessions of a node", () => {
 
   class Client {
     isOver = false;
-    readonly atEnd: ConnectionLife["atEnd"] = new Set();
+    readonly atEnd: ConnectionLifetime["atEnd"] = new Set();
     readonly #sessions: FetchSessions;
     #id = 0;
     #epoch = 0;
@@ -182,7 +182,7 @@ describe("the sessions of a node", () => {
       this.#sessions = sessions;
     }
 
-    /** Whether it gets a session with so many partitions. */
+    /** Returns whether the client gets a session with this many partitions. */
     open(size: number): boolean {
       const parts = topicWith(0, size).partitions.map((wanted) => new FetchedPartition(topicWith(0, 0), wanted));
       this.#epoch = 0;
@@ -191,7 +191,7 @@ describe("the sessions of a node", () => {
       return this.#id !== 0;
     }
 
-    /** The error that its next fetch gets; `size`: it names so many more partitions. */
+    /** Returns the error of the next fetch, which adds `size` partitions. */
     use(from = 0, size = 0): number {
       const session = this.#sessions.resume(this.#received({ topics: size > 0 ? [topicWith(from, size)] : [] }));
       this.#epoch++;
@@ -229,17 +229,17 @@ describe("the sessions of a node", () => {
     const [one, other] = [new Client(sessions), new Client(sessions)];
     expect([one.open(10), other.open(5)]).toEqual([true, true]);
     expect([sessions.size, sessions.partitionCount]).toEqual([2, 15]);
-    // It has one only.
+    // A connection has only one session.
     expect(one.open(7)).toBe(true);
     expect([sessions.size, sessions.partitionCount]).toEqual([2, 12]);
     one.end();
     expect([sessions.size, sessions.partitionCount]).toEqual([1, 5]);
-    // Its answer came too late.
+    // The response came too late.
     expect(one.open(10)).toBe(false);
     expect(other.use()).toBe(errorCodes.NONE);
   });
 
-  it("give way to larger ones after two minutes, and to all when they have not been used for so long", () => {
+  it("are evicted by larger ones after two minutes, and by any after two idle minutes", () => {
     const sessions = make({ sessionsMax: 2 });
     const [small, large, next, last] = [2, 20, 10, 1].map((size) => ({ size, client: new Client(sessions) }));
     for (const { client, size } of [small!, large!]) expect(client.open(size)).toBe(true);
@@ -258,7 +258,7 @@ describe("the sessions of a node", () => {
     expect(large!.client.use()).toBe(errorCodes.FETCH_SESSION_ID_NOT_FOUND);
   });
 
-  it("have no more partitions together than there is memory for", () => {
+  it("stay within the total partition limit", () => {
     const sessions = make({ sessionsMax: 10, partitionsMax: 100 });
     const [one, other] = [new Client(sessions), new Client(sessions)];
     expect(one.open(101)).toBe(false);

@@ -1,36 +1,36 @@
 import { errorCodes } from "@chronik/kafka-protocol";
-import type { Clock, ConnectionLife, Random, RequestContext } from "../ports.ts";
-import { FetchSession, type Findings } from "./fetch-session.ts";
+import type { Clock, ConnectionLifetime, Random, RequestContext } from "../ports.ts";
+import { type FetchResults, FetchSession } from "./fetch-session.ts";
 import { type FetchRequest, type ReceivedFetch, usesTopicIds } from "./received-fetch.ts";
 
 export const NO_SESSION = 0;
 const INITIAL_EPOCH = 0;
 const FINAL_EPOCH = -1;
 const ID_BOUND = 2 ** 31 - 1;
-/** A session is not taken from a client that has had it for less time, unless it has not used it for as long. As in Kafka. */
+/** As in Kafka, a session younger than this is not evicted, and one that is idle for this long always can be. */
 const EVICTION_MS = 120_000;
-/** Of all sessions together. Each takes some 250 bytes. */
+/** Limit across all sessions. A partition takes about 250 bytes. */
 const PARTITIONS_MAX = 400_000;
 
-/** Whether the request names all that it wants. */
+/** Whether the request is a full fetch rather than an incremental one. */
 export function isFull({ sessionEpoch }: FetchRequest): boolean {
   return sessionEpoch === INITIAL_EPOCH || sessionEpoch === FINAL_EPOCH;
 }
 
 /**
- * The fetch sessions of a node. A client whose session is gone, or that gets none, names all of its partitions again, and is served all the same.
+ * A node's fetch session cache. A client that has no session is still served, using full fetches.
  *
  * Invariants:
- * - A connection has one session at most, which nobody else can use, and which ends with it.
- * - There are no more sessions than `max.incremental.fetch.session.cache.slots`, and no more partitions in them than {@link PARTITIONS_MAX}. A new one takes
- *   the place of one that has not been used for long, or else of one that has fewer partitions, by Kafka's rules.
+ * - A connection has at most one session, which is private to it and ends with it.
+ * - There are at most `max.incremental.fetch.session.cache.slots` sessions, with at most {@link PARTITIONS_MAX}
+ *   partitions in total. As in Kafka, a new session evicts an idle one, or else one with fewer partitions.
  */
 export class FetchSessions {
   readonly #ports: { readonly clock: Clock; readonly random: Random };
   readonly #sessionsMax: number;
   readonly #partitionsMax: number;
-  /** The one that was used last is the last. */
-  readonly #sessions = new Map<ConnectionLife, FetchSession>();
+  /** Ordered from least to most recently used. */
+  readonly #sessions = new Map<ConnectionLifetime, FetchSession>();
   #cost = 0;
 
   constructor(
@@ -46,14 +46,14 @@ export class FetchSessions {
     return this.#sessions.size;
   }
 
-  /** How many partitions all sessions have together. */
+  /** Total number of partitions in all sessions. */
   get partitionCount(): number {
     let count = 0;
     for (const { size } of this.#sessions.values()) count += size;
     return count;
   }
 
-  /** The session that a request goes on with, which knows then what that says; or Kafka's error. */
+  /** Applies an incremental request to its session. Returns the session or an error code. */
   resume({ request, context }: ReceivedFetch): FetchSession | number {
     const { connection } = context;
     const session = connection && this.#sessions.get(connection);
@@ -73,13 +73,13 @@ export class FetchSessions {
     return session;
   }
 
-  /** For a full fetch that is answered now: the id of the session that goes on from there, or 0 where there is none. */
-  open(fetch: Findings, { request, context }: ReceivedFetch): number {
+  /** Creates a session from a full fetch that is about to respond. Returns its id, or 0 if none was created. */
+  open(fetch: FetchResults, { request, context }: ReceivedFetch): number {
     const { connection } = context;
     if (request.sessionEpoch !== INITIAL_EPOCH || connection === undefined || connection.isOver) return NO_SESSION;
     this.close(context);
     const nowMs = this.#ports.clock.monotonicMs();
-    if (!this.#makeRoom(fetch.parts.length, nowMs)) return NO_SESSION;
+    if (!this.#evictFor(fetch.parts.length, nowMs)) return NO_SESSION;
     const id = 1 + this.#ports.random.below(ID_BOUND);
     const session = new FetchSession({ id, usesTopicIds: usesTopicIds(context), nowMs, request });
     session.begin(fetch);
@@ -93,14 +93,14 @@ export class FetchSessions {
     return id;
   }
 
-  /** Ends the session of a connection, if it has one. */
+  /** Closes the connection's session, if any. */
   close({ connection }: RequestContext): void {
     if (connection !== undefined) this.#end(connection, errorCodes.FETCH_SESSION_ID_NOT_FOUND);
   }
 
-  readonly #connectionEnded = (connection: ConnectionLife): void => this.#end(connection, null);
+  readonly #connectionEnded = (connection: ConnectionLifetime): void => this.#end(connection, null);
 
-  #end(connection: ConnectionLife, errorCode: number | null): void {
+  #end(connection: ConnectionLifetime, errorCode: number | null): void {
     const session = this.#sessions.get(connection);
     if (session === undefined) return;
     this.#sessions.delete(connection);
@@ -108,23 +108,23 @@ export class FetchSessions {
     session.end(errorCode);
   }
 
-  /** False where all others have more right to be there. */
-  #makeRoom(size: number, nowMs: number): boolean {
+  /** Evicts sessions to fit a new one. Returns false if not enough can be evicted. */
+  #evictFor(size: number, nowMs: number): boolean {
     if (size > this.#partitionsMax) return false;
     while (this.#sessions.size >= this.#sessionsMax || this.#cost + size > this.#partitionsMax) {
-      const connection = this.#leastWorthy(size, nowMs);
+      const connection = this.#evictionCandidate(size, nowMs);
       if (connection === null) return false;
       this.#end(connection, errorCodes.FETCH_SESSION_ID_NOT_FOUND);
     }
     return true;
   }
 
-  /** Whose session a new one of that size may replace. */
-  #leastWorthy(size: number, nowMs: number): ConnectionLife | null {
-    let least: ConnectionLife | null = null;
+  /** Returns the connection whose session a new one of this size may evict. */
+  #evictionCandidate(size: number, nowMs: number): ConnectionLifetime | null {
+    let least: ConnectionLifetime | null = null;
     let leastSize = size;
     for (const [connection, session] of this.#sessions) {
-      // The first of them is the one that has not been used for longest.
+      // The least recently used session comes first.
       if (nowMs - session.lastUsedMs > EVICTION_MS) return connection;
       if (session.lastUsedMs - session.createdMs <= EVICTION_MS || session.size >= leastSize) continue;
       least = connection;

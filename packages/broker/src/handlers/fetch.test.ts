@@ -5,11 +5,11 @@ import { SimNode } from "../testing/sim-node.ts";
 
 let sim: SimNode;
 let client: SimClient;
-/** Reads that the disk has not answered, on its other threads. */
+/** Pending asynchronous disk reads. */
 let reads: (() => void)[];
 
 beforeEach(() => {
-  // What was written is soon taken to be in the page cache no more.
+  // Treat all written records as evicted from the page cache.
   sim = new SimNode({ seed: 5, wal: { recentBytes: 0 } });
   reads = [];
   const { disk } = sim;
@@ -26,7 +26,7 @@ beforeEach(() => {
   }
 });
 
-/** Asks for all of both topics, and waits until the disk is asked for the first. */
+/** Fetches both topics and waits for the first disk read. */
 function fetchBoth() {
   const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 1000 }];
   const topics = ["t", "u"].map((topic) => ({ topic, partitions }));
@@ -35,8 +35,8 @@ function fetchBoth() {
   return waiting;
 }
 
-/** The error of each partition, or how many batches there are for it. */
-function answered(waiting: ReturnType<typeof fetchBoth>): (string | number)[] {
+/** Returns each partition's error or batch count. */
+function resultsOf(waiting: ReturnType<typeof fetchBoth>): (string | number)[] {
   sim.until(() => {
     reads.shift()?.();
     return waiting.settled;
@@ -48,32 +48,32 @@ function answered(waiting: ReturnType<typeof fetchBoth>): (string | number)[] {
 }
 
 describe("a fetch of records that are not in the page cache", () => {
-  it("waits for the disk, and nobody else does", () => {
+  it("waits for the disk without blocking other requests", () => {
     const waiting = fetchBoth();
     expect(client.produce("t", ["d"])?.errorCode).toBe(0);
     expect(waiting.settled).toBe(false);
-    expect(answered(waiting)).toEqual([3, 3]);
+    expect(resultsOf(waiting)).toEqual([3, 3]);
   });
 
-  it("is told what has become of the partitions meanwhile, also of one that was read before", () => {
+  it("reflects partition changes during the read, even for a partition that was already read", () => {
     const waiting = fetchBoth();
     reads.shift()!();
     sim.until(() => reads.length > 0);
     client.ask(deleteTopics, { topicNames: ["t"], timeoutMs: 1000 }, { version: 5 });
     const partitions = [{ partitionIndex: 0, offset: 2 }];
     client.ask(deleteRecords, { topics: [{ name: "u", partitions }], timeoutMs: 1000 }, { version: 2 });
-    expect(answered(waiting)).toEqual([
+    expect(resultsOf(waiting)).toEqual([
       `error ${errorCodes.UNKNOWN_TOPIC_OR_PARTITION}`,
       `error ${errorCodes.OFFSET_OUT_OF_RANGE}`,
     ]);
     expect(sim.logger.lines.filter(({ level }) => level === "error")).toEqual([]);
   });
 
-  it("waits for its turn where others read from the disk", () => {
+  it("is queued while other fetches read from disk", () => {
     const waiting = [fetchBoth(), fetchBoth(), fetchBoth()];
     sim.advance(100);
     expect(reads).toHaveLength(2);
-    expect(waiting.map(answered)).toEqual([
+    expect(waiting.map(resultsOf)).toEqual([
       [3, 3],
       [3, 3],
       [3, 3],
@@ -82,15 +82,15 @@ describe("a fetch of records that are not in the page cache", () => {
 });
 
 describe.each([
-  ["that were written lately", {}],
+  ["that were written recently", {}],
   ["that are not in the page cache", { wal: { recentBytes: 0 } }],
-])("while clients that read nothing have taken the memory for responses, a fetch of records %s", (_, wal) => {
-  const ask = (topic: string) => {
+])("while stalled clients have exhausted the response memory pool, a fetch of records %s", (_, wal) => {
+  const send = (topic: string) => {
     const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 1_000_000 }];
     return { maxWaitMs: 500, minBytes: 1, topics: [{ topic, partitions }] };
   };
 
-  it("is answered at once where it is small, and else when one of them is gone", () => {
+  it("gets an immediate response if it is small, and otherwise when one of them disconnects", () => {
     sim = new SimNode({ seed: 5, ...wal, options: { queuedResponseBytesMax: 100_000 } });
     sim.start();
     client = new SimClient(sim);
@@ -101,10 +101,10 @@ describe.each([
     }
     const closed: string[] = [];
     const deaf = new SimClient(sim, { takenBytes: 0, write: () => false, close: (reason) => closed.push(reason) });
-    deaf.send(fetch, ask("large"), { version: 11 });
+    deaf.send(fetch, send("large"), { version: 11 });
     sim.advance(100);
-    const waiting = client.send(fetch, ask("large"), { version: 11 });
-    expect(client.ask(fetch, ask("small"), { version: 11, withinMs: 100 })!.responses).toHaveLength(1);
+    const waiting = client.send(fetch, send("large"), { version: 11 });
+    expect(client.ask(fetch, send("small"), { version: 11, withinMs: 100 })!.responses).toHaveLength(1);
     sim.advance(5000);
     expect([waiting.settled, closed]).toEqual([false, []]);
     sim.until(() => waiting.settled, 10_000);

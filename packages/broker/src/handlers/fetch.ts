@@ -14,16 +14,20 @@ const SESSIONS_MAX = 1000;
 /**
  * Fetch (key 1), for consumers.
  *
- * Behavior: reads up to the high watermark, or to the last stable offset where the client wants committed transactions only; 8 MiB at most. Waits until `minBytes` are there, or as much as the response or the client's limit
- * for a partition lets through, at most `maxWaitMs`; an error is answered at once, and so is who wants records that were not written lately. At
- * least one batch is returned where there is one, even over the limits, and always the whole batch that contains the offset. An offset is out of range only beyond the log's end: between the high watermark and the end it is one that a new
- * leader has not confirmed yet, and the consumer must wait there rather than reset. So is every offset for a consumer whose last record is
- * of an epoch before all that the log has: it read from a log that was lost.
+ * Behavior:
+ * - Reads up to the high watermark, or the last stable offset for read_committed, and at most 8 MiB.
+ * - Waits up to `maxWaitMs` until `minBytes` are available, or as much as the response and partition limits allow.
+ *   Errors and fetches of older records do not wait.
+ * - Returns at least one batch if there is one, even above the limits, and always the whole batch that contains the
+ *   offset.
+ * - An offset is out of range only beyond the log end. One between the high watermark and the log end has not been
+ *   confirmed by a new leader yet, and the consumer must wait rather than reset.
+ * - Every offset is out of range for a consumer whose last fetched epoch precedes all epochs of the log: it read from a
+ *   log that was lost.
  *
- * Version notes: from v7 on a client may have a session (KIP-227, `fetch-sessions.ts`). From v9 on the
- * client's leader epoch fences (KIP-320), from v12 on so does the epoch that it read last. From v11 on a client that names its rack is also served by
- * followers, and sent to one by `replica.selector.class` (KIP-392). Topic ids from v13 on. From v16 on
- * the new leader's endpoint is told (KIP-951).
+ * Version notes: v7 adds sessions (KIP-227, `fetch-sessions.ts`). v9 validates the client's leader epoch (KIP-320), v12
+ * its last fetched epoch. From v11 on, followers also serve clients that name a rack, and `replica.selector.class`
+ * redirects them (KIP-392). v13 uses topic ids. v16 returns the new leader's endpoint (KIP-951).
  */
 export function fetchHandler(services: Services): Handler<typeof fetch> {
   const { ports, options } = services;
@@ -32,22 +36,22 @@ export function fetchHandler(services: Services): Handler<typeof fetch> {
   return handler(fetch, (request, context, respond) => {
     services.stats.fetchRequests++;
     const received = { request, context, respond };
-    const refuse = (errorCode: number) => respond({ errorCode, sessionId: NO_SESSION, responses: [] });
-    if (isFromFollower(request)) return refuse(errorCodes.INVALID_REQUEST);
+    const respondEmpty = (errorCode: number) => respond({ errorCode, sessionId: NO_SESSION, responses: [] });
+    if (isFromFollower(request)) return respondEmpty(errorCodes.INVALID_REQUEST);
     if (isFull(request)) {
       if (request.sessionId !== NO_SESSION) sessions.close(context);
       return new FullFetch(node, received).begin();
     }
     const session = sessions.resume(received);
-    if (typeof session === "number") return refuse(session);
+    if (typeof session === "number") return respondEmpty(session);
     if (session.size > 0) return new SessionFetch(node, received, session).begin();
-    // As in Kafka, a session without partitions is over.
+    // As in Kafka, a session without partitions is closed.
     sessions.close(context);
-    refuse(errorCodes.NONE);
+    respondEmpty(errorCodes.NONE);
   });
 }
 
-/** Followers do not fetch: the leader sends them what there is. */
+/** Followers never fetch: the leader pushes records to them. */
 function isFromFollower({ replicaId, replicaState }: FetchRequest): boolean {
   return replicaId >= 0 || replicaState.replicaId >= 0;
 }

@@ -15,16 +15,17 @@ export const READ_COMMITTED = 1;
 const EMPTY = new Uint8Array(0);
 const NO_TRANSACTIONS: readonly AbortedTransaction[] = [];
 
-/** What holds for all partitions of a fetch. */
+/** Parameters that apply to all partitions of a fetch. */
 export interface FetchRules {
   readonly isolationLevel: number;
-  /** How many bytes the client waits for. */
+  /** Number of bytes that the client waits for. */
   readonly minBytes: number;
 }
 
 /**
- * One partition of a fetch: what the client wants, what there is for it, and the partition's part of the response, which is encoded as it stands.
- * There may be ten thousand of them in a fetch, and news in none: all are made alike, and nothing more is made for them.
+ * One partition of a fetch: the request parameters, the available data, and the partition's part of the response. The
+ * object is encoded directly. A fetch may have ten thousand idle partitions, so all instances have the same shape and
+ * need no further allocations.
  */
 export class FetchedPartition implements PartitionResponse {
   readonly partitionIndex: number;
@@ -34,23 +35,23 @@ export class FetchedPartition implements PartitionResponse {
   logStartOffset = -1;
   divergingEpoch?: { epoch: number; endOffset: number };
   currentLeader?: { leaderId: number; leaderEpoch: number };
-  /** Null where the client takes records of any transaction. Else the aborted ones that {@link records} are of. */
+  /** Null for read_uncommitted. Otherwise the aborted transactions that overlap {@link records}. */
   abortedTransactions: readonly AbortedTransaction[] | null = null;
   preferredReadReplica = -1;
   records: Uint8Array = EMPTY;
 
   readonly topic: Pick<TopicRequest, "topic" | "topicId">;
   readonly wanted: ElementOf<TopicRequest["partitions"]>;
-  /** Null where this node has nothing of it for the client. */
+  /** Null if this node cannot serve the partition. */
   partition: Partition | null = null;
-  /** What the metadata says of it, where somebody else may lead it. */
-  refusedImage: PartitionImage | null = null;
-  /** The epoch that this node leads it in; undefined where it follows. */
+  /** The partition's metadata after a failed lookup, for the leader hint. */
+  rejectedImage: PartitionImage | null = null;
+  /** The leader epoch; undefined if this node is a follower. */
   #leaderEpoch: number | undefined;
   #loaded: LoadedPart | null = null;
-  /** Exclusive: up to here the client may read. */
+  /** Exclusive limit of what the client may read. */
   #endOffset = 0;
-  /** How many bytes there are for the client; `Infinity` where it would not be given more, however long it waited. */
+  /** Bytes available to the client; `Infinity` if waiting cannot increase what it gets. */
   availableBytes = 0;
 
   constructor(topic: Pick<TopicRequest, "topic" | "topicId">, wanted: ElementOf<TopicRequest["partitions"]>) {
@@ -59,21 +60,24 @@ export class FetchedPartition implements PartitionResponse {
     this.partitionIndex = wanted.partition;
   }
 
-  /** Something that waiting would not mend. */
+  /** Whether there is an error or a divergence, which waiting would not resolve. */
   get isUrgent(): boolean {
     return this.errorCode !== errorCodes.NONE || this.divergingEpoch !== undefined;
   }
 
-  /** Whether what the client wants is most likely in the system's page cache. */
+  /** Whether the requested records are probably in the page cache. */
   get isRecent(): boolean {
     return this.partition?.replica.log.isRecent(this.wanted.fetchOffset) !== false;
   }
 
-  /** Takes over what is so now. Reads no records, and drops those that were read if somebody else may have led the partition since. */
-  look(found: PartitionLookup, rules: FetchRules): void {
+  /**
+   * Refreshes the partition's state without reading records. Drops records already read if the leadership has changed
+   * since.
+   */
+  update(found: PartitionLookup, rules: FetchRules): void {
     this.availableBytes = 0;
     if ("error" in found) {
-      this.refusedImage = found.image;
+      this.rejectedImage = found.image;
       return this.#fail(found.error);
     }
     const { partition } = found;
@@ -85,7 +89,8 @@ export class FetchedPartition implements PartitionResponse {
     this.highWatermark = highWatermark;
     this.logStartOffset = replica.logStartOffset;
     const lastRead = lastFetchedEpoch < 0 ? null : epochEnd(replica, lastFetchedEpoch);
-    // Where this log never had an epoch so early, nothing of what the client has read is in it: it has to begin anew.
+    // If the log never had such an early epoch, it has none of the records that the client read, so the client must
+    // reset.
     if (fetchOffset < replica.logStartOffset || fetchOffset > replica.logEndOffset || lastRead === undefined) {
       SIMULATION: globalThis.chronikSometimes?.("a fetch is out of range");
       this.errorCode = errorCodes.OFFSET_OUT_OF_RANGE;
@@ -94,18 +99,18 @@ export class FetchedPartition implements PartitionResponse {
     this.lastStableOffset = Math.min(partition.lastStableOffset, highWatermark);
     const isCommittedOnly = rules.isolationLevel === READ_COMMITTED;
     this.#endOffset = isCommittedOnly ? this.lastStableOffset : highWatermark;
-    // Where records were read already, it holds those that they are of.
+    // Keep the aborted transactions of records that were already read.
     if (isCommittedOnly) this.abortedTransactions ??= NO_TRANSACTIONS;
-    // The log that the client has read from parts from this one (KIP-595).
+    // The log that the client read has diverged from this one (KIP-595).
     if (lastRead !== null && (lastRead.epoch < lastFetchedEpoch || lastRead.endOffset < fetchOffset)) {
-      SIMULATION: globalThis.chronikSometimes?.("a consumer is told where its log diverges");
+      SIMULATION: globalThis.chronikSometimes?.("a consumer receives a diverging epoch");
       this.divergingEpoch = lastRead;
       return;
     }
     if (fetchOffset < this.#endOffset) this.#measure(partition, rules.minBytes);
   }
 
-  /** Sends the client to a replica that is nearer to it; −1: it goes on here. */
+  /** Redirects the client to a closer replica; -1 keeps it on this node. */
   redirect(node: number): void {
     this.preferredReadReplica = node;
     if (node < 0) return;
@@ -113,7 +118,7 @@ export class FetchedPartition implements PartitionResponse {
     this.records = EMPTY;
   }
 
-  /** Has what {@link read} would wait for read on another thread. */
+  /** Prefetches on another thread, so that {@link read} does not block. */
   load(bytesLeft: number, done: () => void): void {
     const { wanted } = this;
     const bytesMax = Math.max(1, Math.min(wanted.partitionMaxBytes, bytesLeft));
@@ -126,7 +131,7 @@ export class FetchedPartition implements PartitionResponse {
     );
   }
 
-  /** Reads up to so many bytes; returns how many. `isFirst`: at least a whole batch, whatever its size. */
+  /** Reads up to `bytesLeft` bytes and returns the size. With `isFirst`, reads at least one batch of any size. */
   read({ bytesLeft, isFirst }: { readonly bytesLeft: number; readonly isFirst: boolean }): number {
     const { partition, wanted } = this;
     const loaded = this.#loaded;
@@ -136,7 +141,7 @@ export class FetchedPartition implements PartitionResponse {
     try {
       const range = { offset: wanted.fetchOffset, bytesMax: Math.max(1, bytesMax), endOffset: this.#endOffset };
       const records = readForConsumer(partition.replica, loaded === null ? range : { ...range, loaded });
-      // The log returns at least one batch; beyond the limits that is owed to the first partition only.
+      // The log returns at least one batch, but only the first partition may exceed the limits.
       if (records.byteLength > bytesMax && !isFirst) return 0;
       if (this.abortedTransactions !== null) this.abortedTransactions = abortedAmong(partition, records);
       this.records = records;
@@ -148,15 +153,15 @@ export class FetchedPartition implements PartitionResponse {
   }
 
   /**
-   * Batches are whole and do not fill a limit exactly. So it is not by what could be sent that it is decided whether there is enough, but, as in Kafka, by what
-   * lies in the log.
+   * Whole batches rarely fill a limit exactly. As in Kafka, `minBytes` is therefore compared with the bytes in the log,
+   * not with the bytes that would be sent.
    */
   #measure(partition: Partition, minBytes: number): void {
     const { log } = partition.replica;
     const endOffset = Math.min(this.#endOffset, log.readableEndOffset);
     if (this.wanted.fetchOffset >= endOffset) return;
     if (minBytes <= 1 || !this.isRecent) {
-      // Whoever wants old records has more to read than they would wait for, or very soon nothing: the disk is not asked how much it is.
+      // A reader of old records either has plenty to read or will soon catch up, so skip the disk access for the size.
       this.availableBytes = Math.max(1, minBytes);
       return;
     }
@@ -182,7 +187,7 @@ export class FetchedPartition implements PartitionResponse {
     this.drop();
   }
 
-  /** Forgets what was read. */
+  /** Discards the records that were read. */
   drop(): void {
     this.records = EMPTY;
     this.abortedTransactions = null;

@@ -5,7 +5,7 @@ import { findCoordinatorHandler } from "./find-coordinator.ts";
 
 const NODE = { nodeId: 2, host: "two", port: 9093 };
 const SELF = { nodeId: 1, host: "one", port: 9092 };
-const NOBODY = { nodeId: -1, host: "", port: -1 };
+const NO_NODE = { nodeId: -1, host: "", port: -1 };
 const GROUP = 0;
 const TRANSACTION = 1;
 
@@ -24,8 +24,8 @@ function setUp(whyNot: string | null = null) {
 
 test.each([0, 1, 2, 3])("one group, in version %i", (version) => {
   const { handler, groups } = setUp();
-  const { answer } = call(handler, version, { key: "group" });
-  expect(answer).toMatchObject({ ...NODE, errorCode: errorCodes.NONE, errorMessage: version === 0 ? "" : null });
+  const { response } = call(handler, version, { key: "group" });
+  expect(response).toMatchObject({ ...NODE, errorCode: errorCodes.NONE, errorMessage: version === 0 ? "" : null });
   expect(groups.ensureInternalTopic).not.toHaveBeenCalled();
 });
 
@@ -35,41 +35,41 @@ test.each([
 ])("several keys of type %i", (keyType, known) => {
   const { handler } = setUp();
   for (const version of [4, 5, 6]) {
-    const { answer } = call(handler, version, { keyType, coordinatorKeys: [known, "unknown"] });
-    expect(answer?.coordinators).toMatchObject([
+    const { response } = call(handler, version, { keyType, coordinatorKeys: [known, "unknown"] });
+    expect(response?.coordinators).toMatchObject([
       { key: known, ...NODE, errorCode: errorCodes.NONE, errorMessage: null },
-      { key: "unknown", ...NOBODY, errorCode: errorCodes.COORDINATOR_NOT_AVAILABLE, errorMessage: expect.any(String) },
+      { key: "unknown", ...NO_NODE, errorCode: errorCodes.COORDINATOR_NOT_AVAILABLE, errorMessage: expect.any(String) },
     ]);
   }
 });
 
-test("where nobody is found, the topic is created, and no other", () => {
+test("creates only the matching internal topic if there is no coordinator", () => {
   const { handler, groups, transactions } = setUp();
-  const { answer } = call(handler, 3, { key: "unknown" });
-  expect(answer).toMatchObject({ ...NOBODY, errorCode: errorCodes.COORDINATOR_NOT_AVAILABLE });
+  const { response } = call(handler, 3, { key: "unknown" });
+  expect(response).toMatchObject({ ...NO_NODE, errorCode: errorCodes.COORDINATOR_NOT_AVAILABLE });
   expect(groups.ensureInternalTopic).toHaveBeenCalledOnce();
   expect(transactions.ensureInternalTopic).not.toHaveBeenCalled();
   call(handler, 3, { keyType: TRANSACTION, key: "unknown" });
   expect(transactions.ensureInternalTopic).toHaveBeenCalledOnce();
 });
 
-test("share groups have no coordinator here", () => {
+test("share groups have no coordinator", () => {
   const { handler } = setUp();
-  const { answer } = call(handler, 6, { keyType: 2, coordinatorKeys: ["group"] });
-  expect(answer?.coordinators).toMatchObject([{ ...NOBODY, errorCode: errorCodes.INVALID_REQUEST }]);
+  const { response } = call(handler, 6, { keyType: 2, coordinatorKeys: ["group"] });
+  expect(response?.coordinators).toMatchObject([{ ...NO_NODE, errorCode: errorCodes.INVALID_REQUEST }]);
 });
 
-test("a transactional id is told why there are no transactions yet", () => {
+test("explains why transactions are not available yet", () => {
   const { handler, transactions } = setUp("nodes are too old");
-  const { answer } = call(handler, 3, { keyType: TRANSACTION, key: "transaction" });
-  expect(answer).toMatchObject({ errorCode: errorCodes.INVALID_REQUEST, errorMessage: "nodes are too old" });
+  const { response } = call(handler, 3, { keyType: TRANSACTION, key: "transaction" });
+  expect(response).toMatchObject({ errorCode: errorCodes.INVALID_REQUEST, errorMessage: "nodes are too old" });
   expect(transactions.ensureInternalTopic).not.toHaveBeenCalled();
 });
 
-test("where its client would keep the reason to itself, it is sent to this node, which refuses it", () => {
+test("a client that would hide the reason is sent to this node, which rejects InitProducerId", () => {
   const { handler } = setUp("nodes are too old");
   for (const version of [1, 2]) {
-    const { answer } = call(handler, version, { keyType: TRANSACTION, key: "transaction" });
-    expect(answer).toMatchObject({ ...SELF, errorCode: errorCodes.NONE });
+    const { response } = call(handler, version, { keyType: TRANSACTION, key: "transaction" });
+    expect(response).toMatchObject({ ...SELF, errorCode: errorCodes.NONE });
   }
 });

@@ -5,11 +5,11 @@ import { FetchedPartition } from "./fetched-partition.ts";
 import { PendingFetch } from "./pending-fetch.ts";
 import type { FetchedTopic } from "./received-fetch.ts";
 
-/** A fetch that names all of its partitions, and is told of all of them. */
+/** A fetch whose request and response list all partitions. */
 export class FullFetch extends PendingFetch {
   readonly #topics: (FetchedTopic & { readonly partitions: FetchedPartition[] })[] = [];
 
-  /** Answers, or waits. */
+  /** Responds immediately or starts waiting. */
   begin(): void {
     const { request } = this.received;
     const image = this.node.services.image();
@@ -18,20 +18,20 @@ export class FullFetch extends PendingFetch {
       const partitions: FetchedPartition[] = [];
       for (const wanted of topic.partitions) {
         const part = new FetchedPartition(topic, wanted);
-        this.look(part, image, found);
+        this.update(part, image, found);
         partitions.push(part);
         this.parts.push(part);
       }
       this.#topics.push({ topic: topic.topic, topicId: topic.topicId, partitions });
     }
-    if (this.suffices || request.topics.length === 0 || request.maxWaitMs <= 0) this.answer();
+    if (this.suffices || request.topics.length === 0 || request.maxWaitMs <= 0) this.readAndRespond();
     else new FetchWait(this, this.node.services.ports.timers).begin(request.maxWaitMs);
   }
 
-  protected tell(): void {
+  protected sendResponse(): void {
     if (this.isOverQuota())
       return this.received.respond({ errorCode: errorCodes.NONE, sessionId: NO_SESSION, responses: [] });
-    // What it is told must be what the partitions are now: from here on the session looks only at those that change.
+    // The response must reflect the current state, because the session examines only later changes.
     this.send(this.node.sessions.open(this, this.received), this.#topics);
   }
 }

@@ -57,7 +57,7 @@ import { offsetCommitHandler } from "./offset-commit.ts";
 import { offsetDeleteHandler } from "./offset-delete.ts";
 import { offsetFetchHandler } from "./offset-fetch.ts";
 import { offsetForLeaderEpochHandler } from "./offset-for-leader-epoch.ts";
-import { lettingOwn } from "./own-requests.ts";
+import { bypassForOwnRequests } from "./own-requests.ts";
 import { produceHandler } from "./produce.ts";
 import { removeRaftVoterHandler } from "./remove-raft-voter.ts";
 import { renewDelegationTokenHandler } from "./renew-delegation-token.ts";
@@ -71,24 +71,24 @@ import { unregisterBrokerHandler } from "./unregister-broker.ts";
 import { updateFeaturesHandler } from "./update-features.ts";
 import { writeTxnMarkersHandler } from "./write-txn-markers.ts";
 
-/** What this node coordinates. */
+/** The coordinators of this node. */
 export interface Coordinators {
   readonly groups: GroupCoordinator;
   readonly transactions: TransactionCoordinator;
   readonly links: TransactionPaths;
 }
 
-/** How partitions and the coordinators of transactions reach each other. */
+/** The connections between partitions and transaction coordinators. */
 export interface TransactionPaths {
-  /** On whichever nodes they are. */
+  /** The coordinators on all nodes. */
   readonly coordinators: AddPartitions;
-  /** That this node leads. */
+  /** The partitions that this node leads. */
   readonly partitions: EndTransaction;
 }
 
 /**
- * Every API that this broker answers, by its key: what is not here is not advertised. Each is behind its rule of `authorization/`; a handler
- * without one does not compile.
+ * Builds the table of handlers by API key. Only these APIs are advertised. Each handler is wrapped in its rule from
+ * `authorization/`; a handler without a rule does not compile.
  */
 export function handlerTable(
   services: Services,
@@ -97,7 +97,7 @@ export function handlerTable(
 ): ReadonlyMap<number, Handler> {
   const table = new Map<number, Handler>();
   const add = <Handlers extends readonly unknown[]>(...handlers: Handlers & WithRules<Handlers>): void => {
-    // A table needs one type for all of them; the session gives each handler the requests of its own API.
+    // The table needs a common type. The session passes each handler only requests of its own API.
     for (const handler of handlers as readonly Handler[])
       table.set(handler.api.key, inParts(handler, services.ports.timers));
   };
@@ -136,5 +136,5 @@ export function handlerTable(
     offsetDeleteHandler(groups),
   );
   const handlers = new Map([...table].sort(([a], [b]) => a - b));
-  return lettingOwn(handlers, authorized(handlers, services));
+  return bypassForOwnRequests(handlers, authorized(handlers, services));
 }

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import type { RequestContext } from "../ports.ts";
 import { ManualTurns } from "../testing/turns.ts";
 import type { Handler } from "./handler.ts";
-import { ANSWERED_LISTS, inParts } from "./in-parts.ts";
+import { inParts, SPLITTABLE_LISTS } from "./in-parts.ts";
 
 type Markers = readonly {
   readonly producerId: number;
@@ -22,7 +22,7 @@ const contextOf = (isOver: () => boolean) =>
   }) as RequestContext;
 const OPEN = contextOf(() => false);
 
-/** Answers each partition with its own number, and counts how many it was asked for on each turn. */
+/** A handler that echoes each partition's index and counts the partitions per event loop turn. */
 function markersRig() {
   const turns = new ManualTurns();
   const counts: number[] = [];
@@ -32,13 +32,13 @@ function markersRig() {
     handle(request, _context, respond) {
       const { markers } = request as { markers: Markers };
       counts.push(markers.flatMap(({ topics }) => topics.flatMap(({ partitionIndexes }) => partitionIndexes)).length);
-      waiting.push(() => respond({ markers: answerOf(markers) } as never));
+      waiting.push(() => respond({ markers: responseOf(markers) } as never));
     },
   };
   return { turns, counts, waiting, handler: inParts(handler, turns) };
 }
 
-function answerOf(markers: Markers) {
+function responseOf(markers: Markers) {
   return markers.map(({ producerId, topics }) => ({
     producerId,
     topics: topics.map(({ name, partitionIndexes }) => ({
@@ -49,7 +49,7 @@ function answerOf(markers: Markers) {
 }
 
 describe("a request with a long list", () => {
-  it("is handled a part on each turn, and answered as a whole in its order", () => {
+  it("is handled one part per event loop turn, and gets one response in order", () => {
     const turns = new ManualTurns();
     const counts: number[] = [];
     const handler: Handler = {
@@ -61,17 +61,17 @@ describe("a request with a long list", () => {
       },
     };
     const coordinatorKeys = numbers(2500).map(String);
-    let answer: unknown;
+    let reply: unknown;
     inParts(handler, turns).handle({ keyType: 1, coordinatorKeys } as never, OPEN, (response) => {
-      answer = response;
+      reply = response;
     });
-    expect([counts, answer]).toEqual([[1000], undefined]);
+    expect([counts, reply]).toEqual([[1000], undefined]);
     while (turns.next());
     expect(counts).toEqual([1000, 1000, 500]);
-    expect(answer).toEqual({ coordinators: coordinatorKeys.map((key) => ({ key })) });
+    expect(reply).toEqual({ coordinators: coordinatorKeys.map((key) => ({ key })) });
   });
 
-  it("has lists in its lists cut as well, whatever their lengths, and whichever part is answered first", () => {
+  it("has its nested lists split too, for any lengths and completion order", () => {
     const lengths = fc.constantFrom(0, 1, 3, 99, 100, 101, 350);
     const topics = fc.array(
       lengths.map((length) => ({ name: `topic-${length}`, partitionIndexes: numbers(length) })),
@@ -84,17 +84,17 @@ describe("a request with a long list", () => {
     fc.assert(
       fc.property(markers, fc.boolean(), (asked, lastFirst) => {
         const { turns, counts, waiting, handler } = markersRig();
-        const answers: unknown[] = [];
-        handler.handle({ markers: asked } as never, OPEN, (response) => answers.push(response));
+        const responses: unknown[] = [];
+        handler.handle({ markers: asked } as never, OPEN, (response) => responses.push(response));
         while (turns.next());
-        for (const answer of lastFirst ? waiting.reverse() : waiting) answer();
-        expect(answers).toEqual([{ markers: answerOf(asked) }]);
+        for (const reply of lastFirst ? waiting.reverse() : waiting) reply();
+        expect(responses).toEqual([{ markers: responseOf(asked) }]);
         expect(Math.max(...counts)).toBeLessThanOrEqual(100);
       }),
     );
   });
 
-  it("is given up where nobody waits for the answer any more", () => {
+  it("is abandoned when the connection closes", () => {
     const { turns, counts, handler } = markersRig();
     let isOver = false;
     const markers = [{ producerId: 1, topics: [{ name: "t", partitionIndexes: numbers(1000) }] }];
@@ -109,7 +109,7 @@ describe("a request with a long list", () => {
   });
 });
 
-it("what may be described at length is described once, however often it is named", () => {
+it("a repeated item with a large description is described once", () => {
   const seen: unknown[] = [];
   const handler: Handler = { api: describeGroups, handle: (request) => seen.push(request) };
   const request = { groups: ["a", "b", "a"], includeAuthorizedOperations: true };
@@ -117,7 +117,7 @@ it("what may be described at length is described once, however often it is named
   expect(seen).toEqual([{ ...request, groups: ["a", "b"] }]);
 });
 
-it("other requests go to the handler as they are", () => {
+it("other requests reach the handler unchanged", () => {
   const turns = new ManualTurns();
   const seen: unknown[] = [];
   const handlerOf = (api: Handler["api"]): Handler => ({ api, handle: (request) => seen.push(request) });
@@ -128,8 +128,8 @@ it("other requests go to the handler as they are", () => {
   expect(inParts(unlisted, turns)).toBe(unlisted);
 });
 
-it("each list is there in the API's request and answer", () => {
-  for (const [api, { request, response }] of ANSWERED_LISTS) {
+it("each configured list exists in the API's request and response", () => {
+  for (const [api, { request, response }] of SPLITTABLE_LISTS) {
     for (const [names, { fields }] of [
       [request, api.request],
       [response, api.response],

@@ -15,25 +15,25 @@ import { once } from "./once.ts";
 type Structure = Readonly<Record<string, unknown>>;
 
 /**
- * Where a request has a list, and its answer the same list answered item by item in the same order. More than one name: each item has a list of its own by the
- * next one, as topics have partitions.
+ * The paths of a request list and of the response list that matches it item by item. Several names denote nested lists,
+ * such as the partitions of topics.
  */
-interface AnsweredList {
+interface SplittableList {
   readonly request: readonly string[];
   readonly response: readonly string[];
-  /** So many items of the innermost list are handled on one turn of the event loop: about 3 ms. */
+  /** Number of innermost items handled per event loop turn, which takes about 3 ms. */
   readonly perTurn: number;
-  /** For items that may be described at length: by what each is told from the others. It is answered once. */
+  /** Deduplication key, for items whose description can be large. */
   readonly keyOf?: (item: never) => unknown;
 }
 
 const itself = (item: string) => item;
 
 /**
- * The APIs whose requests mean the same cut into several: nothing is decided about the whole list, and the answer has nothing but the list. Those that make many
- * changes of the metadata, or wait for many, use `answerInTurn` themselves.
+ * The APIs whose requests can be split without changing their meaning: items are independent, and the response contains
+ * only the list. APIs that make or wait for many metadata changes use `mapThrottled` instead.
  */
-export const ANSWERED_LISTS: ReadonlyMap<AnyApi, AnsweredList> = new Map<AnyApi, AnsweredList>([
+export const SPLITTABLE_LISTS: ReadonlyMap<AnyApi, SplittableList> = new Map<AnyApi, SplittableList>([
   [findCoordinator, { request: ["coordinatorKeys"], response: ["coordinators"], perTurn: 1000 }],
   [describeGroups, { request: ["groups"], response: ["groups"], perTurn: 1000, keyOf: itself }],
   [
@@ -52,19 +52,19 @@ export const ANSWERED_LISTS: ReadonlyMap<AnyApi, AnsweredList> = new Map<AnyApi,
   ],
 ]);
 
-/** A part of a list. */
+/** A slice of a list. */
 interface Part {
   readonly items: readonly unknown[];
-  /** Its first item is the last one of the part before, with more of its list; and that many lists further in the same holds. */
+  /** Number of nesting levels at which the first item continues the last item of the previous part. */
   readonly continues: number;
 }
 
 /**
- * The same handler, which gets requests with long lists a part at a time, on one turn of the event loop after another: so nobody else has to wait for all of it.
- * The answers come together as one. Other requests go to the handler as they are.
+ * Wraps a handler so that a request with a long list is split and handled one part per event loop turn, which keeps it
+ * from blocking other clients. The responses are merged into one. Other requests pass through unchanged.
  */
 export function inParts(handler: Handler, timers: Pick<Timers, "defer">): Handler {
-  const lists = ANSWERED_LISTS.get(handler.api);
+  const lists = SPLITTABLE_LISTS.get(handler.api);
   if (lists === undefined) return handler;
   return {
     api: handler.api,
@@ -73,15 +73,15 @@ export function inParts(handler: Handler, timers: Pick<Timers, "defer">): Handle
       const items = lists.keyOf === undefined ? named : once(named as readonly never[], lists.keyOf);
       const isShort = countOf(items, lists.request, lists.perTurn) <= lists.perTurn;
       if (isShort && items.length === named.length) return handler.handle(request, context, respond);
-      const parts = [...cut(items, lists.request, lists.perTurn)];
-      const answers: Structure[] = new Array(parts.length);
+      const parts = [...split(items, lists.request, lists.perTurn)];
+      const responses: Structure[] = new Array(parts.length);
       let open = parts.length;
       const handlePart = (index: number): void => {
         if (context.connection?.isOver) return;
         const part = { ...(request as Structure), [lists.request[0]!]: parts[index]!.items };
-        handler.handle(part, context, (answer) => {
-          answers[index] = answer as Structure;
-          if (--open === 0) respond(joined(answers, parts, lists.response));
+        handler.handle(part, context, (response) => {
+          responses[index] = response as Structure;
+          if (--open === 0) respond(joined(responses, parts, lists.response));
         });
         if (index + 1 < parts.length) timers.defer(() => handlePart(index + 1));
       };
@@ -90,7 +90,7 @@ export function inParts(handler: Handler, timers: Pick<Timers, "defer">): Handle
   };
 }
 
-/** Null asks for all offsets of a group. */
+/** Only requests for all offsets of a group (null topics) are deduplicated. */
 function everythingOf(group: ElementOf<RequestOf<typeof offsetFetch>["groups"]>): unknown {
   return group.topics === null ? group.groupId : group;
 }
@@ -99,7 +99,7 @@ function listIn(item: unknown, [name]: readonly string[]): readonly unknown[] {
   return (item as Readonly<Record<string, readonly unknown[] | null>>)[name!] ?? [];
 }
 
-/** How many items there are in the innermost lists, where one that is empty counts as one; no more are counted than it takes to exceed `max`. */
+/** Counts the innermost items, with an empty list counting as one. Stops as soon as the count exceeds `max`. */
 function countOf(items: readonly unknown[], [, ...inner]: readonly string[], max: number): number {
   if (inner.length === 0 || items.length > max) return items.length;
   let count = 0;
@@ -110,25 +110,25 @@ function countOf(items: readonly unknown[], [, ...inner]: readonly string[], max
   return count;
 }
 
-/** Cuts a list into parts of at most `max` innermost items. An item with more than that is cut itself, into parts of their own. */
-function* cut(items: readonly unknown[], path: readonly string[], max: number): Generator<Part> {
+/** Splits a list into parts of at most `max` innermost items. A larger item is itself split into separate parts. */
+function* split(items: readonly unknown[], path: readonly string[], max: number): Generator<Part> {
   const [, ...inner] = path;
   let part: unknown[] = [];
-  let room = max;
+  let remaining = max;
   for (const item of items) {
     const count = inner.length === 0 ? 1 : Math.max(1, countOf(listIn(item, inner), inner, max));
-    if (count > room && part.length > 0) {
+    if (count > remaining && part.length > 0) {
       yield { items: part, continues: 0 };
       part = [];
-      room = max;
+      remaining = max;
     }
     if (count <= max) {
       part.push(item);
-      room -= count;
+      remaining -= count;
       continue;
     }
     let isFirst = true;
-    for (const { items: some, continues } of cut(listIn(item, inner), inner, max)) {
+    for (const { items: some, continues } of split(listIn(item, inner), inner, max)) {
       const piece = { ...(item as Structure), [inner[0]!]: some };
       yield { items: [piece], continues: isFirst ? 0 : continues + 1 };
       isFirst = false;
@@ -137,16 +137,16 @@ function* cut(items: readonly unknown[], path: readonly string[], max: number): 
   if (part.length > 0) yield { items: part, continues: 0 };
 }
 
-/** One answer, with the lists of all of them. */
-function joined(answers: readonly Structure[], parts: readonly Part[], path: readonly string[]): Structure {
-  const answered = answers.map((answer, index) => ({
-    items: listIn(answer, path),
+/** Merges the responses of all parts. */
+function joined(responses: readonly Structure[], parts: readonly Part[], path: readonly string[]): Structure {
+  const lists = responses.map((response, index) => ({
+    items: listIn(response, path),
     continues: parts[index]!.continues,
   }));
-  return { ...answers[0], [path[0]!]: joinedItems(answered, path) };
+  return { ...responses[0], [path[0]!]: joinedItems(lists, path) };
 }
 
-/** Undoes {@link cut}. */
+/** Reverses {@link split}. */
 function joinedItems(parts: readonly Part[], [, ...inner]: readonly string[]): unknown[] {
   const all: unknown[] = [];
   for (let index = 0; index < parts.length; ) {

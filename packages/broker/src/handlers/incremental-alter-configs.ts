@@ -10,10 +10,10 @@ type Resource = RequestOf<typeof incrementalAlterConfigs>["resources"][number];
 /**
  * IncrementalAlterConfigs (key 44, KIP-339).
  *
- * Behavior: the changes of each topic are made or refused together, by one command of the metadata log; the answer comes when this node
- * has applied it, and so has the partition that it leads. INVALID_CONFIG where the topic cannot have what would come out.
- * `validateOnly` applies the command to the present image and forgets the outcome. The same for this node (KIP-226), and without
- * a name for all nodes: INVALID_REQUEST for another node, for what does not change while a node runs, and for a value that it cannot have.
+ * Behavior: a topic's changes are applied atomically by one metadata log command. The response is sent when this node
+ * and the partitions that it leads have applied it. An invalid result gets INVALID_CONFIG. `validateOnly` applies the
+ * command to the current image and discards the result. A broker resource changes this node (KIP-226), or all nodes if
+ * its name is empty; another node, a static setting or an invalid value gets INVALID_REQUEST.
  *
  * Version notes: v1 is flexible.
  */
@@ -21,11 +21,11 @@ export function incrementalAlterConfigsHandler(services: Services): Handler<type
   return handler(incrementalAlterConfigs, ({ resources, validateOnly }, _context, respond) => {
     const unknown = resources.flatMap(({ configs }) => configs).find((config) => operationOf(config) === undefined);
     if (unknown !== undefined) {
-      const errorMessage = `${unknown.name}: there is no operation ${unknown.configOperation}`;
-      const refuse = ({ resourceType, resourceName }: Resource) => {
+      const errorMessage = `${unknown.name}: unknown operation ${unknown.configOperation}`;
+      const reject = ({ resourceType, resourceName }: Resource) => {
         return { errorCode: errorCodes.INVALID_REQUEST, errorMessage, resourceType, resourceName };
       };
-      return respond({ responses: resources.map(refuse) });
+      return respond({ responses: resources.map(reject) });
     }
     const changed = resources.map(changesOf);
     alterResources(services, { resources: changed, validateOnly }, (responses) => respond({ responses }));

@@ -15,13 +15,14 @@ type Request = RequestOf<typeof initProducerId>;
 /**
  * InitProducerId (key 22).
  *
- * Behavior: without a transactional id, every call gets a producer id that was never given out before, with epoch 0; also one that names the id it had
- * (KIP-360), since nothing but its sequences depends on it. With a transactional id the producer gets the next epoch of its id, by which whoever had the last
- * one is fenced. Where that one has a transaction open, it is aborted, and the client has to ask again (CONCURRENT_TRANSACTIONS). While the cluster cannot have
- * transactions, it is refused with UNSUPPORTED_VERSION, which clients report at once.
+ * Behavior: without a transactional id, every call gets a new producer id with epoch 0, even if it names its previous
+ * id (KIP-360), because only its sequence numbers depend on it. With a transactional id, the producer gets the next
+ * epoch, which fences its predecessor. If that has an open transaction, it is aborted and the client must retry
+ * (CONCURRENT_TRANSACTIONS). While the cluster does not support transactions, the error is UNSUPPORTED_VERSION, which
+ * clients report immediately.
  *
- * Version notes: from v3 on a producer can name what it has, and goes on with that if nobody has come since (KIP-360). v4 knows PRODUCER_FENCED (KIP-588). v6,
- * for transactions that others commit (KIP-939), is not stable in Kafka.
+ * Version notes: from v3 on a producer can send its current id and epoch, and continues if it has not been replaced
+ * (KIP-360). v4 adds PRODUCER_FENCED (KIP-588). v6, for two-phase commit (KIP-939), is unstable in Kafka.
  */
 export function initProducerIdHandler(
   services: Pick<Services, "producerIds">,
@@ -30,24 +31,24 @@ export function initProducerIdHandler(
 ): Handler<typeof initProducerId> {
   return handler(initProducerId, (request, { apiVersion }, respond) => {
     const { transactionalId, transactionTimeoutMs: timeoutMs } = request;
-    const refuse = (errorCode: number) =>
+    const reject = (errorCode: number) =>
       respond({ errorCode, producerId: NO_PRODUCER_ID, producerEpoch: NO_PRODUCER_EPOCH });
     if (transactionalId === null) {
       return services.producerIds.allocate((errorCode, producerId) => {
         if (errorCode === errorCodes.NONE) respond({ errorCode, producerId, producerEpoch: 0 });
-        else refuse(errorCode);
+        else reject(errorCode);
       });
     }
-    if (offered.whyNot(transactionalId) !== null) return refuse(errorCodes.UNSUPPORTED_VERSION);
+    if (offered.whyNot(transactionalId) !== null) return reject(errorCodes.UNSUPPORTED_VERSION);
     const expected = expectedBy(request);
-    if (expected === undefined) return refuse(errorCodes.INVALID_REQUEST);
-    transactions.initProducerId({ transactionalId, timeoutMs, expected }, (answer) => {
-      respond({ ...answer, errorCode: fencedError(answer.errorCode, { isKnown: apiVersion >= 4 }) });
+    if (expected === undefined) return reject(errorCodes.INVALID_REQUEST);
+    transactions.initProducerId({ transactionalId, timeoutMs, expected }, (response) => {
+      respond({ ...response, errorCode: fencedError(response.errorCode, { isKnown: apiVersion >= 4 }) });
     });
   });
 }
 
-/** What the producer has; null where it starts, undefined where it names one half of it. */
+/** Returns the producer's current id and epoch: null for a new producer, undefined if only one of them is set. */
 function expectedBy({ producerId, producerEpoch }: Request): ProducerIdentity | null | undefined {
   const hasId = producerId !== NO_PRODUCER_ID;
   if (hasId !== (producerEpoch !== NO_PRODUCER_EPOCH)) return undefined;

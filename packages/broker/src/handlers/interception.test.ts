@@ -4,14 +4,14 @@ import type { InterceptedRequest } from "../ports.ts";
 import { SimClient } from "../testing/sim-client.ts";
 import { SimNode } from "../testing/sim-node.ts";
 
-/** A node whose requests come here first. */
+/** Starts a node with a request interceptor. */
 function interceptedBy(intercept: (request: InterceptedRequest) => void): SimClient {
   const sim = new SimNode({ seed: 7, ports: { intercept: (request) => intercept(request) } });
   sim.start();
   return new SimClient(sim);
 }
 
-it("a request can be handled, and answered otherwise; the names of its topics are known", () => {
+it("an interceptor can replace a handler's response and resolve topic names", () => {
   const topics: (string | undefined)[] = [];
   let hides = false;
   const client = interceptedBy((request) => {
@@ -29,17 +29,17 @@ it("a request can be handled, and answered otherwise; the names of its topics ar
 });
 
 it("a request that is not handled has no effect", () => {
-  let refuses = false;
+  let rejects = false;
   const client = interceptedBy((request) => {
     const { api, handle, respond } = request;
-    if (!refuses || api.key !== produce.key) return handle(respond);
+    if (!rejects || api.key !== produce.key) return handle(respond);
     const partitionResponses = [{ index: 0, errorCode: errorCodes.NOT_LEADER_OR_FOLLOWER }];
     respond({ responses: [{ name: "t", partitionResponses }] });
   });
   client.createTopic("t");
   client.produceAcked("t", ["a"]);
-  refuses = true;
+  rejects = true;
   expect(client.produce("t", ["b"])).toMatchObject({ errorCode: errorCodes.NOT_LEADER_OR_FOLLOWER });
-  refuses = false;
+  rejects = false;
   expect(client.consume("t")).toEqual(["a"]);
 });

@@ -2,7 +2,7 @@ import type { MetadataImage } from "../metadata/image.ts";
 import type { InterceptRequest } from "../ports.ts";
 import type { Handler } from "./handler.ts";
 
-/** The same handlers, each behind the {@link InterceptRequest} where there is one. */
+/** Wraps each handler in the {@link InterceptRequest}, if there is one. */
 export function intercepted(
   handlers: ReadonlyMap<number, Handler>,
   intercept: InterceptRequest | undefined,
@@ -10,10 +10,10 @@ export function intercepted(
 ): ReadonlyMap<number, Handler> {
   if (intercept === undefined) return handlers;
   const topicName = (topicId: string) => image().topics.get(topicId)?.name;
-  return new Map(Array.from(handlers, ([key, handler]) => [key, behind(handler, intercept, topicName)]));
+  return new Map(Array.from(handlers, ([key, handler]) => [key, withInterceptor(handler, intercept, topicName)]));
 }
 
-function behind(
+function withInterceptor(
   { api, handle }: Handler,
   intercept: InterceptRequest,
   topicName: (topicId: string) => string | undefined,
@@ -23,7 +23,7 @@ function behind(
     handle(body, context, respond) {
       intercept({
         ...{ api, body, context, topicName, respond },
-        handle: (answer) => handle(body, context, answer),
+        handle: (onResponse) => handle(body, context, onResponse),
       });
     },
   };

@@ -27,59 +27,59 @@ function setUp() {
   };
 }
 
-/** A member alone in its group, by the newest versions but of JoinGroup. */
+/** Joins a single member, using the latest version of every API except JoinGroup. */
 function member(version = 9, more: { groupInstanceId?: string } = {}) {
   const all = setUp();
   const first = call(all.join, version, { ...JOIN, memberId: "", ...more });
-  const memberId = first.answer?.memberId ?? "";
+  const memberId = first.response?.memberId ?? "";
   const joined = memberId === "" ? first : call(all.join, version, { ...JOIN, memberId, ...more });
   all.bench.turns.advance(0);
-  return { ...all, joined: joined.answer! };
+  return { ...all, joined: joined.response! };
 }
 
 describe("JoinGroup", () => {
-  test("a member without a rebalance timeout has time to ask for its assignment", () => {
+  test("a member without a rebalance timeout has time to send SyncGroup", () => {
     const { join, sync, bench } = setUp();
     const joined = call(join, 1, { ...JOIN, memberId: "", rebalanceTimeoutMs: 0 });
     bench.turns.advance(0);
-    const { memberId, generationId } = joined.answer!;
+    const { memberId, generationId } = joined.response!;
     bench.turns.advance(1000);
     const assignments = [{ memberId, assignment: Uint8Array.of(1) }];
     const synced = call(sync, 0, { groupId: "group", generationId, memberId, assignments });
     bench.turns.advance(0);
-    expect(synced.answer).toMatchObject({ errorCode: errorCodes.NONE });
+    expect(synced.response).toMatchObject({ errorCode: errorCodes.NONE });
   });
 
   test.each(versionsOf(setUp().join))("version %i", (version) => {
     const { join, bench } = setUp();
     const first = call(join, version, { ...JOIN, memberId: "" });
     if (version >= 4) {
-      expect(first.answer).toMatchObject({
+      expect(first.response).toMatchObject({
         errorCode: errorCodes.MEMBER_ID_REQUIRED,
         protocolName: version < 7 ? "" : null,
       });
-    } else expect(first.answer).toBeUndefined();
-    const memberId = first.answer?.memberId ?? "";
+    } else expect(first.response).toBeUndefined();
+    const memberId = first.response?.memberId ?? "";
     const second = version >= 4 ? call(join, version, { ...JOIN, memberId }) : first;
     bench.turns.advance(0);
-    expect(second.answer).toMatchObject({
+    expect(second.response).toMatchObject({
       errorCode: errorCodes.NONE,
       generationId: 1,
       protocolType: version >= 7 ? "consumer" : null,
       protocolName: "range",
-      leader: second.answer?.memberId,
+      leader: second.response?.memberId,
       memberId: expect.stringMatching(/^client-[0-9a-f]{32}$/),
-      members: [{ memberId: second.answer?.memberId, groupInstanceId: null, metadata: Uint8Array.of(1) }],
+      members: [{ memberId: second.response?.memberId, groupInstanceId: null, metadata: Uint8Array.of(1) }],
     });
   });
 
-  test("version 0 waits for others no longer than a session", () => {
+  test("version 0 uses the session timeout as the rebalance timeout", () => {
     const { join, bench, groups } = setUp();
     const first = call(join, 0, { ...JOIN, memberId: "" });
     bench.turns.advance(0);
     call(join, 0, { ...JOIN, memberId: "" });
     bench.turns.advance(9_999);
-    expect(groups.heartbeat({ ...first.answer!, groupId: "group", groupInstanceId: null })).toBe(
+    expect(groups.heartbeat({ ...first.response!, groupId: "group", groupInstanceId: null })).toBe(
       errorCodes.REBALANCE_IN_PROGRESS,
     );
     bench.turns.advance(1);
@@ -94,16 +94,16 @@ describe("JoinGroup", () => {
     bench.turns.endTurn();
     const again = call(join, 9, { ...JOIN, memberId: "", groupInstanceId: "one" });
     bench.turns.endTurn();
-    expect(again.answer).toMatchObject({ generationId: 1, skipAssignment: true, leader: again.answer?.memberId });
+    expect(again.response).toMatchObject({ generationId: 1, skipAssignment: true, leader: again.response?.memberId });
     const older = call(join, 8, { ...JOIN, memberId: "", groupInstanceId: "one" });
     bench.turns.endTurn();
-    expect(older.answer).toMatchObject({ generationId: 1, skipAssignment: false, leader: again.answer?.memberId });
+    expect(older.response).toMatchObject({ generationId: 1, skipAssignment: false, leader: again.response?.memberId });
   });
 
-  test("a client without an id of its own", () => {
+  test("a client without a client id", () => {
     const { join } = setUp();
-    const { answer } = call(join, 9, { ...JOIN, memberId: "" }, null);
-    expect(answer?.memberId).toMatch(/^-[0-9a-f]{32}$/);
+    const { response } = call(join, 9, { ...JOIN, memberId: "" }, null);
+    expect(response?.memberId).toMatch(/^-[0-9a-f]{32}$/);
   });
 });
 
@@ -114,45 +114,45 @@ describe("SyncGroup", () => {
     const protocol = version >= 5 ? { protocolType: "consumer", protocolName: "range" } : {};
     const { memberId, generationId } = joined;
     const synced = call(sync, version, { groupId: "group", memberId, generationId, ...protocol, assignments });
-    expect(synced.answer).toBeUndefined();
+    expect(synced.response).toBeUndefined();
     bench.turns.endTurn();
-    expect(synced.answer).toMatchObject({
+    expect(synced.response).toMatchObject({
       errorCode: errorCodes.NONE,
       protocolName: version >= 5 ? "range" : null,
       assignment: Uint8Array.of(5),
     });
   });
 
-  test("version 5 has to say which protocol it believes in", () => {
+  test("version 5 must name the protocol", () => {
     const { sync, joined } = member();
     const { memberId, generationId } = joined;
     const silent = call(sync, 5, { groupId: "group", memberId, generationId });
-    expect(silent.answer?.errorCode).toBe(errorCodes.INCONSISTENT_GROUP_PROTOCOL);
+    expect(silent.response?.errorCode).toBe(errorCodes.INCONSISTENT_GROUP_PROTOCOL);
   });
 });
 
 test.each(versionsOf(setUp().heartbeat))("Heartbeat, version %i", (version) => {
   const { heartbeat, joined } = member();
   const { memberId, generationId } = joined;
-  expect(call(heartbeat, version, { groupId: "group", memberId, generationId }).answer?.errorCode).toBe(0);
+  expect(call(heartbeat, version, { groupId: "group", memberId, generationId }).response?.errorCode).toBe(0);
   const stale = call(heartbeat, version, { groupId: "group", memberId, generationId: 0 });
-  expect(stale.answer?.errorCode).toBe(errorCodes.ILLEGAL_GENERATION);
+  expect(stale.response?.errorCode).toBe(errorCodes.ILLEGAL_GENERATION);
 });
 
 describe("LeaveGroup", () => {
   test.each([0, 1, 2])("version %i", (version) => {
     const { leave, joined } = member();
     const { memberId } = joined;
-    expect(call(leave, version, { groupId: "group", memberId }).answer?.errorCode).toBe(0);
-    expect(call(leave, version, { groupId: "group", memberId }).answer?.errorCode).toBe(25);
-    expect(call(leave, version, { groupId: "", memberId }).answer?.errorCode).toBe(24);
+    expect(call(leave, version, { groupId: "group", memberId }).response?.errorCode).toBe(0);
+    expect(call(leave, version, { groupId: "group", memberId }).response?.errorCode).toBe(25);
+    expect(call(leave, version, { groupId: "", memberId }).response?.errorCode).toBe(24);
   });
 
   test.each([3, 4, 5])("version %i", (version) => {
     const { leave, joined } = member(9, { groupInstanceId: "one" });
     const members = [{ memberId: "", groupInstanceId: "one" }, { memberId: joined.memberId }];
-    const { answer } = call(leave, version, { groupId: "group", members });
-    expect(answer).toMatchObject({
+    const { response } = call(leave, version, { groupId: "group", members });
+    expect(response).toMatchObject({
       errorCode: 0,
       members: [
         { memberId: "", groupInstanceId: "one", errorCode: 0 },

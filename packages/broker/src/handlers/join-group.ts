@@ -1,18 +1,18 @@
 import { joinGroup } from "@chronik/kafka-protocol";
 import type { GroupCoordinator } from "../coordinator/groups/group-coordinator.ts";
-import type { JoinAnswer } from "../coordinator/groups/group-messages.ts";
+import type { JoinResult } from "../coordinator/groups/group-messages.ts";
 import { type Handler, handler } from "./handler.ts";
 
 /**
  * JoinGroup (key 11).
  *
- * Behavior: enters the group's rebalance and is answered when that has gathered its members, or at once where the member
- * need not take part. A session timeout outside of what the node allows is INVALID_SESSION_TIMEOUT. Only the leader's
- * answer lists the members.
+ * Behavior: responds when the rebalance has collected its members, or immediately if no rebalance is needed. A session
+ * timeout outside the node's limits is INVALID_SESSION_TIMEOUT. Only the leader's response lists the members.
  *
- * Version notes: v0 has no rebalance timeout, its session timeout counts instead; so it does where a client says 0, with which no group could become stable. A new dynamic member of v4+ is first sent
- * away with an id of its own, MEMBER_ID_REQUIRED (KIP-394). v5 has static members (KIP-345), v8 a reason (KIP-800), v9
- * `skipAssignment` (KIP-814). Before v7 a missing protocol is the empty string.
+ * Version notes: v0 has no rebalance timeout, so the session timeout is used. The same applies to a rebalance timeout
+ * of 0, with which no group could become stable. From v4 on a new dynamic member first gets its id with
+ * MEMBER_ID_REQUIRED (KIP-394). v5 adds static members (KIP-345), v8 a reason (KIP-800), v9 `skipAssignment` (KIP-814).
+ * Before v7 a missing protocol is the empty string.
  */
 export function joinGroupHandler(groups: GroupCoordinator): Handler<typeof joinGroup> {
   return handler(joinGroup, (request, context, respond) => {
@@ -26,11 +26,11 @@ export function joinGroupHandler(groups: GroupCoordinator): Handler<typeof joinG
       knowsMemberIdRequired: apiVersion >= 4,
       knowsSkipAssignment: apiVersion >= 9,
     };
-    groups.join(join, (answer) => respond(toResponse(answer, apiVersion)));
+    groups.join(join, (result) => respond(toResponse(result, apiVersion)));
   });
 }
 
-function toResponse(answer: JoinAnswer, apiVersion: number) {
-  const protocolName = answer.protocolName === null && apiVersion < 7 ? "" : answer.protocolName;
-  return { ...answer, protocolName };
+function toResponse(result: JoinResult, apiVersion: number) {
+  const protocolName = result.protocolName === null && apiVersion < 7 ? "" : result.protocolName;
+  return { ...result, protocolName };
 }

@@ -2,10 +2,7 @@ import type { NodeId } from "@chronik/raft-core";
 import { brokerOn } from "../metadata/cluster-view.ts";
 import type { MetadataImage, PartitionImage } from "../metadata/image.ts";
 
-/**
- * Who leads instead, told in the response that refuses (KIP-951): collects the leaders of one response, so that each
- * node's endpoint is named once.
- */
+/** Collects the current-leader hints of one response (KIP-951), so that each node's endpoint is listed once. */
 export class LeaderHints {
   readonly #image: MetadataImage;
   readonly #listener: string;
@@ -16,7 +13,7 @@ export class LeaderHints {
     this.#listener = listener;
   }
 
-  /** What goes into the partition's part of the response. */
+  /** Returns the hint for a partition's response. */
   hint(partition: PartitionImage): { leaderId: number; leaderEpoch: number } {
     if (this.#image.nodes.has(partition.leader)) this.#nodes.add(partition.leader);
     return { leaderId: partition.leader, leaderEpoch: partition.leaderEpoch };

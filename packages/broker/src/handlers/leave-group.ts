@@ -5,11 +5,11 @@ import { type Handler, handler } from "./handler.ts";
 /**
  * LeaveGroup (key 13).
  *
- * Behavior: takes members out of a group, which rebalances without them. A tool removes a static member by its instance id
- * alone, with an empty member id.
+ * Behavior: removes members, and the group rebalances without them. An admin client removes a static member by instance
+ * id, with an empty member id.
  *
- * Version notes: up to v2 one member leaves, and its error is the response's. From v3 on several do, each with its own
- * (KIP-345). v5 has a reason (KIP-800).
+ * Version notes: up to v2 there is one member, whose error is the top-level error. From v3 on there are several, each
+ * with its own error (KIP-345). v5 adds a reason (KIP-800).
  */
 export function leaveGroupHandler(groups: GroupCoordinator): Handler<typeof leaveGroup> {
   return handler(leaveGroup, (request, { apiVersion }, respond) => {

@@ -4,16 +4,16 @@ import type { RequestContext } from "../ports.ts";
 import { type Handler, handler } from "./handler.ts";
 import type { Services } from "./services.ts";
 
-/** Kafka's numbers for the kinds that can be listed. Of the last three there are none here. */
+/** Kafka's codes for the resource types that can be listed. Chronik has no resources of the last three. */
 const KIND = { topic: 2, broker: 4, brokerLogger: 8, clientMetrics: 16, group: 32 } as const;
 
 /**
  * ListConfigResources (key 74).
  *
- * Behavior: whose configurations can be described: topics and nodes. No kinds in the request stand for all of them; others than Kafka can list are
- * UNSUPPORTED_VERSION.
+ * Behavior: lists the topics and nodes whose configuration can be described. An empty list of types selects all; a type
+ * that Kafka cannot list is UNSUPPORTED_VERSION.
  *
- * Version notes: v0 asks for the metrics subscriptions of clients alone (ListClientMetricsResources).
+ * Version notes: v0 lists only client metrics subscriptions (ListClientMetricsResources).
  */
 export function listConfigResourcesHandler(services: Services): Handler<typeof listConfigResources> {
   return handler(listConfigResources, ({ resourceTypes: asked }, context, respond) => {

@@ -5,11 +5,11 @@ import { type Handler, handler } from "./handler.ts";
 /**
  * ListGroups (key 16).
  *
- * Behavior: the groups that this node coordinates; a tool asks every node. While one of its partitions is being loaded,
- * COORDINATOR_LOAD_IN_PROGRESS rather than a part of them.
+ * Behavior: lists the groups that this node coordinates; admin clients query every node. While a partition is loading,
+ * returns COORDINATOR_LOAD_IN_PROGRESS instead of a partial list.
  *
- * Version notes: v4 filters by state (KIP-518), v5 by type (KIP-848); upper and lower case do not matter, an empty filter
- * lets everything through.
+ * Version notes: v4 filters by state (KIP-518), v5 by type (KIP-848). Filters are case-insensitive, and an empty one
+ * matches everything.
  */
 export function listGroupsHandler(groups: GroupCoordinator): Handler<typeof listGroups> {
   return handler(listGroups, (request, _context, respond) => {

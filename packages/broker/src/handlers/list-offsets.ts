@@ -3,8 +3,8 @@ import type { ReadRange } from "@chronik/wal";
 import type { Portions } from "../partition/latest-batch.ts";
 import type { Partition } from "../partition/partition.ts";
 import { type TimestampedOffset, TimestampLookup } from "../partition/timestamp-lookup.ts";
-import { answerEach } from "./answer-each.ts";
 import { type ElementOf, type Handler, handler } from "./handler.ts";
+import { mapConcurrently } from "./map-concurrently.ts";
 import { findLed, findTopic } from "./partition-lookup.ts";
 import type { Services } from "./services.ts";
 
@@ -12,9 +12,9 @@ type TopicRequest = RequestOf<typeof listOffsets>["topics"][number];
 type PartitionRequest = TopicRequest["partitions"][number];
 type PartitionResponse = ElementOf<ElementOf<ResponseInputOf<typeof listOffsets>["topics"]>["partitions"]>;
 type Found = Omit<TimestampedOffset, "timestamp"> & { readonly timestamp?: number };
-type Answer = (response: PartitionResponse) => void;
+type OnResult = (response: PartitionResponse) => void;
 
-/** What a timestamp means that is none. */
+/** Special timestamps. */
 const LATEST = -1;
 const EARLIEST = -2;
 const MAX_TIMESTAMP = -3;
@@ -22,7 +22,7 @@ const EARLIEST_LOCAL = -4;
 const LATEST_TIERED = -5;
 const EARLIEST_PENDING_UPLOAD = -6;
 
-/** The first version of each. */
+/** The first version that supports each special timestamp. */
 const SPECIAL_VERSIONS: ReadonlyMap<number, number> = new Map([
   [LATEST, 1],
   [EARLIEST, 1],
@@ -34,45 +34,45 @@ const SPECIAL_VERSIONS: ReadonlyMap<number, number> = new Map([
 
 const READ_COMMITTED = 1;
 
-/** The first version that tells the epoch of the record it found. */
+/** The first version that returns the leader epoch of the record. */
 const LEADER_EPOCH_VERSION = 4;
 
-interface Question {
+interface SearchOptions {
   readonly lookup: TimestampLookup;
   readonly wanted: PartitionRequest;
   readonly version: number;
   readonly isolationLevel: number;
 }
 
-/** The search for one offset in a partition, in as many turns of the event loop as it takes: one, most often. */
+/** One offset lookup in a partition. Usually takes one event loop turn, but can yield for long scans and disk reads. */
 class OffsetSearch {
   readonly #partition: Partition;
   readonly #wanted: PartitionRequest;
   readonly #version: number;
   readonly #isolationLevel: number;
-  readonly #answer: Answer;
+  readonly #onResult: OnResult;
   readonly #leaderEpoch: number | undefined;
   readonly #portions: Portions<PartitionResponse>;
 
-  constructor(partition: Partition, { lookup, wanted, version, isolationLevel }: Question, answer: Answer) {
+  constructor(partition: Partition, { lookup, wanted, version, isolationLevel }: SearchOptions, onResult: OnResult) {
     this.#partition = partition;
     this.#wanted = wanted;
     this.#version = version;
     this.#isolationLevel = isolationLevel;
-    this.#answer = answer;
+    this.#onResult = onResult;
     this.#leaderEpoch = partition.leadingEpoch;
     this.#portions = this.#search(lookup);
   }
 
   run(timers: Services["ports"]["timers"]): void {
     if (this.#partition.leadingEpoch !== this.#leaderEpoch) {
-      return this.#answer(this.#failed(errorCodes.NOT_LEADER_OR_FOLLOWER));
+      return this.#onResult(this.#failed(errorCodes.NOT_LEADER_OR_FOLLOWER));
     }
     const portion = this.#next();
-    if (portion.done) this.#answer(portion.value);
+    if (portion.done) this.#onResult(portion.value);
     else if (portion.value === undefined) timers.set(0, () => this.run(timers));
     else {
-      SIMULATION: globalThis.chronikSometimes?.("a look-up by time waits for the disk");
+      SIMULATION: globalThis.chronikSometimes?.("a timestamp lookup waits for the disk");
       this.#partition.replica.readAhead(portion.value, () => this.run(timers));
     }
   }
@@ -81,7 +81,7 @@ class OffsetSearch {
     try {
       return this.#portions.next();
     } catch (error) {
-      // Records that a producer compressed in a way that cannot be undone say nothing about the disk.
+      // Records that fail to decompress are the producer's fault, not the disk's.
       const isDiskFault = !(error instanceof ProtocolError);
       if (isDiskFault) this.#partition.fail(error as Error);
       const errorCode = isDiskFault ? errorCodes.KAFKA_STORAGE_ERROR : errorCodes.CORRUPT_MESSAGE;
@@ -101,7 +101,7 @@ class OffsetSearch {
     if (timestamp === LATEST_TIERED || timestamp === EARLIEST_PENDING_UPLOAD) return this.#found(undefined);
     const isHighWatermarkKnown = highWatermark >= epochStartOffset;
     if (isHighWatermarkKnown && timestamp === LATEST) return this.#found({ offset: endOffset, leaderEpoch });
-    // What is committed without its being known here may hold a later record, and never an earlier one.
+    // Records that are committed but not yet known to be can only yield a later match, never an earlier one.
     if (timestamp >= 0) {
       const found = yield* lookup.first(replica, timestamp, endOffset);
       if (found !== undefined || isHighWatermarkKnown) return this.#found(found);
@@ -125,36 +125,38 @@ class OffsetSearch {
 /**
  * ListOffsets (key 2).
  *
- * Behavior: the latest offset is the high watermark, or with `isolation.level=read_committed` the last stable offset. A leader whose high watermark has not reached the start of its epoch yet
- * does not know it: OFFSET_NOT_AVAILABLE, so that it cannot seem to go back (KIP-207). A lookup by time finds the first record
- * with that timestamp or a later one, below the latest offset; none is offset −1. A partition that is there twice is INVALID_REQUEST.
+ * Behavior: the latest offset is the high watermark, or the last stable offset with `isolation.level=read_committed`. A
+ * leader whose high watermark has not reached the start of its epoch returns OFFSET_NOT_AVAILABLE, so that the offset
+ * never appears to go back (KIP-207). A timestamp lookup returns the first record below the latest offset with that
+ * timestamp or a later one, or offset -1. A duplicate partition is INVALID_REQUEST.
  *
- * Version notes: OFFSET_NOT_AVAILABLE from v5 on, LEADER_NOT_AVAILABLE before. −3 (KIP-734) from v7, −4 (KIP-405) from v8, −5
- * (KIP-1005) from v9, −6 (KIP-1023) from v11: nothing is tiered here, so the earliest local offset is the earliest, there is no latest tiered one,
- * and none that waits to be uploaded. Other negative ones, and these in versions before, are UNSUPPORTED_VERSION.
+ * Version notes: before v5, LEADER_NOT_AVAILABLE replaces OFFSET_NOT_AVAILABLE. Special timestamps: -3 from v7
+ * (KIP-734), -4 from v8 (KIP-405), -5 from v9 (KIP-1005), -6 from v11 (KIP-1023). There is no tiered storage, so the
+ * earliest local offset is the earliest offset, and -5 and -6 find nothing. Other negative values, and these in earlier
+ * versions, are UNSUPPORTED_VERSION.
  */
 export function listOffsetsHandler(services: Services): Handler<typeof listOffsets> {
   const lookup = new TimestampLookup(services.ports.decompression);
   return handler(listOffsets, (request, { apiVersion }, respond) => {
-    const isTwice = duplicates(request.topics);
+    const isDuplicate = duplicates(request.topics);
     const { isolationLevel } = request;
-    const ask = (name: string, wanted: PartitionRequest, answer: Answer): void => {
-      const fail = (errorCode: number) => answer({ partitionIndex: wanted.partitionIndex, errorCode });
-      if (isTwice(name, wanted)) return fail(errorCodes.INVALID_REQUEST);
+    const lookUp = (name: string, wanted: PartitionRequest, onResult: OnResult): void => {
+      const fail = (errorCode: number) => onResult({ partitionIndex: wanted.partitionIndex, errorCode });
+      if (isDuplicate(name, wanted)) return fail(errorCodes.INVALID_REQUEST);
       if (!isSupported(wanted.timestamp, apiVersion)) return fail(errorCodes.UNSUPPORTED_VERSION);
       const { partitionIndex: partition, currentLeaderEpoch } = wanted;
       const led = findLed(services, findTopic(services.image(), { name }), { partition, currentLeaderEpoch });
       if ("error" in led) return fail(led.error);
-      const search = new OffsetSearch(led.partition, { lookup, wanted, version: apiVersion, isolationLevel }, answer);
+      const search = new OffsetSearch(led.partition, { lookup, wanted, version: apiVersion, isolationLevel }, onResult);
       search.run(services.ports.timers);
     };
-    answerEach(
+    mapConcurrently(
       request.topics,
       ({ name, partitions }, done: (topic: { name: string; partitions: readonly PartitionResponse[] }) => void) =>
-        answerEach(
+        mapConcurrently(
           partitions,
-          (wanted, answer: Answer) => ask(name, wanted, answer),
-          (answers) => done({ name, partitions: answers }),
+          (wanted, onResult: OnResult) => lookUp(name, wanted, onResult),
+          (results) => done({ name, partitions: results }),
         ),
       (topics) => respond({ topics }),
     );
@@ -165,7 +167,7 @@ function isSupported(timestamp: number, version: number): boolean {
   return timestamp >= 0 || version >= (SPECIAL_VERSIONS.get(timestamp) ?? Number.POSITIVE_INFINITY);
 }
 
-/** Whether a partition is asked for more than once. */
+/** Returns a predicate for partitions that occur more than once. */
 function duplicates(topics: readonly TopicRequest[]): (name: string, wanted: PartitionRequest) => boolean {
   const countsOf = new Map<string, Map<number, number>>();
   for (const { name, partitions } of topics) {

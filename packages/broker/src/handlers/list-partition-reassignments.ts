@@ -8,8 +8,8 @@ type TopicResponse = ElementOf<ResponseInputOf<typeof listPartitionReassignments
 /**
  * ListPartitionReassignments (key 46, KIP-455).
  *
- * Behavior: answers from the metadata image that this node has applied, with those that are under way only; null asks for all of them.
- * `replicas` are those of both ends, what is added and what is to go included.
+ * Behavior: lists the running reassignments in this node's metadata image; null selects all topics. `replicas` includes
+ * both the replicas being added and those being removed.
  */
 export function listPartitionReassignmentsHandler(services: Services): Handler<typeof listPartitionReassignments> {
   return handler(listPartitionReassignments, (request, _context, respond) => {

@@ -10,10 +10,11 @@ import type { Services } from "./services.ts";
 /**
  * ListTransactions (key 66).
  *
- * Behavior: the transactional ids that this node coordinates and all filters let pass. Names of states that there are not are told apart.
+ * Behavior: lists the transactional ids that this node coordinates and that match all filters. Unknown state names are
+ * reported separately.
  *
- * Version notes: v1 has a filter by how long ago the transaction began (KIP-994), v2 one by a regular expression for the id (KIP-1152): RE2 syntax.
- * An expression that is invalid, too large or too slow gets INVALID_REGULAR_EXPRESSION.
+ * Version notes: v1 adds a duration filter (KIP-994), v2 a regular expression for the id in RE2 syntax (KIP-1152). An
+ * expression that is invalid, too large or too slow gets INVALID_REGULAR_EXPRESSION.
  */
 export function listTransactionsHandler(
   services: Pick<Services, "ports">,

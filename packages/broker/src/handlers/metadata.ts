@@ -1,15 +1,15 @@
 import { errorCodes, metadata, type RequestOf, type ResponseInputOf, ZERO_UUID } from "@chronik/kafka-protocol";
-import { whyInvalidTopicName } from "../metadata/apply/topic-name.ts";
+import { validateTopicName } from "../metadata/apply/topic-name.ts";
 import { brokersOn } from "../metadata/cluster-view.ts";
 import { type MetadataImage, type TopicImage, topicNamed } from "../metadata/image.ts";
-import { canBeMade, isCoordinatorTopic } from "../metadata/internal-topics.ts";
+import { canBeCreated, isCoordinatorTopic } from "../metadata/internal-topics.ts";
 import type { RequestContext } from "../ports.ts";
-import { describeInTurn } from "./answer-in-turn.ts";
-import { byIdOrName } from "./asked-topic.ts";
 import { CLUSTER_OPERATIONS, OPERATIONS_NOT_ASKED, TOPIC_OPERATIONS } from "./authorized-operations.ts";
 import { describeReplicas, type ListenerView, viewOn } from "./describe-replicas.ts";
 import { type ElementOf, type Handler, handler } from "./handler.ts";
+import { describeInChunks } from "./map-throttled.ts";
 import { once } from "./once.ts";
+import { byIdOrName } from "./requested-topic.ts";
 import type { Services } from "./services.ts";
 
 type Request = RequestOf<typeof metadata>;
@@ -23,13 +23,14 @@ const TOPIC_ID_VERSION = 12;
 /**
  * Metadata (key 3).
  *
- * Behavior: answers from the metadata image that this node has applied; brokers by their endpoint on the listener that the
- * request came in on. A topic that does not exist is created where the request and the node both allow it, and then already
- * answered with its leaders. Offline are replicas whose node is fenced, or not on that listener, and those whose log has failed. A partition whose leader
- * is not on the listener is LISTENER_NOT_FOUND. A client that has made too many partitions for its quota gets no new topic for now.
+ * Behavior: responds from this node's metadata image, with the brokers' endpoints on the request's listener. A missing
+ * topic is created if both the request and the node allow it and the client is within its mutation quota; the same
+ * response then includes its leaders. A replica is offline if its node is fenced or lacks the listener, or its log has
+ * failed. A partition whose leader lacks the listener gets LISTENER_NOT_FOUND.
  *
- * Version notes: no topics means all of them in v0, none from v1 on, where null means all. Topics are asked for by id from v12
- * on; one without a name is INVALID_REQUEST before that. Before v4 a request cannot forbid creation. Before v6 LISTENER_NOT_FOUND is LEADER_NOT_AVAILABLE.
+ * Version notes: an empty topic list selects all topics in v0 and none from v1 on, where null selects all. Topic ids
+ * are supported from v12 on; before that, a topic without a name is INVALID_REQUEST. Before v4 a request cannot forbid
+ * creation. Before v6, LEADER_NOT_AVAILABLE replaces LISTENER_NOT_FOUND.
  */
 export function metadataHandler(services: Services): Handler<typeof metadata> {
   return handler(metadata, (received, context, respond) => {
@@ -38,11 +39,11 @@ export function metadataHandler(services: Services): Handler<typeof metadata> {
     const missing = topicsToCreate(services, request).filter(
       () => context.quota?.takeMutations(partitionCountDefault) !== false,
     );
-    if (missing.length === 0) return answer(services, request, context, respond);
+    if (missing.length === 0) return sendMetadata(services, request, context, respond);
     let open = missing.length;
     for (const name of missing) {
       services.topics.autoCreate(name, AUTO_CREATE_TIMEOUT_MS, () => {
-        if (--open === 0) answer(services, request, context, respond);
+        if (--open === 0) sendMetadata(services, request, context, respond);
       });
     }
   });
@@ -56,10 +57,10 @@ function topicsToCreate(services: Services, request: Request): string[] {
 }
 
 function mayBeCreated(name: string, image: MetadataImage): boolean {
-  return whyInvalidTopicName(name) === null && (canBeMade(name, image) || !isCoordinatorTopic(name));
+  return validateTopicName(name) === null && (canBeCreated(name, image) || !isCoordinatorTopic(name));
 }
 
-function answer(
+function sendMetadata(
   services: Services,
   request: Request,
   context: RequestContext,
@@ -80,18 +81,18 @@ function answer(
         : OPERATIONS_NOT_ASKED,
     });
   if (everything) {
-    describeInTurn([...image.topics.values()], services, (topic) => describeTopic(view, topic, request), respondWith);
+    describeInChunks([...image.topics.values()], services, (topic) => describeTopic(view, topic, request), respondWith);
   } else {
     const find = context.apiVersion < TOPIC_ID_VERSION ? findNamedTopic : findTopic;
-    // Kafka, too, answers a topic once.
+    // Kafka also removes duplicates.
     const topics = once(request.topics!, ({ name, topicId }) => name ?? `/${topicId}`);
-    describeInTurn(topics, services, (wanted) => find(view, wanted, request), respondWith);
+    describeInChunks(topics, services, (wanted) => find(view, wanted, request), respondWith);
   }
 }
 
 type WantedTopic = ElementOf<Request["topics"]>;
 
-/** For versions whose answers cannot go without a name. */
+/** For versions whose responses require a name. */
 function findNamedTopic(view: ListenerView, wanted: WantedTopic, request: Request): TopicResponse {
   if (wanted.name !== null) return findTopic(view, wanted, request);
   return missingTopic({ topicId: wanted.topicId, name: "" }, errorCodes.INVALID_REQUEST);
@@ -112,7 +113,7 @@ function findTopic(view: ListenerView, wanted: WantedTopic, request: Request): T
   if (topic !== undefined) return describeTopic(view, topic, request);
   return missingTopic(
     { topicId: ZERO_UUID, name },
-    whyInvalidTopicName(name) === null ? errorCodes.UNKNOWN_TOPIC_OR_PARTITION : errorCodes.INVALID_TOPIC_EXCEPTION,
+    validateTopicName(name) === null ? errorCodes.UNKNOWN_TOPIC_OR_PARTITION : errorCodes.INVALID_TOPIC_EXCEPTION,
   );
 }
 

@@ -6,12 +6,14 @@ import type { Services } from "./services.ts";
 
 const EXCEEDED: CommandResult = {
   error: errorCodes.THROTTLING_QUOTA_EXCEEDED,
-  message: "the client has made or removed as many partitions as its quota controller_mutation_rate allows for now",
+  message:
+    "the client has exceeded its controller_mutation_rate quota for creating and " + "deleting partitions; retry later",
 };
 
 /**
- * Counts the partitions that a command makes or removes, where the client has a quota for that. Null: it may go on. As in Kafka a command that is
- * refused anyway costs nothing, and one that is only tried costs the same as one that is carried out.
+ * Charges the partitions that a command creates or deletes to the client's quota, if it has one. Returns null if the
+ * command may proceed. As in Kafka, an invalid command is free, and a validate-only command costs the same as a real
+ * one.
  */
 export function overMutationQuota(
   { image, metadataRules }: Services,

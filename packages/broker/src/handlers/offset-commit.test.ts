@@ -7,7 +7,7 @@ import { offsetDeleteHandler } from "./offset-delete.ts";
 import { offsetFetchHandler } from "./offset-fetch.ts";
 
 const ORDERS_ID = `${"0".repeat(31)}1`;
-const STRANGE_ID = "f".repeat(32);
+const UNKNOWN_ID = "f".repeat(32);
 
 function setUp() {
   const bench = new CoordinatorBench();
@@ -21,7 +21,7 @@ function setUp() {
   };
 }
 
-/** As the version names a topic. */
+/** Identifies a topic by name or id, depending on the version. */
 function topic(version: number, name: string, topicId: string) {
   return version >= 10 ? { topicId } : { name };
 }
@@ -37,16 +37,16 @@ describe("OffsetCommit", () => {
       { partitionIndex: 2, committedOffset: 3, committedMetadata: null },
     ];
     const topics = [
-      { ...topic(version, "strange", STRANGE_ID), partitions: [{ partitionIndex: 0, committedOffset: 1 }] },
+      { ...topic(version, "strange", UNKNOWN_ID), partitions: [{ partitionIndex: 0, committedOffset: 1 }] },
       { ...topic(version, "orders", ORDERS_ID), partitions },
     ];
     const committing = call(handler, version, { groupId: "group", topics });
     bench.turns.endTurn();
-    const errors = committing.answer?.topics.map((one) => one.partitions.map(({ errorCode }) => errorCode));
+    const errors = committing.response?.topics.map((one) => one.partitions.map(({ errorCode }) => errorCode));
     expect(errors).toEqual([[version >= 10 ? 100 : 3], [0, 3, 3, errorCodes.INVALID_REQUEST, 0]]);
-    expect(committing.answer?.topics[1]).toMatchObject(topic(version, "orders", ORDERS_ID));
-    const { answer } = call(fetch, 8, { groups: [{ groupId: "group", topics: null }] });
-    expect(answer?.groups[0]?.topics).toMatchObject([
+    expect(committing.response?.topics[1]).toMatchObject(topic(version, "orders", ORDERS_ID));
+    const { response } = call(fetch, 8, { groups: [{ groupId: "group", topics: null }] });
+    expect(response?.groups[0]?.topics).toMatchObject([
       {
         name: "orders",
         partitions: [
@@ -57,18 +57,18 @@ describe("OffsetCommit", () => {
     ]);
   });
 
-  test("nothing but unknown topics needs no coordinator", () => {
+  test("with only unknown topics needs no coordinator", () => {
     const { groups, commit: handler } = setUp();
     groups.close();
     const topics = [{ name: "strange", partitions: [{ partitionIndex: 0, committedOffset: 1 }] }];
-    expect(call(handler, 9, { groupId: "group", topics }).answer?.topics[0]?.partitions[0]?.errorCode).toBe(3);
+    expect(call(handler, 9, { groupId: "group", topics }).response?.topics[0]?.partitions[0]?.errorCode).toBe(3);
   });
 
-  test("of a group that does not exist", () => {
+  test("for an unknown group", () => {
     const { commit: handler } = setUp();
     const topics = [{ name: "orders", partitions: [{ partitionIndex: 0, committedOffset: 1 }] }];
     const request = { groupId: "none", generationIdOrMemberEpoch: 1, memberId: "m", topics };
-    const error = (version: number) => call(handler, version, request).answer?.topics[0]?.partitions[0]?.errorCode;
+    const error = (version: number) => call(handler, version, request).response?.topics[0]?.partitions[0]?.errorCode;
     expect([error(8), error(9)]).toEqual([errorCodes.ILLEGAL_GENERATION, errorCodes.GROUP_ID_NOT_FOUND]);
   });
 
@@ -97,11 +97,11 @@ describe("OffsetFetch", () => {
   test.each([1, 2, 3, 4, 5, 6, 7])("version %i", (version) => {
     const { fetch } = committed();
     const topics = [{ name: "orders", partitionIndexes: [0, 1] }];
-    const { answer } = call(fetch, version, { groupId: "group", topics });
-    expect(answer).toMatchObject({ errorCode: 0, topics: [{ name: "orders", partitions: shown }] });
+    const { response } = call(fetch, version, { groupId: "group", topics });
+    expect(response).toMatchObject({ errorCode: 0, topics: [{ name: "orders", partitions: shown }] });
     if (version === 1) return;
     const all = call(fetch, version, { groupId: "group", topics: null });
-    expect(all.answer?.topics).toMatchObject([{ name: "orders", partitions: [shown[0]] }]);
+    expect(all.response?.topics).toMatchObject([{ name: "orders", partitions: [shown[0]] }]);
   });
 
   test.each([8, 9, 10])("version %i", (version) => {
@@ -112,72 +112,72 @@ describe("OffsetFetch", () => {
       { groupId: "none", topics },
       { groupId: "group", topics: null },
     ];
-    const { answer } = call(fetch, version, { groups });
+    const { response } = call(fetch, version, { groups });
     const named = topic(version, "orders", ORDERS_ID);
-    expect(answer?.groups).toMatchObject([
+    expect(response?.groups).toMatchObject([
       { groupId: "group", errorCode: 0, topics: [{ ...named, partitions: shown }] },
       { groupId: "none", errorCode: 0, topics: [{ ...named, partitions: [{ committedOffset: -1 }, {}] }] },
       { groupId: "group", errorCode: 0, topics: [{ ...named, partitions: [shown[0]] }] },
     ]);
   });
 
-  test("of no group at all", () => {
-    expect(call(committed().fetch, 8, { groups: [] }).answer?.groups).toEqual([]);
+  test("for a group without offsets", () => {
+    expect(call(committed().fetch, 8, { groups: [] }).response?.groups).toEqual([]);
   });
 
-  test("says where it cannot be answered: version 1 of each partition, 2 of the whole, 8 of the group", () => {
+  test("reports errors per partition in version 1, top-level in 2, and per group in 8", () => {
     const { fetch, groups } = committed();
     groups.close();
     const topics = [{ name: "orders", partitionIndexes: [0] }];
     const { NOT_COORDINATOR } = errorCodes;
-    expect(call(fetch, 1, { groupId: "group", topics }).answer?.topics).toMatchObject([
+    expect(call(fetch, 1, { groupId: "group", topics }).response?.topics).toMatchObject([
       { partitions: [{ committedOffset: -1, errorCode: NOT_COORDINATOR }] },
     ]);
-    expect(call(fetch, 2, { groupId: "group", topics }).answer).toMatchObject({
+    expect(call(fetch, 2, { groupId: "group", topics }).response).toMatchObject({
       errorCode: NOT_COORDINATOR,
       topics: [],
     });
     const eight = call(fetch, 8, { groups: [{ groupId: "group", topics }] });
-    expect(eight.answer?.groups).toMatchObject([{ groupId: "group", errorCode: NOT_COORDINATOR, topics: [] }]);
+    expect(eight.response?.groups).toMatchObject([{ groupId: "group", errorCode: NOT_COORDINATOR, topics: [] }]);
   });
 
-  test("of a topic id that is not known", () => {
+  test("for an unknown topic id", () => {
     const { fetch } = committed();
-    const topics = [{ topicId: STRANGE_ID, partitionIndexes: [0] }];
-    const { answer } = call(fetch, 10, { groups: [{ groupId: "group", topics }] });
+    const topics = [{ topicId: UNKNOWN_ID, partitionIndexes: [0] }];
+    const { response } = call(fetch, 10, { groups: [{ groupId: "group", topics }] });
     const partition = { committedOffset: -1, errorCode: errorCodes.UNKNOWN_TOPIC_ID };
-    expect(answer?.groups[0]?.topics).toMatchObject([{ topicId: STRANGE_ID, partitions: [partition] }]);
+    expect(response?.groups[0]?.topics).toMatchObject([{ topicId: UNKNOWN_ID, partitions: [partition] }]);
   });
 
-  test.each([9, 10])("of a topic that was created anew finds nothing, in version %i", (version) => {
+  test.each([9, 10])("finds nothing for a recreated topic, in version %i", (version) => {
     const { bench, fetch } = committed();
-    bench.topicIds.set("orders", STRANGE_ID);
-    const topics = [{ ...topic(version, "orders", STRANGE_ID), partitionIndexes: [0] }];
+    bench.topicIds.set("orders", UNKNOWN_ID);
+    const topics = [{ ...topic(version, "orders", UNKNOWN_ID), partitionIndexes: [0] }];
     const groups = [
       { groupId: "group", topics },
       { groupId: "group", topics: null },
     ];
-    expect(call(fetch, version, { groups }).answer?.groups).toMatchObject([
+    expect(call(fetch, version, { groups }).response?.groups).toMatchObject([
       { topics: [{ partitions: [{ committedOffset: -1, errorCode: 0 }] }] },
       { topics: [] },
     ]);
   });
 
-  test("of a topic that is gone has a name but no id", () => {
+  test("for a deleted topic has a name but no id", () => {
     const { bench, fetch } = committed();
     bench.topicIds.delete("orders");
     const groups = [{ groupId: "group", topics: null }];
-    expect(call(fetch, 9, { groups }).answer?.groups[0]?.topics).toMatchObject([{ name: "orders" }]);
-    expect(call(fetch, 10, { groups }).answer?.groups[0]?.topics).toEqual([]);
+    expect(call(fetch, 9, { groups }).response?.groups[0]?.topics).toMatchObject([{ name: "orders" }]);
+    expect(call(fetch, 10, { groups }).response?.groups[0]?.topics).toEqual([]);
   });
 
   test("that requires stable offsets waits for them", () => {
     const { bench, groups, fetch } = committed();
     commit(groups, [offsetToCommit(43, { topicId: ZERO_UUID })]);
     const stable = call(fetch, 9, { groups: [{ groupId: "group", topics: null }], requireStable: true });
-    expect(stable.answer).toBeUndefined();
+    expect(stable.response).toBeUndefined();
     bench.turns.endTurn();
-    expect(stable.answer?.groups[0]?.topics[0]?.partitions[0]?.committedOffset).toBe(43);
+    expect(stable.response?.groups[0]?.topics[0]?.partitions[0]?.committedOffset).toBe(43);
   });
 });
 
@@ -191,7 +191,7 @@ test("OffsetDelete", () => {
   ];
   const removing = call(remove, 0, { groupId: "group", topics });
   bench.turns.endTurn();
-  expect(removing.answer).toMatchObject({
+  expect(removing.response).toMatchObject({
     errorCode: 0,
     topics: [
       {
@@ -205,5 +205,5 @@ test("OffsetDelete", () => {
       { name: "strange", partitions: [{ partitionIndex: 0, errorCode: errorCodes.UNKNOWN_TOPIC_OR_PARTITION }] },
     ],
   });
-  expect(call(remove, 0, { groupId: "none", topics }).answer).toMatchObject({ errorCode: 69, topics: [] });
+  expect(call(remove, 0, { groupId: "none", topics }).response).toMatchObject({ errorCode: 69, topics: [] });
 });

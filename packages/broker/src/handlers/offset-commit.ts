@@ -6,11 +6,12 @@ import { errorsIn, offsetsIn, verdictsOf } from "./offsets-to-commit.ts";
 /**
  * OffsetCommit (key 8).
  *
- * Behavior: answered when the offsets are committed to `__consumer_offsets`. A partition that does not exist is refused for
- * itself, the others are committed together. A group that takes no part in group management commits with generation −1.
+ * Behavior: responds when the offsets are committed to `__consumer_offsets`. Unknown partitions are rejected
+ * individually; the others are committed together. A consumer that does not use group management commits with
+ * generation -1.
  *
- * Version notes: up to v4 a client may say how long the offsets are kept. v6 has the leader epoch (KIP-320), v7 static members
- * (KIP-345). From v9 on a group that does not exist is GROUP_ID_NOT_FOUND, before ILLEGAL_GENERATION. v10 has topic ids, and
+ * Version notes: up to v4 a client can set the retention time. v6 adds the leader epoch (KIP-320), v7 static members
+ * (KIP-345). An unknown group is GROUP_ID_NOT_FOUND from v9 on and ILLEGAL_GENERATION before. v10 adds topic ids and
  * UNKNOWN_TOPIC_ID (KIP-848).
  */
 export function offsetCommitHandler(groups: GroupCoordinator): Handler<typeof offsetCommit> {
@@ -26,10 +27,10 @@ export function offsetCommitHandler(groups: GroupCoordinator): Handler<typeof of
       knowsGroupIdNotFound: apiVersion >= 9,
       offsets,
     };
-    if (offsets.length === 0) answer([]);
-    else groups.commitOffsets(commit, answer);
+    if (offsets.length === 0) finish([]);
+    else groups.commitOffsets(commit, finish);
 
-    function answer(committed: readonly number[]): void {
+    function finish(committed: readonly number[]): void {
       const errors = errorsIn(verdicts, committed);
       const topics = request.topics.map(({ name, topicId, partitions }, t) => ({
         name,

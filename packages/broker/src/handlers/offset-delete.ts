@@ -5,9 +5,9 @@ import { type Handler, handler } from "./handler.ts";
 /**
  * OffsetDelete (key 47).
  *
- * Behavior: removes a group's offsets of topics that it does not consume (KIP-496), and answers when that is committed.
- * GROUP_SUBSCRIBED_TO_TOPIC for the others, UNKNOWN_TOPIC_OR_PARTITION for what does not exist. A group with members that does not speak the
- * consumer protocol is NON_EMPTY_GROUP.
+ * Behavior: deletes a group's offsets for topics that it does not subscribe to (KIP-496), and responds after the
+ * commit. Subscribed topics get GROUP_SUBSCRIBED_TO_TOPIC, unknown ones UNKNOWN_TOPIC_OR_PARTITION. A non-empty group
+ * of another protocol type gets NON_EMPTY_GROUP.
  *
  * Version notes: there is only v0.
  */
@@ -29,7 +29,7 @@ export function offsetDeleteHandler(groups: GroupCoordinator): Handler<typeof of
   });
 }
 
-/** @param partitionCount 0 where there is no such topic. */
+/** @param partitionCount 0 for an unknown topic. */
 function wantedOf({ name, partitions }: RequestOf<typeof offsetDelete>["topics"][number], partitionCount: number) {
   const indexes = partitions.map(({ partitionIndex }) => partitionIndex);
   const exists = (partition: number) => partition >= 0 && partition < partitionCount;

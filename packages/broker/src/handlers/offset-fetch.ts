@@ -2,21 +2,21 @@ import { errorCodes, offsetFetch, type RequestOf, type ResponseInputOf, ZERO_UUI
 import type { GroupCoordinator } from "../coordinator/groups/group-coordinator.ts";
 import type { CommittedOffset } from "../coordinator/groups/group-metadata.ts";
 import type { FetchedTopic } from "../coordinator/groups/offset-messages.ts";
-import { answerEach } from "./answer-each.ts";
 import { type ElementOf, type Handler, handler } from "./handler.ts";
+import { mapConcurrently } from "./map-concurrently.ts";
 
 type Request = RequestOf<typeof offsetFetch>;
 type GroupResponse = ElementOf<ResponseInputOf<typeof offsetFetch>["groups"]>;
 type PartitionResponse = ElementOf<ElementOf<GroupResponse["topics"]>["partitions"]>;
 
-/** One group's part of a request, of any version. */
+/** One group's part of a request, independent of the version. */
 interface Wanted {
   readonly groupId: string;
-  /** Null for all that the group has committed. */
+  /** Null for all committed offsets of the group. */
   readonly topics: readonly WantedTopic[] | null;
   readonly byId: boolean;
   readonly requireStable: boolean;
-  /** As in `FetchOffsetsRequest`. */
+  /** See `FetchOffsetsRequest`. */
   readonly member?: { readonly memberId: string; readonly memberEpoch: number } | undefined;
 }
 
@@ -29,13 +29,13 @@ interface WantedTopic {
 /**
  * OffsetFetch (key 9).
  *
- * Behavior: what a group has committed; offset −1 where that is nothing. An offset that was committed for a topic of the same
- * name which has been deleted since counts as nothing. With `requireStable` the answer waits for commits that are on their way, and
- * a partition for which an open transaction has an offset is UNSTABLE_OFFSET_COMMIT (KIP-447): consumers ask again.
+ * Behavior: returns a group's committed offsets, or -1 if there is none. Offsets of a deleted topic with the same name
+ * are ignored. With `requireStable`, the response waits for in-flight commits, and a partition with an offset in an
+ * open transaction gets UNSTABLE_OFFSET_COMMIT (KIP-447), which consumers retry.
  *
- * Version notes: v2 can ask for everything (null topics) and has an error code for the whole; v1 says it of each partition.
- * v8 asks for several groups at once (KIP-709). The member id and epoch of v9 are those of the
- * consumer protocol (KIP-848). v10 has topic ids, and UNKNOWN_TOPIC_ID; topics that are gone are left out where everything is asked for.
+ * Version notes: v2 adds null topics for all offsets, and a top-level error, which v1 repeats for each partition. v8
+ * batches groups (KIP-709). v9 adds the member id and epoch of the consumer protocol (KIP-848). v10 adds topic ids and
+ * UNKNOWN_TOPIC_ID, and omits deleted topics from a request for all offsets.
  */
 export function offsetFetchHandler(groups: GroupCoordinator): Handler<typeof offsetFetch> {
   return handler(offsetFetch, (request, { apiVersion }, respond) => {
@@ -63,7 +63,11 @@ function fetchAll(
   wanted: readonly Wanted[],
   done: (responses: readonly GroupResponse[]) => void,
 ): void {
-  answerEach(wanted, (one, answered: (response: GroupResponse) => void) => fetchOne(groups, one, answered), done);
+  mapConcurrently(
+    wanted,
+    (one, onResponse: (response: GroupResponse) => void) => fetchOne(groups, one, onResponse),
+    done,
+  );
 }
 
 function fetchOne(groups: GroupCoordinator, wanted: Wanted, done: (response: GroupResponse) => void): void {
@@ -88,7 +92,7 @@ function topicResponse(groups: GroupCoordinator, fetched: FetchedTopic, of: { by
     ...partition,
     committed: isOfTopic(partition.committed, topicId) ? partition.committed : undefined,
   }));
-  // Who asks for everything does not ask for what is not there.
+  // A request for all offsets omits partitions that have none.
   const shown = of.all ? current.filter(({ committed, isUnstable }) => isUnstable || committed !== undefined) : current;
   if (of.all && shown.length === 0) return [];
   const partitions = shown.map(({ partition, committed, isUnstable }) =>
@@ -99,7 +103,7 @@ function topicResponse(groups: GroupCoordinator, fetched: FetchedTopic, of: { by
   return [{ name: fetched.topic, topicId: topicId ?? ZERO_UUID, partitions }];
 }
 
-/** Where either id is not known, the name decides. */
+/** If either id is unknown, the name decides. */
 function isOfTopic(committed: CommittedOffset | undefined, topicId: string | undefined): boolean {
   if (committed === undefined || committed.topicId === ZERO_UUID || topicId === undefined) return true;
   return committed.topicId === topicId;

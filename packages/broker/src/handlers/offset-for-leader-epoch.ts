@@ -5,10 +5,11 @@ import { findLed, findTopic } from "./partition-lookup.ts";
 import type { Services } from "./services.ts";
 
 /**
- * OffsetForLeaderEpoch (key 23), for consumers that check whether what they have read was truncated (KIP-320).
+ * OffsetForLeaderEpoch (key 23), for consumers that check for log truncation (KIP-320).
  *
- * Behavior: the largest epoch of the log that is not larger than the one asked for, and where it ends; the one asked for and the log's
- * start where its records were deleted; −1 for both where the log never had one so early.
+ * Behavior: returns the log's largest epoch that is not greater than the requested one, and its end offset. If those
+ * records were deleted, returns the requested epoch and the log start offset. Returns -1 for both if the log never had
+ * such an early epoch.
  */
 export function offsetForLeaderEpochHandler(services: Services): Handler<typeof offsetForLeaderEpoch> {
   return handler(offsetForLeaderEpoch, (request, _context, respond) => {

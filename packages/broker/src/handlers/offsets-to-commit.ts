@@ -10,10 +10,10 @@ interface RequestedPartition {
   readonly committedMetadata: string | null;
 }
 
-/** One partition of a request: what is to be committed, or why it cannot be. */
+/** One partition of a request: the offset to commit, or an error. */
 export type Verdict = { readonly commit: OffsetToCommit } | { readonly error: number };
 
-/** `topic`: its name; undefined where the request names a topic id that is not known. */
+/** `topic` is the name, or undefined for an unknown topic id. */
 export function verdictsOf(
   topics: TopicNames,
   topic: string | undefined,
@@ -26,18 +26,18 @@ export function verdictsOf(
     if (partition.partitionIndex < 0 || partition.partitionIndex >= partitionCount) {
       return { error: errorCodes.UNKNOWN_TOPIC_OR_PARTITION };
     }
-    // No log has such an offset, and a double could not hold it.
+    // No log has such an offset, and a double cannot represent it.
     if (!Number.isSafeInteger(partition.committedOffset)) return { error: errorCodes.INVALID_REQUEST };
     return { commit: toCommit(partition, { topic, topicId: topics.idOf(topic) ?? ZERO_UUID }) };
   });
 }
 
-/** What of a request can be committed. */
+/** Returns the valid offsets of a request. */
 export function offsetsIn(verdicts: readonly (readonly Verdict[])[]): OffsetToCommit[] {
   return verdicts.flat().flatMap((verdict) => ("commit" in verdict ? [verdict.commit] : []));
 }
 
-/** The error of every partition, where `errors` are those of {@link offsetsIn}. */
+/** Returns the error of every partition, given the `errors` for the result of {@link offsetsIn}. */
 export function errorsIn(verdicts: readonly (readonly Verdict[])[], errors: readonly number[]): number[][] {
   let next = 0;
   return verdicts.map((topic) => topic.map((verdict) => ("error" in verdict ? verdict.error : errors[next++]!)));

@@ -1,8 +1,8 @@
 /**
- * Leaves out items that come again. What a request asks for can be large, as the members of a group are: so a short request that names it thousands of
- * times would have an answer that no memory holds.
+ * Removes duplicate items. A description can be large, such as a group's members, so a small request that repeats it
+ * thousands of times could otherwise exhaust memory.
  *
- * @param keyOf By what two items are told to ask for the same.
+ * @param keyOf Returns equal keys for duplicates.
  */
 export function once<Item>(items: readonly Item[], keyOf: (item: Item) => unknown): readonly Item[] {
   if (items.length < 2) return items;

@@ -1,11 +1,11 @@
 import { createTopics, errorCodes } from "@chronik/kafka-protocol";
 import { expect, it } from "vitest";
 import { SimClient } from "../testing/sim-client.ts";
-import { RefusingNode } from "./authorization/testing/refusing-node.ts";
+import { DenyingNode } from "./authorization/testing/denying-node.ts";
 
-it("a node refuses nothing to its own process", () => {
-  const node = new RefusingNode();
-  node.refused = ["create cluster", "create topic new"];
+it("requests from a node's own process bypass authorization", () => {
+  const node = new DenyingNode();
+  node.denied = ["create cluster", "create topic new"];
   const create = (client: SimClient) => {
     const topics = [{ name: "new", numPartitions: 1, replicationFactor: 1 }];
     return client.ask(createTopics, { topics, timeoutMs: 1000 })!.topics[0]!.errorCode;

@@ -5,7 +5,7 @@ import type { Partition } from "../partition/partition.ts";
 import type { RequestContext } from "../ports.ts";
 import type { Services } from "./services.ts";
 
-/** A topic by its name, or by its id in the versions that have ids. */
+/** Finds a topic by name or id. */
 export function findTopic(
   image: MetadataImage,
   wanted: { name: string } | { topicId: string },
@@ -16,7 +16,7 @@ export function findTopic(
   return { error: byName ? errorCodes.UNKNOWN_TOPIC_OR_PARTITION : errorCodes.UNKNOWN_TOPIC_ID };
 }
 
-/** The same for Fetch, which tells nothing of topics that the client may not read; see `RequestContext.mayRead`. */
+/** Like {@link findTopic} for Fetch, hiding topics that the client may not read. See `RequestContext.mayRead`. */
 export function findReadable(
   image: MetadataImage,
   wanted: { name: string } | { topicId: string },
@@ -38,8 +38,8 @@ export type PartitionLookup =
   | { readonly error: number; readonly image: PartitionImage | null };
 
 /**
- * The partition, if this node leads it in the epoch that the client believes in (−1: it does not say). An older epoch of the
- * client's is FENCED_LEADER_EPOCH; a newer one means that this node is behind: UNKNOWN_LEADER_EPOCH (KIP-320).
+ * Returns the partition if this node leads it in the client's leader epoch (-1 skips the check). An older client epoch
+ * is FENCED_LEADER_EPOCH; a newer one means that this node is behind and is UNKNOWN_LEADER_EPOCH (KIP-320).
  */
 export function findLed(
   services: Services,
@@ -49,7 +49,10 @@ export function findLed(
   return findReplica(services, topic, wanted, "leader");
 }
 
-/** The same; `any`: or if it follows, for consumers, whom a follower can tell what is committed (KIP-392). */
+/**
+ * Like {@link findLed}. With role `any`, also accepts a follower, which can serve committed records to consumers
+ * (KIP-392).
+ */
 export function findReplica(
   services: Services,
   topic: TopicImage | { error: number },
@@ -84,7 +87,7 @@ function replicaError(
   }
   if (partition?.leadingEpoch !== undefined) return errorCodes.NONE;
   if (role === "any" && partition?.fault === null) return errorCodes.NONE;
-  // The metadata may name this node for a moment still, though its log has failed: clients ask again.
+  // The metadata may briefly still name this node as leader after its log has failed. Clients retry.
   const isLeaderUnfit = partition !== undefined && partition.fault !== null && image.leader === self;
   return isLeaderUnfit ? errorCodes.KAFKA_STORAGE_ERROR : errorCodes.NOT_LEADER_OR_FOLLOWER;
 }

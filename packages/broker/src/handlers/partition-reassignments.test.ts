@@ -6,7 +6,7 @@ import { alterPartitionReassignmentsHandler } from "./alter-partition-reassignme
 import { listPartitionReassignmentsHandler } from "./list-partition-reassignments.ts";
 import type { Services } from "./services.ts";
 
-/** `orders-0` on nodes 1 and 2 of three. */
+/** Three nodes, with `orders-0` on nodes 1 and 2. */
 function fixture() {
   const metadata = new FakeMetadata();
   metadata.cluster.register(1, 2, 3).topicOn(1, 2);
@@ -17,52 +17,52 @@ function fixture() {
   const alter = (partitions: { partitionIndex: number; replicas: number[] | null }[], name = "orders") =>
     call(alterPartitionReassignmentsHandler(services), 1, { topics: [{ name, partitions }] });
   const list = (topics: { name: string; partitionIndexes: number[] }[] | null) =>
-    call(listPartitionReassignmentsHandler(services), 0, { topics }).answer!.topics;
+    call(listPartitionReassignmentsHandler(services), 0, { topics }).response!.topics;
   return { metadata, alter, list };
 }
 
 describe("AlterPartitionReassignments", () => {
-  it("answers when the metadata has decided, for each partition", () => {
+  it("responds for each partition after the metadata log has applied the command", () => {
     const { metadata, alter, list } = fixture();
-    const answer = alter([
+    const response = alter([
       { partitionIndex: 0, replicas: [2, 3] },
       { partitionIndex: 1, replicas: [1] },
       { partitionIndex: -1, replicas: null },
     ]);
-    expect(answer.answer).toBeUndefined();
+    expect(response.response).toBeUndefined();
     metadata.commit();
-    expect(answer.answer).toMatchObject({ errorCode: 0, allowReplicationFactorChange: true });
-    const codes = answer.answer!.responses[0]!.partitions.map(({ errorCode }) => errorCode);
+    expect(response.response).toMatchObject({ errorCode: 0, allowReplicationFactorChange: true });
+    const codes = response.response!.responses[0]!.partitions.map(({ errorCode }) => errorCode);
     expect(codes).toEqual([0, errorCodes.UNKNOWN_TOPIC_OR_PARTITION, errorCodes.UNKNOWN_TOPIC_OR_PARTITION]);
     const moving = { partitionIndex: 0, replicas: [2, 3, 1], addingReplicas: [3], removingReplicas: [1] };
     expect(list(null)).toEqual([{ name: "orders", partitions: [moving] }]);
   });
 
-  it("passes on why a partition was refused, and why nothing could be decided", () => {
+  it("returns per-partition rejections and top-level failures", () => {
     const { metadata, alter } = fixture();
     const refused = alter([{ partitionIndex: 0, replicas: null }]);
     metadata.commit();
-    const [partition] = refused.answer!.responses[0]!.partitions;
+    const [partition] = refused.response!.responses[0]!.partitions;
     expect(partition).toMatchObject({
       errorCode: errorCodes.NO_REASSIGNMENT_IN_PROGRESS,
       errorMessage: "no reassignment is in progress",
     });
     const undecided = alter([{ partitionIndex: 0, replicas: [1] }]);
     metadata.refuse(errorCodes.REQUEST_TIMED_OUT);
-    expect(undecided.answer).toMatchObject({ errorCode: errorCodes.REQUEST_TIMED_OUT, responses: [] });
+    expect(undecided.response).toMatchObject({ errorCode: errorCodes.REQUEST_TIMED_OUT, responses: [] });
   });
 
-  it("does not bother the metadata log with what there is not", () => {
+  it("proposes no command for unknown partitions", () => {
     const { metadata, alter } = fixture();
-    const answer = alter([{ partitionIndex: 0, replicas: [1] }], "unknown");
+    const response = alter([{ partitionIndex: 0, replicas: [1] }], "unknown");
     expect(metadata.proposed).toEqual([]);
-    expect(answer.answer!.responses).toMatchObject([
+    expect(response.response!.responses).toMatchObject([
       { name: "unknown", partitions: [{ errorCode: errorCodes.UNKNOWN_TOPIC_OR_PARTITION }] },
     ]);
   });
 });
 
-it("ListPartitionReassignments leaves out what does not move, is not asked for, or is not there", () => {
+it("ListPartitionReassignments omits idle, unrequested and unknown partitions", () => {
   const { metadata, list } = fixture();
   const orders = (...partitionIndexes: number[]) => ({ name: "orders", partitionIndexes });
   expect(list(null)).toEqual([]);

@@ -30,11 +30,11 @@ interface Sent {
   readonly value?: string;
   readonly baseSequence?: number;
   readonly transactional?: boolean;
-  /** Of each batch, one for each partition. */
+  /** The producer of each partition's batch. */
   readonly producers: readonly Producer[];
 }
 
-/** A producer, once its coordinator is found and has loaded. */
+/** Initializes a producer, waiting for its coordinator to load. */
 function producerOf(transactionalId: string): Producer {
   let producer: (Producer & { errorCode: number }) | undefined;
   sim.eventually(() => {
@@ -46,7 +46,7 @@ function producerOf(transactionalId: string): Producer {
   return { producerId, producerEpoch };
 }
 
-/** Sends without waiting. Returns a function that says the error of each partition. */
+/** Sends without waiting. Returns a function that yields each partition's error. */
 function send(
   { value = "a", baseSequence = 0, transactional = true, producers }: Sent,
   { transactionalId = "x" as string | null, version = 12 } = {},
@@ -72,7 +72,7 @@ const partitionsOf = (transactionalId: string) =>
     .ask(describeTransactions, { transactionalIds: [transactionalId] })!
     .transactionStates[0]!.topics.flatMap(({ partitions }) => partitions);
 
-it("clients before v12 add a partition before they write to it, and are told otherwise by an error that they know", () => {
+it("clients before v12 must add a partition before writing, or get an error that they support", () => {
   const producer = producerOf("x");
   const sent = { producers: [producer] };
   expect(errorsOf(sent, { version: 9 })).toEqual([errorCodes.INVALID_TXN_STATE]);
@@ -92,16 +92,16 @@ it("clients before v12 add a partition before they write to it, and are told oth
   expect(client.consume("t")).toEqual(["a"]);
 });
 
-it("from v12 on the leader adds the partition, and the batches that come meanwhile stay in order", () => {
+it("from v12 on the leader adds the partition, and concurrent batches stay in order", () => {
   const producers = [producerOf("x")];
-  const answers = ["a", "b", "c", "d"].map((value, baseSequence) => send({ value, baseSequence, producers }));
-  sim.until(() => answers.every((errors) => errors() !== undefined), 60_000);
-  expect(answers.map((errors) => errors())).toEqual(answers.map(() => [errorCodes.NONE]));
+  const responses = ["a", "b", "c", "d"].map((value, baseSequence) => send({ value, baseSequence, producers }));
+  sim.until(() => responses.every((errors) => errors() !== undefined), 60_000);
+  expect(responses.map((errors) => errors())).toEqual(responses.map(() => [errorCodes.NONE]));
   expect(partitionsOf("x")).toEqual([0]);
   expect(client.consume("t")).toEqual(["a", "b", "c", "d"]);
 });
 
-it("the next transaction can begin at once: its first batch waits until the one before has ended", () => {
+it("the next transaction can start immediately: its first batch waits for the previous one to end", () => {
   let producer = producerOf("x");
   for (const value of ["a", "b", "c"]) {
     expect(errorsOf({ value, producers: [producer] })).toEqual([errorCodes.NONE]);
@@ -113,7 +113,7 @@ it("the next transaction can begin at once: its first batch waits until the one 
   expect(client.consume("t")).toEqual(["a", "b", "c"]);
 });
 
-it("a request without a transactional id has no transactional batches, and one with it may have others", () => {
+it("transactional batches require a transactional id, which also allows other batches", () => {
   const producers = [producerOf("x")];
   expect(errorsOf({ producers }, { transactionalId: null })).toEqual([
     errorCodes.TRANSACTIONAL_ID_AUTHORIZATION_FAILED,
@@ -122,7 +122,7 @@ it("a request without a transactional id has no transactional batches, and one w
   expect(partitionsOf("x")).toEqual([]);
 });
 
-it("a request has the transaction of one producer", () => {
+it("a request may contain the transaction of only one producer", () => {
   const [one, other] = [producerOf("x"), producerOf("y")];
   expect(errorsOf({ producers: [one, one] })).toEqual([errorCodes.NONE, errorCodes.NONE]);
   const errors = errorsOf({ baseSequence: 1, producers: [one, other] });

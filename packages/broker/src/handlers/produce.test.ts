@@ -38,8 +38,12 @@ const recordAt = (timestamp: number): RecordInput => ({ timestamp, key: null, va
 
 function send(records: Uint8Array, options: { acks?: number; version?: number } = {}) {
   const topicData = [{ name: "t", partitionData: [{ index: 0, records }] }];
-  const answer = client.ask(produce, { acks: -1, timeoutMs: 5000, topicData, ...options }, { version: 9, ...options });
-  return answer?.responses[0]?.partitionResponses[0];
+  const response = client.ask(
+    produce,
+    { acks: -1, timeoutMs: 5000, topicData, ...options },
+    { version: 9, ...options },
+  );
+  return response?.responses[0]?.partitionResponses[0];
 }
 
 /** A topic whose batches are decompressed on another thread before they are stored. */
@@ -67,39 +71,39 @@ function decompressTopic(topicConfig: Partial<TopicConfig>): (value: string) => 
   };
 }
 
-it("a topic's batches are stored with its compression.type, and refused where they are too large then", () => {
+it("batches are stored with the topic's compression.type, and rejected if that makes them too large", () => {
   const gzipped = decompressTopic({ messageBytesMax: 1000 });
   expect(gzipped("plain to read")).toMatchObject({ errorCode: 0 });
   expect(gzipped("x".repeat(1000))).toMatchObject({ errorCode: errorCodes.MESSAGE_TOO_LARGE });
-  // By a client that knows no codec.
+  // This client supports no compression.
   expect(client.consume("t")).toEqual(["plain to read"]);
 });
 
-it("the answer says where a batch is that came late to the log, and was acknowledged before it was on disk", () => {
+it("the response has the offset of a delayed batch that is acknowledged before it is durable", () => {
   const gzipped = decompressTopic({ flushMessages: 1000 });
   expect(gzipped("first")).toMatchObject({ errorCode: 0, baseOffset: 0 });
   expect(gzipped("second")).toMatchObject({ errorCode: 0, baseOffset: 1 });
 });
 
-describe("records with timestamps that no clock shows", () => {
+describe("records with out-of-range timestamps", () => {
   const nanoseconds = 1_766_000_000_000_000_000;
 
-  it("are refused, and named where the version of the request has room for that", () => {
+  it("are rejected, and identified if the request version allows", () => {
     const records = encodeBatch({ records: [recordAt(nowMs), recordAt(nanoseconds), recordAt(nowMs + 2 * HOUR_MS)] });
-    const refused = send(records);
-    expect(refused).toMatchObject({ errorCode: errorCodes.INVALID_TIMESTAMP, baseOffset: -1 });
-    expect(refused!.errorMessage).toContain("timestamps are milliseconds since 1970");
-    expect(refused!.recordErrors.map(({ batchIndex }) => batchIndex)).toEqual([1, 2]);
+    const rejected = send(records);
+    expect(rejected).toMatchObject({ errorCode: errorCodes.INVALID_TIMESTAMP, baseOffset: -1 });
+    expect(rejected!.errorMessage).toContain("timestamps are milliseconds since 1970");
+    expect(rejected!.recordErrors.map(({ batchIndex }) => batchIndex)).toEqual([1, 2]);
     expect(send(records, { version: 7 })).toMatchObject({ errorCode: errorCodes.INVALID_TIMESTAMP });
     expect(send(encodeBatch({ records: [recordAt(nowMs + HOUR_MS / 2), recordAt(-1), recordAt(5)] }))).toMatchObject({
       errorCode: 0,
     });
   });
 
-  it("stop no node that holds some: it writes them down, starts with them, and finds them", () => {
+  it("do not stop a node that already stores them: it checkpoints, restarts and finds them", () => {
     const { producerId, producerEpoch } = client.ask(initProducerId, { transactionalId: null })!;
     const batch = encodeBatch({ records: [recordAt(nanoseconds)], producerId, producerEpoch, baseSequence: 0 });
-    // As a version took it that did not look.
+    // As accepted by an earlier version without this check.
     appendUnread(batch, nanoseconds);
     sim.advance(200_000);
     sim.cutPower();
@@ -113,10 +117,10 @@ describe("records with timestamps that no clock shows", () => {
   });
 });
 
-describe("an idempotent producer whose first batch is refused before it comes to the log", () => {
+describe("an idempotent producer whose first batch is rejected before the append", () => {
   const text = new TextEncoder();
 
-  /** What a new producer sends to a topic that holds records. */
+  /** The first batches of a new producer for a non-empty topic. */
   function firstBatches(): Uint8Array[] {
     client.produceAcked("t", ["of another"]);
     const { producerId, producerEpoch } = client.ask(initProducerId, { transactionalId: null })!;
@@ -128,25 +132,25 @@ describe("an idempotent producer whose first batch is refused before it comes to
     );
   }
 
-  it("can send it again: the next one, which was under way, has not taken its place", () => {
+  it("can retry it, because the next in-flight batch was not accepted in its place", () => {
     const [first, second] = firstBatches();
-    const damaged = first!.slice();
-    damaged[damaged.length - 2]! ^= 1;
-    expect(send(damaged)).toMatchObject({ errorCode: errorCodes.CORRUPT_MESSAGE });
+    const corrupt = first!.slice();
+    corrupt[corrupt.length - 2]! ^= 1;
+    expect(send(corrupt)).toMatchObject({ errorCode: errorCodes.CORRUPT_MESSAGE });
     expect(send(second!)).toMatchObject({ errorCode: errorCodes.LEADER_NOT_AVAILABLE });
     expect(send(first!)).toMatchObject({ errorCode: 0 });
     expect(send(second!)).toMatchObject({ errorCode: 0 });
     expect(client.consume("t")).toEqual(["of another", "first", "second"]);
   });
 
-  it("can go on without it", () => {
+  it("can continue without it", () => {
     const [, second] = firstBatches();
     expect(send(second!)).toMatchObject({ errorCode: errorCodes.LEADER_NOT_AVAILABLE });
     expect(send(second!)).toMatchObject({ errorCode: 0 });
   });
 });
 
-/** Puts a batch into the log past the checks. */
+/** Appends a batch without validation. */
 function appendUnread(bytes: Uint8Array, maxTimestamp: number): void {
   const { topicId } = client.ask(metadata, { topics: [{ name: "t" }] })!.topics[0]!;
   const partition = inspectNode(sim.node)!.replicas.partition(topicId, 0);
@@ -156,19 +160,19 @@ function appendUnread(bytes: Uint8Array, maxTimestamp: number): void {
   expect(partition!.append(batch, { acks: "leader", deadlineMs: Infinity }, () => {}).kind).toBe("appended");
 }
 
-describe("records that make no sense", () => {
-  it("are refused with the first that does not, also without an answer", () => {
+describe("malformed records", () => {
+  it("are rejected with the first bad record, even with acks=0", () => {
     const broken = encodeBatch({ records: [recordAt(nowMs), recordAt(nowMs)] });
     broken[broken.length - 10]! = 99;
     stampCrc(broken, 0, broken.length);
-    const refused = send(broken);
-    expect(refused).toMatchObject({ errorCode: errorCodes.INVALID_RECORD, recordErrors: [{ batchIndex: 1 }] });
+    const rejected = send(broken);
+    expect(rejected).toMatchObject({ errorCode: errorCodes.INVALID_RECORD, recordErrors: [{ batchIndex: 1 }] });
     expect(send(broken, { acks: 0 })).toBeUndefined();
     expect(client.consume("t")).toEqual([]);
   });
 });
 
-it("a record of now is found by time, whatever its producer wrote into the header of the batch", () => {
+it("a current record is found by timestamp, whatever the producer put in the batch header", () => {
   const batch = encodeBatch({ records: [recordAt(1_577_836_800_000), recordAt(nowMs)] });
   new DataView(batch.buffer).setBigInt64(35, 1_577_836_800_000n);
   stampCrc(batch, 0, batch.length);

@@ -11,7 +11,7 @@ import type { AddPartitions } from "../coordinator/delivery/ports.ts";
 import { isCoordinatorTopic } from "../metadata/internal-topics.ts";
 import { BatchIntake } from "../partition/batch-intake.ts";
 import type { Partition } from "../partition/partition.ts";
-import { acceptBatch, type FramedBatch, frameProducedBatch, type RefusedBatch } from "../partition/produced-batch.ts";
+import { acceptBatch, type FramedBatch, frameProducedBatch, type RejectedBatch } from "../partition/produced-batch.ts";
 import { TurnQueue } from "../partition/turn-queue.ts";
 import type { Verification } from "../partition/verifications.ts";
 import type { RequestContext } from "../ports.ts";
@@ -29,44 +29,47 @@ type PartitionData = Pick<Request["topicData"][number]["partitionData"][number],
 type PartitionResponse = Mutable<ElementOf<ElementOf<Response["responses"]>["partitionResponses"]>>;
 
 const ACKS_ALL = -1;
-/** Timestamps have 64 bits in a batch's header. */
+/** Timestamps in a batch header are 64-bit integers. */
 const TIMESTAMP_LIMIT = 2 ** 63;
-/** The first version that can name the leader (KIP-951). */
+/** The first version that can return the current leader (KIP-951). */
 const LEADER_HINT_VERSION = 10;
 const TOPIC_ID_VERSION = 13;
-/** The first version whose clients know zstd (KIP-110). */
+/** The first version that supports zstd (KIP-110). */
 const ZSTD_VERSION = 7;
-/** Of all requests together, so much is taken on one turn of the event loop: to check it and write it to the logs takes about 5 ms. */
+/** Bytes accepted per event loop turn across all requests. Validating and appending them takes about 5 ms. */
 const BYTES_PER_TURN = 4 * 1024 * 1024;
 
-/** One request, and where it is worked on. */
-interface Place {
+/** A request and the services that process it. */
+interface ProduceContext {
   readonly services: Services;
   readonly intake: BatchIntake;
   readonly turns: TurnQueue;
   readonly transactions: ProducedTransactions;
   readonly request: Request;
   readonly context: RequestContext;
-  /** Null for nearly all. */
+  /** Null unless the request is sampled for tracing. */
   readonly trace: RecordedProduce | null;
 }
 
-/** Who hears of a request. */
+/** Callbacks for a request's progress. */
 interface Listener {
-  /** All partitions are answered. */
+  /** Called when all partitions have a result. */
   readonly respond: (response: ResponseInputOf<typeof produce>) => void;
-  /** All batches are appended, or refused. */
+  /** Called when all batches are appended or rejected. */
   readonly taken?: () => void;
 }
 
 interface ReadBatch {
   readonly framed: FramedBatch;
   readonly report: RecordsReport;
-  /** Of a batch that opens a transaction in its partition. */
+  /** Set for a batch that opens a transaction in its partition. */
   readonly verification: Verification | null;
 }
 
-/** One request under way: counts the partitions that have not been answered yet. */
+/**
+ * One in-flight Produce request. Each batch is framed, admitted to its transaction, recompressed if necessary,
+ * validated and appended. Any step may be asynchronous, so counters track the unfinished partitions.
+ */
 class ProduceRequest {
   readonly #services: Services;
   readonly #intake: BatchIntake;
@@ -78,14 +81,14 @@ class ProduceRequest {
   readonly #listener: Listener;
   readonly #hints: LeaderHints;
   readonly #response: { responses: { name: string; topicId: string; partitionResponses: PartitionResponse[] }[] };
-  /** One more than the partitions that are open, until {@link run} has been through them all. */
+  /** Number of unfinished partitions, plus one until {@link run} has started them all. */
   #open = 1;
-  /** The same of batches that are being read. */
+  /** The same count for batches that are not yet appended or rejected. */
   #reading = 1;
-  /** Of the first batch of a transaction. */
+  /** Header of the first transactional batch. */
   #producer: FramedBatch["header"] | null = null;
 
-  constructor({ services, intake, turns, transactions, request, context, trace }: Place, listener: Listener) {
+  constructor({ services, intake, turns, transactions, request, context, trace }: ProduceContext, listener: Listener) {
     this.#services = services;
     this.#intake = intake;
     this.#turns = turns;
@@ -153,14 +156,14 @@ class ProduceRequest {
     const { maxMessageBytes: bytesMax, segmentBytes: segmentBytesMax, logAppendTime } = partition.config;
     const zstd = this.#context.apiVersion >= ZSTD_VERSION;
     const framed = frameProducedBatch(records, { bytesMax, segmentBytesMax, zstd, logAppendTime, isIntact });
-    if (framed.kind === "refused") return refuse(response, framed);
+    if (framed.kind === "refused") return reject(response, framed);
     this.#open++;
     this.#reading++;
     if (isTransactionalBatch(framed.header.attributes)) this.#admit(partition, framed, response);
     else this.#compress(partition, framed, response, null);
   }
 
-  /** A batch of a transaction: its coordinator may have to be asked. */
+  /** Admits a transactional batch, which may need verification by its coordinator. */
   #admit(partition: Partition, framed: FramedBatch, response: PartitionResponse): void {
     const { header } = framed;
     const { transactionalId } = this.#request;
@@ -177,7 +180,7 @@ class ProduceRequest {
     });
   }
 
-  /** Refuses a batch that was to be read. */
+  /** Rejects a batch that is already counted as unfinished. */
   #drop(response: PartitionResponse, error: number, message: string | null = null): void {
     fail(response, error, message);
     this.#finishOne();
@@ -192,9 +195,9 @@ class ProduceRequest {
   ): void {
     const { recompression } = this.#intake;
     if (!recompression.concerns(partition, framed)) return this.#read(partition, framed, response, verification);
-    recompression.run(partition, framed, (anew) => {
-      if (anew.kind === "framed") return this.#read(partition, anew, response, verification);
-      refuse(response, anew);
+    recompression.run(partition, framed, (recompressed) => {
+      if (recompressed.kind === "framed") return this.#read(partition, recompressed, response, verification);
+      reject(response, recompressed);
       this.#finishOne();
       this.#readOne();
     });
@@ -217,7 +220,7 @@ class ProduceRequest {
     const { clock } = this.#services.ports;
     const checked = acceptBatch(framed, report, partition.config.logAppendTime ? clock.nowMs() : null);
     if (checked.kind === "refused") {
-      refuse(response, checked);
+      reject(response, checked);
       return this.#finishOne();
     }
     const { acks, timeoutMs } = this.#request;
@@ -226,13 +229,13 @@ class ProduceRequest {
       deadlineMs: clock.monotonicMs() + Math.max(0, timeoutMs),
     };
     const batch = verification === null ? checked.batch : { ...checked.batch, verification };
-    // It may be acknowledged at once: the answer then waits for what is filled in below.
+    // The append may be acknowledged synchronously; hold the response until the fields below are set.
     this.#open++;
     const outcome = partition.append(batch, wait, (error) => {
       if (error !== errorCodes.NONE) fail(response, error);
       this.#finishOne();
     });
-    // Also where it is refused: after UNKNOWN_PRODUCER_ID the Java client begins a new epoch only if it hears this.
+    // Also set on rejection: after UNKNOWN_PRODUCER_ID the Java client needs it to start a new epoch.
     response.logStartOffset = partition.replica.logStartOffset;
     partition.traffic.produced++;
     if (outcome.kind === "refused") {
@@ -266,14 +269,14 @@ class ProduceRequest {
 /**
  * Produce (key 0).
  *
- * Behavior: each partition's batch is read, appended and answered for itself. acks=all answers when the high watermark covers
- * the batch and the ISR has `min.insync.replicas` members; acks=1 when the batch is durable on the leader; acks=0 never, and
- * an error then closes the connection, since that is all the client can notice. Before a transaction's first batch the transaction's coordinator is asked
- * whether the partition belongs to it (KIP-890).
+ * Behavior: each partition's batch is validated, appended and acknowledged independently. acks=all responds when the
+ * high watermark covers the batch and the ISR has `min.insync.replicas` members; acks=1 when the batch is durable on
+ * the leader. acks=0 gets no response, so an error closes the connection. A transaction's first batch in a partition is
+ * verified with the transaction coordinator (KIP-890).
  *
- * Version notes: 0–2 are advertised and refused, as Kafka does, because librdkafka takes their absence for "no compression"
- * (KAFKA-18659). zstd needs v7. From v10 on NOT_LEADER_OR_FOLLOWER names the new leader (KIP-951). From v12 on partitions are added to the transaction, and
- * clients need not do it. v13 has topic ids.
+ * Version notes: as in Kafka, v0 to v2 are advertised but rejected, because librdkafka disables compression without
+ * them (KAFKA-18659). zstd needs v7. From v10 on NOT_LEADER_OR_FOLLOWER names the new leader (KIP-951). From v12 on the
+ * leader adds partitions to the transaction for the client. v13 uses topic ids.
  */
 export function produceHandler(services: Services, coordinators: AddPartitions): Handler<typeof produce> {
   const intake = new BatchIntake(services.ports);
@@ -283,26 +286,27 @@ export function produceHandler(services: Services, coordinators: AddPartitions):
   return handler(produce, (request, context, respond) => {
     services.stats.produceRequests++;
     const trace = tracer?.wants() === true ? new RecordedProduce(tracer, services.ports.clock, request, context) : null;
-    const place = { services, intake, turns, transactions, request, context, trace };
-    const answer = trace === null ? respond : trace.noting(respond);
-    if (request.acks === 0) return produceWithoutAnswer(place, answer);
-    new ProduceRequest(place, { respond: answer }).run();
+    const produceContext = { services, intake, turns, transactions, request, context, trace };
+    const send = trace === null ? respond : trace.noting(respond);
+    if (request.acks === 0) return produceWithoutResponse(produceContext, send);
+    new ProduceRequest(produceContext, { respond: send }).run();
   });
 }
 
-function produceWithoutAnswer(place: Place, respond: Respond<typeof produce>): void {
-  new ProduceRequest(place, {
+function produceWithoutResponse(produceContext: ProduceContext, respond: Respond<typeof produce>): void {
+  new ProduceRequest(produceContext, {
     respond: (response) => {
       const partitions = response?.responses?.flatMap((topic) => topic.partitionResponses ?? []) ?? [];
       const failed = partitions.find((partition) => partition.errorCode !== errorCodes.NONE);
-      if (failed !== undefined) place.context.close(`produce with acks=0 failed with error ${failed.errorCode}`);
+      if (failed !== undefined)
+        produceContext.context.close(`produce with acks=0 failed with error ${failed.errorCode}`);
     },
-    // Durability is not waited for.
+    // Do not wait for durability.
     taken: () => respond(null),
   }).run();
 }
 
-/** What a topic asks of records that come now. */
+/** Returns the topic's validation rules for records that arrive now. */
 function recordRules({ config }: Partition, nowMs: number): RecordRules {
   const { logAppendTime, timestampAfterMaxMs = Infinity, timestampBeforeMaxMs = Infinity, compaction } = config;
   return {
@@ -312,7 +316,7 @@ function recordRules({ config }: Partition, nowMs: number): RecordRules {
   };
 }
 
-function refuse(response: PartitionResponse, { error, message, records }: RefusedBatch): void {
+function reject(response: PartitionResponse, { error, message, records }: RejectedBatch): void {
   response.recordErrors = records.map((record) => ({
     batchIndex: record.index,
     batchIndexErrorMessage: record.message,

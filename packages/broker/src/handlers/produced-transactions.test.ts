@@ -9,17 +9,17 @@ import type { Services } from "./services.ts";
 
 const VERSIONS = [3, 10, 11, 12, 13];
 
-/** A producer's batches on their way into partition 3 of `t`. */
+/** Submits a producer's batches for partition 3 of `t`. */
 function setup({ featureLevel = FEATURE_LEVEL } = {}) {
   const turns = new ManualTurns();
-  const asked: AddPartitionsRequest[] = [];
-  /** What the coordinator says, one after the other; then it agrees. */
+  const requests: AddPartitionsRequest[] = [];
+  /** The coordinator's next errors. It succeeds once they are used up. */
   const errors: number[] = [];
   const state = { isOpen: false, isHeld: false };
   const services = { image: () => ({ ...EMPTY_IMAGE, featureLevel }), ports: { timers: turns } } as unknown as Services;
   const transactions = new ProducedTransactions(services, {
     addPartitions: (request, done) => {
-      asked.push(request);
+      requests.push(request);
       const answer = () => {
         if (state.isHeld) turns.set(1, answer);
         else done([errors.shift() ?? errorCodes.NONE]);
@@ -41,36 +41,31 @@ function setup({ featureLevel = FEATURE_LEVEL } = {}) {
       admitted.push(`${name}: ${said(admission)}`);
     });
   };
-  return { turns, asked, errors, state, admitted, admit };
+  return { turns, asked: requests, errors, state, admitted, admit };
 }
 
 function said(admission: Admission): string {
   if (admission.kind === "refused") return errorInfo(admission.error)!.name;
-  return admission.verification === null ? "goes on" : "opens";
+  return admission.verification === null ? "continues" : "opens";
 }
 
-it.each(VERSIONS)(
-  "the first batch asks the transaction's coordinator; clients before v12 have added the partition: v%i",
-  (apiVersion) => {
-    const { turns, asked, admitted, admit } = setup();
-    admit("a", { apiVersion });
-    expect(admitted).toEqual([]);
-    turns.endTurn();
-    admit("b", { apiVersion });
-    expect(admitted).toEqual(["a: opens", "b: goes on"]);
-    expect(asked).toEqual([
-      {
-        ...{ transactionalId: "x", producerId: 7, producerEpoch: 1, partitions: [{ topic: "t", partition: 3 }] },
-        ...(apiVersion < 12
-          ? { verifyOnly: true, transactionVersion: 0 }
-          : { verifyOnly: false, transactionVersion: 2 }),
-      },
-    ]);
-  },
-);
+it.each(VERSIONS)("the first batch calls the coordinator, only to verify for clients before v12: v%i", (apiVersion) => {
+  const { turns, asked: requests, admitted, admit } = setup();
+  admit("a", { apiVersion });
+  expect(admitted).toEqual([]);
+  turns.endTurn();
+  admit("b", { apiVersion });
+  expect(admitted).toEqual(["a: opens", "b: continues"]);
+  expect(requests).toEqual([
+    {
+      ...{ transactionalId: "x", producerId: 7, producerEpoch: 1, partitions: [{ topic: "t", partition: 3 }] },
+      ...(apiVersion < 12 ? { verifyOnly: true, transactionVersion: 0 } : { verifyOnly: false, transactionVersion: 2 }),
+    },
+  ]);
+});
 
-it("the batches of a producer wait for the first one, in order, and those of others do not", () => {
-  const { turns, asked, state, admitted, admit } = setup();
+it("a producer's batches wait in order for the first one, and other producers do not wait", () => {
+  const { turns, asked: requests, state, admitted, admit } = setup();
   state.isHeld = true;
   admit("a");
   admit("b");
@@ -78,14 +73,14 @@ it("the batches of a producer wait for the first one, in order, and those of oth
   turns.advance(10);
   state.isOpen = true;
   admit("other", { producerId: 8 });
-  expect(admitted).toEqual(["other: goes on"]);
+  expect(admitted).toEqual(["other: continues"]);
   state.isHeld = false;
   turns.advance(10);
-  expect(admitted.slice(1)).toEqual(["a: opens", "b: goes on", "c: goes on"]);
-  expect(asked).toHaveLength(1);
+  expect(admitted.slice(1)).toEqual(["a: opens", "b: continues", "c: continues"]);
+  expect(requests).toHaveLength(1);
 });
 
-it("while the transaction before is still being ended, the batch waits for a moment", () => {
+it("a batch waits briefly while the previous transaction is ending", () => {
   const { turns, errors, admitted, admit } = setup();
   errors.push(errorCodes.CONCURRENT_TRANSACTIONS, errorCodes.CONCURRENT_TRANSACTIONS);
   admit("a");
@@ -114,7 +109,7 @@ it.each([
     "INVALID_PRODUCER_EPOCH",
   ],
   ["INVALID_PRODUCER_ID_MAPPING", new Array(3).fill("INVALID_PRODUCER_ID_MAPPING"), "INVALID_PRODUCER_ID_MAPPING"],
-] as const)("%s of the coordinator is what clients of each version make the best of", (name, before, since12) => {
+] as const)("coordinator error %s is mapped for each client version", (name, before, since12) => {
   const expected = [...before, since12, since12];
   for (const [index, apiVersion] of VERSIONS.entries()) {
     const { turns, errors, admitted, admit } = setup();
@@ -125,7 +120,7 @@ it.each([
   }
 });
 
-it("before all nodes know transactions the batch is refused at once", () => {
+it("the batch is rejected immediately until all nodes support transactions", () => {
   const { admitted, admit } = setup({ featureLevel: LEVELS.transactions - 1 });
   admit();
   expect(admitted).toEqual(["a: INVALID_TXN_STATE"]);

@@ -6,16 +6,16 @@ import type { Partition } from "../partition/partition.ts";
 import type { Verification } from "../partition/verifications.ts";
 import type { Services } from "./services.ts";
 
-/** The first version whose clients know TRANSACTION_ABORTABLE (KIP-890). */
+/** The first version that supports TRANSACTION_ABORTABLE (KIP-890). */
 const ABORTABLE_VERSION = 11;
-/** The first version whose clients leave it to the partition's leader to add it to the transaction. */
+/** The first version in which the leader adds the partition to the transaction. */
 const ADDS_PARTITIONS_VERSION = 12;
-/** Doubles with each retry. What a coordinator writes takes a few milliseconds, where nothing is wrong. */
+/** Doubles with each retry. A healthy coordinator's write takes a few milliseconds. */
 const RETRY_MS_MIN = 3;
-/** About 100 ms of waiting in all, as by Kafka's default of `add.partitions.to.txn.retry.backoff.max.ms`. */
+/** About 100 ms in total, like Kafka's default `add.partitions.to.txn.retry.backoff.max.ms`. */
 const RETRIES_MAX = 5;
 
-/** A batch of a transaction, about to be read. */
+/** A transactional batch before validation. */
 export interface TransactionalBatch {
   readonly partition: Pick<Partition, "key" | "topic" | "verification" | "isInDoubt">;
   readonly header: Pick<BatchHeader, "producerId" | "producerEpoch" | "baseSequence">;
@@ -23,44 +23,47 @@ export interface TransactionalBatch {
   readonly apiVersion: number;
 }
 
-/** What becomes of it: it can be appended, with a verification where it opens the transaction in its partition; or the error for the client. */
+/**
+ * Either permission to append, with a verification if the batch opens the transaction in its partition, or an error for
+ * the client.
+ */
 export type Admission =
   | { readonly kind: "admitted"; readonly verification: Verification | null }
   | { readonly kind: "refused"; readonly error: number; readonly message: string | null };
 
 /**
- * Asks the coordinator of a transaction before a partition takes its first batch: no transaction is open in a partition that its coordinator does not know
- * of, and never ends.
+ * Verifies a transaction with its coordinator before a partition accepts its first batch. This prevents hanging
+ * transactions that the coordinator does not know about.
  *
- * Invariant: the batches of a producer go on in the order in which they came.
+ * Invariant: a producer's batches continue in arrival order.
  */
 export class ProducedTransactions {
   readonly #services: Pick<Services, "image" | "ports">;
   readonly #coordinators: AddPartitions;
-  /** By partition and producer, where something is being asked. */
-  readonly #asking = new OrderedWork<string>();
+  /** Verifications in progress, by partition and producer. */
+  readonly #verifying = new OrderedWork<string>();
 
   constructor(services: Pick<Services, "image" | "ports">, coordinators: AddPartitions) {
     this.#services = services;
     this.#coordinators = coordinators;
   }
 
-  /** `done` is called once; before this returns where nobody has to be asked. */
+  /** Calls `done` once, before returning if no verification is needed. */
   admit(batch: TransactionalBatch, done: (admission: Admission) => void): void {
     if (this.#services.image().featureLevel < LEVELS.transactions) {
-      const message = "transactions need the new version on all nodes of the cluster";
+      const message = "transactions require all nodes of the cluster to run a version that supports them";
       return done({ kind: "refused", error: errorCodes.INVALID_TXN_STATE, message });
     }
     const { topicId, partition } = batch.partition.key;
-    this.#asking.add([topicId, partition, batch.header.producerId].join(), (next) => {
-      this.#ask(batch, 0, (admission) => {
+    this.#verifying.add([topicId, partition, batch.header.producerId].join(), (next) => {
+      this.#verify(batch, 0, (admission) => {
         done(admission);
         next();
       });
     });
   }
 
-  #ask(batch: TransactionalBatch, retries: number, done: (admission: Admission) => void): void {
+  #verify(batch: TransactionalBatch, retries: number, done: (admission: Admission) => void): void {
     const { partition, header, transactionalId, apiVersion } = batch;
     if (partition.isInDoubt(header.producerId)) {
       const message = "the producer's previous transaction is being recovered after an unclean leader election";
@@ -80,19 +83,20 @@ export class ProducedTransactions {
     const partitions = [{ topic: partition.topic, partition: partition.key.partition }];
     this.#coordinators.addPartitions({ ...transaction, partitions }, ([error = errorCodes.UNKNOWN_SERVER_ERROR]) => {
       if (error === errorCodes.NONE) return done({ kind: "admitted", verification });
-      // Its coordinator is adding the partitions of other leaders, or still ending the transaction before: the client would wait longer than that takes.
+      // The coordinator is adding other partitions or ending the previous transaction. That is faster than a client
+      // retry.
       if (error === errorCodes.CONCURRENT_TRANSACTIONS && !verifyOnly && retries < RETRIES_MAX) {
         const delayMs = RETRY_MS_MIN * 2 ** retries;
-        this.#services.ports.timers.set(delayMs, () => this.#ask(batch, retries + 1, done));
+        this.#services.ports.timers.set(delayMs, () => this.#verify(batch, retries + 1, done));
       } else {
-        done(refusalFor(error, apiVersion));
+        done(rejectionFor(error, apiVersion));
       }
     });
   }
 }
 
-/** What clients of this version make the best of, as with Kafka. */
-function refusalFor(error: number, apiVersion: number): Admission {
+/** Maps a coordinator error to one that clients of this version handle, as Kafka does. */
+function rejectionFor(error: number, apiVersion: number): Admission {
   switch (error) {
     case errorCodes.PRODUCER_FENCED:
       return { kind: "refused", error: errorCodes.INVALID_PRODUCER_EPOCH, message: null };
@@ -101,12 +105,14 @@ function refusalFor(error: number, apiVersion: number): Admission {
     case errorCodes.TRANSACTION_ABORTABLE:
       return apiVersion < ABORTABLE_VERSION ? notAdded() : { kind: "refused", error, message: null };
     case errorCodes.CONCURRENT_TRANSACTIONS:
-      return apiVersion < ADDS_PARTITIONS_VERSION ? askedInVain(error) : { kind: "refused", error, message: null };
+      return apiVersion < ADDS_PARTITIONS_VERSION
+        ? verificationFailed(error)
+        : { kind: "refused", error, message: null };
     case errorCodes.NETWORK_EXCEPTION:
     case errorCodes.COORDINATOR_LOAD_IN_PROGRESS:
     case errorCodes.COORDINATOR_NOT_AVAILABLE:
     case errorCodes.NOT_COORDINATOR:
-      return askedInVain(error);
+      return verificationFailed(error);
     default:
       return { kind: "refused", error, message: null };
   }
@@ -117,8 +123,8 @@ function notAdded(): Admission {
   return { kind: "refused", error: errorCodes.INVALID_TXN_STATE, message };
 }
 
-/** Producers know no error of coordinators. They send again after this one, and do not ask for new metadata first. */
-function askedInVain(error: number): Admission {
-  const message = `cannot ask the transaction's coordinator: ${errorInfo(error)?.name ?? error}`;
+/** Produce clients do not expect coordinator errors. They retry NOT_ENOUGH_REPLICAS without refreshing metadata. */
+function verificationFailed(error: number): Admission {
+  const message = `cannot verify the transaction with its coordinator: ${errorInfo(error)?.name ?? error}`;
   return { kind: "refused", error: errorCodes.NOT_ENOUGH_REPLICAS, message };
 }

@@ -1,28 +1,28 @@
-/** What the handlers that look after the metadata quorum share. */
+/** Helpers shared by the handlers that manage the metadata quorum. */
 import { errorCodes, isUuid, uuidFromBase64, ZERO_UUID } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
-import { folderOf } from "../cluster/quorum/folder-of.ts";
+import { directoryOf } from "../cluster/quorum/directory-of.ts";
 import { machineOf } from "../metadata/apply/machines.ts";
 import type { CommandResult } from "../metadata/command.ts";
 import type { Services } from "./services.ts";
 
 const POLL_MS = 20;
 
-/** The data folder of a member as Kafka's protocol has it; the zero UUID where it is not known. */
+/** Returns a member's directory id as a protocol UUID, or the zero UUID if it is unknown. */
 export function directoryUuidOf({ quorum, image }: Services, node: NodeId): string {
-  const folder = folderOf(quorum.configuration, image(), node);
-  if (folder === undefined) return ZERO_UUID;
-  return isUuid(folder) ? folder : (uuidFromBase64(folder) ?? ZERO_UUID);
+  const directoryId = directoryOf(quorum.configuration, image(), node);
+  if (directoryId === undefined) return ZERO_UUID;
+  return isUuid(directoryId) ? directoryId : (uuidFromBase64(directoryId) ?? ZERO_UUID);
 }
 
-/** The voter that shares the node's machine; undefined where there is none. */
-export function voterBeside({ quorum, image }: Services, node: NodeId): NodeId | undefined {
+/** Returns another voter on the node's host, if any. */
+export function voterOnSameHost({ quorum, image }: Services, node: NodeId): NodeId | undefined {
   const { nodes } = image();
   const machine = (nodeId: NodeId) => machineOf(nodes.get(nodeId) ?? { nodeId });
   return quorum.configuration.voters.find((voter) => voter !== node && machine(voter) === machine(node));
 }
 
-/** Why the quorum could decide nothing without this voter; null where it could. */
+/** Returns why the quorum would lose its majority without this voter, or null if it would not. */
 export function whyNeeded({ quorum, image }: Services, node: NodeId): string | null {
   const others = quorum.configuration.voters.filter((voter) => voter !== node);
   const live = others.filter((voter) => image().nodes.get(voter)?.fenced === false);
@@ -33,12 +33,12 @@ export function whyNeeded({ quorum, image }: Services, node: NodeId): string | n
 }
 
 /**
- * Has a member be a voter, or one no longer, and waits until the quorum is so. `done` is called once; where that takes longer than `timeoutMs`
- * with REQUEST_TIMED_OUT, and it may still happen.
+ * Sets a member's desired role and, with `waits`, waits until the quorum reflects it. Calls `done` once. After
+ * REQUEST_TIMED_OUT the change may still complete.
  */
-export function seat(
+export function changeRole(
   services: Services,
-  wish: {
+  change: {
     readonly nodeId: NodeId;
     readonly role: "voter" | "learner";
     readonly timeoutMs: number;
@@ -47,8 +47,8 @@ export function seat(
   done: (result: CommandResult) => void,
 ): void {
   const { quorum, image, ports, propose } = services;
-  const { nodeId, role, timeoutMs, waits } = wish;
-  const directoryId = folderOf(quorum.configuration, image(), nodeId) ?? "";
+  const { nodeId, role, timeoutMs, waits } = change;
+  const directoryId = directoryOf(quorum.configuration, image(), nodeId) ?? "";
   const deadlineMs = ports.clock.monotonicMs() + timeoutMs;
   const wait = (): void => {
     if (!waits || quorum.isVoter(nodeId) === (role === "voter")) return done({ error: 0, message: null });

@@ -6,11 +6,11 @@ import type { CommandResult } from "../metadata/command.ts";
 
 type Entry = RequestOf<typeof alterClientQuotas>["entries"][number];
 
-/** What one entry of a request asks for. */
+/** The changes requested by one entry. */
 export interface Alteration {
-  /** The same for each entry about that entity. */
+  /** Canonical key of the entity. */
   readonly entity: string;
-  /** New values, by the keys of the metadata; null where a quota goes. */
+  /** New values by metadata key; null removes a quota. */
   readonly values: ReadonlyMap<string, string | null>;
 }
 
@@ -22,7 +22,7 @@ interface QuotaType {
 const RATE: QuotaType = { isWhole: false, max: Number.MAX_VALUE };
 const BYTES: QuotaType = { isWhole: true, max: 2 ** 63 };
 
-/** For users, client ids, and both together. */
+/** Quotas for users, client ids and their combinations. */
 const CLIENT_QUOTAS: ReadonlyMap<string, QuotaType> = new Map([
   ["producer_byte_rate", BYTES],
   ["consumer_byte_rate", BYTES],
@@ -33,45 +33,45 @@ const ADDRESS_QUOTAS: ReadonlyMap<string, QuotaType> = new Map([
   ["connection_creation_rate", { isWhole: true, max: INT_MAX }],
 ]);
 export const ENTITY_TYPES: readonly string[] = ["user", "client-id", "ip"] satisfies QuotaEntityType[];
-/** As near to a whole number as Kafka wants it. */
+/** Kafka's tolerance for whole numbers. */
 const WHOLE_WITHIN = 1e-6;
 
-/** What an entry asks for, or why it is refused: the same as Kafka's controller decides. */
-export function judgeAlteration({ entity: given, ops }: Entry): Alteration | CommandResult {
+/** Validates an entry as Kafka's controller does. Returns its changes or an error. */
+export function validateAlteration({ entity: given, ops }: Entry): Alteration | CommandResult {
   const entity = new Map<QuotaEntityType, string | null>();
   for (const { entityType, entityName } of given) {
     if (!ENTITY_TYPES.includes(entityType)) {
-      return refuse(`there is no entity type ${entityType}: it must be ${ENTITY_TYPES.join(", ")}`);
+      return reject(`unknown entity type ${entityType}; use one of: ${ENTITY_TYPES.join(", ")}`);
     }
-    if (entity.has(entityType as QuotaEntityType)) return refuse(`the entity type ${entityType} is there twice`);
-    if (entityName === "") return refuse(`the name of ${entityType} is empty`);
+    if (entity.has(entityType as QuotaEntityType)) return reject(`duplicate entity type ${entityType}`);
+    if (entityName === "") return reject(`the name of ${entityType} is empty`);
     entity.set(entityType as QuotaEntityType, entityName);
   }
-  if (entity.size === 0) return refuse("a quota must be for a user, a client-id, or an ip");
+  if (entity.size === 0) return reject("a quota must be for a user, a client-id, or an ip");
   const address = entity.get("ip");
-  if (address !== undefined && entity.size > 1) return refuse("ip cannot be combined with user or client-id");
+  if (address !== undefined && entity.size > 1) return reject("ip cannot be combined with user or client-id");
   if (typeof address === "string") {
     const canonical = canonicalAddress(address);
-    if (canonical === undefined) return refuse(`${address} is not an IP address; names of hosts are not looked up`);
+    if (canonical === undefined) return reject(`${address} is not an IP address; host names are not resolved`);
     entity.set("ip", canonical);
   }
-  return judgeValues(entity, ops);
+  return validateValues(entity, ops);
 }
 
-function judgeValues(entity: QuotaEntity, ops: Entry["ops"]): Alteration | CommandResult {
+function validateValues(entity: QuotaEntity, ops: Entry["ops"]): Alteration | CommandResult {
   const types = entity.has("ip") ? ADDRESS_QUOTAS : CLIENT_QUOTAS;
   const values = new Map<string, string | null>();
   for (const { key: name, value, remove } of ops) {
     const key = quotaKey(entity, name);
-    if (values.has(key)) return refuse(`the quota ${name} is there twice`);
+    if (values.has(key)) return reject(`duplicate quota ${name}`);
     const type = types.get(name);
-    // As in Kafka, what there is not can be removed.
+    // As in Kafka, removing an unknown quota is allowed.
     if (type === undefined && !remove) {
       const whose = entity.has("ip") ? "an ip" : "a user or client-id";
-      return refuse(`there is no quota ${name} for ${whose}: it must be ${[...types.keys()].join(", ")}`);
+      return reject(`unknown quota ${name} for ${whose}; use one of: ${[...types.keys()].join(", ")}`);
     }
     const problem = remove ? null : valueProblem(type!, value);
-    if (problem !== null) return refuse(`${name} ${problem}`);
+    if (problem !== null) return reject(`${name} ${problem}`);
     values.set(key, remove ? null : String(value));
   }
   return { entity: keyOfEntity(entity), values };
@@ -83,6 +83,6 @@ function valueProblem(type: QuotaType, value: number): string | null {
   return type.isWhole && Math.abs(value % 1) > WHOLE_WITHIN ? "must be a whole number" : null;
 }
 
-function refuse(message: string): CommandResult {
+function reject(message: string): CommandResult {
   return { error: errorCodes.INVALID_REQUEST, message };
 }

@@ -24,7 +24,7 @@ const RECORDS_MS = 1_000_000_000;
 let rig: ReplicasRig;
 let services: Services;
 let topic: string;
-/** By producer: its next sequence. */
+/** The next sequence number, by producer. */
 let sequences: Map<number, number>;
 
 beforeEach(() => {
@@ -41,14 +41,14 @@ beforeEach(() => {
   topic = rig.partition.topic;
 });
 
-/** One record, each later than the one before. */
+/** Writes one record, with increasing timestamps. */
 function write(value: string, producerId: number): void {
   const baseSequence = sequences.get(producerId) ?? 0;
   sequences.set(producerId, baseSequence + 1);
   const records = [{ timestamp: RECORDS_MS + rig.log.logEndOffset, key: null, value: new TextEncoder().encode(value) }];
   const producer = { producerId, producerEpoch: 0, baseSequence };
   const checked = checkProducedBatch(encodeBatch({ records, ...producer, transactional: true }), { bytesMax: 1e6 });
-  if (checked.kind === "refused") throw new Error(`refused: ${checked.message}`);
+  if (checked.kind === "refused") throw new Error(`rejected: ${checked.message}`);
   const verification = rig.partition.verification(producer);
   const batch = { ...checked.batch, ...(verification !== null && { verification }) };
   const outcome = rig.partition.append(batch, { acks: "all", deadlineMs: Number.POSITIVE_INFINITY }, () => {});
@@ -64,10 +64,10 @@ function end(producerId: number, result: "commit" | "abort"): void {
   expect(errors).toEqual([0]);
 }
 
-function ask<Api extends AnyApi>(handler: Handler<Api>, body: RequestInputOf<Api>, apiVersion: number) {
-  const answers: ResponseInputOf<Api>[] = [];
-  handler.handle(body as never, { apiVersion } as RequestContext, (response) => answers.push(response!));
-  return answers;
+function send<Api extends AnyApi>(handler: Handler<Api>, body: RequestInputOf<Api>, apiVersion: number) {
+  const results: ResponseInputOf<Api>[] = [];
+  handler.handle(body as never, { apiVersion } as RequestContext, (response) => results.push(response!));
+  return results;
 }
 
 function fetchFrom(fetchOffset: number, isolationLevel: number, { maxWaitMs = 0, partitionMaxBytes = 1e6 } = {}) {
@@ -83,11 +83,11 @@ function fetchFrom(fetchOffset: number, isolationLevel: number, { maxWaitMs = 0,
     isolationLevel,
     topics: [{ topic, partitions: [wanted] }],
   };
-  const answers = ask(fetchHandler(services), body, 11);
-  return () => answers[0]?.responses?.[0]?.partitions?.[0];
+  const results = send(fetchHandler(services), body, 11);
+  return () => results[0]?.responses?.[0]?.partitions?.[0];
 }
 
-/** What a client makes of an answer that leaves out aborted records by the transactions that it names. */
+/** Returns the values that a client delivers after filtering out the aborted transactions. */
 function valuesOf(partition: ReturnType<ReturnType<typeof fetchFrom>>): string[] {
   const waiting = [...(partition?.abortedTransactions ?? [])] as { producerId: number; firstOffset: number }[];
   const aborted = new Set<number>();
@@ -106,7 +106,7 @@ function valuesOf(partition: ReturnType<ReturnType<typeof fetchFrom>>): string[]
 }
 
 describe("a fetch with isolation.level=read_committed", () => {
-  it("gets what is below the last stable offset, and the aborted transactions of which that has records", () => {
+  it("gets the records below the last stable offset, and their aborted transactions", () => {
     write("a", 7);
     write("b", 8);
     end(7, "abort");
@@ -125,7 +125,7 @@ describe("a fetch with isolation.level=read_committed", () => {
     expect(valuesOf(all)).toEqual(["a", "b", "c", "d", "e"]);
   });
 
-  it("is told of a transaction only where it gets records of it", () => {
+  it("gets only the aborted transactions that overlap its records", () => {
     write("a", 7);
     end(7, "abort");
     write("b", 7);
@@ -135,13 +135,13 @@ describe("a fetch with isolation.level=read_committed", () => {
     expect([named(0), named(0, { partitionMaxBytes: 1 }), named(1), named(3)]).toEqual([[0, 2], [0], [2], []]);
   });
 
-  it("waits while a transaction is open, and is answered when that has ended", () => {
+  it("waits while a transaction is open, and responds when it ends", () => {
     write("a", 7);
-    const answer = fetchFrom(0, READ_COMMITTED, { maxWaitMs: 10_000 });
+    const response = fetchFrom(0, READ_COMMITTED, { maxWaitMs: 10_000 });
     write("b", 7);
-    expect(answer()).toBeUndefined();
+    expect(response()).toBeUndefined();
     end(7, "commit");
-    expect(valuesOf(answer())).toEqual(["a", "b"]);
+    expect(valuesOf(response())).toEqual(["a", "b"]);
   });
 });
 
@@ -152,20 +152,20 @@ it("ListOffsets with isolation.level=read_committed finds nothing beyond the las
   const find = (timestamp: number, isolationLevel: number) => {
     const partitions = [{ partitionIndex: 0, timestamp, currentLeaderEpoch: -1 }];
     const body = { replicaId: -1, isolationLevel, topics: [{ name: topic, partitions }] };
-    return ask(listOffsetsHandler(services), body, 8)[0]?.topics?.[0]?.partitions?.[0]?.offset;
+    return send(listOffsetsHandler(services), body, 8)[0]?.topics?.[0]?.partitions?.[0]?.offset;
   };
   const latest = -1;
   expect([find(latest, READ_COMMITTED), find(latest, READ_UNCOMMITTED)]).toEqual([2, 3]);
   expect([find(RECORDS_MS + 2, READ_COMMITTED), find(RECORDS_MS + 2, READ_UNCOMMITTED)]).toEqual([undefined, 2]);
 });
 
-it("DescribeProducers tells where open transactions begin, and who ended the last", () => {
+it("DescribeProducers reports the start of open transactions and the last coordinator epoch", () => {
   write("a", 7);
   end(7, "commit");
   write("b", 7);
   write("c", 8);
-  const [answer] = ask(describeProducersHandler(services), { topics: [{ name: topic, partitionIndexes: [0] }] }, 0);
-  expect(answer?.topics?.[0]?.partitions?.[0]?.activeProducers).toEqual([
+  const [response] = send(describeProducersHandler(services), { topics: [{ name: topic, partitionIndexes: [0] }] }, 0);
+  expect(response?.topics?.[0]?.partitions?.[0]?.activeProducers).toEqual([
     expect.objectContaining({ producerId: 7, lastSequence: 1, coordinatorEpoch: 4, currentTxnStartOffset: 2 }),
     expect.objectContaining({ producerId: 8, lastSequence: 0, coordinatorEpoch: -1, currentTxnStartOffset: 3 }),
   ]);

@@ -9,14 +9,14 @@ export type WantedPartition = ElementOf<TopicRequest["partitions"]>;
 
 const TOPIC_ID_VERSION = 13;
 
-/** A fetch as it came, and the way back. */
+/** A fetch request with its context and response callback. */
 export interface ReceivedFetch {
   readonly request: FetchRequest;
   readonly context: RequestContext;
   readonly respond: Respond<typeof fetch>;
 }
 
-/** Whether topics have ids in a request, or names. */
+/** Whether the request identifies topics by id rather than name. */
 export function usesTopicIds({ apiVersion }: RequestContext): boolean {
   return apiVersion >= TOPIC_ID_VERSION;
 }

@@ -4,13 +4,13 @@ import type { ProduceTrace } from "../ports.ts";
 import { produceBody, SimClient } from "../testing/sim-client.ts";
 import { SimNode } from "../testing/sim-node.ts";
 
-it.each([-1, 1, 0])("tells each step of a request with acks=%i, in their order", (acks) => {
+it.each([-1, 1, 0])("traces each step of a request with acks=%i, in order", (acks) => {
   const traces: ProduceTrace[] = [];
   let isWanted = false;
   const produceTracer = { wants: () => isWanted, traced: (trace: ProduceTrace) => void traces.push(trace) };
-  // Simulated disks may take no time: it passes a little with each look at the clock.
-  let looks = 0;
-  const monotonicMs = (): number => sim.scheduler.nowMs() + ++looks / 1e6;
+  // Simulated disks may take no time, so each clock read advances it slightly.
+  let reads = 0;
+  const monotonicMs = (): number => sim.scheduler.nowMs() + ++reads / 1e6;
   const clock = { monotonicMs, nowMs: () => 1_700_000_000_000 + sim.scheduler.nowMs() };
   const sim: SimNode = new SimNode({ seed: 1, ports: { produceTracer, clock } });
   sim.start();
@@ -30,11 +30,11 @@ it.each([-1, 1, 0])("tells each step of a request with acks=%i, in their order",
   expect(durableMs).toBeGreaterThan(appendedMs);
   expect(replicatedMs).toBeGreaterThan(appendedMs);
   expect(answeredMs).toBeGreaterThan(appendedMs);
-  // Nobody waits for the disk then.
+  // acks=0 does not wait for the disk.
   if (acks === 0) expect(answeredMs).toBeLessThan(durableMs!);
 });
 
-it("tells of a request that appended nothing", () => {
+it("traces a request that appended nothing", () => {
   const traces: ProduceTrace[] = [];
   const produceTracer = { wants: () => true, traced: (trace: ProduceTrace) => void traces.push(trace) };
   const sim = new SimNode({ seed: 1, ports: { produceTracer } });

@@ -4,17 +4,17 @@ import type { LeaderBatch } from "../partition/replica-state.ts";
 import type { Clock, ProduceTrace, ProduceTracer, RequestContext, TracedBatch } from "../ports.ts";
 import type { Mutable } from "./handler.ts";
 
-/** Of a request with more, the first ones are watched. */
+/** Only this many batches of a request are traced. */
 const BATCHES_MAX = 16;
-/** What takes longer is told without its end. */
-const PATIENCE_MS = 30_000;
+/** Steps that take longer are reported as unfinished. */
+const TIMEOUT_MS = 30_000;
 
-/** One produce request whose steps are written down, until the last one is over. */
+/** Records the timing of one Produce request and reports it after the last step. */
 export class RecordedProduce {
   readonly #tracer: ProduceTracer;
   readonly #clock: Clock;
   readonly #trace: Mutable<ProduceTrace> & { readonly batches: TracedBatch[] };
-  /** The answer, and what batches are watched for. */
+  /** Number of unfinished steps: the response, and two per traced batch. */
   #open = 1;
 
   constructor(
@@ -29,7 +29,7 @@ export class RecordedProduce {
     this.#trace = { clientId, acks, beganMs, answeredMs: beganMs, batches: [] };
   }
 
-  /** The same, and notes when it is called. */
+  /** Wraps `respond` to record when it is called. */
   noting<Response>(respond: (response: Response) => void): (response: Response) => void {
     return (response) => {
       this.#trace.answeredMs = this.#clock.monotonicMs();
@@ -56,7 +56,7 @@ export class RecordedProduce {
       if (error === errorCodes.NONE) batch[step] = this.#clock.monotonicMs();
       this.#end();
     };
-    partition.watch(endOffset, appendedMs + PATIENCE_MS, {
+    partition.watch(endOffset, appendedMs + TIMEOUT_MS, {
       durable: noting("durableMs"),
       committed: noting("replicatedMs"),
     });

@@ -4,10 +4,10 @@ import { type Handler, handler } from "./handler.ts";
 /**
  * SaslHandshake (key 17).
  *
- * Behavior: ILLEGAL_SASL_STATE. Where clients sign in, the session answers by itself (`session/sign-in.ts`): what comes here is from a client that has
- * signed in for good, or need not.
+ * Behavior: returns ILLEGAL_SASL_STATE. The session handles authentication itself (`session/authentication.ts`), so
+ * this handler sees only clients that are permanently authenticated or need no authentication.
  *
- * Version notes: none that matter here.
+ * Version notes: no relevant differences.
  */
 export const saslHandshakeHandler: Handler<typeof saslHandshake> = handler(
   saslHandshake,

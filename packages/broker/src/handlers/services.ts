@@ -10,22 +10,22 @@ import type { TopicCreator } from "../metadata/topic-creator.ts";
 import type { ReplicaManager } from "../partition/replica-manager.ts";
 import type { BrokerPorts } from "../ports.ts";
 
-/** What handlers count. */
+/** Counters maintained by the handlers. */
 export interface RequestCounts {
   /** Records that producers appended. */
   recordsIn: number;
   /** Bytes of the batches that producers appended. */
   bytesIn: number;
-  /** Bytes of the batches that consumers were given. */
+  /** Bytes of the batches sent to consumers. */
   bytesOut: number;
   produceRequests: number;
   fetchRequests: number;
 }
 
-/** What handlers work with. */
+/** The dependencies of the handlers. */
 export interface Services {
   readonly options: BrokerOptions;
-  /** What of it changes while the node runs. */
+  /** The settings that can change at runtime. */
   readonly config: LiveConfig;
   readonly ports: BrokerPorts;
   readonly replicas: ReplicaManager;
@@ -33,17 +33,17 @@ export interface Services {
   readonly quorum: Quorum;
   readonly stats: RequestCounts;
   readonly topics: TopicCreator;
-  /** By which commands are applied: to try one without proposing it. */
+  /** The rules for applying commands, used to validate one without proposing it. */
   readonly metadataRules: MetadataRules;
   /** The latest metadata that this node has applied. */
   image(): MetadataImage;
   /** Calls back after every change of {@link image}, until the returned function is called. */
   onImage(listener: () => void): () => void;
   /**
-   * Where clients are to send changes of the metadata: the node that leads its log, as far as this one knows. Where nobody does, this one,
-   * which takes them as well as any other and waits for a leader; some clients give up where no node is named.
+   * Returns the node to which clients should send admin requests: the known leader of the metadata log. Without a
+   * leader it is this node, which accepts them and waits for one, because some clients fail if no controller is named.
    */
   controllerId(): NodeId;
-  /** Puts a command into the metadata log; `done` once it is applied here, or with REQUEST_TIMED_OUT. */
+  /** Proposes a command to the metadata log. Calls `done` when it is applied locally, or with REQUEST_TIMED_OUT. */
   propose(command: MetadataCommand, options: { timeoutMs: number }, done: (result: CommandResult) => void): void;
 }

@@ -6,10 +6,10 @@ import { FetchedPartition } from "./fetched-partition.ts";
 import { type FetchNode, PendingFetch } from "./pending-fetch.ts";
 import type { FetchedTopic, ReceivedFetch } from "./received-fetch.ts";
 
-/** A fetch that goes on with a session: it looks at partitions that may have news, and tells of those that have. */
+/** An incremental fetch. It examines the session's due partitions and returns those that have changed. */
 export class SessionFetch extends PendingFetch implements SessionReader {
   readonly #session: FetchSession;
-  readonly #looked = new Set<SessionPartition>();
+  readonly #examined = new Set<SessionPartition>();
   #state: "waits" | "reads" | "over" = "waits";
   #isWoken = false;
   #timer: TimerHandle | null = null;
@@ -19,78 +19,78 @@ export class SessionFetch extends PendingFetch implements SessionReader {
     this.#session = session;
   }
 
-  /** Answers, or waits. */
+  /** Responds immediately or starts waiting. */
   begin(): void {
     const { request, context } = this.received;
     const { maxWaitMs } = request;
     this.#session.read(this, errorCodes.INVALID_FETCH_SESSION_EPOCH);
     if (context.mayRead !== undefined) {
-      // A client may have been forbidden a topic that it has read until now.
+      // The client may have lost access to a topic since its last fetch.
       const image = this.node.services.image();
-      this.#session.lookAtTopics((topic) => "error" in this.findTopic(image, topic));
+      this.#session.markTopicsDue((topic) => "error" in this.findTopic(image, topic));
     }
-    this.#lookAtDue();
+    this.#examineDue();
     if (this.suffices || maxWaitMs <= 0) return this.#read();
     this.#timer = this.node.services.ports.timers.set(maxWaitMs, () => {
-      this.#lookAtDue();
+      this.#examineDue();
       this.#read();
     });
   }
 
-  /** Looks once at the end of the turn, however many partitions have changed. */
+  /** Rechecks once at the end of the event loop turn, however many partitions have changed. */
   wake(): void {
     if (this.#isWoken || this.#state !== "waits") return;
     this.#isWoken = true;
     this.node.services.ports.timers.defer(() => {
       this.#isWoken = false;
       if (this.#state !== "waits") return;
-      this.#lookAtDue();
+      this.#examineDue();
       if (this.suffices) this.#read();
     });
   }
 
-  protected tell(): void {
+  protected sendResponse(): void {
     if (this.#state === "over") return;
     this.#state = "over";
     if (this.isOverQuota()) {
-      this.#session.giveBack(this.#looked);
+      this.#session.requeue(this.#examined);
       return this.received.respond({ errorCode: errorCodes.NONE, sessionId: this.#session.id, responses: [] });
     }
-    const news = this.#session.settle(this, this.#looked);
-    this.send(this.#session.id, byTopic(news));
+    const changed = this.#session.settle(this, this.#examined);
+    this.send(this.#session.id, byTopic(changed));
   }
 
   end(errorCode: number | null): void {
     if (this.#state === "over") return;
     this.#stopWaiting();
     this.#state = "over";
-    this.#session.giveBack(this.#looked);
+    this.#session.requeue(this.#examined);
     if (errorCode !== null) this.received.respond({ errorCode, sessionId: NO_SESSION, responses: [] });
   }
 
   #read(): void {
     this.#stopWaiting();
     this.#state = "reads";
-    this.answer();
+    this.readAndRespond();
   }
 
-  /** Does nothing where it never waited. */
+  /** Does nothing if the fetch never waited. */
   #stopWaiting(): void {
     if (this.#timer === null) return;
     this.#timer.cancel();
     this.#timer = null;
-    this.woken();
+    this.onWaitEnded();
   }
 
-  #lookAtDue(): void {
+  #examineDue(): void {
     const image = this.node.services.image();
     for (const one of this.#session.takeDue()) {
-      if (one.found !== null) this.lookAgain([one.found]);
+      if (one.found !== null) this.refresh([one.found]);
       else {
         one.found = new FetchedPartition(one.topic, one.wanted);
         this.parts.push(one.found);
-        this.#looked.add(one);
-        this.look(one.found, image, this.findTopic(image, one.topic));
+        this.#examined.add(one);
+        this.update(one.found, image, this.findTopic(image, one.topic));
       }
       one.listenTo(one.found.partition);
     }

@@ -6,11 +6,11 @@ import { type Handler, handler } from "./handler.ts";
 /**
  * SyncGroup (key 14).
  *
- * Behavior: a member asks what it is assigned in the generation that it joined; the leader brings everyone's assignment along.
- * Answered when that is committed.
+ * Behavior: returns the member's assignment for the generation that it joined. The leader's request carries all
+ * assignments, and responses are sent when they are committed.
  *
- * Version notes: v3 has static members (KIP-345). From v5 on a member says which protocol it believes in, and must;
- * another one than the group's is INCONSISTENT_GROUP_PROTOCOL (KIP-559).
+ * Version notes: v3 adds static members (KIP-345). From v5 on a member must name the protocol; a mismatch is
+ * INCONSISTENT_GROUP_PROTOCOL (KIP-559).
  */
 export function syncGroupHandler(groups: GroupCoordinator): Handler<typeof syncGroup> {
   return handler(syncGroup, (request, { apiVersion }, respond) => {

@@ -15,8 +15,8 @@ function setup() {
   return { cluster, clock, logger, offered };
 }
 
-describe("transactions are offered", () => {
-  it("where all nodes know them, also when their topic is there", () => {
+describe("transactions are available", () => {
+  it("if all nodes support them, with or without their topic", () => {
     const { cluster, offered, logger } = setup();
     expect(offered.whyNot("x")).toBeNull();
     cluster.do(createTopic({ name: TRANSACTIONS_TOPIC, internal: true }));
@@ -24,7 +24,7 @@ describe("transactions are offered", () => {
     expect(logger.lines).toEqual([]);
   });
 
-  it("not while a node has an older version, which the log says once a minute", () => {
+  it("not while a node runs an older version, which is logged once a minute", () => {
     const { cluster, clock, logger, offered } = setup();
     cluster.image = { ...cluster.image, featureLevel: LEVELS.kafkaConfigs };
     for (const nowMs of [0, 1000, 59_999, 60_000]) {
@@ -34,7 +34,7 @@ describe("transactions are offered", () => {
     expect(logger.lines).toHaveLength(2);
   });
 
-  it("not beside a topic of clients that has the name of theirs, until that is deleted", () => {
+  it("not while a client-created topic has their topic's name", () => {
     const { cluster, offered } = setup();
     cluster.do(createTopic({ name: TRANSACTIONS_TOPIC }));
     expect(offered.whyNot("x")).toContain("delete it");

@@ -27,16 +27,16 @@ beforeAll(() => {
   client.createTopic("orders");
 });
 
-/** What a producer gets, once its coordinator is found and has loaded. */
+/** Initializes a producer, waiting for its coordinator to load. */
 function init(transactionalId: string, version = initProducerId.versionMax) {
-  let answer: { errorCode: number; producerId: number; producerEpoch: number } | undefined;
+  let response: { errorCode: number; producerId: number; producerEpoch: number } | undefined;
   sim.eventually(() => {
     const found = client.ask(findCoordinator, { keyType: 1, coordinatorKeys: [transactionalId] })!.coordinators[0]!;
     if (found.errorCode !== errorCodes.NONE) return false;
-    answer = client.ask(initProducerId, { transactionalId, transactionTimeoutMs: 60_000 }, { version });
-    return answer?.errorCode === errorCodes.NONE;
+    response = client.ask(initProducerId, { transactionalId, transactionTimeoutMs: 60_000 }, { version });
+    return response?.errorCode === errorCodes.NONE;
   });
-  const { producerId, producerEpoch } = answer!;
+  const { producerId, producerEpoch } = response!;
   return { transactionalId, producerId, producerEpoch };
 }
 
@@ -45,7 +45,7 @@ function stateOf(transactionalId: string) {
 }
 
 describe("a transaction over the wire", () => {
-  it.each([0, 1, 2, 3])("of a client that adds partitions itself, with AddPartitionsToTxn v%i", (version) => {
+  it.each([0, 1, 2, 3])("from a client that adds partitions itself, with AddPartitionsToTxn v%i", (version) => {
     const producer = init(`old-${version}`, Math.min(version, 2));
     const topics = [{ name: "orders", partitions: [0] }];
     const add = (v3AndBelowTopics: typeof topics) => {
@@ -80,10 +80,10 @@ describe("a transaction over the wire", () => {
     );
   });
 
-  it.each([4, 5])("of several clients, whose brokers ask with AddPartitionsToTxn v%i", (version) => {
+  it.each([4, 5])("from several clients, whose brokers send AddPartitionsToTxn v%i", (version) => {
     const [first, second] = [init("new-1"), init("new-2")];
     const topics = [{ name: "orders", partitions: [0] }];
-    const ask = (verifyOnly: boolean) =>
+    const send = (verifyOnly: boolean) =>
       client
         .ask(
           addPartitionsToTxn,
@@ -91,9 +91,9 @@ describe("a transaction over the wire", () => {
           { version },
         )!
         .resultsByTransaction.map(({ topicResults }) => topicResults[0]!.resultsByPartition[0]!.partitionErrorCode);
-    expect(ask(true)).toEqual([errorCodes.TRANSACTION_ABORTABLE, errorCodes.TRANSACTION_ABORTABLE]);
-    expect(ask(false)).toEqual([errorCodes.NONE, errorCodes.NONE]);
-    expect(ask(true)).toEqual([errorCodes.NONE, errorCodes.NONE]);
+    expect(send(true)).toEqual([errorCodes.TRANSACTION_ABORTABLE, errorCodes.TRANSACTION_ABORTABLE]);
+    expect(send(false)).toEqual([errorCodes.NONE, errorCodes.NONE]);
+    expect(send(true)).toEqual([errorCodes.NONE, errorCodes.NONE]);
     const { transactionalId: _, ...identity } = first;
     expect(client.ask(endTxn, { ...first, committed: false })).toMatchObject({
       errorCode: errorCodes.NONE,
@@ -103,7 +103,7 @@ describe("a transaction over the wire", () => {
     expect(client.ask(endTxn, { ...second, committed: true })!.errorCode).toBe(errorCodes.NONE);
   });
 
-  it("survives the node's end at any time", () => {
+  it("survives a node crash at any point", () => {
     const producer = init("durable");
     const topics = [{ name: "orders", partitions: [0] }];
     client.ask(addPartitionsToTxn, { transactions: [{ ...producer, verifyOnly: false, topics }] });
@@ -114,22 +114,22 @@ describe("a transaction over the wire", () => {
     expect(stateOf("durable")).toMatchObject({ producerId: end!.producerId, producerEpoch: end!.producerEpoch });
   });
 
-  it("takes the offsets of a group", () => {
+  it("includes the offsets of a group", () => {
     const producer = init("offsets");
-    const ask = () => client.ask(addOffsetsToTxn, { ...producer, groupId: "g" })!.errorCode;
-    sim.eventually(() => ask() === errorCodes.NONE);
+    const send = () => client.ask(addOffsetsToTxn, { ...producer, groupId: "g" })!.errorCode;
+    sim.eventually(() => send() === errorCodes.NONE);
     expect(stateOf("offsets").topics).toMatchObject([{ topic: "__consumer_offsets" }]);
   });
 });
 
 describe("InitProducerId", () => {
-  it("names what a producer has whole, or not at all", () => {
+  it("requires both or neither of producer id and epoch", () => {
     init("half");
     const half = { transactionalId: "half", transactionTimeoutMs: 1000, producerId: 1 };
     expect(client.ask(initProducerId, half)).toMatchObject({ errorCode: errorCodes.INVALID_REQUEST, producerId: -1 });
   });
 
-  it.each([3, 4, 5])("fences with an error that clients of v%i know", (version) => {
+  it.each([3, 4, 5])("fences with an error that v%i clients support", (version) => {
     init("fenced");
     const expected = { producerId: 999_999, producerEpoch: 0 };
     const request = { transactionalId: "fenced", transactionTimeoutMs: 1000, ...expected };
@@ -145,26 +145,26 @@ describe("ListTransactions", () => {
 
   it.each([0, 1, 2])("filters, in version %i", (version) => {
     const { producerId } = init("listed");
-    const answer = list({ stateFilters: ["Empty", "Dead", "Nowhere"], producerIdFilters: [producerId] }, version);
-    expect(answer).toMatchObject({
+    const response = list({ stateFilters: ["Empty", "Dead", "Nowhere"], producerIdFilters: [producerId] }, version);
+    expect(response).toMatchObject({
       errorCode: errorCodes.NONE,
       unknownStateFilters: ["Nowhere"],
       transactionStates: [{ transactionalId: "listed", producerId, transactionState: "Empty" }],
     });
   });
 
-  it("takes regular expressions", () => {
+  it("accepts regular expressions", () => {
     init("pattern-1");
-    const ask = (transactionalIdPattern: string) =>
+    const send = (transactionalIdPattern: string) =>
       list({ stateFilters: [], producerIdFilters: [], transactionalIdPattern });
-    expect(ask("pattern-\\d").transactionStates).toMatchObject([{ transactionalId: "pattern-1" }]);
-    expect(ask("((((){1000}){1000}){1000}){1000}").errorCode).toBe(errorCodes.INVALID_REGULAR_EXPRESSION);
-    expect(ask("(").errorCode).toBe(errorCodes.INVALID_REGULAR_EXPRESSION);
-    expect(ask("").transactionStates.length).toBeGreaterThan(1);
+    expect(send("pattern-\\d").transactionStates).toMatchObject([{ transactionalId: "pattern-1" }]);
+    expect(send("((((){1000}){1000}){1000}){1000}").errorCode).toBe(errorCodes.INVALID_REGULAR_EXPRESSION);
+    expect(send("(").errorCode).toBe(errorCodes.INVALID_REGULAR_EXPRESSION);
+    expect(send("").transactionStates.length).toBeGreaterThan(1);
   });
 });
 
-it("the topic of transactions is internal", () => {
+it("the transaction state topic is internal", () => {
   init("x");
   const [topic] = client.ask(metadata, { topics: [{ name: TRANSACTIONS_TOPIC }] })!.topics;
   expect(topic).toMatchObject({ isInternal: true, errorCode: errorCodes.NONE });
@@ -187,7 +187,7 @@ it("the topic of transactions is internal", () => {
   expect(configs.map(({ value }) => value)).toEqual(["compact", "uncompressed", "1", "false"]);
 });
 
-it("a topic of clients by the name of theirs keeps its records, until it is deleted", () => {
+it("a client-created topic with that name keeps its records until it is deleted", () => {
   const older = new SimNode({ seed: 4 });
   older.start();
   const old = createTopic({ name: TRANSACTIONS_TOPIC });

@@ -22,24 +22,24 @@ function request(...partitionIndexes: number[]) {
   }));
   return {
     ...{ transactionalId: "transaction", groupId: "group", producerId: 7, producerEpoch: 0 },
-    // Each version takes what it has.
+    // Each version encodes only the field that it supports.
     topics: [{ name: "orders", topicId: ORDERS_ID, partitions }],
   };
 }
 
-const errorsIn = (answer: { topics: readonly { partitions: readonly { errorCode: number }[] }[] } | undefined) =>
-  answer?.topics.flatMap(({ partitions }) => partitions.map(({ errorCode }) => errorCode));
+const errorsIn = (response: { topics: readonly { partitions: readonly { errorCode: number }[] }[] } | undefined) =>
+  response?.topics.flatMap(({ partitions }) => partitions.map(({ errorCode }) => errorCode));
 
-test.each(VERSIONS)("version %i commits with the transaction, and OffsetFetch says so", (version) => {
+test.each(VERSIONS)("version %i commits with the transaction, as OffsetFetch shows", (version) => {
   const { bench, groups, commit, fetch } = setUp();
   const committing = call(commit, version, request(0));
   bench.turns.endTurn();
-  expect(errorsIn(committing.answer)).toEqual([errorCodes.NONE]);
+  expect(errorsIn(committing.response)).toEqual([errorCodes.NONE]);
   expect(bench.transactions.asked).toMatchObject([{ verifyOnly: version < 5 }]);
   const shown = (requireStable: boolean) => {
     const topics = [{ name: "orders", partitionIndexes: [0] }];
     const partition = (topicsAsked: typeof topics | null) =>
-      call(fetch, 9, { groups: [{ groupId: "group", topics: topicsAsked }], requireStable }).answer?.groups[0]
+      call(fetch, 9, { groups: [{ groupId: "group", topics: topicsAsked }], requireStable }).response?.groups[0]
         ?.topics[0]?.partitions[0];
     return [partition(topics), partition(null)].map((each) => each && [each.errorCode, each.committedOffset]);
   };
@@ -54,17 +54,17 @@ test.each(VERSIONS)("version %i commits with the transaction, and OffsetFetch sa
   ]);
 });
 
-test("partitions that do not exist are refused, and the others committed", () => {
+test("unknown partitions are rejected, and the others are committed", () => {
   const { bench, commit } = setUp();
   const committing = call(commit, 5, request(0, 4, -1));
   bench.turns.endTurn();
   const { UNKNOWN_TOPIC_OR_PARTITION } = errorCodes;
-  expect(errorsIn(committing.answer)).toEqual([0, UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_OR_PARTITION]);
-  expect(errorsIn(call(commit, 5, request(4)).answer)).toEqual([UNKNOWN_TOPIC_OR_PARTITION]);
-  expect(call(commit, 5, { ...request(), topics: [] }).answer?.topics).toEqual([]);
+  expect(errorsIn(committing.response)).toEqual([0, UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_OR_PARTITION]);
+  expect(errorsIn(call(commit, 5, request(4)).response)).toEqual([UNKNOWN_TOPIC_OR_PARTITION]);
+  expect(call(commit, 5, { ...request(), topics: [] }).response?.topics).toEqual([]);
 });
 
-describe("errors are those that clients of the version know", () => {
+describe("errors are mapped to those that the client's version supports", () => {
   const { TRANSACTION_ABORTABLE, INVALID_TXN_STATE, NETWORK_EXCEPTION } = errorCodes;
   const { COORDINATOR_NOT_AVAILABLE, COORDINATOR_LOAD_IN_PROGRESS } = errorCodes;
 
@@ -73,16 +73,16 @@ describe("errors are those that clients of the version know", () => {
     [4, TRANSACTION_ABORTABLE, TRANSACTION_ABORTABLE],
     [1, NETWORK_EXCEPTION, COORDINATOR_NOT_AVAILABLE],
     [2, NETWORK_EXCEPTION, COORDINATOR_LOAD_IN_PROGRESS],
-  ])("version %i: %i is %i", (version, error, told) => {
+  ])("version %i: %i is %i", (version, error, expected) => {
     const { bench, commit } = setUp();
     bench.transactions.errors.push(error);
-    expect(errorsIn(call(commit, version, request(0)).answer)).toEqual([told]);
+    expect(errorsIn(call(commit, version, request(0)).response)).toEqual([expected]);
   });
 });
 
-test("a topic id that nobody knows is refused", () => {
+test("an unknown topic id is rejected", () => {
   const { commit } = setUp();
   const { topics, ...said } = request(0);
   const strange = topics.map((topic) => ({ ...topic, topicId: "f".repeat(32) }));
-  expect(errorsIn(call(commit, 6, { ...said, topics: strange }).answer)).toEqual([errorCodes.UNKNOWN_TOPIC_ID]);
+  expect(errorsIn(call(commit, 6, { ...said, topics: strange }).response)).toEqual([errorCodes.UNKNOWN_TOPIC_ID]);
 });

@@ -8,13 +8,13 @@ const TOPIC_ID_VERSION = 6;
 /**
  * TxnOffsetCommit (key 28).
  *
- * Behavior: answered when the offsets are in `__consumer_offsets`. They count once the transaction is committed; until then
- * OffsetFetch says UNSTABLE_OFFSET_COMMIT of their partitions to who wants stable ones. As with OffsetCommit, a partition that does
- * not exist is refused for itself.
+ * Behavior: responds when the offsets are in `__consumer_offsets`. They take effect when the transaction commits; until
+ * then an OffsetFetch that requires stable offsets gets UNSTABLE_OFFSET_COMMIT. As in OffsetCommit, unknown partitions
+ * are rejected individually.
  *
- * Version notes: v2 has the leader epoch (KIP-320). v3 has the member, which is checked as in OffsetCommit (KIP-447); before, anybody may
- * commit. v4 knows TRANSACTION_ABORTABLE. From v5 on the group need not be added to the transaction by AddOffsetsToTxn before
- * (KIP-890). v6 has topic ids (KIP-1319).
+ * Version notes: v2 adds the leader epoch (KIP-320). v3 adds the member, which is validated as in OffsetCommit
+ * (KIP-447); before that, any producer may commit. v4 adds TRANSACTION_ABORTABLE. From v5 on no AddOffsetsToTxn is
+ * needed first (KIP-890). v6 adds topic ids (KIP-1319).
  */
 export function txnOffsetCommitHandler(groups: GroupCoordinator): Handler<typeof txnOffsetCommit> {
   return handler(txnOffsetCommit, (request, { apiVersion }, respond) => {
@@ -22,7 +22,7 @@ export function txnOffsetCommitHandler(groups: GroupCoordinator): Handler<typeof
       apiVersion >= TOPIC_ID_VERSION ? groups.topics.nameOf(topic.topicId) : topic.name;
     const verdicts = request.topics.map((topic) => verdictsOf(groups.topics, nameOf(topic), topic.partitions));
     const offsets = offsetsIn(verdicts);
-    const answer = (committed: readonly number[]) => {
+    const finish = (committed: readonly number[]) => {
       const errors = errorsIn(verdicts, committed);
       const topics = request.topics.map(({ name, topicId, partitions }, t) => ({
         name,
@@ -34,12 +34,12 @@ export function txnOffsetCommitHandler(groups: GroupCoordinator): Handler<typeof
       }));
       respond({ topics });
     };
-    if (offsets.length === 0) answer([]);
-    else groups.commitInTransaction({ ...request, transactionVersion: apiVersion >= 5 ? 2 : 0, offsets }, answer);
+    if (offsets.length === 0) finish([]);
+    else groups.commitInTransaction({ ...request, transactionVersion: apiVersion >= 5 ? 2 : 0, offsets }, finish);
   });
 }
 
-/** The code that clients of that version know how to go on from. */
+/** Maps an error to one that clients of this version can handle. */
 function knownError(error: number, apiVersion: number): number {
   if (error === errorCodes.TRANSACTION_ABORTABLE && apiVersion < 4) return errorCodes.INVALID_TXN_STATE;
   if (error === errorCodes.COORDINATOR_LOAD_IN_PROGRESS && apiVersion < 2) return errorCodes.COORDINATOR_NOT_AVAILABLE;

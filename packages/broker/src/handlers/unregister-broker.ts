@@ -3,15 +3,15 @@ import { type Handler, handler } from "./handler.ts";
 import { whyNeeded } from "./quorum-members.ts";
 import type { Services } from "./services.ts";
 
-/** The request has no time limit of its own. */
+/** The request carries no timeout. */
 const TIMEOUT_MS = 10_000;
 
 /**
- * UnregisterBroker (key 64): a node leaves the cluster for good.
+ * UnregisterBroker (key 64): removes a node from the cluster permanently.
  *
- * Behavior: the node is forgotten, loses its vote in the metadata quorum, and, where it still runs, stops. Its data folder is not let in
- * again. Other than in Kafka, a node that has replicas is not let go, and the error names their partitions; nor is one without which the
- * metadata quorum could decide nothing.
+ * Behavior: the node is removed from the metadata and the quorum, and stops if it is still running. Its data directory
+ * cannot rejoin. Unlike in Kafka, the request is rejected if the node still has replicas, which the error lists, or if
+ * the quorum would lose its majority.
  */
 export function unregisterBrokerHandler(services: Services): Handler<typeof unregisterBroker> {
   return handler(unregisterBroker, ({ brokerId: nodeId }, _context, respond) => {

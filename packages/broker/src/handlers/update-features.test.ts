@@ -11,43 +11,43 @@ const NAME = "transaction.version";
 
 type Updates = NonNullable<RequestInputOf<typeof updateFeatures>["featureUpdates"]>;
 
-function ask(featureUpdates: Updates, { version = 2, featureLevel = LEVELS.transactions as number } = {}) {
+function send(featureUpdates: Updates, { version = 2, featureLevel = LEVELS.transactions as number } = {}) {
   const handler = updateFeaturesHandler({ image: () => ({ ...EMPTY_IMAGE, featureLevel }) });
-  return call(handler, version, { featureUpdates }).answer!;
+  return call(handler, version, { featureUpdates }).response!;
 }
 
 describe("UpdateFeatures", () => {
-  it("takes the present version, as an upgrade and as a downgrade", () => {
+  it("accepts the current version as an upgrade or a downgrade", () => {
     for (const version of versionsOf(updateFeaturesHandler({ image: () => EMPTY_IMAGE }))) {
-      const answer = ask([{ feature: NAME, maxVersionLevel: 2 }], { version });
+      const response = send([{ feature: NAME, maxVersionLevel: 2 }], { version });
       const results = version < 2 ? [{ feature: NAME, errorCode: 0, errorMessage: null }] : [];
-      expect(answer).toMatchObject({ errorCode: 0, errorMessage: null, results });
+      expect(response).toMatchObject({ errorCode: 0, errorMessage: null, results });
     }
-    expect(ask([{ feature: NAME, maxVersionLevel: 2, upgradeType: DOWNGRADE }]).errorCode).toBe(0);
-    expect(ask([{ feature: NAME, maxVersionLevel: 0 }], { featureLevel: LEVELS.operations }).errorCode).toBe(0);
+    expect(send([{ feature: NAME, maxVersionLevel: 2, upgradeType: DOWNGRADE }]).errorCode).toBe(0);
+    expect(send([{ feature: NAME, maxVersionLevel: 0 }], { featureLevel: LEVELS.operations }).errorCode).toBe(0);
   });
 
   it.each([
-    ["a higher version than there is", 3, UPGRADE, "has the versions 0 to 2, not 3"],
+    ["an unsupported higher version", 3, UPGRADE, "supports versions 0 to 2, not 3"],
     ["a negative version", -1, DOWNGRADE, "not -1"],
     ["a lower version", 1, DOWNGRADE, "transaction.version stays at 2"],
     ["an upgrade type that Kafka does not have", 2, 9, "unknown upgrade type 9"],
-  ])("refuses %s, and says why", (_what, maxVersionLevel, upgradeType, reason) => {
-    const answer = ask([{ feature: NAME, maxVersionLevel, upgradeType }]);
-    expect(answer.errorCode).toBe(errorCodes.INVALID_UPDATE_VERSION);
-    expect(answer.errorMessage).toContain(reason);
+  ])("rejects %s with a reason", (_what, maxVersionLevel, upgradeType, reason) => {
+    const response = send([{ feature: NAME, maxVersionLevel, upgradeType }]);
+    expect(response.errorCode).toBe(errorCodes.INVALID_UPDATE_VERSION);
+    expect(response.errorMessage).toContain(reason);
   });
 
-  it("says when a feature comes that some node does not have yet", () => {
-    const answer = ask([{ feature: NAME, maxVersionLevel: 2 }], { featureLevel: LEVELS.transactions - 1 });
-    expect(answer.errorCode).toBe(errorCodes.INVALID_UPDATE_VERSION);
-    expect(answer.errorMessage).toContain("goes to 2 by itself once every node");
+  it("explains when a feature that some node lacks will be enabled", () => {
+    const response = send([{ feature: NAME, maxVersionLevel: 2 }], { featureLevel: LEVELS.transactions - 1 });
+    expect(response.errorCode).toBe(errorCodes.INVALID_UPDATE_VERSION);
+    expect(response.errorMessage).toContain("is upgraded to 2 automatically once every node");
   });
 
-  it("refuses all where one is a feature that Chronik does not have", () => {
+  it("rejects all updates if one names an unknown feature", () => {
     const wanted = [NAME, "metadata.version"].map((feature) => ({ feature, maxVersionLevel: 2 }));
     for (const version of [0, 1, 2]) {
-      expect(ask(wanted, { version })).toMatchObject({ errorCode: errorCodes.INVALID_UPDATE_VERSION, results: [] });
+      expect(send(wanted, { version })).toMatchObject({ errorCode: errorCodes.INVALID_UPDATE_VERSION, results: [] });
     }
   });
 });

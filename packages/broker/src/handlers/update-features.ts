@@ -13,11 +13,12 @@ const UNSAFE_DOWNGRADE = 3;
 /**
  * UpdateFeatures (key 57).
  *
- * Behavior: nothing is ever changed. The nodes raise the features of their cluster by themselves, once all of them can, so a request for the
- * present versions succeeds, and any other is INVALID_UPDATE_VERSION with the reason. As in Kafka, one wrong feature fails them all.
- * Nor can an operator lower `transaction.version`: that would take a setting that all nodes know, for clients that are served in any case.
+ * Behavior: never changes anything. Nodes upgrade the cluster's features automatically once all of them support it, so
+ * a request for the current versions succeeds, and any other gets INVALID_UPDATE_VERSION with the reason. As in Kafka,
+ * one invalid update fails them all. `transaction.version` cannot be lowered: that would need a cluster-wide setting,
+ * and older clients are served anyway.
  *
- * Version notes: v0 has `allowDowngrade` instead of the type of the update; before v2 the answer also names each feature.
+ * Version notes: v0 has `allowDowngrade` instead of the upgrade type. Before v2 the response also lists each feature.
  */
 export function updateFeaturesHandler(services: Pick<Services, "image">): Handler<typeof updateFeatures> {
   return handler(updateFeatures, ({ featureUpdates }, { apiVersion }, respond) => {
@@ -34,25 +35,29 @@ export function updateFeaturesHandler(services: Pick<Services, "image">): Handle
   });
 }
 
-/** Null where the cluster is as the update wants it. */
+/** Returns null if the cluster already matches the update. */
 function whyNot({ feature: name, maxVersionLevel: wanted, upgradeType }: Update, featureLevel: number): string | null {
   const feature = KAFKA_FEATURES.find((known) => known.name === name);
   if (feature === undefined) {
-    return `this cluster has no feature ${name}; its nodes begin to use what is new by themselves, once all of them run the new version`;
+    return (
+      `this cluster has no feature ${name}; new features are enabled automatically once all ` +
+      "nodes run the new version"
+    );
   }
   if (![UPGRADE, SAFE_DOWNGRADE, UNSAFE_DOWNGRADE].includes(upgradeType)) {
     return `${name} cannot be updated with the unknown upgrade type ${upgradeType}`;
   }
   const { minVersion, maxVersion } = feature;
   if (wanted < minVersion || wanted > maxVersion) {
-    return `${name} has the versions ${minVersion} to ${maxVersion}, not ${wanted}`;
+    return `${name} supports versions ${minVersion} to ${maxVersion}, not ${wanted}`;
   }
   const present = feature.finalizedAt(featureLevel);
   if (wanted === present) return null;
   if (wanted > present) {
     return upgradeType === UPGRADE
-      ? `${name} is at ${present}, and goes to ${feature.maxVersion} by itself once every node is up and runs this version`
-      : `${name} is at ${present}, and ${wanted} is no downgrade`;
+      ? `${name} is at ${present} and is upgraded to ${feature.maxVersion} automatically once every node ` +
+          "is up and runs this version"
+      : `${name} is at ${present}, so ${wanted} is not a downgrade`;
   }
   return `${name} stays at ${present}, on which the nodes have agreed; ${feature.whyItStays}`;
 }

@@ -47,7 +47,7 @@ function described(...users: string[]) {
   });
 }
 
-it("keeps what can check a password and cannot stand for it, across a restart", () => {
+it("stores keys that verify a password but cannot replace it, across a restart", () => {
   expect(alter({ upsertions: [upsertion("alice", { mechanism: SHA_512, iterations: 8192 })] })).toEqual({ alice: 0 });
   sim.cutPower();
   sim.start();
@@ -62,7 +62,7 @@ it("keeps what can check a password and cannot stand for it, across a restart", 
   for (const secret of [saltedPassword, clientKey]) expect(stored).not.toContain(secret.toString("base64"));
 });
 
-it("describes all users, or those that are named", () => {
+it("describes all users or the named ones", () => {
   alter({ upsertions: [upsertion("bob"), upsertion("alice")] });
   alter({ upsertions: [upsertion("alice", { mechanism: SHA_512, iterations: 5000 })] });
   const alice = [
@@ -80,7 +80,7 @@ it("describes all users, or those that are named", () => {
   ]);
 });
 
-it("replaces and deletes one credential of a user, and leaves the other", () => {
+it("replaces and deletes one credential of a user without affecting the other", () => {
   alter({ upsertions: [upsertion("alice")] });
   alter({ upsertions: [upsertion("alice", { mechanism: SHA_512 })] });
   expect(alter({ upsertions: [upsertion("alice", { iterations: 4097 })] })).toEqual({ alice: 0 });
@@ -90,7 +90,7 @@ it("replaces and deletes one credential of a user, and leaves the other", () => 
   expect(described()).toEqual([]);
 });
 
-describe("refuses, and changes the others", () => {
+describe("rejects one user and changes the others", () => {
   it.each<[string, RequestInputOf<typeof alterUserScramCredentials>, string, number]>([
     [
       "too few iterations",
@@ -112,9 +112,14 @@ describe("refuses, and changes the others", () => {
       "u",
       errorCodes.UNSUPPORTED_SASL_MECHANISM,
     ],
-    ["a deletion of nobody", { deletions: [{ name: "u", mechanism: SHA_256 }] }, "u", errorCodes.RESOURCE_NOT_FOUND],
     [
-      "a user who is there twice",
+      "a deletion for an unknown user",
+      { deletions: [{ name: "u", mechanism: SHA_256 }] },
+      "u",
+      errorCodes.RESOURCE_NOT_FOUND,
+    ],
+    [
+      "a duplicate user",
       { upsertions: [upsertion("u"), upsertion("u", { mechanism: SHA_512 })] },
       "u",
       errorCodes.DUPLICATE_RESOURCE,
@@ -126,9 +131,11 @@ describe("refuses, and changes the others", () => {
   });
 });
 
-it("changes nothing until all nodes can read it", () => {
+it("changes nothing until all nodes support SCRAM credentials", () => {
   const services = { image: () => EMPTY_IMAGE, ports: { clock: { monotonicMs: () => 0 } } } as Services;
-  const { answer } = call(alterUserScramCredentialsHandler(services, nodeHashing), 0, { upsertions: [upsertion("u")] });
+  const { response } = call(alterUserScramCredentialsHandler(services, nodeHashing), 0, {
+    upsertions: [upsertion("u")],
+  });
   const errorMessage = expect.stringContaining("every node is up and runs this version");
-  expect(answer).toMatchObject({ results: [{ errorCode: errorCodes.UNSUPPORTED_VERSION, errorMessage }] });
+  expect(response).toMatchObject({ results: [{ errorCode: errorCodes.UNSUPPORTED_VERSION, errorMessage }] });
 });

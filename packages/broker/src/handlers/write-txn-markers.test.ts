@@ -13,7 +13,7 @@ const end = { producerId: 7, producerEpoch: 2, coordinatorEpoch: 5 };
 function setup({ featureLevel = FEATURE_LEVEL } = {}) {
   const turns = new ManualTurns();
   const written: unknown[] = [];
-  /** By partition; one without an entry says nothing. */
+  /** Error by partition. A partition without an entry never responds. */
   const errors: Record<number, number> = {};
   const partitions: EndTransaction = {
     endTransaction: (at, end, done) => {
@@ -28,7 +28,7 @@ function setup({ featureLevel = FEATURE_LEVEL } = {}) {
   return { turns, written, errors, send };
 }
 
-it.each([1, 2])("answers for each partition when its marker is committed: v%i", (version) => {
+it.each([1, 2])("responds for each partition when its marker is committed: v%i", (version) => {
   const { turns, written, errors, send } = setup();
   Object.assign(errors, { 0: errorCodes.NONE, 1: errorCodes.INVALID_PRODUCER_EPOCH, 5: errorCodes.NONE });
   const topics = [
@@ -37,9 +37,9 @@ it.each([1, 2])("answers for each partition when its marker is committed: v%i", 
   ];
   const marker = { ...end, transactionResult: false, topics, ...(version > 1 && { transactionVersion: 2 }) };
   const box = send([marker, { ...marker, producerId: 8, transactionResult: true, topics: [] }], version);
-  expect(box.answer).toBeUndefined();
+  expect(box.response).toBeUndefined();
   turns.endTurn();
-  expect(box.answer).toEqual({
+  expect(box.response).toEqual({
     markers: [
       {
         producerId: 7,
@@ -61,19 +61,19 @@ it.each([1, 2])("answers for each partition when its marker is committed: v%i", 
   expect(written[2]).toEqual({ at: { topic: "b", partition: 5 }, end: said });
 });
 
-it("says which partitions did not commit theirs in time", () => {
+it("reports the partitions whose marker did not commit in time", () => {
   const { turns, errors, send } = setup();
   errors[0] = errorCodes.NONE;
   const box = send([{ ...end, transactionResult: true, topics: [{ name: "a", partitionIndexes: [0, 1] }] }]);
   turns.advance(30_000);
-  const { partitions } = box.answer!.markers[0]!.topics[0]!;
+  const { partitions } = box.response!.markers[0]!.topics[0]!;
   expect(partitions.map(({ errorCode }) => errorCode)).toEqual([0, errorCodes.REQUEST_TIMED_OUT]);
 });
 
-it("writes nothing before all nodes can read markers, and answers an empty request", () => {
+it("writes nothing until all nodes can read markers, and responds to an empty request", () => {
   const { written, send } = setup({ featureLevel: LEVELS.transactions - 1 });
   const box = send([{ ...end, transactionResult: true, topics: [{ name: "a", partitionIndexes: [0] }] }]);
-  expect(box.answer!.markers[0]!.topics[0]!.partitions[0]!.errorCode).toBe(errorCodes.UNSUPPORTED_VERSION);
+  expect(box.response!.markers[0]!.topics[0]!.partitions[0]!.errorCode).toBe(errorCodes.UNSUPPORTED_VERSION);
   expect(written).toEqual([]);
-  expect(send([]).answer).toEqual({ markers: [] });
+  expect(send([]).response).toEqual({ markers: [] });
 });

@@ -14,10 +14,11 @@ const TIMEOUT_MS = 30_000;
 /**
  * WriteTxnMarkers (key 27).
  *
- * Behavior: writes the markers into partitions that this node leads, and answers when they are committed. Operators end transactions so that hang, with
- * `kafka-transactions abort`. The coordinators of this broker ask each other otherwise.
+ * Behavior: writes markers to the partitions that this node leads, and responds when they are committed. Operators use
+ * it through `kafka-transactions abort` to end hanging transactions. Chronik's own coordinators use peer requests
+ * instead.
  *
- * Version notes: v2 says which `transaction.version` the transaction has.
+ * Version notes: v2 adds the transaction's `transaction.version`.
  */
 export function writeTxnMarkersHandler(
   { image, ports: { timers } }: Pick<Services, "image" | "ports">,

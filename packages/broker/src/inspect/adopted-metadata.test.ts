@@ -14,7 +14,7 @@ const topic = (name: string, configs: Record<string, string> = {}) => ({
   configs: new Map(Object.entries(configs)),
 });
 
-it("begins a metadata log with what another broker had", () => {
+it("creates a metadata log from another broker's state", () => {
   const metadata = new AdoptedMetadata(NODE);
   const configs = { "retention.ms": "1000", "cleanup.policy": "burn", "remote.storage.enable": "true" };
   expect(metadata.addTopic(topic("orders", configs))).toEqual({
@@ -25,10 +25,10 @@ it("begins a metadata log with what another broker had", () => {
   });
   expect(metadata.addTopic(topic("orders"))).toEqual({ refusal: "topic orders exists" });
   expect(metadata.setNodeConfig("all", "log.retention.ms", "5000")).toBeNull();
-  expect(metadata.setNodeConfig("this", "log.dirs", "/kafka")).toMatch(/does not change while a node runs/);
+  expect(metadata.setNodeConfig("this", "log.dirs", "/kafka")).toMatch(/cannot be changed at runtime/);
   const quota = [{ entityType: "user", entityName: "alice" }];
   expect(metadata.addQuota(quota, "producer_byte_rate", 1000)).toBeNull();
-  expect(metadata.addQuota(quota, "cups_of_tea", 3)).toMatch(/there is no quota cups_of_tea/);
+  expect(metadata.addQuota(quota, "cups_of_tea", 3)).toMatch(/unknown quota cups_of_tea/);
   metadata.beginProducerIdsAt(8000);
 
   const scheduler = new SimScheduler(new SeededRandom(1));

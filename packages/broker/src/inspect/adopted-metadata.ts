@@ -1,6 +1,6 @@
 /**
- * The metadata of a cluster of one node that begins with what another broker had: topics, configurations, and who may do what. It is made of the same
- * commands that clients' requests become, so nothing gets in that a request could not ask for.
+ * Builds the metadata of a single-node cluster from another broker's topics, configurations and access rules. It
+ * applies the same commands as client requests do, so an import cannot create state that a request could not.
  */
 import { errorCodes } from "@chronik/kafka-protocol";
 import { encodeConfiguration, type NodeId } from "@chronik/raft-core";
@@ -10,7 +10,7 @@ import { dynamicNodeConfig, isUnknownConfig } from "../config/dynamic-node-confi
 import { isDynamicListenerConfig } from "../config/listener-configs.ts";
 import { aclProblem } from "../handlers/authorization/acl-problems.ts";
 import { type Acl, writeAcl } from "../handlers/authorization/acls.ts";
-import { judgeAlteration } from "../handlers/quota-alterations.ts";
+import { validateAlteration } from "../handlers/quota-alterations.ts";
 import type { AccessChange } from "../metadata/access.ts";
 import { applyCommand } from "../metadata/apply/apply-command.ts";
 import type { MetadataCommand } from "../metadata/command.ts";
@@ -24,18 +24,18 @@ import { encodeSnapshot } from "../metadata/snapshot-codec.ts";
 import { validateTopicConfigs } from "../metadata/validate-topic-configs.ts";
 import type { ScramCredential } from "../ports.ts";
 
-/** A topic as another broker had it. */
+/** A topic imported from another broker. */
 export interface AdoptedTopic {
   readonly topicId: TopicId;
   readonly name: string;
-  /** The leader epoch of each partition: clients remember them, and take no earlier one. */
+  /** The leader epoch of each partition. Clients remember epochs and reject lower ones. */
   readonly leaderEpochs: readonly number[];
-  /** It begins with one, and gets the others as nodes join. */
+  /** The topic starts with one replica and gains the others as nodes join. */
   readonly replicationFactor: number;
   readonly configs: ReadonlyMap<string, string>;
 }
 
-/** A configuration that cannot be taken over, and why. */
+/** A configuration that cannot be imported, and why. */
 export interface DroppedConfig {
   readonly name: string;
   readonly value: string;
@@ -45,11 +45,11 @@ export interface DroppedConfig {
 export interface AdoptingNode {
   readonly nodeId: NodeId;
   readonly directoryId: string;
-  /** Of nobody else: a new UUID. The first start finds that this life has ended in order, where the WAL was closed with it. */
+  /** A new UUID. If the WAL is closed with the same one, the first start sees a clean shutdown. */
   readonly incarnation: string;
 }
 
-/** The term in which all of it was decided. */
+/** The Raft term of the imported snapshot. */
 const TERM = 1;
 
 export class AdoptedMetadata {
@@ -63,11 +63,11 @@ export class AdoptedMetadata {
     this.#require({ kind: "registerNode", ...identity, endpoints: [], rack: null, failed: [] });
   }
 
-  /** What of its configurations no topic can have, which it goes without; or why there can be no such topic. */
+  /** Adds a topic. Returns the unsupported configurations that were dropped, or the reason for rejecting the topic. */
   addTopic(topic: AdoptedTopic): { readonly dropped: readonly DroppedConfig[] } | { readonly refusal: string } {
     const { topicId, name, leaderEpochs, replicationFactor } = topic;
-    const { configs, dropped } = possibleConfigs(topic.configs);
-    const refusal = this.#apply({
+    const { configs, dropped } = supportedConfigs(topic.configs);
+    const rejection = this.#apply({
       kind: "createTopic",
       topicId,
       name,
@@ -79,24 +79,24 @@ export class AdoptedMetadata {
       configs,
       ...(isInternalName(name) && { internal: true }),
     });
-    if (refusal !== null) return { refusal };
+    if (rejection !== null) return { refusal: rejection };
     const { topics } = this.#image;
-    const made = topics.get(topicId)!;
-    const partitions = made.partitions.map((each) => {
+    const created = topics.get(topicId)!;
+    const partitions = created.partitions.map((each) => {
       const leaderEpoch = leaderEpochs[each.partition]!;
       return { ...each, leaderEpoch, partitionEpoch: leaderEpoch };
     });
-    this.#image = { ...this.#image, topics: topics.with(topicId, { ...made, partitions }) };
+    this.#image = { ...this.#image, topics: topics.with(topicId, { ...created, partitions }) };
     return { dropped };
   }
 
-  /** Null, or why there can be no such entry. */
+  /** Adds an ACL. Returns null, or the reason for rejecting it. */
   addAcl(acl: Acl): string | null {
     const stored = writeAcl(acl);
     return aclProblem(acl) ?? this.#change([{ kind: "acls", key: stored, value: stored }]);
   }
 
-  /** `mechanism`: Kafka's number. Null, or why there can be no such credential. */
+  /** Adds a credential; `mechanism` is Kafka's numeric code. Returns null, or the reason for rejecting it. */
   addScramCredential(mechanism: number, user: string, credential: ScramCredential): string | null {
     const name = mechanismOf(mechanism);
     return name === undefined
@@ -104,37 +104,39 @@ export class AdoptedMetadata {
       : this.#change(scramChanges(name, user, credential));
   }
 
-  /** Null, or why there can be no such quota. */
+  /** Adds a quota. Returns null, or the reason for rejecting it. */
   addQuota(
     entity: readonly { readonly entityType: string; readonly entityName: string | null }[],
     name: string,
     value: number,
   ): string | null {
-    const judged = judgeAlteration({ entity: [...entity], ops: [{ key: name, value, remove: false }] });
+    const judged = validateAlteration({ entity: [...entity], ops: [{ key: name, value, remove: false }] });
     if ("error" in judged) return judged.message;
     return this.#change(Array.from(judged.values, ([key, text]) => ({ kind: "clientQuotas", key, value: text })));
   }
 
-  /** For this node, or for all. Null, or why it cannot be set. */
-  setNodeConfig(whose: "this" | "all", name: string, value: string): string | null {
+  /** Sets a dynamic configuration for this node or all nodes. Returns null, or the reason for rejecting it. */
+  setNodeConfig(scope: "this" | "all", name: string, value: string): string | null {
     const known = dynamicNodeConfig(name);
-    if (known === undefined) return "it does not change while a node runs: set it where the node is configured";
-    // What they name lies on the machine of the other broker.
-    if (isDynamicListenerConfig(name)) return "it is about files of the listener: set it where the node is configured";
+    if (known === undefined) return "it cannot be changed at runtime: set it in the node's configuration";
+    // These name files on the other broker's machine.
+    if (isDynamicListenerConfig(name)) return "it refers to the listener's files: set it in the node's configuration";
     if (isUnknownConfig(name)) return "it is not known";
     const parsed = known.definition.parse(value);
     if (!parsed.ok) return `${value} ${parsed.problem}`;
-    const nodeId = whose === "all" ? ALL_NODES : this.#node.nodeId;
+    const nodeId = scope === "all" ? ALL_NODES : this.#node.nodeId;
     const changes = [{ name, operation: "set" as const, value }];
     return this.#apply({ kind: "alterNodeConfigs", nodeId, replace: false, changes });
   }
 
-  /** No producer id below is given out. */
+  /** Ensures that no producer id below `next` is allocated. */
   beginProducerIdsAt(next: number): void {
     this.#image = { ...this.#image, nextProducerId: Math.max(next, this.#image.nextProducerId) };
   }
 
-  /** Writes it into a data folder that has no metadata log. `done` is called once, when that is durable or could not be written. */
+  /**
+   * Writes the metadata to a data directory that has no metadata log. Calls `done` once it is durable or has failed.
+   */
   write(
     at: { readonly disk: Disk; readonly dataFolder: string; readonly defer: Defer; readonly timers: Timers },
     done: (error: Error | null) => void,
@@ -167,12 +169,12 @@ export class AdoptedMetadata {
   }
 
   #require(command: MetadataCommand): void {
-    const refusal = this.#apply(command);
-    if (refusal !== null) throw new Error(refusal);
+    const rejection = this.#apply(command);
+    if (rejection !== null) throw new Error(rejection);
   }
 }
 
-function possibleConfigs(given: ReadonlyMap<string, string>): {
+function supportedConfigs(given: ReadonlyMap<string, string>): {
   readonly configs: readonly { readonly name: string; readonly value: string }[];
   readonly dropped: readonly DroppedConfig[];
 } {

@@ -9,29 +9,32 @@ import {
 import type { StateSnapshot } from "@chronik/wal";
 import { ProducerStates } from "../partition/producer-state.ts";
 
-/** A transaction that the log has no end of. */
+/** A transaction without an end marker in the log. */
 export interface OpenTransaction {
   readonly producerId: number;
   readonly producerEpoch: number;
   readonly firstOffset: number;
-  /** Of who ended the producer's last transaction here; −1 where none has ended. */
+  /** From the producer's last marker in this log; −1 if there is none. */
   readonly coordinatorEpoch: number;
 }
 
-/** The producers and transactions of a log that another broker has written, from its batches: what a replica keeps beside its log. */
+/** Rebuilds a replica's producer and transaction state from the batches of an imported log. */
 export class AdoptedProducers {
   readonly #states = new ProducerStates();
 
   /**
-   * Begins with what the other broker knew before the first batch.
+   * Restores the other broker's state as of the first batch.
    *
-   * @param snapshot Kafka's file of that offset. One that is damaged is left out.
+   * @param snapshot Kafka's producer snapshot at that offset. A corrupt one is ignored.
    */
   begin(snapshot: StateSnapshot): void {
     this.#states.restore(snapshot);
   }
 
-  /** The next batch of the log. @throws ProtocolError where a control batch makes no sense. */
+  /**
+   * Applies the next batch of the log.
+   * @throws ProtocolError if a control batch is malformed.
+   */
   add(header: BatchHeader, batch: Uint8Array): void {
     const { producerId, producerEpoch, attributes, baseOffset, lastOffsetDelta } = header;
     if (producerId === NO_PRODUCER_ID) return;
@@ -55,7 +58,7 @@ export class AdoptedProducers {
       });
   }
 
-  /** For the log's folder. */
+  /** Returns the snapshot to store in the log's directory. */
   snapshot(log: { readonly logStartOffset: number; readonly logEndOffset: number }): StateSnapshot {
     const { transactions } = this.#states;
     transactions.startsAt(log.logStartOffset);

@@ -6,8 +6,8 @@ import { mapPartitions } from "../metadata/apply/election.ts";
 import type { MetadataImage } from "../metadata/image.ts";
 
 /**
- * Number of leader epochs that a recovery or an import skips. Epochs are 32-bit integers, which leaves room for 20,000
- * such gaps. A coordinator epoch is the leader epoch of a partition of an internal topic, so it is covered too.
+ * Number of leader epochs that a recovery or an import skips. Epochs are 32-bit integers, which allows 20,000 such
+ * gaps. A coordinator epoch is the leader epoch of a partition of an internal topic, so it is covered too.
  */
 export const LEADER_EPOCH_GAP = 100_000;
 /** Number of metadata log indexes to skip. A broker epoch is the index of the broker's registration. */

@@ -1,7 +1,7 @@
 /**
- * What is done to the log of a stopped node when a majority of the voters is gone for good: it becomes the only voter, with all that it has
- * (`unsafelyRecoverQuorum`, ADR 9). Beside that, the log gets the wish that those who lost their votes are to be voters again, whatever data
- * folder they come back with.
+ * Recovers the metadata quorum after a majority of voters is permanently lost: a stopped node becomes the only voter
+ * and keeps its whole log (`unsafelyRecoverQuorum`, ADR 9). The excluded nodes keep the desired role of voter,
+ * whichever data directory they return with.
  *
  * The log is replaced by a snapshot whose counters lie beyond anything the lost voters may have committed
  * (`advance-counters.ts`). A snapshot needs no new command, so this works at every feature level.
@@ -18,7 +18,7 @@ import {
   unsafelyRecoverQuorum,
 } from "@chronik/raft-core";
 import type { Defer, Disk, Timers } from "@chronik/wal";
-import { folderOf } from "../cluster/quorum/folder-of.ts";
+import { directoryOf } from "../cluster/quorum/directory-of.ts";
 import { configurationInNodeIds, inNodeIds } from "../cluster/raft/raft-group.ts";
 import { openRaftLog } from "../cluster/raft/raft-log.ts";
 import type { SeatNode } from "../metadata/command.ts";
@@ -30,36 +30,36 @@ import { encodeSnapshot } from "../metadata/snapshot-codec.ts";
 import { advanceCounters } from "./advance-counters.ts";
 import { storedImages, storedRaftLog } from "./stored-metadata.ts";
 
-/** The data folder of a node that is stopped. */
-export interface RecoveryPlace {
+/** The data directory of a stopped node. */
+export interface RecoveryTarget {
   readonly disk: Disk;
   readonly dataFolder: string;
   readonly nodeId: NodeId;
 }
 
-/** What a survivor holds, and what becomes of it. */
+/** What a surviving node holds, and what a recovery would do. */
 export interface RecoveryPlan {
-  /** To be compared with other survivors (`rankSurvivors`). */
+  /** For comparison with other survivors (`rankSurvivors`). */
   readonly survivor: Survivor;
   readonly report: RecoveryReport;
-  /** See {@link MetadataImage.birth}; null where the cluster has none. */
+  /** The cluster instance id ({@link MetadataImage.birth}); null if there is none. */
   readonly birth: string | null;
   readonly topicCount: number;
-  /** Partitions, as `topic-partition`, of which this node has everything that was acknowledged, as far as it knows. */
+  /** Partitions (`topic-partition`) for which this node has every acknowledged record, according to its metadata. */
   readonly complete: readonly string[];
-  /** Of which it has a replica that may lack something. */
+  /** Partitions whose local replica may lack records. */
   readonly behind: readonly string[];
-  /** Of which it has none. */
+  /** Partitions without a local replica. */
   readonly elsewhere: readonly string[];
 }
 
 /**
- * Says what a recovery would do, and changes nothing. The node must be stopped.
+ * Describes a recovery without changing anything. The node must be stopped.
  *
  * @throws as `storedRaftLog` and `storedImages` do.
  */
-export function planRecovery(place: RecoveryPlace): RecoveryPlan | { readonly refusal: RecoveryRefusal } {
-  const { disk, dataFolder, nodeId } = place;
+export function planRecovery(target: RecoveryTarget): RecoveryPlan | { readonly refusal: RecoveryRefusal } {
+  const { disk, dataFolder, nodeId } = target;
   const log = storedRaftLog(disk, dataFolder);
   const image = lastImage(log);
   const result = recover(log, image, nodeId);
@@ -70,19 +70,19 @@ export function planRecovery(place: RecoveryPlace): RecoveryPlan | { readonly re
 }
 
 /**
- * Does what {@link planRecovery} says. `done` is called once, when that is durable or could not be written.
+ * Performs the recovery that {@link planRecovery} describes. Calls `done` once it is durable or has failed.
  *
- * @param incarnation Of nobody else: a new UUID.
+ * @param incarnation A new UUID.
  */
 export function recoverQuorum(
-  place: RecoveryPlace & { readonly incarnation: string; readonly defer: Defer; readonly timers: Timers },
+  target: RecoveryTarget & { readonly incarnation: string; readonly defer: Defer; readonly timers: Timers },
   done: (error: Error | null) => void,
 ): void {
-  const { disk, dataFolder, nodeId, incarnation, defer, timers } = place;
+  const { disk, dataFolder, nodeId, incarnation, defer, timers } = target;
   const stored = storedRaftLog(disk, dataFolder);
   const image = lastImage(stored);
   const result = recover(stored, image, nodeId);
-  if (!result.ok) throw new Error(`this log cannot be recovered from: ${result.reason}`);
+  if (!result.ok) throw new Error(`cannot recover from this log: ${result.reason}`);
   const { report } = result;
   const { term } = report;
   const advanced = advanceCounters(image, report.configurationIndex);
@@ -105,7 +105,7 @@ export function recoverQuorum(
 }
 
 function recover(log: LogMirror, image: MetadataImage, id: NodeId): ReturnType<typeof unsafelyRecoverQuorum> {
-  // A log that names no members is of a cluster whose founders have only just registered.
+  // A log without a configuration belongs to a cluster whose initial voters have only just registered.
   const result = unsafelyRecoverQuorum({ id: raftIdOf(id), voters: Array.from(image.nodes.keys(), raftIdOf), log });
   if (!result.ok) return result;
   const { excludedVoters, previousConfiguration } = result.report;
@@ -118,19 +118,19 @@ function recover(log: LogMirror, image: MetadataImage, id: NodeId): ReturnType<t
   return { ...result, report };
 }
 
-/** With all of the log: it counts from then on. */
+/** Applies the whole log, because a recovery commits all of it. */
 function lastImage(log: LogMirror): MetadataImage {
   let last: MetadataImage | undefined;
   for (const image of storedImages(log)) last = image;
   return last!;
 }
 
-/** Those that somebody has demoted or removed are left out. */
+/** Omits nodes that an operator has demoted or removed. */
 function seatsOf(image: MetadataImage, { excludedVoters, previousConfiguration }: RecoveryReport): SeatNode[] {
   if (image.featureLevel < LEVELS.operations) return [];
   return excludedVoters.flatMap((nodeId): SeatNode[] => {
     if ((image.seats.get(nodeId)?.role ?? "voter") !== "voter") return [];
-    const directoryId = folderOf(previousConfiguration, image, nodeId) ?? "unknown";
+    const directoryId = directoryOf(previousConfiguration, image, nodeId) ?? "unknown";
     return [{ kind: "seatNode", nodeId, directoryId, role: "voter" }];
   });
 }

@@ -5,15 +5,15 @@ import type { MetadataImage } from "../metadata/image.ts";
 import { MetadataLog } from "../metadata/metadata-log.ts";
 import { METADATA_RULES } from "../metadata/metadata-rules.ts";
 
-const NOBODY = () => {
-  throw new Error("a copy of the metadata that is only read proposes nothing");
+const UNSUPPORTED = () => {
+  throw new Error("read-only metadata cannot propose commands");
 };
 
 /**
- * Reads the Raft log in the data folder of a node that is stopped, and changes nothing.
+ * Reads the Raft log of a stopped node without changing it.
  *
- * @throws DamageError where its journal is damaged.
- * @throws RaftLogError where what it holds makes no sense.
+ * @throws CorruptionError if the journal is corrupt.
+ * @throws RaftLogError if its contents are invalid.
  */
 export function storedRaftLog(disk: Disk, dataFolder: string): LogMirror {
   const recovery = new LogRecovery(new LogMirror());
@@ -30,19 +30,19 @@ export function storedRaftLog(disk: Disk, dataFolder: string): LogMirror {
 }
 
 /**
- * The metadata as of every entry from the last one on that the node knows to be committed: what comes after may or may not count.
+ * Yields the image at the known commit index and after each later entry. The later ones may or may not be committed.
  *
- * @throws MetadataError where an entry makes no sense.
+ * @throws MetadataError if an entry is invalid.
  */
 export function* storedImages(log: LogMirror): Generator<MetadataImage, void> {
   const metadata = new MetadataLog({
     nodeId: 0,
     incarnation: "",
-    sink: { propose: NOBODY },
-    timers: { set: NOBODY, defer: () => {} },
+    sink: { propose: UNSUPPORTED },
+    timers: { set: UNSUPPORTED, defer: () => {} },
     rules: METADATA_RULES,
   });
-  const look = () => {
+  const currentImage = () => {
     metadata.flush();
     return metadata.image;
   };
@@ -50,10 +50,10 @@ export function* storedImages(log: LogMirror): Generator<MetadataImage, void> {
   if (snapshot && snapshot.data.length > 0) metadata.restore(snapshot.data);
   const from = Math.max(log.firstIndex(), (snapshot?.index ?? 0) + 1);
   const { commit } = log.hardState();
-  if (from > commit) yield look();
+  if (from > commit) yield currentImage();
   const range = { from, to: log.lastIndex() + 1, bytesMax: Number.POSITIVE_INFINITY };
   for (const entry of log.entries(range)) {
     if (entry.kind === "command") metadata.apply(entry);
-    if (entry.index >= commit) yield look();
+    if (entry.index >= commit) yield currentImage();
   }
 }

@@ -3,7 +3,7 @@ import type { Disk } from "@chronik/wal";
 import { storedImages, storedRaftLog } from "./stored-metadata.ts";
 
 /**
- * The nodes of the cluster, by the metadata in the data folder of a node that is stopped.
+ * Returns the cluster's nodes according to the metadata of a stopped node.
  *
  * @throws as `storedRaftLog` and `storedImages` do.
  */

@@ -8,7 +8,7 @@ import { storeMetadata } from "../testing/store-metadata.ts";
 import { storedNodes } from "./stored-nodes.ts";
 import { storedReplicas } from "./stored-replicas.ts";
 
-it("says who holds a partition, and changes nothing", () => {
+it("returns a partition's replicas without changing the disk", () => {
   const sim = new SimNode({ seed: 1 });
   sim.start();
   const client = new SimClient(sim);
@@ -22,7 +22,7 @@ it("says who holds a partition, and changes nothing", () => {
   expect(sim.disk.operations).toBe(before);
 });
 
-it("reports damage of the Raft log", () => {
+it("reports a corrupt Raft log", () => {
   const sim = new SimNode({ seed: 1 });
   sim.start();
   new SimClient(sim).createTopic("t");
@@ -35,7 +35,7 @@ it("reports damage of the Raft log", () => {
 
 const TOPIC_ID = "1".repeat(32);
 
-/** Node 1 to 3 hold the topic, and then node 1 is fenced. */
+/** Nodes 1 to 3 hold the topic, and then node 1 is fenced. */
 const HISTORY: readonly MetadataCommand[] = [
   ...[1, 2, 3].map((nodeId): MetadataCommand => {
     const identity = { nodeId, incarnation: `life ${nodeId}`, directoryId: `folder ${nodeId}`, previousNodeEpoch: 0 };
@@ -54,7 +54,7 @@ const HISTORY: readonly MetadataCommand[] = [
   { kind: "fenceNode", nodeId: 1, nodeEpoch: 1 },
 ];
 
-/** A disk with a Raft log of these commands, of which so many are known to be committed. */
+/** A disk with a Raft log of these commands and the given commit index. */
 function diskWith(commands: readonly MetadataCommand[], commit: number): SimDisk {
   const scheduler = new SimScheduler(new SeededRandom(1));
   const disk = new SimDisk(scheduler);
@@ -72,15 +72,15 @@ function diskWith(commands: readonly MetadataCommand[], commit: number): SimDisk
 }
 
 it.each([
-  ["committed: it counts", 5, [2, 3]],
-  ["not known to be committed: it may count or not", 4, [1, 2, 3]],
-  ["behind a commit index that is older than the topic", 2, [1, 2, 3]],
-])("a change of the ISR that is %s", (_, commit, mayLead) => {
+  ["committed", 5, [2, 3]],
+  ["not known to be committed", 4, [1, 2, 3]],
+  ["after a commit index that is older than the topic", 2, [1, 2, 3]],
+])("an ISR change that is %s", (_, commit, mayLead) => {
   const key = { topicId: TOPIC_ID, partition: 0 };
   expect(storedReplicas(diskWith(HISTORY, commit), "/data", key)).toEqual({ replicas: [1, 2, 3], mayLead });
 });
 
-it("says which nodes there are", () => {
+it("lists the nodes", () => {
   expect(storedNodes(diskWith(HISTORY, 2), "/data")).toEqual([1, 2, 3]);
 });
 

@@ -3,20 +3,20 @@ import type { Disk, PartitionKey } from "@chronik/wal";
 import type { MetadataImage } from "../metadata/image.ts";
 import { storedImages, storedRaftLog } from "./stored-metadata.ts";
 
-/** Who holds a partition, as far as one node's own copy of the metadata says. */
+/** A partition's replicas according to one node's copy of the metadata. */
 export interface StoredReplicas {
   readonly replicas: readonly NodeId[];
-  /** All that may be in the ISR or in the ELR: an entry that the node does not know to be committed may or may not count. */
+  /** Nodes that may be in the ISR or ELR, allowing for entries that are not known to be committed. */
   readonly mayLead: readonly NodeId[];
 }
 
 /**
- * Reads the metadata log in the data folder of a node that is stopped, and changes nothing. What the cluster has decided since the node
- * heard of it last is not in there.
+ * Reads a partition's replicas from the metadata log of a stopped node, without changing it. Decisions that the node
+ * has not received are missing.
  *
- * @returns Null where that metadata knows no such partition.
- * @throws DamageError where the journal of the Raft log is damaged.
- * @throws RaftLogError, MetadataError where what it holds makes no sense.
+ * @returns Null if the metadata has no such partition.
+ * @throws CorruptionError if the Raft journal is corrupt.
+ * @throws RaftLogError, MetadataError if its contents are invalid.
  */
 export function storedReplicas(disk: Disk, dataFolder: string, key: PartitionKey): StoredReplicas | null {
   let found: StoredReplicas | null = null;

@@ -22,7 +22,7 @@ export function readAccess(entries: readonly Wire[]): AccessImage {
   return withAccess(NO_ACCESS, entries.map(readAccessChange));
 }
 
-/** The same object where nothing changes. */
+/** Applies the changes. Returns the same object if nothing changes. */
 export function withAccess(access: AccessImage, changes: readonly AccessChange[]): AccessImage {
   let changed = access;
   for (const { kind, key, value } of changes) {

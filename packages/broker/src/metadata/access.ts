@@ -1,11 +1,11 @@
 import { PersistentMap } from "./persistent-map.ts";
 
-/** Who may do what, and how much. Each entry is JSON under a key; whoever uses a kind says what both are. */
+/** ACLs, credentials, quotas and tokens. Each entry is JSON under a key; the module that owns a kind defines both. */
 export type AccessImage = Readonly<Record<AccessKind, PersistentMap<string>>>;
 
 export type AccessKind = (typeof ACCESS_KINDS)[number];
 
-/** Their places are their numbers in the log and in snapshots. */
+/** The index of a kind is its number in the log and in snapshots. */
 export const ACCESS_KINDS = ["acls", "scramCredentials", "clientQuotas", "delegationTokens"] as const;
 
 export const NO_ACCESS: AccessImage = {
@@ -18,6 +18,6 @@ export const NO_ACCESS: AccessImage = {
 export interface AccessChange {
   readonly kind: AccessKind;
   readonly key: string;
-  /** Null where the entry is to go. */
+  /** Null deletes the entry. */
   readonly value: string | null;
 }

@@ -1,13 +1,13 @@
 /**
- * Topics that have ever let records be acknowledged before they were on disk (`flush.messages`, ADR 19). Their replicas are not trusted after a
- * crash, also when the topic is strict again: what was acknowledged before may still not be on disk.
+ * Tracks topics that have ever acknowledged records before they were on disk (`flush.messages`, ADR 19). Their replicas
+ * are not trusted after a crash, even if the topic is strict again, because earlier records may still be unsynced.
  */
 import { NO_LIMIT } from "../config/config-definition.ts";
 import { TOPIC_CONFIGS } from "../config/topic-configs.ts";
 import { LEVELS } from "./feature-level.ts";
 import type { MetadataImage, TopicImage } from "./image.ts";
 
-/** Stands among the configurations of such a topic. Nobody can set it, or is shown it. */
+/** Hidden configuration that marks such a topic. Clients can neither set nor see it. */
 export const ACKNOWLEDGED_EARLY = "acknowledged.early";
 
 const FLUSH_MESSAGES = "flush.messages";
@@ -19,12 +19,12 @@ export function hasAcknowledgedEarly({ featureLevel }: Level, configs: Configs):
   return configs.has(ACKNOWLEDGED_EARLY) || (featureLevel < LEVELS.kafkaConfigs && configs.has(FLUSH_MESSAGES));
 }
 
-/** Whether a topic with this `flush.messages` has records on disk before it acknowledges them. */
+/** Whether this `flush.messages` value syncs records before acknowledging them. */
 export function isStrict(flushMessages: number): boolean {
   return flushMessages === 1 || flushMessages === NO_LIMIT;
 }
 
-/** To be called with whatever a topic is to have, and what it had. */
+/** Adds the marker to `configs` if needed. Call it whenever a topic's configurations are set. */
 export function rememberEarlyAcks(image: Level, configs: Map<string, string>, before: Configs = new Map()): void {
   if (image.featureLevel < LEVELS.kafkaConfigs) return;
   if (hasAcknowledgedEarly(image, before) || acknowledgesEarly(configs)) configs.set(ACKNOWLEDGED_EARLY, "true");
@@ -36,14 +36,14 @@ function acknowledgesEarly(configs: Configs): boolean {
 }
 
 /**
- * Before feature level `kafkaConfigs` a topic that has `flush.messages` is one of them, and the configuration is never taken away but set to 1. And
- * the largest number, which is Kafka's default, did not mean 1 yet.
+ * Below feature level `kafkaConfigs`, the presence of `flush.messages` is the marker, so it is set to 1 instead of
+ * being deleted. At those levels the maximum value (Kafka's default) did not yet mean 1.
  */
 export function keepFlushMessages(before: Configs, configs: Map<string, string>): void {
   if (before.has(FLUSH_MESSAGES) && !configs.has(FLUSH_MESSAGES)) configs.set(FLUSH_MESSAGES, "1");
 }
 
-/** What the topics are once that level is reached. */
+/** Migrates the topics to the explicit marker when that level is reached. */
 export function withEarlyAcksRemembered(image: MetadataImage): MetadataImage["topics"] {
   let { topics } = image;
   for (const topic of image.topics.values()) {

@@ -16,13 +16,13 @@ function withNode(change: Partial<NodeRegistration>): MetadataImage {
   return { ...image, nodes: new Map(image.nodes).set(2, { ...image.nodes.get(2)!, ...change }) };
 }
 
-/** With node 2 alone in sync. */
+/** A reassignment with only node 2 in sync. */
 function moving(adding: readonly number[], removing: readonly number[]): MetadataImage {
   return withPartition({ isr: [2], reassignment: { adding, removing } });
 }
 
 describe("assertImage", () => {
-  it("takes a sound image", () => {
+  it("accepts a valid image", () => {
     expect(() => assertImage(image)).not.toThrow();
     expect(() => assertImage(withPartition({ isr: [2] }))).not.toThrow();
     expect(() => assertImage(withPartition({ isr: [2], failed: [1] }))).not.toThrow();
@@ -47,24 +47,24 @@ describe("assertImage", () => {
     ["a failed replica in an ISR of two", withPartition({ failed: [1] })],
     ["an empty list of failed replicas", withPartition({ failed: [] })],
     ["failed replicas in another order", withPartition({ isr: [2], failed: [1, 2] })],
-    ["a failed replica that is none", withPartition({ failed: [3] })],
-    ["a leader that awaits a folder", withPartition({ awaitsDirectoryId: "x" })],
-    ["an offline partition with a choice", withPartition({ leader: -1 })],
+    ["a failed node that is not a replica", withPartition({ failed: [3] })],
+    ["a leader that awaits a directory", withPartition({ awaitsDirectoryId: "x" })],
+    ["an offline partition with an ISR of two", withPartition({ leader: -1 })],
     ["an offline partition without reason", withPartition({ leader: -1, isr: [2] })],
     [
-      "an offline partition whose folder is there",
+      "an offline partition whose awaited directory is present",
       withPartition({ leader: -1, isr: [2], awaitsDirectoryId: "disk-2" }),
     ],
-    ["a reassignment of nothing", moving([], [])],
-    ["a replica that comes and goes", moving([1], [1])],
+    ["an empty reassignment", moving([], [])],
+    ["a replica that is both added and removed", moving([1], [1])],
     ["a reassignment to a node that is no replica", moving([3], [])],
     ["a reassignment that leaves nothing", moving([], [2, 1])],
-    ["a reassignment that is over", moving([], [1])],
+    ["a reassignment that should have completed", moving([], [1])],
     ["an empty ELR", withPartition({ isr: [2], elr: [] })],
     ["an ELR inside of the ISR", withPartition({ elr: [1] })],
-    ["an ELR where the leader commits alone", withPartition({ isr: [2], elr: [1] })],
+    ["an ELR although the leader commits alone", withPartition({ isr: [2], elr: [1] })],
     ["an eligible replica that has failed", withPartition({ isr: [2], elr: [1], failed: [1] })],
-    ["an offline partition that somebody could lead", withPartition({ leader: -1, isr: [2], failed: [2], elr: [1] })],
+    ["an offline partition with an electable replica", withPartition({ leader: -1, isr: [2], failed: [2], elr: [1] })],
     ["a negative epoch", withPartition({ leaderEpoch: -1 })],
     ["a leader epoch beyond the partition epoch", withPartition({ leaderEpoch: 1 })],
   ])("finds %s", (_, broken) => {
@@ -75,15 +75,15 @@ describe("assertImage", () => {
 describe("assertSuccession", () => {
   const later = (broken: MetadataImage): MetadataImage => ({ ...broken, appliedIndex: image.appliedIndex + 1 });
 
-  it("takes a sound step", () => {
+  it("accepts a valid step", () => {
     expect(() => assertSuccession(image, later(image))).not.toThrow();
     expect(() => assertSuccession(image, later(withPartition({ isr: [2], partitionEpoch: 1 })))).not.toThrow();
   });
 
   it.each<[string, MetadataImage]>([
-    ["an index that stands still", image],
-    ["producer ids that come again", later({ ...image, nextProducerId: -1 })],
-    ["a node that is gone", later({ ...image, nodes: new Map() })],
+    ["an index that does not advance", image],
+    ["reused producer ids", later({ ...image, nextProducerId: -1 })],
+    ["a node that vanishes", later({ ...image, nodes: new Map() })],
     ["a node of an earlier epoch", later(withNode({ nodeEpoch: 0 }))],
     ["a replica that leaves within an epoch", later(withPartition({ replicas: [2], isr: [2], partitionEpoch: 1 }))],
     ["a new replica that is in sync", later(withPartition({ replicas: [2, 1, 3], isr: [2, 3], partitionEpoch: 1 }))],

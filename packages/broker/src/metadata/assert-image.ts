@@ -1,21 +1,23 @@
 /**
- * The invariants of a metadata image, for tests and simulations:
+ * Checks the invariants of a metadata image, for tests and simulations:
  *
- * - replicas are distinct registered nodes; the ISR is a non-empty subset of them, in their order
- * - a leader is an unfenced member of the ISR; a fenced node is in no ISR of more than one, nor is one whose disk is full
- * - failed replicas are replicas, in their order; one is never the leader, nor in an ISR of more than one
- * - unproven replicas are of the ISR or the ELR, in the order of the replicas, and one is never the leader
- * - so a partition without leader has an ISR of exactly one, which is fenced, has failed, is unproven, or has lost its data folder; and nobody
- *   in its ELR is live and proven
- * - an ELR is a non-empty subset of the replicas, in their order, outside of the ISR; nobody in it has failed. Where there is a leader,
- *   its ISR is smaller than `min.insync.replicas`, or somebody in it is unproven
- * - unclean elections are asked for only where there is no leader, and offers are those of live replicas, not yet of all of them
- * - a reassignment under way adds or removes something, of the replicas and in their order, and while somebody leads, not all that it keeps are in sync
- * - configurations are those of registered nodes, or of all, and never none; what elections go by is set for all alone
- * - topics are found by id and by name alike; partitions are numbered without gaps
+ * - Replicas are distinct registered nodes. The ISR is a non-empty subset of them. All node lists are in replica order.
+ * - A leader is an unfenced ISR member. An ISR of more than one has no fenced node, and none with a full disk unless
+ *   all are full.
+ * - A failed replica is never the leader, nor in an ISR of more than one.
+ * - An unproven replica is in the ISR or ELR, and is never the leader.
+ * - So an offline partition has an ISR of one, which is fenced, failed, unproven or has lost its data directory, and no
+ *   ELR member is live and proven.
+ * - An ELR is a non-empty set of non-failed replicas outside the ISR. With a leader, it exists only if the ISR is
+ *   smaller than `min.insync.replicas` or has an unproven member.
+ * - An unclean election is pending only without a leader, with offers from some but not all live replicas.
+ * - A reassignment adds or removes a replica. With a leader, its target is not yet fully in sync.
+ * - Node configurations are non-empty and belong to a registered node or the cluster. Election settings are
+ *   cluster-wide only.
+ * - Topics are indexed by id and by name. Partitions are numbered without gaps.
  *
- * And of one image after another: indices, epochs and producer ids never go back; a leader never changes within an epoch, a
- * partition never within a partition epoch.
+ * Between successive images, indexes, epochs and producer ids never decrease, the leader never changes within a leader
+ * epoch, and a partition never changes within a partition epoch.
  */
 
 import { AGREED_CONFIGS } from "../config/agreed-configs.ts";
@@ -32,7 +34,7 @@ import {
   type TopicImage,
 } from "./image.ts";
 
-/** Throws where an image breaks an invariant, naming it. */
+/** Throws an error that names the invariant if the image violates one. */
 export function assertImage(image: MetadataImage): void {
   check(image.topics.size === image.topicIdByName.size, "as many topics as names");
   check(image.topics.size === image.topicNameByMetricName.size, "as many topics as names in metrics");
@@ -43,9 +45,9 @@ export function assertImage(image: MetadataImage): void {
   }
   for (const [nodeId, configs] of image.nodeConfigs) {
     check(nodeId === ALL_NODES || image.nodes.has(nodeId), `configurations of node ${nodeId}, which is registered`);
-    check(configs.size > 0, `node ${nodeId} is configured or not named`);
+    check(configs.size > 0, `the configurations of node ${nodeId} are not empty`);
     const isAgreed = nodeId === ALL_NODES || !AGREED_CONFIGS.some((name) => configs.has(name));
-    check(isAgreed, `elections go by nothing that node ${nodeId} has for itself`);
+    check(isAgreed, `node ${nodeId} has no election settings of its own`);
   }
   for (const [topicId, topic] of image.topics) {
     check(topic.topicId === topicId && image.topicIdByName.get(topic.name) === topicId, `topic ${topic.name} indexed`);
@@ -60,10 +62,10 @@ export function assertImage(image: MetadataImage): void {
   }
 }
 
-/** Throws where `after` cannot follow `before`. */
+/** Throws if `after` is not a valid successor of `before`. */
 export function assertSuccession(before: MetadataImage, after: MetadataImage): void {
   check(after.appliedIndex > before.appliedIndex, "the applied index grows");
-  check(after.nextProducerId >= before.nextProducerId, "producer ids are not given out again");
+  check(after.nextProducerId >= before.nextProducerId, "producer ids are not reused");
   check(after.featureLevel >= before.featureLevel, "the feature level does not fall");
   for (const [nodeId, node] of before.nodes) {
     const later = after.nodes.get(nodeId);
@@ -114,7 +116,7 @@ function assertPartition(image: MetadataImage, partition: PartitionImage, name: 
     const full = members.filter(({ diskFull }) => diskFull);
     check(
       full.length === 0 || full.length === members.length,
-      `no full disk beside one with room in the ISR of ${name}`,
+      `the ISR of ${name} does not mix full disks with others`,
     );
     check(!isr.some((nodeId) => failedSet.has(nodeId)), `no failed replica in the ISR of ${name}`);
   }
@@ -123,7 +125,7 @@ function assertPartition(image: MetadataImage, partition: PartitionImage, name: 
     check(!isFenced(image.nodes.get(leader)!), `the leader of ${name} is not fenced`);
     check(!failedSet.has(leader), `the leader of ${name} has not failed`);
     check(!unproven?.includes(leader), `the leader of ${name} is proven`);
-    check(awaitsDirectoryId === undefined, `${name} is led and awaits no folder`);
+    check(awaitsDirectoryId === undefined, `${name} has a leader and awaits no directory`);
     return;
   }
   check(isr.length === 1, `${name} is offline with one node in sync`);
@@ -136,10 +138,10 @@ function assertReassignment({ replicas, isr, leader, reassignment }: PartitionIm
   if (reassignment === undefined) return;
   const { adding, removing } = reassignment;
   check(adding.length + removing.length > 0, `the reassignment of ${name} changes something`);
-  check(!adding.some((nodeId) => removing.includes(nodeId)), `no replica of ${name} comes and goes at once`);
+  check(!adding.some((nodeId) => removing.includes(nodeId)), `no replica of ${name} is both added and removed`);
   for (const part of [adding, removing]) {
     const inOrder = replicas.filter((nodeId) => part.includes(nodeId));
-    check(String(inOrder) === String(part), `what changes of ${name} are replicas, in their order`);
+    check(String(inOrder) === String(part), `the added and removed nodes of ${name} are replicas, in their order`);
   }
   const staying = replicas.filter((nodeId) => !removing.includes(nodeId));
   check(staying.length > 0, `${name} keeps a replica`);
@@ -157,11 +159,11 @@ function assertEligible(image: MetadataImage, partition: PartitionImage, topic: 
     `${at} is in order`,
   );
   check(!elr.some((nodeId) => isr.includes(nodeId)), `${at} is outside of the ISR`);
-  check(!elr.some((nodeId) => failed?.includes(nodeId)), `nobody in ${at} has failed`);
+  check(!elr.some((nodeId) => failed?.includes(nodeId)), `no member of ${at} has failed`);
   if (leader === NO_LEADER)
     check(
       elr.every((nodeId) => isFenced(image.nodes.get(nodeId)!) || unproven?.includes(nodeId)),
-      `nobody in ${at} could lead`,
+      `no member of ${at} could lead`,
     );
   else {
     const isSmall =
@@ -185,7 +187,10 @@ function assertUnclean(image: MetadataImage, partition: PartitionImage, topic: T
   const isOpen = offers.length < live.length || !offers.some((offer) => isElectable(partition, offer));
   check(isCompared || isOpen, `the unclean election of ${at} is not decided`);
   for (const { nodeId, nodeEpoch } of offers) {
-    check(live.includes(nodeId) && image.nodes.get(nodeId)?.nodeEpoch === nodeEpoch, `the offers for ${at} stand`);
+    check(
+      live.includes(nodeId) && image.nodes.get(nodeId)?.nodeEpoch === nodeEpoch,
+      `the offers for ${at} are current`,
+    );
   }
 }
 

@@ -6,7 +6,7 @@ export function toBase64(bytes: Uint8Array): string {
   return base64.encode(bytes, 0, bytes.length);
 }
 
-/** Throws where the text is no base64. */
+/** Throws if the text is not valid base64. */
 export function fromBase64(text: string): Uint8Array {
   const bytes = new Uint8Array(base64.length(text));
   base64.decode(text, bytes, 0);

@@ -13,7 +13,7 @@ class Rig {
   readonly time = new VirtualTime();
   readonly changeLog: ChangeLog;
   #lines: string[] = [];
-  /** What was heard, beside the log. */
+  /** The cluster events received. */
   readonly events: string[] = [];
 
   constructor(nodeId: NodeId, { isController = false, incarnation = `${nodeId}-first` } = {}) {
@@ -33,7 +33,7 @@ class Rig {
     });
   }
 
-  /** What is logged of what happens in one image. */
+  /** Applies a change as one image and returns the log lines. */
   on(change: (cluster: TestCluster) => unknown): string[] {
     const before = this.cluster.image;
     change(this.cluster);
@@ -49,7 +49,7 @@ class Rig {
 }
 
 describe("ChangeLog", () => {
-  it("names topics that are created and deleted", () => {
+  it("logs created and deleted topics", () => {
     const rig = new Rig(1);
     expect(rig.on((cluster) => cluster.topicOn(1, 2))).toEqual([
       "info topic created topic=orders partitions=1 replicationFactor=2",
@@ -60,7 +60,7 @@ describe("ChangeLog", () => {
     ]);
   });
 
-  it("says which leaders and ISRs change with a node that goes and comes back", () => {
+  it("logs leader and ISR changes when a node goes offline and returns", () => {
     const rig = new Rig(2);
     rig.on((cluster) => cluster.topicOn(1, 2));
     expect(rig.on((cluster) => cluster.fence(1))).toEqual([
@@ -74,7 +74,7 @@ describe("ChangeLog", () => {
     ]);
   });
 
-  it("tells a slow follower from one that is down", () => {
+  it("distinguishes a slow follower from one that is down", () => {
     const rig = new Rig(1);
     rig.on((cluster) => cluster.topicOn(1, 2));
     expect(rig.on((cluster) => cluster.changeIsr(1))).toEqual([
@@ -82,35 +82,37 @@ describe("ChangeLog", () => {
     ]);
   });
 
-  it("names replicas whose log failed, until they are in sync again", () => {
+  it("logs replicas whose log failed, and their return to the ISR", () => {
     const rig = new Rig(1);
     rig.on((cluster) => cluster.topicOn(1, 2));
     expect(rig.on((cluster) => cluster.fail(2))).toContain(
-      `warn replica offline topicPartition=orders-0 node=2 leaderEpoch=${rig.cluster.partition().leaderEpoch} reason=its log failed`,
+      "warn replica offline topicPartition=orders-0 node=2 " +
+        `leaderEpoch=${rig.cluster.partition().leaderEpoch} reason=its log failed`,
     );
     expect(rig.on((cluster) => cluster.changeIsr(1, 2))).toContain(
       `info replica online topicPartition=orders-0 node=2 leaderEpoch=${rig.cluster.partition().leaderEpoch}`,
     );
   });
 
-  it("warns of a partition that nobody leads: the controller does, since no other node with a replica is left", () => {
+  it("warns of an offline partition on the controller, since no replica is left to do so", () => {
     const controller = new Rig(1, { isController: true });
     controller.on((cluster) => cluster.topicOn(2));
     expect(controller.on((cluster) => cluster.fence(2))).toContain(
-      "warn partition offline: it has no leader topicPartition=orders-0 previousLeader=2 leaderEpoch=1 reason=node 2 is fenced",
+      "warn partition offline: it has no leader topicPartition=orders-0 previousLeader=2 " +
+        "leaderEpoch=1 reason=node 2 is fenced",
     );
     expect(controller.on((cluster) => cluster.unfence(2))).toContain(
       "info leader changed topicPartition=orders-0 leader=2 leaderEpoch=2 reason=node 2 is available again",
     );
   });
 
-  it("leaves partitions out that the node has no replica of", () => {
+  it("omits partitions without a local replica", () => {
     const rig = new Rig(3);
     expect(rig.on((cluster) => cluster.topicOn(1, 2))).toEqual([]);
     expect(rig.on((cluster) => cluster.changeIsr(1))).toEqual([]);
   });
 
-  it("leaves out what happened before this process registered, and while its node is fenced", () => {
+  it("omits changes from before this process registered, and while its node is fenced", () => {
     const later = new Rig(1, { incarnation: "1-second" });
     expect(later.on((cluster) => cluster.topicOn(1, 2))).toEqual([]);
     const fenced = new Rig(1);
@@ -118,7 +120,7 @@ describe("ChangeLog", () => {
     expect(fenced.on((cluster) => cluster.fence(1))).toEqual([]);
   });
 
-  it("counts what is left of a thousand partitions that change at once", () => {
+  it("summarizes the rest when a thousand partitions change at once", () => {
     const rig = new Rig(2);
     const assignments = Array.from({ length: 1000 }, () => [1, 2]);
     rig.on((cluster) => cluster.do(createTopic({ partitionCount: 1000, assignments })));
@@ -130,7 +132,7 @@ describe("ChangeLog", () => {
     expect(rig.on((cluster) => cluster.changeIsr(1, 2))).toHaveLength(1);
   });
 
-  it("counts them at once where the node stops", () => {
+  it("flushes the summary when the node stops", () => {
     const rig = new Rig(2);
     const assignments = Array.from({ length: 11 }, () => [1, 2]);
     rig.on((cluster) => cluster.do(createTopic({ partitionCount: 11, assignments })));
@@ -140,7 +142,7 @@ describe("ChangeLog", () => {
     expect(rig.time.timerCount).toBe(0);
   });
 
-  it("tells who listens of the whole cluster, once for each change", () => {
+  it("emits one event per change in the whole cluster", () => {
     const rig = new Rig(3);
     const assignments = Array.from({ length: 100 }, () => [1, 2]);
     rig.on((cluster) => cluster.do(createTopic({ partitionCount: 100, assignments })));
@@ -160,7 +162,7 @@ describe("ChangeLog", () => {
     ]);
   });
 
-  it("tells who listens of restarts and full disks of other nodes", () => {
+  it("emits events for restarts and full disks of other nodes", () => {
     const rig = new Rig(3);
     rig.on((cluster) => cluster.topicOn(4));
     rig.on((cluster) => cluster.restart(1));
@@ -173,7 +175,7 @@ describe("ChangeLog", () => {
     ]);
   });
 
-  it("tells who listens of other nodes what this one did not hear while it was fenced", () => {
+  it("emits the node events that it missed while it was fenced", () => {
     const rig = new Rig(3);
     rig.on((cluster) => cluster.fence(1));
     rig.on((cluster) => cluster.fence(3));
@@ -189,7 +191,7 @@ describe("ChangeLog", () => {
     ]);
   });
 
-  it("tells who listens which nodes were down before this one started", () => {
+  it("emits events for nodes that were down before this one started", () => {
     const rig = new Rig(3, { incarnation: "3-first+" });
     rig.on((cluster) => cluster.fence(1));
     rig.on((cluster) => cluster.restart(3));

@@ -8,19 +8,19 @@ import { NodeEvents } from "./node-events.ts";
 
 export interface ChangeLogOptions {
   readonly nodeId: NodeId;
-  /** Of this process. */
+  /** The incarnation of this process. */
   readonly incarnation: string;
   /** Whether this node leads the metadata log. */
   readonly isController: () => boolean;
   readonly clock: Clock;
   readonly timers: Timers;
   readonly logger: Logger;
-  /** Hears of the whole cluster, whatever is logged here. */
+  /** Receives events for the whole cluster, regardless of what is logged. */
   readonly onEvent?: ClusterEventListener | undefined;
 }
 
-/** What a line is about, for who listens to events. */
-type About = Pick<ClusterEvent, "kind" | "node"> & {
+/** The subject of a log line, for event listeners. */
+type Subject = Pick<ClusterEvent, "kind" | "node"> & {
   /** Whether this node logs it. */
   readonly isLogged: boolean;
 };
@@ -31,14 +31,14 @@ interface PartitionLine {
 }
 
 /**
- * Logs what happens to topics, leaders, ISRs and replicas. The controller logs it for the whole cluster, every other node for the partitions that it
- * has a replica of.
+ * Logs changes to topics, leaders, ISRs and replicas. The controller logs them for the whole cluster, other nodes for
+ * their own replicas.
  *
- * What the node reads of the time before it registered is history, and not logged. Nor is what happens while it is fenced, as when it stops: the
- * others log that.
+ * Changes from before this process registered are history and are not logged. Nor are changes while the node is fenced,
+ * as during shutdown; the other nodes log those.
  */
 export class ChangeLog {
-  /** Elections of leaders that may lack acknowledged records, while this node was the controller. */
+  /** Number of unclean elections while this node was the controller. */
   uncleanElections = 0;
   readonly #options: ChangeLogOptions;
   readonly #log: LimitedLog;
@@ -57,7 +57,7 @@ export class ChangeLog {
     const own = after.nodes.get(nodeId);
     if (before.nodes.get(nodeId)?.incarnation !== incarnation || own === undefined) return;
     if (own.fenced) {
-      if (this.#hasServed) this.#nodeEvents?.tellOf(own);
+      if (this.#hasServed) this.#nodeEvents?.updateNode(own);
       return;
     }
     this.#hasServed = true;
@@ -67,7 +67,7 @@ export class ChangeLog {
     for (const topic of delta.topicsCreated) if (seesTopic(topic)) this.#topicCreated(topic);
     for (const topic of delta.topicsDeleted) if (seesTopic(topic)) this.#topicDeleted(topic);
     for (const node of delta.nodesChanged) this.#nodeChanged(node);
-    this.#nodeEvents?.tell(after.nodes);
+    this.#nodeEvents?.update(after.nodes);
     const images = { before, after };
     for (const { topic, before: earlier, after: later } of delta.partitionsChanged) {
       if (earlier === null) continue;
@@ -96,7 +96,7 @@ export class ChangeLog {
     this.#log.log("info", "topic deleted", () => ({ topic, topicId }));
   }
 
-  /** All replicas of a node go offline and come back with it: one line says so. */
+  /** Logs one line per node instead of one per replica. */
   #nodeChanged({ before, after }: NodeChange): void {
     if (before === null || after === null || before.fenced === after.fenced) return;
     const fields = () => ({ node: after.nodeId, nodeEpoch: after.nodeEpoch });
@@ -110,16 +110,16 @@ export class ChangeLog {
     if (after.leaderEpoch !== before.leaderEpoch) this.#leaderChanged(partition, history);
     this.#isrChanged(partition, history);
     const { leaderEpoch } = after;
-    // The node itself has logged why, and where the log is damaged.
-    const about = (node: NodeId) => ({ kind: "disk" as const, node, isLogged: partition.isLogged });
+    // The node itself has already logged the cause and the location of the corruption.
+    const subject = (node: NodeId) => ({ kind: "disk" as const, node, isLogged: partition.isLogged });
     for (const node of without(after.failed, before.failed)) {
       const isLogged = partition.isLogged && node !== this.#options.nodeId;
       const fields = () => ({ topicPartition, node, leaderEpoch, reason: "its log failed" });
-      this.#tell({ ...about(node), isLogged }, "warn", "replica offline", fields);
+      this.#report({ ...subject(node), isLogged }, "warn", "replica offline", fields);
     }
     for (const node of without(before.failed, after.failed)) {
       if (after.replicas.includes(node)) {
-        this.#tell(about(node), "info", "replica online", () => ({ topicPartition, node, leaderEpoch }));
+        this.#report(subject(node), "info", "replica online", () => ({ topicPartition, node, leaderEpoch }));
       }
     }
   }
@@ -131,11 +131,11 @@ export class ChangeLog {
     if (unclean?.last?.leaderEpoch === leaderEpoch && this.#options.isController()) this.uncleanElections++;
     if (leader === NO_LEADER) {
       const fields = () => ({ topicPartition, previousLeader, leaderEpoch, reason: reason() });
-      const about = { kind: "leader", node: previousLeader, isLogged } as const;
-      this.#tell(about, "warn", "partition offline: it has no leader", fields);
+      const subject = { kind: "leader", node: previousLeader, isLogged } as const;
+      this.#report(subject, "warn", "partition offline: it has no leader", fields);
     } else {
       const from = previousLeader === NO_LEADER ? {} : { previousLeader };
-      this.#tell({ kind: "leader", node: leader, isLogged }, "info", "leader changed", () => ({
+      this.#report({ kind: "leader", node: leader, isLogged }, "info", "leader changed", () => ({
         ...{ topicPartition, leader, ...from, leaderEpoch },
         reason: reason(),
       }));
@@ -149,17 +149,17 @@ export class ChangeLog {
     const fields = { topicPartition, isr: isr.join(), leaderEpoch };
     if (removed.length > 0) {
       const reason = () => shrinkReason(history, removed);
-      const about = { kind: "isr", node: removed[0]!, isLogged } as const;
-      this.#tell(about, "info", "ISR shrunk", () => ({ ...fields, removed: removed.join(), reason: reason() }));
+      const subject = { kind: "isr", node: removed[0]!, isLogged } as const;
+      this.#report(subject, "info", "ISR shrunk", () => ({ ...fields, removed: removed.join(), reason: reason() }));
     }
     if (added.length > 0) {
       const reason = `node ${added.join()} caught up with the leader`;
-      const about = { kind: "isr", node: added[0]!, isLogged } as const;
-      this.#tell(about, "info", "ISR expanded", () => ({ ...fields, added: added.join(), reason }));
+      const subject = { kind: "isr", node: added[0]!, isLogged } as const;
+      this.#report(subject, "info", "ISR expanded", () => ({ ...fields, added: added.join(), reason }));
     }
   }
 
-  #tell({ isLogged, ...event }: About, level: "info" | "warn", message: string, fields: () => LogFields): void {
+  #report({ isLogged, ...event }: Subject, level: "info" | "warn", message: string, fields: () => LogFields): void {
     this.#options.onEvent?.({ ...event, message, fields });
     if (isLogged) this.#log.log(level, message, fields);
   }

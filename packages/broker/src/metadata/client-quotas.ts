@@ -1,12 +1,12 @@
 import type { PersistentMap } from "./persistent-map.ts";
 
-/** Kafka's types of entities that have quotas. */
+/** Kafka's quota entity types. */
 export type QuotaEntityType = "user" | "client-id" | "ip";
 
-/** Whom a quota is for, by type; null stands for all who have no quota of their own. */
+/** The entity that a quota applies to, by type. Null means the default entity. */
 export type QuotaEntity = ReadonlyMap<QuotaEntityType, string | null>;
 
-/** Kafka's names of quotas. */
+/** Kafka's quota names. */
 export type QuotaName =
   | "producer_byte_rate"
   | "consumer_byte_rate"
@@ -20,17 +20,17 @@ export interface ClientQuota {
   readonly value: number;
 }
 
-/** Each quota is an entry of its own, so that two who change different ones of an entity do not undo each other's. */
+/** Each quota is a separate entry, so that concurrent changes to different quotas of an entity do not conflict. */
 export function quotaKey(entity: QuotaEntity, name: string): string {
   return JSON.stringify([keyOfEntity(entity), name]);
 }
 
-/** The same for equal entities, however they were put together. */
+/** A canonical key, independent of insertion order. */
 export function keyOfEntity(entity: QuotaEntity): string {
   return JSON.stringify([...entity].sort(([one], [other]) => (one < other ? -1 : 1)));
 }
 
-/** All that there are. */
+/** Iterates over all stored quotas. */
 export function* clientQuotas(stored: PersistentMap<string>): Generator<ClientQuota> {
   for (const [key, value] of stored) {
     const [entity, name] = JSON.parse(key) as [string, QuotaName];

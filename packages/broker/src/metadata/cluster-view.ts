@@ -21,7 +21,7 @@ export function brokersOn(image: MetadataImage, listener: string, options: { fen
   return brokers.sort((a, b) => a.nodeId - b.nodeId);
 }
 
-/** One node on a listener; undefined where it is not registered, or not there. */
+/** One node on a listener; undefined if it is not registered or lacks that listener. */
 export function brokerOn(image: MetadataImage, listener: string, nodeId: NodeId): BrokerView | undefined {
   const registration = image.nodes.get(nodeId);
   const endpoint = registration?.endpoints.find((candidate) => candidate.listener === listener);

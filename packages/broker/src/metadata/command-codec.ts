@@ -5,7 +5,7 @@ import type {
   ElectLeaders,
   FailReplicas,
   FenceNode,
-  IsrWish,
+  IsrRequest,
   MetadataCommand,
   OfferedReplica,
   OfferReplicas,
@@ -32,6 +32,7 @@ import {
   corrupt,
   present,
   readAddress,
+  readDesiredRole,
   readElectionTerms,
   readEndpoints,
   readInteger,
@@ -39,19 +40,18 @@ import {
   readMachine,
   readName,
   readNodeId,
-  readSeat,
   readStarts,
   readTopicId,
   readTopicPartitions,
   uint32,
   uint64,
   writeAddress,
+  writeDesiredRole,
   writeElectionTerms,
   writeEndpoints,
   writeLogEnd,
   writeMachine,
   writeNodeId,
-  writeSeat,
   writeStarts,
   writeTopicId,
   writeTopicPartitions,
@@ -95,7 +95,7 @@ export function writeCommand(command: MetadataCommand): Wire {
     case "allocateProducerIds":
       return { allocateProducerIds: writeAllocateProducerIds(command) };
     case "seatNode":
-      return { seatNode: writeSeat(command) };
+      return { seatNode: writeDesiredRole(command) };
     case "unregisterNode":
       return { unregisterNode: writeNodeEpoch(command) };
     case "setFeatureLevel":
@@ -105,7 +105,7 @@ export function writeCommand(command: MetadataCommand): Wire {
   }
 }
 
-/** The lowest feature level that knows all of the command. */
+/** The lowest feature level that supports all fields of the command. */
 export function levelOf(command: MetadataCommand): number {
   switch (command.kind) {
     case "setFeatureLevel":
@@ -139,7 +139,7 @@ export function levelOf(command: MetadataCommand): number {
       return LEVELS.operations;
     case "registerNode":
       if (command.machine !== undefined) return LEVELS.machines;
-      // Whatever else names node 0 comes after this.
+      // Every other command that names node 0 follows its registration.
       if (command.nodeId === 0) return LEVELS.nodeZero;
       if (command.stoppedIncarnation !== undefined || command.directoryStarts !== undefined) return LEVELS.accidents;
       if (command.earlierDirectoryIds !== undefined) return LEVELS.accidents;
@@ -151,7 +151,7 @@ export function levelOf(command: MetadataCommand): number {
   }
 }
 
-/** Throws {@link MetadataError} `METADATA_CORRUPT` where there is no command, or one that makes no sense. */
+/** Throws {@link MetadataError} `METADATA_CORRUPT` if the command is missing or invalid. */
 export function readCommand(message: Wire): MetadataCommand {
   switch (message.command) {
     case "registerNode":
@@ -266,8 +266,8 @@ function readUnsyncedReplica(message: chronik.metadata.v1.UnsyncedReplica.$Prope
 }
 
 function readSeatNode(message: chronik.metadata.v1.SeatNode.$Properties): SeatNode {
-  const { nodeId, directoryId, role } = readSeat(message);
-  if (role === "removed") throw corrupt("a removal that is no command of its own");
+  const { nodeId, directoryId, role } = readDesiredRole(message);
+  if (role === "removed") throw corrupt("a SeatNode command with the role 'removed'");
   return { kind: "seatNode", nodeId, directoryId, role };
 }
 
@@ -312,7 +312,7 @@ function readDeleteTopic(message: chronik.metadata.v1.DeleteTopic.$Properties): 
   return { kind: "deleteTopic", topicId: readTopicId(message.topicId) };
 }
 
-function writeChangeIsr(command: IsrWish): chronik.metadata.v1.ChangeIsr.$Properties {
+function writeChangeIsr(command: IsrRequest): chronik.metadata.v1.ChangeIsr.$Properties {
   return {
     topicId: writeTopicId(command.topicId),
     partition: uint32(command.partition, "partition"),
@@ -326,7 +326,7 @@ function writeChangeIsr(command: IsrWish): chronik.metadata.v1.ChangeIsr.$Proper
   };
 }
 
-function readChangeIsr(message: chronik.metadata.v1.ChangeIsr.$Properties): IsrWish {
+function readChangeIsr(message: chronik.metadata.v1.ChangeIsr.$Properties): IsrRequest {
   return {
     topicId: readTopicId(message.topicId),
     partition: message.partition ?? 0,
@@ -359,6 +359,6 @@ function readAllocateProducerIds(message: chronik.metadata.v1.AllocateProducerId
 
 function readSetFeatureLevel(message: chronik.metadata.v1.SetFeatureLevel.$Properties): SetFeatureLevel {
   const level = message.level ?? 0;
-  if (level < LEVELS.operations) throw corrupt(`an agreement on feature level ${level}`);
+  if (level < LEVELS.operations) throw corrupt(`the invalid feature level ${level}`);
   return { kind: "setFeatureLevel", level };
 }

@@ -1,11 +1,11 @@
 import type { NodeId } from "@chronik/raft-core";
 import type { Address } from "../ports.ts";
 import type { AccessChange } from "./access.ts";
-import type { Endpoint, Seat, TopicId } from "./image.ts";
+import type { DesiredRole, Endpoint, TopicId } from "./image.ts";
 
 /**
- * What the metadata log holds. A command is applied by the same deterministic function on every node, against the image
- * that all commands before it made: it is its own compare-and-set, and its result is the same everywhere.
+ * An entry of the metadata log. Every node applies it with the same deterministic function to the image produced by all
+ * earlier commands, so each command is its own compare-and-set and has the same result everywhere.
  */
 export type MetadataCommand =
   | RegisterNode
@@ -29,47 +29,50 @@ export type MetadataCommand =
   | AlterReassignments
   | OfferReplicas;
 
-/** A process has started on this node. Ends the leaderships of the incarnation before it. */
+/** Registers a newly started process. Ends the leaderships of the previous incarnation. */
 export interface RegisterNode {
   readonly kind: "registerNode";
   readonly nodeId: NodeId;
   readonly incarnation: string;
   /**
-   * The `nodeEpoch` of the registration that this one takes the place of, as far as the process has seen; 0 for none. A
-   * process that died before its registration was applied must not replace the one that came after it.
+   * The `nodeEpoch` of the registration being replaced; 0 for none. Keeps the delayed registration of a dead process
+   * from replacing its successor.
    */
   readonly previousNodeEpoch: number;
   readonly directoryId: string;
   readonly endpoints: readonly Endpoint[];
   readonly rack: string | null;
-  /** The replicas that the node found unusable when it started: marked as failed, and no others of this node. */
+  /** The replicas that were unusable at startup. Replaces the node's previous failed marks. */
   readonly failed: readonly TopicPartitions[];
   /**
-   * The replicas of topics with `flush.messages`, where the process before did not stop in order: they may lack what it has acknowledged.
-   * Never before feature level 3, when there are no such topics.
+   * After a crash, the replicas of topics with `flush.messages`, which may lack acknowledged records. Absent below
+   * feature level 3, which has no such topics.
    */
   readonly unsynced?: readonly UnsyncedReplica[];
   /**
-   * The process life that closed the data folder in order, if that was the last one to use it; else null. Where it is not the one that was
-   * registered last, that one has crashed. Absent before feature level 5.
+   * The previous incarnation if it shut down cleanly, otherwise null. If it differs from the registered one, that one
+   * crashed. Absent below feature level 5.
    */
   readonly stoppedIncarnation?: string | null;
   /** See `NodeRegistration.directoryStarts`. */
   readonly directoryStarts?: number;
   /**
-   * What the data folder was called before it forgot a part of the metadata log: all logs of partitions are there still. Absent where it never did, and
-   * before feature level 5.
+   * Ids that the data directory had before it lost part of the metadata log; its partition logs are intact. Absent if
+   * there are none, and below feature level 5.
    */
   readonly earlierDirectoryIds?: readonly string[];
   /** See `NodeRegistration.minInsyncReplicas`. */
   readonly minInsyncReplicas?: number;
-  /** Where other nodes reach this one. From feature level 3 on; the same process registers again to say it. */
+  /**
+   * The address at which other nodes reach this one. Requires feature level 3; a running process re-registers to add
+   * it.
+   */
   readonly controller?: Address;
-  /** See `NodeRegistration.machine`. From feature level `machines` on. */
+  /** See `NodeRegistration.machine`. Requires feature level `machines`. */
   readonly machine?: NodeId;
 }
 
-/** A replica that was found to end here after a crash. */
+/** A replica's log end offset after a crash. */
 export interface UnsyncedReplica {
   readonly topicId: TopicId;
   readonly partition: number;
@@ -82,7 +85,7 @@ export interface TopicPartitions {
   readonly partitions: readonly number[];
 }
 
-/** The node is silent, or asks to be relieved because it shuts down. Moves all that it leads, and takes it out of every ISR. */
+/** Fences a node that is unresponsive or shutting down: moves its leaderships and removes it from the ISRs. */
 export interface FenceNode {
   readonly kind: "fenceNode";
   readonly nodeId: NodeId;
@@ -90,7 +93,7 @@ export interface FenceNode {
   readonly nodeEpoch: number;
 }
 
-/** The node is alive after all. */
+/** Unfences a node that is alive. */
 export interface UnfenceNode {
   readonly kind: "unfenceNode";
   readonly nodeId: NodeId;
@@ -104,16 +107,16 @@ export interface CreateTopic {
   /** Either both of these, with `assignments` null … */
   readonly partitionCount: number;
   readonly replicationFactor: number;
-  /** Where the spread over the nodes starts; drawn by the proposer. */
+  /** Seeds the replica placement; chosen randomly by the proposer. */
   readonly placementSeed: number;
   /**
-   * With fewer nodes than `replicationFactor` the topic begins with one replica on each, but not with fewer replicas than this, and gets the
-   * others as nodes come. Absent: it begins with all of them, or not at all. From feature level `accidents` on.
+   * With fewer nodes than `replicationFactor`, the topic starts with one replica per node, but at least this many, and
+   * gains the rest as nodes join. If absent, all replicas are required. Requires feature level `accidents`.
    */
   readonly replicationFactorMin?: number;
-  /** The replicas of a partition go to different racks, as far as there are any. Absent: racks do not count. */
+  /** Spreads each partition's replicas over racks. If absent, racks are ignored. */
   readonly overRacks?: true;
-  /** Coordinators make it for themselves. From feature level `transactions` on; absent for any other topic. */
+  /** Marks a topic that a coordinator creates for itself. Requires feature level `transactions`. */
   readonly internal?: true;
   /** … or the replicas of each partition, by partition number. */
   readonly assignments: readonly (readonly NodeId[])[] | null;
@@ -125,34 +128,37 @@ export interface DeleteTopic {
   readonly topicId: TopicId;
 }
 
-/** More partitions for a topic (KIP-195). Those that are there stay as they are. */
+/** Adds partitions to a topic (KIP-195). */
 export interface CreatePartitions {
   readonly kind: "createPartitions";
   readonly topicId: TopicId;
-  /** How many the topic is to have then. */
+  /** The new total. */
   readonly partitionCount: number;
   readonly placementSeed: number;
   readonly overRacks?: true;
-  /** The replicas of each new partition; null where they are to be spread over the nodes. */
+  /** The replicas of each new partition; null for automatic placement. */
   readonly assignments: readonly (readonly NodeId[])[] | null;
 }
 
-/** Leadership of these partitions goes to their preferred leaders, where those are in sync (KIP-460). */
+/** Elects the preferred leaders of these partitions if they are in sync (KIP-460). */
 export interface ElectLeaders {
   readonly kind: "electLeaders";
   readonly partitions: readonly TopicPartitions[];
   /**
-   * Instead: where nobody can lead, the live replica whose log goes furthest is to, though it may lack what was acknowledged. The replicas
-   * have to say how far their logs go first, with {@link OfferReplicas}.
+   * Requests an unclean election instead: the live replica with the longest log leads an offline partition, although it
+   * may lack acknowledged records. The replicas first send {@link OfferReplicas}.
    */
   readonly unclean?: true;
 }
 
-/** How far the node's logs go of partitions that nobody can lead without loss. Elects once all live replicas have said it. */
+/**
+ * Reports the node's log ends for partitions that have no complete leader. The last missing offer triggers the
+ * election.
+ */
 export interface OfferReplicas {
   readonly kind: "offerReplicas";
   readonly nodeId: NodeId;
-  /** Of this registration only. */
+  /** Applies to this registration only. */
   readonly nodeEpoch: number;
   readonly replicas: readonly OfferedReplica[];
 }
@@ -160,69 +166,72 @@ export interface OfferReplicas {
 export interface OfferedReplica {
   readonly topicId: TopicId;
   readonly partition: number;
-  /** Since when nobody leads it: from then on the log has not changed. */
+  /** The epoch in which the partition has no leader. The log cannot change within it. */
   readonly leaderEpoch: number;
   /** See `ReplicaOffer`. */
   readonly lastEpoch: number;
   readonly endOffset: number;
 }
 
-/** Other configurations for a topic. Either all changes are made or none. */
+/** Changes a topic's configurations atomically. */
 export interface AlterTopicConfigs {
   readonly kind: "alterTopicConfigs";
   readonly topicId: TopicId;
-  /** Whether to begin with none, instead of with what the topic has set. */
+  /** Whether to discard the existing configurations first. */
   readonly replace: boolean;
-  /** One after the other. */
+  /** Applied in order. */
   readonly changes: readonly ConfigChange[];
 }
 
-/** By Kafka's numbers (KIP-339), which are those of the log too. */
+/** Indexed by Kafka's operation codes (KIP-339), which the log uses too. */
 export const CONFIG_OPERATIONS = ["set", "delete", "append", "subtract"] as const;
 
 export interface ConfigChange {
   readonly name: string;
-  /** `append` and `subtract` add to a list and take from it: the topic's own, or else that of Kafka's default. */
+  /** `append` and `subtract` modify a list: the topic's own value, or else Kafka's default. */
   readonly operation: (typeof CONFIG_OPERATIONS)[number];
   /** Empty with `delete`. */
   readonly value: string;
 }
 
-/** Other ACLs, credentials, quotas or delegation tokens. */
+/** Changes ACLs, credentials, quotas or delegation tokens. */
 export interface AlterAccess {
   readonly kind: "alterAccess";
-  /** One after the other; all of them, or none. */
+  /** Applied in order, atomically. */
   readonly changes: readonly AccessChange[];
 }
 
-/** Other configurations for one node, or for all that do not set them, while they run (KIP-226). Either all changes are made or none. */
+/** Atomically changes the dynamic configurations of one node, or the cluster-wide defaults (KIP-226). */
 export interface AlterNodeConfigs {
   readonly kind: "alterNodeConfigs";
-  /** `ALL_NODES` for what all have by default. */
+  /** `ALL_NODES` for the cluster-wide defaults. */
   readonly nodeId: NodeId;
-  /** Whether to begin with none, instead of with what is set. */
+  /** Whether to discard the existing configurations first. */
   readonly replace: boolean;
-  /** One after the other. */
+  /** Applied in order. */
   readonly changes: readonly NodeConfigChange[];
 }
 
 export interface NodeConfigChange extends ConfigChange {
-  /** What is added to or taken from where nothing is set; absent for what is no list. Said here, since versions may differ about it. */
+  /**
+   * The default that append and subtract start from; absent for non-lists. Part of the command because versions may
+   * disagree.
+   */
   readonly listDefault?: string;
 }
 
-/** A leader's wish to change the ISR of its partition (AlterPartition, KIP-497, with the broker epochs of KIP-903). */
-export interface ChangeIsr extends IsrWish {
+/** A leader's request to change its partition's ISR (AlterPartition, KIP-497, with the broker epochs of KIP-903). */
+export interface ChangeIsr extends IsrRequest {
   readonly kind: "changeIsr";
 }
 
-/** The wishes of one leader for many partitions. Each is decided for itself: {@link CommandResult.refused}. */
+/** One leader's ISR changes for several partitions, each decided independently; see {@link CommandResult.refused}. */
 export interface ChangeIsrs {
   readonly kind: "changeIsrs";
-  readonly changes: readonly IsrWish[];
+  readonly changes: readonly IsrRequest[];
 }
 
-export interface IsrWish {
+export interface IsrRequest {
   readonly topicId: TopicId;
   readonly partition: number;
   readonly leader: NodeId;
@@ -232,38 +241,38 @@ export interface IsrWish {
 }
 
 /**
- * The node cannot use its logs of these partitions. Moves what it leads of them and takes it out of their ISRs, as fencing does;
- * and ends their leader epochs in any case, so that nothing the replica has acknowledged counts from then on.
+ * Marks the node's logs of these partitions as unusable. Moves their leadership and shrinks their ISRs, as fencing
+ * does. Always bumps the leader epoch, which voids the replica's acknowledgments.
  */
 export interface FailReplicas {
   readonly kind: "failReplicas";
   readonly nodeId: NodeId;
-  /** Of this registration only. */
+  /** Applies to this registration only. */
   readonly nodeEpoch: number;
   readonly failed: readonly TopicPartitions[];
 }
 
 /**
- * The node's disk is full: it can neither lead nor follow what is written, though it has all that it had. Others that have room lead instead, and
- * it leaves their ISRs. Or it has room again, and may come back.
+ * Sets or clears the node's full-disk flag. A full node keeps its data but cannot write, so it leaves the ISRs and
+ * nodes with free space lead instead.
  */
 export interface SetDiskFull {
   readonly kind: "setDiskFull";
   readonly nodeId: NodeId;
-  /** Of this registration only. */
+  /** Applies to this registration only. */
   readonly nodeEpoch: number;
   readonly diskFull: boolean;
 }
 
-/** Moves replicas, or ends moves that are under way (KIP-455). Each partition is decided for itself: {@link CommandResult.refused}. */
+/** Starts or cancels reassignments (KIP-455), each decided independently; see {@link CommandResult.refused}. */
 export interface AlterReassignments {
   readonly kind: "alterReassignments";
   readonly reassignments: readonly Reassignment[];
-  /** Refuses what would change how many replicas a partition has (KIP-860). */
+  /** Rejects targets that would change the replication factor (KIP-860). */
   readonly keepsReplicationFactor: boolean;
   /**
-   * Nobody has asked for it: replicas are added that there were no nodes for before, and only where nobody has changed the partition's replicas
-   * meanwhile. From feature level `accidents` on.
+   * Marks automatic growth of a partition that was created with too few nodes. Applies only if the replicas have not
+   * changed in the meantime. Requires feature level `accidents`.
    */
   readonly grows?: true;
 }
@@ -271,7 +280,9 @@ export interface AlterReassignments {
 export interface Reassignment {
   readonly topicId: TopicId;
   readonly partition: number;
-  /** Where the replicas are to be, the preferred leader first; null ends the reassignment under way and takes back what it added. */
+  /**
+   * The target replicas, preferred leader first. Null cancels the ongoing reassignment and drops the replicas it added.
+   */
   readonly target: readonly NodeId[] | null;
 }
 
@@ -283,49 +294,49 @@ export interface AllocateProducerIds {
 }
 
 /**
- * From now on the log may hold what needs this feature level. Proposed when every node can read it, and there is no way back: a node
- * that cannot, stops at this command.
+ * Allows the log to use this feature level. Proposed once every node supports it. Irreversible: a node that does not
+ * support it stops at this command.
  */
 export interface SetFeatureLevel {
   readonly kind: "setFeatureLevel";
   readonly level: number;
 }
 
-/** Somebody wants a node, with this data folder, to be a voter of the metadata quorum, or none. See {@link Seat}. */
+/** Sets the desired quorum role of a node with this data directory. See {@link DesiredRole}. */
 export interface SeatNode {
   readonly kind: "seatNode";
   readonly nodeId: NodeId;
   readonly directoryId: string;
-  readonly role: Exclude<Seat["role"], "removed">;
+  readonly role: Exclude<DesiredRole["role"], "removed">;
 }
 
-/** The node leaves the cluster for good. Refused while it has replicas. */
+/** Permanently removes a node from the cluster. Rejected while it has replicas. */
 export interface UnregisterNode {
   readonly kind: "unregisterNode";
   readonly nodeId: NodeId;
-  /** Of this registration only. */
+  /** Applies to this registration only. */
   readonly nodeEpoch: number;
 }
 
-/** What a command came to. `error` is a Kafka error code; 0 is success. */
+/** The result of a command. `error` is a Kafka error code; 0 is success. */
 export interface CommandResult {
   readonly error: number;
-  /** For people; null on success. */
+  /** Human-readable reason; null on success. */
   readonly message: string | null;
   /** First id of the block, after {@link AllocateProducerIds}. */
   readonly firstProducerId?: number;
-  /** The partitions that {@link AlterReassignments} or {@link ChangeIsrs} has left as they were, and why. */
-  readonly refused?: readonly PartitionRefusal[];
+  /** The partitions that {@link AlterReassignments} or {@link ChangeIsrs} rejected, with reasons. */
+  readonly refused?: readonly PartitionRejection[];
 }
 
-export interface PartitionRefusal {
+export interface PartitionRejection {
   readonly topicId: TopicId;
   readonly partition: number;
   readonly error: number;
   readonly message: string;
 }
 
-/** Partitions, those of each topic together. */
+/** Groups partitions by topic. */
 export function byTopic(
   partitions: Iterable<{ readonly topicId: TopicId; readonly partition: number }>,
 ): readonly TopicPartitions[] {

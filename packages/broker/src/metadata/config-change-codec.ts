@@ -50,7 +50,7 @@ export function readAlterNodeConfigs(message: chronik.metadata.v1.AlterNodeConfi
   };
 }
 
-/** Nothing stands for all nodes: 0 could be one. */
+/** An absent field means all nodes, because 0 is a valid node id. */
 export function writeConfiguredNode(nodeId: NodeId): { nodeId?: number } {
   return nodeId === ALL_NODES ? {} : { nodeId: uint32(nodeId, "node id") };
 }

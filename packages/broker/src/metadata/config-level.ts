@@ -2,7 +2,7 @@ import { isLargeLong, LONG_MAX, splitList } from "../config/config-definition.ts
 import { isTopicConfigName } from "../config/topic-configs.ts";
 import { LEVELS } from "./feature-level.ts";
 
-/** What a new topic could be told before feature level `operations`: any value where there is null. */
+/** The topic configurations allowed below feature level `operations`, with their only allowed value (null for any). */
 const KNOWN_AT_FIRST: ReadonlyMap<string, string | null> = new Map([
   ["cleanup.policy", "delete"],
   ["compression.type", "producer"],
@@ -16,7 +16,7 @@ const KNOWN_AT_FIRST: ReadonlyMap<string, string | null> = new Map([
   ["unclean.leader.election.enable", "false"],
 ]);
 
-/** What came with feature level `operations`. */
+/** Added in feature level `operations`. */
 const KNOWN_TO_OPERATIONS: ReadonlySet<string> = new Set([
   "delete.retention.ms",
   "flush.messages",
@@ -25,13 +25,13 @@ const KNOWN_TO_OPERATIONS: ReadonlySet<string> = new Set([
   "min.compaction.lag.ms",
 ]);
 
-/** What came with feature level `accidents`. */
+/** Added in feature level `accidents`. */
 const KNOWN_TO_ACCIDENTS: ReadonlySet<string> = new Set([
   "message.timestamp.after.max.ms",
   "message.timestamp.before.max.ms",
 ]);
 
-/** What could be told that there is no limit before feature level `kafkaConfigs`, by exactly this number. */
+/** Configurations that accepted exactly the maximum long as "no limit" below feature level `kafkaConfigs`. */
 const LIMITS_AT_FIRST: ReadonlySet<string> = new Set([
   "flush.messages",
   "max.compaction.lag.ms",
@@ -39,8 +39,8 @@ const LIMITS_AT_FIRST: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * The lowest feature level whose nodes take all of these configurations. The others would refuse the topic, and not have it; and a command that was
- * refused when it was new must be refused for ever, whoever reads it again.
+ * The lowest feature level that accepts all these configurations. Older nodes would reject the topic and diverge, and a
+ * command that was once rejected must be rejected on every replay.
  */
 export function levelOfConfigs(configs: Iterable<{ readonly name: string; readonly value: string | null }>): number {
   let level: number = LEVELS.first;
@@ -53,12 +53,12 @@ function levelOfConfig(name: string, value: string): number {
   if (KNOWN_TO_ACCIDENTS.has(name)) return LEVELS.accidents;
   if (KNOWN_TO_OPERATIONS.has(name)) return LEVELS.operations;
   const known = KNOWN_AT_FIRST.get(name);
-  // What nobody knows is refused for that.
+  // An unknown name is rejected by validation.
   if (known === undefined) return isTopicConfigName(name) ? LEVELS.kafkaConfigs : LEVELS.operations;
   return known === null || known === value ? LEVELS.first : LEVELS.operations;
 }
 
-/** Of a configuration that itself is older. */
+/** Whether the value is newer than its configuration. */
 function isNewValue(name: string, value: string): boolean {
   switch (name) {
     case "compression.type":

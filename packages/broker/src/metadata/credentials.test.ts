@@ -19,7 +19,7 @@ it("finds a user's credential by its mechanism, whatever the name", () => {
   expect(credentials.scram("SCRAM-SHA-256", "a")).toBeUndefined();
 });
 
-it("knows a token until it expires, where the node has the secret key", () => {
+it("finds a token until it expires, if the node has the secret key", () => {
   const owner = "User:alice";
   const token = { owner, requester: owner, renewers: [], issuedAtMs: 1, maxMs: 100, expiresAtMs: 50 };
   const image = { ...EMPTY_IMAGE, access: withAccess(EMPTY_IMAGE.access, issueToken("t", token)) };

@@ -2,14 +2,14 @@ import type { AccessChange } from "./access.ts";
 import type { MetadataImage } from "./image.ts";
 import { deletionCount } from "./scram-credentials.ts";
 
-/** What never changes of a token. It is stored under the token's id. */
+/** The immutable part of a token, stored under its id. */
 interface IssuedToken {
-  /** Principals are as in `User:alice`. */
+  /** Principals have the form `User:alice`. */
   readonly owner: string;
   readonly requester: string;
   readonly renewers: readonly string[];
   readonly issuedAtMs: number;
-  /** From then on it cannot be renewed. */
+  /** The token cannot be renewed beyond this time. */
   readonly maxMs: number;
   /** The value of {@link userDeletions} when the token was requested. Omitted if 0. */
   readonly userDeletions?: number;
@@ -20,10 +20,10 @@ export interface DelegationToken extends IssuedToken {
   readonly expiresAtMs: number;
 }
 
-/** Stands behind the id in the key of the time at which a token expires: whoever renews one does not bring it back where somebody has just removed it. */
+/** Key suffix of a token's expiry time. It is a separate entry, so that a renewal cannot resurrect a deleted token. */
 const EXPIRY = "/expires";
 
-/** In the metadata. */
+/** Number of metadata entries per token. */
 export const ENTRIES_PER_TOKEN = 2;
 
 const USER_PREFIX = "User:";
@@ -57,7 +57,7 @@ export function removeTokensOf(image: MetadataImage, user: string): readonly Acc
   });
 }
 
-/** Of all tokens, and perhaps of some that are gone. */
+/** The ids of all tokens, possibly including deleted ones. */
 export function* delegationTokenIds({ access }: MetadataImage): Generator<string> {
   for (const key of access.delegationTokens.keys()) if (key.endsWith(EXPIRY)) yield key.slice(0, -EXPIRY.length);
 }
@@ -74,6 +74,6 @@ export function removeToken(id: string): readonly AccessChange[] {
   return [id, id + EXPIRY].map((key) => ({ kind: "delegationTokens", key, value: null }));
 }
 
-export function isOver({ expiresAtMs }: DelegationToken, nowMs: number): boolean {
+export function isExpired({ expiresAtMs }: DelegationToken, nowMs: number): boolean {
   return expiresAtMs < nowMs;
 }

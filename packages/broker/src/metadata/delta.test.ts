@@ -14,7 +14,7 @@ const NOTHING = {
 };
 
 describe("imageDelta", () => {
-  it("is empty between an image and one that only went on", () => {
+  it("is empty if only the applied index changed", () => {
     const { image } = new TestCluster().register(1).topicOn(1);
     expect(imageDelta(image, { ...image, appliedIndex: 99 })).toEqual(NOTHING);
   });
@@ -51,7 +51,7 @@ describe("imageDelta", () => {
     });
   });
 
-  it("takes a topic that was created again under its name for two", () => {
+  it("treats a recreated topic as a deletion and a creation", () => {
     const cluster = new TestCluster().register(1).topicOn(1);
     const before = cluster.image;
     cluster.do({ kind: "deleteTopic", topicId: TOPIC_ID });
@@ -61,7 +61,7 @@ describe("imageDelta", () => {
     expect(delta.topicsCreated.map(({ topicId }) => topicId)).toEqual(["f".repeat(32)]);
   });
 
-  it("tells added partitions and changed configurations", () => {
+  it("lists added partitions and changed configurations", () => {
     const { image } = new TestCluster().register(1).topicOn(1);
     const topic = image.topics.get(TOPIC_ID)!;
     const added = { ...topic.partitions[0]!, partition: 1 };

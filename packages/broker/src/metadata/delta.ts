@@ -12,19 +12,19 @@ import { type MapChange, PersistentMap } from "./persistent-map.ts";
 export interface ImageDelta {
   readonly topicsCreated: readonly TopicImage[];
   readonly topicsDeleted: readonly TopicImage[];
-  /** Of topics in both images. */
+  /** Only for topics that are in both images. */
   readonly partitionsChanged: readonly PartitionChange[];
-  /** Topics in both images whose configurations differ, as they are now. */
+  /** The new state of topics whose configurations changed. */
   readonly configsChanged: readonly TopicImage[];
   readonly nodesChanged: readonly NodeChange[];
-  /** Nodes for which other configurations are set now, `ALL_NODES` included. */
+  /** Nodes whose dynamic configurations changed, including `ALL_NODES`. */
   readonly nodeConfigsChanged: readonly NodeId[];
 }
 
 export interface PartitionChange {
-  /** As it is now. */
+  /** The topic's new state. */
   readonly topic: TopicImage;
-  /** Null where the partition was added. */
+  /** Null if the partition was added. */
   readonly before: PartitionImage | null;
   readonly after: PartitionImage;
 }
@@ -32,11 +32,11 @@ export interface PartitionChange {
 export interface NodeChange {
   /** Null before the first registration. */
   readonly before: NodeRegistration | null;
-  /** Null where the node is no longer registered. */
+  /** Null if the node is no longer registered. */
   readonly after: NodeRegistration | null;
 }
 
-/** Takes time in proportion to what changed, and to the partitions of topics of which any did: unchanged parts are the same objects. */
+/** Unchanged parts are shared, so the cost is proportional to the changes and to the partitions of changed topics. */
 export function imageDelta(before: MetadataImage, after: MetadataImage): ImageDelta {
   const topicsCreated: TopicImage[] = [];
   const topicsDeleted: TopicImage[] = [];

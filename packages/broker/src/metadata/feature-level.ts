@@ -1,38 +1,38 @@
 /**
- * The feature levels, by what came with each. A new one comes with every release that has commands or fields which an older one
- * would misread, or that makes something else of the same command. What is written bears the lowest level that knows all of it; and it is written only once the cluster has agreed on that
- * level (`MetadataImage.featureLevel`), which it does when every node can read it.
+ * The feature levels. A release adds one if it has commands or fields that an older release would misread, or if it
+ * applies a command differently. Each entry is tagged with the lowest level that supports it, and is written only once
+ * the cluster is at that level (`MetadataImage.featureLevel`), which requires that every node supports it.
  */
 export const LEVELS = {
   first: 1,
-  /** Failed replicas, more partitions for a topic, elections of preferred leaders. */
+  /** Failed replicas, CreatePartitions and preferred leader elections. */
   failedReplicas: 2,
-  /** What operators do to a running cluster: configurations, reassignments, members, elections by force. */
+  /** Administration of a running cluster: configurations, reassignments, membership and unclean elections. */
   operations: 3,
-  /** A reassignment is not cancelled, nor turned elsewhere, where that would leave too few replicas in sync. */
+  /** A reassignment cannot be canceled or retargeted if that would leave too few in-sync replicas. */
   keepsCopies: 4,
-  /** What keeps records safe from accidents: lost disks, restored folders, full disks, wrong clocks, nodes that are down. */
+  /** Protection against lost disks, restored directories, full disks, wrong clocks and offline nodes. */
   accidents: 5,
-  /** A node can have the id 0, as with Kafka. */
+  /** Node id 0, as in Kafka. */
   nodeZero: 6,
-  /** Configurations of nodes that change while they run. */
+  /** Dynamic node configurations. */
   nodeConfigs: 7,
-  /** Whatever Kafka lets a topic be told. */
+  /** All of Kafka's topic configurations. */
   kafkaConfigs: 8,
-  /** Transactions: their markers in logs, their coordinators' topic, and what nodes ask each other for them. */
+  /** Transactions: markers, the coordinator's topic and peer requests. */
   transactions: 9,
   /** ACLs, credentials, quotas and delegation tokens. */
   access: 10,
-  /** Several nodes on one machine, which gets one replica of a partition as long as there are others. */
+  /** Several nodes per machine, with machine-aware replica placement. */
   machines: 11,
-  /** Groups of the consumer protocol (KIP-848), in records of their own. */
+  /** The consumer group protocol (KIP-848) and its records. */
   consumerGroups: 12,
   /** Protections for recovery and restore, such as a lower bound on the producer ids of a block. */
   safeRecovery: 13,
 } as const;
 
-/** The highest feature level that this version can read. Its node tells it to the others on every connection. */
+/** The highest feature level that this version supports. Sent in every peer connection handshake. */
 export const FEATURE_LEVEL: number = LEVELS.safeRecovery;
 
-/** Of clusters that have never agreed on one, and of nodes that do not say theirs: the last versions before there were agreements. */
-export const UNSAID_LEVEL: number = LEVELS.failedReplicas;
+/** Assumed for clusters that have never set a level and for nodes that send none. */
+export const IMPLICIT_LEVEL: number = LEVELS.failedReplicas;

@@ -9,16 +9,16 @@ const script = fileURLToPath(new URL("../../proto/generate.mjs", import.meta.url
 
 describe("src/metadata/generated", () => {
   it("is what proto/metadata.proto compiles to", () => {
-    const folder = mkdtempSync(join(tmpdir(), "chronik-metadata-"));
+    const directory = mkdtempSync(join(tmpdir(), "chronik-metadata-"));
     try {
-      // In a process of its own, as `pnpm generate` runs it: the compiler is affected by what else has been loaded.
-      execFileSync(process.execPath, [script, folder]);
+      // Use a separate process, as the generate script does: other loaded modules affect the compiler.
+      execFileSync(process.execPath, [script, directory]);
       for (const name of ["metadata.js", "metadata.d.ts"]) {
         const committed = readFileSync(new URL(`./generated/${name}`, import.meta.url), "utf8");
-        expect(readFileSync(join(folder, name), "utf8") === committed, `${name} is up to date`).toBe(true);
+        expect(readFileSync(join(directory, name), "utf8") === committed, `${name} is up to date`).toBe(true);
       }
     } finally {
-      rmSync(folder, { recursive: true });
+      rmSync(directory, { recursive: true });
     }
   }, 30_000);
 });

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { EMPTY_IMAGE, type MetadataImage, topicNamed } from "./image.ts";
 
-it("no topic is looked for whose name is longer than any can be", () => {
+it("a name longer than the maximum is not looked up", () => {
   const looked: string[] = [];
   const topicIdByName = { get: (name: string) => void looked.push(name) };
   const image = { ...EMPTY_IMAGE, topicIdByName } as unknown as MetadataImage;

@@ -2,21 +2,21 @@ import type { NodeId } from "@chronik/raft-core";
 import type { Address } from "../ports.ts";
 import { type AccessImage, NO_ACCESS } from "./access.ts";
 import { TOPIC_NAME_LENGTH_MAX } from "./apply/topic-name.ts";
-import { UNSAID_LEVEL } from "./feature-level.ts";
+import { IMPLICIT_LEVEL } from "./feature-level.ts";
 import { PersistentMap } from "./persistent-map.ts";
 
 /** 16 bytes as 32 lower-case hexadecimal digits. */
 export type TopicId = string;
 
-/** In place of a node id: what all nodes have by default. */
+/** Pseudo node id for cluster-wide defaults. */
 export const ALL_NODES = -1;
 
 /** No leader: the partition is offline. */
 export const NO_LEADER = -1;
 
 /**
- * The cluster's metadata as of one index of the Raft log. Immutable: an applied command makes a new image that shares what
- * did not change, so that two images can be compared part by part with `===`.
+ * The cluster metadata at one Raft log index. Immutable: applying a command creates a new image that shares the
+ * unchanged parts, so images can be compared part by part with `===`.
  */
 export interface MetadataImage {
   /** Index of the last Raft entry that went into this image; 0 in the empty one. */
@@ -24,45 +24,42 @@ export interface MetadataImage {
   readonly nodes: ReadonlyMap<NodeId, NodeRegistration>;
   readonly topics: PersistentMap<TopicImage>;
   readonly topicIdByName: PersistentMap<TopicId>;
-  /** Names of topics, by what metrics make of them (`apply/topic-name.ts`). */
+  /** Topic names by their normalized metric name (`apply/topic-name.ts`). */
   readonly topicNameByMetricName: PersistentMap<string>;
-  /** The first producer id that no block has been given out for. */
+  /** The first unallocated producer id. */
   readonly nextProducerId: number;
-  /** What the log may hold, since all nodes can read it (see feature-level.ts). Never falls. */
+  /** The feature level that all nodes support and the log may use (see `feature-level.ts`). Never decreases. */
   readonly featureLevel: number;
   /**
-   * Names this cluster apart from every other one that was founded under the same cluster id. Absent before feature level 5, and before the
-   * first node has registered; never changes.
+   * The cluster instance id, which distinguishes clusters that were bootstrapped with the same cluster id. Absent below
+   * feature level 5 and before the first registration; never changes.
    */
   readonly birth?: string;
-  /** What was asked for nodes in the metadata quorum. Nodes of which nobody asked anything are not in it. */
-  readonly seats: ReadonlyMap<NodeId, Seat>;
-  /**
-   * What was set for nodes while they run, by Kafka's names: for one node, and under {@link ALL_NODES} for all that do not set it. Those with nothing are
-   * not in it.
-   */
+  /** Desired quorum roles, for the nodes that have one. */
+  readonly seats: ReadonlyMap<NodeId, DesiredRole>;
+  /** Dynamic configurations by Kafka name: per node, and cluster-wide under {@link ALL_NODES}. Has no empty entries. */
   readonly nodeConfigs: ReadonlyMap<NodeId, ReadonlyMap<string, string>>;
   /** ACLs, credentials, quotas and delegation tokens. */
   readonly access: AccessImage;
 }
 
 /**
- * What a node is to be in the metadata quorum. What it is there, Raft's own configuration says, and that alone counts; the leader
- * changes it, one change at a time, until it is as wished.
+ * A node's desired role in the metadata quorum. Only the Raft configuration determines the actual role; the leader
+ * changes it one step at a time until they match.
  */
-export interface Seat {
+export interface DesiredRole {
   readonly nodeId: NodeId;
-  /** The wish is for the node with this data folder. */
+  /** The role applies to the node with this data directory. */
   readonly directoryId: string;
-  /** `removed`: it has left the cluster, and does not come back with this folder. */
+  /** `removed`: the node has left the cluster and cannot return with this directory. */
   readonly role: "voter" | "learner" | "removed";
 }
 
 export interface NodeRegistration {
   readonly nodeId: NodeId;
-  /** Names one process life of the node. */
+  /** Identifies one run of the node's process. */
   readonly incarnation: string;
-  /** Names the data folder; another one means that what the node held is gone. */
+  /** Identifies the data directory. A changed id means that the node has lost its data. */
   readonly directoryId: string;
   /** Index of the Raft entry that registered this incarnation: Kafka's broker epoch (KIP-380, KIP-903). */
   readonly nodeEpoch: number;
@@ -70,20 +67,26 @@ export interface NodeRegistration {
   readonly fenced: boolean;
   readonly endpoints: readonly Endpoint[];
   readonly rack: string | null;
-  /** The first node of the machine that this one runs on, as the machine's name. Absent on that one itself, and so where there is no other. */
+  /**
+   * Identifies the node's machine by the id of its first node. Absent for that first node, and thus for a node alone on
+   * its machine.
+   */
   readonly machine?: NodeId;
   /**
-   * What `min.insync.replicas` is where this node leads a topic that does not set it. Absent where a version registered the node that
-   * does not keep {@link PartitionImage.elr}: while it leads, nobody does.
+   * The node's default `min.insync.replicas`. Absent for older versions, which do not support
+   * {@link PartitionImage.elr}; partitions that they lead have no ELR.
    */
   readonly minInsyncReplicas?: number;
-  /** Where other nodes reach it; absent where it did not say, before feature level 3. */
+  /** The address at which other nodes reach it. Absent below feature level 3. */
   readonly controller?: Address;
-  /** How often the data folder had been opened then. A process that says no more than this has an older copy of it. Absent before feature level 5. */
+  /**
+   * Number of times the data directory had been opened. A later process with no higher count runs on an older copy.
+   * Absent below feature level 5.
+   */
   readonly directoryStarts?: number;
   /**
-   * Present while its disk has no room for more records. It is in no ISR of more than one then, and so leads only what nobody else in sync
-   * can: reads go on there.
+   * Present while the disk is full. The node then leaves the ISRs, and leads only partitions that no other in-sync
+   * replica can, so that reads continue.
    */
   readonly diskFull?: true;
 }
@@ -100,88 +103,87 @@ export interface TopicImage {
   readonly name: string;
   /** By partition number, without gaps. */
   readonly partitions: readonly PartitionImage[];
-  /** Only what was set for this topic, by Kafka's names. */
+  /** The topic's own overrides, by Kafka name. */
   readonly configs: ReadonlyMap<string, string>;
   /**
-   * Present where coordinators made it for themselves, from feature level 9 on. Before, clients could have a topic of their own by the name of one
-   * that coordinators need now.
+   * Marks a topic created by a coordinator, from feature level 9 on. Before that, clients could create topics with
+   * names that coordinators now use.
    */
   readonly internal?: true;
 }
 
 export interface PartitionImage {
   readonly partition: number;
-  /** The first is the preferred leader. During a reassignment those of the target come first, then those that are to go. */
+  /** The first is the preferred leader. During a reassignment, the target replicas precede those being removed. */
   readonly replicas: readonly NodeId[];
   /** In-sync replicas, a subset of `replicas` in the same order. Never empty. */
   readonly isr: readonly NodeId[];
   /** {@link NO_LEADER} while no member of the ISR may lead. */
   readonly leader: NodeId;
-  /** Grows by one with every change of leader, also to nobody and back to the same node. */
+  /** Incremented on every leader change, including to no leader and to the same node. */
   readonly leaderEpoch: number;
-  /** Grows by one with every change of anything here: what a change is compared against (KIP-497). */
+  /** Incremented on every change to the partition; the version for compare-and-set (KIP-497). */
   readonly partitionEpoch: number;
   /**
-   * Present while the partition is offline because its only in-sync replica came back with another data folder: the one
-   * folder that holds everything acknowledged. Only a registration with this `directoryId` may lead. It is
+   * Present while the partition is offline because its only in-sync replica returned with another data directory. Holds
+   * the id of the directory that has all acknowledged records; only a registration with that id may lead. It is
    * `NO_COMPLETE_DIRECTORY` if that replica's log has failed and an unclean election was started.
    */
   readonly awaitsDirectoryId?: string;
   /**
-   * Replicas, in the order of `replicas`, whose node has said that it cannot use its log. None of them leads, and none is in an
-   * ISR of more than one. A mark goes when the replica joins the ISR again, or when its node registers without saying so. Absent
-   * where there are none.
+   * Replicas whose node has reported an unusable log, in replica order. They never lead and are in no ISR of more than
+   * one. The mark is cleared when the replica rejoins the ISR or its node registers without it. Absent if empty.
    */
   readonly failed?: readonly NodeId[];
   /** Present while replicas are being reassigned. */
   readonly reassignment?: ReassignmentImage;
   /**
-   * Eligible leader replicas (KIP-966), in the order of `replicas`: outside of the ISR, and yet they hold all that is committed, since
-   * the high watermark has stood still from before they left. Only while the ISR is smaller than `min.insync.replicas`; absent where
-   * there are none.
+   * Eligible leader replicas (KIP-966), in replica order: outside the ISR, but with all committed records, because the
+   * high watermark has not advanced since they left. Only while the ISR is smaller than `min.insync.replicas`; absent
+   * if empty.
    */
   readonly elr?: readonly NodeId[];
   /**
-   * Those of the ISR and the ELR, in the order of `replicas`, whose node started again after a crash, and whose log nobody has compared with
-   * another since: it may lack the end of what the replica acknowledged. Absent where there are none. See `apply/unproven-replicas.ts`.
+   * ISR and ELR members, in replica order, whose node crashed and whose log has not been compared with another since.
+   * They may lack acknowledged records. Absent if empty. See `apply/unproven-replicas.ts`.
    */
   readonly unproven?: readonly NodeId[];
-  /** Elections of leaders that may lack what was acknowledged; absent where none is asked for, and none was held. */
+  /** Unclean election state; absent if none is pending and none was ever held. */
   readonly unclean?: UncleanElections;
   /**
-   * How many replicas it is to have as soon as there are nodes for them (`cluster/controller/replica-growth.ts`): as many as the defaults said when
-   * it was made, or as somebody has reassigned it to since. Absent where neither has happened since feature level `accidents`.
+   * The replica count to grow to once there are enough nodes (`cluster/controller/replica-growth.ts`): the default at
+   * creation, or the size of the last manual reassignment. Absent if neither happened since feature level `accidents`.
    */
   readonly replicasWanted?: number;
 }
 
-/** What a reassignment under way changes (KIP-455). One of the lists may be empty. Both are subsets of the replicas, in their order. */
+/** An ongoing reassignment (KIP-455). Both lists are subsets of the replicas, in replica order; one may be empty. */
 export interface ReassignmentImage {
-  /** Replicas that there were none of before. */
+  /** New replicas. */
   readonly adding: readonly NodeId[];
-  /** Replicas that go once all others are in sync. */
+  /** Replicas to remove once all others are in sync. */
   readonly removing: readonly NodeId[];
 }
 
-/** Of one partition. See `apply/unclean-election.ts`. */
+/** A partition's unclean election state. See `apply/unclean-election.ts`. */
 export interface UncleanElections {
-  /** Somebody has asked for one, and it is not decided. */
+  /** Whether a requested election is pending. */
   readonly requested: boolean;
-  /** What live replicas have said of their logs, in the order of `replicas`, while one is wanted. */
+  /** The log offers of live replicas for the pending election, in replica order. */
   readonly offers: readonly ReplicaOffer[];
-  /** The last one; null where there was none. */
+  /** The last unclean election, or null. */
   readonly last: {
-    /** The one that it began. */
+    /** The epoch that it started. */
     readonly leaderEpoch: number;
-    /** Where the leader's log ended: whatever was acknowledged beyond is lost. */
+    /** The new leader's log end offset. Acknowledged records beyond it are lost. */
     readonly endOffset: number;
   } | null;
 }
 
-/** How far a replica's log goes. */
+/** The end of a replica's log. */
 export interface ReplicaOffer {
   readonly nodeId: NodeId;
-  /** Of the process that says so: a later one may have less. */
+  /** The epoch of the reporting process; a later process may have a shorter log. */
   readonly nodeEpoch: number;
   /** The leader epoch of the last batch; −1 in an empty log. */
   readonly lastEpoch: number;
@@ -195,14 +197,14 @@ export const EMPTY_IMAGE: MetadataImage = {
   topicIdByName: PersistentMap.of(),
   topicNameByMetricName: PersistentMap.of(),
   nextProducerId: 0,
-  featureLevel: UNSAID_LEVEL,
+  featureLevel: IMPLICIT_LEVEL,
   seats: new Map(),
   nodeConfigs: new Map(),
   access: NO_ACCESS,
 };
 
 export function topicNamed(image: MetadataImage, name: string): TopicImage | undefined {
-  // A request may ask for a name of 32 KB thousands of times, and to look for it takes a step for each character.
+  // A request can repeat a 32 KB name thousands of times, and hashing costs time per character.
   if (name.length > TOPIC_NAME_LENGTH_MAX) return undefined;
   const topicId = image.topicIdByName.get(name);
   return topicId === undefined ? undefined : image.topics.get(topicId);

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { STANDARD_TOPIC_CONFIG } from "../config/effective-topic-config.ts";
 import { partitionConfig } from "../partition/partition-config.ts";
 import { LEVELS } from "./feature-level.ts";
-import { canBeMade, shownTopicConfigs, TRANSACTIONS_TOPIC } from "./internal-topics.ts";
+import { canBeCreated, shownTopicConfigs, TRANSACTIONS_TOPIC } from "./internal-topics.ts";
 import { createTopic, TestCluster } from "./testing/cluster.ts";
 
 const options = {
@@ -30,15 +30,15 @@ describe("__transaction_state", () => {
     });
   });
 
-  it("stays as it is where clients have made it", () => {
+  it("is left unchanged if a client created it", () => {
     const config = partitionConfig(options, topicOf({}));
     expect(config).toMatchObject({ segmentBytes: STANDARD_TOPIC_CONFIG.segmentBytes, compaction: null });
     expect(config.retention).not.toBeNull();
     expect(shownTopicConfigs(topicOf({}), options)).toEqual(new Map());
   });
 
-  it("can be made once all nodes know what it is", () => {
-    expect(canBeMade(TRANSACTIONS_TOPIC, { featureLevel: LEVELS.kafkaConfigs })).toBe(false);
-    expect(canBeMade(TRANSACTIONS_TOPIC, { featureLevel: LEVELS.transactions })).toBe(true);
+  it("can be created once all nodes support it", () => {
+    expect(canBeCreated(TRANSACTIONS_TOPIC, { featureLevel: LEVELS.kafkaConfigs })).toBe(false);
+    expect(canBeCreated(TRANSACTIONS_TOPIC, { featureLevel: LEVELS.transactions })).toBe(true);
   });
 });

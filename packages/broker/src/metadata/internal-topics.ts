@@ -6,41 +6,41 @@ import type { MetadataImage, TopicImage } from "./image.ts";
 /** The topic that holds committed offsets and group metadata. */
 export const OFFSETS_TOPIC = "__consumer_offsets";
 
-/** The topic that says how transactions stand. */
+/** The topic that holds transaction state. */
 export const TRANSACTIONS_TOPIC = "__transaction_state";
 
-/** Topics of coordinators that Kafka has and Chronik has not. */
+/** Kafka coordinator topics that Chronik does not use. */
 const RESERVED_TOPICS: readonly string[] = ["__share_group_state"];
 
 type Topic = Pick<TopicImage, "name" | "internal">;
 
 /**
- * Topics that coordinators keep: clients may read them, but neither change nor delete them. One that clients made by the name of {@link TRANSACTIONS_TOPIC},
- * when that was a name like any other, is not among them.
+ * Whether a coordinator owns the topic. Clients may read it but not change or delete it. Excludes a topic named
+ * {@link TRANSACTIONS_TOPIC} that a client created before the name was reserved.
  */
 export function isInternalTopic({ name, internal }: Topic): boolean {
   return name === OFFSETS_TOPIC || internal === true;
 }
 
-/** Whether that is what a topic of coordinators is called that they make when they need it. */
+/** Whether coordinators create a topic of this name on demand. */
 export function isInternalName(name: string): boolean {
   return name === OFFSETS_TOPIC || name === TRANSACTIONS_TOPIC;
 }
 
 /**
- * Topics that clients can neither create nor write to, since coordinators do. Where there is one of clients by such a name, its records can be read, and
- * are kept as it says; it can be deleted.
+ * Whether the name is reserved, so that clients can neither create nor write to the topic. An older client-created
+ * topic of that name can still be read and deleted, and keeps its own retention.
  */
 export function isCoordinatorTopic(name: string): boolean {
   return isInternalName(name) || RESERVED_TOPICS.includes(name);
 }
 
-/** Whether coordinators may make it when somebody asks for it: nodes of an older version would not know what it is. */
-export function canBeMade(name: string, { featureLevel }: Pick<MetadataImage, "featureLevel">): boolean {
+/** Whether the feature level allows creating this internal topic. */
+export function canBeCreated(name: string, { featureLevel }: Pick<MetadataImage, "featureLevel">): boolean {
   return name === OFFSETS_TOPIC || (name === TRANSACTIONS_TOPIC && featureLevel >= LEVELS.transactions);
 }
 
-/** What a topic has that does not say otherwise. Of what coordinators write about the same thing only the last record counts. */
+/** The defaults for a topic. Internal topics are compacted, since only the last record per key matters. */
 export function topicDefaults(topic: Topic, options: InternalTopicOptions): TopicConfig {
   const { topicDefaults: defaults } = options;
   if (!isInternalTopic(topic)) return defaults;
@@ -49,7 +49,7 @@ export function topicDefaults(topic: Topic, options: InternalTopicOptions): Topi
   return { ...compacted, compression: { ...defaults.compression, type: "uncompressed" } } as TopicConfig;
 }
 
-/** What a topic is shown to set for itself: as in Kafka, an internal one sets what it has by nature. */
+/** The overrides to show to clients. As in Kafka, an internal topic shows its built-in settings as overrides. */
 export function shownTopicConfigs(
   topic: Pick<TopicImage, "name" | "internal" | "configs">,
   options: SegmentOptions,
@@ -71,5 +71,5 @@ interface SegmentOptions extends Pick<BrokerOptions, "offsetsTopicSegmentBytes">
   readonly transactions: Pick<BrokerOptions["transactions"], "topicSegmentBytes">;
 }
 
-/** What topics have by default, the internal ones included. */
+/** The options that determine topic defaults, including those of internal topics. */
 export type InternalTopicOptions = SegmentOptions & Pick<BrokerOptions, "topicDefaults">;

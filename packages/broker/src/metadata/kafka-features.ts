@@ -1,32 +1,33 @@
 import { LEVELS } from "./feature-level.ts";
 
 /**
- * A feature as Kafka names it (KIP-584), for its clients and tools. Each follows from the level that the cluster has agreed on
- * (`feature-level.ts`), and from nothing else: so that level is also the epoch by which clients know the latest features.
+ * A Kafka feature (KIP-584), as reported to clients and tools. Each is derived solely from the cluster's feature level
+ * (`feature-level.ts`), so that level also serves as the finalized features epoch.
  */
 export interface KafkaFeature {
   readonly name: string;
-  /** The lowest and the highest version that this node can work with. */
+  /** The range of versions that this node supports. */
   readonly minVersion: number;
   readonly maxVersion: number;
-  /** The version that the cluster works with; 0 where it does without the feature. */
+  /** The finalized version at a feature level; 0 if the feature is disabled. */
   finalizedAt(featureLevel: number): number;
-  /** For an operator who wants a lower version: why there is none to choose. */
+  /** Tells an operator why the feature cannot be downgraded. */
   readonly whyItStays: string;
 }
 
-/** From 2 on each transaction has an epoch of its own (KIP-890). */
+/** From version 2 on, each transaction has its own producer epoch (KIP-890). */
 export const TRANSACTION_VERSION: KafkaFeature = {
   name: "transaction.version",
   minVersion: 0,
   maxVersion: 2,
   finalizedAt: (featureLevel) => (featureLevel >= LEVELS.transactions ? 2 : 0),
-  whyItStays: "clients that know only an older version are served all the same",
+  whyItStays: "clients that support only an older version are still served",
 };
 
 /**
- * Those of Kafka's features that Chronik has. The others are not shown, since clients and tools would rely on them: `metadata.version` and
- * `kraft.version` number Kafka's own records, and `share.version` and `streams.version` promise protocols that are not here.
+ * The Kafka features that Chronik supports. Others are omitted because clients and tools would rely on them:
+ * `metadata.version` and `kraft.version` describe Kafka's own records, and `share.version` and `streams.version`
+ * announce protocols that are not implemented.
  */
 export const KAFKA_FEATURES: readonly KafkaFeature[] = [
   {
@@ -34,14 +35,14 @@ export const KAFKA_FEATURES: readonly KafkaFeature[] = [
     minVersion: 0,
     maxVersion: 1,
     finalizedAt: (featureLevel) => (featureLevel >= LEVELS.operations ? 1 : 0),
-    whyItStays: "without it, partitions would wait for replicas that others could stand in for",
+    whyItStays: "without it, partitions would stay offline although a complete replica is available",
   },
   {
     name: "group.version",
     minVersion: 0,
     maxVersion: 1,
     finalizedAt: (featureLevel) => (featureLevel >= LEVELS.consumerGroups ? 1 : 0),
-    whyItStays: "groups of the classic protocol are served all the same",
+    whyItStays: "groups that use the classic protocol are still served",
   },
   TRANSACTION_VERSION,
 ];

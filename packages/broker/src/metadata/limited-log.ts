@@ -1,7 +1,7 @@
 import type { TimerHandle } from "@chronik/wal";
 import type { Clock, LogFields, Logger, Timers } from "../ports.ts";
 
-/** So many lines with the same message are logged in one window. */
+/** Maximum number of lines with the same message per window. */
 export const LINES_PER_WINDOW_MAX = 10;
 export const WINDOW_MS = 10_000;
 
@@ -9,11 +9,14 @@ interface Window {
   readonly startMs: number;
   readonly level: "info" | "warn";
   lines: number;
-  /** Set once a line is left out: it logs how many were. */
+  /** Set once a line is suppressed; logs the number of suppressed lines. */
   timer: TimerHandle | null;
 }
 
-/** Logs at most {@link LINES_PER_WINDOW_MAX} lines of each message in {@link WINDOW_MS}, and then one line that counts the others. */
+/**
+ * Logs at most {@link LINES_PER_WINDOW_MAX} lines of each message in {@link WINDOW_MS}, and then one line that counts
+ * the others.
+ */
 export class LimitedLog {
   readonly #options: { readonly logger: Logger; readonly clock: Clock; readonly timers: Timers };
   readonly #windows = new Map<string, Window>();
@@ -22,7 +25,7 @@ export class LimitedLog {
     this.#options = options;
   }
 
-  /** @param fields Called only where the line is logged. */
+  /** @param fields Called only if the line is logged. */
   log(level: "info" | "warn", message: string, fields: () => LogFields): void {
     const { logger, clock, timers } = this.#options;
     const nowMs = clock.monotonicMs();
@@ -37,7 +40,7 @@ export class LimitedLog {
     open.timer ??= timers.set(open.startMs + WINDOW_MS - nowMs, () => this.#end(message, open));
   }
 
-  /** Logs what is left to count. */
+  /** Logs the pending summaries. */
   stop(): void {
     for (const [message, window] of this.#windows) this.#end(message, window);
   }

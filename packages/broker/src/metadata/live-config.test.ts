@@ -16,7 +16,7 @@ function imageWith(...configs: [nodeId: number, name: string, value: string][]):
   return { ...EMPTY_IMAGE, nodeConfigs };
 }
 
-it("has what was set for the node before what was set for all, before what it was started with", () => {
+it("prefers per-node values to cluster-wide values to startup values", () => {
   const config = new LiveConfig(options, new RecordingLogger());
   config.imageChanged(imageWith([ALL_NODES, "log.cleaner.backoff.ms", "7"], [2, "log.retention.ms", "5"]));
   expect(config.logCleaner).toEqual({ keyBytesMax: 1, backoffMs: 7 });
@@ -28,7 +28,7 @@ it("has what was set for the node before what was set for all, before what it wa
   expect(config.topicDefaults).toEqual(STANDARD_TOPIC_CONFIG);
 });
 
-it("goes on with what it was started with where it does not accept a stored value, and says so once", () => {
+it("keeps the startup value if a stored value is invalid, and logs that once", () => {
   const logger = new RecordingLogger();
   const config = new LiveConfig(options, logger);
   config.imageChanged(imageWith([ALL_NODES, "log.segment.bytes", "1"], [1, "num.partitions", "2"]));

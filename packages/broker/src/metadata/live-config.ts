@@ -13,8 +13,8 @@ type Configs = ReadonlyMap<string, string>;
 const NONE: Configs = new Map();
 
 /**
- * A node's configuration as it is now: what it was started with, under what was set for all nodes while they run, under what was set for this one. What
- * depends on a value that may change reads it here each time.
+ * A node's current configuration: per-node dynamic values override cluster-wide ones, which override the startup
+ * options. Users of a dynamic value must read it here each time.
  */
 export class LiveConfig {
   readonly #options: BrokerOptions;
@@ -29,7 +29,7 @@ export class LiveConfig {
     this.#topicDefaults = options.topicDefaults;
   }
 
-  /** To be called before anybody else acts on the image. */
+  /** Must be called before any other listener acts on the image. */
   imageChanged({ nodeConfigs }: MetadataImage): void {
     const node = nodeConfigs.get(this.#options.nodeId) ?? NONE;
     const all = nodeConfigs.get(ALL_NODES) ?? NONE;
@@ -37,16 +37,16 @@ export class LiveConfig {
     if (isSameConfigs(node, before.node) && isSameConfigs(all, before.all)) return;
     this.#stored = { node, all };
     this.#dynamic = { node: this.#accepted(node, before.node), all: this.#accepted(all, before.all) };
-    this.#topicDefaults = this.#topicDefaultsOfNow();
+    this.#topicDefaults = this.#currentTopicDefaults();
     this.#logger.info("dynamic configurations have changed", { all: textOf(all), node: textOf(node) });
   }
 
-  /** What was set while the node runs, and is acted on. */
+  /** The dynamic configurations in effect. */
   get dynamic(): DynamicConfigs {
     return this.#dynamic;
   }
 
-  /** What topics have that do not set it for themselves. */
+  /** The defaults for topics without an override. */
   get topicDefaults(): TopicConfig {
     return this.#topicDefaults;
   }
@@ -55,7 +55,7 @@ export class LiveConfig {
     return this.#options.offsetsTopicSegmentBytes;
   }
 
-  /** For how long a partition remembers a producer that is idle. */
+  /** How long a partition remembers an idle producer. */
   get producerIdleMsMax(): number {
     return this.#number("producer.id.expiration.ms") ?? this.#options.producerExpiration.idleMsMax;
   }
@@ -64,7 +64,7 @@ export class LiveConfig {
     return this.#options.transactions;
   }
 
-  /** Null where the node compacts no log. */
+  /** Null if log compaction is disabled. */
   get logCleaner(): LogCleanerOptions | null {
     const { logCleaner } = this.#options;
     return (
@@ -75,7 +75,7 @@ export class LiveConfig {
     );
   }
 
-  #topicDefaultsOfNow(): TopicConfig {
+  #currentTopicDefaults(): TopicConfig {
     const overrides = Object.entries(NODE_SYNONYMS).flatMap(([name, synonym]): [string, string][] => {
       const value = this.#text(synonym);
       return value === undefined ? [] : [[name, value]];
@@ -93,7 +93,7 @@ export class LiveConfig {
     return this.#dynamic.node.get(name) ?? this.#dynamic.all.get(name);
   }
 
-  /** Another version may have stored what this one does not take. It goes on without, and says so once. */
+  /** Drops values that this version does not accept, which another version may have stored, and logs each once. */
   #accepted(configs: Configs, known: Configs): Configs {
     const accepted = new Map<string, string>();
     for (const [name, value] of configs) {
@@ -102,7 +102,7 @@ export class LiveConfig {
       if (parsed?.ok) accepted.set(name, value);
       if (known.get(name) === value) continue;
       if (dynamic === undefined || !parsed?.ok) {
-        const reason = parsed?.ok === false ? `it ${parsed.problem}` : "it does not change while a node runs";
+        const reason = parsed?.ok === false ? `it ${parsed.problem}` : "it cannot be changed at runtime";
         const message = "a dynamic configuration is not valid: the node keeps the value that it was started with";
         this.#logger.error(message, { name, ...(!isSecretConfig(name) && { value }), reason });
       } else if (dynamic.isKept) this.#logger.warn("a dynamic configuration has no effect", { name });

@@ -1,13 +1,13 @@
 /**
- * Why the metadata log fails. Codes are only ever added.
+ * Metadata log error codes. Codes are never removed or renamed.
  *
  * - `METADATA_CORRUPT`: bytes that no node of this cluster can have written
- * - `METADATA_UNSUPPORTED`: written by a newer Chronik, which uses something that this one does not know
- * - `METADATA_UNENCODABLE`: a command with a number that its wire type cannot hold: a mistake of the caller
+ * - `METADATA_UNSUPPORTED`: written by a newer Chronik, with a feature that this one does not support
+ * - `METADATA_UNENCODABLE`: a command with a number that its wire type cannot hold, which is a bug in the caller
  */
 export type MetadataErrorCode = "METADATA_CORRUPT" | "METADATA_UNSUPPORTED" | "METADATA_UNENCODABLE";
 
-/** None of these goes away by trying again with the same bytes. */
+/** A metadata encoding or decoding error. Never retriable. */
 export class MetadataError extends Error {
   override readonly name = "MetadataError";
   readonly code: MetadataErrorCode;

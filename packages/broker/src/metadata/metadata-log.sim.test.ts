@@ -1,7 +1,8 @@
 /*
- * Three nodes with the real message loop of Raft, over a network that loses, delays, doubles and reorders messages, on disks
- * that lose what was not synced when a node dies. Every node proposes blocks of producer ids all the time, snapshots are taken
- * every few entries. Each proposal has its effect once at most, each success is nobody else's, and all images end equal.
+ * Runs three nodes with the real Raft message loop, on a network that drops, delays, duplicates and reorders messages
+ * and on disks that lose unsynced data in a crash. Every node continuously allocates producer ids, with snapshots every
+ * few entries. Each proposal must take effect at most once, no id may be allocated twice, and all images must end
+ * equal.
  */
 import { MemoryLog, type Message, MessageLoop, type NodeId } from "@chronik/raft-core";
 import { SeededRandom } from "@chronik/testkit";
@@ -125,7 +126,7 @@ class World {
     });
   }
 
-  /** The node is gone, and back some time later with what its disk held. */
+  /** Crashes the node and restarts it later from its disk. */
   #crash(id: NodeId): void {
     const node = this.#nodes.get(id)!;
     if (!node.alive) return;
@@ -154,7 +155,7 @@ class World {
 }
 
 describe("MetadataLog on Raft", () => {
-  it("applies each proposal once at most, and the same everywhere", () => {
+  it("applies each proposal at most once, identically on all nodes", () => {
     let [given, unknown, restores] = [0, 0, 0];
     for (let seed = FIRST_SEED; seed < FIRST_SEED + RUNS; seed++) {
       try {

@@ -11,7 +11,7 @@ import { VirtualTime } from "./testing/virtual-time.ts";
 
 const TIMEOUT = { timeoutMs: 1000 };
 
-/** A metadata log whose proposals are kept, to be committed by hand. */
+/** A metadata log whose proposals the test commits manually. */
 function setup(options: { proposalsMax?: number } = {}) {
   const time = new VirtualTime();
   const sent: Uint8Array[] = [];
@@ -35,33 +35,33 @@ function setup(options: { proposalsMax?: number } = {}) {
     const entry: Entry = { index, term: 1, kind: "command", data };
     log.apply(entry);
   };
-  /** What another node has proposed. */
+  /** Encodes a proposal from another node. */
   const foreign = (command: MetadataCommand, sequence = 1, basisIndex = 0): Uint8Array =>
     encodeProposal({ requestId: { proposer: 2, incarnation: "other", sequence }, basisIndex, command });
   return { time, sent, state, log, commit, foreign };
 }
 
 describe("publishing", () => {
-  it("tells listeners once about all that was applied on a turn", () => {
+  it("notifies listeners once per event loop turn", () => {
     const { log, time, commit, foreign } = setup();
-    const told: [number, number][] = [];
-    log.onChange((before, after) => told.push([before.appliedIndex, after.appliedIndex]));
+    const notified: [number, number][] = [];
+    log.onChange((before, after) => notified.push([before.appliedIndex, after.appliedIndex]));
     commit(foreign(registerNode(1), 1));
     commit(foreign(registerNode(2), 2));
     expect([log.image.appliedIndex, log.appliedIndex]).toEqual([0, 2]);
     time.endTurn();
-    expect(told).toEqual([[0, 2]]);
+    expect(notified).toEqual([[0, 2]]);
     commit(foreign(registerNode(3), 3));
     log.flush();
-    expect(told).toEqual([
+    expect(notified).toEqual([
       [0, 2],
       [2, 3],
     ]);
     time.endTurn();
-    expect(told).toHaveLength(2);
+    expect(notified).toHaveLength(2);
   });
 
-  it("tells a listener no more when it has had enough", () => {
+  it("stops notifying a listener that unsubscribed", () => {
     const { log, commit, foreign } = setup();
     let calls = 0;
     const unsubscribe = log.onChange(() => calls++);
@@ -81,7 +81,7 @@ describe("publishing", () => {
       log.onChange((_, after) => events.push(`${name} listener: ${nodesOf(after)}`));
     }
     log.propose(registerNode(1), TIMEOUT, () => {
-      // The message loop may be reached, and apply, from inside a callback.
+      // A callback may re-enter the message loop and apply more entries.
       commit(foreign(registerNode(3)));
       events.push(`first callback: ${nodesOf(log.image)}`);
     });
@@ -100,7 +100,7 @@ describe("publishing", () => {
 });
 
 describe("propose", () => {
-  it("answers with the result of the command, never from inside the call", () => {
+  it("calls back asynchronously with the command's result", () => {
     const { log, commit, sent, time } = setup();
     const results: CommandResult[] = [];
     log.propose({ kind: "allocateProducerIds", count: 10 }, TIMEOUT, (result) => results.push(result));
@@ -115,7 +115,7 @@ describe("propose", () => {
     expect(time.timerCount).toBe(0);
   });
 
-  it("sends again, with the same request id, until it is applied; and it has one effect", () => {
+  it("resends with the same request id until applied, with a single effect", () => {
     const { log, commit, sent, time } = setup();
     const results: CommandResult[] = [];
     log.propose({ kind: "allocateProducerIds", count: 10 }, TIMEOUT, (result) => results.push(result));
@@ -129,7 +129,7 @@ describe("propose", () => {
     expect(log.image).toMatchObject({ nextProducerId: 10, appliedIndex: 3 });
   });
 
-  it("sends again less and less often: what a busy log has not come to yet must not come twice", () => {
+  it("backs off resends, so that a busy log is not flooded with duplicates", () => {
     const { log, sent, time } = setup();
     log.propose(registerNode(1), { timeoutMs: Number.POSITIVE_INFINITY }, () => undefined);
     time.advance(60_000);
@@ -139,7 +139,7 @@ describe("propose", () => {
     expect(sent).toHaveLength(before + 1);
   });
 
-  it("tries more often while it cannot even be sent, and at once when there is a leader", () => {
+  it("retries faster while it cannot send, and immediately on a new leader", () => {
     const { log, sent, state, time } = setup();
     state.refusal = "noLeader";
     log.propose(registerNode(1), TIMEOUT, () => undefined);
@@ -155,7 +155,7 @@ describe("propose", () => {
     expect(sent).toHaveLength(3);
   });
 
-  it("gives up after its time, though the command may have its effect later", () => {
+  it("times out, although the command may take effect later", () => {
     const { log, commit, sent, time } = setup();
     const results: CommandResult[] = [];
     log.propose(registerNode(1), TIMEOUT, (result) => results.push(result));
@@ -170,7 +170,7 @@ describe("propose", () => {
     expect(time.timerCount).toBe(0);
   });
 
-  it("waits for ever where it is to", () => {
+  it("waits indefinitely with an infinite timeout", () => {
     const { log, commit, sent, time } = setup();
     const errors: number[] = [];
     log.propose(registerNode(1), { timeoutMs: Number.POSITIVE_INFINITY }, ({ error }) => errors.push(error));
@@ -184,19 +184,19 @@ describe("propose", () => {
 
   it("ignores results of other processes", () => {
     const { log, commit, foreign, time } = setup();
-    let answered = false;
+    let completed = false;
     log.propose(registerNode(1), TIMEOUT, () => {
-      answered = true;
+      completed = true;
     });
     commit(foreign(registerNode(2), 1));
     const requestId = { proposer: 1, incarnation: "earlier life", sequence: 1 };
     commit(encodeProposal({ requestId, basisIndex: 0, command: registerNode(3) }));
     commit(encodeProposal({ requestId: { ...requestId, sequence: 2 }, basisIndex: 0, command: registerNode(3) }));
     time.endTurn();
-    expect(answered).toBe(false);
+    expect(completed).toBe(false);
   });
 
-  it("refuses what some node could not read, until the cluster has agreed that all can", () => {
+  it("rejects commands above the cluster's feature level", () => {
     const { log, time, sent, commit, foreign } = setup();
     const results: CommandResult[] = [];
     const alter = { kind: "alterTopicConfigs", topicId: TOPIC_ID, replace: false, changes: [] } as const;
@@ -209,7 +209,7 @@ describe("propose", () => {
     expect(sent).toHaveLength(1);
   });
 
-  it("refuses more than its limit, and what cannot be encoded, later", () => {
+  it("asynchronously rejects proposals over the limit and unencodable ones", () => {
     const { log, time } = setup({ proposalsMax: 1 });
     const errors: number[] = [];
     log.propose(createTopic({ topicId: "nonsense" }), TIMEOUT, ({ error }) => errors.push(error));
@@ -220,12 +220,12 @@ describe("propose", () => {
     expect(errors).toEqual([errorCodes.INVALID_REQUEST, errorCodes.THROTTLING_QUOTA_EXCEEDED]);
   });
 
-  it("answers everything when the node stops", () => {
+  it("completes all proposals when the node stops", () => {
     const { log, time, commit, foreign } = setup();
     const errors: number[] = [];
-    let told = false;
+    let notified = false;
     log.onChange(() => {
-      told = true;
+      notified = true;
     });
     log.propose(registerNode(1), TIMEOUT, ({ error }) => errors.push(error));
     commit(foreign(registerNode(2)));
@@ -234,13 +234,13 @@ describe("propose", () => {
     log.propose(registerNode(1), TIMEOUT, ({ error }) => errors.push(error));
     time.advance(5000);
     expect(errors).toEqual([errorCodes.REQUEST_TIMED_OUT, errorCodes.REQUEST_TIMED_OUT]);
-    expect(told).toBe(false);
+    expect(notified).toBe(false);
     expect(time.timerCount).toBe(0);
   });
 });
 
 describe("replicated state", () => {
-  it("does not bring a deleted topic back for a proposal that comes twice", () => {
+  it("does not resurrect a deleted topic on a duplicate proposal", () => {
     const { log, commit, foreign } = setup();
     commit(foreign(registerNode(1), 1));
     const create = foreign(createTopic(), 2);
@@ -253,10 +253,10 @@ describe("replicated state", () => {
   });
 
   /**
-   * The leader counts a node that it wants in the ISR until the change is settled, and no longer. Were a refused change to
-   * come true afterwards, the node would be in the ISR without what was acknowledged in between.
+   * The leader counts a proposed ISR member only until the change is decided. If a rejected change took effect later,
+   * the node would be in the ISR without the records acknowledged in between.
    */
-  it("does not let a refused ISR change come true when it arrives again", () => {
+  it("does not apply a rejected ISR change when it arrives again", () => {
     const { log, commit, foreign } = setup();
     commit(foreign(registerNode(1), 1));
     commit(foreign(registerNode(2), 2));
@@ -278,7 +278,7 @@ describe("replicated state", () => {
     expect(log.image.topics.get(TOPIC_ID)?.partitions[0]).toMatchObject({ isr: [1, 2], partitionEpoch: 2 });
   });
 
-  it("takes no proposal that has been under way for too long; its proposer starts again", () => {
+  it("ignores an expired proposal, which its proposer then renews", () => {
     const { log, commit, sent, time } = setup();
     const results: CommandResult[] = [];
     log.propose(registerNode(1), TIMEOUT, (result) => results.push(result));
@@ -297,32 +297,32 @@ describe("replicated state", () => {
     expect(time.timerCount).toBe(0);
   });
 
-  it("stops at an entry that it cannot read, with its index, and never goes past it", () => {
+  it("stops at an unreadable entry, reports its index, and never skips it", () => {
     const { log, commit } = setup();
     expect(() => commit(new Uint8Array([1, 2, 3]), 7)).toThrow("entry 7 of the metadata log");
     expect(log.appliedIndex).toBe(0);
   });
 
-  it("goes on from a snapshot, request ids included", () => {
+  it("resumes from a snapshot, including request ids", () => {
     const source = setup();
     const create = source.foreign(createTopic(), 2);
     source.commit(source.foreign(registerNode(1), 1));
     source.commit(create);
     source.commit(source.foreign({ kind: "deleteTopic", topicId: TOPIC_ID }, 3));
     const target = setup();
-    const told: MetadataImage[] = [];
-    target.log.onChange((before, after) => told.push(before, after));
+    const notified: MetadataImage[] = [];
+    target.log.onChange((before, after) => notified.push(before, after));
     target.log.restore(source.log.snapshot());
     target.time.endTurn();
     source.log.flush();
-    expect(told).toEqual([EMPTY_IMAGE, source.log.image]);
+    expect(notified).toEqual([EMPTY_IMAGE, source.log.image]);
     target.commit(create, 4);
     target.log.flush();
     expect(target.log.image.topics.size).toBe(0);
     expect(target.log.image.appliedIndex).toBe(4);
   });
 
-  it("prepares a snapshot of thousands of partitions over several turns, and changes meanwhile are in it", () => {
+  it("prepares a large snapshot over several event loop turns, including concurrent changes", () => {
     const { log, commit, foreign, time } = setup();
     commit(foreign(registerNode(1), 1));
     const create = (sequence: number, partitionCount: number) => {
@@ -347,7 +347,7 @@ describe("replicated state", () => {
     expect(copy.image).toEqual(log.image);
   });
 
-  it("does not know the outcome of its own proposal that a snapshot has swallowed", () => {
+  it("reports an unknown outcome for its own proposal that a snapshot covers", () => {
     const { log, sent, commit, time } = setup();
     let result: CommandResult | null = null;
     log.propose(registerNode(1), TIMEOUT, (outcome) => {

@@ -1,15 +1,15 @@
 /**
- * The metadata log: what Raft has committed, applied into one image after another.
+ * The metadata state machine: applies committed Raft entries to produce successive images.
  *
- * Applying and publishing are two steps. `apply` runs inside the Raft message loop and only makes the next image.
- * {@link MetadataLog.flush} publishes it at the end of the turn, however many entries were applied in it: `image` changes, then
- * the listeners are called, then the callbacks of this node's proposals among those entries, in log order.
+ * Applying and publishing are separate steps. `apply` runs inside the Raft message loop and only computes the next
+ * image. {@link MetadataLog.flush} publishes once per event loop turn: it updates `image`, calls the listeners, and
+ * then calls the callbacks of this node's proposals, in log order.
  *
  * Invariants:
- * - `image` is what the listeners were last told. So whoever reads it, callbacks of proposals included, never sees a topic or
- *   a leader that the node has not acted on yet, and a callback always sees at least the effect of its own command.
+ * - `image` is the last image passed to the listeners. Readers never see a topic or leader that the node has not acted
+ *   on, and a callback always sees the effect of its own command.
  * - The replicated state (image and request window) is a function of the log alone.
- * - An entry that cannot be decoded stops the node: it is never skipped, since every image after it would differ.
+ * - An undecodable entry stops the node. Skipping it would make all later images diverge.
  */
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { Entry, NodeId, StateMachine } from "@chronik/raft-core";
@@ -29,7 +29,7 @@ import { SnapshotParts } from "./snapshot-parts.ts";
 
 export interface MetadataLogOptions {
   readonly nodeId: NodeId;
-  /** This process life; no other one of any node has the same. */
+  /** Identifies this run of the process; unique across all nodes. */
   readonly incarnation: string;
   readonly sink: ProposalSink;
   readonly timers: Timers;
@@ -51,8 +51,8 @@ export class MetadataLog implements StateMachine, Metadata {
   #window = new RequestWindow();
   #published: MetadataImage = EMPTY_IMAGE;
   /** Callbacks whose entries are in `#applied`, in log order. */
-  #answers: { readonly done: ProposalDone; readonly result: CommandResult }[] = [];
-  /** Of the next snapshot, once it is being prepared. */
+  #completions: { readonly done: ProposalDone; readonly result: CommandResult }[] = [];
+  /** Pre-encoded parts of the next snapshot. */
   #parts = new SnapshotParts();
   #flushIsDue = false;
   #flushing = false;
@@ -67,7 +67,7 @@ export class MetadataLog implements StateMachine, Metadata {
     return this.#published;
   }
 
-  /** Index of the last entry applied; may be ahead of `image.appliedIndex` until the end of the turn. */
+  /** Index of the last applied entry; may be ahead of `image.appliedIndex` until the end of the event loop turn. */
   get appliedIndex(): number {
     return this.#applied.appliedIndex;
   }
@@ -83,12 +83,13 @@ export class MetadataLog implements StateMachine, Metadata {
   }
 
   propose(command: MetadataCommand, { timeoutMs }: { readonly timeoutMs: number }, done: ProposalDone): void {
-    const refused = whyTooNew(command, this.#applied);
-    if (refused === null) this.#proposals.submit(command, { basisIndex: this.#applied.appliedIndex, timeoutMs }, done);
-    else this.#timers.defer(() => done(refused));
+    const rejection = checkFeatureLevel(command, this.#applied);
+    if (rejection === null)
+      this.#proposals.submit(command, { basisIndex: this.#applied.appliedIndex, timeoutMs }, done);
+    else this.#timers.defer(() => done(rejection));
   }
 
-  /** To be called when a leader is known anew: what is under way is sent to it without waiting. */
+  /** Call when a new leader is known. Resends pending proposals immediately. */
   leaderChanged(): void {
     this.#proposals.resendAll();
   }
@@ -100,12 +101,12 @@ export class MetadataLog implements StateMachine, Metadata {
     if (verdict === "fresh") {
       const { image, result } = applyCommand(this.#applied, command, entry.index, this.#rules);
       this.#applied = image;
-      this.#answer(requestId, result);
+      this.#complete(requestId, result);
     } else {
       this.#applied = { ...this.#applied, appliedIndex: entry.index };
       if (verdict === "expired") this.#proposals.renew(requestId, entry.index);
-      // Its proposer still waits only where a snapshot took the place of the entry that counted.
-      else this.#answer(requestId, OUTCOME_UNKNOWN);
+      // A duplicate. Its proposer is still waiting only if a snapshot covered the original entry.
+      else this.#complete(requestId, OUTCOME_UNKNOWN);
     }
     this.#scheduleFlush();
   }
@@ -121,7 +122,7 @@ export class MetadataLog implements StateMachine, Metadata {
     return encodeSnapshot(state, (topic) => parts.topic(topic));
   }
 
-  /** Called by the Raft message loop. Throws {@link MetadataError} where these bytes are no snapshot. */
+  /** Called by the Raft message loop. Throws {@link MetadataError} for an invalid snapshot. */
   restore(data: Uint8Array): void {
     SIMULATION: globalThis.chronikSometimes?.("a node restores a snapshot of the metadata log");
     const { image, appliedRequests } = decodeSnapshot(data);
@@ -130,19 +131,21 @@ export class MetadataLog implements StateMachine, Metadata {
     this.#scheduleFlush();
   }
 
-  /** Publishes what has been applied. Happens by itself at the end of the turn; an owner in a hurry may call it earlier. */
+  /**
+   * Publishes what has been applied. Runs automatically at the end of the event loop turn, but may be called earlier.
+   */
   flush(): void {
     if (this.#flushing) return;
     this.#flushing = true;
     try {
-      // Listeners and callbacks may reach the message loop, and that may apply more.
+      // Listeners and callbacks may re-enter the message loop and apply more entries.
       while (this.#published !== this.#applied) this.#publish();
     } finally {
       this.#flushing = false;
     }
   }
 
-  /** Proposals under way are answered REQUEST_TIMED_OUT, and nobody is told of anything any more. */
+  /** Fails pending proposals with REQUEST_TIMED_OUT and removes all listeners. */
   stop(): void {
     this.#listeners.clear();
     this.#proposals.stop();
@@ -151,16 +154,16 @@ export class MetadataLog implements StateMachine, Metadata {
   #publish(): void {
     const before = this.#published;
     const after = this.#applied;
-    const answers = this.#answers;
+    const completions = this.#completions;
     this.#published = after;
-    this.#answers = [];
+    this.#completions = [];
     for (const listener of this.#listeners) listener(before, after);
-    for (const { done, result } of answers) done(result);
+    for (const { done, result } of completions) done(result);
   }
 
-  #answer(requestId: RequestId, result: CommandResult): void {
+  #complete(requestId: RequestId, result: CommandResult): void {
     const done = this.#proposals.take(requestId);
-    if (done !== undefined) this.#answers.push({ done, result });
+    if (done !== undefined) this.#completions.push({ done, result });
   }
 
   #scheduleFlush(): void {
@@ -173,11 +176,13 @@ export class MetadataLog implements StateMachine, Metadata {
   }
 }
 
-/** A command that a node could not read would stop that node. */
-function whyTooNew(command: MetadataCommand, { featureLevel }: MetadataImage): CommandResult | null {
+/** Rejects commands above the cluster's feature level, which would stop any node that cannot read them. */
+function checkFeatureLevel(command: MetadataCommand, { featureLevel }: MetadataImage): CommandResult | null {
   const level = levelOf(command);
   if (level <= featureLevel || command.kind === "setFeatureLevel") return null;
-  const message = `this needs feature level ${level}, and the cluster is at ${featureLevel}: every node must be up and run this version first`;
+  const message =
+    `this needs feature level ${level}, and the cluster is at ${featureLevel}: every node must be up ` +
+    "and run this version first";
   return { error: errorCodes.UNSUPPORTED_VERSION, message };
 }
 

@@ -2,7 +2,7 @@ import { isTopicConfigName, TOPIC_CONFIGS } from "../config/topic-configs.ts";
 import type { MetadataRules } from "./apply/rules.ts";
 import { validateTopicConfigs } from "./validate-topic-configs.ts";
 
-/** What the metadata log knows of topic configurations. */
+/** The topic configuration rules of the metadata log. */
 export const METADATA_RULES: MetadataRules = {
   validateTopicConfigs,
   topicConfigListDefault: (name) => {

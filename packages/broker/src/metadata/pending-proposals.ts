@@ -1,9 +1,8 @@
 /**
- * The proposals of this process that it has not seen applied yet. Each is sent again, with the same request id, until it is
- * applied or its time is up; the {@link RequestWindow} on every node sees to it that only the first one counts.
+ * This process's proposals that it has not seen applied yet. Each is resent with the same request id until it is
+ * applied or times out; every node's {@link RequestWindow} discards the duplicates.
  *
- * Invariant: a proposal is in here from `submit` until its `done` is called or handed out by `take`, whichever is first; its
- * two timers live exactly that long.
+ * Invariant: a proposal and its two timers live from `submit` until its `done` is called or returned by `take`.
  */
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
@@ -15,24 +14,24 @@ import type { ProposalDone, ProposalSink } from "./ports.ts";
 import { encodeProposal, type RequestId } from "./proposal-codec.ts";
 
 export interface ProposalLimits {
-  /** Proposals under way; past it they are refused. Default 4096. */
+  /** Maximum number of pending proposals; further ones are rejected. Default 4096. */
   readonly proposalsMax: number;
   /**
-   * After so long without having seen it applied, a proposal is sent again; twice as long each time, since the log may be busy
-   * with thousands of others, and would be busier still with copies of them. Default 250.
+   * Initial resend interval. It doubles each time, because duplicates would add load to a log that is already busy.
+   * Default 250.
    */
   readonly resendIntervalMsMin: number;
   /** Default 4000. */
   readonly resendIntervalMsMax: number;
-  /** The same where it could not even be sent, for want of a leader, say. Default 50. */
-  readonly refusedResendIntervalMs: number;
+  /** Resend interval if the proposal could not be sent, for example without a leader. Default 50. */
+  readonly unsentRetryIntervalMs: number;
 }
 
 const DEFAULTS: ProposalLimits = {
   proposalsMax: 4096,
   resendIntervalMsMin: 250,
   resendIntervalMsMax: 4000,
-  refusedResendIntervalMs: 50,
+  unsentRetryIntervalMs: 50,
 };
 
 export interface PendingProposalsOptions {
@@ -46,12 +45,12 @@ export interface PendingProposalsOptions {
 interface Pending {
   readonly command: MetadataCommand;
   readonly done: ProposalDone;
-  /** Null where the proposer waits however long it takes. */
+  /** Null if there is no timeout. */
   deadline: TimerHandle | null;
   resend: TimerHandle | null;
-  /** Before it is sent the next time. */
+  /** Delay before the next resend. */
   resendDelayMs: number;
-  /** What it is sent as, under which sequence number. */
+  /** The current sequence number and encoding. */
   sequence: number;
   bytes: Uint8Array;
 }
@@ -77,9 +76,9 @@ export class PendingProposals {
     options: { readonly basisIndex: number; readonly timeoutMs: number },
     done: ProposalDone,
   ): void {
-    const refused = this.#whyRefused();
-    if (refused !== null) {
-      this.#answerLater(refused, done);
+    const rejection = this.#checkAdmission();
+    if (rejection !== null) {
+      this.#completeLater(rejection, done);
       return;
     }
     const sequence = ++this.#lastSequence;
@@ -88,7 +87,7 @@ export class PendingProposals {
       bytes = this.#encode(command, sequence, options.basisIndex);
     } catch (error) {
       if (!(error instanceof MetadataError)) throw error;
-      this.#answerLater({ error: errorCodes.INVALID_REQUEST, message: error.message }, done);
+      this.#completeLater({ error: errorCodes.INVALID_REQUEST, message: error.message }, done);
       return;
     }
     const resendDelayMs = this.#limits.resendIntervalMsMin;
@@ -100,7 +99,9 @@ export class PendingProposals {
     this.#send(pending);
   }
 
-  /** Hands out the callback of a proposal that was applied; undefined where it is somebody else's, or was answered before. */
+  /**
+   * Removes an applied proposal and returns its callback; undefined if it is another process's or already completed.
+   */
   take(requestId: RequestId): ProposalDone | undefined {
     const pending = this.#find(requestId);
     if (pending === undefined) return undefined;
@@ -108,7 +109,7 @@ export class PendingProposals {
     return pending.done;
   }
 
-  /** A proposal came too late to be applied, and never was: it starts again under a new id, within the time it has left. */
+  /** Resubmits an expired, never applied proposal under a new id, keeping its deadline. */
   renew(requestId: RequestId, basisIndex: number): void {
     const pending = this.#find(requestId);
     if (pending === undefined) return;
@@ -119,7 +120,7 @@ export class PendingProposals {
     this.#sendIn(0, pending);
   }
 
-  /** Sends everything at once: there is a leader again, and what was sent to the one before may be lost. */
+  /** Resends everything to a new leader, since proposals sent to the previous one may be lost. */
   resendAll(): void {
     for (const pending of [...this.#pending.values()]) {
       pending.resendDelayMs = this.#limits.resendIntervalMsMin;
@@ -127,7 +128,7 @@ export class PendingProposals {
     }
   }
 
-  /** Answers everything with REQUEST_TIMED_OUT, from inside this call, and refuses what comes later. */
+  /** Synchronously fails all proposals with REQUEST_TIMED_OUT, and rejects later ones. */
   stop(): void {
     this.#stopped = true;
     for (const pending of [...this.#pending.values()]) {
@@ -152,7 +153,7 @@ export class PendingProposals {
     // The sink may have applied it before it returned.
     const settled = this.#pending.get(pending.sequence) !== pending || pending.bytes !== bytes;
     if (settled) return;
-    if (!sent.ok) return this.#sendIn(this.#limits.refusedResendIntervalMs, pending);
+    if (!sent.ok) return this.#sendIn(this.#limits.unsentRetryIntervalMs, pending);
     this.#sendIn(pending.resendDelayMs, pending);
     pending.resendDelayMs = Math.min(2 * pending.resendDelayMs, this.#limits.resendIntervalMsMax);
   }
@@ -173,14 +174,14 @@ export class PendingProposals {
     pending.resend?.cancel();
   }
 
-  #whyRefused(): CommandResult | null {
+  #checkAdmission(): CommandResult | null {
     if (this.#stopped) return timedOut("this node is stopping");
     if (this.#pending.size < this.#limits.proposalsMax) return null;
-    const message = `${this.#pending.size} changes of the metadata are pending already`;
+    const message = `${this.#pending.size} metadata changes are already pending`;
     return { error: errorCodes.THROTTLING_QUOTA_EXCEEDED, message };
   }
 
-  #answerLater(result: CommandResult, done: ProposalDone): void {
+  #completeLater(result: CommandResult, done: ProposalDone): void {
     this.#options.timers.defer(() => done(result));
   }
 }

@@ -2,12 +2,12 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { PersistentMap } from "./persistent-map.ts";
 
-/** Two pairs with the same hash, which others hardly ever have, and enough others to need branches below branches. */
+/** Two pairs of keys with colliding hashes, and enough others to need nested branches. */
 const KEYS = ["t7pfs", "tovja", "t7pfp", "tovjb", ...Array.from({ length: 80 }, (_, index) => `key-${index}`)];
 
 type Change = readonly [key: string, value: number | null];
 
-/** Null takes the key away. */
+/** Null deletes the key. */
 const changes = fc.array(fc.tuple(fc.constantFrom(...KEYS), fc.option(fc.nat(3))), { maxLength: 300 });
 
 function changed(map: PersistentMap<number>, by: readonly Change[]): PersistentMap<number> {
@@ -38,16 +38,16 @@ describe("PersistentMap", () => {
     );
   });
 
-  it("has an order that does not tell how it was made", () => {
+  it("iterates in an order that is independent of its history", () => {
     fc.assert(
       fc.property(changes, (by) => {
-        const anew = PersistentMap.of([...modelOf(by)].sort());
-        expect([...changed(PersistentMap.of(), by)]).toEqual([...anew]);
+        const rebuilt = PersistentMap.of([...modelOf(by)].sort());
+        expect([...changed(PersistentMap.of(), by)]).toEqual([...rebuilt]);
       }),
     );
   });
 
-  it("never changes, and tells what is different between two", () => {
+  it("is immutable, and lists the differences between two maps", () => {
     fc.assert(
       fc.property(changes, changes, (earlier, later) => {
         const before = changed(PersistentMap.of(), earlier);
@@ -63,7 +63,7 @@ describe("PersistentMap", () => {
     );
   });
 
-  it("is the same object where a change changes nothing", () => {
+  it("returns the same object for a no-op change", () => {
     const map = PersistentMap.of([["a", 1]]);
     expect(map.with("a", 1)).toBe(map);
     expect(map.without("b")).toBe(map);

@@ -1,13 +1,13 @@
 /**
- * An immutable map from strings: a change makes a new map that shares nearly all of the old one, at a cost that hardly grows with its size.
+ * An immutable string map. An update returns a new map that shares nearly all of the old one, at logarithmic cost.
  *
- * It is a hash array mapped trie (Bagwell, "Ideal Hash Trees", 2001): each level goes by five more bits of a key's
- * hash, and has a place only for those that occur.
+ * It is a hash array mapped trie (Bagwell, "Ideal Hash Trees", 2001): each level consumes five bits of the key's hash
+ * and stores only the occupied slots.
  *
  * Invariants:
- * - The shape depends on what is in the map alone, not on how it got there. So does the order of its entries, which is the same on every
- *   node, also on one that began with a snapshot.
- * - What two maps share is the same object, so that {@link changesBetween} looks only at what differs.
+ * - The shape, and thus the iteration order, depends only on the contents. It is the same on every node, including one
+ *   that started from a snapshot.
+ * - Shared subtrees are the same object, so {@link changesBetween} visits only the differences.
  */
 
 const BITS = 5;
@@ -15,22 +15,22 @@ const MASK = 2 ** BITS - 1;
 
 type Item<V> = readonly [key: string, value: V];
 
-/** All entries with one hash, by key. There is hardly ever more than one. */
+/** The entries with one hash, sorted by key. There is rarely more than one. */
 interface Leaf<V> {
   readonly hash: number;
   readonly items: readonly Item<V>[];
 }
 
 interface Branch<V> {
-  /** Has a bit for each place that is taken. */
-  readonly places: number;
-  /** What is there, in order. Never a single leaf, but at the root. */
+  /** Bitmap of the occupied slots. */
+  readonly slots: number;
+  /** The occupied slots, in order. Only the root may have a single leaf. */
   readonly children: readonly Tree<V>[];
 }
 
 type Tree<V> = Leaf<V> | Branch<V>;
 
-const NOTHING: Branch<never> = { places: 0, children: [] };
+const NOTHING: Branch<never> = { slots: 0, children: [] };
 
 interface Sought {
   readonly hash: number;
@@ -38,9 +38,9 @@ interface Sought {
 }
 
 export interface MapChange<V> {
-  /** Undefined where the key is new. */
+  /** Undefined if the key was added. */
   readonly before: V | undefined;
-  /** Undefined where the key is gone. */
+  /** Undefined if the key was removed. */
   readonly after: V | undefined;
 }
 
@@ -55,7 +55,7 @@ export class PersistentMap<V extends {}> implements ReadonlyMap<string, V> {
     this.size = size;
   }
 
-  /** The last one counts where a key comes more than once. */
+  /** Builds a map. For duplicate keys the last entry wins. */
   static of<V extends {}>(entries: Iterable<Item<V>> = []): PersistentMap<V> {
     let map: PersistentMap<V> = PersistentMap.#empty;
     for (const [key, value] of entries) map = map.with(key, value);
@@ -70,7 +70,7 @@ export class PersistentMap<V extends {}> implements ReadonlyMap<string, V> {
     return this.get(key) !== undefined;
   }
 
-  /** The same map where it holds that very value already. */
+  /** Sets a key. Returns the same map if it already holds this value. */
   with(key: string, value: V): PersistentMap<V> {
     const before = this.get(key);
     if (before === value) return this;
@@ -78,7 +78,7 @@ export class PersistentMap<V extends {}> implements ReadonlyMap<string, V> {
     return new PersistentMap(root, this.size + (before === undefined ? 1 : 0));
   }
 
-  /** The same map where it does not hold the key. */
+  /** Removes a key. Returns the same map if the key is absent. */
   without(key: string): PersistentMap<V> {
     if (!this.has(key)) return this;
     const root = remove(this.#root, 0, { hash: hashOf(key), key });
@@ -106,7 +106,7 @@ export class PersistentMap<V extends {}> implements ReadonlyMap<string, V> {
     for (const [key, value] of itemsOf(this.#root)) callback(value, key, this);
   }
 
-  /** What is new, gone or another value. Takes time in proportion to that, where the one map was made from the other. */
+  /** Lists added, removed and changed entries. Takes time proportional to their number if the maps share structure. */
   static changesBetween<V extends {}>(before: PersistentMap<V>, after: PersistentMap<V>): MapChange<V>[] {
     const changes: MapChange<V>[] = [];
     compare({ before: before.#root, after: after.#root }, 0, changes);
@@ -114,24 +114,24 @@ export class PersistentMap<V extends {}> implements ReadonlyMap<string, V> {
   }
 }
 
-/** Where the place of a hash is among the children. */
-function indexOf(places: number, bit: number): number {
-  return bitCount(places & (bit - 1));
+/** The index of a slot among the children. */
+function indexOf(slots: number, bit: number): number {
+  return bitCount(slots & (bit - 1));
 }
 
 function bitOf(hash: number, shift: number): number {
   return 1 << ((hash >>> shift) & MASK);
 }
 
-/** Adds up neighbouring pairs, then fours, then bytes (Warren, "Hacker's Delight", 5-1). */
+/** Population count (Warren, "Hacker's Delight", 5-1). */
 function bitCount(bits: number): number {
   const pairs = bits - ((bits >>> 1) & 0x55555555);
   const fours = (pairs & 0x33333333) + ((pairs >>> 2) & 0x33333333);
   return Math.imul((fours + (fours >>> 4)) & 0x0f0f0f0f, 0x01010101) >>> 24;
 }
 
-function childOf<V>({ places, children }: Branch<V>, bit: number): Tree<V> | undefined {
-  return (places & bit) === 0 ? undefined : children[indexOf(places, bit)];
+function childOf<V>({ slots, children }: Branch<V>, bit: number): Tree<V> | undefined {
+  return (slots & bit) === 0 ? undefined : children[indexOf(slots, bit)];
 }
 
 function find<V>(root: Tree<V> | undefined, rootShift: number, { hash, key }: Sought): V | undefined {
@@ -143,18 +143,18 @@ function find<V>(root: Tree<V> | undefined, rootShift: number, { hash, key }: So
   return tree.items.find(([candidate]) => candidate === key)?.[1];
 }
 
-/** Where there is a leaf with that hash already, the new one has a single item. */
+/** If a leaf with this hash already exists, the new one must have a single item. */
 function put<V>(branch: Branch<V>, shift: number, leaf: Leaf<V>): Branch<V> {
-  const { places, children } = branch;
+  const { slots, children } = branch;
   const bit = bitOf(leaf.hash, shift);
-  const index = indexOf(places, bit);
+  const index = indexOf(slots, bit);
   const child = childOf(branch, bit);
-  if (child === undefined) return { places: places | bit, children: children.toSpliced(index, 0, leaf) };
-  if ("children" in child) return { places, children: children.with(index, put(child, shift + BITS, leaf)) };
-  if (child.hash === leaf.hash) return { places, children: children.with(index, joined(child, leaf)) };
-  // Their hashes part further down.
+  if (child === undefined) return { slots: slots | bit, children: children.toSpliced(index, 0, leaf) };
+  if ("children" in child) return { slots, children: children.with(index, put(child, shift + BITS, leaf)) };
+  if (child.hash === leaf.hash) return { slots, children: children.with(index, joined(child, leaf)) };
+  // The hashes differ at a deeper level.
   const both = put(put<V>(NOTHING, shift + BITS, child), shift + BITS, leaf);
-  return { places, children: children.with(index, both) };
+  return { slots, children: children.with(index, both) };
 }
 
 function joined<V>(leaf: Leaf<V>, { items: [item] }: Leaf<V>): Leaf<V> {
@@ -162,24 +162,24 @@ function joined<V>(leaf: Leaf<V>, { items: [item] }: Leaf<V>): Leaf<V> {
   return { hash: leaf.hash, items: [...others, item!].sort(([one], [other]) => (one < other ? -1 : 1)) };
 }
 
-/** Without a key that is there; null where nothing is left. */
+/** Removes a key that is present; returns null if the tree becomes empty. */
 function remove<V>(tree: Tree<V>, shift: number, sought: Sought): Tree<V> | null {
   if ("items" in tree) {
     const items = tree.items.filter(([key]) => key !== sought.key);
     return items.length === 0 ? null : { hash: tree.hash, items };
   }
-  const { places, children } = tree;
+  const { slots, children } = tree;
   const bit = bitOf(sought.hash, shift);
-  const index = indexOf(places, bit);
+  const index = indexOf(slots, bit);
   const child = remove(children[index]!, shift + BITS, sought);
   const left = child === null ? children.toSpliced(index, 1) : children.with(index, child);
   if (left.length === 0) return null;
-  // As if there had never been a reason for this branch.
+  // Collapse the branch, so that the shape is independent of history.
   if (left.length === 1 && "items" in left[0]!) return left[0];
-  return { places: child === null ? places & ~bit : places, children: left };
+  return { slots: child === null ? slots & ~bit : slots, children: left };
 }
 
-/** All of them at once: generators within generators take several times as long. */
+/** Collects into an array, because nested generators are several times slower. */
 function itemsOf<V>(tree: Tree<V>, found: Item<V>[] = []): readonly Item<V>[] {
   if ("items" in tree) found.push(...tree.items);
   else for (const child of tree.children) itemsOf(child, found);
@@ -194,13 +194,13 @@ interface TreePair<V> {
 function compare<V>({ before, after }: TreePair<V>, shift: number, changes: MapChange<V>[]): void {
   if (before === after) return;
   if (before !== undefined && after !== undefined && "children" in before && "children" in after) {
-    for (let place = 0; place <= MASK; place++) {
-      const bit = 1 << place;
+    for (let slot = 0; slot <= MASK; slot++) {
+      const bit = 1 << slot;
       compare({ before: childOf(before, bit), after: childOf(after, bit) }, shift + BITS, changes);
     }
     return;
   }
-  // One of them has a single leaf at most here.
+  // One side has at most a single leaf here.
   for (const [key, value] of before === undefined ? [] : itemsOf(before)) {
     const later = find(after, shift, { hash: hashOf(key), key });
     if (later !== value) changes.push({ before: value, after: later });
@@ -211,7 +211,7 @@ function compare<V>({ before, after }: TreePair<V>, shift: number, changes: MapC
   }
 }
 
-/** FNV-1a, mixed like the end of MurmurHash3: keys that differ in their last character differ in their first bits, too. */
+/** FNV-1a with the MurmurHash3 finalizer, so that keys that differ in their last character differ in all bits. */
 function hashOf(key: string): number {
   let hash = 0x811c9dc5;
   for (let at = 0; at < key.length; at++) hash = Math.imul(hash ^ key.charCodeAt(at), 0x01000193);

@@ -9,7 +9,9 @@ import type { Random } from "../ports.ts";
 
 /** One block per millisecond. Ids stay below 2^53 until the year 2255. */
 const IDS_PER_MS = 1000;
-/** 2020-01-01. The corresponding id is far above any id that Apache Kafka issues, so imported logs cannot contain it. */
+/**
+ * 2020-01-01. The corresponding id is far above any id that Apache Kafka issues, so imported logs cannot contain it.
+ */
 const PLAUSIBLE_FROM_MS = 1_577_836_800_000;
 /** 2200-01-01. A later clock is ignored: following it could use up the remaining ids. */
 const PLAUSIBLE_UNTIL_MS = 7_258_118_400_000;

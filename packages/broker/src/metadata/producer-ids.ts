@@ -6,10 +6,10 @@ import { LEVELS } from "./feature-level.ts";
 import type { MetadataImage } from "./image.ts";
 import { producerIdFloor } from "./producer-id-floor.ts";
 
-/** Ids that are taken from the metadata log at once. */
+/** Number of ids allocated from the metadata log at a time. */
 const BLOCK_SIZE = 1000;
 const ALLOCATION_TIMEOUT_MS = 5000;
-/** Requests that may wait for a block; beyond that the client is told to come again. */
+/** Maximum number of requests that wait for a block; further clients get a retriable error. */
 const WAITING_MAX = 10_000;
 
 type Propose = (
@@ -27,10 +27,10 @@ export interface ProducerIdsOptions {
 }
 
 /**
- * Hands out producer ids, each once in the life of the cluster (KIP-730).
+ * Issues producer ids that are unique for the lifetime of the cluster (KIP-730).
  *
- * Invariant: an id is handed out only from a block that the metadata log gave to this process life. What is left of a block
- * when the process ends is never used. Blocks stay unique when the metadata is rolled back: see `producer-id-floor.ts`.
+ * Invariant: ids come only from blocks that the metadata log allocated to this incarnation. The rest of a block is
+ * never used after the process exits. Blocks stay unique when the metadata is rolled back: see `producer-id-floor.ts`.
  */
 export class ProducerIds {
   readonly #options: ProducerIdsOptions;
@@ -78,7 +78,7 @@ export class ProducerIds {
     return { kind: "allocateProducerIds", count: BLOCK_SIZE, minProducerId };
   }
 
-  /** Retriable for every client: the metadata log has no leader just now. */
+  /** Uses an error that every client retries, since the metadata log is temporarily without a leader. */
   #fail(): void {
     for (const done of this.#waiting.splice(0)) done(errorCodes.COORDINATOR_LOAD_IN_PROGRESS, -1);
   }

@@ -15,7 +15,7 @@ function errorOf(action: () => unknown): unknown {
 }
 
 describe("a proposal", () => {
-  it("comes back as it was", () => {
+  it("round-trips", () => {
     const kinds = new Set<string>();
     for (const ofOneKind of proposalsByKind) {
       fc.assert(
@@ -29,7 +29,7 @@ describe("a proposal", () => {
     expect(kinds.size).toBe(20);
   });
 
-  it("is decoded, or refused with a MetadataError, whatever bytes there are", () => {
+  it("is decoded or rejected with a MetadataError, for arbitrary bytes", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200, size: "max" }), (bytes) => {
         const error = errorOf(() => decodeProposal(bytes));
@@ -39,10 +39,10 @@ describe("a proposal", () => {
     );
   });
 
-  it("is decoded, or refused with a MetadataError, where bytes of a good one were changed or lost", () => {
-    const damages = fc.record({ at: fc.nat(), value: fc.nat(255), cut: fc.boolean() });
+  it("is decoded or rejected with a MetadataError if bytes were changed or lost", () => {
+    const corruptions = fc.record({ at: fc.nat(), value: fc.nat(255), cut: fc.boolean() });
     fc.assert(
-      fc.property(proposals, damages, (proposal, { at, value, cut }) => {
+      fc.property(proposals, corruptions, (proposal, { at, value, cut }) => {
         const bytes = Uint8Array.from(encodeProposal(proposal));
         const position = at % bytes.length;
         bytes[position] = value;

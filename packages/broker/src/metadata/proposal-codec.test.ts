@@ -28,7 +28,7 @@ describe("decodeProposal", () => {
     expect(decodeProposal(encodeProposal(small))).toEqual(small);
   });
 
-  it("bears the lowest feature level that knows it", () => {
+  it("is tagged with the lowest feature level that supports it", () => {
     const levelOf = (command: MetadataCommand) => wire.Proposal.decode(encodeProposal(proposal(command))).featureLevel;
     expect(levelOf(registerNode(1))).toBe(1);
     expect(levelOf({ kind: "fenceNode", nodeId: 1, nodeEpoch: 1 })).toBe(1);
@@ -51,7 +51,7 @@ describe("decodeProposal", () => {
     expect(levelOf(alter)).toBe(3);
   });
 
-  it("tells a command of a newer version from garbage", () => {
+  it("distinguishes a newer version's command from garbage", () => {
     const newer = bytesOf({ featureLevel: FEATURE_LEVEL + 1 });
     expect(() => decodeProposal(newer)).toThrow(expect.objectContaining({ code: "METADATA_UNSUPPORTED" }));
     const withUnknownCommand = Uint8Array.from([...newer, 0xfa, 0x07, 0x01, 0x00]);
@@ -60,7 +60,7 @@ describe("decodeProposal", () => {
 
   it.each<[string, Uint8Array]>([
     ["nothing", new Uint8Array()],
-    ["a message cut short", encodeProposal(proposal(registerNode(1))).subarray(0, 20)],
+    ["a truncated message", encodeProposal(proposal(registerNode(1))).subarray(0, 20)],
     ["no feature level", bytesOf({ featureLevel: 0, ...fence })],
     ["no command", bytesOf({})],
     ["an unknown field", Uint8Array.from([...bytesOf(fence), 0xfa, 0x07, 0x01, 0x00])],
@@ -69,32 +69,32 @@ describe("decodeProposal", () => {
     ["no incarnation", bytesOf({ incarnation: "", ...fence })],
     ["a number beyond 2^53", bytesOf({ sequence: 2 ** 60, ...fence })],
     ["a node id of zero", bytesOf({ fenceNode: { nodeEpoch: 1 } })],
-    ["an agreement on what was always there", bytesOf({ setFeatureLevel: { level: 2 } })],
+    ["a feature level that needs no command", bytesOf({ setFeatureLevel: { level: 2 } })],
     [
       "an unknown operation",
       bytesOf({ alterTopicConfigs: { topicId: new Uint8Array(16), changes: [{ operation: 4 }] } }),
     ],
     ["a topic id of 15 bytes", bytesOf({ deleteTopic: { topicId: new Uint8Array(15) } })],
     ["text that is not UTF-8", Uint8Array.from([...bytesOf(fence), 0x1a, 0x02, 0xc3, 0x28])],
-  ])("refuses %s as corrupt", (_, bytes) => {
+  ])("rejects %s as corrupt", (_, bytes) => {
     expect(() => decodeProposal(bytes)).toThrow(
       expect.objectContaining({ code: "METADATA_CORRUPT", retriable: false }),
     );
   });
 });
 
-describe("encodeProposal refuses what could not be decoded", () => {
+describe("encodeProposal rejects what could not be decoded", () => {
   it.each<[string, Proposal]>([
     ["a negative node epoch", proposal({ kind: "fenceNode", nodeId: 1, nodeEpoch: -1 })],
     ["a fraction", proposal({ kind: "allocateProducerIds", count: 1.5 })],
     ["an integer beyond 32 bits", proposal({ kind: "allocateProducerIds", count: 2 ** 32 })],
     ["a partition count beyond 32 bits", proposal(createTopic({ partitionCount: 2 ** 31 }))],
     ["a topic id that is not hexadecimal", proposal(createTopic({ topicId: "z".repeat(32) }))],
-    ["a node id below zero", proposal(registerNode(-1))],
+    ["a negative node id", proposal(registerNode(-1))],
     ["half a surrogate pair", proposal(registerNode(1, { incarnation: "\ud800" }))],
     ["more bytes than an entry may have", proposal(createTopic({ name: "x".repeat(PROPOSAL_BYTES_MAX) }))],
   ])("%s", (_, unencodable) => {
-    const refusal = expect.objectContaining({ code: "METADATA_UNENCODABLE" });
-    expect(() => encodeProposal(unencodable)).toThrow(refusal);
+    const rejection = expect.objectContaining({ code: "METADATA_UNENCODABLE" });
+    expect(() => encodeProposal(unencodable)).toThrow(rejection);
   });
 });

@@ -4,12 +4,11 @@ import { levelOf, readCommand, writeCommand } from "./command-codec.ts";
 import { MetadataError } from "./metadata-error.ts";
 import { decodeStrictly, readInteger, readName, readNodeId, uint64, wire, writeNodeId } from "./wire.ts";
 
-/** Names a proposal, however often it is sent: unique over all nodes and all their lives. */
+/** Identifies a proposal across resends. Unique across all nodes and incarnations. */
 export interface RequestId {
   readonly proposer: NodeId;
-  /** The proposer's process life. */
   readonly incarnation: string;
-  /** Used once in that life. */
+  /** Unique within the incarnation. */
   readonly sequence: number;
 }
 
@@ -25,13 +24,13 @@ export interface Proposal {
 export const PROPOSAL_BYTES_MAX = 1_048_576;
 
 /**
- * Throws {@link MetadataError} `METADATA_UNENCODABLE` for whatever {@link decodeProposal} would not take: an entry that cannot
- * be decoded stops every node, so it must not get into the log.
+ * Throws {@link MetadataError} `METADATA_UNENCODABLE` for anything that {@link decodeProposal} would reject: an
+ * undecodable entry stops every node, so it must never enter the log.
  */
 export function encodeProposal(proposal: Proposal): Uint8Array {
   const bytes = encode(proposal);
   if (bytes.length > PROPOSAL_BYTES_MAX) {
-    const message = `a ${proposal.command.kind} of ${bytes.length} bytes, where ${PROPOSAL_BYTES_MAX} is the most`;
+    const message = `a ${proposal.command.kind} of ${bytes.length} bytes exceeds the maximum of ${PROPOSAL_BYTES_MAX}`;
     throw new MetadataError("METADATA_UNENCODABLE", message);
   }
   try {
@@ -54,8 +53,8 @@ function encode({ requestId, basisIndex, command }: Proposal): Uint8Array {
 }
 
 /**
- * Throws {@link MetadataError}: `METADATA_UNSUPPORTED` where a newer Chronik wrote what this one does not know,
- * `METADATA_CORRUPT` for everything else that is not a proposal.
+ * Throws {@link MetadataError}: `METADATA_UNSUPPORTED` if a newer Chronik wrote the proposal, and `METADATA_CORRUPT`
+ * for any other invalid input.
  */
 export function decodeProposal(bytes: Uint8Array): Proposal {
   return decodeStrictly(

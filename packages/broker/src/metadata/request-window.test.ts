@@ -7,7 +7,7 @@ const request = (sequence: number, basisIndex: number, incarnation = "life") => 
 });
 
 describe("RequestWindow", () => {
-  it("takes the first entry with an id and no other", () => {
+  it("accepts only the first entry with an id", () => {
     const window = new RequestWindow();
     expect(window.admit(request(1, 0), 1)).toBe("fresh");
     expect(window.admit(request(1, 0), 2)).toBe("duplicate");
@@ -15,7 +15,7 @@ describe("RequestWindow", () => {
     expect(window.admit(request(1, 0, "next life"), 4)).toBe("fresh");
   });
 
-  it("takes nothing beyond its reach, so that what it has forgotten cannot come again", () => {
+  it("rejects proposals older than the window, so that forgotten ones cannot be reapplied", () => {
     const window = new RequestWindow();
     const basisIndex = 10;
     const last = basisIndex + WINDOW_ENTRIES;
@@ -33,7 +33,7 @@ describe("RequestWindow", () => {
     expect([...window.applied()].length).toBeLessThanOrEqual(WINDOW_ENTRIES + 1);
   });
 
-  it("goes on from what it held", () => {
+  it("resumes from its saved state", () => {
     const window = new RequestWindow();
     window.admit(request(1, 0), 1);
     window.admit(request(2, 0), 2);

@@ -1,20 +1,19 @@
 /**
- * Which proposals have had their effect, so that none has it twice.
+ * Deduplicates proposals, so that each takes effect at most once.
  *
- * A proposer sends a proposal again until it sees it applied, and the network may deliver it late and more than once. Most
- * commands are their own compare-and-set, but a topic that was deleted must not come back, nor an older setting replace a
- * newer one. So the first entry with a request id counts, and later ones do nothing.
+ * A proposer resends until it sees its proposal applied, and the network may delay or duplicate it. Most commands are
+ * their own compare-and-set, but a deleted topic must not reappear, nor an older setting replace a newer one. So only
+ * the first entry with a request id is applied.
  *
- * The memory is bounded by the log itself: a proposal names the last entry that its proposer had applied (its basis), and
- * is only taken within {@link WINDOW_ENTRIES} entries of it. An entry that bears the same id lies behind the basis, hence
- * within that distance too, and is remembered. Whatever comes later is expired: it has no effect, and never had one if its
- * proposer has not seen it.
+ * Memory is bounded: a proposal names the last entry that its proposer had applied (its basis), and is accepted only
+ * within {@link WINDOW_ENTRIES} entries of it. Any earlier entry with the same id comes after the basis, so it is still
+ * in the window. A later proposal is expired and has no effect; if its proposer has not seen it applied, it never was.
  *
- * Part of the replicated state: a function of the log alone, and in every snapshot.
+ * The window is replicated state: a function of the log alone, and part of every snapshot.
  */
 import type { RequestId } from "./proposal-codec.ts";
 
-/** How many entries after its basis a proposal may still be applied; a quarter of a minute at 500 changes a second. */
+/** How many entries after its basis a proposal may still be applied: about 15 seconds at 500 changes per second. */
 export const WINDOW_ENTRIES = 8_192;
 
 export type Verdict = "fresh" | "duplicate" | "expired";
@@ -32,7 +31,7 @@ export class RequestWindow {
     for (const request of applied) this.#applied.set(keyOf(request.requestId), request);
   }
 
-  /** What becomes of a proposal at `index`. A fresh one is remembered. */
+  /** Classifies a proposal at `index`, and remembers it if it is fresh. */
   admit(request: { readonly requestId: RequestId; readonly basisIndex: number }, index: number): Verdict {
     this.#forgetBefore(index - WINDOW_ENTRIES);
     const key = keyOf(request.requestId);
@@ -42,7 +41,7 @@ export class RequestWindow {
     return "fresh";
   }
 
-  /** What may still come a second time, by rising index. */
+  /** The requests that could still be duplicated, in index order. */
   applied(): Iterable<AppliedRequest> {
     return this.#applied.values();
   }

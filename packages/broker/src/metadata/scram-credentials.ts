@@ -5,7 +5,7 @@ import type { MetadataImage } from "./image.ts";
 
 export type ScramMechanism = keyof typeof SCRAM_MECHANISMS;
 
-/** With their numbers in Kafka's requests. */
+/** The mechanisms, with their codes in Kafka's protocol. */
 export const SCRAM_MECHANISMS = {
   "SCRAM-SHA-256": { type: 1, hash: "sha256" },
   "SCRAM-SHA-512": { type: 2, hash: "sha512" },
@@ -13,17 +13,17 @@ export const SCRAM_MECHANISMS = {
 
 export const MECHANISM_NAMES = Object.keys(SCRAM_MECHANISMS) as readonly ScramMechanism[];
 
-/** As in Kafka. Each sign-in costs the client so many. */
+/** Kafka's limits. The client computes this many iterations for each authentication. */
 export const SCRAM_ITERATIONS = { min: 4096, max: 16_384 } as const;
 
-/** What a password becomes before it is stored, as RFC 5802 has it. */
+/** A salted password as defined by RFC 5802. */
 export interface SaltedPassword {
   readonly salt: Uint8Array;
   readonly iterations: number;
   readonly saltedPassword: Uint8Array;
 }
 
-/** What is stored. The bytes are in base64. */
+/** The stored form, with bytes in base64. */
 interface StoredCredential {
   readonly salt: string;
   readonly storedKey: string;
@@ -31,14 +31,14 @@ interface StoredCredential {
   readonly iterations: number;
 }
 
-/** An entry that is no credential: there since somebody first changed one. */
+/** A marker entry that records that credentials have been changed at least once. */
 const CHANGED: AccessChange = { kind: "scramCredentials", key: "changed", value: "{}" };
 
 export function mechanismOf(type: number): ScramMechanism | undefined {
   return MECHANISM_NAMES.find((name) => SCRAM_MECHANISMS[name].type === type);
 }
 
-/** What can check the password and cannot stand for it. */
+/** Derives the stored credential, which can verify the password but cannot be used in its place. */
 export function scramCredentialFrom(
   hashing: Hashing,
   mechanism: ScramMechanism,
@@ -62,7 +62,7 @@ export function scramCredential(
   return { salt: fromBase64(salt), storedKey: fromBase64(storedKey), serverKey: fromBase64(serverKey), iterations };
 }
 
-/** Who has credentials, in no particular order. */
+/** The users that have credentials, in no particular order. */
 export function scramUsers({ access }: MetadataImage): ReadonlySet<string> {
   const users = new Set<string>();
   for (const key of access.scramCredentials.keys()) {
@@ -112,7 +112,7 @@ export function hasHadUsers({ access }: MetadataImage): boolean {
   return access.scramCredentials.size > 0;
 }
 
-/** @param credential Null where the user is to have none. */
+/** @param credential Null deletes the credential. */
 export function scramChanges(
   mechanism: ScramMechanism,
   user: string,

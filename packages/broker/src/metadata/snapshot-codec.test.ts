@@ -26,21 +26,21 @@ const appliedRequests = [
 ];
 
 describe("a snapshot", () => {
-  it("comes back as it was", () => {
+  it("round-trips", () => {
     const { image } = eventfulCluster();
     const decoded = decodeSnapshot(encodeSnapshot({ image, appliedRequests }));
     expect(decoded).toEqual({ image, appliedRequests });
     assertImage(decoded.image);
   });
 
-  it("of a cluster that agreed on a feature level needs that level", () => {
+  it("requires the cluster's feature level", () => {
     const { image } = new TestCluster();
     const bytes = encodeSnapshot({ image, appliedRequests });
     expect(wire.Snapshot.decode(bytes).featureLevel).toBe(FEATURE_LEVEL);
     expect(decodeSnapshot(bytes).image).toEqual(image);
   });
 
-  it("has what elections rest on", () => {
+  it("includes the election state", () => {
     const cluster = new TestCluster();
     for (const nodeId of [1, 2]) cluster.do(registerNode(nodeId, { minInsyncReplicas: 2 }));
     cluster.topicOn(1, 2).fence(2);
@@ -49,7 +49,7 @@ describe("a snapshot", () => {
     expect(decodeSnapshot(bytes).image).toEqual(cluster.image);
   });
 
-  it("has what was set for nodes while they run", () => {
+  it("includes dynamic node configurations", () => {
     const cluster = new TestCluster().register(0, 1);
     for (const nodeId of [0, 1, ALL_NODES]) {
       const changes = [{ name: "a", operation: "set", value: String(nodeId) } as const];
@@ -59,7 +59,7 @@ describe("a snapshot", () => {
     expect(decodeSnapshot(bytes).image.nodeConfigs).toEqual(cluster.image.nodeConfigs);
   });
 
-  it("tells node 0 from nobody", () => {
+  it("distinguishes node 0 from no node", () => {
     const cluster = new TestCluster().register(0, 1).topicOn(0, 1);
     expect(cluster.state).toBe("0@0 [0,1]");
     const requests = [{ requestId: { proposer: 0, incarnation: "a", sequence: 0 }, index: 1 }];
@@ -70,7 +70,7 @@ describe("a snapshot", () => {
     expect(decodeSnapshot(encodeSnapshot({ image: cluster.image, appliedRequests })).image).toEqual(cluster.image);
   });
 
-  it("needs the second feature level only where replicas have failed", () => {
+  it("requires feature level 2 only if replicas have failed", () => {
     const levelOf = ({ image }: TestCluster) =>
       wire.Snapshot.decode(encodeSnapshot({ image, appliedRequests })).featureLevel;
     const cluster = new TestCluster();
@@ -83,12 +83,12 @@ describe("a snapshot", () => {
     expect(levelOf(cluster)).toBe(1);
   });
 
-  it("may be of nothing", () => {
+  it("may be empty", () => {
     const nothing = { image: EMPTY_IMAGE, appliedRequests: [] };
     expect(decodeSnapshot(encodeSnapshot(nothing))).toEqual(nothing);
   });
 
-  it("of a newer version is told from garbage", () => {
+  it("of a newer version is distinguished from garbage", () => {
     const newer = wire.Snapshot.encode({ featureLevel: FEATURE_LEVEL + 1 }).finish();
     expect(() => decodeSnapshot(newer)).toThrow(expect.objectContaining({ code: "METADATA_UNSUPPORTED" }));
     const leaderless = wire.Snapshot.encode({
@@ -98,17 +98,17 @@ describe("a snapshot", () => {
     expect(() => decodeSnapshot(leaderless)).toThrow(expect.objectContaining({ code: "METADATA_CORRUPT" }));
   });
 
-  it("that was cut short is a snapshot of less, or refused with a MetadataError", () => {
+  it("that is truncated decodes to less, or is rejected with a MetadataError", () => {
     const bytes = encodeSnapshot({ image: eventfulCluster().image, appliedRequests });
-    let refused = 0;
+    let rejected = 0;
     for (let length = 0; length < bytes.length; length++) {
       try {
         decodeSnapshot(bytes.subarray(0, length));
       } catch (error) {
         expect(error).toBeInstanceOf(MetadataError);
-        refused++;
+        rejected++;
       }
     }
-    expect(refused).toBeGreaterThan(bytes.length / 2);
+    expect(rejected).toBeGreaterThan(bytes.length / 2);
   });
 });

@@ -1,7 +1,7 @@
 import { readAccess, writeAccess } from "./access-codec.ts";
 import { metricNameOf } from "./apply/topic-name.ts";
 import { readConfiguredNode, writeConfiguredNode } from "./config-change-codec.ts";
-import { LEVELS, UNSAID_LEVEL } from "./feature-level.ts";
+import { IMPLICIT_LEVEL, LEVELS } from "./feature-level.ts";
 import type { chronik } from "./generated/metadata.js";
 import {
   type MetadataImage,
@@ -17,6 +17,7 @@ import {
   corrupt,
   decodeStrictly,
   readAddress,
+  readDesiredRole,
   readElectionTerms,
   readEndpoints,
   readInteger,
@@ -24,29 +25,28 @@ import {
   readMachine,
   readName,
   readNodeId,
-  readSeat,
   readStarts,
   readTopicId,
   uint32,
   uint64,
   wire,
   writeAddress,
+  writeDesiredRole,
   writeElectionTerms,
   writeEndpoints,
   writeLogEnd,
   writeMachine,
   writeNodeId,
-  writeSeat,
   writeStarts,
   writeTopicId,
 } from "./wire.ts";
 
 type WirePartition = chronik.metadata.v1.Partition.$Properties;
 
-/** All of the replicated state: the image, and which proposals must not have their effect again. */
+/** All replicated state: the image and the request window. */
 export interface MetadataSnapshot {
   readonly image: MetadataImage;
-  /** By rising index. */
+  /** In index order. */
   readonly appliedRequests: Iterable<AppliedRequest>;
 }
 
@@ -63,8 +63,8 @@ export function encodeSnapshot(
   const after = {
     nextProducerId: uint64(image.nextProducerId, "next producer id"),
     appliedProposals: [...appliedRequests].map(writeAppliedRequest),
-    ...(image.featureLevel > UNSAID_LEVEL && { clusterFeatureLevel: image.featureLevel }),
-    seats: [...image.seats.values()].map(writeSeat),
+    ...(image.featureLevel > IMPLICIT_LEVEL && { clusterFeatureLevel: image.featureLevel }),
+    seats: [...image.seats.values()].map(writeDesiredRole),
     ...(image.birth !== undefined && { birth: image.birth }),
     nodeConfigs: Array.from(image.nodeConfigs, ([nodeId, configs]) => ({
       ...writeConfiguredNode(nodeId),
@@ -74,7 +74,7 @@ export function encodeSnapshot(
   };
   const topics = [...image.topics.values()].map(topicBytes);
   const parts = [wire.Snapshot.encode(before).finish(), ...topics, wire.Snapshot.encode(after).finish()];
-  // Written as they are.
+  // Unknown fields are written verbatim.
   return wire.Snapshot.encode({ $unknowns: parts }).finish();
 }
 
@@ -95,8 +95,8 @@ export function encodePartition(partition: PartitionImage): Uint8Array {
 }
 
 function levelOf({ featureLevel, topics }: MetadataImage): number {
-  // Whoever reads this has read that the cluster agreed on it, and nothing newer was written before.
-  if (featureLevel > UNSAID_LEVEL) return featureLevel;
+  // The cluster's level covers everything that was written before it was set.
+  if (featureLevel > IMPLICIT_LEVEL) return featureLevel;
   for (const { partitions } of topics.values()) {
     if (partitions.some(({ failed }) => failed !== undefined)) return LEVELS.failedReplicas;
   }
@@ -119,8 +119,8 @@ export function decodeSnapshot(bytes: Uint8Array): MetadataSnapshot {
           topicIdByName: PersistentMap.of(topics.map((topic) => [topic.name, topic.topicId])),
           topicNameByMetricName: PersistentMap.of(topics.map(({ name }) => [metricNameOf(name), name])),
           nextProducerId: readInteger(message.nextProducerId),
-          featureLevel: message.clusterFeatureLevel || UNSAID_LEVEL,
-          seats: new Map(message.seats.map(readSeat).map((seat) => [seat.nodeId, seat])),
+          featureLevel: message.clusterFeatureLevel || IMPLICIT_LEVEL,
+          seats: new Map(message.seats.map(readDesiredRole).map((seat) => [seat.nodeId, seat])),
           ...(message.birth && { birth: message.birth }),
           nodeConfigs: new Map(
             message.nodeConfigs.map((node) => [readConfiguredNode(node), readConfigs(node.configs)]),

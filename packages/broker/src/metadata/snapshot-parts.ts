@@ -2,17 +2,17 @@ import type { Timers } from "../ports.ts";
 import type { MetadataImage, PartitionImage, TopicImage } from "./image.ts";
 import { encodePartition, encodeTopic } from "./snapshot-codec.ts";
 
-/** So many topics, and partitions of large ones, are encoded on one turn of the event loop: about 3 ms. */
+/** Number of topics, or partitions of large topics, encoded per event loop turn: about 3 ms. */
 const PARTS_PER_TURN = 500;
-/** From so many partitions on, those of a topic are encoded one by one. */
+/** Topics with at least this many partitions are encoded one partition at a time. */
 const LARGE_TOPIC_PARTITIONS = 100;
 
-/** The topics of an image, encoded beforehand and a little on each turn: a snapshot of 10,000 of them takes 60 ms. */
+/** Encodes an image's topics incrementally before a snapshot. Encoding 10,000 at once would block for 60 ms. */
 export class SnapshotParts {
   readonly #partitions = new Map<PartitionImage, Uint8Array>();
   readonly #topics = new Map<TopicImage, Uint8Array>();
 
-  /** `done` when all are encoded: before this returns, where they are not many. */
+  /** Calls `done` when all topics are encoded; synchronously if there are few. */
   encode(image: MetadataImage, timers: Pick<Timers, "defer">, done: () => void): void {
     const parts = this.#encodeEach(image);
     const some = () => {
@@ -22,7 +22,7 @@ export class SnapshotParts {
     some();
   }
 
-  /** For a snapshot. What has changed meanwhile is encoded now. */
+  /** Returns a topic's encoding. A topic that has changed in the meantime is encoded now. */
   topic(topic: TopicImage): Uint8Array {
     return this.#topics.get(topic) ?? encodeTopic(topic, (partition) => this.#partition(partition));
   }

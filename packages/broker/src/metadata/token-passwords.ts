@@ -2,12 +2,12 @@ import type { BrokerOptions } from "../config/broker-options.ts";
 import type { BrokerPorts, Hashing } from "../ports.ts";
 
 const HMAC_BYTES = 64;
-/** Ids are UUIDs as Kafka writes them. */
+/** Length of a token id: a UUID in Kafka's base64 format. */
 const ID_BYTES = 22;
 
 /**
- * The passwords of delegation tokens. Nobody stores them: each follows from the token's id and the cluster's secret key, and has the id at its end, so that a token is
- * found by its password alone.
+ * Derives delegation token passwords instead of storing them. A password is the HMAC of the token id under the
+ * cluster's secret key, followed by the id, so that a token can be found by its password alone.
  */
 export class TokenPasswords {
   readonly #hashing: Hashing;
@@ -26,7 +26,7 @@ export class TokenPasswords {
     return password;
   }
 
-  /** Whose password it is; undefined where it is nobody's. */
+  /** Returns the id of the token with this password, or undefined if the password is invalid. */
   tokenId(password: Uint8Array): string | undefined {
     if (password.length !== HMAC_BYTES + ID_BYTES) return undefined;
     const tokenId = new TextDecoder().decode(password.subarray(HMAC_BYTES));
@@ -34,7 +34,7 @@ export class TokenPasswords {
   }
 }
 
-/** Undefined where the node has no secret key, and so no tokens. */
+/** Returns undefined if the node has no secret key, which disables tokens. */
 export function tokenPasswords(
   { delegationTokens }: Pick<BrokerOptions, "delegationTokens">,
   { hashing }: Pick<BrokerPorts, "hashing">,
@@ -42,7 +42,7 @@ export function tokenPasswords(
   return delegationTokens && hashing && new TokenPasswords(hashing, delegationTokens.secretKey);
 }
 
-/** Takes as long wherever they differ, so that nobody learns where. */
+/** Constant-time comparison. */
 function areEqual(one: Uint8Array, other: Uint8Array): boolean {
   let difference = one.length ^ other.length;
   one.forEach((byte, index) => {

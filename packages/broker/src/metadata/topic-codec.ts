@@ -10,7 +10,7 @@ export function writeCreateTopic(command: CreateTopic): chronik.metadata.v1.Crea
     replicationFactor: sint32(command.replicationFactor, "replication factor"),
     placementSeed: uint32(command.placementSeed, "placement seed"),
     ...(command.replicationFactorMin !== undefined && {
-      replicationFactorMin: sint32(command.replicationFactorMin, "least replication factor"),
+      replicationFactorMin: sint32(command.replicationFactorMin, "minimum replication factor"),
     }),
     ...(command.overRacks ? { overRacks: true } : {}),
     ...(command.internal ? { internal: true } : {}),

@@ -38,47 +38,47 @@ function replication(
   return [command.replicationFactor, command.replicationFactorMin];
 }
 
-describe("a topic for which nobody says how many replicas it is to have", () => {
+describe("a topic with the default replication factor", () => {
   it.each([
     [1, 1, 1],
     [2, 2, 2],
     [3, 3, 2],
     [5, 3, 3],
-  ])("has, in a cluster of %i, %i of them, and begins with %i", (machineCount, factor, atFirst) => {
+  ])("in a cluster of %i gets %i replicas, and starts with %i", (machineCount, factor, atFirst) => {
     expect(replication({ machineCount })).toEqual([factor, atFirst]);
   });
 
-  it("has what the node is configured for, also where there are no nodes for that yet", () => {
+  it("gets the configured factor even if there are too few nodes yet", () => {
     const defaults = { replicationFactorDefault: 3 };
     expect(replication({ machineCount: 1 }, {}, defaults)).toEqual([3, 1]);
     expect(replication({ machineCount: 5 }, {}, { replicationFactorDefault: 1 })).toEqual([1, 1]);
   });
 
-  it("begins with as many as are needed in sync", () => {
+  it("starts with at least min.insync.replicas", () => {
     const topicDefaults = { ...STANDARD_TOPIC_CONFIG, minInsyncReplicas: 3 };
     expect(replication({ machineCount: 3 }, {}, { topicDefaults })).toEqual([3, 3]);
     expect(replication({ machineCount: 3 }, { minInsyncReplicas: "2" }, { topicDefaults })).toEqual([3, 2]);
     expect(replication({ machineCount: 1 }, {}, { topicDefaults })).toEqual([1, 1]);
   });
 
-  it("has as many as there are nodes, while not all of them know of topics that grow", () => {
+  it("is capped at the node count until all nodes support growing topics", () => {
     expect(replication({ machineCount: 2, topicsGrow: false }, { name: OFFSETS_TOPIC })).toEqual([2, undefined]);
     expect(replication({ machineCount: 3, topicsGrow: false })).toEqual([3, undefined]);
   });
 });
 
-it("the offsets topic is to have three on a node that is alone, too", () => {
+it("the offsets topic gets a desired factor of three even on a single node", () => {
   expect(replication({ machineCount: 1 }, { name: OFFSETS_TOPIC })).toEqual([3, 1]);
   expect(replication({ machineCount: 3 }, { name: OFFSETS_TOPIC }, { offsetsTopicReplicationFactor: 1 })).toEqual([
     1, 1,
   ]);
 });
 
-it("a number that somebody asks for counts as it is", () => {
+it("an explicit replication factor is used unchanged", () => {
   expect(replication({ machineCount: 1 }, { replicationFactor: 3 })).toEqual([3, undefined]);
 });
 
-it("a topic gets the node's unclean.leader.election.enable, unless it says that itself", () => {
+it("a topic inherits the node's unclean.leader.election.enable unless it overrides it", () => {
   const name = "unclean.leader.election.enable";
   const configs = (topic: string, own: { name: string; value: string }[], uncleanElections = true) => {
     const request = { name: topic, partitionCount: 1, replicationFactor: 1, assignments: null, configs: own };
@@ -90,7 +90,7 @@ it("a topic gets the node's unclean.leader.election.enable, unless it says that 
   expect(configs(OFFSETS_TOPIC, [])).toEqual([]);
 });
 
-it("the transactions' topic needs no more replicas in sync than there are nodes", () => {
+it("the transaction topic's min.insync.replicas is capped at the node count", () => {
   const created = (machineCount: number) => {
     const commands: MetadataCommand[] = [];
     const creator = creatorOf({ machineCount }, { uncleanElections: true }, (command) => commands.push(command));

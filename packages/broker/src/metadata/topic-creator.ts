@@ -31,19 +31,19 @@ type InternalTopicDefaults = Pick<
   "topicPartitionCount" | "topicReplicationFactor" | "topicMinInsyncReplicas"
 >;
 
-/** What new topics depend on in the cluster as it is now. */
+/** The current cluster properties on which new topics depend. */
 export interface ClusterTraits {
-  /** Whether replicas are to be spread over racks, for which there have to be some, and nodes that know how. */
+  /** Whether to spread replicas over racks, which requires racks and a feature level that supports them. */
   readonly racksCount: boolean;
-  /** The machines with nodes that are known, whether these have ever been there or not. */
+  /** Number of machines with known nodes, including nodes that have never started. */
   readonly machineCount: number;
-  /** Whether all nodes know of topics that begin with fewer replicas than they are to have. */
+  /** Whether the feature level supports topics that start with fewer replicas than desired. */
   readonly topicsGrow: boolean;
 }
 
 const UNCLEAN_ELECTIONS = "unclean.leader.election.enable";
 
-/** Of topics for which nobody has said it, where there are so many machines. */
+/** The default replication factor, if there are enough machines. */
 const REPLICATION_FACTOR_STANDARD = 3;
 
 type Propose = (
@@ -52,7 +52,7 @@ type Propose = (
   done: (result: CommandResult) => void,
 ) => void;
 
-/** Turns wishes for topics into commands of the metadata log, one at a time per name for those that nobody asked for by name. */
+/** Turns topic requests into metadata commands. Concurrent auto-creations of one topic share a proposal. */
 export class TopicCreator {
   readonly #random: Random;
   readonly #propose: Propose;
@@ -67,7 +67,7 @@ export class TopicCreator {
     this.#cluster = options.cluster;
   }
 
-  /** Replicas of a topic for which nobody has said it, as things are now. */
+  /** The current default replication factor. */
   get replicationFactorDefault(): number {
     const configured = this.#defaults.replicationFactorDefault;
     return configured ?? Math.min(REPLICATION_FACTOR_STANDARD, this.#cluster().machineCount);
@@ -82,21 +82,23 @@ export class TopicCreator {
       partitionCount: request.partitionCount === -1 ? this.#defaults.partitionCountDefault : request.partitionCount,
       ...this.#replication(request),
       ...this.#placement(),
-      // No client can ask for a topic of that name.
+      // Clients cannot create a topic of this name.
       ...(request.name === TRANSACTIONS_TOPIC && { internal: true }),
       assignments: request.assignments,
       configs: this.#configs(request),
     };
   }
 
-  /** The metadata log decides about unclean elections, and knows nothing of nodes' defaults. */
+  /**
+   * Copies the node's unclean election default into the topic, because the metadata log does not know node defaults.
+   */
   #configs({ name, configs }: TopicRequest): TopicRequest["configs"] {
     if (!this.#defaults.uncleanElections || isInternalName(name)) return configs;
     if (configs.some((config) => config.name === UNCLEAN_ELECTIONS)) return configs;
     return [...configs, { name: UNCLEAN_ELECTIONS, value: "true" }];
   }
 
-  /** The command for more partitions of a topic. */
+  /** The command that adds partitions to a topic. */
   growth(wanted: {
     readonly topicId: string;
     readonly partitionCount: number;
@@ -105,7 +107,7 @@ export class TopicCreator {
     return { kind: "createPartitions", ...this.#placement(), ...wanted };
   }
 
-  /** Creates a topic with the defaults. Those who ask for the same one meanwhile share the answer. */
+  /** Creates a topic with the defaults. Concurrent callers for the same name share the result. */
   autoCreate(name: string, timeoutMs: number, done: (result: CommandResult) => void): void {
     const waiting = this.#autoCreating.get(name);
     if (waiting !== undefined) {
@@ -116,7 +118,7 @@ export class TopicCreator {
     this.#propose(this.command(this.#automatic(name)), { timeoutMs }, (result) => {
       const callers = this.#autoCreating.get(name) ?? [];
       this.#autoCreating.delete(name);
-      // Another node was faster: that is what was wanted.
+      // Another node created it first, which counts as success.
       const existed = result.error === errorCodes.TOPIC_ALREADY_EXISTS;
       for (const caller of callers) caller(existed ? { error: errorCodes.NONE, message: null } : result);
     });
@@ -128,8 +130,8 @@ export class TopicCreator {
   }
 
   /**
-   * Where nobody has asked for a number, a topic need not wait for all of the machines that it is to be on. It begins with a majority at least, which is
-   * up wherever this is decided, and with what `min.insync.replicas` asks for.
+   * With the default factor, a topic need not wait for all its machines. It starts with at least a majority, which is
+   * up whenever the command can be committed, and at least `min.insync.replicas`.
    */
   #replication(request: TopicRequest): Pick<CreateTopic, "replicationFactor" | "replicationFactorMin"> {
     const { replicationFactor: asked, assignments } = request;
@@ -153,7 +155,7 @@ export class TopicCreator {
   #minInsyncReplicas({ configs }: TopicRequest): number {
     const own = configs.find(({ name }) => name === "min.insync.replicas");
     const parsed = own && TOPIC_CONFIGS["min.insync.replicas"].parse(own.value);
-    // What does not parse is refused with the command.
+    // An invalid value is rejected when the command is applied.
     return parsed?.ok ? parsed.value : this.#defaults.topicDefaults.minInsyncReplicas;
   }
 
@@ -163,7 +165,7 @@ export class TopicCreator {
     if (name !== TRANSACTIONS_TOPIC) {
       return { ...asked, partitionCount: name === OFFSETS_TOPIC ? offsetsTopicPartitionCount : -1, configs: [] };
     }
-    // With more than there are machines, no transaction could ever begin.
+    // A minimum above the machine count would block all transactions.
     const minInsyncReplicas = Math.min(transactions.topicMinInsyncReplicas, this.#cluster().machineCount);
     const configs = [
       { name: "min.insync.replicas", value: String(minInsyncReplicas) },

@@ -11,24 +11,24 @@ describe("validateTopicConfigs", () => {
     );
   const validate = (...configs: [string, string | null][]) => validateAt(FEATURE_LEVEL, ...configs);
 
-  it("takes what has an effect", () => {
+  it("accepts supported configurations", () => {
     expect(validate()).toBeNull();
     expect(validate(["min.insync.replicas", "2"], ["segment.bytes", "1048576"])).toBeNull();
     expect(validate(["message.timestamp.type", "LogAppendTime"], ["max.message.bytes", "0"])).toBeNull();
     expect(validate(["retention.ms", "-1"], ["retention.bytes", "0"])).toBeNull();
   });
 
-  it.each(["delete", "compact", "compact,delete", " delete , compact "])("takes cleanup.policy=%s", (policy) => {
+  it.each(["delete", "compact", "compact,delete", " delete , compact "])("accepts cleanup.policy=%s", (policy) => {
     expect(validate(["cleanup.policy", policy])).toBeNull();
   });
 
-  it("takes the largest long, which says never, wherever there is one", () => {
+  it("accepts the maximum long, meaning no limit, for every long configuration", () => {
     for (const [name, { type }] of Object.entries(TOPIC_CONFIGS)) {
       if (type === "long") expect(validate([name, "9223372036854775807"])).toBeNull();
     }
   });
 
-  it("refuses two that contradict each other, but not what was taken before", () => {
+  it("rejects conflicting values, except at feature levels that accepted them", () => {
     const lags: [string, string][] = [
       ["min.compaction.lag.ms", "1001"],
       ["max.compaction.lag.ms", "1000"],
@@ -46,7 +46,8 @@ describe("validateTopicConfigs", () => {
     [
       "remote.storage.enable",
       "true",
-      "remote.storage.enable=true is not supported yet: only false is (there is no tiered storage, and all records are kept on the nodes' disks)",
+      "remote.storage.enable=true is not supported yet: only false is (Chronik has no tiered storage, so all " +
+        "records stay on the nodes' disks)",
     ],
     [
       "compression.type",
@@ -65,7 +66,7 @@ describe("validateTopicConfigs", () => {
     ["segment.bytes", null, "segment.bytes has no value"],
   ])("refuses %s=%s", (name, value, message) => expect(validate([name, value])).toBe(message));
 
-  it("judges as older versions do for as long as there may be some", () => {
+  it("validates like older versions at their feature levels", () => {
     expect(validateAt(2, ["retention.ms", " -1"], ["segment.bytes", "1048576"])).toBeNull();
     expect(validateAt(2, ["retention.ms", "1000"])).toBe(
       "retention.ms=1000 is not supported before every node is up and runs this version",
@@ -85,7 +86,7 @@ describe("validateTopicConfigs", () => {
     expect(validateAt(5, ["retention.ms", "1000"], ["message.timestamp.before.max.ms", "1000"])).toBeNull();
   });
 
-  it("refuses a name that comes twice", () => {
+  it("rejects a duplicate name", () => {
     expect(validate(["segment.bytes", "1048576"], ["segment.bytes", "1048576"])).toBe("segment.bytes is given twice");
   });
 });

@@ -12,8 +12,8 @@ export interface GivenTopicConfig {
 }
 
 /**
- * Why these configurations cannot be those of a topic, in one sentence (the message beside Kafka's INVALID_CONFIG, 40);
- * null where they can. Deterministic: the nodes of a cluster, which has agreed on `featureLevel`, agree on it. Never throws.
+ * Validates topic configurations. Returns a one-sentence reason (the message for Kafka's INVALID_CONFIG, 40), or null
+ * if they are valid. Deterministic for a given `featureLevel`. Never throws.
  */
 export function validateTopicConfigs(configs: readonly GivenTopicConfig[], featureLevel: number): string | null {
   const seen = new Set<string>();
@@ -29,7 +29,7 @@ export function validateTopicConfigs(configs: readonly GivenTopicConfig[], featu
   return featureLevel < LEVELS.kafkaConfigs ? null : conflictIn(configs);
 }
 
-/** What each may be, and not both together. */
+/** Finds values that are valid individually but conflict with each other. */
 function conflictIn(configs: readonly GivenTopicConfig[]): string | null {
   const own = new Map(configs.map(({ name, value }) => [name, value ?? ""]));
   const min = ownTopicConfig("min.compaction.lag.ms", own) ?? 0;

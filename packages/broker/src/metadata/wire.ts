@@ -1,7 +1,7 @@
 /**
- * What the codecs of proposals and snapshots share: the generated types, and the checks that protobuf itself does not make.
- * Reading is strict, since whatever is read wrongly here is applied on every node: an absent message, an id of zero, a
- * field that this version does not know are errors, never defaults.
+ * Shared by the proposal and snapshot codecs: the generated types, and the checks that protobuf does not make. Decoding
+ * is strict, because a misread value would be applied on every node: an absent message, a zero id or an unknown field
+ * is an error, never a default.
  */
 
 import type { NodeId } from "@chronik/raft-core";
@@ -10,7 +10,7 @@ import type { Address } from "../ports.ts";
 import type { TopicPartitions } from "./command.ts";
 import { FEATURE_LEVEL } from "./feature-level.ts";
 import { chronik } from "./generated/metadata.js";
-import type { Endpoint, Seat, TopicId } from "./image.ts";
+import type { DesiredRole, Endpoint, TopicId } from "./image.ts";
 import { MetadataError } from "./metadata-error.ts";
 import protobuf from "./protobuf.ts";
 import { nodeIdOf, raftIdOf } from "./raft-id.ts";
@@ -21,7 +21,7 @@ const UINT32_MAX = 0xffff_ffff;
 const SINT32_MIN = -0x8000_0000;
 const SINT32_MAX = 0x7fff_ffff;
 
-/** Decodes and converts bytes from the log. Throws {@link MetadataError} and nothing else. `what` is for its message. */
+/** Decodes and converts bytes from the log. Throws only {@link MetadataError}, whose message names `what`. */
 export function decodeStrictly<Message extends { readonly featureLevel: number }, Value>(
   what: string,
   bytes: Uint8Array,
@@ -56,7 +56,7 @@ function hasUnknownFields(value: unknown): boolean {
   return Object.values(value).some(hasUnknownFields);
 }
 
-/** A message that must be there. */
+/** Requires a field to be present. */
 export function present<T>(value: T | null | undefined, name: string): T {
   if (value === null || value === undefined) throw corrupt(`${name} is missing`);
   return value;
@@ -68,7 +68,7 @@ export function readInteger(value: number | null | undefined): number {
   return number;
 }
 
-/** See `raft-id.ts`: 0 is nobody, and never the id of a node that has to be there. */
+/** Reads a required node id; 0 means no node (see `raft-id.ts`). */
 export function readNodeId(value: number | null | undefined): NodeId {
   if (!value) throw corrupt("a node id of 0");
   return nodeIdOf(value);
@@ -126,7 +126,7 @@ interface ElectionTerms {
   readonly minInsyncReplicas?: number;
 }
 
-/** The field of a registration that says what elections have to know of the node; none where it says nothing. */
+/** Writes the registration field that elections use, if it is set. */
 export function writeElectionTerms({ minInsyncReplicas }: ElectionTerms): {
   electionTerms?: chronik.metadata.v1.ElectionTerms.$Properties;
 } {
@@ -149,7 +149,7 @@ interface LogEnd {
   readonly endOffset: number;
 }
 
-/** How far a log goes: an empty one has no last epoch. */
+/** Writes a log end. An empty log has no last epoch. */
 export function writeLogEnd({ lastEpoch, endOffset }: LogEnd): { lastEpoch?: number; endOffset: number } {
   const epoch = lastEpoch === -1 ? {} : { lastEpoch: uint32(lastEpoch, "last epoch") };
   return { ...epoch, endOffset: uint64(endOffset, "end offset") };
@@ -162,7 +162,7 @@ export function readLogEnd(message: {
   return { lastEpoch: message.lastEpoch ?? -1, endOffset: readInteger(message.endOffset) };
 }
 
-/** The field `controller` of a registration; nothing where there is none. */
+/** Reads the optional `controller` field of a registration. */
 export function readAddress({
   controller,
 }: {
@@ -177,23 +177,23 @@ export function writeAddress({ controller }: { readonly controller?: Address }):
   return controller ? { controller: { host: controller.host, port: uint32(controller.port, "port") } } : {};
 }
 
-const SEAT_ROLES = {
+const QUORUM_ROLES = {
   voter: wire.SeatRole.SEAT_ROLE_VOTER,
   learner: wire.SeatRole.SEAT_ROLE_LEARNER,
   removed: wire.SeatRole.SEAT_ROLE_REMOVED,
-} as const satisfies Record<Seat["role"], number>;
+} as const satisfies Record<DesiredRole["role"], number>;
 
-export function readSeat({ nodeId, directoryId, role }: chronik.metadata.v1.SeatNode.$Properties): Seat {
-  const name = (Object.keys(SEAT_ROLES) as Seat["role"][]).find((key) => SEAT_ROLES[key] === role);
-  if (name === undefined) throw corrupt(`a seat of role ${role}`);
+export function readDesiredRole({ nodeId, directoryId, role }: chronik.metadata.v1.SeatNode.$Properties): DesiredRole {
+  const name = (Object.keys(QUORUM_ROLES) as DesiredRole["role"][]).find((key) => QUORUM_ROLES[key] === role);
+  if (name === undefined) throw corrupt(`the unknown quorum role ${role}`);
   return { nodeId: readNodeId(nodeId), directoryId: readName(directoryId, "a directory id"), role: name };
 }
 
-export function writeSeat({ nodeId, directoryId, role }: Seat): chronik.metadata.v1.SeatNode.$Properties {
-  return { nodeId: writeNodeId(nodeId), directoryId, role: SEAT_ROLES[role] };
+export function writeDesiredRole({ nodeId, directoryId, role }: DesiredRole): chronik.metadata.v1.SeatNode.$Properties {
+  return { nodeId: writeNodeId(nodeId), directoryId, role: QUORUM_ROLES[role] };
 }
 
-/** For fields that protobuf would otherwise wrap round in silence. */
+/** Range check for a field that protobuf would otherwise wrap silently. */
 export function uint32(value: number, name: string): number {
   if (!Number.isInteger(value) || value < 0 || value > UINT32_MAX) throw unencodable(name, value);
   return value;

@@ -7,7 +7,7 @@ function filled(durationsMs: readonly number[], nowMs = 0): DurationHistogram {
   return histogram;
 }
 
-it("knows quantiles to an eighth, from microseconds to minutes", () => {
+it("estimates quantiles to within an eighth, from microseconds to minutes", () => {
   for (const unitMs of [0.01, 1, 100, 1500]) {
     const histogram = filled(Array.from({ length: 1000 }, (_, index) => (index + 1) * unitMs));
     for (const share of [0.01, 0.5, 0.9, 0.99, 1]) {
@@ -17,7 +17,7 @@ it("knows quantiles to an eighth, from microseconds to minutes", () => {
   }
 });
 
-it("has none before there was anything, and takes what is odd", () => {
+it("has no quantiles when empty, and accepts out-of-range durations", () => {
   expect(new DurationHistogram().quantile(0.5)).toBeUndefined();
   const histogram = filled([-1, 0, 1e12]);
   expect(histogram.count).toBe(3);
@@ -25,7 +25,7 @@ it("has none before there was anything, and takes what is odd", () => {
   expect(histogram.quantile(1)).toBeGreaterThan(1_000_000);
 });
 
-it("forgets what was minutes ago, once there is something else", () => {
+it("drops samples that are minutes old once there are new ones", () => {
   const histogram = filled([1000, 1000, 1000]);
   expect(histogram.quantile(0.5)).toBeGreaterThan(800);
   histogram.add(1, 61_000);
@@ -36,7 +36,7 @@ it("forgets what was minutes ago, once there is something else", () => {
   expect(histogram.quantile(0)).toBeGreaterThan(3);
 });
 
-it("counts in the buckets of Prometheus all that there ever was", () => {
+it("counts all samples in the Prometheus buckets", () => {
   const histogram = filled([0.1, 1, 1, 40_000]);
   const samples = [...histogram.samples({ request: "Produce" })];
   const bucket = (le: number | string) => samples.find(({ labels }) => labels.le === le)?.value;
@@ -49,7 +49,7 @@ it("counts in the buckets of Prometheus all that there ever was", () => {
   ]);
 });
 
-it("knows quantiles of what was added between two looks", () => {
+it("computes quantiles of the samples added since a snapshot", () => {
   const histogram = filled(Array.from({ length: 1000 }, () => 100));
   const before = histogram.counts();
   expect(histogram.quantileSince(before, 0.5)).toBeUndefined();

@@ -1,24 +1,24 @@
 import type { Sample } from "./metric.ts";
 
-/** Each power of two of microseconds has so many buckets, as a power of two. */
+/** log2 of the number of buckets per power of two of microseconds. */
 const PARTS_BITS = 2;
 const PARTS = 1 << PARTS_BITS;
 const MICROS_MAX = 2 ** 31 - 1;
 const BUCKETS = bucketOf(MICROS_MAX) + 1;
-/** Quantiles are of the last one or two of these. */
+/** Quantiles cover the last one or two windows. */
 const WINDOW_MS = 60_000;
-/** The bounds that a Prometheus histogram has, as powers of two of microseconds: 0.1 ms to 33 s. */
+/** The Prometheus bucket bounds, as powers of two of microseconds: 0.1 ms to 33 s. */
 const FIRST_BOUND = 7;
 const LAST_BOUND = 25;
 
-/** What takes longer counts as half an hour. */
+/** Maps microseconds to a bucket. The last bucket ends at about half an hour. */
 function bucketOf(micros: number): number {
   if (micros < PARTS) return micros;
   const power = 31 - Math.clz32(micros);
   return (power - 1) * PARTS + ((micros >>> (power - PARTS_BITS)) & (PARTS - 1));
 }
 
-/** The least number of microseconds that belongs into a bucket. */
+/** The lower bound of a bucket, in microseconds. */
 function floorOf(bucket: number): number {
   if (bucket < PARTS) return bucket;
   return (PARTS + (bucket % PARTS)) * 2 ** (Math.floor(bucket / PARTS) - 1);
@@ -39,14 +39,14 @@ function quantileOf(countIn: (bucket: number) => number, share: number): number 
   return undefined;
 }
 
-/** What a {@link DurationHistogram} has at a moment. */
+/** A snapshot of the bucket counts of a {@link DurationHistogram}. */
 export type DurationCounts = Readonly<ArrayLike<number>>;
 
 /**
- * How long something took, each time: in fixed buckets, so that to add a duration costs a few instructions and no memory.
+ * A histogram of durations with fixed buckets, so that adding a sample takes a few instructions and no allocation.
  *
- * A quantile is up to an eighth too large or too small. It is of the last minutes in which there was anything, as in Kafka: where nothing has happened
- * since, it stays.
+ * Quantiles are accurate to within an eighth. As in Kafka, they cover the most recent minutes that had samples, and
+ * keep their value while there are no new ones.
  */
 export class DurationHistogram {
   count = 0;
@@ -56,9 +56,9 @@ export class DurationHistogram {
   #earlier = new Float64Array(BUCKETS);
   #windowEndMs = Number.NEGATIVE_INFINITY;
 
-  /** @param nowMs By a clock that never goes back. */
+  /** @param nowMs Monotonic time. */
   add(durationMs: number, nowMs: number): void {
-    if (nowMs >= this.#windowEndMs) this.#turn(nowMs);
+    if (nowMs >= this.#windowEndMs) this.#rotate(nowMs);
     const bucket = bucketOf(Math.min(MICROS_MAX, Math.max(0, Math.floor(durationMs * 1000))));
     this.count++;
     this.sumMs += durationMs;
@@ -66,26 +66,26 @@ export class DurationHistogram {
     this.#recent[bucket]!++;
   }
 
-  /** In milliseconds; undefined where nothing was ever added. */
+  /** Returns a recent quantile in milliseconds; undefined if there are no samples. */
   quantile(share: number): number | undefined {
     return quantileOf((bucket) => this.#recent[bucket]! + this.#earlier[bucket]!, share);
   }
 
-  /** How much there is in each bucket since the start, for {@link quantileSince}. */
+  /** Returns the cumulative bucket counts, for {@link quantileSince}. */
   counts(): DurationCounts {
     return this.#all.slice();
   }
 
   /**
-   * Of what was added after these counts were taken, in milliseconds; undefined where that is nothing.
+   * Returns a quantile, in milliseconds, of the samples added after `before`; undefined if there are none.
    *
-   * @param before Undefined for the start.
+   * @param before Undefined to include all samples.
    */
   quantileSince(before: DurationCounts | undefined, share: number): number | undefined {
     return quantileOf((bucket) => this.#all[bucket]! - (before?.[bucket] ?? 0), share);
   }
 
-  /** Since the start, in seconds, as Prometheus has histograms. */
+  /** Yields the cumulative histogram in Prometheus form, in seconds. */
   *samples(labels: Sample["labels"]): Iterable<Sample> {
     let below = 0;
     let bucket = 0;
@@ -98,7 +98,7 @@ export class DurationHistogram {
     yield { suffix: "_count", labels, value: this.count };
   }
 
-  #turn(nowMs: number): void {
+  #rotate(nowMs: number): void {
     const isOver = nowMs >= this.#windowEndMs + WINDOW_MS;
     const freed = this.#earlier;
     this.#earlier = this.#recent;

@@ -1,38 +1,41 @@
-/** One number of a metric, and what tells it from the others. */
+/** One value of a metric, with its labels. */
 export interface Sample {
   readonly labels: Readonly<Record<string, string | number>>;
   readonly value: number;
-  /** Only parts of a histogram have one, behind the metric's name. */
+  /** Appended to the metric name for the parts of a histogram. */
   readonly suffix?: "_bucket" | "_sum" | "_count";
 }
 
-/** What monitoring knows by one name. */
+/** A named metric. */
 export interface Metric {
   readonly name: string;
   readonly type: "counter" | "gauge" | "histogram";
-  /** One sentence, or a part of one, without a full stop. */
+  /** A short description, without a final period. */
   readonly help: string;
-  /** Those that samples have. Default: none. */
+  /** The label names of its samples. Default: none. */
   readonly labels?: readonly string[];
-  /** There may be a sample for each partition. */
+  /** Whether there may be a sample per partition. */
   readonly isLarge?: boolean;
-  /** Read while they are iterated, which may take several turns of the event loop. */
+  /** Values are read lazily during iteration, which may span several event loop turns. */
   samples(): Iterable<Sample>;
 }
 
 /** Metrics that are read together. */
 export interface MetricSource {
-  /** The same ones as long as the process lives, whether there are samples or not. */
+  /** Fixed for the lifetime of the process, whether or not they have samples. */
   readonly metrics: readonly Metric[];
-  /** To be called first: finds out what takes a while, such as what only other nodes know. `done` once, within a second or so; not where the node has stopped. */
+  /**
+   * Call first, to fetch slow data such as values from other nodes. Calls `done` once within about a second, unless the
+   * node has stopped.
+   */
   ask?(done: () => void): void;
-  /** Before the samples are read: finds out, piece by piece, what several of them say. Between two pieces the caller may do something else. */
+  /** Call before reading samples, to compute shared values incrementally. The caller may yield between steps. */
   prepare(): Iterable<void>;
 }
 
 const NO_LABELS = {};
 
-/** A metric of one number. Undefined: there is none now. */
+/** A metric with a single value. If `read` returns undefined, it has no sample. */
 export function single(type: "counter" | "gauge", name: string, help: string, read: () => number | undefined): Metric {
   return {
     name,

@@ -35,13 +35,13 @@ it("finds errors at every depth, and lists that are null", () => {
   ]);
 });
 
-it("takes an empty response of every API", () => {
+it("accepts an empty response of every API", () => {
   const meter = meterAt(Array.from(apis, () => 0));
   for (const api of apis.values()) meter.answered(api, api.versionMax, 0, {});
   expect(meter.apis()).toHaveLength(apis.size);
 });
 
-it("tells how long a fetch took from how long it waited for records", () => {
+it("separates a fetch's latency from its wait for records", () => {
   const meter = meterAt([530, 541]);
   meter.answered(fetch, 12, 0, null, 500);
   meter.answered(fetch, 12, 531, null);

@@ -1,21 +1,21 @@
 import { type AnyApi, errorCodes, fetch } from "@chronik/kafka-protocol";
 import { DurationHistogram } from "./duration-histogram.ts";
-import { type ErrorPlaces, eachErrorCode, errorPlaces } from "./error-places.ts";
+import { type ErrorCodePaths, eachErrorCode, errorCodePaths } from "./error-code-paths.ts";
 
-/** Codes go from −1 on without large gaps. */
+/** Error codes start at −1 and have no large gaps. */
 const CODES = Math.max(...Object.values(errorCodes)) + 2;
 
-/** What clients have asked of one API. */
+/** Request statistics of one API. */
 export class ApiMeter {
   readonly api: AnyApi;
   /** By version. */
   readonly requests: Float64Array;
   readonly times = new DurationHistogram();
-  /** The same without the time in which fetches wait for new records. */
+  /** Like `times`, but without the time that fetches wait for new records. */
   readonly latencies: DurationHistogram;
   throttled = 0;
   throttledMs = 0;
-  readonly #places: ErrorPlaces;
+  readonly #errorPaths: ErrorCodePaths;
   /** By code, from −1 on. */
   readonly #errors = new Float64Array(CODES);
   readonly #count = (code: number): void => {
@@ -26,29 +26,29 @@ export class ApiMeter {
     this.api = api;
     this.latencies = api === fetch ? new DurationHistogram() : this.times;
     this.requests = new Float64Array(api.versionMax + 1);
-    this.#places = errorPlaces(api.response.fields);
+    this.#errorPaths = errorCodePaths(api.response.fields);
   }
 
   /** Null for a request that gets no response. */
   responded(response: object | null): void {
     if (response === null) return;
-    eachErrorCode(response, this.#places, this.#count);
+    eachErrorCode(response, this.#errorPaths, this.#count);
     const { throttleTimeMs = 0 } = response as { readonly throttleTimeMs?: number };
     if (throttleTimeMs <= 0) return;
     this.throttled++;
     this.throttledMs += throttleTimeMs;
   }
 
-  /** Those that there were, 0 included. */
+  /** The error codes that have occurred, including 0. */
   *errors(): Iterable<{ readonly code: number; readonly count: number }> {
     for (const [at, count] of this.#errors.entries()) if (count > 0) yield { code: at - 1, count };
   }
 }
 
-/** Counts the requests of clients, and how long they take: from when a request is decoded to when its response is ready. */
+/** Counts client requests and measures their time from decoding until the response is ready. */
 export class RequestMeter {
   readonly #clock: { monotonicMs(): number };
-  /** By key; only those that were asked. */
+  /** By API key; only APIs that have been used. */
   readonly #apis: ApiMeter[] = [];
 
   constructor(clock: { monotonicMs(): number }) {
@@ -60,8 +60,8 @@ export class RequestMeter {
   }
 
   /**
-   * @param beganMs What {@link nowMs} was when the request came.
-   * @param wokenMs The same when there was what a fetch waited for, or its time was up.
+   * @param beganMs The value of {@link nowMs} when the request arrived.
+   * @param wokenMs Its value when a waiting fetch got data or timed out.
    */
   answered(api: AnyApi, version: number, beganMs: number, response: object | null, wokenMs = beganMs): void {
     const nowMs = this.#clock.monotonicMs();
@@ -73,7 +73,7 @@ export class RequestMeter {
     meter.responded(response);
   }
 
-  /** Undefined where nobody has asked for it. */
+  /** Undefined if the API has not been used. */
   of(api: AnyApi): ApiMeter | undefined {
     return this.#apis[api.key];
   }

@@ -1,13 +1,13 @@
-/** What clients have written to a topic on this node, and read from it. Plain numbers, since each batch passes here. */
+/** Client traffic of a topic on this node. Plain numbers, because they are updated for every batch. */
 export class TopicTraffic {
   readonly topic: string;
   recordsIn = 0;
   bytesIn = 0;
   bytesOut = 0;
-  /** Batches that came for its partitions, and those of them that were not appended. */
+  /** Batches received, and how many of them were not appended. */
   produced = 0;
   produceFailures = 0;
-  /** Partitions that were looked at for a consumer, and those of them that it could not read. */
+  /** Partition reads by consumers, and how many of them failed. */
   fetched = 0;
   fetchFailures = 0;
 
@@ -28,12 +28,12 @@ const COUNTS: readonly TrafficCount[] = [
   "fetchFailures",
 ];
 
-/** The traffic of all topics. What there was of deleted ones counts for the sum still: it never falls. */
+/** The traffic of all topics. Deleted topics still count toward the sums, so these never decrease. */
 export class TopicTraffics {
   readonly #topics = new Map<string, TopicTraffic>();
   readonly #deleted = new TopicTraffic("");
 
-  /** The one of a topic, whose replicas here may come and go. */
+  /** Returns a topic's counters, which outlive its local replicas. */
   of(topicId: string, topic: string): TopicTraffic {
     let traffic = this.#topics.get(topicId);
     if (traffic === undefined) {

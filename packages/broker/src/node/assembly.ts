@@ -1,15 +1,15 @@
 import { type Leadership, membersOf, type NodeId } from "@chronik/raft-core";
 import type { Wal } from "@chronik/wal";
 import type { DurableRaftLog } from "@chronik/wal/raft";
+import { BootstrapUsers } from "../cluster/controller/bootstrap-users.ts";
 import { Controller } from "../cluster/controller/controller.ts";
 import { DiskReport } from "../cluster/controller/disk-report.ts";
 import { ExpiredTokens } from "../cluster/controller/expired-tokens.ts";
 import { FeatureUpgrade } from "../cluster/controller/feature-upgrade.ts";
-import { FoundingUsers } from "../cluster/controller/founding-users.ts";
 import { LeaderBalance } from "../cluster/controller/leader-balance.ts";
 import { Registration } from "../cluster/controller/registration.ts";
 import { ReplicaGrowth } from "../cluster/controller/replica-growth.ts";
-import { foldersIn } from "../cluster/quorum/folder-of.ts";
+import { directoriesIn } from "../cluster/quorum/directory-of.ts";
 import type { PeerConnections } from "../cluster/quorum/peer-connections.ts";
 import { Quorum } from "../cluster/quorum/quorum.ts";
 import { LeaderWatch } from "../cluster/raft/leader-watch.ts";
@@ -24,7 +24,7 @@ import { RetentionTime } from "../cluster/time/retention-time.ts";
 import type { LogCleaner } from "../compaction/log-cleaner.ts";
 import type { BrokerOptions } from "../config/broker-options.ts";
 import { listenerSettings } from "../config/listener-configs.ts";
-import type { TransactionAnswers } from "../coordinator/delivery/transaction-answers.ts";
+import type { PeerTransactionHandler } from "../coordinator/delivery/peer-transaction-handler.ts";
 import type { GroupCoordinator } from "../coordinator/groups/group-coordinator.ts";
 import { ImageCoordinatorDirectory } from "../coordinator/runtime/coordinator-directory.ts";
 import type { TransactionCoordinator } from "../coordinator/transactions/transaction-coordinator.ts";
@@ -41,7 +41,7 @@ import { isInternalTopic, OFFSETS_TOPIC, TRANSACTIONS_TOPIC } from "../metadata/
 import { LiveConfig } from "../metadata/live-config.ts";
 import { MetadataLog } from "../metadata/metadata-log.ts";
 import { METADATA_RULES } from "../metadata/metadata-rules.ts";
-import { sayEarlyAcks, unsyncedReplicas } from "../partition/early-acks.ts";
+import { logEarlyAcks, unsyncedReplicas } from "../partition/early-acks.ts";
 import { FormerProducers } from "../partition/former-producers.ts";
 import { IsrProposals } from "../partition/isr-proposals.ts";
 import { partitionConfig } from "../partition/partition-config.ts";
@@ -58,14 +58,14 @@ import { nodeTicker } from "./ticker.ts";
 import { linkTransactions } from "./transaction-links.ts";
 import { makeTransactions } from "./transactions.ts";
 
-/** With this tick, an election starts 0.5 to 1 s after the last word of a leader. */
+/** An election starts 0.5 to 1 s after the leader's last message. */
 const ELECTION_TIMEOUT_TICKS = 10;
-/** A member that hears nothing for as long as three of them take does not give its leader up yet. */
+/** A follower can miss three heartbeats without starting an election. */
 const HEARTBEAT_TICKS = 3;
-/** A receiver makes room for what a snapshot claims to hold. 20,000 partitions take a few megabytes. */
+/** Bounds what a receiver allocates for a snapshot's declared size. 20,000 partitions take a few megabytes. */
 const SNAPSHOT_BYTES_MAX = 64 * 1024 * 1024;
 
-/** What assembling needs of the node that it is for. */
+/** The inputs of {@link assembleNode}. */
 export interface AssemblyInit {
   readonly ports: BrokerPorts;
   readonly options: BrokerOptions;
@@ -74,11 +74,11 @@ export interface AssemblyInit {
   readonly stats: BrokerStats;
   readonly onLeadership: (leadership: Leadership) => void;
   readonly onFailure: (code: BrokerErrorCode, error: Error) => void;
-  /** The cluster knows a newer state of the data folder. */
+  /** Called when the cluster knows a newer state of the data directory. */
   readonly onOutdated: () => void;
 }
 
-/** Everything that a node consists of, once its storage is open. */
+/** All components of a node, once its storage is open. */
 export interface NodeAssembly {
   readonly config: LiveConfig;
   readonly memory: NodeMemory;
@@ -93,7 +93,7 @@ export interface NodeAssembly {
   readonly leaderBalance: LeaderBalance;
   readonly replicaGrowth: ReplicaGrowth;
   readonly featureUpgrade: FeatureUpgrade;
-  readonly foundingUsers: FoundingUsers;
+  readonly foundingUsers: BootstrapUsers;
   readonly expiredTokens: ExpiredTokens;
   readonly registration: Registration;
   readonly diskReport: DiskReport;
@@ -104,20 +104,20 @@ export interface NodeAssembly {
   readonly producerExpiration: ProducerExpiration;
   readonly groups: GroupCoordinator;
   readonly transactions: TransactionCoordinator;
-  /** To what other nodes ask for transactions. */
-  readonly transactionAnswers: TransactionAnswers;
-  /** Null where the node compacts no log. */
+  /** Handles transaction requests from other nodes. */
+  readonly transactionAnswers: PeerTransactionHandler;
+  /** Null if log compaction is disabled. */
   readonly cleaner: LogCleaner | null;
   readonly handlers: ReadonlyMap<number, Handler>;
 }
 
-/** Opens and recovers the storage, and wires the parts together. Throws where the storage cannot be opened. */
+/** Opens and recovers the storage, and wires the components together. Throws if the storage cannot be opened. */
 export function assembleNode(init: AssemblyInit): NodeAssembly {
   const { ports, options, connections } = init;
   const config = new LiveConfig(options, ports.logger);
-  /** For whatever is stamped. */
+  /** For timestamps. */
   const clock = new ClusterClock(ports);
-  /** For whatever grows old. */
+  /** For expiration. */
   const retentionTime = new RetentionTime(clock);
   const storage = openStorage({ ...init, ports: { ...ports, clock } });
   const { memory, raftLog, wal } = storage;
@@ -129,22 +129,22 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     timers: ports.timers,
     rules: METADATA_RULES,
   });
-  const foundsLater = raftLog.lastIndex() === 0 && options.peering.voters.size > 1;
-  const founders = foundsLater ? [] : options.voters;
-  const loop = makeLoop(init, founders, raftLog, metadata);
+  const bootstrapsLater = raftLog.lastIndex() === 0 && options.peering.voters.size > 1;
+  const initialVoters = bootstrapsLater ? [] : options.voters;
+  const loop = makeLoop(init, initialVoters, raftLog, metadata);
   proposals.connect(loop);
   const onRemoved = () => {
-    const message = "this node was removed from the cluster; to join again it needs an empty data folder";
+    const message = "this node was removed from the cluster; to join again it needs an empty data directory";
     init.onFailure("removed", new Error(message));
   };
   const { starts: directoryStarts } = memory;
   ports.network.setDirectoryStarts?.(directoryStarts);
   const formerProducers = new FormerProducers();
   const quorum = new Quorum({
-    ...{ options, ports, connections, metadata, loop, foundsLater, directoryStarts, formerProducers, onRemoved },
-    // A log that holds nothing has nothing to forget.
+    ...{ options, ports, connections, metadata, loop, bootstrapsLater, directoryStarts, formerProducers, onRemoved },
+    // An empty log cannot have lost anything.
     hasCrashed: wal.farewell === null && raftLog.lastIndex() > 0,
-    logged: foldersIn(raftLog),
+    logged: directoriesIn(raftLog),
     logEnd: () => {
       const lastIndex = raftLog.lastIndex();
       return { lastTerm: raftLog.term(lastIndex) ?? 0, lastIndex };
@@ -185,7 +185,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
       ports.listenerSettings?.use(listenerSettings(config.dynamic.node));
     }
     changeLog.imageChanged(before, after, delta);
-    sayEarlyAcks(ports.logger, [...delta.topicsCreated, ...delta.configsChanged]);
+    logEarlyAcks(ports.logger, [...delta.topicsCreated, ...delta.configsChanged]);
     const deleted = delta.topicsDeleted.map(({ name }) => name);
     if (deleted.length > 0) groups.topicsDeleted(new Set(deleted));
   });
@@ -195,7 +195,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
   ]);
   replicas.addLeadershipListener({
     becameLeader: (topic, partition, leaderEpoch) => {
-      // Clients may have made a topic of that name, whose records are none of coordinators.
+      // A client-created topic of the same name does not hold coordinator records.
       const isInternal = isInternalTopic(topicNamed(metadata.image, topic) ?? { name: topic });
       if (isInternal) coordinators.get(topic)?.becameLeader(partition, leaderEpoch);
     },
@@ -214,7 +214,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     changeLog,
     replicas,
     retention: new RetentionSchedule({
-      // Followers of an older version would not go along, and could not join the ISR any more.
+      // Followers of an older version would not advance their log start, and could not rejoin the ISR.
       partitions: () => (metadata.image.featureLevel < LEVELS.operations ? [] : replicas.all()),
       time: recordsTime(retentionTime, ports.clientTime),
       timers: ports.clientTime?.looks ?? ports.timers,
@@ -263,7 +263,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
       timers: ports.timers,
       logger: ports.logger,
     }),
-    foundingUsers: new FoundingUsers({
+    foundingUsers: new BootstrapUsers({
       ...ports,
       hashing: ports.hashing,
       users: options.foundingUsers ?? [],
@@ -320,7 +320,7 @@ function makeReplicas(
     self: options.nodeId,
     timers: ports.timers,
     image: () => metadata.image,
-    // Without a limit: until it is decided, a change counts, and one of an earlier registration must not be retried.
+    // No timeout: a change counts until it is decided, and one from an earlier registration must not be retried.
     propose: (command, done) => metadata.propose(command, { timeoutMs: Number.POSITIVE_INFINITY }, done),
   });
   return new ReplicaManager({
@@ -336,14 +336,14 @@ function makeReplicas(
     proposeFailed: ({ nodeEpoch, failed }, done) =>
       metadata.propose(
         { kind: "failReplicas", nodeId: options.nodeId, nodeEpoch, failed },
-        // Without a limit: a log may be dropped only when this has been decided.
+        // No timeout: a log may be deleted only after this is decided.
         { timeoutMs: Number.POSITIVE_INFINITY },
         done,
       ),
     proposeOffers: ({ nodeEpoch, replicas }, done) =>
       metadata.propose(
         { kind: "offerReplicas", nodeId: options.nodeId, nodeEpoch, replicas },
-        // Without a limit: an offer that comes too late is passed over.
+        // No timeout: a late offer is ignored.
         { timeoutMs: Number.POSITIVE_INFINITY },
         done,
       ),

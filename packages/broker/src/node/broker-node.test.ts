@@ -31,7 +31,7 @@ beforeEach(() => {
 });
 
 describe("Metadata", () => {
-  it("answers all topics, named ones, and none, by the rules of each version", () => {
+  it("returns all, named or no topics, following the rules of each version", () => {
     const names = (body: Parameters<typeof client.ask<typeof metadata>>[1], version: number) =>
       client.ask(metadata, body, { version })!.topics.map(({ name }) => name);
     expect(names({ topics: [] }, 0)).toEqual(["t"]);
@@ -40,7 +40,7 @@ describe("Metadata", () => {
     expect(names({ topics: [{ name: "t" }] }, 13)).toEqual(["t"]);
   });
 
-  it("creates a missing topic only where the request allows it, and never one with a bad name", () => {
+  it("auto-creates a missing topic only if the request allows it and the name is valid", () => {
     const ask = (name: string, allowAutoTopicCreation: boolean) =>
       client.ask(metadata, { topics: [{ name }], allowAutoTopicCreation }, { version: 9 })!.topics[0]!;
     expect(ask("missing", false).errorCode).toBe(errorCodes.UNKNOWN_TOPIC_OR_PARTITION);
@@ -56,7 +56,7 @@ describe("Metadata", () => {
     expect(byId(ZERO_UUID).errorCode).toBe(errorCodes.INVALID_REQUEST);
   });
 
-  it("names the endpoint of the listener that was asked", () => {
+  it("returns the endpoint of the listener that received the request", () => {
     const { brokers, controllerId } = client.ask(metadata, { topics: [] })!;
     expect(brokers).toEqual([{ nodeId: 1, host: "localhost", port: 9092, rack: null }]);
     expect(controllerId).toBe(1);
@@ -87,18 +87,18 @@ describe("Produce and Fetch", () => {
     }
   });
 
-  it("refuses what it must: acks, unknown topics and partitions, damaged batches, internal topics", () => {
+  it("rejects invalid acks, unknown topics and partitions, corrupt batches and internal topics", () => {
     expect(one("t", { acks: 2 }).errorCode).toBe(errorCodes.INVALID_REQUIRED_ACKS);
     expect(one("nowhere", {}).errorCode).toBe(errorCodes.UNKNOWN_TOPIC_OR_PARTITION);
     const body = produceBody("t", ["a"]);
-    const damaged = body.topicData![0]!.partitionData![0]!.records!;
-    damaged[damaged.length - 1]! ^= 1;
+    const corrupt = body.topicData![0]!.partitionData![0]!.records!;
+    corrupt[corrupt.length - 1]! ^= 1;
     expect(client.ask(produce, body, { version: 9 })!.responses[0]!.partitionResponses[0]!.errorCode).toBe(
       errorCodes.CORRUPT_MESSAGE,
     );
   });
 
-  it("closes the connection of an acks=0 request that fails, and answers none that succeeds", () => {
+  it("closes the connection if an acks=0 request fails, and sends no response if it succeeds", () => {
     const failed = client.send(produce, { ...produceBody("nowhere", ["a"]), acks: 0 }, { version: 9 });
     sim.advance(10);
     expect(failed).toEqual({ settled: true });
@@ -108,7 +108,7 @@ describe("Produce and Fetch", () => {
     expect(client.consume("t")).toEqual(["a"]);
   });
 
-  it("waits for more up to maxWaitMs, answers at once when it comes, and with nothing when it does not", () => {
+  it("waits up to maxWaitMs, responding as soon as data arrives or empty on timeout", () => {
     const topics = [{ topic: "t", partitions: [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 1000 }] }];
     const waiting = client.send(fetch, { maxWaitMs: 500, minBytes: 1, topics }, { version: 11 });
     sim.advance(300);
@@ -117,14 +117,14 @@ describe("Produce and Fetch", () => {
     sim.advance(10);
     expect(waiting.response?.responses[0]?.partitions[0]?.records?.length).toBeGreaterThan(0);
     topics[0]!.partitions[0]!.fetchOffset = 1;
-    const inVain = client.send(fetch, { maxWaitMs: 500, minBytes: 1, topics }, { version: 11 });
+    const unnecessary = client.send(fetch, { maxWaitMs: 500, minBytes: 1, topics }, { version: 11 });
     sim.advance(499);
-    expect(inVain.settled).toBe(false);
+    expect(unnecessary.settled).toBe(false);
     sim.advance(2);
-    expect(inVain.response?.responses[0]?.partitions[0]?.records?.length).toBe(0);
+    expect(unnecessary.response?.responses[0]?.partitions[0]?.records?.length).toBe(0);
   });
 
-  it("answers at once when the limit for a partition is reached, though whole batches do not fill it", () => {
+  it("responds immediately at the partition limit, even if whole batches do not fill it", () => {
     for (const value of ["a", "b", "c"]) client.produceAcked("t", [value]);
     const ask = (minBytes: number, partitionMaxBytes: number) => {
       const topics = [{ topic: "t", partitions: [{ partition: 0, fetchOffset: 0, partitionMaxBytes }] }];
@@ -139,7 +139,7 @@ describe("Produce and Fetch", () => {
     expect(ask(sizeBytes + 1, 1000)).toBe(undefined);
   });
 
-  it("answers a fetch that waits when enough has come, in whichever of its partitions", () => {
+  it("completes a waiting fetch when enough data arrives in any of its partitions", () => {
     client.createTopic("u");
     const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 1000 }];
     const topics = ["t", "u"].map((topic) => ({ topic, partitions }));
@@ -154,7 +154,7 @@ describe("Produce and Fetch", () => {
     expect(sizes[0]).toBe(2 * sizes[1]!);
   });
 
-  it("reads 8 MiB in one turn at most, and waits for no more, whatever the client asks for", () => {
+  it("reads at most 8 MiB per event loop turn and waits for no more, whatever the client requests", () => {
     client.produceAcked("t", ["a"]);
     const { topicId } = client.ask(metadata, { topics: [{ name: "t" }] })!.topics[0]!;
     const { replica } = inspectNode(sim.node)!.replicas.partition(topicId, 0)!;
@@ -168,7 +168,7 @@ describe("Produce and Fetch", () => {
     expect(waiting.settled).toBe(true);
   });
 
-  it("says what is out of range, and which session does not exist", () => {
+  it("reports out-of-range offsets and unknown sessions", () => {
     const ask = (fields: object, partition: object = {}) => {
       const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 1000, ...partition }];
       return client.ask(
@@ -187,7 +187,7 @@ describe("Produce and Fetch", () => {
     expect(ask({ replicaId: 2 }).errorCode).toBe(errorCodes.INVALID_REQUEST);
   });
 
-  it("tells a client where the log that it has read parts from this one", () => {
+  it("tells a client where its log diverges", () => {
     client.produceAcked("t", ["a"]);
     const partitions = [{ partition: 0, fetchOffset: 1, lastFetchedEpoch: 0, partitionMaxBytes: 1000 }];
     const read = (change: object) =>
@@ -200,20 +200,20 @@ describe("Produce and Fetch", () => {
     expect(read({ lastFetchedEpoch: 7 })).toEqual({ epoch: 0, endOffset: 1 });
   });
 
-  it("has nothing for a client that has read from a log of which nothing is left", () => {
-    // Each start of the node is another leader epoch: the log begins in a later one than 0.
+  it("returns nothing to a client whose last epoch is older than the whole log", () => {
+    // Each restart bumps the leader epoch, so the log starts in an epoch after 0.
     sim.cutPower();
     sim.start();
     client.produceAcked("t", ["b", "c"]);
     const partitions = [{ partition: 0, fetchOffset: 1, lastFetchedEpoch: 0, partitionMaxBytes: 1000 }];
     const body = { maxWaitMs: 500, minBytes: 1, topics: [{ topic: "t", partitions }] };
-    const answer = client.ask(fetch, body, { version: 12 })!.responses[0]!.partitions[0]!;
-    expect([answer.errorCode, answer.records?.length]).toEqual([errorCodes.OFFSET_OUT_OF_RANGE, 0]);
+    const response = client.ask(fetch, body, { version: 12 })!.responses[0]!.partitions[0]!;
+    expect([response.errorCode, response.records?.length]).toEqual([errorCodes.OFFSET_OUT_OF_RANGE, 0]);
   });
 });
 
 describe("ListOffsets and OffsetForLeaderEpoch", () => {
-  it("find the ends, the first record of a time, and the latest time", () => {
+  it("find the earliest and latest offsets, an offset by timestamp, and the maximum timestamp", () => {
     client.produceAcked("t", ["a", "b", "c"]);
     client.produceAcked("t", ["d"]);
     const at = (timestamp: number) => client.offset("t", timestamp);
@@ -222,7 +222,7 @@ describe("ListOffsets and OffsetForLeaderEpoch", () => {
     expect(at(-3)).toBe(2);
   });
 
-  it("end an epoch where it ends", () => {
+  it("return the end offset of an epoch", () => {
     client.produceAcked("t", ["a", "b"]);
     const topics = [{ topic: "t", partitions: [{ partition: 0, leaderEpoch: 5 }] }];
     expect(client.ask(offsetForLeaderEpoch, { topics })!.topics[0]!.partitions[0]!).toMatchObject({
@@ -232,7 +232,7 @@ describe("ListOffsets and OffsetForLeaderEpoch", () => {
     });
   });
 
-  it("says nothing of a partition that does not exist", () => {
+  it("returns nothing for an unknown partition", () => {
     const topics = [{ name: "t", partitions: [{ partitionIndex: 7, timestamp: -1 }] }];
     expect(client.ask(listOffsets, { replicaId: -1, topics })!.topics[0]!.partitions[0]!.errorCode).toBe(
       errorCodes.UNKNOWN_TOPIC_OR_PARTITION,
@@ -261,7 +261,7 @@ describe("CreateTopics and DeleteTopics", () => {
     sim.until(() => !sim.disk.list("/data").some((name) => name.startsWith("n-")));
   });
 
-  it("refuse what makes no sense, each with its own error, and create nothing", () => {
+  it("reject invalid requests with specific errors, and create nothing", () => {
     expect(create({ numPartitions: 0 }).errorCode).toBe(errorCodes.INVALID_PARTITIONS);
     expect(create({ replicationFactor: 2 }).errorCode).toBe(errorCodes.INVALID_REPLICATION_FACTOR);
     expect(create({ name: "a b" }).errorCode).toBe(errorCodes.INVALID_TOPIC_EXCEPTION);
@@ -288,7 +288,7 @@ describe("CreatePartitions", () => {
       ...request,
     })!.results[0]!;
 
-  it("adds partitions that can be written to at once", () => {
+  it("adds partitions that are immediately writable", () => {
     expect(grow({}, { validateOnly: true })).toMatchObject({ name: "t", errorCode: 0 });
     expect(client.ask(metadata, { topics: [{ name: "t" }] })!.topics[0]!.partitions).toHaveLength(1);
     expect(grow({})).toEqual({ name: "t", errorCode: 0, errorMessage: null });
@@ -307,7 +307,7 @@ describe("CreatePartitions", () => {
     });
   });
 
-  it("refuses what makes no sense, each with its own error", () => {
+  it("rejects invalid requests with specific errors", () => {
     expect(grow({ count: 1 }).errorCode).toBe(errorCodes.INVALID_PARTITIONS);
     expect(grow({ assignments: [{ brokerIds: [1] }] }).errorCode).toBe(errorCodes.INVALID_REPLICA_ASSIGNMENT);
     expect(grow({ name: "gone" }).errorCode).toBe(errorCodes.UNKNOWN_TOPIC_OR_PARTITION);
@@ -319,7 +319,7 @@ describe("CreatePartitions", () => {
 });
 
 describe("ElectLeaders", () => {
-  it("says of each partition why nothing has to be done, or cannot be", () => {
+  it("reports per partition why an election is unnecessary or impossible", () => {
     const topicPartitions = [{ topic: "t", partitions: [0, 9] }];
     const ask = (request: object) => client.ask(electLeaders, { topicPartitions, timeoutMs: 1000, ...request })!;
     const codes = (request: object) =>
@@ -342,7 +342,7 @@ describe("DescribeConfigs and InitProducerId", () => {
     expect(ask(4, "2").errorCode).toBe(errorCodes.INVALID_REQUEST);
   });
 
-  it("give every producer an id of its own", () => {
+  it("give every producer a unique id", () => {
     const ask = () => client.ask(initProducerId, { transactionalId: null, transactionTimeoutMs: 0 })!.producerId;
     expect(ask()).not.toBe(ask());
   });
@@ -361,10 +361,10 @@ describe("a record batch without a key or value", () => {
 });
 
 describe("a disk that fails", () => {
-  it("takes a partition out of service whose log cannot be written, and leaves the others alone", () => {
+  it("takes only the partition with the unwritable log offline", () => {
     client.createTopic("other");
     const lift = sim.disk.plant({ on: "write", path: "/t-0/", code: "EIO" });
-    // The batch is acknowledged where the journal has made it durable before the segment is tried.
+    // The batch is acknowledged if the journal made it durable before the segment write.
     expect([errorCodes.NONE, errorCodes.KAFKA_STORAGE_ERROR]).toContain(client.produce("t", ["a"])?.errorCode);
     lift();
     expect(client.produce("t", ["a"])?.errorCode).not.toBe(errorCodes.NONE);
@@ -372,7 +372,7 @@ describe("a disk that fails", () => {
     expect(sim.fatal).toEqual([]);
   });
 
-  it("names a replica offline whose log failed, and serves it again after a start that can use it", () => {
+  it("reports a failed replica as offline, and serves it again after a successful restart", () => {
     client.produceAcked("t", ["before"]);
     const lift = sim.disk.plant({ on: "write", path: "/t-0/", code: "EIO" });
     client.produce("t", ["lost?"]);
@@ -391,18 +391,18 @@ describe("a disk that fails", () => {
     expect(client.consume("t")[0]).toBe("before");
   });
 
-  it("refuses writes while it is full, says so, and goes on when there is room", () => {
+  it("rejects writes and logs while it is full, and resumes when there is free space", () => {
     client.produceAcked("t", ["before"]);
     const disk = sim.disk;
     const lift = disk.plant({ on: "write", path: "/t-0/", code: "ENOSPC" });
     const big = ["x".repeat(1000)];
     sim.eventually(() => client.produce("t", big)?.errorCode === errorCodes.KAFKA_STORAGE_ERROR);
-    const said = () => sim.logger.lines.map(({ message }) => message);
-    expect(said().filter((message) => message.startsWith("the disk is full: produce"))).toHaveLength(1);
+    const logged = () => sim.logger.lines.map(({ message }) => message);
+    expect(logged().filter((message) => message.startsWith("the disk is full: produce"))).toHaveLength(1);
     expect(client.consume("t")[0]).toBe("before");
     lift();
     sim.eventually(() => client.produce("t", ["after"])?.errorCode === errorCodes.NONE);
-    expect(said()).toContain("the disk has free space again");
+    expect(logged()).toContain("the disk has free space again");
     const read = client.consume("t");
     expect([read[0], read.at(-1)]).toEqual(["before", "after"]);
   });
@@ -419,7 +419,7 @@ describe("a disk that fails", () => {
     expect(client.consume("t")).toEqual(["before", "after"]);
   });
 
-  it("ends the node where the journal cannot be synced: nothing is acknowledged from then on", () => {
+  it("stops the node and acknowledges nothing more if the journal cannot be synced", () => {
     sim.disk.plant({ on: "datasync", path: "journal", code: "EIO" });
     const pending = client.send(produce, produceBody("t", ["a"]), { version: 9 });
     sim.advance(10_000);

@@ -6,25 +6,25 @@ import { BrokerError, type BrokerErrorCode, ForgottenError } from "../errors.ts"
 import type { Endpoint } from "../metadata/image.ts";
 import { NO_NODE } from "../metadata/raft-id.ts";
 import { credentialVersion } from "../metadata/scram-credentials.ts";
-import { sayLoss } from "../partition/early-acks.ts";
+import { logPossibleLoss } from "../partition/early-acks.ts";
 import type { BrokerPorts, ClientConnection, ClientSession, PeerConnectionEvent } from "../ports.ts";
+import { authenticationServices } from "../session/authentication-services.ts";
 import { QuotaKeeper } from "../session/quotas/quota-keeper.ts";
 import { Session } from "../session/session.ts";
 import { SessionMemory } from "../session/session-memory.ts";
-import { signInTools } from "../session/sign-in-tools.ts";
 import { assembleNode, type NodeAssembly } from "./assembly.ts";
 import { BrokerStats } from "./broker-stats.ts";
-import { FolderFormat } from "./folder-format.ts";
+import { DirectoryFormat } from "./directory-format.ts";
 import { type NodeStanding, nodeStanding } from "./standing.ts";
 import { type NodeStatus, nodeStatus } from "./status.ts";
 import type { StorageTuning } from "./storage.ts";
 import { NodeMetrics } from "./telemetry/node-metrics.ts";
 
-/** How long a node that stops tries to hand over what it leads. */
+/** How long a stopping node tries to hand over its partition leaderships. */
 const LEAVE_TIMEOUT_MS = 5000;
-/** How long it waits before it asks again what is committed. */
+/** Delay before a failed read-index request is retried. */
 const READ_RETRY_MS = 100;
-/** How long it then waits for another node to lead the metadata log. */
+/** How long a stopping node waits for the Raft leadership transfer. */
 const TRANSFER_TIMEOUT_MS = 1000;
 const TRANSFER_POLL_MS = 10;
 
@@ -32,28 +32,28 @@ export interface BrokerNodeInit {
   readonly ports: BrokerPorts;
   readonly options: BrokerOptions;
   readonly storage?: StorageTuning;
-  /** The node cannot go on: end the process. Called at most once; from then on nothing is acknowledged. */
+  /** Called at most once, on a fatal error. The node acknowledges nothing afterward; exit the process. */
   readonly onFatal: (error: BrokerError) => void;
   /**
-   * The data folder is an older copy of what the cluster knows. The node has done nothing with it yet: shut it down, give the folder another id, and
-   * start again. Called at most once, and before the node is registered. {@link recover} throws the same error where it can tell by itself. Default:
-   * `onFatal`.
+   * Called at most once, before registration, if the data directory is an older copy of the one that the cluster knows.
+   * The node has not used it yet: shut down, give the directory a new id, and start again. {@link recover} throws the
+   * same error if it can detect this locally. Default: `onFatal`.
    */
   readonly onForgotten?: (error: ForgottenError) => void;
 }
 
-/** What a node consists of; null before its storage is open. For `@chronik/broker/testing`. */
+/** Returns a node's components; null before its storage is open. For `@chronik/broker/testing`. */
 export let assemblyOf: (node: BrokerNode) => NodeAssembly | null;
 
 /**
- * One node of a cluster: storage, Raft, partitions and coordinators, wired together over the node's ports. Its owner calls the
- * steps of the startup sequence in order: {@link recover}, {@link startRaft}, {@link whenLeaderKnown}, {@link register}, and then
- * hands over client connections to {@link accept}.
+ * One node of a cluster: storage, Raft, partitions and coordinators, wired together through the node's ports. The owner
+ * calls the startup steps in order: {@link recover}, {@link startRaft}, {@link whenLeaderKnown}, {@link register}, and
+ * then passes client connections to {@link accept}.
  *
  * Invariants:
- * - Nothing is sent before the storage is recovered, and no client is served before the registration of this process life is
- *   applied here.
- * - After a fatal error nothing is acknowledged any more, and the owner has been told once.
+ * - Nothing is sent before the storage is recovered, and no client is served before this incarnation's registration has
+ *   been applied locally.
+ * - After a fatal error nothing is acknowledged, and the owner has been notified once.
  */
 export class BrokerNode {
   static {
@@ -92,7 +92,7 @@ export class BrokerNode {
     this.#quotas = new QuotaKeeper({ clock, timers, stored, windows: init.options.quotaWindows });
   }
 
-  /** Startup step 2: opens and recovers the journals and the partition logs. Throws where they cannot be. */
+  /** Startup step 2: opens and recovers the journals and the partition logs. Throws on failure. */
   recover(): void {
     this.#opened = assembleNode({
       ports: this.#ports,
@@ -106,28 +106,28 @@ export class BrokerNode {
     });
   }
 
-  /** Startup step 3. From now on messages of other nodes are taken, and the clock runs. */
+  /** Startup step 3: starts Raft. From now on the node accepts peer messages and ticks. */
   startRaft(): void {
     const { loop, metadata, ticker, quorum, clocks } = this.#open();
     loop.start();
-    // Whoever asks from now on is answered by what was recovered.
+    // Publish the recovered state before serving any request.
     metadata.flush();
     ticker.start();
     quorum.start();
     clocks.start();
   }
 
-  /** `birth`: what the sender told its network of the cluster that it belongs to (`PeerNetwork.setBirth`). */
+  /** Handles a Raft message. `birth` is the sender's cluster instance id (`PeerNetwork.setBirth`). */
   onRaftMessage(message: Message, birth = 0): void {
     if (this.#opened?.quorum.isHeard(message, birth)) this.#opened.loop.step(message);
   }
 
-  /** Another node asks, which need not be a peer; see `PeerNetwork.ask`. */
-  onQuestion(question: Uint8Array, answer: (bytes: Uint8Array) => void): void {
+  /** Handles a peer request, possibly from a node that is not a member; see `PeerNetwork.ask`. */
+  onQuestion(request: Uint8Array, respond: (bytes: Uint8Array) => void): void {
     if (this.#opened === null || !this.#opened.loop.running) return;
     const { quorum, transactionAnswers } = this.#opened;
-    const isTaken = transactionAnswers.asked(question, answer) || this.metrics.asked(question, answer);
-    if (!isTaken) quorum.asked(question, answer);
+    const isHandled = transactionAnswers.asked(request, respond) || this.metrics.asked(request, respond);
+    if (!isHandled) quorum.asked(request, respond);
   }
 
   onReplicationMessage(node: number, message: ReplicationMessage): void {
@@ -143,46 +143,46 @@ export class BrokerNode {
     if (this.#opened === null) return;
     if (event.channel === "replication") this.#opened.replicas.onConnection(event);
     if (event.channel !== "raft") return;
-    // A process that comes back may have less in its log than it had acknowledged: the leader has to ask.
+    // A restarted process may have a shorter log than it acknowledged, so the leader must probe it.
     if (event.state === "up" && event.direction === "incoming") this.#opened?.loop.reportUnreachable(event.node);
     if (this.#connections.hears(event.node)) return this.#opened.quorum.onPeerConnected();
     this.#opened.leaderWatch.connectionBroke(event.node);
-    if (!this.#quorumHeard()) this.#abandonLeaving?.();
+    if (!this.#hasMajority()) this.#abandonLeaving?.();
   }
 
-  /** Startup step 5: calls back, once and never from inside this call, when a leader is known. Returns what cancels it. */
+  /** Startup step 5: calls back once, asynchronously, when a leader is known. Returns a cancel function. */
   whenLeaderKnown(callback: () => void): () => void {
     const waiter = () => {
       this.#leaderWaiters.delete(waiter);
       callback();
     };
     this.#leaderWaiters.add(waiter);
-    this.#ports.timers.defer(() => this.#tellLeaderWaiters());
+    this.#ports.timers.defer(() => this.#notifyLeaderWaiters());
     return () => this.#leaderWaiters.delete(waiter);
   }
 
-  /** Startup step 6: `done` when this process life is registered, and leads and follows what the metadata says. */
+  /** Startup step 6: calls `done` once this incarnation is registered and its replicas have taken their roles. */
   register(endpoints: readonly Endpoint[], done: () => void): void {
     const { registration, replicas, retention, producerExpiration, metadata, quorum, cleaner, foundingUsers } =
       this.#open();
     this.#whenReady(() => {
       if (quorum.isOutdated) return this.#forgotten();
       const { nodeId, directoryId } = this.#options;
-      const isNewFolder = metadata.image.nodes.get(nodeId)?.directoryId !== directoryId;
+      const isNewDirectory = metadata.image.nodes.get(nodeId)?.directoryId !== directoryId;
       registration.register(endpoints, () => {
-        replicas.start(metadata.image, { isNewFolder }, () => {
-          sayLoss(this.#ports.logger, metadata.image, this.#options.nodeId);
+        replicas.start(metadata.image, { isNewDirectory }, () => {
+          logPossibleLoss(this.#ports.logger, metadata.image, this.#options.nodeId);
           retention.start();
           producerExpiration.start();
           cleaner?.start();
           if (this.#options.peering.autoJoin) quorum.autoJoin.start();
-          quorum.whenAddressesConfirmed(() => foundingUsers.whenThere(done));
+          quorum.whenAddressesConfirmed(() => foundingUsers.whenCreated(done));
         });
       });
     });
   }
 
-  /** What it leads gets its time from a clock that has been compared with the others. */
+  /** Also compares clocks first, so that the node does not timestamp records with an unverified clock. */
   #whenReady(callback: () => void): void {
     this.#whenUpToDate(() => {
       this.#open().clocks.ask(() => {
@@ -191,7 +191,7 @@ export class BrokerNode {
     });
   }
 
-  /** A node that joins or was away must not decide anything by metadata that it has not got. Not called back after the end. */
+  /** A joining or restarted node must not act on stale metadata. Never calls back after shutdown. */
   #whenUpToDate(callback: () => void): void {
     this.#open().loop.readIndex((outcome) => {
       if (this.#isLeaving || (!outcome.ok && outcome.reason === "stopped")) return;
@@ -205,8 +205,13 @@ export class BrokerNode {
     const { timers, logger, allocate } = this.#ports;
     const { handlers, metadata } = this.#open();
     const { requestBytesMax } = this.#options;
-    const signIn = signInTools({ ports: this.#ports, options: this.#options }, metadata);
-    const shared = { memory: this.#sessionMemory, quotas: this.#quotas, signIn, requests: this.metrics.requests };
+    const authentication = authenticationServices({ ports: this.#ports, options: this.#options }, metadata);
+    const shared = {
+      memory: this.#sessionMemory,
+      quotas: this.#quotas,
+      signIn: authentication,
+      requests: this.metrics.requests,
+    };
     return new Session({ connection, handlers, requestBytesMax, timers, logger, allocate, ...shared });
   }
 
@@ -218,16 +223,17 @@ export class BrokerNode {
     return this.#opened === null ? undefined : credentialVersion(this.#opened.metadata.image, mechanism, user);
   }
 
-  /** How many connections a second clients may open from an address; undefined where no quota says it. */
+  /** The connection rate quota of an address, per second; undefined if there is none. */
   connectionRate(address: string): number | undefined {
     return this.#opened === null ? undefined : this.#quotas.connectionRate(address);
   }
 
   /**
-   * Hands over what this node leads, then stops everything and closes the storage. `done` is called once, also where nobody could
-   * take over in time; with an error where the storage could not be closed cleanly (the next start recovers it).
+   * Hands over leadership, stops all components and closes the storage. Calls `done` once, even if no node took over in
+   * time. It gets an error if the storage could not be closed cleanly; the next start then recovers it.
    *
-   * @param handedOver Called in between, while all requests are still answered: the owner ends the connections of clients, and calls `stop`.
+   * @param handedOver Called after the handover, while requests are still served. The owner closes the client
+   * connections and then calls `stop`.
    */
   shutdown(done: (error: Error | null) => void, handedOver: (stop: () => void) => void = (stop) => stop()): void {
     const opened = this.#opened;
@@ -237,22 +243,19 @@ export class BrokerNode {
   }
 
   /**
-   * Calls back when all that was acknowledged before is on the disk and the next start has little to recover, or with the reason why there is more: for
-   * whoever copies the data folder while the node runs.
+   * Flushes everything acknowledged so far, so that the next start has little to recover. Use it before copying the
+   * data directory of a running node. `done` gets an error if the checkpoint is incomplete.
    */
   checkpoint(done: (error: Error | null) => void): void {
     this.#open().wal.checkpoint(done);
   }
 
-  /**
-   * Asks the others to let this node lead the metadata log. It would do so by itself, once it has waited for a leader; this is for owners who know that there
-   * is none.
-   */
+  /** Starts a Raft election without waiting for the election timeout. For owners that know there is no leader. */
   campaign(): void {
     this.#opened?.loop.campaign();
   }
 
-  /** For people and monitoring. */
+  /** Returns the node's current state; null before its storage is open. */
   status(): NodeStatus | null {
     if (this.#opened === null) return null;
     const { loop, metadata, replicas } = this.#opened;
@@ -260,7 +263,7 @@ export class BrokerNode {
     return nodeStatus({ raft: loop.status(), image: metadata.image, replicas, self, diskFull: this.diskFull });
   }
 
-  /** Whether this node is in sync, and whether the others can do without it. Null before its storage is open. */
+  /** Reports whether this node is in sync and can safely be stopped. Null before its storage is open. */
   standing(): NodeStanding | null {
     if (this.#opened === null) return null;
     const { metadata, quorum } = this.#opened;
@@ -269,12 +272,12 @@ export class BrokerNode {
     return nodeStanding({ image: metadata.image, self: this.#options.nodeId, voters, hears });
   }
 
-  /** Whether this node takes no records now, for want of room on its disk. */
+  /** Whether this node currently rejects records because its disk is full. */
   get diskFull(): boolean {
     return this.#opened?.wal.diskFull === true;
   }
 
-  /** The nodes that the cluster gives no records now, for want of room on their disks. */
+  /** The nodes that have reported a full disk. */
   get fullNodes(): readonly number[] {
     const nodes = this.#opened?.metadata.image.nodes.values() ?? [];
     return [...nodes].filter(({ diskFull }) => diskFull).map(({ nodeId }) => nodeId);
@@ -287,7 +290,7 @@ export class BrokerNode {
     const { foundingUsers, expiredTokens } = this.#open();
     if (leadership.leader !== before.leader) {
       metadata.leaderChanged();
-      this.#tellLeaderWaiters();
+      this.#notifyLeaderWaiters();
     }
     if (leadership.ready && !before.ready) {
       controller.start(leadership.term);
@@ -314,28 +317,28 @@ export class BrokerNode {
     this.#ports.onEvent?.({
       kind: "election",
       node,
-      message: leader === null ? "looks for a leader of the metadata log" : "leads the metadata log",
+      message: leader === null ? "no metadata leader is known" : "is the metadata leader",
       fields: () => ({ term }),
     });
   }
 
-  #tellLeaderWaiters(): void {
+  #notifyLeaderWaiters(): void {
     if (this.#leadership.leader === NO_NODE) return;
     for (const waiter of [...this.#leaderWaiters]) waiter();
   }
 
-  /** Whether this node and those that talk to it could commit something. */
-  #quorumHeard(): boolean {
+  /** Whether this node and its connected peers form a majority. */
+  #hasMajority(): boolean {
     const { voters } = this.#open().quorum.configuration;
     const { nodeId } = this.#options;
-    const heard = voters.filter((node) => node === nodeId || this.#connections.hears(node));
-    return heard.length > voters.length / 2;
+    const connected = voters.filter((node) => node === nodeId || this.#connections.hears(node));
+    return connected.length > voters.length / 2;
   }
 
-  /** Moves partitions, then Raft leadership, to others. There is nobody to move anything to in a cluster of one. */
+  /** Hands over partition leadership and then Raft leadership. A single node has nothing to hand over. */
   #leave(opened: NodeAssembly, done: () => void): void {
     const isAlone = membersOf(opened.quorum.configuration).length <= 1;
-    if (isAlone || !this.#quorumHeard()) return done();
+    if (isAlone || !this.#hasMajority()) return done();
     let left = false;
     const once = () => {
       if (left) return;
@@ -366,9 +369,9 @@ export class BrokerNode {
     const { ticker, leaderWatch, groups, transactions, retention, producerExpiration, replicas } = opened;
     const { metadata, loop, wal, raftLog, memory } = opened;
     const { nodeId, incarnation } = this.#options;
-    // Who never registered has changed nothing: what was said of the life before it still holds.
+    // A process that never registered changed nothing, so the previous clean-shutdown marker still applies.
     const isRegistered = metadata.image.nodes.get(nodeId)?.incarnation === incarnation;
-    const farewell = isRegistered ? incarnation : (wal.farewell ?? "");
+    const shutdownMarker = isRegistered ? incarnation : (wal.farewell ?? "");
     registration.stop();
     opened.diskReport.stop();
     controller.stop();
@@ -396,14 +399,14 @@ export class BrokerNode {
           memory.close();
           done(walError ?? raftError);
         });
-      if (walError === null && !wal.namesPlaces) this.#admitEarlierReleases(closeRaftLog);
+      if (walError === null && !wal.namesPlaces) this.#allowDowngrade(closeRaftLog);
       else closeRaftLog();
-    }, farewell);
+    }, shutdownMarker);
   }
 
-  #admitEarlierReleases(next: () => void): void {
+  #allowDowngrade(next: () => void): void {
     const { disk, logger } = this.#ports;
-    new FolderFormat(disk, this.#options.dataFolder).lower((error) => {
+    new DirectoryFormat(disk, this.#options.dataFolder).lower((error) => {
       if (error !== null) {
         const { message } = error;
         logger.warn(
@@ -420,9 +423,10 @@ export class BrokerNode {
   #forgotten(): void {
     if (this.#isOutdated || this.#isLeaving) return;
     this.#isOutdated = true;
-    SIMULATION: globalThis.chronikSometimes?.("a node has an older copy of its data folder");
+    SIMULATION: globalThis.chronikSometimes?.("a node has a stale copy of its data directory");
     const message =
-      "the data folder is an older copy, such as a restored backup or snapshot; this node fetches the missing records from the other nodes";
+      "the data directory is an older copy, such as a restored backup or snapshot; this node fetches the " +
+      "missing records from the other nodes";
     const error = new ForgottenError(message, { keepsLogs: false });
     if (this.#onForgotten === undefined) this.#fail(error.code, error);
     else this.#onForgotten(error);

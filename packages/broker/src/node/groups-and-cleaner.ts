@@ -17,12 +17,12 @@ const MS_PER_MINUTE = 60_000;
 /** Kafka's default of `offsets.retention.check.interval.ms`. */
 const OFFSETS_RETENTION_CHECK_INTERVAL_MS = 600_000;
 
-/** The consumer groups of this node, as records of its partitions of `__consumer_offsets`. */
+/** Creates the group coordinator, which stores its state in the local partitions of `__consumer_offsets`. */
 export function makeGroups(
   services: Services,
   directory: ImageCoordinatorDirectory,
   retentionTime: RetentionTime,
-  transactions: AddPartitions = nobody(services.ports.timers),
+  transactions: AddPartitions = noCoordinators(services.ports.timers),
 ): GroupCoordinator {
   const { options, ports, replicas, image } = services;
   const { clock, timers, random, logger, clientTime } = ports;
@@ -37,7 +37,7 @@ export function makeGroups(
       SIMULATION: globalThis.chronikSometimes?.("groups that are loaded wait for the disk");
     },
   });
-  /** Members and offsets grow older by what is skipped; what the node waits for itself does not. */
+  /** Skipped time ages members and offsets, but does not affect the node's own timeouts. */
   const skipping = (time: ClientTime) => ({
     clock: skippingClock(clock, time),
     retentionTime: { nowMs: () => retentionTime.nowMs() + time.skippedMs },
@@ -63,8 +63,8 @@ export function makeGroups(
   });
 }
 
-/** The coordinators of transactions where there are none: whoever asks for them tries again. */
-function nobody(timers: Timers): AddPartitions {
+/** Stand-in for absent transaction coordinators, which responds with a retriable error. */
+function noCoordinators(timers: Timers): AddPartitions {
   return {
     addPartitions: ({ partitions }, done) => {
       timers.defer(() => done(partitions.map(() => errorCodes.COORDINATOR_NOT_AVAILABLE)));
@@ -72,7 +72,7 @@ function nobody(timers: Timers): AddPartitions {
   };
 }
 
-/** What compacts this node's logs; null where it compacts none. */
+/** Creates the log cleaner; null if compaction is disabled. */
 export function makeCleaner(
   { ports, config, replicas }: Services,
   { retentionTime, wal }: { readonly retentionTime: RetentionTime; readonly wal: Pick<Wal, "checkpoint"> },

@@ -11,12 +11,12 @@ interface KafkaApi {
   readonly max: number;
 }
 
-/** What a broker of Apache Kafka says to ApiVersions; `scripts/foreign-clients/KafkaApis.java` writes it. */
+/** Apache Kafka's ApiVersions response, recorded by `scripts/foreign-clients/KafkaApis.java`. */
 const KAFKA: { apis: KafkaApi[] } = JSON.parse(read("../testing/kafka-apis.json"));
-const PAGE = "../../../../docs/clients.md";
-const HEADING = "## APIs that are missing";
+const PAGE = "../../../../docs/reference/clients.md";
+const HEADING = "## Missing APIs";
 
-it("docs/clients.md lists the APIs and versions of a Kafka broker that a node does not have", () => {
+it("docs/reference/clients.md lists the APIs and versions of a Kafka broker that a node does not have", () => {
   const sim = new SimNode({ seed: 7 });
   sim.start();
   const software = { clientSoftwareName: "test", clientSoftwareVersion: "1" };

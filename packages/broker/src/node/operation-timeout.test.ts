@@ -3,9 +3,9 @@ import { describe, expect, it, vi } from "vitest";
 import { SimClient } from "../testing/sim-client.ts";
 import { SimNode } from "../testing/sim-node.ts";
 
-/** More than a node begins on one turn of its event loop. */
+/** More topics than a node starts in one event loop turn. */
 const NAMES = Array.from({ length: 300 }, (_, i) => `topic-${i}`);
-/** What each operation of a slow disk takes. */
+/** Latency of each operation on the slow disk. */
 const DISK_MS = 200;
 
 function setUp() {
@@ -43,7 +43,7 @@ describe.each([0, -1])("an admin request with a timeout of %i ms, on a slow disk
     client.produceAcked("t", ["a", "b", "c"]);
     slowDown();
     const topics = [{ name: "t", partitions: [{ partitionIndex: 0, offset: 2 }] }];
-    const answer = client.ask(deleteRecords, { topics, timeoutMs })!;
-    expect(answer.topics[0]!.partitions).toMatchObject([{ errorCode: 0, lowWatermark: 2 }]);
+    const response = client.ask(deleteRecords, { topics, timeoutMs })!;
+    expect(response.topics[0]!.partitions).toMatchObject([{ errorCode: 0, lowWatermark: 2 }]);
   });
 });

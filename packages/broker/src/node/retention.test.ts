@@ -46,7 +46,7 @@ function fetchFrom(fetchOffset: number, lastFetchedEpoch = -1) {
 const offsets = () => [client.offset("t", EARLIEST), client.offset("t", LATEST)];
 
 describe("retention", () => {
-  it("deletes what is too old, the segment that is written to included, and new records go on at their offsets", () => {
+  it("deletes expired segments, including the active one, and continues at the next offset", () => {
     sim.advance(5000);
     expect(offsets()).toEqual([0, 3]);
     configure("retention.ms", "1000");
@@ -58,28 +58,28 @@ describe("retention", () => {
     expect(client.consume("t")).toEqual(["d"]);
   });
 
-  it("deletes what is too much", () => {
+  it("deletes segments beyond retention.bytes", () => {
     configure("retention.bytes", "0");
     sim.eventually(() => client.offset("t", EARLIEST) === 3);
   });
 
-  it("says what it deletes, and why", () => {
-    const said = () => sim.logger.lines.filter(({ message }) => message === "records deleted by retention");
+  it("logs what it deletes, and why", () => {
+    const logged = () => sim.logger.lines.filter(({ message }) => message === "records deleted by retention");
     configure("retention.ms", "1000");
-    sim.eventually(() => said().length > 0);
+    sim.eventually(() => logged().length > 0);
     client.produceAcked("t", ["d"]);
     configure("retention.ms", "-1");
     configure("retention.bytes", "0");
-    sim.eventually(() => said().length > 1);
+    sim.eventually(() => logged().length > 1);
     sim.advance(5000);
     const where = { topic: "t", partition: 0 };
-    expect(said().map(({ level, fields }) => ({ level, fields }))).toEqual([
+    expect(logged().map(({ level, fields }) => ({ level, fields }))).toEqual([
       { level: "info", fields: { ...where, firstOffset: 0, lastOffset: 2, reason: "older than retention.ms=1000" } },
       { level: "info", fields: { ...where, firstOffset: 3, lastOffset: 3, reason: "more than retention.bytes=0" } },
     ]);
   });
 
-  it("is the same after the power was cut", () => {
+  it("survives a power failure", () => {
     configure("retention.bytes", "0");
     sim.eventually(() => client.offset("t", EARLIEST) === 3);
     sim.advance(100);
@@ -91,7 +91,7 @@ describe("retention", () => {
 });
 
 describe("DeleteRecords", () => {
-  it("moves the start of the log, into a batch even, and says where it is", () => {
+  it("moves the log start offset, even into a batch, and returns it", () => {
     expect(deleteBefore(2)).toEqual([0, 2]);
     expect(offsets()).toEqual([2, 3]);
     expect(deleteBefore(1)).toEqual([0, 2]);
@@ -101,7 +101,7 @@ describe("DeleteRecords", () => {
 
   it.each<[string, number, number, string?, number?]>([
     ["an offset beyond the high watermark", errorCodes.OFFSET_OUT_OF_RANGE, 4],
-    ["an offset that means nothing", errorCodes.OFFSET_OUT_OF_RANGE, -2],
+    ["an invalid offset", errorCodes.OFFSET_OUT_OF_RANGE, -2],
     ["an unknown topic", errorCodes.UNKNOWN_TOPIC_OR_PARTITION, 0, "absent"],
     ["an unknown partition", errorCodes.UNKNOWN_TOPIC_OR_PARTITION, 0, "t", 7],
   ])("refuses %s", (_, error, offset, topic, partition) => {
@@ -117,26 +117,26 @@ describe("DeleteRecords", () => {
 });
 
 describe("a consumer whose last record was deleted", () => {
-  /** Each start of the node is another leader epoch. */
-  it("is not told that its log was cut, neither when it reads on nor when it asks", () => {
-    const question = (leaderEpoch: number) => {
+  /** Each restart bumps the leader epoch. */
+  it("is not told of a truncation, by Fetch or by OffsetForLeaderEpoch", () => {
+    const request = (leaderEpoch: number) => {
       return { replicaId: -1, topics: [{ topic: "t", partitions: [{ partition: 0, leaderEpoch }] }] };
     };
-    const epochOf = () => client.ask(offsetForLeaderEpoch, question(100))!.topics[0]!.partitions[0]!;
+    const epochOf = () => client.ask(offsetForLeaderEpoch, request(100))!.topics[0]!.partitions[0]!;
     const { leaderEpoch: before } = epochOf();
     sim.cutPower();
     sim.start();
     client.produceAcked("t", ["d"]);
     expect(epochOf().leaderEpoch).toBeGreaterThan(before);
     expect(deleteBefore(3)).toEqual([0, 3]);
-    expect(client.ask(offsetForLeaderEpoch, question(before))!.topics[0]!.partitions[0]).toMatchObject({
+    expect(client.ask(offsetForLeaderEpoch, request(before))!.topics[0]!.partitions[0]).toMatchObject({
       errorCode: 0,
       leaderEpoch: before,
       endOffset: 3,
     });
-    const answer = fetchFrom(3, before);
-    expect(answer).toMatchObject({ errorCode: 0 });
-    expect(answer.divergingEpoch.epoch).toBe(-1);
-    expect(answer.records!.length).toBeGreaterThan(0);
+    const response = fetchFrom(3, before);
+    expect(response).toMatchObject({ errorCode: 0 });
+    expect(response.divergingEpoch.epoch).toBe(-1);
+    expect(response.records!.length).toBeGreaterThan(0);
   });
 });

@@ -1,6 +1,6 @@
 import type { Quorum } from "../cluster/quorum/quorum.ts";
 import type { RaftGroup } from "../cluster/raft/raft-group.ts";
-import type { JudgedClock } from "../cluster/time/cluster-clock.ts";
+import type { VerifiedClock } from "../cluster/time/cluster-clock.ts";
 import type { Services } from "../handlers/services.ts";
 import { countMachines } from "../metadata/apply/machines.ts";
 import { LEVELS } from "../metadata/feature-level.ts";
@@ -12,9 +12,9 @@ import { NO_NODE } from "../metadata/raft-id.ts";
 import { TopicCreator } from "../metadata/topic-creator.ts";
 import type { ReplicaManager } from "../partition/replica-manager.ts";
 
-/** What the handlers of this node work with. */
+/** Creates the services that request handlers use. */
 export function makeServices(
-  { ports, options, stats }: Pick<Services, "ports" | "options" | "stats"> & { ports: { clock: JudgedClock } },
+  { ports, options, stats }: Pick<Services, "ports" | "options" | "stats"> & { ports: { clock: VerifiedClock } },
   parts: { config: LiveConfig; metadata: MetadataLog; loop: RaftGroup; replicas: ReplicaManager; quorum: Quorum },
 ): Services {
   const { config, metadata, loop, replicas, quorum } = parts;

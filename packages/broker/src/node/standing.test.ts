@@ -10,7 +10,7 @@ function clusterOf(options: { nodes: number; minInsyncReplicas: number }): TestC
   return cluster;
 }
 
-/** All nodes that are up hear each other. */
+/** All nodes that are up are connected to each other. */
 function standingOf({ image }: TestCluster, self: number, voters = [...image.nodes.keys()]) {
   return nodeStanding({ image, self, voters, hears: (node) => image.nodes.get(node)?.fenced === false });
 }
@@ -18,12 +18,12 @@ function standingOf({ image }: TestCluster, self: number, voters = [...image.nod
 const FREE = { hearsMajority: true, behind: 0, needing: 0, alone: 0, hasDecidingVote: false };
 
 describe("a node of three", () => {
-  it("is in sync, and nobody needs it, while all are up", () => {
+  it("is in sync and can stop while all are up", () => {
     const cluster = clusterOf({ nodes: 3, minInsyncReplicas: 2 }).topicOn(1, 2, 3);
     for (const node of [1, 2, 3]) expect(standingOf(cluster, node)).toEqual({ ...FREE, replicas: 1 });
   });
 
-  it("is needed while another one is away, and until that has caught up", () => {
+  it("is needed while another is offline, and until that one has caught up", () => {
     const cluster = clusterOf({ nodes: 3, minInsyncReplicas: 2 }).topicOn(1, 2, 3);
     cluster.fence(3);
     expect(standingOf(cluster, 1)).toEqual({ ...FREE, replicas: 1, needing: 1, hasDecidingVote: true });
@@ -35,14 +35,14 @@ describe("a node of three", () => {
     expect(standingOf(cluster, 3)).toEqual({ ...FREE, replicas: 1 });
   });
 
-  it("can stop while one in-sync replica is left, where that is enough for producers", () => {
+  it("can stop with one in-sync replica left, if that is enough for producers", () => {
     const cluster = clusterOf({ nodes: 3, minInsyncReplicas: 1 }).topicOn(1, 2, 3);
     cluster.fence(3);
     cluster.unfence(3);
     expect(standingOf(cluster, 1).needing).toBe(0);
   });
 
-  it("counts no replica that has crashed and is not compared yet", () => {
+  it("does not count unproven replicas", () => {
     const cluster = clusterOf({ nodes: 3, minInsyncReplicas: 2 }).topicOn(1, 2, 3);
     cluster.crash(3);
     expect(cluster.state).toBe("1@0 [1,2,3] unproven 3");
@@ -50,7 +50,7 @@ describe("a node of three", () => {
     expect(standingOf(cluster, 1).needing).toBe(1);
   });
 
-  it("is not in sync while it is fenced, and knows nothing for sure where it hears nobody", () => {
+  it("is not in sync while fenced, and reports when it lacks a majority", () => {
     const cluster = clusterOf({ nodes: 3, minInsyncReplicas: 1 }).topicOn(1);
     cluster.fence(1);
     expect(standingOf(cluster, 1).behind).toBe(1);
@@ -59,7 +59,7 @@ describe("a node of three", () => {
   });
 });
 
-describe("a partition that nobody leads", () => {
+describe("a partition without a leader", () => {
   it("is not in sync on a node that has lost its disk, though the node is the last of the ISR", () => {
     const cluster = clusterOf({ nodes: 2, minInsyncReplicas: 1 }).topicOn(1, 2);
     cluster.fence(2);
@@ -69,20 +69,20 @@ describe("a partition that nobody leads", () => {
   });
 });
 
-describe("what waiting does not change", () => {
-  it("holds up nobody: a partition without another replica, and a cluster of one", () => {
+describe("a restart is not delayed by", () => {
+  it("a partition without another replica, or a single-node cluster", () => {
     const cluster = clusterOf({ nodes: 1, minInsyncReplicas: 2 }).topicOn(1);
     expect(standingOf(cluster, 1)).toEqual({ ...FREE, replicas: 1, alone: 1 });
   });
 
-  it("holds up nobody: of two voters either is needed, and of two replicas with min.insync.replicas=2", () => {
+  it("a quorum of two voters, or two replicas with min.insync.replicas=2", () => {
     const cluster = clusterOf({ nodes: 2, minInsyncReplicas: 2 }).topicOn(1, 2);
     expect(standingOf(cluster, 1)).toEqual({ ...FREE, replicas: 1 });
     cluster.fence(2);
     expect(standingOf(cluster, 1)).toMatchObject({ needing: 1, hasDecidingVote: true });
   });
 
-  it("holds up nobody: a learner has no vote", () => {
+  it("the vote of a learner", () => {
     const cluster = clusterOf({ nodes: 3, minInsyncReplicas: 1 });
     cluster.fence(2);
     expect(standingOf(cluster, 3, [1, 2]).hasDecidingVote).toBe(false);

@@ -2,19 +2,21 @@ import type { NodeId } from "@chronik/raft-core";
 import { leastInSync } from "../metadata/apply/eligible-replicas.ts";
 import { type MetadataImage, NO_LEADER, type PartitionImage } from "../metadata/image.ts";
 
-/** How a node stands in its cluster, for whoever restarts nodes one after the other. */
+/** Whether a node is in sync and can safely be stopped, for rolling restarts. */
 export interface NodeStanding {
-  /** Whether the node hears a majority of the voters. Otherwise it cannot know how the rest stands. */
+  /** Whether the node is connected to a majority of the voters. If not, the other fields may be stale. */
   readonly hearsMajority: boolean;
   /** Replicas on this node. */
   readonly replicas: number;
-  /** Those of them that are not in sync. */
+  /** Replicas on this node that are out of sync. */
   readonly behind: number;
-  /** Partitions that nobody could lead, or that would take no records with acks=all, if the node stopped now, and that would if it stopped later. */
+  /**
+   * Partitions that would lose their leader or reject acks=all writes if the node stopped now, but not if it waited.
+   */
   readonly needing: number;
-  /** Partitions that have no other replica: nobody can use them while the node is away. */
+  /** Partitions without another replica, which are unavailable while the node is down. */
   readonly alone: number;
-  /** Whether the others could decide nothing if the node stopped now, and could if it stopped later. */
+  /** Whether the quorum would lose its majority if the node stopped now, but not if it waited. */
   readonly hasDecidingVote: boolean;
 }
 
@@ -22,7 +24,7 @@ export interface StandingOptions {
   readonly image: MetadataImage;
   readonly self: NodeId;
   readonly voters: readonly NodeId[];
-  /** Whether another node talks to this one. */
+  /** Whether another node is connected. */
   readonly hears: (node: NodeId) => boolean;
 }
 
@@ -55,7 +57,7 @@ function majorityOf(voters: readonly NodeId[]): number {
   return Math.floor(voters.length / 2) + 1;
 }
 
-/** How many other replicas can be in sync at best. Those that are being added need some time for that. */
+/** The maximum number of other in-sync replicas, excluding those that are being added. */
 function othersPossible({ replicas, reassignment }: PartitionImage): number {
   return Math.max(0, replicas.length - (reassignment?.adding.length ?? 0) - 1);
 }
@@ -64,7 +66,10 @@ function othersInSync(partition: PartitionImage, self: NodeId): number {
   return partition.isr.filter((node) => node !== self && isInSync(partition, node)).length;
 }
 
-/** After a crash a replica stays in the ISR, and may yet lack something. Where nobody leads, the last member of the ISR is away, or has lost its log. */
+/**
+ * An unproven replica stays in the ISR but may lack records. Without a leader, the last ISR member is offline or has
+ * lost its log.
+ */
 function isInSync({ leader, isr, unproven }: PartitionImage, node: NodeId): boolean {
   return leader !== NO_LEADER && isr.includes(node) && !unproven?.includes(node);
 }

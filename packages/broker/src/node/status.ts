@@ -3,28 +3,28 @@ import type { MetadataImage } from "../metadata/image.ts";
 import { NO_NODE } from "../metadata/raft-id.ts";
 import type { ReplicaManager } from "../partition/replica-manager.ts";
 
-/** A node at one moment, for people and monitoring. Plain data. */
+/** A plain-data snapshot of a node's state, for operators and monitoring. */
 export interface NodeStatus {
   readonly nodeId: NodeId;
   readonly raft: {
     readonly role: string;
     readonly term: number;
-    /** Null where none is known. */
+    /** Null if no leader is known. */
     readonly leader: NodeId | null;
     readonly commitIndex: number;
     readonly appliedIndex: number;
     readonly lastIndex: number;
   };
-  /** This node takes no records now, for want of room on its disk. */
+  /** Whether this node currently rejects records because its disk is full. */
   readonly diskFull: boolean;
   readonly nodes: readonly {
     readonly nodeId: NodeId;
     readonly nodeEpoch: number;
     readonly fenced: boolean;
-    /** The cluster does without it, since it has said that its disk is full. */
+    /** Whether the node has reported a full disk. */
     readonly diskFull: boolean;
   }[];
-  /** What the cluster has agreed on that all of its nodes can read. */
+  /** The cluster's feature level. */
   readonly featureLevel: number;
   readonly topicCount: number;
   readonly partitions: readonly PartitionStatus[];
@@ -40,11 +40,11 @@ export interface PartitionStatus {
   readonly isr: readonly NodeId[];
   /** Replicas whose logs cannot be used. */
   readonly failed: readonly NodeId[];
-  /** Replicas outside of the ISR that have all that is committed. */
+  /** Eligible leader replicas: outside the ISR, but with all committed records. */
   readonly elr: readonly NodeId[];
-  /** The last election of a leader that may have lacked acknowledged records: what was beyond its log's end is lost. Null for none. */
+  /** The last unclean election, or null. Records beyond `endOffset` were lost. */
   readonly uncleanElection: { readonly leaderEpoch: number; readonly endOffset: number } | null;
-  /** Of the log on this node: `online`, `offline` or `quarantined`. */
+  /** State of the local log: `online`, `offline` or `quarantined`. */
   readonly logState: string;
   readonly logStartOffset: number;
   readonly highWatermark: number;

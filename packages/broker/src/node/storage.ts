@@ -1,5 +1,5 @@
 import {
-  DamageError,
+  CorruptionError,
   type Disk,
   type JournalOptions,
   type PartitionLog,
@@ -15,28 +15,28 @@ import type { BrokerOptions } from "../config/broker-options.ts";
 import { ForgottenError } from "../errors.ts";
 import { kafkaBatchFraming } from "../partition/batch-framing.ts";
 import type { BrokerPorts } from "../ports.ts";
-import { FolderFormat } from "./folder-format.ts";
+import { DirectoryFormat } from "./directory-format.ts";
 
-/** How the storage is laid out, where the defaults are not wanted: on a small device, or a simulated one. */
+/** Overrides of the storage defaults, for small or simulated devices. */
 export interface StorageTuning {
   readonly journal?: Partial<JournalOptions>;
   readonly raftJournal?: Partial<JournalOptions>;
-  /** The most payload in one frame of the Raft log; must fit a file of its journal. */
+  /** Maximum payload of a Raft log frame; must fit in one file of its journal. */
   readonly raftFrameBytesMax?: number;
   /** Number of entries between two snapshots of the metadata log. A tenth as many are kept before a snapshot. */
   readonly raftSnapshotEntries?: number;
-  /** When the write-ahead log does what it does on its own. */
+  /** Thresholds for the write-ahead log's background work. */
   readonly wal?: Partial<Omit<WalOptions, "journal" | "log">>;
-  /** What followers are sent: a message must fit a file of their journals. */
+  /** Limits on what is sent to followers. A message must fit in one file of their journals. */
   readonly replication?: Partial<SourceLimits>;
 }
 
-/** What is opened, and who hears of it when it fails. */
+/** The inputs of {@link openStorage}. */
 export interface StorageInit {
   readonly ports: Pick<BrokerPorts, "disk" | "timers" | "clock" | "logger" | "allocate">;
   readonly options: BrokerOptions;
   readonly storage: StorageTuning;
-  /** Nothing can be written any more: the node has to end. */
+  /** Called when nothing can be written anymore; the node must stop. */
   readonly onFailure: (code: "storageFailed", error: Error) => void;
 }
 
@@ -46,35 +46,35 @@ export interface StorageListeners {
   readonly onDiskFull: (diskFull: boolean) => void;
 }
 
-/** What a node has on its disk. */
+/** A node's open storage. */
 export interface Storage {
   readonly memory: NodeMemory;
   readonly raftLog: DurableRaftLog;
   readonly wal: Wal;
-  /** To be called on the turn on which the storage is opened: what there is to hear comes later. */
+  /** Must be called in the event loop turn in which the storage is opened, before any event can fire. */
   readonly listen: (listeners: StorageListeners) => void;
 }
 
 /**
- * Opens and recovers both journals and all logs. Throws where that cannot be done, and leaves nothing open then.
+ * Opens and recovers both journals and all logs. On failure it throws and leaves nothing open.
  *
- * @throws ForgottenError where the metadata log has lost something, and other nodes have it.
+ * @throws ForgottenError if the storage has lost data that other nodes may still have.
  */
 export function openStorage(init: StorageInit): Storage {
   const { ports, options } = init;
   const { disk, logger } = ports;
   disk.makeFolder(options.dataFolder);
   const memory = new NodeMemory({ ...options, disk, logger });
-  let told: StorageListeners | undefined;
+  let registered: StorageListeners | undefined;
   const listen = (listeners: StorageListeners) => {
-    told = listeners;
+    registered = listeners;
   };
   try {
     const raftLog = openMetadataLog(init, memory);
     const wal = openWal(init, {
       ...{ memory, raftLog },
-      onPartitionFault: (log, error) => told!.onPartitionFault(log, error),
-      onDiskFull: (diskFull) => told!.onDiskFull(diskFull),
+      onPartitionFault: (log, error) => registered!.onPartitionFault(log, error),
+      onDiskFull: (diskFull) => registered!.onDiskFull(diskFull),
     });
     return { memory, raftLog, wal, listen };
   } catch (error) {
@@ -84,19 +84,19 @@ export function openStorage(init: StorageInit): Storage {
 }
 
 /**
- * Others count on this node's metadata log also while its disk is full: so much is there for it beforehand, and holds all that is written until a checkpoint
- * frees its files.
+ * Space preallocated for the metadata log, on which other nodes depend even while the disk is full. It holds everything
+ * written until a checkpoint frees its files.
  */
 const RAFT_RESERVE_BYTES = 16 * 1024 * 1024;
 
 function openMetadataLog({ ports, options, storage, onFailure }: StorageInit, memory: NodeMemory): DurableRaftLog {
   const { disk, timers } = ports;
-  const folder = `${options.dataFolder}/raft`;
+  const directory = `${options.dataFolder}/raft`;
   let raftLog: DurableRaftLog;
   try {
     raftLog = openRaftLog({
       disk,
-      folder,
+      folder: directory,
       timers,
       defer: (callback) => timers.defer(callback),
       onFailure: (error) => onFailure("storageFailed", error),
@@ -105,35 +105,36 @@ function openMetadataLog({ ports, options, storage, onFailure }: StorageInit, me
       ...(storage.raftFrameBytesMax !== undefined && { frameBytesMax: storage.raftFrameBytesMax }),
     });
   } catch (error) {
-    const isDamaged = error instanceof DamageError || error instanceof RaftLogError;
-    if (!isDamaged || !hasOthers(options)) throw error;
+    const isCorrupt = error instanceof CorruptionError || error instanceof RaftLogError;
+    if (!isCorrupt || !hasOthers(options)) throw error;
     const aside = putAside(disk, {
       dataFolder: options.dataFolder,
       names: ["raft"],
       suffix: `damaged-${memory.starts}`,
     });
-    const message = `the metadata log of this node is damaged (${error.message}); it was renamed to ${aside}`;
+    const message = `the metadata log of this node is corrupt (${error.message}); it was renamed to ${aside}`;
     throw new ForgottenError(message, { keepsLogs: true, cause: error });
   }
   if (memory.raft === null || !hasForgotten(raftLog, memory.raft)) return raftLog;
   raftLog.abandon();
-  SIMULATION: globalThis.chronikSometimes?.("the metadata log has lost its end");
-  const lost = `the metadata log in ${folder} has lost its end: it was written up to entry ${memory.raft.lastIndex}`;
+  SIMULATION: globalThis.chronikSometimes?.("the metadata log has lost its tail");
+  const lost = `the metadata log in ${directory} has lost its end: it was written up to entry ${memory.raft.lastIndex}`;
   if (hasOthers(options)) throw new ForgottenError(lost, { keepsLogs: true });
   throw new RaftLogError(
-    `${lost}, and ends at ${raftLog.lastIndex()} now. Put the missing files back, or name other nodes of the cluster with --join; ` +
-      `to start with the remaining entries, remove ${options.dataFolder}/memory: later changes, such as new topics, are lost then`,
+    `${lost}, and ends at ${raftLog.lastIndex()} now. Put the missing files back, or name other nodes of the ` +
+      `cluster with --join; to start with the remaining entries, remove ${options.dataFolder}/memory: later ` +
+      "changes, such as new topics, are lost then",
   );
 }
 
-/** A folder that was used under this id has a journal. Without one all logs would begin anew, and their node would not know that it had any. */
+/** A directory that was used under this id must have a journal. Otherwise all logs would silently start empty. */
 function requireJournal(disk: Disk, dataFolder: string, memory: NodeMemory): void {
   const file = `${dataFolder}/journal`;
   if (memory.raft === null || disk.list(file).length > 0) return;
-  throw new DamageError("journalDamaged", { file, position: 0 }, "all of its files are missing; put them back");
+  throw new CorruptionError("journalDamaged", { file, position: 0 }, "all of its files are missing; put them back");
 }
 
-/** What cannot be used stays under another name: somebody may want to look at it. Returns the new names. */
+/** Renames unusable files, keeping them for inspection. Returns the new names. */
 function putAside(
   disk: Disk,
   {
@@ -149,15 +150,15 @@ function putAside(
 }
 
 const MIB = 1024 * 1024;
-/** Of a batch in the journal, with what stands around it. */
+/** Maximum size of a batch in the journal, including framing. */
 const BATCH_BYTES_MAX = 256 * MIB;
 const JOURNAL_FILE_BYTES_MIN = 64 * MIB;
-/** Of all files that are kept ready. */
+/** Total size of the preallocated files. */
 const JOURNAL_READY_BYTES = 512 * MIB;
 
 /**
- * A batch lies in one journal file, and may be as large as a request: up to 256 MiB, so that who sets no limit to requests does not get journal files of
- * gigabytes. Larger files are fewer.
+ * Sizes the journal. A batch must fit in one file and may be as large as a request. The size is capped at 256 MiB, so
+ * that an unlimited request size does not cause gigabyte files. Larger files mean fewer of them.
  */
 export function journalSizes(
   requestBytesMax: number,
@@ -171,14 +172,14 @@ export function journalSizes(
   };
 }
 
-/** Whether somebody else may have the metadata log. */
+/** Whether another node may have the metadata log. */
 function hasOthers({ nodeId, peering }: BrokerOptions): boolean {
   return peering.bootstrapServers.length > 0 || [...peering.voters.keys()].some((voter) => voter !== nodeId);
 }
 
 function openWal(
   { ports, options, storage, onFailure }: StorageInit,
-  { memory, raftLog, ...heard }: Pick<Storage, "memory" | "raftLog"> & StorageListeners,
+  { memory, raftLog, ...listeners }: Pick<Storage, "memory" | "raftLog"> & StorageListeners,
 ): Wal {
   const { disk, timers, clock, logger, allocate } = ports;
   try {
@@ -204,17 +205,19 @@ function openWal(
         },
       },
       onFailure: (error) => onFailure("storageFailed", error),
-      ...heard,
-      beforeInPlace: (done) => new FolderFormat(disk, options.dataFolder).raise(done),
+      ...listeners,
+      beforeInPlace: (done) => new DirectoryFormat(disk, options.dataFolder).raise(done),
       log: (level, message, fields) => logger[level](message, fields),
     });
   } catch (error) {
     raftLog.abandon();
-    if (!(error instanceof DamageError) || !hasOthers(options)) throw error;
-    SIMULATION: globalThis.chronikSometimes?.("a damaged journal is put aside, and the others fill the logs again");
+    if (!(error instanceof CorruptionError) || !hasOthers(options)) throw error;
+    SIMULATION: globalThis.chronikSometimes?.("a corrupt journal is set aside and the logs are fetched again");
     const names = ["journal", "checkpoint", "checkpoint.next", "recovered"];
     const aside = putAside(disk, { dataFolder: options.dataFolder, names, suffix: `damaged-${memory.starts}` });
-    const message = `the journal of this node is damaged (${error.message})${aside === "" ? "" : `; its remaining files were renamed to ${aside}`}`;
+    const message =
+      "the journal of this node is corrupt " +
+      `(${error.message})${aside === "" ? "" : `; its remaining files were renamed to ${aside}`}`;
     throw new ForgottenError(message, { keepsLogs: false, cause: error });
   }
 }

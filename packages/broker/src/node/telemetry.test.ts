@@ -4,7 +4,7 @@ import { SimClient } from "../testing/sim-client.ts";
 import { SimNode } from "../testing/sim-node.ts";
 import { observeBroker } from "./telemetry.ts";
 
-/** A meter that collects when the test says so. */
+/** A meter that collects on demand. */
 class TestMeter {
   readonly #callbacks = new Set<BatchObservableCallback>();
 
@@ -34,7 +34,7 @@ class TestMeter {
 }
 
 describe("observeBroker", () => {
-  it("tells what went through the node, and nothing after it was ended", () => {
+  it("exports the node's metrics until the export is stopped", () => {
     const sim = new SimNode({ seed: 1 });
     sim.start();
     const client = new SimClient(sim);

@@ -14,12 +14,16 @@ const COUNTERS: readonly (readonly [name: string, unit: string, read: (stats: Br
 ];
 
 const GAUGES: readonly (readonly [name: string, description: string, read: (status: NodeStatus) => number])[] = [
-  ["chronik.raft.term", "The term of the metadata log", ({ raft }) => raft.term],
-  ["chronik.raft.leader", "1 where this node leads the metadata log", ({ raft }) => (raft.role === "leader" ? 1 : 0)],
-  ["chronik.raft.commit", "Index of the last committed entry known here", ({ raft }) => raft.commitIndex],
+  ["chronik.raft.term", "Current term of the metadata log", ({ raft }) => raft.term],
+  ["chronik.raft.leader", "1 if this node leads the metadata log", ({ raft }) => (raft.role === "leader" ? 1 : 0)],
+  [
+    "chronik.raft.commit",
+    "Index of the last entry that this node knows to be committed",
+    ({ raft }) => raft.commitIndex,
+  ],
   [
     "chronik.broker.disk.full",
-    "1 while this node takes no records, for want of room on its disk",
+    "1 while this node rejects records because its disk is full",
     ({ diskFull }) => (diskFull ? 1 : 0),
   ],
   ["chronik.broker.partitions", "Replicas on this node", ({ partitions }) => partitions.length],
@@ -30,16 +34,17 @@ const GAUGES: readonly (readonly [name: string, description: string, read: (stat
   ],
   [
     "chronik.broker.partitions.under_replicated",
-    "Partitions that this node leads and that have replicas out of sync",
+    "Under-replicated partitions that this node leads",
     ({ nodeId, partitions }) =>
       partitions.filter(({ leader, isr, replicas }) => leader === nodeId && isr.length < replicas.length).length,
   ],
 ];
 
 /**
- * Exports a node's counters and states through a meter. They are read when the meter collects; no record pays for it.
+ * Exports a node's counters and gauges through an OpenTelemetry meter. They are read only on collection, so they add no
+ * per-record cost.
  *
- * @returns Ends the export.
+ * @returns A function that stops the export.
  */
 export function observeBroker(node: Pick<BrokerNode, "stats" | "status">, meter: Meter): () => void {
   const counters = COUNTERS.map(([name, unit, read]) => ({

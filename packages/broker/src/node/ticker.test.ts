@@ -8,7 +8,7 @@ import { nodeTicker } from "./ticker.ts";
 
 const { sessionTimeoutMs } = CONTROLLER_DEFAULTS;
 
-/** Node 1 leads, and is alone. Whoever else comes is silent. */
+/** Node 1 leads and is alone. Nodes that join never respond. */
 function setup() {
   const time = new VirtualTime();
   const metadata = new FakeMetadata();
@@ -23,8 +23,8 @@ function setup() {
   };
   const quorum = {
     get configuration(): Configuration {
-      const nobody = { votersOutgoing: [], learners: [], learnersNext: [], witnesses: [] };
-      return { voters: state.voters, ...nobody, autoLeave: false };
+      const noNodes = { votersOutgoing: [], learners: [], learnersNext: [], witnesses: [] };
+      return { voters: state.voters, ...noNodes, autoLeave: false };
     },
   };
   const ticker = nodeTicker({ self: 1, ports: { clock: time, timers: time }, loop, controller, metadata, quorum });
@@ -38,7 +38,7 @@ function setup() {
   return { time, metadata, logger, state, ticker, ticksIn };
 }
 
-it("lets a node that is alone sleep, until somebody votes with it", () => {
+it("lets a single node sleep until another voter joins", () => {
   const { state, ticker, ticksIn } = setup();
   expect(ticksIn(10_000)).toBeLessThanOrEqual(10);
   state.voters = [1, 2];
@@ -49,14 +49,14 @@ it("lets a node that is alone sleep, until somebody votes with it", () => {
   expect(ticksIn(10_000)).toBeLessThanOrEqual(10);
 });
 
-it("never sleeps while somebody else, or nobody, leads", () => {
+it("never sleeps unless this node is the leader", () => {
   const { state, ticksIn } = setup();
   state.leader = 0;
   ticksIn(1000);
   expect(ticksIn(1000)).toBe(1000 / TICK_MS);
 });
 
-it("watches over a node that registers, from the moment on in which it does", () => {
+it("monitors a node from the moment it registers", () => {
   const { time, metadata, logger } = setup();
   time.advance(10_500);
   metadata.change((cluster) => cluster.register(2));

@@ -15,7 +15,10 @@ export interface NodeTickerOptions {
   readonly quorum: Pick<Quorum, "configuration">;
 }
 
-/** What a node does with every tick. Its owner wakes it where the members of the metadata quorum change; that other nodes register it hears itself. */
+/**
+ * Creates the ticker that drives Raft and the controller. The owner must wake it when the quorum membership changes; it
+ * detects new registrations itself.
+ */
 export function nodeTicker({ self, ports, loop, controller, metadata, quorum }: NodeTickerOptions): RaftTicker {
   const ticker = new RaftTicker({
     ...ports,
@@ -23,7 +26,7 @@ export function nodeTicker({ self, ports, loop, controller, metadata, quorum }: 
       loop.tick();
       controller.tick();
     },
-    // Who does not lead may have to stand for election.
+    // A node that is not the leader may have to start an election.
     isAlone: () =>
       membersOf(quorum.configuration).length === 1 &&
       isOnlyNode(metadata.image, self) &&

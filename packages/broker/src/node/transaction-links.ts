@@ -1,30 +1,30 @@
 import type { NodeId } from "@chronik/raft-core";
 import { TransactionPartitions } from "../coordinator/delivery/add-partitions.ts";
-import type { PeerQuestions } from "../coordinator/delivery/gathered-questions.ts";
 import { KnownPartitions } from "../coordinator/delivery/known-partitions.ts";
 import { LedPartitions, type LedPartitionsOptions } from "../coordinator/delivery/led-partitions.ts";
 import { MarkerDelivery } from "../coordinator/delivery/marker-delivery.ts";
 import { MarkerReceiver } from "../coordinator/delivery/marker-receiver.ts";
 import { MarkerRecovery } from "../coordinator/delivery/marker-recovery.ts";
 import { OutcomeLookup } from "../coordinator/delivery/outcome-lookup.ts";
+import type { PeerRequestPorts } from "../coordinator/delivery/peer-request-batcher.ts";
+import { PeerTransactionHandler } from "../coordinator/delivery/peer-transaction-handler.ts";
 import type { AddPartitions, TransactionOutcomes } from "../coordinator/delivery/ports.ts";
-import { TransactionAnswers } from "../coordinator/delivery/transaction-answers.ts";
 import type { Services } from "../handlers/services.ts";
 import { LEVELS } from "../metadata/feature-level.ts";
 import type { Address } from "../ports.ts";
 
-/** How the coordinators of transactions and the partitions that these write to reach each other, on this node and others. */
+/** Connects transaction coordinators with the partitions that they write to, on this node and others. */
 export interface TransactionLinks {
-  /** For the coordinators on this node. */
+  /** Used by the local coordinators. */
   readonly markers: MarkerDelivery;
-  /** For the partitions on this node, and its groups. */
+  /** Used by the local partitions and groups. */
   readonly coordinators: AddPartitions;
   readonly partitions: LedPartitions;
-  /** For other nodes. */
-  readonly answers: TransactionAnswers;
+  /** Handles requests from other nodes. */
+  readonly answers: PeerTransactionHandler;
 }
 
-/** Both are made later: they need the links themselves. */
+/** Both are created later, because they depend on the links. */
 export interface LinkedCoordinators {
   readonly groups: LedPartitionsOptions["groups"];
   readonly transactions: AddPartitions & TransactionOutcomes;
@@ -45,9 +45,9 @@ export function linkTransactions(
   const local = new KnownPartitions(image, {
     addPartitions: (request, done) => linked().transactions.addPartitions(request, done),
   });
-  const peers: PeerQuestions = {
+  const peers: PeerRequestPorts = {
     ...{ timers, logger, network },
-    // Older versions do not know the questions.
+    // Older versions do not support these requests.
     addressOf: (node) => (image().featureLevel < LEVELS.transactions ? undefined : addressOf(node)),
   };
   const leadingEpoch: LedPartitions["leadingEpoch"] = (at) => partitions.leadingEpoch(at);
@@ -69,7 +69,7 @@ export function linkTransactions(
     partitions,
     markers: new MarkerDelivery({ ...{ self, incarnation, image, endPosition, peers }, local: partitions }),
     coordinators: new TransactionPartitions({ self, image, local, peers }),
-    answers: new TransactionAnswers({
+    answers: new PeerTransactionHandler({
       ...{ timers, logger, transactions: local, outcomes },
       logEndOffsets: (led) =>
         image().featureLevel < LEVELS.safeRecovery ? [] : led.map((at) => endPosition(at)?.offset ?? -1),

@@ -10,7 +10,7 @@ import { TRANSACTIONS_TOPIC } from "../metadata/internal-topics.ts";
 import { TRANSACTION_VERSION } from "../metadata/kafka-features.ts";
 import type { ClientTime } from "../ports.ts";
 
-/** The transactions that this node coordinates, as records of its partitions of `__transaction_state`. */
+/** Creates the transaction coordinator, which stores its state in the local partitions of `__transaction_state`. */
 export function makeTransactions(
   services: Services,
   parts: {
@@ -30,7 +30,7 @@ export function makeTransactions(
     nowMs: () => clock.nowMs(),
     timers,
   });
-  /** Transactions and ids grow older by what is skipped; what the node waits for itself does not. */
+  /** Skipped time ages transactions and ids, but does not affect the node's own timeouts. */
   const skipping = (time: ClientTime) => ({
     clock: skippingClock(clock, time),
     retentionTime: { nowMs: () => retentionTime.nowMs() + time.skippedMs },

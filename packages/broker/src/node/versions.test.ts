@@ -42,7 +42,7 @@ beforeAll(() => {
   );
 });
 
-/** A request that makes the handler fill in as much of its answer as it can; an empty one where that is all it takes. */
+/** A request that makes the handler fill in as much of its response as possible; empty if that suffices. */
 function body(api: AnyApi, version: number): object {
   const named = version >= 13 ? { topicId } : { topic: "t" };
   switch (api.key) {
@@ -120,7 +120,7 @@ function withTopicId(request: ReturnType<typeof produceBody>): object {
 }
 
 describe("every advertised version of every API", () => {
-  it("is answered", () => {
+  it("gets a response", () => {
     const { apiKeys } = client.ask(apiVersions, { clientSoftwareName: "test", clientSoftwareVersion: "1" })!;
     expect(apiKeys.length).toBeGreaterThanOrEqual(18);
     for (const { apiKey, maxVersion } of apiKeys) {

@@ -3,7 +3,7 @@ import type { BrokerNode } from "../node/broker-node.ts";
 import type { Logger } from "../ports.ts";
 import { SocketConnection } from "./socket-connection.ts";
 
-/** The port that clients connect to. Who comes before the broker can serve waits. */
+/** The client listener. Connections that arrive before the broker is ready wait. */
 export class ClientServer {
   readonly #options: { readonly listener: string; readonly logger: Logger };
   readonly #server: Server;
@@ -15,13 +15,16 @@ export class ClientServer {
     this.#server = createServer({ pauseOnConnect: true, noDelay: true }, (socket) => {
       this.#sockets.add(socket);
       socket.once("close", () => this.#sockets.delete(socket));
-      // Until the broker serves it, nobody else hears of its errors.
+      // No other error handler is attached until the broker serves the connection.
       socket.on("error", () => {});
-      if (this.#node !== null) this.#hand(socket, this.#node);
+      if (this.#node !== null) this.#attach(socket, this.#node);
     });
   }
 
-  /** Resolves to the port. @throws the system's error where it cannot be used. */
+  /**
+   * Resolves to the bound port.
+   * @throws the system error if it cannot be bound.
+   */
   listen(host: string, port: number): Promise<number> {
     return new Promise((resolve, reject) => {
       this.#server.once("error", reject);
@@ -29,19 +32,19 @@ export class ClientServer {
     });
   }
 
-  /** From now on the broker serves everybody, those who wait included. */
+  /** Starts serving waiting and future connections. */
   serve(node: BrokerNode): void {
     this.#node = node;
-    for (const socket of this.#sockets) this.#hand(socket, node);
+    for (const socket of this.#sockets) this.#attach(socket, node);
   }
 
-  /** Ends all connections. */
+  /** Closes the listener and all connections. */
   close(): Promise<void> {
     for (const socket of this.#sockets) socket.destroy();
     return new Promise((resolve) => this.#server.close(() => resolve()));
   }
 
-  #hand(socket: Socket, node: BrokerNode): void {
+  #attach(socket: Socket, node: BrokerNode): void {
     const connection = new SocketConnection(socket, this.#options);
     connection.attach(node.accept(connection));
   }

@@ -5,24 +5,27 @@ import type { BrokerPorts, Logger, PeerNetwork } from "../ports.ts";
 import { nodeHashing } from "./node-hashing.ts";
 import { nodeRandom } from "./node-random.ts";
 
-/** Node.js has no snappy and LZ4, and zstd only lately. A client that uses them is told that its records cannot be read. */
-const gzipAlone: Decompression = {
+/**
+ * Node.js has no snappy or LZ4, and only recent versions have zstd. Batches with those codecs are rejected as
+ * unreadable.
+ */
+const gzipOnly: Decompression = {
   decompress(codec, bytes, bytesMax) {
     if (codec === "none") return bytes;
     if (codec === "gzip") return gunzipSync(bytes, { maxOutputLength: bytesMax });
-    throw new Error(`there is no library for ${codec} here: give the broker another \`decompression\``);
+    throw new Error(`${codec} is not supported by default: pass a \`decompression\` port that supports it`);
   },
 };
 
-/** There is nobody to talk to. */
+/** The network of a single-node cluster. */
 const noPeers: PeerNetwork = {
   raft: { send: () => {} },
   replication: { send: () => false },
   setPeers: () => {},
-  ask: (_address, _question, done) => setImmediate(done, new Error("this node has no network to others")),
+  ask: (_address, _request, done) => setImmediate(done, new Error("this node has no peer network")),
 };
 
-/** Errors alone, a line each: a broker that is a part of another program has not much to say. */
+/** Logs only errors, one per line, so that an embedded broker stays quiet. */
 const stderrLogger: Logger = {
   debug: () => {},
   info: () => {},
@@ -30,7 +33,7 @@ const stderrLogger: Logger = {
   error: (message, fields) => console.error(lineOf(message, fields)),
 };
 
-/** All that a node touches outside of itself, on this machine: for a cluster of one node. */
+/** Returns the Node.js implementations of all ports, for a single-node cluster. `ports` overrides individual ones. */
 export function nodePorts(ports: Partial<BrokerPorts> = {}): BrokerPorts {
   return {
     clock: nodeClock,
@@ -39,7 +42,7 @@ export function nodePorts(ports: Partial<BrokerPorts> = {}): BrokerPorts {
     disk: nodeDisk,
     allocate: nodeAllocate,
     network: noPeers,
-    decompression: gzipAlone,
+    decompression: gzipOnly,
     gzip: gzipSync,
     hashing: nodeHashing,
     logger: stderrLogger,

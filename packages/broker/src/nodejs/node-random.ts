@@ -1,13 +1,16 @@
 import { randomInt, randomUUID } from "node:crypto";
 import type { Random } from "../ports.ts";
 
-/** The machine's entropy. */
+/** Cryptographically secure randomness from `node:crypto`. */
 export const nodeRandom: Random = {
   below: (bound) => randomInt(bound),
   uuid: () => randomUUID().replaceAll("-", ""),
 };
 
-/** A random UUID the way Kafka writes them: 22 characters of base64url, the first not a dash (it would look like a flag). */
+/**
+ * Returns a random UUID in Kafka's format: 22 base64url characters, not starting with a dash (which would look like a
+ * flag).
+ */
 export function drawKafkaUuid(): string {
   for (;;) {
     const text = Buffer.from(nodeRandom.uuid(), "hex").toString("base64url");

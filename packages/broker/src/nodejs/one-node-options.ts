@@ -2,16 +2,19 @@ import type { BrokerOptions } from "../config/broker-options.ts";
 import type { NodeConfigMap } from "../config/describe-configs.ts";
 import { STANDARD_TOPIC_CONFIG } from "../config/effective-topic-config.ts";
 import { NODE_CONFIGS, type NodeConfigName, type NodeConfigValues } from "../config/node-configs.ts";
+import { type DeprecatedOneNodeOptions, dataDirOf } from "../deprecated.ts";
 
-/** What a node must be told; for the rest there are defaults. */
+/** The required options of a single node. All others have defaults. */
 export type OneNodeOptions = Partial<BrokerOptions> &
-  Pick<BrokerOptions, "clusterId" | "dataFolder" | "directoryId" | "incarnation">;
+  Pick<BrokerOptions, "clusterId" | "directoryId" | "incarnation"> &
+  ({ readonly dataDir: string } | DeprecatedOneNodeOptions);
 
 /**
- * For a node that is a cluster of its own, with the defaults that Kafka has, and two that its `server.properties` for one node sets: everything has one
- * replica, and groups do not wait for more members.
+ * Returns options for a single-node cluster. Uses Kafka's defaults, plus two overrides from its single-node
+ * `server.properties`: every topic has one replica, and groups rebalance without an initial delay.
  */
-export function oneNodeOptions(given: OneNodeOptions): BrokerOptions {
+export function oneNodeOptions(options: OneNodeOptions): BrokerOptions {
+  const { dataDir: _, ...given } = { dataDir: undefined, ...options };
   const nodeId = given.nodeId ?? 1;
   const address = { host: "localhost", port: 0 };
   return {
@@ -63,6 +66,7 @@ export function oneNodeOptions(given: OneNodeOptions): BrokerOptions {
     leaderImbalanceCheckIntervalMs: null,
     nodeConfigs: defaults(),
     ...given,
+    dataFolder: dataDirOf(options),
   };
 }
 
@@ -77,7 +81,7 @@ function standard<Name extends WithDefault>(name: Name): NodeConfigValues[Name] 
   return parsed.value as NodeConfigValues[Name];
 }
 
-/** For those who ask what the node is configured with. */
+/** The configuration that DescribeConfigs reports. */
 function defaults(): NodeConfigMap {
   const known = Object.entries(NODE_CONFIGS).flatMap(([name, definition]) => {
     return definition.default === null ? [] : [[name, { value: definition.default, source: "default" }] as const];

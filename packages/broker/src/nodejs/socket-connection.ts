@@ -1,10 +1,10 @@
 import type { Socket } from "node:net";
 import type { ClientConnection, ClientSession, Logger } from "../ports.ts";
 
-/** How long a client may take to read its last responses once its connection is being closed. */
-const LAST_WORDS_MS_MAX = 1000;
+/** How long a client has to read its last responses while its connection closes. */
+const LINGER_MS = 1000;
 
-/** One client's socket, as the broker sees it. Whatever goes wrong, here or in the session, ends this connection and nothing else. */
+/** A client socket as seen by the broker. An error here or in the session closes only this connection. */
 export class SocketConnection implements ClientConnection {
   readonly listener: string;
   readonly clientHost: string;
@@ -19,7 +19,7 @@ export class SocketConnection implements ClientConnection {
     this.clientHost = `/${socket.remoteAddress?.replace(/^::ffff:/, "") ?? "unknown"}`;
   }
 
-  /** Begins to hand to the session what the client sends. */
+  /** Starts passing the client's data to the session. */
   attach(session: ClientSession): void {
     const socket = this.#socket;
     // Each chunk is a fresh allocation of Node's, so that the session may keep views of it.
@@ -53,10 +53,11 @@ export class SocketConnection implements ClientConnection {
     if (this.#closing) return;
     this.#closing = true;
     this.#logger.warn("client connection closed", { client: this.clientHost, reason });
-    // What the client still sends is read and dropped: closed over unread bytes, the socket would reset the connection, and the client lose its last responses.
+    // Keep reading and discarding input: closing with unread bytes would reset the connection, and the client would
+    // lose its last responses.
     this.#socket.end();
     this.#socket.resume();
-    setTimeout(() => this.#socket.destroy(), LAST_WORDS_MS_MAX).unref();
+    setTimeout(() => this.#socket.destroy(), LINGER_MS).unref();
   }
 
   #contained(action: () => unknown): void {

@@ -6,18 +6,18 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { Logger } from "../ports.ts";
 import { type RunningBroker, type StartBrokerOptions, startBroker } from "./start-broker.ts";
 
-let folder: string;
+let dataDir: string;
 const running: RunningBroker[] = [];
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), "chronik-broker-"));
+  dataDir = mkdtempSync(join(tmpdir(), "chronik-broker-"));
 });
 afterEach(async () => {
   for (const broker of running.splice(0)) await broker.stop();
-  rmSync(folder, { recursive: true });
+  rmSync(dataDir, { recursive: true });
 });
 
 async function start(options: Partial<StartBrokerOptions> = {}): Promise<RunningBroker> {
-  const broker = await startBroker({ folder, ...options });
+  const broker = await startBroker({ dataDir, ...options });
   running.push(broker);
   return broker;
 }
@@ -35,7 +35,7 @@ async function endOffsets(broker: RunningBroker, topic: string): Promise<string[
   }
 }
 
-it("keeps records, compressed ones too, through a restart on another port", async () => {
+it("keeps records, including compressed ones, across a restart on another port", async () => {
   const first = await start({ options: { partitionCountDefault: 2 } });
   const producer = clientOf(first).producer();
   await producer.connect();
@@ -52,39 +52,39 @@ it("keeps records, compressed ones too, through a restart on another port", asyn
   expect(await endOffsets(second, "t")).toEqual(["2", "2"]);
 });
 
-it("refuses a folder that is in use, another node's, or something else, and says what to do", async () => {
+it("rejects a directory that is in use, another node's, or unrelated, and says what to do", async () => {
   const broker = await start();
-  const refused = (message: string) => expect.objectContaining({ code: "folderNotUsable", message });
-  await expect(startBroker({ folder })).rejects.toEqual(
-    refused(`${folder} is in use by process ${process.pid}: stop it, or choose another folder`),
+  const rejected = (message: string) => expect.objectContaining({ code: "folderNotUsable", message });
+  await expect(startBroker({ dataDir })).rejects.toEqual(
+    rejected(`${dataDir} is in use by process ${process.pid}: stop it, or choose another directory`),
   );
   await broker.stop();
-  await expect(startBroker({ folder, options: { nodeId: 2 } })).rejects.toEqual(
-    refused(`${folder} belongs to node 1, and this is node 2: choose another folder`),
+  await expect(startBroker({ dataDir, options: { nodeId: 2 } })).rejects.toEqual(
+    rejected(`${dataDir} belongs to node 1, and this is node 2: choose another directory`),
   );
-  const meta = join(folder, "meta.properties");
+  const meta = join(dataDir, "meta.properties");
   writeFileSync(meta, readFileSync(meta, "utf8").replace("chronik.format.version=1", ""));
-  await expect(startBroker({ folder })).rejects.toMatchObject({ code: "folderNotUsable" });
+  await expect(startBroker({ dataDir })).rejects.toMatchObject({ code: "folderNotUsable" });
   rmSync(meta);
-  await expect(startBroker({ folder })).rejects.toMatchObject({ code: "folderNotUsable" });
+  await expect(startBroker({ dataDir })).rejects.toMatchObject({ code: "folderNotUsable" });
 });
 
-it("goes on after a node that was killed, whose folder earlier releases refuse", async () => {
+it("recovers the directory of a killed node, which earlier releases reject", async () => {
   await (await start()).stop();
-  const meta = join(folder, "meta.properties");
+  const meta = join(dataDir, "meta.properties");
   writeFileSync(meta, readFileSync(meta, "utf8").replace("format.version=1", "format.version=2"));
   await (await start()).stop();
   expect(readFileSync(meta, "utf8")).toContain("chronik.format.version=1");
 });
 
-it("gives the folder free where the port is taken", async () => {
-  const first = await start({ folder: join(folder, "first") });
+it("releases the directory if the port is in use", async () => {
+  const first = await start({ dataDir: join(dataDir, "first") });
   const port = Number(first.bootstrapServer.split(":")[1]);
-  await expect(start({ folder: join(folder, "second"), port })).rejects.toMatchObject({ code: "EADDRINUSE" });
-  await start({ folder: join(folder, "second") });
+  await expect(start({ dataDir: join(dataDir, "second"), port })).rejects.toMatchObject({ code: "EADDRINUSE" });
+  await start({ dataDir: join(dataDir, "second") });
 });
 
-it("tells a logger of one's own what it does", async () => {
+it("logs to a custom logger", async () => {
   const info = vi.fn<Logger["info"]>();
   const logger = { debug: () => {}, info, warn: () => {}, error: () => {} };
   await start({ ports: { logger } });

@@ -1,61 +1,63 @@
 import { resolve } from "node:path";
-import { makeDurableFolder, SocketLock } from "@chronik/wal/node";
+import { createDurableDirectory, SocketLock } from "@chronik/wal/node";
 import type { BrokerOptions } from "../config/broker-options.ts";
+import { type DeprecatedStartBrokerOptions, dataDirOf } from "../deprecated.ts";
 import { BrokerError } from "../errors.ts";
 import type { Endpoint } from "../metadata/image.ts";
 import { BrokerNode } from "../node/broker-node.ts";
 import type { BrokerPorts } from "../ports.ts";
 import { ClientServer } from "./client-server.ts";
-import { claimFolder } from "./folder-identity.ts";
+import { claimDirectory } from "./directory-identity.ts";
 import { nodePorts } from "./node-ports.ts";
 import { nodeRandom } from "./node-random.ts";
 import { oneNodeOptions } from "./one-node-options.ts";
 
 const LISTENER = "PLAINTEXT";
 
-export interface StartBrokerOptions {
-  /** Where records are kept. Made where it does not exist. */
-  readonly folder: string;
-  /** Where clients connect to. Default: `127.0.0.1`, which this machine alone can reach. */
+/** Options of {@link startBroker}. */
+export interface StartBrokerOptions extends Partial<DeprecatedStartBrokerOptions> {
+  /** Directory for the broker's data. Required. Created if it does not exist. */
+  readonly dataDir?: string;
+  /** Address to listen on. Default: `127.0.0.1`, which only this machine can reach. */
   readonly host?: string;
-  /** Default: one that is free. */
+  /** Port to listen on. Default: a free port. */
   readonly port?: number;
-  /** Over those of `oneNodeOptions`. */
+  /** Overrides the defaults of `oneNodeOptions`. */
   readonly options?: Partial<BrokerOptions>;
-  /** Over those of `nodePorts`: another logger, say. */
+  /** Overrides the defaults of `nodePorts`, for example the logger. */
   readonly ports?: Partial<BrokerPorts>;
   /**
-   * The broker cannot go on, since its disk failed, say, and acknowledges nothing any more. Default: the error is thrown where nobody catches it, which
-   * ends the process.
+   * Called on a fatal error, such as a disk failure. The broker acknowledges nothing afterward. Default: throws an
+   * uncaught exception, which exits the process.
    */
   readonly onFatal?: (error: BrokerError) => void;
 }
 
-interface Place {
+interface NodeContext {
   readonly ports: BrokerPorts;
   readonly endpoint: Endpoint;
 }
 
-/** A Kafka broker in this process, which is a cluster of its own. */
+/** A single-node Kafka broker that runs in this process. */
 export interface RunningBroker {
-  /** For clients: `host:port`. */
+  /** The address for clients: `host:port`. */
   readonly bootstrapServer: string;
   readonly node: BrokerNode;
-  /** Makes everything durable, ends all connections and gives the folder free. */
+  /** Syncs all data, closes all connections and releases the data directory. */
   stop(): Promise<void>;
 }
 
 /**
- * Starts a broker, and resolves when it serves clients.
+ * Starts a broker, and resolves once it serves clients.
  *
- * @throws BrokerError `folderNotUsable` where the folder is in use or somebody else's; the system's error where the port is taken; the storage's, where
- *   what is in the folder cannot be read.
+ * @throws BrokerError `folderNotUsable` if the data directory is in use or belongs to something else.
+ * @throws the system error if the port is in use, or the storage error if the data cannot be read.
  */
 export async function startBroker(init: StartBrokerOptions): Promise<RunningBroker> {
-  const folder = resolve(init.folder);
-  makeDurableFolder(folder);
-  const lock = await SocketLock.acquire(folder, (owner = "another process") => {
-    return new BrokerError("folderNotUsable", `${folder} is in use by ${owner}: stop it, or choose another folder`);
+  const dataDir = resolve(dataDirOf(init));
+  createDurableDirectory(dataDir);
+  const lock = await SocketLock.acquire(dataDir, (owner = "another process") => {
+    return new BrokerError("folderNotUsable", `${dataDir} is in use by ${owner}: stop it, or choose another directory`);
   });
   const ports = nodePorts(init.ports);
   const server = new ClientServer({ listener: LISTENER, logger: ports.logger });
@@ -66,7 +68,7 @@ export async function startBroker(init: StartBrokerOptions): Promise<RunningBrok
   try {
     const { host = "127.0.0.1", port = 0 } = init;
     const endpoint = { listener: LISTENER, host, port: await server.listen(host, port) };
-    const node = await bringUp(folder, init, { ports, endpoint });
+    const node = await bringUp(dataDir, init, { ports, endpoint });
     server.serve(node);
     const stop = () => shutDown(node).finally(close);
     let stopped: Promise<void> | undefined;
@@ -79,23 +81,23 @@ export async function startBroker(init: StartBrokerOptions): Promise<RunningBrok
 
 /** Resolves when clients can be served. */
 function bringUp(
-  folder: string,
+  dataDir: string,
   { options, onFatal = throwUncaught }: StartBrokerOptions,
-  at: Place,
+  context: NodeContext,
 ): Promise<BrokerNode> {
-  const { clusterId, directoryId } = claimFolder(folder, options?.nodeId ?? 1);
-  const own = { clusterId, directoryId, dataFolder: folder, incarnation: nodeRandom.uuid() };
+  const { clusterId, directoryId } = claimDirectory(dataDir, options?.nodeId ?? 1);
+  const own = { clusterId, directoryId, dataDir, incarnation: nodeRandom.uuid() };
   return new Promise((resolve, reject) => {
     let isUp = false;
     const node = new BrokerNode({
-      ports: at.ports,
+      ports: context.ports,
       options: oneNodeOptions({ ...options, ...own }),
       onFatal: (error) => (isUp ? onFatal(error) : reject(error)),
     });
     node.recover();
     node.startRaft();
     node.whenLeaderKnown(() => {
-      node.register([at.endpoint], () => {
+      node.register([context.endpoint], () => {
         isUp = true;
         resolve(node);
       });

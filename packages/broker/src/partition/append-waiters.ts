@@ -1,6 +1,6 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 
-/** What an append waits for, and how long: `leader`, this node's disk; `all`, the high watermark. */
+/** What an append waits for (`leader`: the local disk; `all`: the high watermark), and until when. */
 export interface AppendWait {
   readonly acks: "leader" | "all";
   readonly deadlineMs: number;
@@ -8,19 +8,19 @@ export interface AppendWait {
 
 /** A producer (or coordinator) that waits for its batch to be committed. */
 export interface AppendWaiter {
-  /** Answered when the high watermark reaches this: the offset after its last record. */
+  /** The offset after the batch's last record. The waiter completes when the high watermark reaches it. */
   readonly requiredOffset: number;
-  /** By the monotonic clock; `Infinity` for one that waits as long as this node leads. */
+  /** Monotonic time; `Infinity` to wait as long as this node leads. */
   readonly deadlineMs: number;
-  /** Called once. 0, or the Kafka error code of why the append may not be committed. */
+  /** Called once, with 0 or a Kafka error code if the append may not be committed. */
   readonly done: (error: number) => void;
 }
 
 /**
- * The acks=all appends of one partition in the order in which they were appended, which is the order of their offsets.
+ * The pending acks=all appends of one partition, in append and thus offset order.
  *
- * Invariant: `requiredOffset` never falls from one waiter to the next but for duplicates that are answered early, so the
- * committed ones are at the front. Callbacks run after the list is consistent: they may append.
+ * Invariant: `requiredOffset` never decreases along the list, except for duplicate batches, so the committed waiters
+ * are at the front. Callbacks run after the list is updated, so they may append.
  */
 export class AppendWaiters {
   #waiting: AppendWaiter[] = [];
@@ -33,7 +33,7 @@ export class AppendWaiters {
     this.#waiting.push(waiter);
   }
 
-  /** Answers all that the high watermark covers with success. */
+  /** Completes all waiters that the high watermark covers. */
   committed(highWatermark: number): void {
     let count = 0;
     while (count < this.#waiting.length && this.#waiting[count]!.requiredOffset <= highWatermark) count++;
@@ -41,17 +41,17 @@ export class AppendWaiters {
     for (const waiter of this.#waiting.splice(0, count)) waiter.done(errorCodes.NONE);
   }
 
-  /** Answers those whose time is up. */
+  /** Fails the waiters whose deadline has passed. */
   expire(nowMs: number, error: number): void {
     this.#failWhere((waiter) => waiter.deadlineMs <= nowMs, error);
   }
 
-  /** Answers those who would not wait for ever: there is no telling when it will be committed. */
+  /** Fails all waiters that have a deadline, because the commit may take indefinitely long. */
   failBounded(error: number): void {
     this.#failWhere((waiter) => waiter.deadlineMs !== Number.POSITIVE_INFINITY, error);
   }
 
-  /** Answers everyone: this node no longer leads, or its log failed. */
+  /** Fails all waiters, because this node no longer leads or its log has failed. */
   failAll(error: number): void {
     const all = this.#waiting;
     this.#waiting = [];
@@ -62,7 +62,7 @@ export class AppendWaiters {
     if (this.#waiting.length === 0) return;
     const failing = this.#waiting.filter(fails);
     if (failing.length === 0) return;
-    SIMULATION: globalThis.chronikSometimes?.("a producer waits in vain");
+    SIMULATION: globalThis.chronikSometimes?.("a produce request times out");
     this.#waiting = this.#waiting.filter((waiter) => !fails(waiter));
     for (const waiter of failing) waiter.done(error);
   }

@@ -9,7 +9,7 @@ import {
 import type { BatchFraming } from "@chronik/wal";
 import { hasRemovedTombstones, TOMBSTONES_REMOVED_MS } from "./removed-tombstones.ts";
 
-/** Tells the logs where Kafka's record batches begin and end. */
+/** Framing of Kafka record batches, for the storage layer. */
 export const kafkaBatchFraming: BatchFraming = {
   headerBytes: BATCH_HEADER_BYTES,
   frame(bytes, position) {
@@ -35,11 +35,14 @@ export interface EmptyRange {
   readonly baseOffset: number;
   readonly lastOffset: number;
   readonly leaderEpoch: number;
-  /** The last batch that was here had tombstones, or was a marker, and their time has passed. */
+  /** Whether the last batch in the range held tombstones, or was a marker, that have expired. */
   readonly hadTombstones?: boolean;
 }
 
-/** What stands for them in a log: logs have no gaps (ADR 17). Clients pass over it, as Kafka compacts to such batches, too. */
+/**
+ * Encodes an empty batch that covers the range, because logs have no gaps (ADR 17). Clients skip it, since Kafka's
+ * compaction also produces such batches.
+ */
 export function emptyBatch({ baseOffset, lastOffset, leaderEpoch, hadTombstones }: EmptyRange): Uint8Array {
   const lastOffsetDelta = lastOffset - baseOffset;
   const trace = hadTombstones === true && { deleteHorizonMs: TOMBSTONES_REMOVED_MS };

@@ -18,7 +18,7 @@ const gzip = {
   with: { ...decompression, compress: (_: string, bytes: Uint8Array) => gzipSync(bytes) },
 } as const;
 
-/** One record whose bytes do not repeat themselves, or do. */
+/** A batch of one record, with compressible or incompressible bytes. */
 function batch(valueBytes: number, { compressed = false, repeats = false } = {}): FramedBatch {
   let state = 1;
   const value = Uint8Array.from({ length: valueBytes }, () => {
@@ -38,62 +38,62 @@ function partition(ahead?: AppendAhead): Partition {
   return { config: { maxMessageBytes: 1e9 }, replica: { log: { ahead } } } as unknown as Partition;
 }
 
-/** An intake whose other thread answers when the test says so, and the names of the batches that went on. */
+/** An intake whose worker thread responds on demand, and the names of the completed batches. */
 function rig() {
   const calls: ((report: RecordsReport) => void)[] = [];
   const recordsReader: RecordsReader = { read: (_batch, _header, _rules, done) => calls.push(done) };
   const turns = new ManualTurns();
   const intake = new BatchIntake({ decompression, recordsReader, timers: turns });
-  const gone: string[] = [];
+  const completed: string[] = [];
   const partitions = [partition(), partition()];
   const take = (name: string, partition: 0 | 1, framed: FramedBatch) =>
-    intake.read(partitions[partition]!, framed, ANY, (report) => gone.push(`${name} ${report.ok}`));
-  return { calls, gone, take, turns, intake };
+    intake.read(partitions[partition]!, framed, ANY, (report) => completed.push(`${name} ${report.ok}`));
+  return { calls, gone: completed, take, turns, intake };
 }
 
 describe("BatchIntake", () => {
-  it("reads plain batches, and small compressed ones, at once", () => {
-    const { gone, take, calls } = rig();
+  it("reads uncompressed and small compressed batches synchronously", () => {
+    const { gone: completed, take, calls } = rig();
     take("plain", 0, batch(100_000));
     take("small", 0, batch(1000, { compressed: true }));
-    expect([gone, calls.length]).toEqual([["plain true", "small true"], 0]);
+    expect([completed, calls.length]).toEqual([["plain true", "small true"], 0]);
   });
 
-  it("hands on compressed ones that are large, or hold much, in the order in which they came", () => {
-    const { gone, take, calls } = rig();
+  it("offloads large compressed batches and keeps their order", () => {
+    const { gone: completed, take, calls } = rig();
     take("large", 0, batch(20_000, { compressed: true }));
     take("holds much", 0, batch(200_000, { compressed: true, repeats: true }));
     take("plain", 0, batch(10));
     take("of another partition", 1, batch(10));
-    expect([gone, calls.length]).toEqual([["of another partition true"], 2]);
+    expect([completed, calls.length]).toEqual([["of another partition true"], 2]);
     calls[1]!({ ok: true, maxTimestamp: 1 });
-    expect(gone).toHaveLength(1);
+    expect(completed).toHaveLength(1);
     calls[0]!({ ok: false, kind: "broken", index: 0, message: "" });
-    expect(gone.slice(1)).toEqual(["large false", "holds much true", "plain true"]);
+    expect(completed.slice(1)).toEqual(["large false", "holds much true", "plain true"]);
     take("later", 0, batch(10));
-    expect(gone.at(-1)).toBe("later true");
+    expect(completed.at(-1)).toBe("later true");
   });
 
-  it("reads very many records over several turns, and keeps the order", () => {
-    const { gone, take, turns } = rig();
+  it("reads very many records over several event loop turns, and keeps the order", () => {
+    const { gone: completed, take, turns } = rig();
     const records = Array.from({ length: 250_000 }, () => ({ timestamp: 1, key: null, value: null }));
     const many = frameProducedBatch(encodeBatch({ records }), rules) as FramedBatch;
     take("many", 0, many);
     take("behind it", 0, batch(10));
     take("many of another", 1, many);
-    expect(gone).toEqual([]);
-    const goneAfter: number[] = [];
+    expect(completed).toEqual([]);
+    const completedAfter: number[] = [];
     while (turns.next()) {
-      goneAfter.push(gone.length);
+      completedAfter.push(completed.length);
     }
-    expect(gone).toEqual(["many true", "behind it true", "many of another true"]);
-    expect(goneAfter.indexOf(2)).toBe(4);
-    expect(goneAfter.indexOf(3)).toBe(9);
+    expect(completed).toEqual(["many true", "behind it true", "many of another true"]);
+    expect(completedAfter.indexOf(2)).toBe(4);
+    expect(completedAfter.indexOf(3)).toBe(9);
     take("later", 0, batch(10));
-    expect(gone.at(-1)).toBe("later true");
+    expect(completed.at(-1)).toBe("later true");
   });
 
-  it("has large ones checked and written ahead, one after the other, and keeps the order", () => {
+  it("verifies and writes ahead large batches one at a time, and keeps the order", () => {
     const { intake } = rig();
     const steps: string[] = [];
     const ends: (() => void)[] = [];
@@ -122,7 +122,7 @@ describe("BatchIntake", () => {
     expect([steps, ends]).toEqual([["later"], []]);
   });
 
-  it("does without another thread where there is none", () => {
+  it("works without a worker thread", () => {
     const reports: RecordsReport[] = [];
     const large = batch(20_000, { compressed: true });
     new BatchIntake({ decompression, timers: new ManualTurns() }).read(partition(), large, ANY, (report) =>

@@ -13,19 +13,19 @@ import type { Partition } from "./partition.ts";
 import type { FramedBatch } from "./produced-batch.ts";
 import { Recompression } from "./recompression.ts";
 
-/** A compressed batch of this size, and what it holds, are read at once: to hand it to another thread would take as long. */
+/** Compressed batches within both sizes are read inline; offloading them would take as long. */
 const SMALL_BATCH_BYTES = 8 * 1024;
 const SMALL_RECORDS_BYTES = 64 * 1024;
-/** So many records that are not compressed are read on one turn of the event loop, of all batches together: about 2 ms. */
+/** Budget of uncompressed records per event loop turn, across all batches: about 2 ms. */
 const RECORDS_PER_TURN = 100_000;
 
-/** A batch, and whoever goes on with it once those before it have gone on. */
+/** A batch whose callback runs after those of earlier batches. */
 interface Waiting {
   report: RecordsReport | null;
   readonly done: (report: RecordsReport) => void;
 }
 
-/** A batch that is read a little on each turn. */
+/** A batch that is read incrementally over several event loop turns. */
 interface SlowReading {
   readonly check: RecordsCheck;
   readonly done: (report: RecordsReport) => void;
@@ -34,23 +34,23 @@ interface SlowReading {
 type IntakePorts = Pick<BrokerPorts, "decompression" | "recordsReader" | "timers">;
 
 /**
- * Reads the records of produced batches before their partitions take them.
+ * Validates the records of produced batches before they are appended.
  *
- * Invariant: the batches of a partition go on in the order in which they came, though large compressed ones are read on other threads, and
- * plain ones with very many records over several turns, and take longer.
+ * Invariant: the batches of a partition complete in arrival order, although large compressed ones are read on worker
+ * threads and those with very many records over several event loop turns.
  */
 export class BatchIntake {
-  /** What batches go through before, where their topic wants them stored otherwise. */
+  /** Recompresses batches first if their topic requires another codec. */
   readonly recompression: Recompression;
   readonly #ports: IntakePorts;
-  /** Large batches whose checksum is compared, and what came after them. */
+  /** Large batches whose checksum is being verified, and the batches queued after them. */
   readonly #verifying = new OrderedWork<Partition>();
-  /** Large batches that are read and written ahead of their append, and what came after them. */
+  /** Large batches that are being read and written ahead, and the batches queued after them. */
   readonly #preparing = new OrderedWork<Partition>();
-  /** Only partitions of which a batch is being read. */
+  /** Has entries only for partitions with a read in progress. */
   readonly #waiting = new Map<Partition, Waiting[]>();
   readonly #slow: SlowReading[] = [];
-  /** Since the last turn that was planned. */
+  /** Records read since the budget was last reset. */
   #recordsRead = 0;
   #planned = false;
 
@@ -59,12 +59,12 @@ export class BatchIntake {
     this.recompression = new Recompression(ports);
   }
 
-  /** Whether what was produced has to go through {@link verify}: it is large, or comes after something that is. */
+  /** Whether the records must go through {@link verify}, because they are large or follow a large batch. */
   awaitsVerification(partition: Partition, records: Uint8Array | null): boolean {
     return isLarge(partition, records?.byteLength ?? 0) || this.#verifying.isBusy(partition);
   }
 
-  /** Compares the checksum of a large batch over several turns. `done` is called once, with undefined where that is still to be done. */
+  /** Verifies the checksum of a large batch incrementally. Calls `done` once, with undefined if it was not verified. */
   verify(partition: Partition, records: Uint8Array | null, done: (isIntact: boolean | undefined) => void): void {
     this.#verifying.add(partition, (next) => {
       const end = (isIntact?: boolean) => {
@@ -77,7 +77,7 @@ export class BatchIntake {
     });
   }
 
-  /** `done` is called once, to append the batch; before this returns where nothing has to be waited for. */
+  /** Validates a batch and calls `done` once, synchronously if there is nothing to wait for. */
   read(partition: Partition, batch: FramedBatch, rules: RecordRules, done: (report: RecordsReport) => void): void {
     const isToBePrepared = isLarge(partition, batch.bytes.byteLength);
     if (!isToBePrepared && !this.#preparing.isBusy(partition)) return this.#read(partition, batch, rules, done);
@@ -94,27 +94,27 @@ export class BatchIntake {
   }
 
   #read(partition: Partition, batch: FramedBatch, rules: RecordRules, done: (report: RecordsReport) => void): void {
-    const report = this.#atOnce(batch, rules);
+    const report = this.#readInline(batch, rules);
     let waiting = this.#waiting.get(partition);
     if (report !== null && waiting === undefined) return done(report);
-    const place: Waiting = { report, done };
+    const entry: Waiting = { report, done };
     if (waiting === undefined) {
       waiting = [];
       this.#waiting.set(partition, waiting);
     }
-    waiting.push(place);
+    waiting.push(entry);
     if (report !== null) return;
-    const goOn = (read: RecordsReport) => {
-      place.report = read;
-      this.#goOn(partition, waiting);
+    const onRead = (read: RecordsReport) => {
+      entry.report = read;
+      this.#drain(partition, waiting);
     };
     const { bytes, header } = batch;
-    if (batchCompression(header.attributes) !== "none") this.#ports.recordsReader!.read(bytes, header, rules, goOn);
-    else this.#slow.push({ check: new RecordsCheck(bytes, header, rules), done: goOn });
+    if (batchCompression(header.attributes) !== "none") this.#ports.recordsReader!.read(bytes, header, rules, onRead);
+    else this.#slow.push({ check: new RecordsCheck(bytes, header, rules), done: onRead });
   }
 
-  /** Null where that would take too long. */
-  #atOnce({ bytes, header }: FramedBatch, rules: RecordRules): RecordsReport | null {
+  /** Returns null if reading inline would take too long. */
+  #readInline({ bytes, header }: FramedBatch, rules: RecordRules): RecordsReport | null {
     const { decompression, recordsReader } = this.#ports;
     const isPlain = batchCompression(header.attributes) === "none";
     if (isPlain && !this.#hasTimeFor(header)) return null;
@@ -127,11 +127,11 @@ export class BatchIntake {
   }
 
   #hasTimeFor({ recordsCount }: BatchHeader): boolean {
-    const isThere = this.#recordsRead + recordsCount <= RECORDS_PER_TURN;
-    if (isThere) this.#recordsRead += recordsCount;
-    // A turn that brings little costs nothing: its end is not waited for until the records of some have added up.
-    if (!isThere || this.#recordsRead * 4 > RECORDS_PER_TURN) this.#plan();
-    return isThere;
+    const fits = this.#recordsRead + recordsCount <= RECORDS_PER_TURN;
+    if (fits) this.#recordsRead += recordsCount;
+    // Under light load, schedule a budget reset only after enough records have accumulated.
+    if (!fits || this.#recordsRead * 4 > RECORDS_PER_TURN) this.#plan();
+    return fits;
   }
 
   #plan(): void {
@@ -140,7 +140,7 @@ export class BatchIntake {
     this.#ports.timers.defer(() => this.#beginTurn());
   }
 
-  /** Goes on with the slow ones, in order. They leave time for others. */
+  /** Resets the budget and continues the oldest incremental read, using half of it. */
   #beginTurn(): void {
     this.#planned = false;
     this.#recordsRead = 0;
@@ -153,7 +153,7 @@ export class BatchIntake {
     if (report !== null) slow.done(report);
   }
 
-  #goOn(partition: Partition, waiting: Waiting[]): void {
+  #drain(partition: Partition, waiting: Waiting[]): void {
     for (let first = waiting[0]; first !== undefined && first.report !== null; first = waiting[0]) {
       waiting.shift();
       first.done(first.report);
@@ -162,7 +162,7 @@ export class BatchIntake {
   }
 }
 
-/** Whether to check the batch and to write it takes so long that it is done a little on each turn. */
+/** Whether the batch is large enough to be verified and written incrementally. */
 function isLarge({ config, replica }: Partition, sizeBytes: number): boolean {
   return replica.log.ahead?.pays(sizeBytes) === true && sizeBytes <= config.maxMessageBytes;
 }

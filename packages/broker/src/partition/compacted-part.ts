@@ -1,10 +1,10 @@
 /**
- * How far a log has been compacted in this life of the process: below `endOffset` the older records of each key are gone. What is cut off, or
- * begins anew, is dirty again, also while a pass goes over it.
+ * Tracks how far this process has compacted a log: below `endOffset`, older records of each key are removed. A
+ * truncated or reset range becomes dirty again, even during a pass.
  */
 export class CompactedPart {
   #endOffset = 0;
-  /** What the pass under way may claim. */
+  /** The highest offset that the running pass may mark as compacted. */
   #claimable = 0;
 
   /** Exclusive. */
@@ -20,7 +20,7 @@ export class CompactedPart {
     this.#endOffset = Math.min(endOffset, this.#claimable);
   }
 
-  cutAt(offset: number): void {
+  truncateTo(offset: number): void {
     this.#endOffset = Math.min(this.#endOffset, offset);
     this.#claimable = Math.min(this.#claimable, offset);
   }

@@ -4,12 +4,14 @@ import { awaitsComparison } from "../metadata/apply/unproven-replicas.ts";
 import type { Logger, Timers } from "../ports.ts";
 import type { Partition } from "./partition.ts";
 
-/** Nodes that are started together are all up by then. */
-const PATIENCE_MS = 10_000;
-/** So many partitions are named in one line. */
+/** Delay before the warning, so that nodes started together have time to come up. */
+const WARN_AFTER_MS = 10_000;
+/** Maximum number of partitions listed in the warning. */
 const NAMED_MAX = 10;
 
-/** Makes it known which partitions nobody leads since another replica has to come back first: their logs have to be compared after a crash. */
+/**
+ * Warns about partitions that stay leaderless after a crash because another replica must return for a log comparison.
+ */
 export class ComparisonWait {
   readonly #init: { readonly self: NodeId; readonly timers: Timers; readonly logger: Logger };
   readonly #waiting = new Set<Partition>();
@@ -19,14 +21,14 @@ export class ComparisonWait {
     this.#init = init;
   }
 
-  /** What the metadata says of the partition may have changed. */
+  /** Called when the partition's metadata may have changed. */
   imageChanged(partition: Partition): void {
     if (!awaitsComparison(partition.image)) {
       this.#waiting.delete(partition);
       return;
     }
     this.#waiting.add(partition);
-    this.#timer ??= this.#init.timers.set(PATIENCE_MS, () => this.#say());
+    this.#timer ??= this.#init.timers.set(WARN_AFTER_MS, () => this.#warn());
   }
 
   remove(partition: Partition): void {
@@ -38,7 +40,7 @@ export class ComparisonWait {
     this.#waiting.clear();
   }
 
-  #say(): void {
+  #warn(): void {
     this.#timer = null;
     if (this.#waiting.size === 0) return;
     const partitions = [...this.#waiting];
@@ -46,8 +48,8 @@ export class ComparisonWait {
     missing.delete(this.#init.self);
     const named = partitions.slice(0, NAMED_MAX).map(({ topic, key }) => `${topic}-${key.partition}`);
     this.#init.logger.warn(
-      "partitions have no leader: after a crash their logs must be compared with another in-sync replica. Start the missing nodes; " +
-        "if those are lost for good, run kafka-leader-election --election-type unclean",
+      "partitions have no leader: after a crash their logs must be compared with another in-sync replica. " +
+        "Start the missing nodes; if those are lost for good, run kafka-leader-election --election-type unclean",
       { count: partitions.length, partitions: named.join(), nodes: [...missing].join() },
     );
   }

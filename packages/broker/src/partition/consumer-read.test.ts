@@ -6,7 +6,7 @@ import { abortedAmong, readForConsumer } from "./consumer-read.ts";
 const record = { timestamp: 1, key: Uint8Array.of(1), value: Uint8Array.of(2) };
 const empty = (baseOffset: number, lastOffset: number) => emptyBatch({ baseOffset, lastOffset, leaderEpoch: 0 });
 
-/** A log that gives one batch at a time. */
+/** Reads from a log that returns one batch at a time. */
 function baseOffsets(batches: readonly Uint8Array[], offset: number): number[] {
   const headers = batches.map((bytes) => ({ bytes, header: [...readBatches(bytes)][0]!.header }));
   const read = (range: { offset: number }) =>
@@ -16,17 +16,17 @@ function baseOffsets(batches: readonly Uint8Array[], offset: number): number[] {
   return [...readBatches(bytes)].map(({ header }) => header.baseOffset);
 }
 
-it("gives what has records, however much without them comes before", () => {
+it("skips any number of empty batches", () => {
   const log = [empty(0, 9), empty(10, 19), encodeBatch({ baseOffset: 20, records: [record] }), empty(21, 99)];
   expect([0, 5, 10, 20].map((offset) => baseOffsets(log, offset))).toEqual([[20], [20], [20], [20]]);
 });
 
-it("tells how far the consumer has come where there is nothing more", () => {
+it("returns the last empty batch if nothing follows, so that the consumer advances", () => {
   expect(baseOffsets([empty(0, 9), empty(10, 99)], 0)).toEqual([10]);
   expect(baseOffsets([], 0)).toEqual([]);
 });
 
-it("names an aborted transaction only where there are records of it", () => {
+it("lists an aborted transaction only if the batches contain its records", () => {
   const batch = (baseOffset: number, records = [record]) =>
     encodeBatch({
       baseOffset,
@@ -39,7 +39,7 @@ it("names an aborted transaction only where there are records of it", () => {
   const transaction = (firstOffset: number) => ({ producerId: 7, firstOffset, lastOffset: firstOffset + 5 });
   const aborted = [10, 20, 30, 40].map(transaction);
   const abortedTransactions = () => aborted;
-  // Of the first only the header of a batch is left, and the second is not there at all.
+  // Only a batch header remains of the first transaction, and nothing of the second.
   const batches = Buffer.concat([batch(12, []), batch(16), batch(26), batch(32), batch(33), batch(41, [])]);
   expect(abortedAmong({ abortedTransactions }, batches)).toEqual([transaction(30)]);
   expect(abortedAmong({ abortedTransactions }, empty(0, 9))).toEqual([]);

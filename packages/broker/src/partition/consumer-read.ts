@@ -3,12 +3,12 @@ import type { ReadRange } from "@chronik/wal";
 import type { AbortedTransaction } from "./log-transactions.ts";
 import type { ReplicaState } from "./replica-state.ts";
 
-/** So much without a single record is passed over for one answer. */
-const PASSED_OVER_BYTES_MAX = 8 * 1024 * 1024;
+/** Maximum bytes of empty batches skipped for one response. */
+const SKIPPED_BYTES_MAX = 8 * 1024 * 1024;
 
 /**
- * Reads for a consumer, who gets batches with records where there are any: what compaction has left of others is passed over at the start. Some
- * clients take an answer without records for the end of the partition, and would skip what is there. Throws what the log throws.
+ * Reads for a consumer, skipping leading batches that compaction has emptied. Some clients treat a response without
+ * records as the end of the partition and would miss what follows. Throws what the log throws.
  */
 export function readForConsumer(
   replica: Pick<ReplicaState, "read">,
@@ -16,23 +16,23 @@ export function readForConsumer(
 ): Uint8Array {
   const bytes = replica.read(range);
   const first = readBatchHeader(bytes);
-  return first.ok && first.header.recordsCount === 0 ? passOver(replica, range, bytes) : bytes;
+  return first.ok && first.header.recordsCount === 0 ? skipEmptyBatches(replica, range, bytes) : bytes;
 }
 
-function passOver(
+function skipEmptyBatches(
   replica: Pick<ReplicaState, "read">,
   range: ReadRange & { readonly endOffset: number },
   bytes: Uint8Array,
 ): Uint8Array {
-  SIMULATION: globalThis.chronikSometimes?.("a consumer passes over what was compacted away");
-  for (let passedBytes = 0; passedBytes < PASSED_OVER_BYTES_MAX; passedBytes += bytes.length) {
+  SIMULATION: globalThis.chronikSometimes?.("a consumer skips a compacted range");
+  for (let skippedBytes = 0; skippedBytes < SKIPPED_BYTES_MAX; skippedBytes += bytes.length) {
     let { offset } = range;
     for (const { header, position } of readBatches(bytes)) {
       if (header.recordsCount > 0) return bytes.subarray(position);
       offset = header.baseOffset + header.lastOffsetDelta + 1;
     }
     const next = offset < range.endOffset ? replica.read({ ...range, offset }) : null;
-    // The last of them tells the consumer how far it has come.
+    // The last empty batch lets the consumer advance its position.
     if (next === null || next.length === 0) return bytes;
     bytes = next;
   }
@@ -40,8 +40,9 @@ function passOver(
 }
 
 /**
- * The aborted transactions that these batches have records of, by their first offsets. No others are named: a consumer would leave out the producer's records until
- * the marker comes, and of a transaction without records compaction may have removed that.
+ * Returns the aborted transactions that have records in these batches, by first offset. Others must not be listed: the
+ * consumer would drop the producer's records until it sees the marker, which compaction may have removed for a
+ * transaction without records.
  */
 export function abortedAmong(
   partition: { abortedTransactions(fromOffset: number, endOffset: number): readonly AbortedTransaction[] },
@@ -53,7 +54,7 @@ export function abortedAmong(
   );
   if (written.length === 0) return [];
   const aborted = partition.abortedTransactions(written[0]!.baseOffset, written.at(-1)!.baseOffset + 1);
-  // Those of a producer come one after the other: the next one is the last.
+  // A producer's transactions are sequential. Each list is reversed, so the next one is last.
   const byProducer = new Map<number, AbortedTransaction[]>();
   for (const one of aborted.toReversed()) {
     const others = byProducer.get(one.producerId);

@@ -3,7 +3,7 @@ import { LONG_MAX } from "../config/config-definition.ts";
 import { createTopic, TestCluster, TOPIC_ID } from "../metadata/testing/cluster.ts";
 import { MemoryPartitionLog } from "../testing/memory-partition-log.ts";
 import { RecordingLogger } from "../testing/recording-connection.ts";
-import { sayEarlyAcks, sayLoss, unsyncedReplicas } from "./early-acks.ts";
+import { logEarlyAcks, logPossibleLoss, unsyncedReplicas } from "./early-acks.ts";
 
 const OTHER_ID = "00000000000000000000000000000002";
 
@@ -25,7 +25,7 @@ function cluster(flushMessages: string): TestCluster {
 }
 
 describe("unsyncedReplicas", () => {
-  it("names the node's replicas of topics that have ever acknowledged early, and where their logs end", () => {
+  it("lists the local replicas of topics that ever acknowledged early, with their log ends", () => {
     const log = new MemoryPartitionLog();
     const wal = { partition: ({ partition }: { partition: number }) => (partition === 0 ? log : undefined) };
     const relaxed = cluster("100");
@@ -42,10 +42,10 @@ describe("unsyncedReplicas", () => {
   });
 });
 
-describe("the log says", () => {
-  it("which topics acknowledge before the disk has everything", () => {
+describe("the log reports", () => {
+  it("topics that acknowledge before syncing", () => {
     const logger = new RecordingLogger();
-    sayEarlyAcks(logger, [
+    logEarlyAcks(logger, [
       ...cluster("100").image.topics.values(),
       ...cluster("1").image.topics.values(),
       ...cluster(LONG_MAX).image.topics.values(),
@@ -53,15 +53,15 @@ describe("the log says", () => {
     expect(logger.lines).toHaveLength(1);
   });
 
-  it("what the last replica leads though it may have lost records", () => {
+  it("partitions that the last replica leads after possibly losing records", () => {
     const { image } = cluster("100");
     const topic = image.topics.get(TOPIC_ID)!;
     const unclean = { requested: false, offers: [], last: { leaderEpoch: 0, endOffset: 7 } };
     const partitions = topic.partitions.map((partition) => ({ ...partition, unclean }));
     const logger = new RecordingLogger();
-    sayLoss(logger, { ...image, topics: image.topics.with(TOPIC_ID, { ...topic, partitions }) }, 1);
+    logPossibleLoss(logger, { ...image, topics: image.topics.with(TOPIC_ID, { ...topic, partitions }) }, 1);
     expect(logger.lines).toHaveLength(1);
-    sayLoss(logger, image, 1);
+    logPossibleLoss(logger, image, 1);
     expect(logger.lines).toHaveLength(1);
   });
 });

@@ -7,8 +7,8 @@ import type { MetadataImage, TopicImage } from "../metadata/image.ts";
 import type { Logger } from "../ports.ts";
 
 /**
- * The replicas here of all topics that may have acknowledged records before they were on disk, with the end of each log, which is that of a new
- * one where none was recovered.
+ * Lists the local replicas of topics that may have acknowledged unsynced records, with their log end offsets (0 if no
+ * log was recovered).
  */
 export function unsyncedReplicas(
   image: Pick<MetadataImage, "topics" | "featureLevel">,
@@ -24,8 +24,8 @@ export function unsyncedReplicas(
   );
 }
 
-/** Makes it known which of these topics acknowledge records before they are on disk. */
-export function sayEarlyAcks(logger: Logger, topics: readonly Pick<TopicImage, "name" | "configs">[]): void {
+/** Warns about each topic that acknowledges records before they are on disk. */
+export function logEarlyAcks(logger: Logger, topics: readonly Pick<TopicImage, "name" | "configs">[]): void {
   for (const { name: topic, configs } of topics) {
     const flushMessages = ownTopicConfig("flush.messages", configs) ?? 1;
     if (isStrict(flushMessages)) continue;
@@ -34,8 +34,12 @@ export function sayEarlyAcks(logger: Logger, topics: readonly Pick<TopicImage, "
   }
 }
 
-/** Makes it known what this node leads since it has registered, as the last replica, though it may have lost records in a crash. */
-export function sayLoss(logger: Logger, image: Pick<MetadataImage, "topics" | "featureLevel">, self: NodeId): void {
+/** Logs each partition that this node leads as the last replica although it may have lost records in a crash. */
+export function logPossibleLoss(
+  logger: Logger,
+  image: Pick<MetadataImage, "topics" | "featureLevel">,
+  self: NodeId,
+): void {
   for (const { name: topic, configs, partitions } of image.topics.values()) {
     if (!hasAcknowledgedEarly(image, configs)) continue;
     for (const { partition, leader, leaderEpoch, unclean } of partitions) {

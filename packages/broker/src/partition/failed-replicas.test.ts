@@ -48,7 +48,7 @@ function replicaOf(index: number, fields: Partial<PartitionImage> = {}): Partiti
       nowMs: () => 0,
       defer: (callback) => queueMicrotask(callback),
       liveIncarnation: () => undefined,
-      hasRoom: () => true,
+      hasFreeSpace: () => true,
       connectedIncarnation: () => undefined,
       proposeIsr: () => {},
       appended: () => {},
@@ -62,64 +62,64 @@ function replicaOf(index: number, fields: Partial<PartitionImage> = {}): Partiti
 function setup() {
   const time = new VirtualTime();
   const logger = new FakeLogger();
-  const told: { readonly partitions: readonly number[]; readonly done: (result: CommandResult) => void }[] = [];
+  const reported: { readonly partitions: readonly number[]; readonly done: (result: CommandResult) => void }[] = [];
   const refilled: number[] = [];
   const failed = new FailedReplicas({
     self: 1,
     timers: time,
     logger,
-    tell: (topics, done) => told.push({ partitions: topics.flatMap(({ partitions }) => partitions), done }),
+    report: (topics, done) => reported.push({ partitions: topics.flatMap(({ partitions }) => partitions), done }),
     isConnected: () => true,
     awaitsPrefix: () => false,
     refill: ({ key }) => refilled.push(key.partition),
   });
-  return { time, logger, told, refilled, failed };
+  return { time, logger, reported, refilled, failed };
 }
 
-const failure = { error: new Error("EIO"), told: false };
+const failure = { error: new Error("EIO"), reported: false };
 
-it("tells of all that have failed meanwhile with one proposal at a time, a thousand replicas in each", () => {
-  const { failed, told, refilled } = setup();
+it("reports failures with one proposal at a time, up to a thousand replicas each", () => {
+  const { failed, reported, refilled } = setup();
   for (let index = 0; index < 1500; index++) failed.add(replicaOf(index), failure);
-  expect(told.map(({ partitions }) => partitions.length)).toEqual([1]);
-  told[0]!.done(ACCEPTED);
-  expect(told.map(({ partitions }) => partitions.length)).toEqual([1, 1000]);
-  told[1]!.done(ACCEPTED);
-  told[2]!.done(ACCEPTED);
-  expect(told.map(({ partitions }) => partitions.length)).toEqual([1, 1000, 499]);
+  expect(reported.map(({ partitions }) => partitions.length)).toEqual([1]);
+  reported[0]!.done(ACCEPTED);
+  expect(reported.map(({ partitions }) => partitions.length)).toEqual([1, 1000]);
+  reported[1]!.done(ACCEPTED);
+  reported[2]!.done(ACCEPTED);
+  expect(reported.map(({ partitions }) => partitions.length)).toEqual([1, 1000, 499]);
   expect(refilled).toEqual(Array.from({ length: 1500 }, (_, index) => index));
   expect(failed.count).toBe(0);
 });
 
-it("does nothing more for replicas that are gone, nor after it was stopped", () => {
-  const { time, failed, told, refilled } = setup();
-  const [gone, kept] = [replicaOf(0), replicaOf(1)];
-  failed.add(gone, failure);
-  failed.forget(gone);
-  told[0]!.done(ACCEPTED);
+it("does nothing for removed replicas or after stop", () => {
+  const { time, failed, reported, refilled } = setup();
+  const [removed, kept] = [replicaOf(0), replicaOf(1)];
+  failed.add(removed, failure);
+  failed.forget(removed);
+  reported[0]!.done(ACCEPTED);
   failed.add(kept, failure);
   failed.stop();
-  told[1]!.done(ACCEPTED);
+  reported[1]!.done(ACCEPTED);
   time.advance(120_000);
-  expect([refilled, told.length, failed.count]).toEqual([[], 2, 0]);
+  expect([refilled, reported.length, failed.count]).toEqual([[], 2, 0]);
 });
 
-it("tells nothing that the registration has told, and says once that the only replica has failed", () => {
-  const { failed, told, refilled, logger } = setup();
+it("does not report failures that the registration listed, and logs a failed sole replica once", () => {
+  const { failed, reported, refilled, logger } = setup();
   const alone = replicaOf(0, { isr: [1], leader: -1, failed: [1] });
-  failed.add(alone, { ...failure, told: true });
+  failed.add(alone, { ...failure, reported: true });
   for (let times = 0; times < 3; times++) failed.imageChanged(alone);
-  failed.add(replicaOf(1, { failed: [1] }), { ...failure, told: true });
-  expect([told, refilled]).toEqual([[], [1]]);
+  failed.add(replicaOf(1, { failed: [1] }), { ...failure, reported: true });
+  expect([reported, refilled]).toEqual([[], [1]]);
   expect(logger.lines.filter((line) => line.includes("partition offline"))).toHaveLength(1);
 });
 
-it("waits with the drop of a log that it has dropped before, and lets it be where the metadata counts on it by then", () => {
+it("delays a repeated rebuild, and skips it if the metadata relies on the log by then", () => {
   const { time, failed, refilled } = setup();
   const replica = replicaOf(0);
-  const told = { ...failure, told: true };
-  failed.add(replica, told);
-  failed.add(replica, told);
+  const reported = { ...failure, reported: true };
+  failed.add(replica, reported);
+  failed.add(replica, reported);
   replica.update({ ...replica.image, isr: [1, 2], partitionEpoch: 2 });
   time.advance(1000);
   expect(refilled).toEqual([0]);

@@ -1,17 +1,17 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
-import { DamageError, type TimerHandle } from "@chronik/wal";
+import { CorruptionError, type TimerHandle } from "@chronik/wal";
 import { byTopic, type CommandResult, type TopicPartitions } from "../metadata/command.ts";
 import { NO_LEADER } from "../metadata/image.ts";
 import { partitionId } from "../metadata/partition-id.ts";
 import type { Logger, Timers } from "../ports.ts";
 import type { Partition } from "./partition.ts";
 
-/** Replicas that one proposal names at most; others wait for the next. */
-const TOLD_AT_ONCE_MAX = 1000;
-/** Before a proposal that came to nothing is made again. */
-const TELL_AGAIN_MS = 1000;
-/** Before a log is dropped that had been dropped before and failed again; doubles with every further time. */
+/** Maximum number of replicas per proposal. */
+const REPORT_BATCH_MAX = 1000;
+/** Delay before a failed proposal is retried. */
+const RETRY_MS = 1000;
+/** Initial delay before rebuilding a log that failed again; doubles each time. */
 const DROP_AGAIN_MS_MIN = 1000;
 const DROP_AGAIN_MS_MAX = 60_000;
 
@@ -19,8 +19,8 @@ export interface FailedReplicasInit {
   readonly self: NodeId;
   readonly timers: Timers;
   readonly logger: Logger;
-  /** Asks the metadata to take the replicas for failed; `done` when it has decided, after the partitions here show it. */
-  readonly tell: (failed: readonly TopicPartitions[], done: (result: CommandResult) => void) => void;
+  /** Proposes marking the replicas as failed. Calls `done` once that is decided and the local partitions reflect it. */
+  readonly report: (failed: readonly TopicPartitions[], done: (result: CommandResult) => void) => void;
   /** Whether the process that is registered for the node is connected to this one. */
   readonly isConnected: (node: NodeId) => boolean;
   /** Whether an unclean election waits for the intact prefix of the replica's log. */
@@ -35,32 +35,33 @@ export interface FailedReplicasInit {
 interface Failed {
   readonly partition: Partition;
   readonly error: Error;
-  /** The metadata has taken this failure, not an earlier one. */
-  told: boolean;
-  /** The operator knows that nobody else has what this log held. */
-  saidAlone: boolean;
+  /** Whether the metadata has recorded this failure, rather than an earlier one. */
+  reported: boolean;
+  /** Whether it has been logged that this may be the last copy. */
+  loggedOffline: boolean;
 }
 
 /**
- * The way back into service for replicas whose logs have failed: tell the metadata, which moves leadership and ISR to others; then,
- * once another node leads, replace the log with an empty one and follow that node. The metadata can be wrong about the
- * leader's log, so the old log is retained until the new one has caught up (`wal/src/retained`).
+ * Returns replicas with failed logs to service. It first reports the failure to the metadata log, which moves
+ * leadership and shrinks the ISR. Once another node leads, it replaces the log with an empty one and follows that node.
+ * The metadata can be wrong about the leader's log, so the old log is retained until the new one has caught up
+ * (`wal/src/retained`).
  *
  * Invariants:
- * - A log is dropped only when the metadata has been told of the very failure for which it is, another node leads and is connected,
- *   and this one is not in the ISR. Telling ends the leader epoch, so nothing that this
- *   replica acknowledged before can let it in again.
- * - At most one proposal is under way, with {@link TOLD_AT_ONCE_MAX} replicas; at most one entry per replica.
+ * - A log is replaced only when the metadata has recorded this very failure, another node leads and is connected, and
+ *   this replica is outside the ISR. The report bumps the leader epoch, so earlier acknowledgments cannot get the
+ *   replica back into the ISR.
+ * - At most one proposal is in flight, with at most {@link REPORT_BATCH_MAX} distinct replicas.
  * - If no other replica can lead, the log stays in place unless an unclean election asks for its intact prefix.
  */
 export class FailedReplicas {
   readonly #init: FailedReplicasInit;
   readonly #failed = new Map<Partition, Failed>();
-  /** How often logs were dropped that are not in an ISR since; by partition. */
+  /** Number of rebuilds per partition since its replica was last in the ISR. */
   readonly #drops = new Map<string, number>();
   readonly #timers = new Map<Partition, TimerHandle>();
-  #telling = false;
-  #tellTimer: TimerHandle | null = null;
+  #reporting = false;
+  #retryTimer: TimerHandle | null = null;
   #stopped = false;
 
   constructor(init: FailedReplicasInit) {
@@ -71,20 +72,20 @@ export class FailedReplicas {
     return this.#failed.size;
   }
 
-  /** @param failure `told`: the metadata knows of it already, since the node's registration has named it. */
-  add(partition: Partition, { error, told }: { readonly error: Error; readonly told: boolean }): void {
-    this.#failed.set(partition, { partition, error, told, saidAlone: false });
-    const place = error instanceof DamageError ? { file: error.file, position: error.position } : {};
+  /** @param failure `reported` is true if the node's registration has already listed the failure. */
+  add(partition: Partition, { error, reported }: { readonly error: Error; readonly reported: boolean }): void {
+    this.#failed.set(partition, { partition, error, reported, loggedOffline: false });
+    const location = error instanceof CorruptionError ? { file: error.file, position: error.position } : {};
     this.#init.logger.error("replica taken offline: its log failed", {
       ...fieldsOf(partition),
-      ...place,
+      ...location,
       reason: error.message,
     });
-    if (told) this.imageChanged(partition);
-    else this.#tell();
+    if (reported) this.imageChanged(partition);
+    else this.#report();
   }
 
-  /** What the metadata says of a partition may have changed. For every replica, failed or not. */
+  /** Called for every replica, failed or not, whose metadata may have changed. */
   imageChanged(partition: Partition): void {
     const failed = this.#failed.get(partition);
     if (failed !== undefined) this.#reconcile(failed);
@@ -92,14 +93,14 @@ export class FailedReplicas {
       this.#drops.delete(partitionId(partition.key));
   }
 
-  /** The replica is gone, or begins a new life. */
+  /** Called when the replica is removed or recreated. */
   remove(partition: Partition): void {
     this.#failed.delete(partition);
     this.#timers.get(partition)?.cancel();
     this.#timers.delete(partition);
   }
 
-  /** The topic is gone. */
+  /** Called when the topic is deleted. */
   forget(partition: Partition): void {
     this.remove(partition);
     this.#drops.delete(partitionId(partition.key));
@@ -107,45 +108,47 @@ export class FailedReplicas {
 
   stop(): void {
     this.#stopped = true;
-    this.#tellTimer?.cancel();
+    this.#retryTimer?.cancel();
     for (const timer of this.#timers.values()) timer.cancel();
     this.#failed.clear();
   }
 
-  #tell(): void {
-    if (this.#telling || this.#stopped) return;
-    const untold = [...this.#failed.values()].filter(({ told }) => !told).slice(0, TOLD_AT_ONCE_MAX);
-    if (untold.length === 0) return;
-    this.#telling = true;
-    this.#init.tell(byTopic(untold.map(({ partition }) => partition.key)), (result) => this.#decided(untold, result));
+  #report(): void {
+    if (this.#reporting || this.#stopped) return;
+    const unreported = [...this.#failed.values()].filter(({ reported }) => !reported).slice(0, REPORT_BATCH_MAX);
+    if (unreported.length === 0) return;
+    this.#reporting = true;
+    this.#init.report(byTopic(unreported.map(({ partition }) => partition.key)), (result) =>
+      this.#decided(unreported, result),
+    );
   }
 
-  #decided(untold: readonly Failed[], { error, message }: CommandResult): void {
-    this.#telling = false;
+  #decided(unreported: readonly Failed[], { error, message }: CommandResult): void {
+    this.#reporting = false;
     if (this.#stopped) return;
     if (error === errorCodes.NONE) {
-      SIMULATION: globalThis.chronikSometimes?.("the metadata is told of logs that failed");
-      for (const failed of untold) {
-        failed.told = true;
+      SIMULATION: globalThis.chronikSometimes?.("failed logs are reported to the metadata");
+      for (const failed of unreported) {
+        failed.reported = true;
         if (this.#failed.get(failed.partition) === failed) this.#reconcile(failed);
       }
-      return this.#tell();
+      return this.#report();
     }
-    // Another process has the node's registration: it speaks for what is on the disk now.
+    // Another process has registered as this node and now reports the state of the disk.
     if (error === errorCodes.STALE_BROKER_EPOCH) return;
     this.#init.logger.warn("cannot report failed replicas to the controller; retrying", { error, reason: message });
-    this.#tellTimer = this.#init.timers.set(TELL_AGAIN_MS, () => this.#tell());
+    this.#retryTimer = this.#init.timers.set(RETRY_MS, () => this.#report());
   }
 
   #reconcile(failed: Failed): void {
-    const { partition, told } = failed;
+    const { partition, reported } = failed;
     const { leader, isr } = partition.image;
-    if (!told || this.#stopped) return;
-    if (leader === NO_LEADER) this.#sayOffline(failed, isr.includes(this.#init.self));
+    if (!reported || this.#stopped) return;
+    if (leader === NO_LEADER) this.#logOffline(failed, isr.includes(this.#init.self));
     if (this.#isReplaceable(partition) && !this.#timers.has(partition)) this.#plan(partition);
   }
 
-  /** A node has connected, or its registration has changed: it may be the leader that a failed replica waits for. */
+  /** Called when a node connects or its registration changes: it may be the leader that a failed replica waits for. */
   nodesChanged(): void {
     for (const failed of [...this.#failed.values()]) this.#reconcile(failed);
   }
@@ -170,7 +173,7 @@ export class FailedReplicas {
 
   #drop(partition: Partition, drops: number): void {
     const { logger, refill } = this.#init;
-    SIMULATION: globalThis.chronikSometimes?.("a failed log is dropped, to be filled again");
+    SIMULATION: globalThis.chronikSometimes?.("a failed log is replaced");
     const { leader } = partition.image;
     const source = leader === NO_LEADER ? "its intact prefix, for an unclean leader election" : "the leader";
     logger.warn(`rebuilding the failed log of a replica from ${source}`, { ...fieldsOf(partition), leader });
@@ -185,21 +188,21 @@ export class FailedReplicas {
     this.remove(partition);
   }
 
-  #sayOffline(failed: Failed, isLastInSync: boolean): void {
-    if (failed.saidAlone) return;
-    failed.saidAlone = true;
+  #logOffline(failed: Failed, isLastInSync: boolean): void {
+    if (failed.loggedOffline) return;
+    failed.loggedOffline = true;
     if (!isLastInSync) {
       const advice = "start an in-sync replica, or run an unclean leader election";
       const message = `partition offline: the failed log of this replica may be the last copy and is kept; ${advice}`;
       return this.#init.logger.error(message, fieldsOf(failed.partition));
     }
-    SIMULATION: globalThis.chronikSometimes?.("the only log in sync has failed");
+    SIMULATION: globalThis.chronikSometimes?.("the only in-sync log has failed");
     const { error, partition } = failed;
-    const way =
-      error instanceof DamageError
-        ? 'stop this node and look at it with "chronik log repair"'
-        : "start this node again once its disk is in order";
-    this.#init.logger.error(`partition offline: the log of its only in-sync replica failed and is kept; ${way}`, {
+    const remedy =
+      error instanceof CorruptionError
+        ? 'stop this node and inspect it with "chronik log repair"'
+        : "restart this node once its disk is healthy";
+    this.#init.logger.error(`partition offline: the log of its only in-sync replica failed and is kept; ${remedy}`, {
       ...fieldsOf(partition),
       reason: error.message,
     });

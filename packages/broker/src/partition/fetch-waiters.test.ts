@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { FetchWaiters } from "./fetch-waiters.ts";
 
-it("goes on to wake the others when the first one is over", () => {
+it("still wakes the other waiters when the first one has completed", () => {
   const waiters = new FetchWaiters<null>();
   const woken: string[] = [];
   const waiter = (name: string) => ({ isOver: false, wake: () => woken.push(name) });

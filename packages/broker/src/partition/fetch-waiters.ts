@@ -1,16 +1,19 @@
 /** A Fetch that waits for more bytes, registered with each partition that it reads. */
 export interface FetchWaiter<Partition> {
-  /** Whether nobody needs to wake it any more. Then it is forgotten by and by: to leave ten thousand partitions takes as long as to join them. */
+  /**
+   * Whether the fetch has completed. It is then removed lazily, because deregistering from 10,000 partitions would cost
+   * as much as registering.
+   */
   readonly isOver: boolean;
-  /** There may be more to read in the partition, or it has a new leader. */
+  /** Called when the partition may have more data or has a new leader. */
   wake(partition: Partition): void;
 }
 
-/** The fetches that wait for one partition. Nearly always that is none, or one. */
+/** The fetches that wait on one partition, optimized for the usual zero or one. */
 export class FetchWaiters<Partition> {
   #first: FetchWaiter<Partition> | null = null;
   #others: FetchWaiter<Partition>[] | null = null;
-  /** When so many others wait, those that are over are looked for. */
+  /** List length at which completed waiters are purged. */
   #othersMax = 1;
 
   add(waiter: FetchWaiter<Partition>): void {
@@ -26,7 +29,7 @@ export class FetchWaiters<Partition> {
     this.#others.push(waiter);
   }
 
-  /** Wakes them; each goes on waiting until it is over. */
+  /** Wakes all waiters. Each stays registered until it completes. */
   wakeAll(partition: Partition): void {
     if (this.#first?.isOver) this.#first = null;
     this.#first?.wake(partition);

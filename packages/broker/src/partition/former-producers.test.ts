@@ -5,7 +5,7 @@ const of = (producerId: number) => ({ topic: "topic", partition: 0, producerId }
 const next = { producerEpoch: 0, nextSequence: 5 };
 
 describe("FormerProducers", () => {
-  it("keep what came last, of one producer and of all", () => {
+  it("keep the latest sequence per producer, and the most recent producers", () => {
     const former = new FormerProducers();
     former.note(of(1), { producerEpoch: 1, nextSequence: 2 });
     former.note(of(1), { producerEpoch: 0, nextSequence: 9 });
@@ -14,12 +14,12 @@ describe("FormerProducers", () => {
     expect([former.next(of(1)), former.next(of(2)), former.next(of(10_001))]).toEqual([undefined, next, next]);
   });
 
-  it("answer other nodes only when this one has heard of the topic that there is now", () => {
+  it("respond to other nodes only once this node knows the new topic", () => {
     const former = new FormerProducers();
     former.note(of(1), next);
     const topics = new Map([["new", {} as never]]);
-    expect(former.answer({ ...of(1), topicId: "newer" }, topics)).toBeUndefined();
-    expect(former.answer({ ...of(1), topicId: "new" }, topics)).toEqual(next);
-    expect(former.answer({ ...of(2), topicId: "new" }, topics)).toBeNull();
+    expect(former.lookUp({ ...of(1), topicId: "newer" }, topics)).toBeUndefined();
+    expect(former.lookUp({ ...of(1), topicId: "new" }, topics)).toEqual(next);
+    expect(former.lookUp({ ...of(2), topicId: "new" }, topics)).toBeNull();
   });
 });

@@ -1,11 +1,11 @@
-import type { NextSequence, ProducerAnswers, ProducerOfTopic } from "../cluster/quorum/ports.ts";
+import type { FormerProducerLookup, NextSequence, ProducerOfTopic } from "../cluster/quorum/ports.ts";
 import type { TopicImage } from "../metadata/image.ts";
 
-/** Of how many producers a node remembers what they had written to topics that are gone, all topics together. */
+/** Maximum number of remembered producers, across all deleted topics. */
 const REMEMBERED_MAX = 10_000;
 const SEQUENCE_MODULUS = 2 ** 31;
 
-/** What there is to know of a replica when its topic is deleted. */
+/** The state of a replica whose topic is being deleted. */
 export interface DeletedReplica {
   readonly topic: string;
   readonly key: { readonly partition: number };
@@ -14,31 +14,32 @@ export interface DeletedReplica {
 }
 
 /**
- * Asks the other nodes, of which every one that knows the producer calls `known`. `done` is called once, later; it says whether all have
- * answered. Returns false where there is nobody to ask, and calls nothing then.
+ * Queries the other nodes, calling `known` for each that knows the producer. Calls `done` once, asynchronously, with
+ * whether all responded. Returns false, without calling either, if there are no other nodes.
  */
 export type AskOthers = (
   producer: ProducerOfTopic,
   known: (next: NextSequence) => void,
-  done: (answeredByAll: boolean) => void,
+  done: (allResponded: boolean) => void,
 ) => boolean;
 
 /**
- * What producers had acknowledged in topics that were deleted, by the topics' names: a producer does not notice that its topic was deleted and
- * made again, and goes on with the next sequence.
+ * Remembers producers' acknowledged sequences in deleted topics, by topic name. A producer does not notice that its
+ * topic was recreated, and continues with its next sequence.
  *
- * It is kept in memory, for the producers that were heard of last. A node that was no replica, or was started since, asks the others.
+ * The state is in memory only, for the most recent producers. A node that had no replica, or has restarted, asks the
+ * others.
  */
-export class FormerProducers implements ProducerAnswers {
+export class FormerProducers implements FormerProducerLookup {
   readonly #next = new Map<string, NextSequence>();
   #askOthers: AskOthers = () => false;
 
-  /** Until then there are no others. */
+  /** Sets the peer lookup. Until then the node behaves as if it were alone. */
   connect(askOthers: AskOthers): void {
     this.#askOthers = askOthers;
   }
 
-  /** The topic of these replicas is deleted, and they are about to go; undefined stands for one that is not on this node. */
+  /** Records the producers of replicas that are about to be deleted. Undefined entries are not on this node. */
   noteDeleted(replicas: readonly (DeletedReplica | undefined)[]): void {
     for (const deleted of replicas) {
       if (deleted === undefined) continue;
@@ -49,7 +50,7 @@ export class FormerProducers implements ProducerAnswers {
     }
   }
 
-  /** A producer had everything before `next` acknowledged in a partition that is deleted now, or was before. */
+  /** Records that a producer's sequences before `next` were acknowledged in a deleted partition. */
   note(producer: Omit<ProducerOfTopic, "topicId">, next: NextSequence): void {
     const key = keyOf(producer);
     const known = this.#next.get(key);
@@ -62,12 +63,12 @@ export class FormerProducers implements ProducerAnswers {
     return this.#next.get(keyOf(producer));
   }
 
-  /** Asks the other nodes; {@link next} knows then what they know. As {@link AskOthers}. */
-  ask(producer: ProducerOfTopic, done: (answeredByAll: boolean) => void): boolean {
+  /** Queries the other nodes and stores their results for {@link next}. See {@link AskOthers}. */
+  ask(producer: ProducerOfTopic, done: (allResponded: boolean) => void): boolean {
     return this.#askOthers(producer, (next) => this.note(producer, next), done);
   }
 
-  answer(
+  lookUp(
     producer: ProducerOfTopic,
     topics: { get(topicId: string): TopicImage | undefined },
   ): NextSequence | null | undefined {
@@ -76,7 +77,7 @@ export class FormerProducers implements ProducerAnswers {
   }
 }
 
-/** Whether a sequence comes after another one: they run from 0 to 2^31 − 1 and start again at 0. */
+/** Compares sequence numbers, which wrap from 2^31 − 1 to 0. */
 export function isSequenceAfter(sequence: number, other: number): boolean {
   const distance = (sequence - other + SEQUENCE_MODULUS) % SEQUENCE_MODULUS;
   return distance > 0 && distance < SEQUENCE_MODULUS / 2;

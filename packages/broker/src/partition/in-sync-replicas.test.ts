@@ -22,7 +22,7 @@ function durable(
 }
 
 describe("InSyncReplicas", () => {
-  it("takes the least durable end offset, the leader's own included", () => {
+  it("uses the lowest durable end offset, including the leader's", () => {
     const replicas = leader([1, 2, 3]);
     durable(replicas, 2, 8);
     durable(replicas, 3, 6);
@@ -30,7 +30,7 @@ describe("InSyncReplicas", () => {
     expect(replicas.leastDurable(5, incarnationOf)).toBe(5);
   });
 
-  it("knows nothing while a member has not reported, and again when it is forgotten", () => {
+  it("has no result while a member has not reported or was forgotten", () => {
     const replicas = leader([1, 2, 3]);
     durable(replicas, 2, 8);
     expect(replicas.leastDurable(10, incarnationOf)).toBe(-1);
@@ -40,7 +40,7 @@ describe("InSyncReplicas", () => {
     expect(replicas.leastDurable(10, incarnationOf)).toBe(-1);
   });
 
-  it("does not count what an earlier process life said (KIP-903)", () => {
+  it("ignores reports of an earlier incarnation (KIP-903)", () => {
     const replicas = leader([1, 2]);
     durable(replicas, 2, 8, { life: 11 });
     expect(replicas.leastDurable(10, incarnationOf)).toBe(-1);
@@ -48,13 +48,13 @@ describe("InSyncReplicas", () => {
     expect(replicas.readyToJoin(0, incarnationOf)).toEqual([]);
   });
 
-  it("bounds by the maximal ISR: a member that joins counts before it is committed, one that leaves until it is", () => {
+  it("uses the maximal ISR: a joining member counts before the change commits, a leaving one until it does", () => {
     const replicas = leader([1, 2]);
     durable(replicas, 2, 10);
     durable(replicas, 3, 7);
     replicas.propose([1, 2, 3]);
     expect(replicas.leastDurable(10, incarnationOf)).toBe(7);
-    replicas.refuse();
+    replicas.rejectPending();
     expect(replicas.leastDurable(10, incarnationOf)).toBe(10);
 
     durable(replicas, 2, 4);
@@ -72,7 +72,7 @@ describe("InSyncReplicas", () => {
     expect(replicas.readyToJoin(10, incarnationOf)).toEqual([2]);
   });
 
-  it("finds a follower lagging that does not catch up within the limit, counted from when it last had everything", () => {
+  it("marks a follower as lagging if it has not been caught up within the limit", () => {
     const replicas = leader([1, 2]);
     durable(replicas, 2, 10, { end: 10, nowMs: 100 });
     const at = (nowMs: number, logEndOffset: number) => replicas.lagging({ nowMs, lagMaxMs: 1000, logEndOffset });
@@ -81,7 +81,7 @@ describe("InSyncReplicas", () => {
     expect(at(6001, 20)).toEqual([2]);
   });
 
-  it("counts a follower as caught up that reaches what was there when it spoke before, however fast the log grows", () => {
+  it("counts a follower as caught up if it reaches the log end as of its previous report", () => {
     const replicas = leader([1, 2]);
     durable(replicas, 2, 10, { end: 10, nowMs: 0 });
     durable(replicas, 2, 50, { end: 100, nowMs: 900 });
@@ -90,13 +90,13 @@ describe("InSyncReplicas", () => {
     expect(replicas.lagging({ nowMs: 1901, lagMaxMs: 1000, logEndOffset: 200 })).toEqual([2]);
   });
 
-  it("gives one that never reports the same time from the start of the epoch", () => {
+  it("measures a follower that never reports from the start of the epoch", () => {
     const replicas = leader([1, 2]);
     expect(replicas.lagging({ nowMs: 1000, lagMaxMs: 1000, logEndOffset: 0 })).toEqual([]);
     expect(replicas.lagging({ nowMs: 1001, lagMaxMs: 1000, logEndOffset: 0 })).toEqual([2]);
   });
 
-  it("gives one whose connection breaks the same time from when it last had everything, also once it is back", () => {
+  it("measures a disconnected follower from when it was last caught up, even after it reconnects", () => {
     const replicas = leader([1, 2]);
     const at = (nowMs: number) => replicas.lagging({ nowMs, lagMaxMs: 1000, logEndOffset: 20 });
     durable(replicas, 2, 20, { nowMs: 100 });

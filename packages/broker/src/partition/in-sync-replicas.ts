@@ -1,33 +1,35 @@
 import type { NodeId } from "@chronik/raft-core";
 
-/** What the leader knows of one follower in its current epoch. */
+/** The leader's view of one follower in the current epoch. */
 interface FollowerProgress {
   /** Everything below is on the follower's disk and equals the leader's log. */
   durableEndOffset: number;
-  /** The process life that said so: a later one with another disk must not inherit it (KIP-903). */
+  /** The incarnation that reported it. A later one with another disk must not inherit it (KIP-903). */
   incarnation: number;
-  /** When it last had all that the leader had, by the monotonic clock. */
+  /** Monotonic time at which it was last fully caught up. */
   caughtUpMs: number;
-  /** The leader's log end when it last spoke, and when that was: it was caught up then, if it reaches that end now. */
+  /**
+   * The leader's log end at the follower's previous report, and the time of that report. Reaching that offset means
+   * that the follower was caught up as of that time.
+   */
   seenLogEndOffset: number;
   seenMs: number;
 }
 
 /**
- * The leader's view of who is in sync, for one partition and one leader epoch.
+ * The leader's ISR tracking for one partition and leader epoch.
  *
  * Invariants:
- * - The high watermark is at most the least durable end offset over the *maximal* ISR: every node that is in the committed
- *   ISR or in a change still under way (KIP-497). So no change of the ISR, whether it is committed or not, can lose what the
- *   high watermark covers.
- * - At most one change is under way; it is settled by the metadata log only, never by a timeout.
- * - What was learned from a follower counts for the incarnation that said it, and only while that one is registered.
+ * - The high watermark is at most the lowest durable end offset of the *maximal* ISR: the committed ISR plus the
+ *   members of a pending change (KIP-497). No ISR change, committed or not, can therefore lose committed records.
+ * - At most one change is pending. Only the metadata log resolves it, never a timeout.
+ * - A follower's report counts only for the incarnation that sent it, and only while that one is registered.
  */
 export class InSyncReplicas {
   readonly #self: NodeId;
   readonly #followers = new Map<NodeId, FollowerProgress>();
-  /** When those that are gone last had everything. It says who lags, and nothing of what they hold. */
-  readonly #caughtUpMsOfGone = new Map<NodeId, number>();
+  /** When disconnected followers were last caught up. Used only to detect lag, not as evidence of what they hold. */
+  readonly #caughtUpMsOfDisconnected = new Map<NodeId, number>();
   readonly #startedMs: number;
   #committed: readonly NodeId[];
   #pending: readonly NodeId[] | null = null;
@@ -46,7 +48,7 @@ export class InSyncReplicas {
     return this.#pending;
   }
 
-  /** The metadata log says what the ISR is. Settles a change under way. */
+  /** Applies the ISR from the metadata log, resolving a pending change. */
   commit(isr: readonly NodeId[]): void {
     this.#committed = isr;
     this.#pending = null;
@@ -56,8 +58,8 @@ export class InSyncReplicas {
     this.#pending = isr;
   }
 
-  /** The metadata log has refused the change under way. */
-  refuse(): void {
+  /** Called when the metadata log has rejected the pending change. */
+  rejectPending(): void {
     this.#pending = null;
   }
 
@@ -86,27 +88,27 @@ export class InSyncReplicas {
     follower.seenMs = report.nowMs;
   }
 
-  /** What a member of the committed ISR has said in that process life; undefined where it has said nothing. */
+  /** The progress that this incarnation of a committed ISR member has reported, if any. */
   progressOf(node: NodeId, incarnation: number | undefined): Readonly<FollowerProgress> | undefined {
     const follower = this.#committed.includes(node) ? this.#followers.get(node) : undefined;
     return follower?.incarnation === incarnation ? follower : undefined;
   }
 
-  /** What a follower, in sync or not, has said that it has on its disk; undefined where it has said nothing since it connected. */
+  /** The durable end offset of any follower; undefined if it has not reported since it connected. */
   endOffsetOf(node: NodeId): number | undefined {
     return this.#followers.get(node)?.durableEndOffset;
   }
 
   /**
-   * The follower's connection is gone: what it said is forgotten until it subscribes again. It stays in the ISR for as long as any other
-   * that falls behind; where its node has died, the controller sees to that sooner, with one command for all partitions.
+   * Discards a disconnected follower's progress until it subscribes again. It leaves the ISR after the usual lag time.
+   * If its node has died, the controller fences it sooner, with one command for all partitions.
    */
   forget(node: NodeId): void {
-    this.#caughtUpMsOfGone.set(node, this.#caughtUpMsOf(node));
+    this.#caughtUpMsOfDisconnected.set(node, this.#caughtUpMsOf(node));
     this.#followers.delete(node);
   }
 
-  /** The least durable end offset of the maximal ISR; −1 while some member of it has not reported in this epoch. */
+  /** The lowest durable end offset of the maximal ISR; −1 while a member has not reported in this epoch. */
   leastDurable(leaderDurableEndOffset: number, incarnationOf: (node: NodeId) => number | undefined): number {
     let least = leaderDurableEndOffset;
     for (const node of this.#maximal()) {
@@ -118,7 +120,7 @@ export class InSyncReplicas {
     return least;
   }
 
-  /** Followers outside of the ISR that hold all that is committed and all that was there when this epoch began. */
+  /** Followers outside the ISR that have all committed records and everything from before this epoch. */
   readyToJoin(floorOffset: number, incarnationOf: (node: NodeId) => number | undefined): NodeId[] {
     const ready: NodeId[] = [];
     for (const [node, follower] of this.#followers) {
@@ -129,8 +131,8 @@ export class InSyncReplicas {
   }
 
   /**
-   * Members of the ISR that have not had all of the leader's log at any time within `lagMaxMs`. To be asked several times in
-   * that span: each time it notes who has everything now, since on an idle partition nobody reports.
+   * ISR members that have not been caught up at any time within `lagMaxMs`. Call it several times per `lagMaxMs`: it
+   * also refreshes caught-up followers, which send no reports on an idle partition.
    */
   lagging(options: { nowMs: number; lagMaxMs: number; logEndOffset: number }): NodeId[] {
     return this.#committed.filter((node) => {
@@ -145,7 +147,7 @@ export class InSyncReplicas {
 
   #caughtUpMsOf(node: NodeId): number {
     const follower = this.#followers.get(node);
-    return follower?.caughtUpMs ?? this.#caughtUpMsOfGone.get(node) ?? Number.NEGATIVE_INFINITY;
+    return follower?.caughtUpMs ?? this.#caughtUpMsOfDisconnected.get(node) ?? Number.NEGATIVE_INFINITY;
   }
 
   #maximal(): readonly NodeId[] {

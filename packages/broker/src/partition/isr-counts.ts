@@ -1,12 +1,12 @@
 import type { PartitionImage } from "../metadata/image.ts";
 
-/** Of the partitions that a node leads. */
+/** ISR change counters for the partitions that a node leads. */
 export interface IsrCounts {
   isrShrinks: number;
   isrExpansions: number;
 }
 
-/** Counts what the metadata has changed, whoever wanted it: the leader, or the controller when a node died. */
+/** Counts an ISR change, whether the leader requested it or the controller fenced a node. */
 export function countIsrChange(counts: IsrCounts, before: PartitionImage, after: PartitionImage): void {
   const fellOut = (node: number) => !after.isr.includes(node) && after.replicas.includes(node);
   if (before.isr.some(fellOut)) counts.isrShrinks++;

@@ -7,15 +7,15 @@ import type { LogStart } from "./log-start.ts";
 import type { PartitionHost } from "./partition-host.ts";
 import type { ReplicaState } from "./replica-state.ts";
 
-/** What this node knows as the leader of a partition, in one epoch. */
+/** The leader's state for one partition and leader epoch. */
 export interface Leadership {
   readonly epoch: number;
-  /** The log's end when this epoch began: who lacks something below it does not hold all that may be committed. */
+  /** The log end offset when this epoch began. A replica below it may lack committed records. */
   readonly startOffset: number;
   readonly inSync: InSyncReplicas;
 }
 
-/** The partition, as it is at any time. */
+/** A live view of the partition. */
 interface LedPartition {
   readonly key: PartitionKey;
   readonly replica: ReplicaState;
@@ -27,11 +27,11 @@ interface LedPartition {
 interface Leader {
   /** Null while this node does not lead. */
   leadership(): Leadership | null;
-  /** The ISR stays what it was. */
+  /** Called when a proposed ISR change is rejected. */
   refused(): void;
 }
 
-/** Who joins and who leaves the ISR of a partition that this node leads: one change at a time, each decided by the metadata log. */
+/** Expands and shrinks the ISR of a partition that this node leads, one change at a time, through the metadata log. */
 export class IsrMembership {
   readonly #partition: LedPartition;
   readonly #host: PartitionHost;
@@ -48,19 +48,19 @@ export class IsrMembership {
     if (leadership === null || leadership.inSync.pending !== null) return;
     const { replica, image, highWatermark, logStart } = this.#partition;
     const floor = Math.max(highWatermark, leadership.startOffset);
-    // Whoever joins a leader with a full disk takes its place at once, and must not lack what was acknowledged with acks=1.
-    const needed = this.#host.hasRoom(this.#host.self) ? floor : replica.logEndOffset;
+    // A follower that joins a leader with a full disk takes over immediately, so it needs all acks=1 records too.
+    const needed = this.#host.hasFreeSpace(this.#host.self) ? floor : replica.logEndOffset;
     const ready = leadership.inSync.readyToJoin(needed, (node) =>
-      this.#host.hasRoom(node) ? this.#host.liveIncarnation(node) : undefined,
+      this.#host.hasFreeSpace(node) ? this.#host.liveIncarnation(node) : undefined,
     );
-    // A follower may know already that it is to be a replica.
+    // A follower may learn of its new assignment before the leader does.
     const joining = ready.filter((node) => image.replicas.includes(node) && logStart.isFollowedBy(node));
     if (joining.length === 0) return;
     SIMULATION: globalThis.chronikSometimes?.("the ISR expands");
     this.#propose(leadership, [...leadership.inSync.committed, ...joining]);
   }
 
-  /** A member that has crashed may lack what is committed. It joins again when it has caught up, like any other replica. */
+  /** Removes crashed members, which may lack committed records. They rejoin once they have caught up. */
   dismissUnproven(): void {
     const leadership = this.#leader.leadership();
     if (leadership === null || leadership.inSync.pending !== null) return;
@@ -69,7 +69,7 @@ export class IsrMembership {
     if (proven.length < committed.length) this.#propose(leadership, proven);
   }
 
-  /** Followers that lag leave, so that nobody waits for them. */
+  /** Removes lagging followers, so that producers do not wait for them. */
   shrink(nowMs: number): void {
     const leadership = this.#leader.leadership();
     if (leadership === null || leadership.inSync.pending !== null) return;
@@ -84,7 +84,7 @@ export class IsrMembership {
     );
   }
 
-  /** Asks the metadata log for a new ISR, which stays pending until that has decided. */
+  /** Proposes a new ISR, which stays pending until the metadata log decides. */
   #propose(leadership: Leadership, isr: readonly NodeId[]): void {
     const partition = this.#partition;
     const { partitionEpoch } = partition.image;
@@ -93,14 +93,14 @@ export class IsrMembership {
     this.#host.proposeIsr(change, (result) => {
       const overtaken = this.#leader.leadership() !== leadership || partition.image.partitionEpoch !== partitionEpoch;
       if (overtaken || result.error === errorCodes.NONE) return;
-      SIMULATION: globalThis.chronikSometimes?.("an ISR change is refused");
-      leadership.inSync.refuse();
+      SIMULATION: globalThis.chronikSometimes?.("an ISR change is rejected");
+      leadership.inSync.rejectPending();
       this.#leader.refused();
     });
   }
 }
 
-/** Whether a member may lack what is committed, since it has crashed and nobody has compared its log yet. */
+/** Whether a member may lack committed records because it crashed and its log has not been compared yet. */
 export function isUnproven({ unproven }: PartitionImage, node: NodeId): boolean {
   return unproven?.includes(node) === true;
 }

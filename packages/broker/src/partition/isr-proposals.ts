@@ -1,12 +1,12 @@
 import type { NodeId } from "@chronik/raft-core";
-import type { CommandResult, IsrWish, MetadataCommand } from "../metadata/command.ts";
+import type { CommandResult, IsrRequest, MetadataCommand } from "../metadata/command.ts";
 import { LEVELS } from "../metadata/feature-level.ts";
 import type { MetadataImage } from "../metadata/image.ts";
 import { partitionId } from "../metadata/partition-id.ts";
 import type { Timers } from "../ports.ts";
 import type { IsrChange } from "./partition-host.ts";
 
-/** Keeps a command far below what one message may have. */
+/** Keeps a command well below the message size limit. */
 const CHANGES_MAX = 1000;
 
 export interface IsrProposalsOptions {
@@ -16,21 +16,21 @@ export interface IsrProposalsOptions {
   readonly propose: (command: MetadataCommand, done: (result: CommandResult) => void) => void;
 }
 
-interface Wished {
-  readonly wish: IsrWish;
+interface PendingChange {
+  readonly request: IsrRequest;
   readonly done: (result: CommandResult) => void;
 }
 
 /**
- * What this node wishes for the ISRs of its partitions on one turn goes into one command: a node that comes back is let in again by each
- * leader with one entry of the metadata log, not with one for each partition.
+ * Batches the ISR changes of one event loop turn into one command, so that a returning node costs each leader one
+ * metadata entry instead of one per partition.
  *
- * Invariant: a wish names the members as they were registered when it was made. A process that has taken the place of one of them by the
- * end of the turn is not let in by it (KIP-903).
+ * Invariant: a request captures the members' node epochs when it is made. It does not admit a process that replaces one
+ * of them before the batch is sent (KIP-903).
  */
 export class IsrProposals {
   readonly #options: IsrProposalsOptions;
-  #gathered: Wished[] = [];
+  #gathered: PendingChange[] = [];
 
   constructor(options: IsrProposalsOptions) {
     this.#options = options;
@@ -42,25 +42,25 @@ export class IsrProposals {
     const { nodes } = image();
     const members = isr.map((nodeId) => ({ nodeId, nodeEpoch: nodes.get(nodeId)?.nodeEpoch ?? 0 }));
     if (this.#gathered.length === 0) timers.defer(() => this.#flush());
-    this.#gathered.push({ wish: { ...key, leader: self, leaderEpoch, partitionEpoch, isr: members }, done });
+    this.#gathered.push({ request: { ...key, leader: self, leaderEpoch, partitionEpoch, isr: members }, done });
   }
 
   #flush(): void {
     const gathered = this.#gathered;
     this.#gathered = [];
-    const isTogether = this.#options.image().featureLevel >= LEVELS.operations;
-    const count = isTogether ? CHANGES_MAX : 1;
+    const canBatch = this.#options.image().featureLevel >= LEVELS.operations;
+    const count = canBatch ? CHANGES_MAX : 1;
     for (let at = 0; at < gathered.length; at += count) this.#send(gathered.slice(at, at + count));
   }
 
-  #send(wished: readonly Wished[]): void {
-    const [{ wish, done }] = wished as [Wished];
-    if (wished.length === 1) return this.#options.propose({ kind: "changeIsr", ...wish }, done);
+  #send(pending: readonly PendingChange[]): void {
+    const [{ request, done }] = pending as [PendingChange];
+    if (pending.length === 1) return this.#options.propose({ kind: "changeIsr", ...request }, done);
     SIMULATION: globalThis.chronikSometimes?.("the ISRs of many partitions change at once");
-    const changes = wished.map((each) => each.wish);
+    const changes = pending.map((each) => each.request);
     this.#options.propose({ kind: "changeIsrs", changes }, (result) => {
-      const refused = new Map(result.refused?.map((refusal) => [partitionId(refusal), refusal]));
-      for (const each of wished) each.done(refused.get(partitionId(each.wish)) ?? result);
+      const rejected = new Map(result.refused?.map((rejection) => [partitionId(rejection), rejection]));
+      for (const each of pending) each.done(rejected.get(partitionId(each.request)) ?? result);
     });
   }
 }

@@ -3,8 +3,8 @@ import type { PartitionKey, PartitionLog, ReplicationMessage } from "@chronik/wa
 import { OrderedWork } from "./ordered-work.ts";
 
 /**
- * Hands on what leaders send, each node's messages in their order. A large batch is checked and written before that, a little on each turn of the event loop, and
- * what the node sends after it waits.
+ * Delivers replication messages in order per node. A large batch is first verified and written incrementally, over
+ * several event loop turns, and that node's later messages wait for it.
  */
 export class LargeArrivals {
   readonly #work = new OrderedWork<NodeId>();
@@ -32,7 +32,7 @@ export class LargeArrivals {
     });
   }
 
-  /** The node stops: it hears nothing more. */
+  /** Drops queued messages on shutdown. */
   stop(): void {
     this.#work.clear();
   }
@@ -41,13 +41,13 @@ export class LargeArrivals {
     return message.kind === "batches" && this.#logOf(message)?.ahead?.pays(message.payload.byteLength) === true;
   }
 
-  /** Whatever comes of it, the log checks what it is given and was not checked here. */
+  /** Best effort: the log itself verifies anything that was not verified here. */
   #prepare(message: ReplicationMessage, done: () => void): void {
     const log = this.#logOf(message);
     if (message.kind !== "batches" || log?.ahead === undefined || log.logEndOffset !== message.baseOffset)
       return done();
     const { ahead } = log;
-    SIMULATION: globalThis.chronikSometimes?.("a follower takes in a large batch over several turns");
+    SIMULATION: globalThis.chronikSometimes?.("a follower appends a large batch over several turns");
     ahead.verify(message.payload, (isIntact) => {
       if (isIntact) ahead.write(message.payload, done);
       else done();

@@ -1,19 +1,19 @@
 import { readBatches } from "@chronik/kafka-protocol";
-import type { BatchPlace, ReadRange } from "@chronik/wal";
+import type { BatchInfo, ReadRange } from "@chronik/wal";
 import type { ReplicaState } from "./replica-state.ts";
 
 /**
- * Work in portions: each `yield` is where other work of the event loop may come in between. Where it gives a range, that is read next, and may have to
- * come from the disk: to have it read ahead spares everybody else the wait.
+ * Incremental work: other event loop work may run at each `yield`. A yielded range is read next and may be on disk
+ * only, so the caller should prefetch it to avoid blocking.
  */
 export type Portions<Result> = Generator<ReadRange | undefined, Result>;
 
-/** Says what is read next, where it may have to come from the disk. */
+/** Yields the range for prefetching if it may not be cached. */
 export function* announced({ log }: Pick<ReplicaState, "log">, range: ReadRange): Portions<void> {
   if (!log.isRecent(range.offset)) yield range;
 }
 
-/** So much is read in one portion, a larger batch aside. */
+/** Bytes read per step, unless a single batch is larger. */
 const PORTION_BYTES = 1024 * 1024;
 
 interface Part {
@@ -23,62 +23,62 @@ interface Part {
   readonly endOffset: number;
 }
 
-/** The first batch from an offset on whose largest timestamp is this one or a later one; undefined where there is none. */
+/** Finds the first batch from `fromOffset` on whose maximum timestamp is at least `timestampMs`. */
 export function* firstBatch(
   { log }: Pick<ReplicaState, "log">,
   timestampMs: number,
   fromOffset: number,
-): Portions<BatchPlace | undefined> {
+): Portions<BatchInfo | undefined> {
   for (let offset = fromOffset; ; ) {
-    const place = log.offsetForTimestamp(timestampMs, offset, PORTION_BYTES);
-    if (place === undefined || place.maxTimestamp >= timestampMs) return place;
-    offset = place.lastOffset + 1;
+    const batch = log.offsetForTimestamp(timestampMs, offset, PORTION_BYTES);
+    if (batch === undefined || batch.maxTimestamp >= timestampMs) return batch;
+    offset = batch.lastOffset + 1;
     yield undefined;
   }
 }
 
 /**
- * The first batch with the largest timestamp of a part of the log; undefined where none has one.
+ * Finds the first batch with the largest timestamp in a range of the log; undefined if none has a timestamp.
  *
- * The segments know their largest timestamps, and the search by time finds the batch. Two things can be in the way: the batch may lie behind the part,
- * which does not have everything that is appended, or before it, since the log may start in the middle of a segment.
+ * Segments know their maximum timestamps, and the time index finds the batch. That batch may lie outside the range,
+ * though: after it, since the range excludes the newest appends, or before it, since the log may start mid-segment.
  */
-export function* latestBatch(replica: ReplicaState, part: Part): Portions<BatchPlace | undefined> {
+export function* latestBatch(replica: ReplicaState, part: Part): Portions<BatchInfo | undefined> {
   const segments = replica.log.segments().filter(({ endOffset }) => endOffset > part.fromOffset);
   const [oldest] = segments;
   if (oldest === undefined || part.fromOffset >= part.endOffset) return undefined;
   const largest = segments.reduce((latest, { maxTimestamp }) => Math.max(latest, maxTimestamp), 0);
-  const place = yield* firstBatch(replica, largest, part.fromOffset);
-  if (place !== undefined && place.lastOffset < part.endOffset) return place;
-  if (place !== undefined || oldest.baseOffset >= part.fromOffset)
-    return yield* latestByHalving(replica, part, largest);
+  const batch = yield* firstBatch(replica, largest, part.fromOffset);
+  if (batch !== undefined && batch.lastOffset < part.endOffset) return batch;
+  if (batch !== undefined || oldest.baseOffset >= part.fromOffset)
+    return yield* latestByBisection(replica, part, largest);
   const fromOffset = Math.min(oldest.endOffset, part.endOffset);
-  const early = yield* latestByReading(replica, { ...part, endOffset: fromOffset });
+  const early = yield* latestByScan(replica, { ...part, endOffset: fromOffset });
   const late = yield* latestBatch(replica, { ...part, fromOffset });
   return early !== undefined && early.maxTimestamp >= (late?.maxTimestamp ?? -1) ? early : late;
 }
 
-/** Asks for later and later times, from that of the last batch on, which is most often near the latest. */
-function* latestByHalving(replica: ReplicaState, part: Part, largest: number): Portions<BatchPlace | undefined> {
-  const last = yield* latestByReading(replica, { ...part, fromOffset: part.endOffset - 1 });
+/** Binary search over timestamps, starting from that of the last batch, which is usually close to the maximum. */
+function* latestByBisection(replica: ReplicaState, part: Part, largest: number): Portions<BatchInfo | undefined> {
+  const last = yield* latestByScan(replica, { ...part, fromOffset: part.endOffset - 1 });
   let low = Math.max(last?.maxTimestamp ?? -1, -1);
   let high = largest;
   for (;;) {
     const middle = Math.floor((low + high) / 2);
     if (middle <= low || middle >= high) break;
-    const place = yield* firstBatch(replica, middle, part.fromOffset);
-    if (place !== undefined && place.lastOffset < part.endOffset) low = place.maxTimestamp;
+    const batch = yield* firstBatch(replica, middle, part.fromOffset);
+    if (batch !== undefined && batch.lastOffset < part.endOffset) low = batch.maxTimestamp;
     else high = middle;
     yield undefined;
   }
   const latest = low < 0 ? undefined : yield* firstBatch(replica, low, part.fromOffset);
-  // Where it has been deleted meanwhile, the next one need not be in the part.
+  // If the batch was deleted in the meantime, the next match may lie outside the range.
   return latest !== undefined && latest.lastOffset < part.endOffset ? latest : undefined;
 }
 
-/** Where no index helps. */
-function* latestByReading(replica: ReplicaState, part: Part): Portions<BatchPlace | undefined> {
-  let latest: BatchPlace | undefined;
+/** Scans the range, for cases that no index covers. */
+function* latestByScan(replica: ReplicaState, part: Part): Portions<BatchInfo | undefined> {
+  let latest: BatchInfo | undefined;
   for (let offset = part.fromOffset; offset < part.endOffset; ) {
     yield* announced(replica, { offset: Math.max(offset, replica.logStartOffset), bytesMax: PORTION_BYTES });
     // Meanwhile more may have been deleted.

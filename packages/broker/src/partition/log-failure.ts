@@ -1,11 +1,13 @@
 import { WalError } from "@chronik/wal";
 
-/** Whether an error of a log's concerns one call only: there is no room for the moment, or what was asked for is not there. */
-export function isPassing(error: Error): boolean {
+/** Whether a log error affects only this call: a temporary lack of space, or an offset out of range. */
+export function isTransient(error: Error): boolean {
   return error instanceof WalError && (error.retriable || error.code === "offsetOutOfRange");
 }
 
-/** Whether the log was closed, or failed with all others of the node, which stops then: there is nothing to tell the metadata. */
+/**
+ * Whether the log was closed or failed together with the journal. The node is then stopping, so nothing is reported.
+ */
 export function endsWithNode(error: Error): boolean {
   return error instanceof WalError && (error.code === "closed" || error.code === "journalFailed");
 }

@@ -6,7 +6,7 @@ import type { PartitionConfig, PartitionHost } from "./partition-host.ts";
 import type { ReplicaState } from "./replica-state.ts";
 import { expiredPart } from "./retention.ts";
 
-/** The partition whose log it is, as it is at any time. */
+/** A live view of the partition that owns the log. */
 export interface LogStartOwner {
   readonly key: PartitionKey;
   readonly replica: ReplicaState;
@@ -25,41 +25,42 @@ export interface RetentionDeletion {
   readonly reasons: readonly ("size" | "age")[];
 }
 
-/** Who has asked for a deletion of records. */
+/** A pending DeleteRecords request. */
 export interface DeletionWaiter {
-  /** Records below are to be gone. */
+  /** Records below this offset are to be deleted. */
   readonly offset: number;
   /** By the monotonic clock. */
   readonly deadlineMs: number;
-  /** Called once: 0 and where the logs of all live replicas start at least, or a Kafka error code and −1. */
+  /** Called once: with 0 and the lowest log start offset of all live replicas, or with a Kafka error code and −1. */
   readonly done: (error: number, lowWatermark: number) => void;
 }
 
 /**
- * Where the log of a partition starts, here and, while this node leads, on the others. Records are deleted by moving it.
+ * Manages a partition's log start offset, locally and (as leader) on the followers. Advancing it deletes records.
  *
  * Invariants:
- * - It only moves on, and never beyond the high watermark: what is not committed may be cut, and other records take its offsets.
- * - The leader decides, and followers go where it went.
- * - A deletion is answered with success only when it is durable on every live replica, and on those that may lead without being in sync;
- *   and nobody joins the ISR who has not deleted what the leader has: whoever leads next does not bring the records back.
+ * - It only advances, and never beyond the high watermark: uncommitted records may be truncated and their offsets
+ *   reused.
+ * - The leader decides, and followers follow.
+ * - A deletion succeeds only once it is durable on every live replica and every ELR member, and no replica joins the
+ *   ISR before it has deleted what the leader has. The next leader therefore cannot bring the records back.
  */
 export class LogStart {
   readonly #owner: LogStartOwner;
   readonly #host: PartitionHost;
   readonly #changed: () => void;
-  /** By node: what it has said, and the process life that said it. */
+  /** Each follower's reported log start offset, and the incarnation that reported it. */
   readonly #followers = new Map<NodeId, { readonly incarnation: number; readonly offset: number }>();
   #waiting: readonly DeletionWaiter[] = [];
 
-  /** @param changed It has moved, here or on a follower. */
+  /** @param changed Called when the log start offset advances, locally or on a follower. */
   constructor(owner: LogStartOwner, host: PartitionHost, changed: () => void) {
     this.#owner = owner;
     this.#host = host;
     this.#changed = changed;
   }
 
-  /** As leader: deletes what the topic's configuration does not keep. Null where there is nothing to delete. */
+  /** As leader: applies the topic's retention. Returns null if there is nothing to delete. */
   deleteExpired(nowMs: number): RetentionDeletion | null {
     const { replica, highWatermark, config, leadingEpoch } = this.#owner;
     if (leadingEpoch === undefined || config.retention === null) return null;
@@ -73,7 +74,7 @@ export class LogStart {
     return { from, to, reasons: [...(isSurplus ? ["size" as const] : []), ...(isOld ? ["age" as const] : [])] };
   }
 
-  /** As leader: deletes what somebody does not want any more (KIP-107). */
+  /** As leader: handles DeleteRecords (KIP-107). */
   deleteRecords(wanted: DeletionWaiter): void {
     const { highWatermark, leadingEpoch } = this.#owner;
     if (leadingEpoch === undefined) return wanted.done(errorCodes.NOT_LEADER_OR_FOLLOWER, -1);
@@ -83,7 +84,7 @@ export class LogStart {
     this.settle();
   }
 
-  /** Goes to where the leader's log starts, as far as the high watermark allows. Nothing happens where this log starts later. */
+  /** Advances the log start offset, at most to the high watermark. Does nothing if it is already higher. */
   follow(logStartOffset: number): void {
     const { key, replica, highWatermark } = this.#owner;
     const offset = Math.min(logStartOffset, highWatermark);
@@ -98,7 +99,7 @@ export class LogStart {
     if (this.#owner.leadingEpoch !== undefined) this.#host.highWatermarkAdvanced(key);
   }
 
-  /** A follower's log does not start below the offset any more. */
+  /** Records a follower's log start offset. */
   followerStart(node: NodeId, offset: number): void {
     const incarnation = this.#host.connectedIncarnation(node);
     if (this.#owner.leadingEpoch === undefined || incarnation === undefined) return;
@@ -107,14 +108,14 @@ export class LogStart {
     this.settle();
   }
 
-  /** Whether a follower has deleted all that is deleted here. */
+  /** Whether a follower has deleted everything that this replica has deleted. */
   isFollowedBy(node: NodeId): boolean {
     return this.startOf(node) >= this.#owner.replica.logStartOffset;
   }
 
   /**
-   * Answers those whose records are gone. To be called when nodes come and go, too: those that are down do not count, unless they may
-   * lead when they come back.
+   * Completes the deletions that all relevant replicas have applied. Also call it when node liveness changes: offline
+   * nodes do not count, unless they are in the ELR.
    */
   settle(): void {
     if (this.#waiting.length === 0) return;
@@ -128,26 +129,26 @@ export class LogStart {
     for (const { done } of this.#take(({ offset }) => offset <= lowWatermark)) done(errorCodes.NONE, lowWatermark);
   }
 
-  /** Answers those whose time is up. */
+  /** Fails the deletions whose deadline has passed. */
   expire(nowMs: number): void {
     const late = this.#take(({ deadlineMs }) => deadlineMs <= nowMs);
     for (const { done } of late) done(errorCodes.REQUEST_TIMED_OUT, -1);
   }
 
-  /** This node leads no more: it will not hear of the others. */
+  /** Fails all pending deletions when this node stops leading. */
   resign(error: number): void {
     this.#followers.clear();
     for (const { done } of this.#take(() => true)) done(error, -1);
   }
 
-  /** Where a follower's log starts, as far as it has said: not below this. */
+  /** A follower's reported log start offset; 0 if unknown. */
   startOf(node: NodeId): number {
     const follower = this.#followers.get(node);
     return follower !== undefined && follower.incarnation === this.#host.liveIncarnation(node) ? follower.offset : 0;
   }
 
-  #take(isMeant: (waiter: DeletionWaiter) => boolean): readonly DeletionWaiter[] {
-    const taken = this.#waiting.filter(isMeant);
+  #take(matches: (waiter: DeletionWaiter) => boolean): readonly DeletionWaiter[] {
+    const taken = this.#waiting.filter(matches);
     if (taken.length > 0) this.#waiting = this.#waiting.filter((waiter) => !taken.includes(waiter));
     return taken;
   }

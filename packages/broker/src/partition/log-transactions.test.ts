@@ -9,7 +9,7 @@ interface Known {
   readonly result: "commit" | "abort";
 }
 
-/** The same without any index. */
+/** A reference model without indexes. */
 class Model {
   readonly open = new Map<number, number>();
   readonly ended: Known[] = [];
@@ -34,7 +34,7 @@ const step = fc.record({
 });
 
 describe("the transactions of a log", () => {
-  it("are known as if each was looked at, also after they were written down", () => {
+  it("match a linear scan, also after encoding and restoring", () => {
     fc.assert(
       fc.property(
         fc.array(step, { maxLength: 80 }),
@@ -73,7 +73,7 @@ describe("the transactions of a log", () => {
     );
   });
 
-  it("are forgotten with the records that they were about", () => {
+  it("are forgotten when their records are deleted", () => {
     const transactions = new LogTransactions();
     for (const producerId of [1, 2, 3]) {
       transactions.written(producerId, producerId * 10);

@@ -15,51 +15,53 @@ export interface AbortedTransaction {
   readonly lastOffset: number;
 }
 
-/** Columns of the aborted ones. */
+/** Columns of the aborted transactions. */
 const PRODUCER = 0;
 const ABORTED_FIRST = 1;
 const ABORTED_LAST = 2;
 const STABLE_END = 3;
-/** Columns of those whose end is not known to be committed. */
+/** Columns of the transactions whose marker is not known to be committed. */
 const ENDED_FIRST = 0;
 const ENDED_LAST = 1;
 
 /**
- * The transactions of one log: those that are open, those whose end is not committed, and the aborted ones.
+ * The transaction index of one log: open transactions, those with an uncommitted marker, and aborted ones.
  *
  * Invariants:
- * - It is a function of the log's batches, and of the high watermark, which only says what may be forgotten. So all replicas know the same.
- * - A transaction holds what comes after it until the high watermark has passed its marker: another leader may not have that.
+ * - It is a function of the log's batches, so it is the same on all replicas. The high watermark only determines what
+ *   may be forgotten.
+ * - A transaction holds back the last stable offset until the high watermark passes its marker, which another leader
+ *   may lack.
  */
 export class LogTransactions {
-  /** The first offset by producer. Transactions begin at the end of the log, so they are in the order of these. */
+  /** First offset by producer. Transactions begin at the log end, so insertion order is offset order. */
   readonly #open = new Map<number, number>();
   #firstOpen = Number.POSITIVE_INFINITY;
-  /** In the order of their markers, and of their first offsets: one that began before an earlier one, and ended after it, counts for both. */
+  /** Sorted by marker and by first offset. A transaction that encloses an earlier one replaces its row. */
   readonly #ended = new NumberRows(ENDED_NUMBERS);
-  /** In the order of their markers. */
+  /** Sorted by marker offset. */
   readonly #aborted = new NumberRows(ABORTED_NUMBERS);
   #highWatermark = 0;
 
-  /** The first offset that a transaction holds which is open, or whose end is not committed; `Infinity` where there is none. */
+  /** The first offset of a transaction that is open or whose marker is uncommitted; `Infinity` if there is none. */
   get firstUnstableOffset(): number {
     const firstEnded = this.#ended.length > 0 ? this.#ended.at(0, ENDED_FIRST) : Number.POSITIVE_INFINITY;
     return Math.min(this.#firstOpen, firstEnded);
   }
 
-  /** Where the producer's open transaction begins; undefined where it has none. */
+  /** The first offset of the producer's open transaction, if any. */
   openSince(producerId: number): number | undefined {
     return this.#open.get(producerId);
   }
 
-  /** The producer has written to a transaction at this offset: it may be the first time. */
+  /** Records a transactional write, which opens a transaction if the producer has none. */
   written(producerId: number, offset: number): void {
     if (this.#open.has(producerId)) return;
     this.#open.set(producerId, offset);
     this.#firstOpen = Math.min(this.#firstOpen, offset);
   }
 
-  /** A marker of the producer is at this offset. Where it has no open transaction here, there is nothing to end. */
+  /** Records a marker. Does nothing if the producer has no open transaction. */
   ended(producerId: number, offset: number, result: "commit" | "abort"): void {
     const firstOffset = this.#open.get(producerId);
     if (firstOffset === undefined) return;
@@ -69,7 +71,7 @@ export class LogTransactions {
     if (result === "abort") this.#aborted.push(producerId, firstOffset, offset, Math.min(this.#firstOpen, offset + 1));
   }
 
-  /** Everything below is committed, and will be in every log that may lead. */
+  /** Forgets ended transactions below the high watermark, whose markers every possible leader has. */
   committed(highWatermark: number): void {
     this.#highWatermark = highWatermark;
     let count = 0;
@@ -84,19 +86,19 @@ export class LogTransactions {
       const firstOffset = this.#aborted.at(row, ABORTED_FIRST);
       const lastOffset = this.#aborted.at(row, ABORTED_LAST);
       if (firstOffset < endOffset) found.push({ producerId: this.#aborted.at(row, PRODUCER), firstOffset, lastOffset });
-      // All that ended later began at that offset, or after it.
+      // All transactions that ended later began at or after that offset.
       if (this.#aborted.at(row, STABLE_END) >= endOffset) break;
     }
     return found.sort((left, right) => left.firstOffset - right.firstOffset);
   }
 
-  /** Forgets what the log does not hold any more. */
+  /** Forgets aborted transactions below the log start offset. */
   startsAt(logStartOffset: number): void {
     if (this.#aborted.length === 0 || this.#aborted.at(0, ABORTED_LAST) >= logStartOffset) return;
     this.#aborted.dropFirst(this.#firstAbortedAfter(logStartOffset));
   }
 
-  /** Forgets the aborted ones that ended between these offsets, but for those with these markers. */
+  /** Forgets the aborted transactions that ended in the range, except those with the given marker offsets. */
   retainAborted(
     { fromOffset, endOffset }: { readonly fromOffset: number; readonly endOffset: number },
     markers: ReadonlySet<number>,
@@ -114,17 +116,17 @@ export class LogTransactions {
     this.#aborted.clear();
   }
 
-  /** All but the open ones, which are written with their producers; nothing where there are none. */
+  /** Encodes all but the open transactions, which are stored with their producers. Empty if there are none. */
   encode(): Uint8Array {
     if (this.#ended.length === 0 && this.#aborted.length === 0) return new Uint8Array(0);
     return encodeTransactionSnapshot({ aborted: this.#aborted.toNumbers(), ended: this.#ended.toNumbers() });
   }
 
   /**
-   * Takes over what {@link encode} returned.
+   * Restores the result of {@link encode}.
    *
    * @param open Producers and the first offsets of their open transactions, in any order.
-   * @throws ProtocolError where the bytes are not that; then nothing has changed.
+   * @throws ProtocolError if the bytes are invalid; the state is then unchanged.
    */
   restore(bytes: Uint8Array, open: readonly (readonly [producerId: number, firstOffset: number])[]): void {
     const { aborted, ended } = bytes.length > 0 ? decodeTransactionSnapshot(bytes) : NOTHING;

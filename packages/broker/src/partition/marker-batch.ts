@@ -2,7 +2,7 @@ import { encodeEndTxnMarker } from "@chronik/kafka-protocol";
 import type { LeaderBatch } from "./replica-state.ts";
 import type { TransactionEnd } from "./transaction-end.ts";
 
-/** What says in a log that a transaction has ended. */
+/** Builds the control batch that ends a transaction. */
 export function markerBatch(end: TransactionEnd, nowMs: number): LeaderBatch {
   const { producerId, producerEpoch } = end;
   return {

@@ -1,18 +1,18 @@
 const ROWS_MIN = 8;
 
 /**
- * Rows of numbers, in their order, that come at the end and leave at either end: in memory that takes eight bytes for a number, and that the garbage
- * collector does not walk.
+ * A deque of fixed-width numeric rows. A typed array takes eight bytes per number and is not scanned by the garbage
+ * collector.
  */
 export class NumberRows {
   readonly #width: number;
   #numbers: Float64Array = new Float64Array(0);
-  /** The first row that is still there. */
+  /** The first live row. */
   #from = 0;
   /** Exclusive. */
   #to = 0;
 
-  /** @param width Numbers in a row. */
+  /** @param width Numbers per row. */
   constructor(width: number) {
     this.#width = width;
   }
@@ -26,7 +26,7 @@ export class NumberRows {
   }
 
   push(...row: readonly number[]): void {
-    if (this.#to * this.#width === this.#numbers.length) this.#makeRoom();
+    if (this.#to * this.#width === this.#numbers.length) this.#grow();
     this.#numbers.set(row, this.#to++ * this.#width);
   }
 
@@ -45,7 +45,7 @@ export class NumberRows {
     this.#to = 0;
   }
 
-  /** Keeps those of which that is true. */
+  /** Keeps the rows for which the predicate is true. */
   filter(stays: (row: number) => boolean): void {
     const kept = Array.from({ length: this.length }, (_, row) => row).filter(stays);
     const numbers = new Float64Array(kept.length * this.#width);
@@ -55,12 +55,12 @@ export class NumberRows {
     this.load(numbers);
   }
 
-  /** All numbers, row after row. The result is the caller's own. */
+  /** Returns a copy of all numbers, row by row. */
   toNumbers(): Float64Array {
     return this.#numbers.slice(this.#from * this.#width, this.#to * this.#width);
   }
 
-  /** Takes over what {@link toNumbers} returned. */
+  /** Takes ownership of a result of {@link toNumbers}. */
   load(numbers: Float64Array): void {
     this.#numbers = numbers;
     this.#from = 0;
@@ -72,7 +72,7 @@ export class NumberRows {
     return this.#numbers.subarray(at, at + this.#width);
   }
 
-  #makeRoom(): void {
+  #grow(): void {
     const rows = this.toNumbers();
     this.#numbers = new Float64Array(Math.max(ROWS_MIN, 2 * this.length) * this.#width);
     this.#numbers.set(rows);

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { OrderedWork } from "./ordered-work.ts";
 
-it("does one thing after the other for a key, and does not let other keys wait", () => {
+it("runs work sequentially per key, without blocking other keys", () => {
   const work = new OrderedWork<string>();
   const begun: string[] = [];
   const ends: (() => void)[] = [];

@@ -1,12 +1,12 @@
-/** Calls `done` once it is over, now or later. */
+/** Calls `done` once when finished, synchronously or later. */
 type Work = (done: () => void) => void;
 
-/** Does one thing after the other for each key, in the order in which they came, where some take several turns of the event loop. */
+/** Runs possibly asynchronous work in FIFO order per key. */
 export class OrderedWork<Key> {
-  /** Only keys for which something is under way: the first of these. */
+  /** Has entries only for busy keys. The first item of each list is running. */
   readonly #waiting = new Map<Key, Work[]>();
 
-  /** Whether something is under way, so that what comes now has to wait for it. */
+  /** Whether work is running, so that new work would have to wait. */
   isBusy(key: Key): boolean {
     return this.#waiting.size > 0 && this.#waiting.has(key);
   }
@@ -22,7 +22,7 @@ export class OrderedWork<Key> {
     this.#run(key, begun);
   }
 
-  /** Drops what waits. What is under way ends by itself. */
+  /** Drops queued work. Running work finishes normally. */
   clear(): void {
     for (const waiting of this.#waiting.values()) waiting.length = Math.min(waiting.length, 1);
   }

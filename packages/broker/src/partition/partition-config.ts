@@ -5,13 +5,13 @@ import type { TopicImage } from "../metadata/image.ts";
 import { type InternalTopicOptions, isInternalTopic, topicDefaults } from "../metadata/internal-topics.ts";
 import type { PartitionConfig } from "./partition-host.ts";
 
-/** When a tombstone may go is a timestamp in a batch: the sum of both has to be an exact number. */
+/** The delete horizon is a timestamp plus this value, and must stay a safe integer. */
 const DELETE_RETENTION_MS_MAX = 2 ** 52;
 
-/** What a topic's partitions go by: its own settings over the node's, and what follows from them together. */
+/** Derives a partition's configuration from the topic's overrides and the node's defaults. */
 export function partitionConfig(options: InternalTopicOptions, topic: TopicImage): PartitionConfig {
   const config = effectiveTopicConfig(topicDefaults(topic, options), topic.configs);
-  // An old record would be compacted only when the next one comes that begins a segment.
+  // Roll segments in time for max.compaction.lag.ms, since the active segment is not compacted.
   const segmentMs = config.cleanupPolicy.has("compact")
     ? Math.min(config.segmentMs, config.compaction.lagMsMax)
     : config.segmentMs;
@@ -26,7 +26,7 @@ export function partitionConfig(options: InternalTopicOptions, topic: TopicImage
     timestampAfterMaxMs: distance(config.messageTimestampAfterMaxMs ?? STANDARD.messageTimestampAfterMaxMs),
     timestampBeforeMaxMs: distance(config.messageTimestampBeforeMaxMs ?? STANDARD.messageTimestampBeforeMaxMs),
     compaction: config.cleanupPolicy.has("compact") ? { ...config.compaction, deleteRetentionMs } : null,
-    // What internal topics hold is worth something for as long as nothing newer says otherwise.
+    // Records of internal topics stay valid until they are superseded, so retention does not apply.
     retention:
       isInternalTopic(topic) || !config.cleanupPolicy.has("delete")
         ? null

@@ -8,66 +8,68 @@ import type { FormerProducers } from "./former-producers.ts";
 import type { ReplicaState } from "./replica-state.ts";
 import type { Retention } from "./retention.ts";
 
-/** How one partition behaves, from the topic's configuration. */
+/** A partition's effective configuration. */
 export interface PartitionConfig {
   readonly minInsyncReplicas: number;
   readonly maxMessageBytes: number;
-  /** So many records may be acknowledged before they are on disk. */
+  /** Maximum number of records that may be acknowledged before they are on disk. */
   readonly unsyncedRecordsMax: number;
   readonly segmentBytes: number;
   readonly segmentMs: number;
   /** LogAppendTime: the broker's clock replaces the producer's timestamps. */
   readonly logAppendTime: boolean;
-  /** Else, how far those may be ahead of the broker's clock, and behind it. Default: as far as they like. */
+  /** Otherwise, how far timestamps may be ahead of or behind the broker's clock. Default: unlimited. */
   readonly timestampAfterMaxMs?: number;
   readonly timestampBeforeMaxMs?: number;
-  /** Null where the topic is not compacted. */
+  /** Null if the topic is not compacted. */
   readonly compaction: CompactionConfig | null;
-  /** Null where records are not deleted because they are old or many (`cleanup.policy` without `delete`). */
+  /** Null if retention does not apply (`cleanup.policy` without `delete`). */
   readonly retention: Retention | null;
-  /** What batches are stored with. Default: as they came. */
+  /** The compression of stored batches. Default: as produced. */
   readonly compression?: StoredCompression;
 }
 
-/** What a partition needs of the node around it. */
+/** The node services that a partition uses. */
 export interface PartitionHost {
   readonly self: NodeId;
   readonly logger: Logger;
   readonly lagMaxMs: number;
-  /** Of topics that were deleted. */
+  /** Producers of deleted topics. */
   readonly formerProducers: FormerProducers;
   monotonicMs(): number;
-  /** The time of day, in milliseconds since the Unix epoch. */
+  /** Wall-clock time in milliseconds since the Unix epoch. */
   nowMs(): number;
   /** Calls back at the end of this turn of the event loop. */
   defer(callback: () => void): void;
-  /** The registered, unfenced process life of a node; undefined where there is none. */
+  /** A node's registered, unfenced incarnation, if any. */
   liveIncarnation(node: NodeId): number | undefined;
-  /** Whether the cluster knows of no full disk of that node. */
-  hasRoom(node: NodeId): boolean;
-  /** The process life on the other end of the replication connection; undefined while there is none. */
+  /** Whether the node has not reported a full disk. */
+  hasFreeSpace(node: NodeId): boolean;
+  /** The incarnation at the other end of the replication connection, if connected. */
   connectedIncarnation(node: NodeId): number | undefined;
-  /** `done` only when the metadata log has decided, however long that takes: an undecided change may still be committed. */
+  /**
+   * Calls `done` only when the metadata log has decided, without a timeout: an undecided change may still be committed.
+   */
   proposeIsr(change: IsrChange, done: (result: CommandResult) => void): void;
-  /** The log has grown, or the high watermark moved, or the log's start: followers want to know. */
+  /** These two notify the followers of an append, or of a new high watermark or log start offset. */
   appended(key: PartitionKey, run: BatchRun): void;
   highWatermarkAdvanced(key: PartitionKey): void;
-  /** What this node appended as leader is durable, though it leads no more, or where its log starts: its leader wants to know. */
+  /** Notifies the leader that a log start offset, or an append from this node's former leadership, is now durable. */
   durableAdvanced(key: PartitionKey): void;
-  /** The replica is out of service from now on: its log failed. Called once. */
+  /** Called once when the replica's log fails and it goes offline. */
   failed(failure: ReplicaFailure): void;
 }
 
 export interface ReplicaFailure {
   readonly key: PartitionKey;
   readonly topic: string;
-  /** That of the partition object that failed: another one may have its key by now. */
+  /** Identifies the failed partition object, since another may have its key by now. */
   readonly replica: ReplicaState;
   readonly error: Error;
-  /** It led until now. */
+  /** Whether it was the leader. */
   readonly led: boolean;
-  /** The metadata knows of it. */
-  readonly told: boolean;
+  /** Whether the metadata already records the failure. */
+  readonly reported: boolean;
 }
 
 export interface IsrChange {

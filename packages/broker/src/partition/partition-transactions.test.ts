@@ -6,7 +6,7 @@ import type { TransactionEnd } from "./transaction-end.ts";
 import type { Verification } from "./verifications.ts";
 
 const WAIT = { acks: "leader", deadlineMs: Number.POSITIVE_INFINITY } as const;
-const REFUSED = { kind: "refused", error: errorCodes.INVALID_TXN_STATE };
+const REJECTED = { kind: "refused", error: errorCodes.INVALID_TXN_STATE };
 
 interface Sent {
   readonly producerId?: number;
@@ -18,7 +18,7 @@ function sent({ producerId = 7, producerEpoch = 0, baseSequence = 0 }: Sent = {}
   return { producerId, producerEpoch, baseSequence };
 }
 
-/** Appends two records in a transaction, as a client whose transaction's coordinator agrees. */
+/** Appends two transactional records, with a verification from the coordinator. */
 function write(partition: Partition, fields: Sent = {}, verification?: Verification | null) {
   const given = verification === undefined ? partition.verification(sent(fields)) : verification;
   const written = {
@@ -28,7 +28,7 @@ function write(partition: Partition, fields: Sent = {}, verification?: Verificat
   return partition.append(written, WAIT, () => {});
 }
 
-/** The only replica of a partition. Whatever is on its disk is committed. */
+/** The only replica of a partition, so everything on its disk is committed. */
 function alone() {
   const rig = fixture(image({ replicas: [1], isr: [1] }));
   const end = (fields: Partial<TransactionEnd> = {}): number | undefined => {
@@ -46,23 +46,23 @@ function alone() {
 }
 
 describe("a batch that opens a transaction", () => {
-  it("is appended only with a verification; those after it need none", () => {
+  it("needs a verification, unlike later batches", () => {
     const { partition } = alone();
-    expect(write(partition, {}, null)).toEqual(REFUSED);
+    expect(write(partition, {}, null)).toEqual(REJECTED);
     expect(write(partition)).toMatchObject({ kind: "appended", baseOffset: 0 });
     expect(partition.verification(sent({ baseSequence: 2 }))).toBeNull();
     expect(write(partition, { baseSequence: 2 }, null)).toMatchObject({ kind: "appended", baseOffset: 2 });
   });
 
-  it("is refused where a marker of its producer has come since it was verified (KAFKA-14402)", () => {
+  it("is rejected if a marker of its producer arrived after the verification (KAFKA-14402)", () => {
     const { partition, end } = alone();
     const verification = partition.verification(sent());
     expect(end({ result: "abort" })).toBe(errorCodes.NONE);
-    expect(write(partition, {}, verification)).toEqual(REFUSED);
+    expect(write(partition, {}, verification)).toEqual(REJECTED);
     expect(write(partition)).toMatchObject({ kind: "appended" });
   });
 
-  it("is appended where the marker was that of the transaction before, which had an earlier epoch", () => {
+  it("is appended if that marker ended the previous transaction, in an earlier epoch", () => {
     const { partition, end } = alone();
     write(partition);
     const next = { producerEpoch: 1 };
@@ -81,7 +81,7 @@ describe("a batch that opens a transaction", () => {
     expect(write(partition)).toMatchObject({ kind: "appended" });
   });
 
-  it("is refused in an epoch that has passed, before anybody is asked", () => {
+  it("is rejected in a stale epoch without asking the coordinator", () => {
     const { partition, end } = alone();
     end({ producerEpoch: 3 });
     expect(partition.verification(sent({ producerEpoch: 2 }))).toBeNull();
@@ -91,7 +91,7 @@ describe("a batch that opens a transaction", () => {
     });
   });
 
-  it("needs no verification from a coordinator on this node, nor a sequence", () => {
+  it("needs neither verification nor sequence if a local coordinator writes it", () => {
     const { partition } = alone();
     const written = batch({ producerId: 7, producerEpoch: 0, transactional: true });
     expect(partition.append(written, WAIT, () => {})).toMatchObject({ kind: "appended", baseOffset: 0 });
@@ -104,13 +104,13 @@ it("a producer writes nothing else while its transaction is open", () => {
   const { partition, end } = alone();
   write(partition);
   const other = batch(sent({ baseSequence: 2 }));
-  expect(partition.append(other, WAIT, () => {})).toEqual(REFUSED);
+  expect(partition.append(other, WAIT, () => {})).toEqual(REJECTED);
   end();
   expect(partition.append(other, WAIT, () => {})).toMatchObject({ kind: "appended" });
 });
 
 describe("the marker of a transaction", () => {
-  it("is answered when it is committed, never before endTransaction returns", () => {
+  it("completes asynchronously once it is committed", () => {
     const { partition, log, endTurn } = fixture();
     const errors: number[] = [];
     const end = {
@@ -130,7 +130,7 @@ describe("the marker of a transaction", () => {
     expect(errors).toEqual([errorCodes.NONE]);
   });
 
-  it("is refused by who does not lead, and its outcome is open where that ends", () => {
+  it("is rejected by a non-leader, and has an unknown outcome if leadership ends", () => {
     const { partition, endTurn } = fixture();
     const errors: number[] = [];
     const end = {
@@ -166,7 +166,7 @@ describe("the marker of a transaction", () => {
     }
   });
 
-  it("may come again after a failover of its coordinator, and does no harm (KAFKA-19999)", () => {
+  it("may be repeated harmlessly after a coordinator failover (KAFKA-19999)", () => {
     const { partition, end } = alone();
     write(partition);
     const marker = { producerEpoch: 1, transactionVersion: 2, result: "abort" } as const;
@@ -176,13 +176,13 @@ describe("the marker of a transaction", () => {
     expect(end(marker)).toBe(errorCodes.INVALID_PRODUCER_EPOCH);
   });
 
-  it("is refused from a coordinator that another one has followed", () => {
+  it("is rejected from a fenced coordinator", () => {
     const { end } = alone();
     expect(end({ coordinatorEpoch: 4 })).toBe(errorCodes.NONE);
     expect(end({ coordinatorEpoch: 3 })).toBe(errorCodes.TRANSACTION_COORDINATOR_FENCED);
   });
 
-  it("begins the epoch's sequences anew from version 2 on", () => {
+  it("resets the sequences from version 2 on", () => {
     const { partition, end } = alone();
     write(partition);
     end({ producerEpoch: 1, transactionVersion: 2 });
@@ -193,7 +193,7 @@ describe("the marker of a transaction", () => {
 });
 
 describe("the last stable offset", () => {
-  it("stays where the first open transaction begins, and moves on when its marker is committed", () => {
+  it("stays at the first open transaction, and advances when its marker is committed", () => {
     const { partition, log, end } = alone();
     partition.append(batch(), WAIT, () => {});
     write(partition);

@@ -4,17 +4,17 @@ import { describe, expect, it } from "vitest";
 import { batch, config, fixture, image, key } from "./testing/partition-fixture.ts";
 
 describe("Partition as leader", () => {
-  it("needs no more in-sync replicas than there were, while others are added", () => {
+  it("does not raise the required ISR size while replicas are being added", () => {
     const reassignment = { adding: [2, 3], removing: [] };
-    const { partition, log, answers, append } = fixture(image({ isr: [1], reassignment }));
+    const { partition, log, results, append } = fixture(image({ isr: [1], reassignment }));
     append();
     log.sync();
-    expect(answers).toEqual([0]);
+    expect(results).toEqual([0]);
     partition.update(image({ isr: [1], partitionEpoch: 1 }));
     expect(append()).toEqual({ kind: "refused", error: errorCodes.NOT_ENOUGH_REPLICAS });
   });
 
-  it("lets nobody join who is no replica yet, as far as it knows", () => {
+  it("does not add a node that it does not yet know as a replica", () => {
     const { partition, proposals } = fixture(image({ replicas: [1, 2], isr: [1] }));
     partition.followerDurable(3, 0);
     expect(proposals).toEqual([]);
@@ -23,42 +23,42 @@ describe("Partition as leader", () => {
     expect(proposals.map(({ change }) => change.isr)).toEqual([[1, 3]]);
   });
 
-  it("answers acks=all only when the leader's disk and every follower in the ISR have the batch", () => {
-    const { partition, log, answers, append } = fixture();
+  it("completes acks=all only when the leader's disk and every ISR follower have the batch", () => {
+    const { partition, log, results, append } = fixture();
     expect(append()).toEqual({ kind: "appended", baseOffset: 0, endOffset: 2 });
     partition.followerDurable(2, 2);
     partition.followerDurable(3, 2);
-    expect([partition.highWatermark, answers]).toEqual([0, []]);
+    expect([partition.highWatermark, results]).toEqual([0, []]);
     log.sync();
-    expect([partition.highWatermark, answers]).toEqual([2, [errorCodes.NONE]]);
+    expect([partition.highWatermark, results]).toEqual([2, [errorCodes.NONE]]);
   });
 
-  it("waits for no disk where the log may acknowledge sooner, and for the followers still", () => {
-    const { partition, log, answers, append } = fixture();
+  it("does not wait for the disk if the log may acknowledge early, but still waits for followers", () => {
+    const { partition, log, results, append } = fixture();
     log.acksEarly = true;
     append("leader");
     append();
-    expect([partition.highWatermark, answers]).toEqual([0, [errorCodes.NONE]]);
+    expect([partition.highWatermark, results]).toEqual([0, [errorCodes.NONE]]);
     partition.followerDurable(2, 4);
     partition.followerDurable(3, 4);
-    expect([partition.highWatermark, answers]).toEqual([4, [errorCodes.NONE, errorCodes.NONE]]);
+    expect([partition.highWatermark, results]).toEqual([4, [errorCodes.NONE, errorCodes.NONE]]);
     log.sync();
-    expect(answers).toHaveLength(2);
+    expect(results).toHaveLength(2);
   });
 
-  it("answers acks=1 when the batch is durable here, without the followers", () => {
-    const { partition, log, answers, append } = fixture();
+  it("completes acks=1 when the batch is durable locally", () => {
+    const { partition, log, results, append } = fixture();
     append("leader");
-    expect(answers).toEqual([]);
+    expect(results).toEqual([]);
     log.sync();
-    expect([partition.highWatermark, answers]).toEqual([0, [errorCodes.NONE]]);
+    expect([partition.highWatermark, results]).toEqual([0, [errorCodes.NONE]]);
   });
 
-  it("never acknowledges what the disk failed to keep, and is out of service from then on", () => {
-    const { partition, log, answers, append, failures } = fixture();
+  it("never acknowledges a failed write, and goes offline", () => {
+    const { partition, log, results, append, failures } = fixture();
     append();
     log.sync(new Error("EIO"));
-    expect(answers).toEqual([errorCodes.KAFKA_STORAGE_ERROR]);
+    expect(results).toEqual([errorCodes.KAFKA_STORAGE_ERROR]);
     partition.followerDurable(2, 2);
     partition.followerDurable(3, 2);
     expect(partition.highWatermark).toBe(0);
@@ -66,10 +66,10 @@ describe("Partition as leader", () => {
     expect(append()).toEqual({ kind: "refused", error: errorCodes.KAFKA_STORAGE_ERROR });
     partition.update(image({ leaderEpoch: 6, partitionEpoch: 1 }));
     expect(partition.leadingEpoch).toBeUndefined();
-    expect(failures).toEqual([expect.objectContaining({ led: true, told: false, error: new Error("EIO") })]);
+    expect(failures).toEqual([expect.objectContaining({ led: true, reported: false, error: new Error("EIO") })]);
   });
 
-  it("a batch that no journal file holds is the client's mistake, not the log's: the partition serves on", () => {
+  it("rejects a batch that exceeds a journal file as a client error, and stays online", () => {
     const { log, append } = fixture();
     log.refusal = new WalError("appendTooLarge", "does not fit");
     expect(append()).toEqual({ kind: "refused", error: errorCodes.MESSAGE_TOO_LARGE });
@@ -77,16 +77,16 @@ describe("Partition as leader", () => {
     expect(append()).toMatchObject({ kind: "appended" });
   });
 
-  it("refuses with a storage error while the disk is full, and goes on when there is room", () => {
-    const { log, answers, append } = fixture();
-    log.refusal = new WalError("diskFull", "no room");
+  it("returns a storage error while the disk is full, and resumes when there is free space", () => {
+    const { log, results, append } = fixture();
+    log.refusal = new WalError("diskFull", "disk full");
     expect(append()).toEqual({ kind: "refused", error: errorCodes.KAFKA_STORAGE_ERROR });
     log.refusal = null;
     expect(append()).toMatchObject({ kind: "appended", baseOffset: 0 });
-    expect(answers).toEqual([]);
+    expect(results).toEqual([]);
   });
 
-  it("lets no follower join whose disk is full, until it has room", () => {
+  it("does not add a follower while its disk is full", () => {
     const { partition, proposals, fullDisks } = fixture(image({ isr: [1] }));
     fullDisks.add(3);
     partition.followerDurable(3, 0);
@@ -96,7 +96,7 @@ describe("Partition as leader", () => {
     expect(proposals.map(({ change }) => change.isr)).toEqual([[1, 3]]);
   });
 
-  it("gives way, where its own disk is full, only to a follower that has all of its log", () => {
+  it("with a full disk, hands over only to a follower that has its whole log", () => {
     const { partition, log, proposals, fullDisks, append } = fixture(image({ isr: [1] }));
     append("leader");
     log.sync();
@@ -108,29 +108,29 @@ describe("Partition as leader", () => {
     expect(proposals.map(({ change }) => change.isr)).toEqual([[1, 2]]);
   });
 
-  it("refuses acks=all below min.insync.replicas before the append, not acks=1", () => {
+  it("rejects acks=all, but not acks=1, below min.insync.replicas before the append", () => {
     const { append } = fixture(image({ isr: [1] }));
     expect(append()).toEqual({ kind: "refused", error: errorCodes.NOT_ENOUGH_REPLICAS });
     expect(append("leader")).toMatchObject({ kind: "appended" });
   });
 
-  it("says so after the append when the ISR falls below min.insync.replicas, and commits nothing then (KIP-966)", () => {
-    const { partition, log, answers, append } = fixture();
+  it("fails pending appends and commits nothing when the ISR falls below min.insync.replicas (KIP-966)", () => {
+    const { partition, log, results, append } = fixture();
     append();
     log.sync();
     partition.update(image({ isr: [1], partitionEpoch: 1 }));
-    expect([partition.highWatermark, answers]).toEqual([0, [errorCodes.NOT_ENOUGH_REPLICAS_AFTER_APPEND]]);
+    expect([partition.highWatermark, results]).toEqual([0, [errorCodes.NOT_ENOUGH_REPLICAS_AFTER_APPEND]]);
     partition.followerDurable(2, 2);
     partition.update(image({ isr: [1, 2], partitionEpoch: 2 }));
     expect(partition.highWatermark).toBe(2);
   });
 
-  it("lets min.insync.replicas take effect at once: for what waits, and for what could not be committed", () => {
-    const { partition, log, answers, append } = fixture(image({ isr: [1, 2] }));
+  it("applies a new min.insync.replicas immediately to waiting and uncommitted appends", () => {
+    const { partition, log, results, append } = fixture(image({ isr: [1, 2] }));
     append();
     log.sync();
     partition.configure({ ...config, minInsyncReplicas: 3 });
-    expect(answers).toEqual([errorCodes.NOT_ENOUGH_REPLICAS_AFTER_APPEND]);
+    expect(results).toEqual([errorCodes.NOT_ENOUGH_REPLICAS_AFTER_APPEND]);
     expect(append()).toEqual({ kind: "refused", error: errorCodes.NOT_ENOUGH_REPLICAS });
     partition.followerDurable(2, 2);
     expect(partition.highWatermark).toBe(0);
@@ -138,26 +138,26 @@ describe("Partition as leader", () => {
     expect(partition.highWatermark).toBe(2);
   });
 
-  it("takes all replicas for enough where there are fewer than min.insync.replicas", () => {
-    const { partition, log, answers, append } = fixture(image({ replicas: [1], isr: [1] }));
+  it("caps min.insync.replicas at the replica count", () => {
+    const { partition, log, results, append } = fixture(image({ replicas: [1], isr: [1] }));
     append();
     log.sync();
-    expect([partition.highWatermark, answers]).toEqual([2, [errorCodes.NONE]]);
+    expect([partition.highWatermark, results]).toEqual([2, [errorCodes.NONE]]);
   });
 
-  it("answers whoever waits when it loses leadership, also to itself in a later epoch", () => {
+  it("fails all waiters when it loses leadership, even to itself in a later epoch", () => {
     for (const next of [
       image({ leader: 2, leaderEpoch: 6, partitionEpoch: 1 }),
       image({ leaderEpoch: 6, partitionEpoch: 1 }),
     ]) {
-      const { partition, answers, append } = fixture();
+      const { partition, results, append } = fixture();
       append();
       partition.update(next);
-      expect(answers).toEqual([errorCodes.NOT_LEADER_OR_FOLLOWER]);
+      expect(results).toEqual([errorCodes.NOT_LEADER_OR_FOLLOWER]);
     }
   });
 
-  it("forgets what followers said in an earlier epoch", () => {
+  it("forgets follower progress from an earlier epoch", () => {
     const { partition, log, append } = fixture();
     append("leader");
     log.sync();
@@ -169,31 +169,31 @@ describe("Partition as leader", () => {
     expect(partition.highWatermark).toBe(2);
   });
 
-  it("answers with a timeout when the ISR is too slow, and keeps the batch", () => {
-    const { partition, log, clock, answers, append } = fixture();
+  it("times out if the ISR is too slow, and keeps the batch", () => {
+    const { partition, log, clock, results, append } = fixture();
     append();
     log.sync();
     clock.nowMs = 100;
     partition.tick(clock.nowMs);
-    expect([answers, partition.replica.logEndOffset]).toEqual([[errorCodes.REQUEST_TIMED_OUT], 2]);
+    expect([results, partition.replica.logEndOffset]).toEqual([[errorCodes.REQUEST_TIMED_OUT], 2]);
   });
 
-  it("answers a repeated batch of an idempotent producer with its first offset, once it is committed", () => {
-    const { partition, log, answers, append } = fixture();
+  it("responds to a duplicate batch with its original offset, once it is committed", () => {
+    const { partition, log, results, append } = fixture();
     const sent = { producerId: 9, producerEpoch: 0, baseSequence: 0 };
     append("all", batch(sent));
     expect(append("all", batch(sent))).toEqual({ kind: "duplicate", baseOffset: 0, endOffset: 2 });
-    expect(answers).toEqual([]);
+    expect(results).toEqual([]);
     log.sync();
     partition.followerDurable(2, 2);
     partition.followerDurable(3, 2);
-    expect([answers, partition.replica.logEndOffset]).toEqual([[errorCodes.NONE, errorCodes.NONE], 2]);
+    expect([results, partition.replica.logEndOffset]).toEqual([[errorCodes.NONE, errorCodes.NONE], 2]);
     append("all", batch(sent));
     append("leader", batch(sent));
-    expect([answers.length, partition.replica.logEndOffset]).toEqual([4, 2]);
+    expect([results.length, partition.replica.logEndOffset]).toEqual([4, 2]);
   });
 
-  it("lets a follower join the ISR that has all that is committed and all of the epochs before", () => {
+  it("adds a follower that has all committed records and all earlier epochs", () => {
     const { partition, log, proposals, append } = fixture(image({ isr: [1, 2] }));
     append();
     log.sync();
@@ -205,7 +205,7 @@ describe("Partition as leader", () => {
     expect(proposals.map(({ change }) => change)).toEqual([{ key, leaderEpoch: 5, partitionEpoch: 0, isr: [1, 2, 3] }]);
   });
 
-  it("lets nobody join the ISR who has records that are deleted here (ADR 15)", () => {
+  it("does not add a follower that still has deleted records (ADR 15)", () => {
     const { partition, log, proposals, append } = fixture(image({ isr: [1, 2] }));
     append();
     log.sync();
@@ -217,18 +217,18 @@ describe("Partition as leader", () => {
     expect(proposals.map(({ change }) => change.isr)).toEqual([[1, 2, 3]]);
   });
 
-  it("counts a follower that joins from the proposal on, and stops only when that is refused", () => {
+  it("counts a joining follower from the proposal until a rejection", () => {
     const { partition, log, proposals, append } = fixture(image({ isr: [1, 2] }));
     partition.followerDurable(3, 0);
     append();
     log.sync();
     partition.followerDurable(2, 2);
     expect(partition.highWatermark).toBe(0);
-    proposals[0]!.answer({ error: errorCodes.INELIGIBLE_REPLICA, message: "restarted since" });
+    proposals[0]!.respond({ error: errorCodes.INELIGIBLE_REPLICA, message: "restarted since" });
     expect(partition.highWatermark).toBe(2);
   });
 
-  it("counts by the wider ISR, and asks for nothing else, until a change is decided", () => {
+  it("uses the maximal ISR and proposes nothing else until a change is decided", () => {
     const { partition, log, clock, proposals, append } = fixture();
     partition.followerDurable(2, 0);
     append();
@@ -241,8 +241,8 @@ describe("Partition as leader", () => {
     expect(partition.highWatermark).toBe(2);
   });
 
-  it("tells when everything in the log is committed, as long as it leads in that epoch", () => {
-    const { partition, log, answers, append } = fixture();
+  it("reports when the whole log is committed, as long as it leads in that epoch", () => {
+    const { partition, log, results, append } = fixture();
     append("leader");
     const committed: number[] = [];
     partition.whenCommitted(4, (error) => committed.push(error));
@@ -252,12 +252,12 @@ describe("Partition as leader", () => {
     expect(committed).toEqual([errorCodes.NOT_LEADER_OR_FOLLOWER]);
     partition.followerDurable(3, 2);
     expect(committed).toEqual([errorCodes.NOT_LEADER_OR_FOLLOWER, errorCodes.NONE]);
-    expect(answers).toEqual([errorCodes.NONE]);
+    expect(results).toEqual([errorCodes.NONE]);
   });
 });
 
 describe("Partition as follower", () => {
-  it("refuses appends and takes the leader's high watermark, never beyond its own log", () => {
+  it("rejects appends and adopts the leader's high watermark, capped at its log end", () => {
     const { partition, log, append } = fixture(image({ leader: 2 }));
     expect(append()).toEqual({ kind: "refused", error: errorCodes.NOT_LEADER_OR_FOLLOWER });
     const sent = batch().bytes;
@@ -288,7 +288,7 @@ describe("Partition as follower", () => {
     expect([partition.highWatermark, partition.epochStartOffset]).toEqual([2, 2]);
   });
 
-  it("knows the producers of what it replicated, and forgets those that were truncated", () => {
+  it("tracks the producers of replicated batches, and forgets truncated ones", () => {
     const { partition, log } = fixture(image({ leader: 2 }));
     const sent = batch({ producerId: 9, producerEpoch: 0, baseSequence: 0 });
     partition.replica.appendAsFollower(sent.bytes, () => {});

@@ -9,7 +9,7 @@ import { type FetchWaiter, FetchWaiters } from "./fetch-waiters.ts";
 import { InDoubtTransactions, type OpenTransaction, type TransactionOutcome } from "./in-doubt-transactions.ts";
 import { InSyncReplicas } from "./in-sync-replicas.ts";
 import { IsrMembership, isUnproven, type Leadership } from "./isr-membership.ts";
-import { isPassing } from "./log-failure.ts";
+import { isTransient } from "./log-failure.ts";
 import { LogStart } from "./log-start.ts";
 import type { AbortedTransaction } from "./log-transactions.ts";
 import { markerBatch } from "./marker-batch.ts";
@@ -28,25 +28,24 @@ export type AppendOutcome =
 export interface FollowerLog {
   readonly startOffset: number;
   readonly endOffset: number;
-  /** When it last had all that the leader had, by the monotonic clock. */
+  /** Monotonic time at which it was last fully caught up. */
   readonly caughtUpMs: number;
 }
 
 /**
- * One replica of one partition on this node.
+ * The local replica of one partition.
  *
  * Invariants:
- * - It leads exactly while the metadata image says so, under the epoch that the image says.
- * - The high watermark never falls while the process lives. As leader it is derived from what each member of the maximal ISR has
- *   on disk, or may acknowledge before that (`flush.messages`); as follower it is what the leader said, once the logs agree, never
- *   beyond the own log's end.
- * - The high watermark does not move while the ISR has fewer than `min.insync.replicas` members (KIP-966), or one that is unproven after a
- *   crash (`metadata/apply/unproven-replicas.ts`).
- * - An acks=all append is answered with success only when the high watermark covers it, and this node led all the time in
- *   between.
- * - Whoever waits is answered when leadership ends: nobody but consumers waits on a partition that does not lead.
- * - Whoever fetches is woken by all that may change the answer: the high watermark, the log's start, and what the image says.
- * - A log that has failed is neither led nor followed from, whatever the image says, and raises no high watermark.
+ * - It leads exactly while the metadata image says so, in the image's leader epoch.
+ * - The high watermark never decreases while the process runs. A leader derives it from what each member of the maximal
+ *   ISR has on disk, or may acknowledge early (`flush.messages`). A follower adopts the leader's once the logs agree,
+ *   capped at its own log end.
+ * - The high watermark does not advance while the ISR is below `min.insync.replicas` (KIP-966) or has an unproven
+ *   member (`metadata/apply/unproven-replicas.ts`).
+ * - An acks=all append succeeds only once the high watermark covers it, and only if this node led throughout.
+ * - All waiters are completed when leadership ends. Only fetches wait on a non-leader.
+ * - Waiting fetches are woken by any change to the high watermark, the log start offset or the partition's image.
+ * - A replica with a failed log neither leads nor follows, whatever the image says, and its high watermark stays fixed.
  */
 export class Partition {
   readonly key: PartitionKey;
@@ -91,7 +90,7 @@ export class Partition {
     });
     this.logStart = new LogStart(this, options.host, () => {
       this.replica.forgetDeleted();
-      // Who waits for more of what is gone now has to hear of it.
+      // Wake waiting fetches: their offsets may now be below the log start offset.
       this.#fetchWaiters.wakeAll(this);
       this.#membership.expand();
     });
@@ -110,20 +109,20 @@ export class Partition {
   }
 
   /**
-   * The first offset that a transaction holds which is open, or whose end is not committed; else the high watermark. Never beyond it. Both change
-   * at once: who needs the two takes them on one turn of the event loop.
+   * The first offset of an open or not yet committed transaction, capped at the high watermark. The two change
+   * together, so read both in the same event loop turn.
    */
   get lastStableOffset(): number {
     const firstUnstable = this.#read(() => this.replica.firstUnstableOffset) ?? this.replica.logStartOffset;
     return Math.min(this.#highWatermark, Math.max(firstUnstable, this.replica.logStartOffset));
   }
 
-  /** The epoch that this node leads in; undefined where it does not lead, or cannot because its log failed. */
+  /** The epoch in which this node leads; undefined if it does not lead or its log has failed. */
   get leadingEpoch(): number | undefined {
     return this.#leadership?.epoch;
   }
 
-  /** Why the log cannot be used; null where it can. Where such a log ends means nothing. */
+  /** The log's failure, or null. The end offset of a failed log is meaningless. */
   get fault(): Error | null {
     return this.#fault;
   }
@@ -132,7 +131,7 @@ export class Partition {
     return this.#leadership?.inSync.committed ?? this.#image.isr;
   }
 
-  /** As leader: what an in-sync follower has of the log; undefined where it has not said. */
+  /** As leader: the log range of an in-sync follower; undefined if it has not reported. */
   followerLog(node: NodeId): FollowerLog | undefined {
     const progress = this.#leadership?.inSync.progressOf(node, this.#incarnationOf(node));
     if (progress === undefined) return undefined;
@@ -140,17 +139,17 @@ export class Partition {
     return { startOffset: this.logStart.startOf(node), endOffset, caughtUpMs };
   }
 
-  /** As leader: how far a follower's log goes, in sync or not; undefined where it has not said. */
+  /** As leader: the log end offset of any follower; undefined if it has not reported. */
   followerEndOffset(node: NodeId): number | undefined {
     return this.#leadership?.inSync.endOffsetOf(node);
   }
 
-  /** The log's end when this node began to lead; undefined where it does not. */
+  /** The log end offset when this node became leader; undefined if it does not lead. */
   get epochStartOffset(): number | undefined {
     return this.#leadership?.startOffset;
   }
 
-  /** Takes over the topic's configuration. */
+  /** Applies the topic's configuration. */
   configure(config: PartitionConfig): void {
     this.#config = config;
     const { segmentBytes: segmentBytesMax, segmentMs: segmentAgeMsMax, unsyncedRecordsMax } = config;
@@ -158,14 +157,14 @@ export class Partition {
     this.#advanceHighWatermark();
   }
 
-  /** The registrations of nodes have changed. */
+  /** Called when node registrations change. */
   nodesChanged(): void {
     this.#advanceHighWatermark();
     this.#membership.expand();
     this.logStart.settle();
   }
 
-  /** Takes over what the metadata image says now. The owner (un)subscribes this replica as follower. */
+  /** Applies the partition's new image. The owner subscribes or unsubscribes this replica as a follower. */
   update(image: PartitionImage): void {
     const before = this.#image;
     this.#image = image;
@@ -181,10 +180,9 @@ export class Partition {
   }
 
   /**
-   * Appends one checked batch as leader. Synchronous: the batch is in the log, and its offsets are taken, when this returns.
-   * `onCommitted` is called once, with 0 or an error, where the outcome is not `refused`; before this returns where nothing
-   * has to be waited for. For acks=1 it is called when this node may acknowledge the batch: where the topic does not want it sooner, when it
-   * is durable.
+   * Appends one validated batch as leader. The batch is in the log and has its offsets when this returns. Unless the
+   * outcome is `refused`, `onCommitted` is called once with 0 or an error code, possibly synchronously. For acks=1 that
+   * happens when the batch is durable locally, or earlier if the topic allows it.
    */
   append(batch: LeaderBatch, wait: AppendWait, onCommitted: (error: number) => void): AppendOutcome {
     const outcome = this.#append(batch, wait, onCommitted);
@@ -197,19 +195,19 @@ export class Partition {
     const leadership = this.#leadership;
     if (leadership === null) return { kind: "refused", error: errorCodes.NOT_LEADER_OR_FOLLOWER };
     if (wait.acks === "all" && this.#underMinIsr()) {
-      SIMULATION: globalThis.chronikSometimes?.("a batch is refused for want of in-sync replicas");
-      // A full disk leads where all are: that is to be mended, and not that replicas are missing.
-      const hasRoom = this.#host.hasRoom(this.#host.self);
-      return { kind: "refused", error: hasRoom ? errorCodes.NOT_ENOUGH_REPLICAS : errorCodes.KAFKA_STORAGE_ERROR };
+      SIMULATION: globalThis.chronikSometimes?.("a batch is rejected because of too few in-sync replicas");
+      // A node with a full disk leads only if all disks are full; report that cause instead of the small ISR.
+      const hasFreeSpace = this.#host.hasFreeSpace(this.#host.self);
+      return { kind: "refused", error: hasFreeSpace ? errorCodes.NOT_ENOUGH_REPLICAS : errorCodes.KAFKA_STORAGE_ERROR };
     }
     const verdict = this.#checkSequence(batch);
     if (verdict.kind === "refused") return verdict;
     if (verdict.kind === "duplicate") {
-      SIMULATION: globalThis.chronikSometimes?.("a duplicate batch is answered");
+      SIMULATION: globalThis.chronikSometimes?.("a duplicate batch is acknowledged");
       const endOffset = verdict.baseOffset + batch.recordCount;
       this.#await(endOffset, wait, onCommitted);
-      // It may be committed already, and then nothing else would answer.
-      this.#answerWaiters();
+      // It may already be committed, in which case nothing else would complete it.
+      this.#completeWaiters();
       return { kind: "duplicate", baseOffset: verdict.baseOffset, endOffset };
     }
     const baseOffset = this.replica.logEndOffset;
@@ -217,26 +215,27 @@ export class Partition {
     try {
       this.replica.appendAsLeader(batch, leadership.epoch, (error) => this.#onDurable(error));
     } catch (error) {
-      return this.#appendRefused(error);
+      return this.#onAppendError(error);
     }
     this.#await(endOffset, wait, onCommitted);
     this.#host.appended(this.key, { baseOffset, endOffset, payload: batch.bytes });
-    // Else the disk will say when.
+    // Otherwise the durability callback does this.
     if (this.replica.ackableEndOffset >= endOffset) this.durableAdvanced();
     return { kind: "appended", baseOffset, endOffset };
   }
 
   /**
-   * Aborted transactions whose records may be in `[fromOffset, endOffset)`, by their first offsets. Throws where the log has to be read for that, and cannot
-   * be: who took that for none would show aborted records.
+   * Aborted transactions that may have records in `[fromOffset, endOffset)`, by first offset. Throws if the log cannot
+   * be read: returning none would expose aborted records.
    */
   abortedTransactions(fromOffset: number, endOffset: number): readonly AbortedTransaction[] {
     return this.replica.abortedTransactions(fromOffset, endOffset);
   }
 
   /**
-   * Null where the producer's transaction is open here already, or nobody need be asked to refuse the batch. Else what the batch needs to be appended, once
-   * the transaction's coordinator has agreed; a marker that comes in between makes it void.
+   * Returns the token that the batch needs in order to be appended once the coordinator has verified its transaction.
+   * An intervening marker invalidates the token. Null if the transaction is already open here, or if the batch can be
+   * rejected without asking.
    */
   verification(batch: Pick<LeaderBatch, "producerId" | "producerEpoch" | "baseSequence">): Verification | null {
     if (this.#leadership === null || this.isInDoubt(batch.producerId)) return null;
@@ -259,19 +258,19 @@ export class Partition {
   }
 
   /**
-   * Writes the marker of a transaction that has ended. `done` is called once, never from inside this call: with 0 when the high watermark covers the marker,
-   * else with why it may not be there.
+   * Writes a transaction marker. Calls `done` once, asynchronously: with 0 when the high watermark covers the marker,
+   * otherwise with an error code.
    */
   endTransaction(end: TransactionEnd, done: (error: number) => void): void {
     const wait = { acks: "all", deadlineMs: Number.POSITIVE_INFINITY } as const;
-    const answer = (error: number) => this.#host.defer(() => done(error));
-    const outcome = this.#append(markerBatch(end, this.#host.nowMs()), wait, answer);
-    if (outcome.kind === "refused") answer(outcome.error);
+    const complete = (error: number) => this.#host.defer(() => done(error));
+    const outcome = this.#append(markerBatch(end, this.#host.nowMs()), wait, complete);
+    if (outcome.kind === "refused") complete(outcome.error);
   }
 
   /**
-   * `done(0)` once the high watermark covers all that the log holds now; an error code where this node no longer leads in that
-   * epoch, or its log has failed. May call back at once.
+   * Calls `done(0)` once the high watermark covers the current log end, or with an error code if this node no longer
+   * leads in that epoch or its log has failed. May call back synchronously.
    */
   whenCommitted(leaderEpoch: number, done: (error: number) => void): void {
     if (this.leadingEpoch !== leaderEpoch) return done(errorCodes.NOT_LEADER_OR_FOLLOWER);
@@ -280,16 +279,16 @@ export class Partition {
   }
 
   /**
-   * For whoever wants to know, and is not answered for it: calls back once when what the log has below the offset is durable here, and once when it is
-   * committed; with an error code where that is not to be, or not in time.
+   * For tracing: calls back once when the log is durable locally up to the offset and once when it is committed, with
+   * an error code on failure or timeout.
    */
   watch(endOffset: number, deadlineMs: number, on: Record<"durable" | "committed", (error: number) => void>): void {
     this.#await(endOffset, { acks: "leader", deadlineMs }, on.durable);
     this.#await(endOffset, { acks: "all", deadlineMs }, on.committed);
-    this.#answerWaiters();
+    this.#completeWaiters();
   }
 
-  /** A follower of this epoch, whose log agrees with ours, has everything below the offset on its disk. */
+  /** Records the durable end offset of a follower whose log agrees with ours in this epoch. */
   followerDurable(node: NodeId, durableEndOffset: number): void {
     const leadership = this.#leadership;
     const incarnation = this.#host.connectedIncarnation(node);
@@ -305,26 +304,28 @@ export class Partition {
     this.#membership.expand();
   }
 
-  /** What was appended here as a follower is durable now: as leader this replica waits for that like for the others. */
+  /** Called when more of the log is durable, including appends made as a follower, for which a leader also waits. */
   durableAdvanced(): void {
     if (this.#leadership === null) return;
     this.#advanceHighWatermark();
-    this.#answerWaiters();
+    this.#completeWaiters();
   }
 
-  /** The replication connection to a follower is gone. */
+  /** Called when a follower's replication connection closes. */
   followerGone(node: NodeId): void {
     this.#leadership?.inSync.forget(node);
   }
 
-  /** As follower: what the leader's high watermark is, and where its log starts, once the logs agree. */
+  /** As follower: adopts the leader's high watermark and log start offset, once the logs agree. */
   leaderProgress({ highWatermark, logStartOffset }: { highWatermark: number; logStartOffset: number }): void {
     if (this.#leadership !== null || this.#fault !== null) return;
     this.#raiseHighWatermark(Math.min(highWatermark, this.replica.logEndOffset));
     this.logStart.follow(logStartOffset);
   }
 
-  /** Regular work of a leader: late producers are answered, followers that lag leave the ISR, others join. Every replica releases retained segments. */
+  /**
+   * Periodic work. A leader expires waiters and shrinks or expands the ISR. Every replica releases retained segments.
+   */
   tick(nowMs: number): void {
     if (this.#fault === null) {
       const { leader, isr } = this.#image;
@@ -344,25 +345,24 @@ export class Partition {
   }
 
   /**
-   * The log cannot be read or written any more, unless it is for the moment only. The replica is out of service until it begins a
-   * new life: it neither leads nor follows.
+   * Takes the replica offline unless the error is transient. It neither leads nor follows until it is recreated.
    *
-   * @param how `told`: the metadata knows of it. Default false.
+   * @param how `reported`: whether the metadata already records the failure. Default false.
    */
-  fail(error: Error, { told }: { readonly told: boolean } = { told: false }): void {
-    if (this.#fault !== null || isPassing(error)) return;
+  fail(error: Error, { reported }: { readonly reported: boolean } = { reported: false }): void {
+    if (this.#fault !== null || isTransient(error)) return;
     const led = this.#leadership !== null;
     this.#fault = error;
     this.#leadership = null;
-    this.#answerAll(errorCodes.KAFKA_STORAGE_ERROR);
+    this.#failWaiters(errorCodes.KAFKA_STORAGE_ERROR);
     const { key, topic, replica } = this;
-    this.#host.failed({ key, topic, replica, error, led, told });
+    this.#host.failed({ key, topic, replica, error, led, reported });
   }
 
-  /** The topic is deleted, or the node stops. */
+  /** Called when the topic is deleted or the node stops. */
   close(): void {
     this.#leadership = null;
-    this.#answerAll(errorCodes.NOT_LEADER_OR_FOLLOWER);
+    this.#failWaiters(errorCodes.NOT_LEADER_OR_FOLLOWER);
   }
 
   // acks=1: waits for the local disk only.
@@ -373,7 +373,7 @@ export class Partition {
     waiters.add({ requiredOffset, deadlineMs: wait.deadlineMs, done });
   }
 
-  /** Null where the log cannot be read. It is out of service then. */
+  /** Returns null, and takes the replica offline, if the log cannot be read. */
   #read<Result>(read: () => Result): Result | null {
     try {
       return read();
@@ -395,8 +395,8 @@ export class Partition {
     }
   }
 
-  /** The log has not changed. A full or overloaded disk heals; anything else takes the replica out of service. */
-  #appendRefused(error: unknown): AppendOutcome {
+  /** The log is unchanged. A full or overloaded disk is transient; any other error takes the replica offline. */
+  #onAppendError(error: unknown): AppendOutcome {
     // `max.message.bytes` may allow more than a journal file holds.
     if (error instanceof WalError && error.code === "appendTooLarge") {
       return { kind: "refused", error: errorCodes.MESSAGE_TOO_LARGE };
@@ -411,16 +411,16 @@ export class Partition {
     this.durableAdvanced();
   }
 
-  #answerWaiters(): void {
+  #completeWaiters(): void {
     this.#leaderWaiters.committed(this.replica.ackableEndOffset);
     this.#appendWaiters.committed(this.#highWatermark);
   }
 
   #lead(): void {
     if (this.replica.logEndOffset > this.#highWatermark) {
-      SIMULATION: globalThis.chronikSometimes?.("a new leader does not know what of its log is committed");
+      SIMULATION: globalThis.chronikSometimes?.("a new leader does not know the high watermark");
     }
-    // Only what was committed is ever deleted.
+    // Only committed records are ever deleted.
     this.#raiseHighWatermark(this.replica.logStartOffset);
     this.#inDoubt.reset();
     const { self } = this.#host;
@@ -436,10 +436,10 @@ export class Partition {
       SIMULATION: globalThis.chronikSometimes?.("a leader resigns while producers wait");
     }
     this.#leadership = null;
-    this.#answerAll(errorCodes.NOT_LEADER_OR_FOLLOWER);
+    this.#failWaiters(errorCodes.NOT_LEADER_OR_FOLLOWER);
   }
 
-  #answerAll(error: number): void {
+  #failWaiters(error: number): void {
     this.#appendWaiters.failAll(error);
     this.#leaderWaiters.failAll(error);
     this.logStart.resign(error);
@@ -450,7 +450,7 @@ export class Partition {
     const leadership = this.#leadership;
     if (leadership === null) return;
     if (this.#underMinIsr()) {
-      // KIP-966: what fewer than min.insync.replicas hold is not committed, and not shown to consumers.
+      // KIP-966: records on fewer than min.insync.replicas replicas are neither committed nor visible to consumers.
       this.#appendWaiters.failBounded(errorCodes.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
       return;
     }

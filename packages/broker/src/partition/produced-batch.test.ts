@@ -20,7 +20,7 @@ const text = new TextEncoder();
 const record: RecordInput = { timestamp: 1000, key: null, value: text.encode("value") };
 const rules: BatchRules = { bytesMax: 1000, segmentBytesMax: 10_000, zstd: true, logAppendTime: false };
 
-function refusal(bytes: Uint8Array | null, given: Partial<BatchRules> = {}): number {
+function rejection(bytes: Uint8Array | null, given: Partial<BatchRules> = {}): number {
   const framed = frameProducedBatch(bytes, { ...rules, ...given });
   return framed.kind === "refused" ? framed.error : errorCodes.NONE;
 }
@@ -30,7 +30,7 @@ function accept(bytes: Uint8Array, report: RecordsReport, appendTimeMs: number |
   return framed.kind === "refused" ? framed : acceptBatch(framed, report, appendTimeMs);
 }
 
-/** A sound batch with some of its header bytes overwritten, and its checksum made right again. */
+/** A valid batch with some header bytes overwritten and its checksum recomputed. */
 function tampered(changes: Record<number, number>): Uint8Array {
   const bytes = encodeBatch({ records: [record, record] });
   for (const [at, byte] of Object.entries(changes)) bytes[Number(at)] = byte;
@@ -39,56 +39,59 @@ function tampered(changes: Record<number, number>): Uint8Array {
 }
 
 describe("the frame of a produced batch", () => {
-  it("is refused for good where there is no batch, or more than one", () => {
+  it("gets a non-retriable error if there is no batch or more than one", () => {
     const bytes = encodeBatch({ records: [record] });
     const twice = Uint8Array.of(...bytes, ...bytes);
     for (const none of [null, new Uint8Array(0), bytes.subarray(0, 20), bytes.subarray(0, bytes.length - 1), twice]) {
-      expect(refusal(none)).toBe(errorCodes.INVALID_RECORD);
+      expect(rejection(none)).toBe(errorCodes.INVALID_RECORD);
     }
-    for (const magic of [0, 1]) expect(refusal(tampered({ 16: magic }))).toBe(errorCodes.INVALID_RECORD);
+    for (const magic of [0, 1]) expect(rejection(tampered({ 16: magic }))).toBe(errorCodes.INVALID_RECORD);
   });
 
-  it("is refused to be sent again where it may have been damaged on its way", () => {
-    const damaged = encodeBatch({ records: [record] });
-    damaged[damaged.length - 1]! ^= 1;
-    expect(refusal(damaged)).toBe(errorCodes.CORRUPT_MESSAGE);
-    expect(refusal(tampered({ 16: 3 }))).toBe(errorCodes.CORRUPT_MESSAGE);
-    expect(refusal(tampered({ 8: 0xff }))).toBe(errorCodes.CORRUPT_MESSAGE);
+  it("gets a retriable error if it may have been corrupted in transit", () => {
+    const corrupt = encodeBatch({ records: [record] });
+    corrupt[corrupt.length - 1]! ^= 1;
+    expect(rejection(corrupt)).toBe(errorCodes.CORRUPT_MESSAGE);
+    expect(rejection(tampered({ 16: 3 }))).toBe(errorCodes.CORRUPT_MESSAGE);
+    expect(rejection(tampered({ 8: 0xff }))).toBe(errorCodes.CORRUPT_MESSAGE);
   });
 
-  it("is refused where it is larger than a message or a segment may be", () => {
+  it("is rejected if it exceeds the message or segment size", () => {
     const bytes = encodeBatch({ records: [record] });
-    expect(refusal(bytes, { bytesMax: bytes.length - 1 })).toBe(errorCodes.MESSAGE_TOO_LARGE);
-    expect(refusal(bytes, { segmentBytesMax: bytes.length - 1 })).toBe(errorCodes.RECORD_LIST_TOO_LARGE);
-    expect(refusal(bytes, { bytesMax: bytes.length, segmentBytesMax: bytes.length })).toBe(errorCodes.NONE);
+    expect(rejection(bytes, { bytesMax: bytes.length - 1 })).toBe(errorCodes.MESSAGE_TOO_LARGE);
+    expect(rejection(bytes, { segmentBytesMax: bytes.length - 1 })).toBe(errorCodes.RECORD_LIST_TOO_LARGE);
+    expect(rejection(bytes, { bytesMax: bytes.length, segmentBytesMax: bytes.length })).toBe(errorCodes.NONE);
   });
 
-  it("is refused where it says what clients may not write", () => {
-    expect(refusal(encodeBatch({ records: [record], control: true }))).toBe(errorCodes.INVALID_RECORD);
-    expect(refusal(encodeBatch({ records: [record], transactional: true }))).toBe(errorCodes.INVALID_RECORD);
-    expect(refusal(tampered({ 26: 5 }))).toBe(errorCodes.INVALID_RECORD);
-    expect(refusal(tampered({ 22: 7 }))).toBe(errorCodes.UNSUPPORTED_COMPRESSION_TYPE);
+  it("is rejected if it has attributes that clients may not set", () => {
+    expect(rejection(encodeBatch({ records: [record], control: true }))).toBe(errorCodes.INVALID_RECORD);
+    expect(rejection(encodeBatch({ records: [record], transactional: true }))).toBe(errorCodes.INVALID_RECORD);
+    expect(rejection(tampered({ 26: 5 }))).toBe(errorCodes.INVALID_RECORD);
+    expect(rejection(tampered({ 22: 7 }))).toBe(errorCodes.UNSUPPORTED_COMPRESSION_TYPE);
     const appended = encodeBatch({ records: [record], logAppendTimeMs: 1 });
-    expect([refusal(appended), refusal(appended, { logAppendTime: true })]).toEqual([0, errorCodes.INVALID_TIMESTAMP]);
+    expect([rejection(appended), rejection(appended, { logAppendTime: true })]).toEqual([
+      0,
+      errorCodes.INVALID_TIMESTAMP,
+    ]);
   });
 
-  it("is refused where no producer can be what it says", () => {
-    expect(refusal(encodeBatch({ records: [record], producerId: 5 }))).toBe(errorCodes.INVALID_RECORD);
+  it("is rejected if its producer fields are invalid", () => {
+    expect(rejection(encodeBatch({ records: [record], producerId: 5 }))).toBe(errorCodes.INVALID_RECORD);
     for (const producerId of [-2, 2 ** 53, 2 ** 63]) {
       const bytes = encodeBatch({ records: [record], producerId, producerEpoch: 0, baseSequence: 0 });
-      expect(refusal(bytes)).toBe(errorCodes.INVALID_RECORD);
+      expect(rejection(bytes)).toBe(errorCodes.INVALID_RECORD);
     }
   });
 
-  it("refuses zstd from requests too old to know it", () => {
+  it("is rejected if it uses zstd in a request version that predates it", () => {
     const zstd = tampered({ 22: 4 });
-    expect(refusal(zstd, { zstd: false })).toBe(errorCodes.UNSUPPORTED_COMPRESSION_TYPE);
-    expect(refusal(zstd)).toBe(errorCodes.NONE);
+    expect(rejection(zstd, { zstd: false })).toBe(errorCodes.UNSUPPORTED_COMPRESSION_TYPE);
+    expect(rejection(zstd)).toBe(errorCodes.NONE);
   });
 });
 
 describe("a batch whose records were read", () => {
-  it("is accepted, with what the log needs of it", () => {
+  it("is accepted with the fields that the log needs", () => {
     for (const transactional of [false, true]) {
       const producer = { producerId: 9, producerEpoch: 1, baseSequence: 4 };
       const bytes = encodeBatch({ records: [record, record], ...producer, transactional });
@@ -100,7 +103,7 @@ describe("a batch whose records were read", () => {
     }
   });
 
-  it("has the latest timestamp of its records in its header, whatever its producer wrote there", () => {
+  it("gets the maximum timestamp of its records in its header, overriding the producer's", () => {
     for (const maxTimestamp of [-1, 7, 9_000_000]) {
       const bytes = encodeBatch({ records: [record] });
       expect(accept(bytes, { ok: true, maxTimestamp })).toMatchObject({ kind: "accepted", batch: { maxTimestamp } });
@@ -109,7 +112,7 @@ describe("a batch whose records were read", () => {
     }
   });
 
-  it("has the time of the append only where the topic says so", () => {
+  it("gets the append time only if the topic uses LogAppendTime", () => {
     const bytes = encodeBatch({ records: [record], logAppendTimeMs: 9 });
     expect(accept(bytes, { ok: true, maxTimestamp: 1000 })).toMatchObject({ appendTimeMs: -1 });
     expect(readBatchHeader(bytes)).toMatchObject({ header: { maxTimestamp: 1000, attributes: 0 } });
@@ -119,7 +122,7 @@ describe("a batch whose records were read", () => {
     expect(verifyBatchCrc(bytes)).toBe(true);
   });
 
-  it("is refused with the records that are to blame", () => {
+  it("is rejected with a list of the invalid records", () => {
     const bytes = encodeBatch({ records: [record] });
     const broken = accept(bytes, { ok: false, kind: "broken", index: 3, message: "no sense" });
     expect(broken).toMatchObject({ error: errorCodes.INVALID_RECORD, records: [{ index: 3, message: "no sense" }] });
@@ -134,7 +137,7 @@ describe("a batch whose records were read", () => {
   });
 });
 
-it("a batch of the node's own is read like any other", () => {
+it("a batch created by the node is validated like any other", () => {
   expect(checkProducedBatch(encodeBatch({ records: [record] }), { bytesMax: 1000 })).toMatchObject({
     kind: "accepted",
   });

@@ -2,14 +2,14 @@ import { SeededRandom, SimScheduler } from "@chronik/wal/testing";
 import { expect, it } from "vitest";
 import { ProducerExpiration } from "./producer-expiration.ts";
 
-it("all partitions forget idle producers every so often, by the configuration of that time, and not while the time is not known", () => {
+it("partitions periodically expire idle producers with the current setting, unless the time is unknown", () => {
   const scheduler = new SimScheduler(new SeededRandom(1));
-  const looks: number[][] = [];
+  const checks: number[][] = [];
   const time = { nowMs: () => Number.NEGATIVE_INFINITY };
   let idleMsMax = 50;
   const partitions = Array.from({ length: 250 }, () => ({
     replica: {
-      forgetIdleProducers: (limits: { nowMs: number; idleMsMax: number }) => looks.push(Object.values(limits)),
+      forgetIdleProducers: (limits: { nowMs: number; idleMsMax: number }) => checks.push(Object.values(limits)),
     },
   }));
   const { timers } = scheduler;
@@ -22,14 +22,14 @@ it("all partitions forget idle producers every so often, by the configuration of
   });
   expiration.start();
   scheduler.advance(150);
-  expect(looks).toEqual([]);
+  expect(checks).toEqual([]);
   time.nowMs = () => 7;
   scheduler.advance(100);
-  expect(looks).toEqual(partitions.map(() => [7, 50]));
+  expect(checks).toEqual(partitions.map(() => [7, 50]));
   idleMsMax = 60;
   scheduler.advance(100);
-  expect(looks.slice(250)).toEqual(partitions.map(() => [7, 60]));
+  expect(checks.slice(250)).toEqual(partitions.map(() => [7, 60]));
   expiration.stop();
   scheduler.advance(1000);
-  expect(looks).toHaveLength(500);
+  expect(checks).toHaveLength(500);
 });

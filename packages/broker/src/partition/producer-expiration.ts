@@ -2,21 +2,21 @@ import type { TimerHandle } from "@chronik/wal";
 import type { Timers } from "../ports.ts";
 import type { ReplicaState } from "./replica-state.ts";
 
-/** So many partitions are looked at on one turn of the event loop. */
+/** Number of partitions checked per event loop turn. */
 const PARTITIONS_PER_TURN = 100;
 
 export interface ProducerExpirationInit {
   readonly partitions: () => Iterable<{ readonly replica: Pick<ReplicaState, "forgetIdleProducers"> }>;
-  /** By which producers are idle; −Infinity while nobody can tell. */
+  /** The time by which idleness is measured; −Infinity while it is untrusted. */
   readonly time: { nowMs(): number };
   readonly timers: Pick<Timers, "set">;
-  /** `producer.id.expiration.ms`, as it is now. */
+  /** The current `producer.id.expiration.ms`. */
   readonly idleMsMax: () => number;
   /** `producer.id.expiration.check.interval.ms` */
   readonly intervalMs: number;
 }
 
-/** Has all partitions of a node forget idle producers, every so often, a few on a turn. */
+/** Periodically expires idle producers in all local partitions, a few partitions per event loop turn. */
 export class ProducerExpiration {
   readonly #init: ProducerExpirationInit;
   #timer: TimerHandle | null = null;
@@ -27,7 +27,7 @@ export class ProducerExpiration {
 
   start(): void {
     const { timers, partitions, intervalMs } = this.#init;
-    this.#timer = timers.set(intervalMs, () => this.#look([...partitions()], 0));
+    this.#timer = timers.set(intervalMs, () => this.#check([...partitions()], 0));
   }
 
   stop(): void {
@@ -35,13 +35,13 @@ export class ProducerExpiration {
     this.#timer = null;
   }
 
-  #look(partitions: readonly { readonly replica: Pick<ReplicaState, "forgetIdleProducers"> }[], from: number): void {
+  #check(partitions: readonly { readonly replica: Pick<ReplicaState, "forgetIdleProducers"> }[], from: number): void {
     const { time, timers, idleMsMax } = this.#init;
     const to = from + PARTITIONS_PER_TURN;
     const limits = { nowMs: time.nowMs(), idleMsMax: idleMsMax() };
     if (limits.nowMs === Number.NEGATIVE_INFINITY) return this.start();
     for (const { replica } of partitions.slice(from, to)) replica.forgetIdleProducers(limits);
-    if (to < partitions.length) this.#timer = timers.set(0, () => this.#look(partitions, to));
+    if (to < partitions.length) this.#timer = timers.set(0, () => this.#check(partitions, to));
     else this.start();
   }
 }

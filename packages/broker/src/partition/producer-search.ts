@@ -1,6 +1,8 @@
-/** Asks the other nodes what a producer had written to a topic that is deleted, for a leader whose node had no replica of it. */
+/**
+ * Asks the other nodes for a producer's sequence in a deleted topic, on behalf of a leader that had no replica of it.
+ */
 
-import { decodeProducerAnswer, encodePeerQuestion } from "../cluster/quorum/peer-questions.ts";
+import { decodeProducerResponse, encodePeerRequest } from "../cluster/quorum/peer-requests.ts";
 import type { NextSequence } from "../cluster/quorum/ports.ts";
 import { LEVELS } from "../metadata/feature-level.ts";
 import type { MetadataImage } from "../metadata/image.ts";
@@ -17,28 +19,28 @@ export interface ProducerSearchOptions {
 export function producerSearch({ self, image, addressOf, network }: ProducerSearchOptions): AskOthers {
   return (producer, known, done) => {
     const { nodes, featureLevel } = image();
-    // Older versions do not answer.
+    // Older versions do not respond.
     if (featureLevel < LEVELS.accidents) return false;
     const others = [...nodes].filter(([node, { fenced }]) => node !== self && !fenced);
     const addresses = others.map(([node]) => addressOf(node)).filter((address) => address !== undefined);
     let open = addresses.length;
-    let answers = 0;
+    let responses = 0;
     for (const address of addresses) {
-      network.ask(address, encodePeerQuestion({ kind: "producer", ...producer }), (result) => {
+      network.ask(address, encodePeerRequest({ kind: "producer", ...producer }), (result) => {
         const next = result instanceof Error ? undefined : read(result);
-        if (next !== undefined) answers++;
+        if (next !== undefined) responses++;
         if (next) known(next);
-        if (--open === 0) done(answers === addresses.length);
+        if (--open === 0) done(responses === addresses.length);
       });
     }
     return addresses.length > 0;
   };
 }
 
-/** Undefined where the node has no answer yet. */
+/** Returns undefined if the node is not ready or its response is malformed. */
 function read(bytes: Uint8Array): NextSequence | null | undefined {
   try {
-    return decodeProducerAnswer(bytes);
+    return decodeProducerResponse(bytes);
   } catch {
     return undefined;
   }

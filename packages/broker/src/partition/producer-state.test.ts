@@ -23,14 +23,14 @@ function withBatches(...batches: Partial<ProducerBatch>[]): ProducerStates {
 const outOfOrder = { kind: "refused", error: errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER };
 
 describe("ProducerStates", () => {
-  it("accepts the next sequence, answers an exact duplicate with its offset, and refuses a gap", () => {
+  it("accepts the next sequence, returns the offset of an exact duplicate, and rejects a gap", () => {
     const states = withBatches({ baseOffset: 100 });
     expect(states.check(batch({ baseSequence: 10 }))).toEqual({ kind: "append" });
     expect(states.check(batch({ baseSequence: 0 }))).toEqual({ kind: "duplicate", baseOffset: 100 });
     expect(states.check(batch({ baseSequence: 11 }))).toEqual(outOfOrder);
   });
 
-  it("does not take a batch for a duplicate that only begins or ends like one", () => {
+  it("does not treat a batch with only the same first or last sequence as a duplicate", () => {
     const states = withBatches({ baseOffset: 100 });
     expect(states.check(batch({ recordCount: 9 }))).toEqual(outOfOrder);
     expect(states.check(batch({ baseSequence: 1, recordCount: 9 }))).toEqual(outOfOrder);
@@ -55,17 +55,17 @@ describe("ProducerStates", () => {
     expect(states.check(batch({ producerEpoch: 4, baseSequence: 10 }))).toEqual({ kind: "append" });
   });
 
-  it("goes on from 2^31 − 1 with 0", () => {
+  it("wraps from 2^31 − 1 to 0", () => {
     const states = withBatches({ baseSequence: 2 ** 31 - 5, recordCount: 10, baseOffset: 1 });
     expect(states.check(batch({ baseSequence: 5 }))).toEqual({ kind: "append" });
     expect(states.check(batch({ baseSequence: 2 ** 31 - 5 }))).toEqual({ kind: "duplicate", baseOffset: 1 });
   });
 
-  it("says nothing of a producer that the log does not know", () => {
+  it("reports an unknown producer as such", () => {
     expect(new ProducerStates().check(batch({}))).toEqual({ kind: "unknownProducer" });
   });
 
-  it("knows what follows the batches of each producer below an offset", () => {
+  it("returns each producer's next sequence below an offset", () => {
     const last = 2 ** 31 - 1;
     const states = withBatches(
       { baseOffset: 0 },
@@ -89,7 +89,7 @@ describe("ProducerStates", () => {
     ]);
   });
 
-  it("survives being written down, with all five batches of each producer, across the end of the sequences", () => {
+  it("round-trips a snapshot with five batches per producer, across the sequence wraparound", () => {
     const last = 2 ** 31 - 1;
     const states = withBatches(
       { baseSequence: last - 14, baseOffset: 100, producerEpoch: 3, maxTimestamp: 5 },
@@ -109,7 +109,7 @@ describe("ProducerStates", () => {
     }
   });
 
-  it("survives being written down with its transactions, and the producers that only markers speak of", () => {
+  it("round-trips a snapshot with transactions and with producers known only from markers", () => {
     const states = withBatches(
       { isTransactional: true, maxTimestamp: 5 },
       { producerId: 8, baseOffset: 10, isTransactional: true },
@@ -148,12 +148,12 @@ describe("ProducerStates", () => {
     ]);
     expect(restored.transactions.aborted(0, 22)).toEqual([{ producerId: 8, firstOffset: 10, lastOffset: 20 }]);
     expect(restored.transactions.firstUnstableOffset).toBe(0);
-    const damaged = states.encode();
-    damaged[damaged.length - 1]! ^= 1;
-    expect(new ProducerStates().restore({ endOffset: 22, bytes: damaged })).toBe(false);
+    const corrupt = states.encode();
+    corrupt[corrupt.length - 1]! ^= 1;
+    expect(new ProducerStates().restore({ endOffset: 22, bytes: corrupt })).toBe(false);
   });
 
-  it("forgets who is idle by the log's timestamps, but nobody with an open transaction", () => {
+  it("expires producers by log timestamps, except those with an open transaction", () => {
     const states = withBatches(
       { producerId: 1, maxTimestamp: 100 },
       { producerId: 2, maxTimestamp: 500 },
@@ -168,7 +168,7 @@ describe("ProducerStates", () => {
     expect(states.check(batch({ producerId: 1 }))).toEqual({ kind: "unknownProducer" });
     const end = { producerId: 3, producerEpoch: 0, coordinatorEpoch: 1, result: "commit", offset: 40 } as const;
     states.ended({ ...end, timestamp: 2000 });
-    // It was written later than its timestamp says.
+    // It was written later than its timestamp indicates.
     expect([left(2999), left(3000), left(3999)]).toEqual([[3], [3], []]);
   });
 
@@ -183,7 +183,7 @@ describe("ProducerStates", () => {
     expect(states.producerCount).toBe(0);
   });
 
-  it("reads the snapshots of versions that knew no transactions", () => {
+  it("reads snapshots from versions without transactions", () => {
     const entry = { producerId: 7, producerEpoch: 3, lastSequence: 9, lastOffset: 109, offsetDelta: 9, timestamp: 5 };
     const restored = new ProducerStates();
     expect(restored.restore({ endOffset: 110, bytes: encodeProducerSnapshot([entry], 1) })).toBe(true);
@@ -191,7 +191,7 @@ describe("ProducerStates", () => {
     expect(restored.encode()).toEqual(encodeProducerSnapshot([entry], 1));
   });
 
-  it("takes nothing from bytes that are damaged, or that go further than they should", () => {
+  it("ignores a snapshot that is corrupt or extends beyond its end offset", () => {
     const states = withBatches({ baseOffset: 100 });
     const bytes = states.encode();
     const restored = withBatches({ producerId: 99 });

@@ -13,21 +13,21 @@ import type { NextSequence } from "../cluster/quorum/ports.ts";
 import { LogTransactions } from "./log-transactions.ts";
 import type { TransactionEnd } from "./transaction-end.ts";
 
-/** What a batch header says about its producer (KIP-98). Sequences count records, per producer id and partition. */
+/** The producer fields of a batch header (KIP-98). Sequences count records, per producer id and partition. */
 export interface ProducerBatch {
   readonly producerId: number;
   readonly producerEpoch: number;
-  /** −1 in what a coordinator writes for a producer. */
+  /** −1 in batches that a coordinator writes for a producer. */
   readonly baseSequence: number;
   readonly recordCount: number;
   readonly baseOffset: number;
-  /** As stored in the log; −1 where none. */
+  /** As stored in the log; −1 if there is none. */
   readonly maxTimestamp: number;
   /** Default false. */
   readonly isTransactional?: boolean | undefined;
 }
 
-/** The end of a producer's transaction, as it is in the log. */
+/** A transaction marker in the log. */
 export interface ProducerMarker extends Omit<TransactionEnd, "transactionVersion"> {
   readonly offset: number;
   readonly timestamp: number;
@@ -35,28 +35,30 @@ export interface ProducerMarker extends Omit<TransactionEnd, "transactionVersion
 
 export type SequenceVerdict =
   | { readonly kind: "append" }
-  /** Exactly this batch is in the log already, at `baseOffset`. */
+  /** This exact batch is already in the log, at `baseOffset`. */
   | { readonly kind: "duplicate"; readonly baseOffset: number }
   | { readonly kind: "refused"; readonly error: number };
 
-/** Of a producer that the log does not know nothing can be said here; see `UnknownProducers`. */
+/** The log alone cannot decide about an unknown producer; see `UnknownProducers`. */
 export type LogVerdict = SequenceVerdict | { readonly kind: "unknownProducer" };
 
-/** A producer with the last that it has written. */
+/** A producer and its last write. */
 export interface ActiveProducer {
   readonly producerId: number;
   readonly producerEpoch: number;
-  /** −1 where nothing of this epoch has one. */
+  /** −1 if this epoch has no sequence yet. */
   readonly lastSequence: number;
-  /** −1 where its last batch has none. */
+  /** −1 if its last batch has none. */
   readonly lastTimestamp: number;
-  /** Of who ended its last transaction here; −1 where none has ended. */
+  /** From its last marker in this partition; −1 if there is none. */
   readonly coordinatorEpoch: number;
-  /** Where its open transaction begins; −1 where it has none. */
+  /** The first offset of its open transaction; −1 if there is none. */
   readonly currentTxnStartOffset: number;
 }
 
-/** How many batches a producer may have in flight (`max.in.flight.requests.per.connection` of an idempotent producer). */
+/**
+ * How many batches a producer may have in flight (`max.in.flight.requests.per.connection` of an idempotent producer).
+ */
 const BATCHES_REMEMBERED = 5;
 const SEQUENCE_MODULUS = 2 ** 31;
 const TRANSACTION_VERSION_2 = 2;
@@ -74,20 +76,20 @@ interface RememberedBatch {
 interface Producer {
   epoch: number;
   coordinatorEpoch: number;
-  /** Of its last batch or marker. */
+  /** The offset and timestamp of its last batch or marker. */
   lastOffset: number;
   lastTimestamp: number;
-  /** When {@link ProducerStates.forgetIdle} first found what came last; null where it has not looked since. */
+  /** When {@link ProducerStates.forgetIdle} first saw the last write; null if it has not run since. */
   seenMs: number | null;
   /** Oldest first, at most {@link BATCHES_REMEMBERED}, all of `epoch`, and all with sequences. */
   readonly batches: RememberedBatch[];
 }
 
 /**
- * Which batches of which producers a partition's log holds, and their transactions: what makes a retried Produce a no-op.
+ * A partition's producer state: recent batches and transactions per producer, which make a retried Produce a no-op.
  *
- * Invariant: this is a function of the log's batches alone, in log order. A leader and its followers feed it the
- * same batches and so come to the same answers; after a truncation it is made anew from the log.
+ * Invariant: it is a function of the log's batches alone, in log order, so a leader and its followers reach the same
+ * decisions. After a truncation it is rebuilt from the log.
  */
 export class ProducerStates {
   readonly transactions = new LogTransactions();
@@ -97,45 +99,45 @@ export class ProducerStates {
     return this.#producers.size;
   }
 
-  /** Whether a leader may append this batch. `baseOffset` of the argument is not looked at. */
+  /** Whether a leader may append this batch. Ignores `baseOffset`. */
   check(batch: ProducerBatch): LogVerdict {
     const producer = this.#producers.get(batch.producerId);
     if (producer === undefined) return { kind: "unknownProducer" };
-    if (batch.producerEpoch < producer.epoch) return refused(errorCodes.INVALID_PRODUCER_EPOCH);
+    if (batch.producerEpoch < producer.epoch) return rejected(errorCodes.INVALID_PRODUCER_EPOCH);
     if (batch.producerEpoch > producer.epoch) {
-      return batch.baseSequence === 0 ? { kind: "append" } : refused(errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER);
+      return batch.baseSequence === 0 ? { kind: "append" } : rejected(errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER);
     }
     const lastSequence = sequenceAfter(batch.baseSequence, batch.recordCount - 1);
-    const twin = producer.batches.find(
+    const duplicate = producer.batches.find(
       (known) => known.baseSequence === batch.baseSequence && known.lastSequence === lastSequence,
     );
-    if (twin !== undefined) return { kind: "duplicate", baseOffset: twin.baseOffset };
+    if (duplicate !== undefined) return { kind: "duplicate", baseOffset: duplicate.baseOffset };
     const newest = producer.batches.at(-1);
-    // Where the epoch came with a marker, nothing of it was written yet.
+    // An epoch that was bumped by a marker has no batches yet.
     const next = newest === undefined ? 0 : sequenceAfter(newest.lastSequence, 1);
     if (batch.baseSequence === next) return { kind: "append" };
-    SIMULATION: globalThis.chronikSometimes?.("a sequence out of order is refused");
-    return refused(errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER);
+    SIMULATION: globalThis.chronikSometimes?.("an out-of-order sequence is rejected");
+    return rejected(errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER);
   }
 
-  /** Whether a leader may append what a coordinator writes for a producer. */
+  /** Whether a leader may append a batch that a coordinator writes for a producer. */
   checkEpoch({ producerId, producerEpoch }: Pick<ProducerBatch, "producerId" | "producerEpoch">): SequenceVerdict {
     const isStale = producerEpoch < this.#epochOf(producerId);
-    return isStale ? refused(errorCodes.INVALID_PRODUCER_EPOCH) : { kind: "append" };
+    return isStale ? rejected(errorCodes.INVALID_PRODUCER_EPOCH) : { kind: "append" };
   }
 
-  /** Whether a leader may append this marker. One that is there already may come again after a failover, and does no harm. */
+  /** Whether a leader may append this marker. A duplicate after a coordinator failover is harmless. */
   checkEnd({ producerId, producerEpoch, coordinatorEpoch, transactionVersion }: TransactionEnd): SequenceVerdict {
     const epoch = this.#epochOf(producerId);
     const isOfEpoch = producerEpoch === epoch;
     const hasOwnEpoch = transactionVersion >= TRANSACTION_VERSION_2;
-    // A producer can be left without a later epoch.
+    // At the maximum epoch, the marker cannot have a higher one.
     const isRepeated = this.transactions.openSince(producerId) === undefined || producerEpoch === EPOCH_MAX;
     if (producerEpoch < epoch || (isOfEpoch && hasOwnEpoch && !isRepeated)) {
-      return refused(errorCodes.INVALID_PRODUCER_EPOCH);
+      return rejected(errorCodes.INVALID_PRODUCER_EPOCH);
     }
     const isFenced = coordinatorEpoch < (this.#producers.get(producerId)?.coordinatorEpoch ?? NO_COORDINATOR_EPOCH);
-    return isFenced ? refused(errorCodes.TRANSACTION_COORDINATOR_FENCED) : { kind: "append" };
+    return isFenced ? rejected(errorCodes.TRANSACTION_COORDINATOR_FENCED) : { kind: "append" };
   }
 
   /** Whether the producer has an open transaction in this epoch. */
@@ -143,7 +145,7 @@ export class ProducerStates {
     return this.transactions.openSince(producerId) !== undefined && this.#epochOf(producerId) === producerEpoch;
   }
 
-  /** Takes note of a batch that is in the log now. */
+  /** Records an appended batch. */
   appended(batch: ProducerBatch): void {
     const { producerId, baseSequence, baseOffset, recordCount } = batch;
     const lastOffset = baseOffset + recordCount - 1;
@@ -155,7 +157,7 @@ export class ProducerStates {
     if (producer.batches.length > BATCHES_REMEMBERED) producer.batches.shift();
   }
 
-  /** Takes note of a marker that is in the log now. */
+  /** Records an appended marker. */
   ended(marker: ProducerMarker): void {
     const { producerId, coordinatorEpoch, offset, timestamp, result } = marker;
     this.#written(marker, offset, timestamp).coordinatorEpoch = coordinatorEpoch;
@@ -181,7 +183,7 @@ export class ProducerStates {
     return this.#producers.get(producerId)?.epoch ?? NO_PRODUCER_EPOCH;
   }
 
-  /** Whether this is one of the batches by which retries are recognised, or the marker that alone tells the producer's epoch. */
+  /** Whether this batch is needed to detect retries, or is the marker that alone carries the producer's epoch. */
   remembers(producerId: number, lastOffset: number): boolean {
     const producer = this.#producers.get(producerId);
     if (producer === undefined) return false;
@@ -193,14 +195,14 @@ export class ProducerStates {
     return this.#producers.has(producerId);
   }
 
-  /** All that is known was in the log when the process began: only its timestamps tell when it came. */
+  /** Marks all producers as loaded at startup, so that only their timestamps determine their age. */
   loaded(): void {
     for (const producer of this.#producers.values()) producer.seenMs = Number.NEGATIVE_INFINITY;
   }
 
   /**
-   * Forgets producers that have written nothing for so long and have no open transaction (`producer.id.expiration.ms`). Their timestamps count, as in Kafka, so
-   * replicas forget the same ones; but nobody is forgotten who writes old records.
+   * Expires idle producers without an open transaction (`producer.id.expiration.ms`). As in Kafka, record timestamps
+   * count, so replicas expire the same ones. A producer that is actively writing old timestamps is kept.
    */
   forgetIdle({ nowMs, idleMsMax }: { readonly nowMs: number; readonly idleMsMax: number }): void {
     for (const [producerId, producer] of this.#producers) {
@@ -212,12 +214,12 @@ export class ProducerStates {
     }
   }
 
-  /** Every producer with the sequence that follows all it has below the offset. */
+  /** Yields each producer's next sequence after its batches below the offset. */
   *nextSequences(endOffset: number): Generator<{ readonly producerId: number } & NextSequence> {
     for (const [producerId, { epoch: producerEpoch, batches }] of this.#producers) {
       if (batches.length === 0) continue;
       const last = batches.findLast(({ lastOffset }) => lastOffset < endOffset);
-      // No more can be under way than are remembered: what came before them was answered.
+      // No more batches can be in flight than are remembered, so all earlier ones were acknowledged.
       const nextSequence = last === undefined ? batches[0]!.baseSequence : sequenceAfter(last.lastSequence, 1);
       yield { producerId, producerEpoch, nextSequence };
     }
@@ -237,7 +239,7 @@ export class ProducerStates {
     this.transactions.clear();
   }
 
-  /** All of it: the producers in the format of Kafka's producer snapshots, and what is to be said of ended transactions behind them. */
+  /** Encodes the producers in Kafka's producer snapshot format, followed by the ended transactions. */
   encode(): Uint8Array {
     let count = 0;
     for (const { batches } of this.#producers.values()) count += Math.max(1, batches.length);
@@ -264,10 +266,7 @@ export class ProducerStates {
     }
   }
 
-  /**
-   * Takes over what {@link encode} returned when the log ended at `endOffset`; false where the bytes are not that, and then nothing has
-   * changed.
-   */
+  /** Restores a snapshot that {@link encode} took at `endOffset`. Returns false, changing nothing, if it is invalid. */
   restore({ endOffset, bytes }: { readonly endOffset: number; readonly bytes: Uint8Array }): boolean {
     try {
       const size = producerSnapshotSize(bytes);
@@ -297,11 +296,11 @@ export class ProducerStates {
   }
 }
 
-/** Sequences run from 0 to 2^31 − 1 and start again at 0, in both directions. */
+/** Adds to a sequence, wrapping in both directions within 0 to 2^31 − 1. */
 function sequenceAfter(sequence: number, by: number): number {
   return (sequence + by + SEQUENCE_MODULUS) % SEQUENCE_MODULUS;
 }
 
-function refused(error: number): SequenceVerdict {
+function rejected(error: number): SequenceVerdict {
   return { kind: "refused", error };
 }

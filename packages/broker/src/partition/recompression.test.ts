@@ -19,7 +19,7 @@ function topic(type: string): Partition {
   return { config: { compression, maxMessageBytes: 1000, segmentBytes: 1e9, logAppendTime: false } } as never;
 }
 
-/** The other thread answers when the test says so. */
+/** The worker thread responds on demand. */
 function rig() {
   const calls: { to: CompressionTarget; done: (batch: Uint8Array | null) => void }[] = [];
   const recompression = new Recompression({ recompressor: { recompress: (_, to, done) => calls.push({ to, done }) } });
@@ -35,7 +35,7 @@ describe("Recompression", () => {
     ["uncompressed", "gzip", { codec: "none" }],
     ["gzip", null, { codec: "gzip", level: 6 }],
     ["zstd", "gzip", { codec: "zstd", level: 4 }],
-  ] as const)("compression.type=%s makes of %s: %o", (type, codec, target) => {
+  ] as const)("compression.type=%s converts %s to: %o", (type, codec, target) => {
     const { calls, recompression } = rig();
     const partition = topic(type);
     expect(recompression.concerns(partition, batch(10, codec))).toBe(target !== null);
@@ -44,14 +44,16 @@ describe("Recompression", () => {
     expect(calls[0]!.to).toMatchObject(target);
   });
 
-  it("lets the batches of a partition go on in their order, as they came where they cannot be read", () => {
+  it("keeps the order of a partition's batches, and passes unreadable ones through unchanged", () => {
     const { calls, recompression } = rig();
     const partition = topic("gzip");
-    const gone: string[] = [];
+    const completed: string[] = [];
     const run = (name: string, framed: FramedBatch) =>
-      recompression.run(partition, framed, (anew) => {
-        gone.push(
-          anew.kind === "framed" ? `${name} ${batchCompression(anew.header.attributes)}` : `${name} ${anew.message}`,
+      recompression.run(partition, framed, (recompressed) => {
+        completed.push(
+          recompressed.kind === "framed"
+            ? `${name} ${batchCompression(recompressed.header.attributes)}`
+            : `${name} ${recompressed.message}`,
         );
       });
     run("slow", batch(10));
@@ -61,9 +63,9 @@ describe("Recompression", () => {
     run("too large now", batch(10));
     calls[2]!.done(batch(2000, "gzip").bytes);
     calls[1]!.done(null);
-    expect(gone).toEqual([]);
+    expect(completed).toEqual([]);
     calls[0]!.done(batch(10, "gzip").bytes);
-    expect(gone).toEqual([
+    expect(completed).toEqual([
       "slow gzip",
       "unreadable zstd",
       "as it should be gzip",

@@ -2,50 +2,50 @@ import { type BatchHeader, batchCompression } from "@chronik/kafka-protocol";
 import type { StoredCompression } from "../config/topic-configs.ts";
 import type { BrokerPorts, CompressionTarget } from "../ports.ts";
 import type { Partition } from "./partition.ts";
-import { type FramedBatch, frameProducedBatch, type RefusedBatch } from "./produced-batch.ts";
+import { type FramedBatch, frameProducedBatch, type RejectedBatch } from "./produced-batch.ts";
 
-/** A batch, and whoever goes on with it once those before it have gone on. */
+/** A batch whose callback runs after those of earlier batches. */
 interface Waiting {
-  /** Null until it is there. */
-  batch: FramedBatch | RefusedBatch | null;
-  readonly done: (batch: FramedBatch | RefusedBatch) => void;
+  /** Null until the result is ready. */
+  batch: FramedBatch | RejectedBatch | null;
+  readonly done: (batch: FramedBatch | RejectedBatch) => void;
 }
 
 /**
- * Compresses produced batches anew whose topic wants them stored otherwise (`compression.type`), before their records are read.
+ * Recompresses produced batches to the topic's `compression.type`, before their records are validated.
  *
- * Invariant: the batches of a partition go on in the order in which they came, though compressing takes longer for some than for others.
+ * Invariant: the batches of a partition complete in arrival order, however long each takes to compress.
  */
 export class Recompression {
   readonly #ports: Pick<BrokerPorts, "recompressor">;
-  /** Only partitions of which a batch is being compressed. */
+  /** Has entries only for partitions with a compression in progress. */
   readonly #waiting = new Map<Partition, Waiting[]>();
 
   constructor(ports: Pick<BrokerPorts, "recompressor">) {
     this.#ports = ports;
   }
 
-  /** Whether a batch has to go through {@link run}: to be compressed anew, or to wait for one that is. */
+  /** Whether a batch must go through {@link run}, to be recompressed or to wait for an earlier one. */
   concerns(partition: Partition, { header }: FramedBatch): boolean {
     if (this.#ports.recompressor === undefined) return false;
     return targetOf(partition.config.compression, header) !== null || this.#waiting.has(partition);
   }
 
-  /** `done` is called once, with a batch that may be too large now. */
+  /** Calls `done` once. The result may be a rejection if the batch has grown too large. */
   run(partition: Partition, batch: FramedBatch, done: Waiting["done"]): void {
     const target = targetOf(partition.config.compression, batch.header);
-    const place: Waiting = { batch: target === null ? batch : null, done };
+    const entry: Waiting = { batch: target === null ? batch : null, done };
     const waiting = this.#waiting.get(partition) ?? [];
     this.#waiting.set(partition, waiting);
-    waiting.push(place);
+    waiting.push(entry);
     if (target === null) return;
     this.#ports.recompressor!.recompress(batch.bytes, target, (bytes) => {
-      place.batch = bytes === null ? batch : framedAnew(partition, bytes);
-      this.#goOn(partition, waiting);
+      entry.batch = bytes === null ? batch : reframe(partition, bytes);
+      this.#drain(partition, waiting);
     });
   }
 
-  #goOn(partition: Partition, waiting: Waiting[]): void {
+  #drain(partition: Partition, waiting: Waiting[]): void {
     for (let first = waiting[0]; first !== undefined && first.batch !== null; first = waiting[0]) {
       waiting.shift();
       first.done(first.batch);
@@ -54,7 +54,7 @@ export class Recompression {
   }
 }
 
-/** Null where the batch is as it should be. */
+/** Returns null if the batch needs no recompression. */
 function targetOf(compression: StoredCompression | undefined, header: BatchHeader): CompressionTarget | null {
   if (compression === undefined || compression.type === "producer") return null;
   const codec = compression.type === "uncompressed" ? "none" : compression.type;
@@ -62,7 +62,7 @@ function targetOf(compression: StoredCompression | undefined, header: BatchHeade
   return { codec, level: codec === "gzip" ? compression.gzipLevel : compression.zstdLevel };
 }
 
-function framedAnew({ config }: Partition, bytes: Uint8Array): FramedBatch | RefusedBatch {
+function reframe({ config }: Partition, bytes: Uint8Array): FramedBatch | RejectedBatch {
   const { maxMessageBytes: bytesMax, segmentBytes: segmentBytesMax, logAppendTime } = config;
   return frameProducedBatch(bytes, { bytesMax, segmentBytesMax, zstd: true, logAppendTime });
 }

@@ -1,26 +1,27 @@
 /*
- * Compaction leaves a trace where it removes tombstones or the marker of a transaction: the batch that stays has a delete horizon of 0. It removes them
- * only when all replicas have them. So a follower that is sent such a batch is being filled anew, or has lost what it once had (ADR 40).
+ * When compaction removes tombstones or a transaction marker, it flags the remaining batch with a delete horizon of 0.
+ * It does so only after all replicas have them, so a follower that receives such a batch is either starting from an
+ * empty log or has lost data (ADR 40).
  */
 import { type BatchHeader, hasDeleteHorizon, readBatchHeader, verifyBatchCrc } from "@chronik/kafka-protocol";
 
 export const TOMBSTONES_REMOVED_MS = 0;
 
-/** A producer may set any horizon, but cannot leave out records. */
+/** A producer can set any horizon, but cannot omit records. */
 export function hasRemovedTombstones(header: BatchHeader): boolean {
   const { attributes, baseTimestamp, recordsCount, lastOffsetDelta } = header;
   return hasDeleteHorizon(attributes) && baseTimestamp === TOMBSTONES_REMOVED_MS && recordsCount <= lastOffsetDelta;
 }
 
 /**
- * For batches that are to follow records which a replica has found on its disk, or has from another leader.
+ * Checks batches that are to follow records from the replica's disk or from another leader.
  *
- * @throws Where it could keep a key that was deleted, or a transaction open that has ended.
+ * @throws If the replica could otherwise keep a deleted key, or keep an ended transaction open.
  */
 export function requireAllTombstones(batches: Uint8Array): void {
   for (let position = 0; position < batches.length; ) {
     const read = readBatchHeader(batches, position);
-    // The log refuses what is damaged, and the follower asks again.
+    // The log rejects corrupt batches, and the follower fetches them again.
     if (!read.ok) return;
     const { baseOffset, lastOffsetDelta, sizeBytes } = read.header;
     if (hasRemovedTombstones(read.header) && verifyBatchCrc(batches, position)) {

@@ -8,11 +8,11 @@ import type { FormerProducers } from "./former-producers.ts";
 import type { IsrCounts } from "./isr-counts.ts";
 import type { IsrChange, PartitionConfig } from "./partition-host.ts";
 
-/** Where the logs of a node's replicas are. */
+/** The storage of a node's replica logs. */
 export type ReplicaLogs = Pick<Wal, "partitions" | "partition" | "createPartition" | "deletePartition" | "setAside">;
 
 export interface ReplicaStats extends IsrCounts {
-  /** By topic. Default: nobody wants to know. */
+  /** Per-topic traffic. Default: not collected. */
   readonly topics?: TopicTraffics;
 }
 
@@ -22,26 +22,26 @@ export interface ReplicaManagerOptions {
   readonly wal: ReplicaLogs;
   readonly stats: ReplicaStats;
   readonly replicaLagMaxMs: number;
-  /** Default: what this node alone knows. */
+  /** Default: an instance that knows only this node. */
   readonly formerProducers?: FormerProducers;
-  /** What differs from the defaults in what followers are sent. */
+  /** Overrides of the limits on what is sent to followers. */
   readonly sourceLimits?: Partial<SourceLimits>;
-  /** A topic's configuration, its own settings over the node's. */
+  /** Returns a topic's effective configuration. */
   readonly partitionConfig: (topic: TopicImage) => PartitionConfig;
   readonly proposeIsr: (change: IsrChange, done: (result: CommandResult) => void) => void;
-  /** Asks the metadata to take these replicas of this node, registered in that epoch, for failed. */
+  /** Proposes marking these local replicas as failed, for the registration with this epoch. */
   readonly proposeFailed: (
     failed: { readonly nodeEpoch: number; readonly failed: readonly TopicPartitions[] },
     done: (result: CommandResult) => void,
   ) => void;
-  /** Tells the metadata how far the logs of these replicas go. */
+  /** Proposes the log offers of these replicas. */
   readonly proposeOffers: (
     offers: { readonly nodeEpoch: number; readonly replicas: readonly OfferedReplica[] },
     done: (result: CommandResult) => void,
   ) => void;
 }
 
-/** Who wants to know when this node begins or ceases to lead a partition. */
+/** Notified when this node gains or loses leadership of a partition. */
 export interface LeadershipListener {
   becameLeader(topic: string, partition: number, leaderEpoch: number): void;
   resigned(topic: string, partition: number): void;

@@ -7,7 +7,7 @@ import { ReplicasRig } from "./testing/replicas-rig.ts";
 const FAILED = { kind: "failReplicas", nodeId: 1, nodeEpoch: 1, failed: [{ topicId: TOPIC_ID, partitions: [0] }] };
 const drops = ({ logger }: ReplicasRig) => logger.lines.filter((line) => line.includes("rebuilding the failed log"));
 
-it("a leader commits what it appended as a follower when that is on its disk, though nobody says anything more", () => {
+it("a leader commits its earlier follower appends once they are durable, without further messages", () => {
   const rig = new ReplicasRig(2, 1);
   const [{ session } = { session: -1 }] = rig.sent.filter((message) => message.kind === "subscribe");
   const payload = encodeBatch({ records: [{ timestamp: 1, key: null, value: new Uint8Array(1) }] });
@@ -22,7 +22,7 @@ it("a leader commits what it appended as a follower when that is on its disk, th
 });
 
 describe("a leader whose log fails", () => {
-  it("serves nobody, tells the metadata, and follows the next leader with an empty log", () => {
+  it("stops serving, reports the failure, and follows the next leader with an empty log", () => {
     const rig = new ReplicasRig(1, 2, 3);
     rig.connect(2);
     expect(rig.append(3)).toEqual([0, 0, 0]);
@@ -44,7 +44,7 @@ describe("a leader whose log fails", () => {
     expect([rig.metadata.proposed, drops(rig).length]).toEqual([[], 1]);
   });
 
-  it("compares no follower with it: neither before nor after the metadata knows", () => {
+  it("lets no follower reconcile with it, before or after the failure is recorded", () => {
     const rig = new ReplicasRig(1, 2, 3);
     rig.append(3);
     rig.breakLog();
@@ -55,7 +55,7 @@ describe("a leader whose log fails", () => {
     expect(rig.sent).toEqual([expect.objectContaining({ kind: "refused", reason: "logError" })]);
   });
 
-  it("goes on where it cannot be read for the moment only, and says so", () => {
+  it("logs a transient read error and continues", () => {
     const rig = new ReplicasRig(1, 2, 3);
     rig.append(3);
     rig.restart();
@@ -79,7 +79,7 @@ describe("a leader whose log fails", () => {
     expect([rig.here, rig.metadata.proposed]).toEqual([["online", 3, epoch], []]);
   });
 
-  it("keeps it where no other replica is in sync, says what to do, and leads again after a restart that can read it", () => {
+  it("keeps it if no other replica is in sync, logs advice, and leads again after a successful restart", () => {
     const rig = new ReplicasRig(1, 2);
     rig.change((cluster) => cluster.changeIsr(1));
     rig.append(3);
@@ -90,14 +90,14 @@ describe("a leader whose log fails", () => {
     rig.change((cluster) => cluster.unfence(2));
     rig.scheduler.advance(120_000);
     expect(rig.here).toEqual(["offline", 4, undefined]);
-    const said = rig.logger.lines.filter((line) => line.includes("partition offline"));
-    expect(said).toEqual([expect.stringContaining("start this node again once its disk is in order")]);
+    const logged = rig.logger.lines.filter((line) => line.includes("partition offline"));
+    expect(logged).toEqual([expect.stringContaining("restart this node once its disk is healthy")]);
     rig.restart();
     expect(rig.metadata.cluster.state).toBe("1@2 [1]");
     expect(rig.here).toEqual(["online", 4, 2]);
   });
 
-  it("points to the repair of logs where the only one is damaged", () => {
+  it("suggests a log repair if the only copy is corrupt", () => {
     const rig = new ReplicasRig(1);
     rig.append(3);
     rig.restart();
@@ -105,14 +105,14 @@ describe("a leader whose log fails", () => {
     rig.restart();
     expect(rig.log.state).toBe("quarantined");
     rig.commit();
-    const said = rig.logger.lines.filter((line) => line.includes("chronik log repair"));
-    expect(said).toHaveLength(1);
+    const logged = rig.logger.lines.filter((line) => line.includes("chronik log repair"));
+    expect(logged).toHaveLength(1);
     expect(rig.metadata.cluster.state).toMatch(/^-1.*failed 1$/);
   });
 });
 
 describe("a follower whose log fails", () => {
-  it("drops it when the metadata has taken that, and not before a leader is connected", () => {
+  it("rebuilds it once the failure is recorded and a leader is connected", () => {
     const rig = new ReplicasRig(2, 1);
     rig.breakLog();
     rig.takeSubscriptions();
@@ -130,13 +130,13 @@ describe("a follower whose log fails", () => {
     expect(rig.takeSubscriptions()).toEqual([{ leaderEpoch: 2, logEndOffset: 0 }]);
   });
 
-  it("tells every failure anew before it drops the log again, and takes its time from the second on", () => {
+  it("reports each failure before rebuilding again, and backs off from the second on", () => {
     const rig = new ReplicasRig(2, 1);
     rig.connect(2);
     for (const [times, delayMs] of [0, 1000, 2000, 4000].entries()) {
       rig.breakLog();
       expect([rig.log.state, rig.metadata.proposed]).toEqual(["offline", [FAILED]]);
-      // It is marked from the second time on; but that was for the log before.
+      // From the second time on it is already marked, but for the previous log.
       rig.change((cluster) => cluster.fence(3));
       rig.scheduler.advance(60_000);
       expect(rig.log.state).toBe("offline");
@@ -147,14 +147,14 @@ describe("a follower whose log fails", () => {
       rig.scheduler.advance(1);
       expect([rig.log.state, drops(rig).length]).toEqual(["online", times + 1]);
     }
-    // Once it has been in sync, the next failure is a first one.
+    // The backoff resets once it has been in sync.
     rig.change((cluster) => cluster.changeIsr(2, 1));
     rig.breakLog();
     rig.commit();
     expect(rig.log.state).toBe("online");
   });
 
-  it("tells it again where the metadata could not be told, unless another process has taken over", () => {
+  it("retries a failed report unless another process has taken over", () => {
     const rig = new ReplicasRig(2, 1);
     rig.breakLog();
     rig.refuse(errorCodes.THROTTLING_QUOTA_EXCEEDED);
@@ -166,7 +166,7 @@ describe("a follower whose log fails", () => {
     expect([rig.metadata.proposed, rig.log.state]).toEqual([[], "offline"]);
   });
 
-  it("is not failed by what passes, nor tells what ends with the node", () => {
+  it("ignores transient errors, and does not report errors that stop the node", () => {
     const rig = new ReplicasRig(2, 1);
     for (const code of ["diskFull", "overloaded", "offsetOutOfRange"] as const) {
       rig.partition.fail(new WalError(code, "for the moment"));
@@ -178,7 +178,7 @@ describe("a follower whose log fails", () => {
     expect(rig.metadata.proposed).toEqual([]);
   });
 
-  it("has nothing to tell of a topic that is deleted", () => {
+  it("reports nothing for a deleted topic", () => {
     const rig = new ReplicasRig(2, 1);
     rig.breakLog();
     rig.change((cluster) => cluster.do({ kind: "deleteTopic", topicId: TOPIC_ID }));
@@ -188,10 +188,10 @@ describe("a follower whose log fails", () => {
   });
 });
 
-describe("the counts of in-sync replicas", () => {
+describe("the ISR change counters", () => {
   const counts = ({ stats }: ReplicasRig) => [stats.isrShrinks, stats.isrExpansions];
 
-  it("grow on the leader, also where the controller fences a node that has died", () => {
+  it("increase on the leader, also when the controller fences a dead node", () => {
     const rig = new ReplicasRig(1, 2, 3);
     rig.change((cluster) => cluster.fence(3));
     expect([rig.metadata.cluster.state, counts(rig)]).toEqual(["1@0 [1,2]", [1, 0]]);
@@ -203,7 +203,7 @@ describe("the counts of in-sync replicas", () => {
     expect(counts(rig)).toEqual([2, 1]);
   });
 
-  it("grow on the next leader where the last one dies, and nowhere else", () => {
+  it("increase only on the next leader when the previous one dies", () => {
     const next = new ReplicasRig(2, 1, 3);
     next.change((cluster) => cluster.fence(2));
     expect([next.metadata.cluster.state, counts(next)]).toEqual(["1@1 [1,3]", [1, 0]]);
@@ -212,7 +212,7 @@ describe("the counts of in-sync replicas", () => {
     expect([other.metadata.cluster.state, counts(other)]).toEqual(["3@1 [3,1]", [0, 0]]);
   });
 
-  it("do not call it a fall that a replica has moved away", () => {
+  it("do not count a reassigned replica as a shrink", () => {
     const rig = new ReplicasRig(1, 2);
     rig.change((cluster) => cluster.reassign(1, 3));
     rig.change((cluster) => cluster.changeIsr(1, 2, 3));
@@ -220,8 +220,8 @@ describe("the counts of in-sync replicas", () => {
   });
 });
 
-describe("a replica that is to go", () => {
-  it("serves until the reassignment is over, and then has no log any more", () => {
+describe("a replica that is being removed", () => {
+  it("serves until the reassignment completes, and then deletes its log", () => {
     const rig = new ReplicasRig(1, 2);
     rig.append(3);
     rig.change((cluster) => cluster.reassign(2, 3));
@@ -232,7 +232,7 @@ describe("a replica that is to go", () => {
     expect(rig.leaderships).toEqual(["leads in 0", "resigned"]);
   });
 
-  it("removes its log when it comes back, where that was decided while it was dead", () => {
+  it("deletes its log on restart if it was removed while the node was down", () => {
     const rig = new ReplicasRig(2, 1);
     rig.metadata.cluster.fence(1);
     rig.metadata.cluster.reassign(2);
@@ -241,7 +241,7 @@ describe("a replica that is to go", () => {
     expect(rig.logger.lines).toContain("info removing the log of a partition that has moved to other nodes");
   });
 
-  it("begins with an empty log where it is one again", () => {
+  it("starts with an empty log if it is added again", () => {
     const rig = new ReplicasRig(1, 2);
     rig.append(3);
     rig.change((cluster) => cluster.reassign(2));
@@ -253,7 +253,7 @@ describe("a replica that is to go", () => {
 });
 
 describe("a log that cannot be recovered", () => {
-  it("is never led: the registration says so, and it is replaced as soon as it can be retained", () => {
+  it("is never led, is listed in the registration, and is replaced once it can be retained", () => {
     const rig = new ReplicasRig(1, 2);
     rig.append(3);
     const lift = rig.plant();
@@ -270,7 +270,7 @@ describe("a log that cannot be recovered", () => {
     expect(rig.here).toEqual(["online", 0, undefined]);
   });
 
-  it("may be in order after the next restart, and then stays as it is", () => {
+  it("is kept if the next restart recovers it", () => {
     const rig = new ReplicasRig(1, 2);
     rig.change((cluster) => cluster.changeIsr(1));
     rig.append(3);

@@ -29,38 +29,38 @@ import { ReplicaOffers } from "./replica-offers.ts";
 import { ReplicaState } from "./replica-state.ts";
 import { SlicedWork } from "./sliced-work.ts";
 
-/** How often partitions look at the clock: late producers, lagging followers. */
+/** Interval at which partitions check for expired waiters and lagging followers. */
 const TICK_MS = 200;
-/** So many replicas are brought into line with a new image on one turn of the event loop: to open a log takes 0.05 ms. */
+/** Number of replicas updated to a new image per event loop turn. Opening a log takes 0.05 ms. */
 const REPLICAS_PER_TURN = 100;
-/** So many look at the clock on one turn. */
+/** Number of partitions ticked per event loop turn. */
 const TICKS_PER_TURN = 1000;
-/** Subscriptions that one registration of a node may make before their numbers run into those of the next. */
+/** Number of subscriptions that one registration can make before its session numbers overlap the next one's. */
 const SESSIONS_PER_REGISTRATION = 2 ** 22;
 
 /**
- * All replicas on this node. Turns the difference between two metadata images into: logs created and deleted, partitions led,
- * partitions followed.
+ * Manages all replicas on this node: turns the difference between two metadata images into logs created and deleted,
+ * and partitions led and followed.
  *
  * Invariants:
- * - Nothing is led or followed before {@link start}: until the node has seen its own registration applied, images are history.
- * - Where an image changes thousands of replicas, they follow it a few on a turn, in order, each to the latest image there is by then. Those that
- *   have yet to come are like those of a node that hears of the change a little later.
- * - A log is deleted only when an image at or after that point lacks its topic id, which never comes back, or names other replicas for
- *   its partition: those were all in sync when it was decided (KIP-455).
- * - A replica never follows and leads at once: it leaves the one before it begins the other. One whose log has failed does neither.
- * - A replica that begins anew with an emptied log, or behind a leader that may lack what was committed, is another {@link Partition}: its
- *   high watermark begins anew too.
+ * - Nothing is led or followed before {@link start}. Images from before the node's own registration are history.
+ * - Replicas are updated in order, a limited number per event loop turn, each to the latest image at that time. Those
+ *   still queued behave like replicas on a node that gets the change slightly later.
+ * - A log is deleted only if an image from the registration on lacks its topic id, which is never reused, or assigns
+ *   the partition to other replicas, which were all in sync when that was decided (KIP-455).
+ * - A replica stops following before it leads, and vice versa. One with a failed log does neither.
+ * - A replica that restarts with an empty log, or under an uncleanly elected leader, becomes a new {@link Partition},
+ *   which resets its high watermark.
  */
 export class ReplicaManager {
   readonly #options: ReplicaManagerOptions;
   readonly #partitions = new PartitionMap<Partition>();
   readonly #listeners: LeadershipListener[] = [];
-  /** The process life on the other end of each node's incoming replication connection. */
+  /** The incarnation at the other end of each incoming replication connection. */
   readonly #connected = new Map<NodeId, number>();
   readonly #host: PartitionHost;
   readonly #source: ReplicationSource;
-  /** Null until {@link start}: its sessions are numbered from the node's registration on. */
+  /** Null until {@link start}, because its session numbers derive from the node epoch. */
   #sink: ReplicationSink | null = null;
   readonly #failed: FailedReplicas;
   readonly #offers: ReplicaOffers;
@@ -70,7 +70,7 @@ export class ReplicaManager {
     (node, message) => this.#sink?.receive(node, message as ToFollower),
   );
   #image: MetadataImage | null = null;
-  /** Of this process's registration. */
+  /** The epoch of this process's registration. */
   #nodeEpoch = 0;
   #starting = true;
   #tick: TimerHandle | null = null;
@@ -84,7 +84,7 @@ export class ReplicaManager {
       self: options.self,
       timers,
       logger,
-      tell: (failed, done) => options.proposeFailed({ nodeEpoch: this.#nodeEpoch, failed }, done),
+      report: (failed, done) => options.proposeFailed({ nodeEpoch: this.#nodeEpoch, failed }, done),
       isConnected: (node) => {
         const incarnation = this.#host.liveIncarnation(node);
         return incarnation !== undefined && incarnation === this.#connected.get(node);
@@ -111,22 +111,22 @@ export class ReplicaManager {
     });
   }
 
-  /** To be called before {@link start}. */
+  /** Must be called before {@link start}. */
   addLeadershipListener(listener: LeadershipListener): void {
     this.#listeners.push(listener);
   }
 
   /**
-   * Opens what the image assigns to this node, and removes the logs of topics that are gone, and of partitions that have moved
-   * away. The image holds the registration of this process life.
+   * Opens the replicas that the image assigns to this node, and removes the logs of deleted topics and reassigned
+   * partitions. The image must contain this incarnation's registration.
    *
-   * @param options `isNewFolder`: the cluster has not known this data folder before, so logs of topics that it does not know need not be from topics
-   *   that it has deleted. They are kept aside.
-   * @param done When all are opened: before this returns, where they are not many.
+   * @param options `isNewDirectory`: the cluster did not know this data directory, so logs of unknown topics are not
+   * necessarily from deleted topics. They are set aside instead of deleted.
+   * @param done Called when all are open; synchronously if there are few.
    */
   start(
     image: MetadataImage,
-    { isNewFolder }: { readonly isNewFolder: boolean } = { isNewFolder: false },
+    { isNewDirectory }: { readonly isNewDirectory: boolean } = { isNewDirectory: false },
     done: () => void = () => {},
   ): void {
     const { self, ports } = this.#options;
@@ -140,7 +140,7 @@ export class ReplicaManager {
     for (const log of this.#options.wal.partitions()) {
       if (image.topics.has(log.topicId)) continue;
       const { topic, partition } = log;
-      if (isNewFolder) this.#options.wal.setAside(log, "the cluster that this node joined has no topic with its id");
+      if (isNewDirectory) this.#options.wal.setAside(log, "the cluster that this node joined has no topic with its id");
       else {
         ports.logger.info("removing the log of a topic that was deleted while this node was down", {
           topic,
@@ -170,21 +170,21 @@ export class ReplicaManager {
     const delta = imageDelta(before, image);
     for (const topic of delta.topicsDeleted) this.#removeTopic(topic);
     for (const topic of delta.topicsCreated) this.#applyTopic(topic);
-    // What topics have by default may be something else.
+    // The topic defaults may have changed.
     const isReconfigured = delta.nodeConfigsChanged.some((node) => node === ALL_NODES || node === this.#options.self);
     // The feature level decides which replicas take part in an unclean election.
     const affectsAll = isReconfigured || before.featureLevel !== image.featureLevel;
     for (const topic of affectsAll ? image.topics.values() : delta.configsChanged) this.#applyTopic(topic);
     for (const { topic, after } of delta.partitionsChanged) this.#followImage(topic, after);
     if (delta.nodesChanged.length > 0) {
-      // What a follower has said counts by its registration: another one may have made it count, or not.
+      // A follower's progress counts only for its registered incarnation, which may have changed.
       for (const partition of this.#partitions.values()) this.#work.add(() => partition.nodesChanged());
       this.#work.add(() => this.#failed.nodesChanged());
     }
     this.#work.run();
   }
 
-  /** Calls back when the replicas here have followed the image: before this returns, where they have. */
+  /** Calls back once all local replicas reflect the image; synchronously if they already do. */
   afterChanges(done: () => void): void {
     this.#work.add(done);
     this.#work.run();
@@ -229,7 +229,7 @@ export class ReplicaManager {
     for (const partition of this.#partitions.values()) partition.followerGone(node);
   }
 
-  /** Answers everyone who waits, and follows nobody any more. */
+  /** Completes all waiters and stops replicating. */
   stop(): void {
     this.#tick?.cancel();
     this.#tick = null;
@@ -248,11 +248,11 @@ export class ReplicaManager {
     for (const image of topic.partitions) this.#followImage(topic, image);
   }
 
-  /** Has a replica do what the latest image says when its turn comes. */
+  /** Queues a replica for an update to the latest image. */
   #followImage({ topicId, name }: TopicImage, { partition }: PartitionImage): void {
     this.#work.add(() => {
       const topic = this.#image?.topics.get(topicId);
-      // Deleted meanwhile: what is there of it goes.
+      // The topic was deleted in the meantime.
       if (topic === undefined) this.#remove(name, { topicId, partition });
       else this.#applyReplica(topic, topic.partitions[partition]!);
     });
@@ -274,9 +274,12 @@ export class ReplicaManager {
     this.#offers.imageChanged(partition, electionConfigs(this.#image!, topic));
   }
 
-  /** A leader was elected that may lack what is committed here. Whoever follows it does so in a new life, with the log that it has. */
+  /**
+   * Handles an unclean election. A follower is recreated with its existing log, because its high watermark may be too
+   * high.
+   */
   #overtaken(partition: Partition, image: PartitionImage): void {
-    this.#offers.sayLoss(partition, image);
+    this.#offers.logUncleanElection(partition, image);
     if (image.leader === this.#options.self || partition.fault !== null) return;
     this.#applyPartition(partition, { ...image, leader: NO_LEADER });
     this.#offers.remove(partition);
@@ -290,7 +293,7 @@ export class ReplicaManager {
       const log = wal.partition(key) ?? wal.createPartition({ ...key, topic: topic.name });
       const replica = new ReplicaState(log);
       const config = this.#options.partitionConfig(topic);
-      // Until it is applied below, the partition knows of no leader.
+      // The partition has no leader until the caller applies the image.
       const idle = { ...image, leader: NO_LEADER };
       const traffic = this.#options.stats.topics?.of(topic.topicId, topic.name);
       const known = { key, topic: topic.name, ...(traffic && { traffic }) };
@@ -309,11 +312,11 @@ export class ReplicaManager {
     }
   }
 
-  /** Finds out whether the log can be used. */
+  /** Loads the replica, or marks it as failed. */
   #load(partition: Partition, log: PartitionLog): void {
-    // The registration has named what could not be recovered, and has cleared all other marks of this node.
-    const told = this.#starting && partition.image.failed?.includes(this.#options.self) === true;
-    if (log.fault !== null) return partition.fail(log.fault, { told });
+    // The registration has listed the unrecoverable logs and cleared this node's other failed marks.
+    const reported = this.#starting && partition.image.failed?.includes(this.#options.self) === true;
+    if (log.fault !== null) return partition.fail(log.fault, { reported });
     try {
       partition.replica.load();
     } catch (error) {
@@ -321,7 +324,7 @@ export class ReplicaManager {
     }
   }
 
-  #onFailed({ key, topic, replica, error, led, told }: ReplicaFailure): void {
+  #onFailed({ key, topic, replica, error, led, reported }: ReplicaFailure): void {
     if (led) {
       this.#source.resigned(key);
       for (const listener of this.#listeners) listener.resigned(topic, key.partition);
@@ -329,10 +332,10 @@ export class ReplicaManager {
     const partition = this.#partitions.get(key);
     if (partition?.replica !== replica) return;
     this.#sink?.unfollow(key);
-    if (!endsWithNode(error)) this.#failed.add(partition, { error, told });
+    if (!endsWithNode(error)) this.#failed.add(partition, { error, reported });
   }
 
-  /** The replica begins a new life with an empty log. Throws if the old log cannot be retained. */
+  /** Recreates the replica with an empty log. Throws if the old log cannot be retained. */
   #refill(partition: Partition): void {
     const { key } = partition;
     const { log } = partition.replica;
@@ -352,7 +355,7 @@ export class ReplicaManager {
     const { key, topic } = partition;
     const before = partition.leadingEpoch;
     const leads = image.leader === this.#options.self;
-    const gone = partition.image.replicas.filter((node) => !image.replicas.includes(node));
+    const removed = partition.image.replicas.filter((node) => !image.replicas.includes(node));
     if (leads) {
       countIsrChange(this.#options.stats, partition.image, image);
       this.#sink?.unfollow(key);
@@ -361,10 +364,10 @@ export class ReplicaManager {
       this.#source.resigned(key);
       for (const listener of this.#listeners) listener.resigned(topic, key.partition);
     }
-    for (const node of gone) this.#source.removeFollower(node, key);
+    for (const node of removed) this.#source.removeFollower(node, key);
     partition.update(image);
     if (partition.fault !== null) this.#sink?.unfollow(key);
-    // May put another replica in the place of one that has failed.
+    // May replace a failed replica with a new one.
     this.#failed.imageChanged(partition);
     if (partition.fault !== null) return;
     if (leads && before !== image.leaderEpoch) {
@@ -384,7 +387,9 @@ export class ReplicaManager {
     for (const partition of topic.partitions) this.#followImage(topic, partition);
   }
 
-  /** This node is no replica of the partition, or no longer: it may have been dead when that was decided. */
+  /**
+   * Deletes the log of a partition that is not assigned here, possibly since a reassignment while the node was down.
+   */
   #removeStray(topic: string, key: PartitionKey): void {
     if (this.#options.wal.partition(key) === undefined) return;
     SIMULATION: globalThis.chronikSometimes?.("the log of a partition that has moved away is removed");
@@ -440,7 +445,7 @@ export class ReplicaManager {
         if (registration === undefined || registration.fenced) return undefined;
         return connectionIncarnation(registration.incarnation);
       },
-      hasRoom: (node) => this.#image?.nodes.get(node)?.diskFull !== true,
+      hasFreeSpace: (node) => this.#image?.nodes.get(node)?.diskFull !== true,
       connectedIncarnation: (node) => this.#connected.get(node),
       proposeIsr,
       appended: (key, run) => this.#source.appended(key, run),
@@ -473,7 +478,7 @@ export class ReplicaManager {
     };
   }
 
-  /** The metadata names this node still, though its log has failed. */
+  /** Whether the metadata still names this node as leader although its log has failed. */
   #isUnfitLeader({ fault, image }: Partition): boolean {
     return fault !== null && image.leader === this.#options.self;
   }

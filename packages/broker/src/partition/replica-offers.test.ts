@@ -6,7 +6,7 @@ import { ReplicasRig } from "./testing/replicas-rig.ts";
 const request = (cluster: TestCluster) =>
   cluster.do({ kind: "electLeaders", partitions: FIRST_PARTITION, unclean: true });
 
-/** What another node says of an empty log. */
+/** Offers an empty log on behalf of another node. */
 function offerNothing(cluster: TestCluster, nodeId: number): void {
   const { nodeEpoch } = cluster.node(nodeId);
   const { leaderEpoch } = cluster.partition();
@@ -17,7 +17,7 @@ function offerNothing(cluster: TestCluster, nodeId: number): void {
 const losses = ({ logger }: ReplicasRig) =>
   logger.lines.filter((line) => line.startsWith("error unclean leader election"));
 
-it("a node offers its log when nobody else can lead, and not before somebody asks for that", () => {
+it("a node offers its log only when no other can lead and an election is requested", () => {
   const rig = new ReplicasRig(2, 1);
   rig.change((cluster) => cluster.changeIsr(2));
   rig.change((cluster) => cluster.fence(2));
@@ -32,7 +32,7 @@ it("a node offers its log when nobody else can lead, and not before somebody ask
   expect([rig.metadata.proposed, losses(rig).length]).toEqual([[], 1]);
 });
 
-it("a node offers its log again where the first offer came too late", () => {
+it("a node offers its log again if the first offer came too late", () => {
   const rig = new ReplicasRig(2, 1);
   rig.change((cluster) => cluster.changeIsr(2));
   rig.change((cluster) => cluster.fence(2));
@@ -47,7 +47,7 @@ it("a node offers its log again where the first offer came too late", () => {
   expect(rig.metadata.cluster.state).toBe("1@4 [1]");
 });
 
-it("a node offers its log again when it is unfenced: the offer of a fenced node does not count", () => {
+it("a node offers its log again when it is unfenced, since a fenced node's offer does not count", () => {
   const rig = new ReplicasRig(2, 1);
   rig.change((cluster) => cluster.changeIsr(2));
   const changes = [{ name: "unclean.leader.election.enable", operation: "set", value: "true" }] as const;
@@ -79,7 +79,7 @@ it("a node offers its log again if it was fenced and unfenced between two images
   expect(rig.metadata.cluster.state).toBe("1@2 [1]");
 });
 
-it("a replica that had more begins anew behind the new leader, with the log that it has, and says what is lost", () => {
+it("a replica with a longer log is recreated under the new leader, and logs the loss", () => {
   const rig = new ReplicasRig(1, 2, 3);
   rig.change((cluster) => cluster.changeIsr(1));
   expect(rig.append(3)).toEqual([0, 0, 0]);
@@ -139,7 +139,7 @@ describe("the number of lost records in the log message", () => {
   });
 });
 
-it("says which replicas are missing while logs cannot be compared after a crash", () => {
+it("logs the missing replicas while logs cannot be compared after a crash", () => {
   const rig = new ReplicasRig(1, 2);
   rig.change((cluster) => {
     cluster.crash(2);

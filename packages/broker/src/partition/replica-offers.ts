@@ -9,7 +9,7 @@ import { ComparisonWait } from "./comparison-wait.ts";
 import type { Partition } from "./partition.ts";
 import { RetainedRestore } from "./retained-restore.ts";
 
-/** Replicas that one proposal names at most; others wait for the next. */
+/** Maximum number of replicas per proposal. */
 const OFFERED_AT_ONCE_MAX = 1000;
 
 export interface ReplicaOffersInit {
@@ -17,24 +17,23 @@ export interface ReplicaOffersInit {
   readonly timers: Timers;
   readonly logger: Logger;
   readonly featureLevel: () => number;
-  /** `done` when the metadata has decided, after the partitions here show it. */
+  /** Calls `done` once the proposal is decided and the local partitions reflect it. */
   readonly propose: (replicas: readonly OfferedReplica[], done: (result: CommandResult) => void) => void;
 }
 
 /**
- * This node's part in elections that need to know logs: it says how far its own go of partitions that nobody can lead without loss, or whose replicas have
- * all crashed; and makes a loss known.
+ * Offers this node's log ends for unclean elections and for comparisons after a crash, and logs any resulting loss.
  *
  * Invariants:
- * - At most one proposal is under way.
- * - What is offered does not change: nobody leads the partition, so this node neither appends to its log nor follows.
+ * - At most one proposal is in flight.
+ * - An offered log does not change: the partition has no leader, so nothing is appended or replicated.
  * - A replica outside the ISR restores the retained copies of its log before it makes an offer.
  */
 export class ReplicaOffers {
   readonly #init: ReplicaOffersInit;
-  /** The metadata waits for their offers. */
+  /** Partitions whose offer the metadata is waiting for. */
   readonly #awaited = new Set<Partition>();
-  /** Those of them that are to be offered. */
+  /** Those of them that still have to be proposed. */
   readonly #open = new Set<Partition>();
   /** Restores that are running, or that have finished for the current election. */
   readonly #restores = new Map<Partition, RetainedRestore>();
@@ -47,7 +46,7 @@ export class ReplicaOffers {
     this.#comparisons = new ComparisonWait(init);
   }
 
-  /** What the metadata says of the partition, or the configurations that its elections go by, may have changed. */
+  /** Called when the partition's metadata or election settings may have changed. */
   imageChanged(partition: Partition, configs: TopicImage["configs"]): void {
     this.#comparisons.imageChanged(partition);
     if (!this.#owesOffer(partition, configs)) return this.#withdraw(partition);
@@ -114,13 +113,15 @@ export class ReplicaOffers {
     this.#init.timers.defer(() => this.#offer());
   }
 
-  /** Whether an unclean election was held since the image that the replica knows: its high watermark may lie beyond what there is now. */
+  /**
+   * Whether an unclean election was held since the replica's last image, so that its high watermark may be too high.
+   */
   isOvertaken({ image: known }: Partition, { unclean }: PartitionImage): boolean {
     return (unclean?.last?.leaderEpoch ?? -1) > known.leaderEpoch;
   }
 
-  /** Logs an unclean election, for the operators of every node that has a replica. */
-  sayLoss(partition: Partition, image: PartitionImage): void {
+  /** Logs an unclean election. Every node with a replica does so. */
+  logUncleanElection(partition: Partition, image: PartitionImage): void {
     const { self } = this.#init;
     const { isr, elr, unproven, awaitsDirectoryId } = partition.image;
     const isHolder = (isr.includes(self) && awaitsDirectoryId === undefined) || elr?.includes(self) === true;
@@ -148,7 +149,7 @@ export class ReplicaOffers {
     });
   }
 
-  /** The replica is gone, or begins a new life. */
+  /** Called when the replica is removed or recreated. */
   remove(partition: Partition): void {
     this.#withdraw(partition);
     this.#comparisons.remove(partition);
@@ -169,7 +170,7 @@ export class ReplicaOffers {
     this.#offering = true;
     this.#init.propose(offered.map(offerOf), ({ error, message }) => {
       this.#offering = false;
-      // Another process has the node's registration: it speaks for what is on the disk now.
+      // A stale epoch means that another process has registered as this node and now makes the offers.
       if (error !== errorCodes.NONE && error !== errorCodes.STALE_BROKER_EPOCH) {
         this.#init.logger.warn("cannot report log end offsets for an unclean leader election", {
           error,

@@ -17,23 +17,23 @@ import { checkProducedBatch } from "./produced-batch.ts";
 import { ReplicaState } from "./replica-state.ts";
 
 const KEY = { topicId: "0123456789abcdef0123456789abcdef", partition: 0 };
-const FOLDER = "/data/topic-0";
+const DIRECTORY = "/data/topic-0";
 const NO_PRODUCERS = 0;
-/** Producers from this one on write in transactions. */
+/** Producers with this id or higher are transactional. */
 const TRANSACTIONAL = 3;
 
 const UNKNOWN = { recordCount: 1, maxTimestamp: 0, producerId: 99, producerEpoch: 0, baseSequence: 0 };
 
-/** One replica on a disk of its own, and a producer that never waits for an answer. */
+/** One replica on its own disk, and a producer that never waits for a response. */
 class System {
   readonly scheduler: SimScheduler;
   readonly disk: SimDisk;
   wal: Wal;
   replica: ReplicaState;
-  /** By producer: its next sequence. */
+  /** Each producer's next sequence. */
   readonly #sequences = new Map<number, number>();
   readonly #epochs = new Map<number, number>();
-  /** Nothing below is ever cut off. */
+  /** Nothing below this is ever truncated. */
   #highWatermark = 0;
 
   constructor(seed: number) {
@@ -47,7 +47,7 @@ class System {
   }
 
   get snapshots(): string[] {
-    return this.disk.list(FOLDER).filter((name) => name.endsWith(".snapshot"));
+    return this.disk.list(DIRECTORY).filter((name) => name.endsWith(".snapshot"));
   }
 
   append(producerId: number, recordCount: number): void {
@@ -92,7 +92,7 @@ class System {
     this.wal.checkpoint((error) => expect(error).toBeNull());
   }
 
-  /** Ends the process, one way or another, and starts it again. */
+  /** Stops the process in the given way and restarts it. */
   restart(end: "stop" | "kill" | "powerCut", seed: number): void {
     if (end === "stop") {
       this.wal.close((error) => expect(error).toBeNull());
@@ -109,10 +109,10 @@ class System {
 
   rotSnapshot(pick: number): void {
     const name = this.snapshots[Math.floor(pick * this.snapshots.length)];
-    if (name !== undefined) this.disk.rot(`${FOLDER}/${name}`, 8);
+    if (name !== undefined) this.disk.rot(`${DIRECTORY}/${name}`, 8);
   }
 
-  /** The producers and transactions are those of a scan of the whole log. */
+  /** Asserts that producers and transactions match a full scan of the log. */
   check(): void {
     const { log } = this.replica;
     if (log.readableEndOffset < log.logEndOffset) return;
@@ -150,7 +150,7 @@ function loaded(log: PartitionLog): ReplicaState {
   return replica;
 }
 
-/** The same log to somebody who never heard of snapshots. */
+/** A view of the log that ignores snapshots. */
 function withoutSnapshots(log: PartitionLog): PartitionLog {
   return new Proxy(log, {
     get(target, name) {
@@ -233,7 +233,7 @@ const operation: fc.Arbitrary<Operation> = fc.oneof(
 );
 
 describe("a replica's producers and transactions, across restarts", () => {
-  it("are those of a full scan of its log, whatever happened to log, snapshots and power", () => {
+  it("match a full scan of its log after any log operation, snapshot loss or power failure", () => {
     fc.assert(
       fc.property(fc.nat(), fc.array(operation, { minLength: 10, maxLength: 60 }), (seed, operations) => {
         const system = new System(seed);
@@ -246,7 +246,7 @@ describe("a replica's producers and transactions, across restarts", () => {
     );
   });
 
-  it("come from a snapshot: a start reads what came after it", () => {
+  it("come from a snapshot, so that a start reads only what follows it", () => {
     const system = new System(1);
     for (let count = 0; count < 200; count++) system.append(1 + (count % 3), 3);
     system.restart("stop", 1);
@@ -256,13 +256,13 @@ describe("a replica's producers and transactions, across restarts", () => {
     system.scheduler.drain();
     system.restart("kill", 1);
     expect(bytesReadFor(system)).toBe(system.replica.log.read({ offset: 600, bytesMax: 1e6 }).length);
-    for (const name of system.snapshots) system.disk.remove(`${FOLDER}/${name}`);
+    for (const name of system.snapshots) system.disk.remove(`${DIRECTORY}/${name}`);
     system.restart("kill", 1);
     expect(bytesReadFor(system)).toBe(system.replica.log.sizeBytes);
   });
 });
 
-/** Bytes of the log that another start would read to know the producers. */
+/** Number of log bytes that a restart would read to rebuild the producers. */
 function bytesReadFor({ replica: { log } }: System): number {
   let sizeBytes = 0;
   const watched = new Proxy(log, {

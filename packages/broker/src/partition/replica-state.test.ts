@@ -34,11 +34,11 @@ describe("a replica's producers", () => {
     expect(replica.checkSequence(retried(1))).toEqual({ kind: "append" });
   });
 
-  it("are not those of a batch that the log has refused: its retry to the new leader is no duplicate", () => {
+  it("exclude a batch that the log rejected, so that its retry to the new leader is not a duplicate", () => {
     const log = new MemoryPartitionLog();
     const replica = loaded(log);
     replica.appendAsFollower(replicated(0), () => {});
-    log.refusal = new WalError("diskFull", "no room");
+    log.refusal = new WalError("diskFull", "disk full");
     const errors: (Error | null)[] = [];
     replica.appendAsFollower(replicated(1), (error) => errors.push(error));
     log.refusal = null;

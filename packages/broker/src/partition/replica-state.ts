@@ -20,12 +20,14 @@ import { requireAllTombstones } from "./removed-tombstones.ts";
 import type { TransactionEnd } from "./transaction-end.ts";
 import { type Verification, Verifications } from "./verifications.ts";
 
-/** Who wrote a batch: a client, or a coordinator on this node, whose batches have no sequences and need no verification. */
+/**
+ * The writer of a batch: a client, or a local coordinator, whose batches have no sequences and need no verification.
+ */
 export type AppendOrigin = "client" | "coordinator";
 
-/** One checked record batch on its way into a log that this node leads. */
+/** A validated record batch for a log that this node leads. */
 export interface LeaderBatch {
-  /** The whole batch. Offsets and leader epoch are written into it in place; from then on nobody may write to it. */
+  /** The whole batch. The offsets and leader epoch are written in place; it must not be modified afterward. */
   readonly bytes: Uint8Array;
   readonly recordCount: number;
   readonly maxTimestamp: number;
@@ -37,21 +39,24 @@ export interface LeaderBatch {
   readonly isTransactional?: boolean;
   /** Default `client`. */
   readonly origin?: AppendOrigin;
-  /** What `Partition.verification` returned for it, where that was not null, once the transaction's coordinator has agreed. Coordinators may give one, too. */
+  /**
+   * The token from `Partition.verification`, if any, once the coordinator has verified the transaction. Coordinators
+   * may pass one too.
+   */
   readonly verification?: Verification;
-  /** What the batch says where it is a marker. */
+  /** The marker's contents, if the batch is one. */
   readonly end?: TransactionEnd;
 }
 
-/** How much of a log is read at once while producer states are completed from it. */
+/** Bytes read at a time when producer state is rebuilt from the log. */
 const SCAN_BYTES = 1024 * 1024;
 
 /**
- * A partition's log together with what must always agree with it: the producers' sequences and transactions.
+ * A partition's log together with the state derived from it: producer sequences and transactions.
  *
- * Invariant: the producer states, where they are not stale, are those of the batches below `logEndOffset`, whichever way a batch
- * came in: appended as leader, replicated, or found at start-up, in a snapshot or in the log behind it. A truncation makes them
- * stale; they are made anew from an older snapshot and the log when they are needed next, which is when this node leads.
+ * Invariant: unless it is stale, the producer state reflects exactly the batches below `logEndOffset`, whether they
+ * were appended as leader, replicated, or recovered at startup. A truncation makes it stale. It is then rebuilt from an
+ * older snapshot and the log when it is next needed, which is when this node leads.
  */
 export class ReplicaState implements ReplicaLog, DerivedState {
   readonly log: PartitionLog;
@@ -59,9 +64,9 @@ export class ReplicaState implements ReplicaLog, DerivedState {
   readonly #producers = new ProducerStates();
   readonly #verifications = new Verifications();
   #producersStale = true;
-  /** The leader that it has followed last. */
+  /** The leader that this replica followed last. */
   #leader: NodeId | null = null;
-  /** Some records are not from that leader: from another one, or from the disk, which may be an old copy. */
+  /** Whether some records came from another leader, or from the disk, which may be an old copy. */
   #hasEarlierRecords = false;
 
   constructor(log: PartitionLog) {
@@ -69,7 +74,7 @@ export class ReplicaState implements ReplicaLog, DerivedState {
     log.keepState(this);
   }
 
-  /** Reads what the log's last snapshot of the producers does not cover. Throws where the log cannot be read. */
+  /** Rebuilds the producer state from the last snapshot and the log after it. Throws if the log cannot be read. */
   load(): void {
     this.#rebuildProducers();
     this.#producers.loaded();
@@ -108,28 +113,28 @@ export class ReplicaState implements ReplicaLog, DerivedState {
     return !this.#producersStale && this.#producers.has(producerId);
   }
 
-  /** Every producer with the sequence that follows all it has below the offset; nobody where that would have to be read from the log. */
+  /** Each producer's next sequence after its batches below the offset. Empty if the producer state is stale. */
   nextSequences(endOffset: number): Iterable<{ readonly producerId: number } & NextSequence> {
     return this.#producersStale ? [] : this.#producers.nextSequences(endOffset);
   }
 
-  /** Every producer that the log has batches of; null where not all of it can be read yet. Throws where it has to be read, and cannot be. */
+  /** All producers with batches in the log; null if the log is not fully readable yet. Throws on a read error. */
   activeProducers(): readonly ActiveProducer[] | null {
     return this.#producersStale && !this.#rebuildProducers() ? null : this.#producers.active();
   }
 
-  /** Whether a batch has to keep its header, since a retry of its producer's may be recognised by it. */
+  /** Whether compaction must keep the batch's header, which may be needed to detect a retry. */
   needsHeader(producerId: number, lastOffset: number): boolean {
     if (producerId === NO_PRODUCER_ID) return false;
     return this.#producersStale || this.#producers.remembers(producerId, lastOffset);
   }
 
   /**
-   * The first offset that a transaction holds which is open, or whose end is not committed; `Infinity` where there is none. Throws where the log has to be
-   * read for that, and cannot be.
+   * The first offset of a transaction that is open or whose marker is uncommitted; `Infinity` if there is none. Throws
+   * if the log must be read and cannot be.
    */
   get firstUnstableOffset(): number {
-    // Where not all can be read yet after a truncation, what was so before holds at least as much.
+    // If the log is not fully readable yet after a truncation, the previous state is a conservative bound.
     if (this.#producersStale) this.#rebuildProducers();
     return this.#producers.transactions.firstUnstableOffset;
   }
@@ -140,13 +145,16 @@ export class ReplicaState implements ReplicaLog, DerivedState {
     return this.#producers.transactions.openSince(producerId);
   }
 
-  /** Aborted transactions that may have records in `[fromOffset, endOffset)`, by their first offsets. Throws as {@link firstUnstableOffset}. */
+  /**
+   * Aborted transactions that may have records in `[fromOffset, endOffset)`, by their first offsets. Throws as
+   * {@link firstUnstableOffset}.
+   */
   abortedTransactions(fromOffset: number, endOffset: number): readonly AbortedTransaction[] {
     if (this.#producersStale) this.#rebuildProducers();
     return this.#producers.transactions.aborted(fromOffset, endOffset);
   }
 
-  /** Of the aborted transactions that end between these offsets only those are still in the log that have these markers. */
+  /** Forgets the aborted transactions that end in the range, except those with the given marker offsets. */
   retainAborted(
     range: { readonly fromOffset: number; readonly endOffset: number },
     markers: ReadonlySet<number>,
@@ -154,7 +162,7 @@ export class ReplicaState implements ReplicaLog, DerivedState {
     this.#producers.transactions.retainAborted(range, markers);
   }
 
-  /** Everything below the offset is committed. */
+  /** Records the high watermark. */
   committed(highWatermark: number): void {
     this.#producers.transactions.committed(highWatermark);
   }
@@ -164,26 +172,23 @@ export class ReplicaState implements ReplicaLog, DerivedState {
     this.#producers.forgetIdle(limits);
   }
 
-  /** The start of the log has moved: transactions that ended before are forgotten. */
+  /** Forgets transactions that ended before the log start offset. */
   forgetDeleted(): void {
     this.#producers.transactions.startsAt(this.log.logStartOffset);
   }
 
-  /**
-   * Null where the producer's transaction is open already, or the batch would be refused anyway. Throws where the log has to be read for that, and cannot
-   * be.
-   */
+  /** Returns null if the transaction is already open or the batch would be rejected anyway. Throws on a read error. */
   verification(batch: Pick<LeaderBatch, "producerId" | "producerEpoch" | "baseSequence">): Verification | null {
     if (this.#producersStale && !this.#rebuildProducers()) return null;
     const isStale = this.#producers.checkEpoch(batch).kind === "refused";
     return isStale || this.#producers.isInTransaction(batch) ? null : this.#verifications.begin(batch);
   }
 
-  /** Whether the batch may be appended. Throws where the log has to be read for that, and cannot be. */
+  /** Whether the batch may be appended. Throws if the log must be read and cannot be. */
   checkSequence(batch: LeaderBatch): LogVerdict {
     if (batch.producerId === NO_PRODUCER_ID) return { kind: "append" };
     if (this.#producersStale && !this.#rebuildProducers()) {
-      // What a truncation left is being made durable: until then it cannot be read. Clients try again.
+      // The log is unreadable until a truncation is durable. Clients retry.
       return { kind: "refused", error: errorCodes.KAFKA_STORAGE_ERROR };
     }
     if (batch.end !== undefined) return this.#producers.checkEnd(batch.end);
@@ -197,7 +202,7 @@ export class ReplicaState implements ReplicaLog, DerivedState {
     return error === errorCodes.NONE ? verdict : { kind: "refused", error };
   }
 
-  /** Transactions are opened by who has asked their coordinator, and until they end their producer writes nothing else. */
+  /** Opening a transaction requires a verification, and its producer may write nothing else until it ends. */
   #transactionError(batch: LeaderBatch, verdict: LogVerdict): number {
     const { producerId, isTransactional = false, origin = "client", verification } = batch;
     const isOpen = this.#producers.transactions.openSince(producerId) !== undefined;
@@ -209,7 +214,10 @@ export class ReplicaState implements ReplicaLog, DerivedState {
     return isEarly ? errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER : errorCodes.NONE;
   }
 
-  /** Stamps and appends. `done` when durable here. Throws a `WalError` where the log refuses; then nothing has changed. */
+  /**
+   * Assigns offsets and appends. Calls `done` when durable locally. Throws a `WalError`, changing nothing, if the log
+   * rejects the batch.
+   */
   appendAsLeader(batch: LeaderBatch, leaderEpoch: number, done: (error: Error | null) => void): void {
     const baseOffset = this.log.logEndOffset;
     stampBaseOffset(batch.bytes, 0, baseOffset);
@@ -249,12 +257,13 @@ export class ReplicaState implements ReplicaLog, DerivedState {
     this.#hasEarlierRecords = this.log.logEndOffset > this.log.logStartOffset;
   }
 
-  /** Throws where the log is too old to go on with these batches: it has to be filled anew. */
+  /** Appends replicated batches. Throws if the log is too old to continue with them and must be rebuilt. */
   appendAsFollower(payload: Uint8Array, done: (error: Error | null) => void): void {
     if (this.#hasEarlierRecords) requireAllTombstones(payload);
     const { logEndOffset } = this.log;
     this.log.appendAsFollower(payload, done);
-    // What the log has refused, `done` will hear of; a retry of it to this node as leader must not pass for a duplicate.
+    // `done` reports a rejected batch. It must not be recorded, or a retry to this node as leader would look like a
+    // duplicate.
     const taken = this.log.logEndOffset > logEndOffset;
     if (taken && !this.#producersStale) this.#noteProducers(payload);
   }
@@ -278,7 +287,7 @@ export class ReplicaState implements ReplicaLog, DerivedState {
   truncateTo(offset: number, done: (error: Error | null) => void): void {
     if (offset < this.log.logEndOffset) this.#producersStale = true;
     this.log.truncateTo(offset, done);
-    this.compacted.cutAt(this.log.logEndOffset);
+    this.compacted.truncateTo(this.log.logEndOffset);
   }
 
   resetTo(offset: number, done: (error: Error | null) => void): void {
@@ -289,19 +298,19 @@ export class ReplicaState implements ReplicaLog, DerivedState {
       return done(error as Error);
     }
     this.log.resetTo(offset, done);
-    this.compacted.cutAt(0);
+    this.compacted.truncateTo(0);
     this.#hasEarlierRecords = false;
     this.#producers.clear();
     this.#producersStale = false;
   }
 
-  /** The producers, for a checkpoint of the log's. */
+  /** Captures the producer state for a log checkpoint. */
   capture(): StateSnapshot | null {
     if (this.#producersStale) return null;
     return { endOffset: this.log.logEndOffset, bytes: this.#producers.encode() };
   }
 
-  /** False where not all of the log can be read yet. */
+  /** Returns false if the log is not fully readable yet. */
   #rebuildProducers(): boolean {
     if (this.log.readableEndOffset < this.log.logEndOffset) return false;
     this.#producers.clear();
@@ -327,7 +336,7 @@ export class ReplicaState implements ReplicaLog, DerivedState {
       if (header.producerId === NO_PRODUCER_ID) continue;
       if (isControlBatch(header.attributes)) this.#noteMarker(header, batches.subarray(position));
       else {
-        // Compaction takes records out of batches, and leaves their sequences.
+        // Compaction removes records from batches but keeps their sequence range.
         const isTransactional = isTransactionalBatch(header.attributes);
         this.#producers.appended({ ...header, recordCount, isTransactional });
         if (isTransactional) this.#verifications.opened(header.producerId);

@@ -2,14 +2,14 @@ import type { TimerHandle } from "@chronik/wal";
 import type { Logger, Timers } from "../ports.ts";
 import type { Partition } from "./partition.ts";
 
-/** So many partitions are looked at on one turn of the event loop. */
+/** Number of partitions checked per event loop turn. */
 const PARTITIONS_PER_TURN = 100;
-/** So many deletions of one look have a line in the log each; the others are at level debug, and counted. */
-const LINES_PER_LOOK = 100;
+/** Number of deletions per check that are logged at level info. The rest are logged at debug and summarized. */
+const LINES_PER_CHECK = 100;
 
 export interface RetentionScheduleOptions {
   readonly partitions: () => Iterable<Partition>;
-  /** By which records grow old that are kept for `ageMs`; −Infinity while nobody can tell. */
+  /** The time that determines the age of records retained for `ageMs`; −Infinity while it is untrusted. */
   readonly time: { nowMs(ageMs: number): number };
   readonly timers: Timers;
   readonly logger: Logger;
@@ -18,13 +18,13 @@ export interface RetentionScheduleOptions {
 }
 
 /**
- * Has all partitions of a node look for what they need not keep any more, every so often, a few on a turn. Those that the node
- * does not lead have nothing to decide. What is deleted is in the log.
+ * Periodically applies retention to the partitions that this node leads, a few per event loop turn, and logs each
+ * deletion.
  */
 export class RetentionSchedule {
   readonly #options: RetentionScheduleOptions;
   #timer: TimerHandle | null = null;
-  /** In this look. */
+  /** Deletions in the current check. */
   #deletionCount = 0;
 
   constructor(options: RetentionScheduleOptions) {
@@ -33,7 +33,7 @@ export class RetentionSchedule {
 
   start(): void {
     const { timers, partitions, intervalMs } = this.#options;
-    this.#timer = timers.set(intervalMs, () => this.#look([...partitions()], 0));
+    this.#timer = timers.set(intervalMs, () => this.#check([...partitions()], 0));
   }
 
   stop(): void {
@@ -41,13 +41,13 @@ export class RetentionSchedule {
     this.#timer = null;
   }
 
-  #look(partitions: readonly Partition[], from: number): void {
+  #check(partitions: readonly Partition[], from: number): void {
     const { timers } = this.#options;
     const to = from + PARTITIONS_PER_TURN;
     for (const partition of partitions.slice(from, to)) this.#deleteExpired(partition);
-    if (to < partitions.length) this.#timer = timers.set(0, () => this.#look(partitions, to));
+    if (to < partitions.length) this.#timer = timers.set(0, () => this.#check(partitions, to));
     else {
-      this.#sayRest();
+      this.#logSummary();
       this.start();
     }
   }
@@ -59,7 +59,7 @@ export class RetentionSchedule {
     const deletion = partition.logStart.deleteExpired(this.#options.time.nowMs(ageMs));
     if (deletion === null) return;
     const reason = { age: `older than retention.ms=${ageMs}`, size: `more than retention.bytes=${sizeBytes}` };
-    const level = this.#deletionCount++ < LINES_PER_LOOK ? "info" : "debug";
+    const level = this.#deletionCount++ < LINES_PER_CHECK ? "info" : "debug";
     this.#options.logger[level]("records deleted by retention", {
       topic,
       partition: key.partition,
@@ -69,8 +69,8 @@ export class RetentionSchedule {
     });
   }
 
-  #sayRest(): void {
-    const count = this.#deletionCount - LINES_PER_LOOK;
+  #logSummary(): void {
+    const count = this.#deletionCount - LINES_PER_CHECK;
     this.#deletionCount = 0;
     if (count <= 0) return;
     this.#options.logger.info("records of more partitions deleted by retention; log level debug names them", { count });

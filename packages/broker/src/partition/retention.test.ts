@@ -3,10 +3,10 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { expiredPart, type Retention } from "./retention.ts";
 
-const FOR_EVER: Retention = { ageMs: Number.POSITIVE_INFINITY, sizeBytes: Number.POSITIVE_INFINITY };
+const FOREVER: Retention = { ageMs: Number.POSITIVE_INFINITY, sizeBytes: Number.POSITIVE_INFINITY };
 const NOW_MS = 1000;
 
-/** Segments of ten offsets each, by their latest timestamps, 100 bytes unless told otherwise; −1 for none. */
+/** Segments of ten offsets with the given maximum timestamps (−1 for none), 100 bytes each by default. */
 function log(timestamps: readonly number[], { highWatermark = Number.POSITIVE_INFINITY, sizes = [] as number[] } = {}) {
   const segments = timestamps.map((maxTimestamp, index): SegmentInfo => {
     return { baseOffset: index * 10, endOffset: index * 10 + 10, sizeBytes: sizes[index] ?? 100, maxTimestamp };
@@ -16,42 +16,42 @@ function log(timestamps: readonly number[], { highWatermark = Number.POSITIVE_IN
 
 describe("retention by time", () => {
   const expired = (...args: Parameters<typeof log>) =>
-    expiredPart(log(...args), { ...FOR_EVER, ageMs: 100 }, NOW_MS).endOffset;
+    expiredPart(log(...args), { ...FOREVER, ageMs: 100 }, NOW_MS).endOffset;
 
-  it("lets segments go whose latest record is too old, up to the first that is not", () => {
+  it("deletes segments whose latest record is too old, up to the first that is not", () => {
     expect(expired([800, 899, 900, 800])).toBe(20);
     expect(expired([900])).toBe(0);
     expect(expired([])).toBe(0);
   });
 
-  it("lets the segment go that is written to, once all of it is old", () => expect(expired([800, 850])).toBe(20));
+  it("deletes the active segment once all of it is old", () => expect(expired([800, 850])).toBe(20));
 
   it("keeps what is not committed, however old", () => {
     expect(expired([1, 2, 3], { highWatermark: 29 })).toBe(20);
     expect(expired([1, 2, 3], { highWatermark: 9 })).toBe(0);
   });
 
-  it("takes a segment without timestamps for as old as the next that has some", () => {
+  it("gives a segment without timestamps the age of the next one that has some", () => {
     expect(expired([-1, 850, -1])).toBe(20);
     expect(expired([-1, 950])).toBe(0);
     expect(expired([-1, -1])).toBe(0);
   });
 
-  it("keeps everything while nobody can tell the time", () => {
+  it("keeps everything while the time is untrusted", () => {
     const retention = { ageMs: 0, sizeBytes: 250 };
     const nothingOld = expiredPart(log([1, 1, 1, 1]), retention, Number.NEGATIVE_INFINITY);
     expect(nothingOld).toEqual({ endOffset: 10, surplusEndOffset: 10 });
     expect(expiredPart(log([1, 1, 1, 1]), retention, NOW_MS)).toEqual({ endOffset: 40, surplusEndOffset: 10 });
   });
 
-  it("keeps records from the future, and what is behind them", () => expect(expired([5000, 1])).toBe(0));
+  it("keeps records with future timestamps, and all after them", () => expect(expired([5000, 1])).toBe(0));
 });
 
 describe("retention by size", () => {
   const surplus = (sizeBytes: number, ...args: Parameters<typeof log>) =>
-    expiredPart(log(...args), { ...FOR_EVER, sizeBytes }, NOW_MS).endOffset;
+    expiredPart(log(...args), { ...FOREVER, sizeBytes }, NOW_MS).endOffset;
 
-  it("keeps as many bytes as it has to, or a little more", () => {
+  it("keeps at least retention.bytes", () => {
     expect(surplus(250, [1, 1, 1, 1])).toBe(10);
     expect(surplus(200, [1, 1, 1, 1])).toBe(20);
     expect(surplus(1000, [1, 1, 1, 1])).toBe(0);
@@ -61,7 +61,7 @@ describe("retention by size", () => {
   it("keeps what is not committed", () => expect(surplus(0, [1, 1], { highWatermark: 15 })).toBe(10));
 });
 
-it("both together are what Kafka's rules come to, one after the other", () => {
+it("both together match Kafka's rules applied in sequence", () => {
   const segment = fc.record({
     timestamp: fc.constantFrom(100, 800, 899, 900, 999),
     size: fc.integer({ min: 1, max: 9 }),

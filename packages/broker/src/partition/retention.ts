@@ -1,27 +1,28 @@
 import type { SegmentInfo } from "@chronik/wal";
 
-/** What a partition keeps at least; infinite for all of it. */
+/** The minimum that a partition retains; `Infinity` for no limit. */
 export interface Retention {
-  /** Since a record's timestamp. */
+  /** Measured from a record's timestamp. */
   readonly ageMs: number;
   readonly sizeBytes: number;
 }
 
-/** What a log need not keep. */
+/** The deletable prefix of a log. */
 export interface Expired {
-  /** The end of the last segment that may go; 0 for none. */
+  /** The end offset of the last deletable segment; 0 for none. */
   readonly endOffset: number;
-  /** The end of the last one that may go though it is not old: the log is too large without it. 0 for none. */
+  /** The end offset of the last segment that is deletable by size; 0 for none. */
   readonly surplusEndOffset: number;
 }
 
 /**
- * Where a log could start, so that it keeps no more whole segments than it has to (`retention.ms`, `retention.bytes`). A segment is as old
- * as its latest timestamp; one without timestamps tells when it was written last, and else is as old as the next that has some. The segment that
- * is written to is one like the others: once all of it is old, the log goes on in a new one.
+ * Finds the whole segments that `retention.ms` and `retention.bytes` allow deleting. A segment's age is that of its
+ * latest timestamp. One without timestamps reports its last write time, or else has the age of the next segment with
+ * timestamps. The active segment is treated like any other: once all of it is old, the log rolls a new one.
  *
- * @param log Its segments, oldest first, and its high watermark: what is not committed stays (KAFKA-5634, KAFKA-13194).
- * @param nowMs −Infinity where nothing may be held to be old.
+ * @param log The segments, oldest first, and the high watermark: uncommitted records are kept (KAFKA-5634,
+ * KAFKA-13194).
+ * @param nowMs −Infinity if nothing may expire by age.
  */
 export function expiredPart(
   log: { readonly segments: readonly SegmentInfo[]; readonly highWatermark: number },

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { ManualTurns } from "../testing/turns.ts";
 import { SlicedWork } from "./sliced-work.ts";
 
-test("a little is done at once, more over several turns, in the order in which it was added", () => {
+test("runs a little work synchronously and the rest over several event loop turns, in order", () => {
   const turns = new ManualTurns();
   const work = new SlicedWork(turns, 3);
   const done: number[] = [];
@@ -13,7 +13,7 @@ test("a little is done at once, more over several turns, in the order in which i
   };
   expect(add(1, 2, 3)).toBe(3);
   expect(add(4, 5, 6, 7)).toBe(6);
-  // Not before what waits, though there would be time.
+  // New work does not overtake queued work.
   expect(add(8, 9, 10)).toBe(6);
   turns.next();
   expect(done).toHaveLength(9);

@@ -1,6 +1,6 @@
 import type { Timers } from "../ports.ts";
 
-/** Does what there is to do a little on each turn of the event loop, in the order in which it was added. */
+/** Runs queued work in order, a limited amount per event loop turn. */
 export class SlicedWork {
   readonly #timers: Pick<Timers, "defer">;
   readonly #perTurn: number;
@@ -13,17 +13,17 @@ export class SlicedWork {
     this.#perTurn = perTurn;
   }
 
-  /** To be followed by {@link run}. */
+  /** Queues work. Call {@link run} afterward. */
   add(work: () => void): void {
     this.#waiting.push(work);
   }
 
-  /** Does the first of it before it returns, where nothing waits from before: all of it, where that is not much. */
+  /** Runs the first slice synchronously, unless earlier work is still in progress. */
   run(): void {
     if (!this.#busy) this.#runSome();
   }
 
-  /** Drops what waits. */
+  /** Drops queued work. */
   clear(): void {
     this.#waiting = [];
     this.#next = 0;

@@ -7,7 +7,7 @@ import { TimestampLookup } from "./timestamp-lookup.ts";
 
 const lookup = new TimestampLookup({ decompress: (_, bytes) => bytes });
 
-/** Batches of records with these timestamps, as followers get them; the log starts at an offset. */
+/** A replica with batches of these timestamps, appended as follower, and the given log start offset. */
 function replicaOf(batches: readonly (readonly number[])[], logStartOffset = 0): ReplicaState {
   const replica = new ReplicaState(new MemoryPartitionLog());
   for (const timestamps of batches) {
@@ -26,11 +26,11 @@ function all<Result>(portions: Portions<Result>): Result {
   }
 }
 
-describe("a look-up by time", () => {
+describe("a lookup by timestamp", () => {
   const first = (replica: ReplicaState, timestamp: number, highWatermark = replica.logEndOffset) =>
     all(lookup.first(replica, timestamp, highWatermark));
 
-  it("finds the first record that is as late", () => {
+  it("finds the first record at or after the timestamp", () => {
     const replica = replicaOf([
       [10, 20, 30],
       [25, 40],
@@ -41,7 +41,7 @@ describe("a look-up by time", () => {
     expect(first(replica, 35, 3)).toBeUndefined();
   });
 
-  it("passes over what is deleted, also where the log starts inside a batch", () => {
+  it("skips deleted records, even if the log starts inside a batch", () => {
     const replica = replicaOf([[10, 90, 30, 40], [50], [60, 95]], 2);
     const offsets = [1, 35, 45, 91, 96].map((timestamp) => first(replica, timestamp)?.offset);
     expect(offsets).toEqual([2, 3, 4, 6, undefined]);

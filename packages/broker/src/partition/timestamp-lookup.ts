@@ -9,17 +9,17 @@ export interface TimestampedOffset {
   readonly leaderEpoch: number;
 }
 
-/** What is left of a batch, and where it ends. */
-interface LatestOfCutBatch {
+/** The latest remaining record of a partly deleted batch, and the batch's end offset. */
+interface LatestOfPartialBatch {
   readonly found: TimestampedOffset | undefined;
   readonly timestamp: number;
   readonly endOffset: number;
 }
 
 /**
- * Looks records up by their timestamp, from the start of the log, which may lie in the middle of a batch, to where its reader may read. Decodes, and
- * decompresses, the batch that holds the answer, and the one that the log starts in the middle of. Throws where the log cannot be read or a batch not be
- * decoded.
+ * Finds records by timestamp, between the log start offset (which may be inside a batch) and the reader's limit.
+ * Decompresses and decodes only the matching batch and a partly deleted first batch. Throws if the log cannot be read
+ * or a batch cannot be decoded.
  */
 export class TimestampLookup {
   readonly #decompression: Decompression;
@@ -28,32 +28,33 @@ export class TimestampLookup {
     this.#decompression = decompression;
   }
 
-  /** The first record with this timestamp or a later one; undefined where there is none. */
+  /** The first record at or after the timestamp, if any. */
   *first(replica: ReplicaState, timestampMs: number, endOffset: number): Portions<TimestampedOffset | undefined> {
     let offset = replica.logStartOffset;
     for (;;) {
-      const place = yield* firstBatch(replica, timestampMs, offset);
-      if (place === undefined || place.lastOffset >= endOffset) return undefined;
-      const records = yield* this.#records(replica, place.baseOffset);
+      const batch = yield* firstBatch(replica, timestampMs, offset);
+      if (batch === undefined || batch.lastOffset >= endOffset) return undefined;
+      const records = yield* this.#records(replica, batch.baseOffset);
       const record = records.find(({ timestamp }) => timestamp >= timestampMs);
-      if (record !== undefined) return { ...positionOf(record), leaderEpoch: place.leaderEpoch };
-      // The record that the batch was found by is deleted.
-      offset = place.lastOffset + 1;
+      if (record !== undefined) return { ...positionOf(record), leaderEpoch: batch.leaderEpoch };
+      // The matching record of this batch has been deleted.
+      offset = batch.lastOffset + 1;
     }
   }
 
-  /** The first record with the largest timestamp of all; undefined where none has a timestamp. */
+  /** The first record with the largest timestamp; undefined if none has a timestamp. */
   *latest(replica: ReplicaState, endOffset: number): Portions<TimestampedOffset | undefined> {
-    const cut = yield* this.#latestOfCutBatch(replica, endOffset);
-    const fromOffset = cut?.endOffset ?? replica.logStartOffset;
-    const place = yield* latestBatch(replica, { fromOffset, endOffset });
-    if (place === undefined || (cut !== undefined && cut.timestamp >= place.maxTimestamp)) return cut?.found;
-    const record = latestOf(yield* this.#records(replica, place.baseOffset));
-    return record && { ...positionOf(record), leaderEpoch: place.leaderEpoch };
+    const partial = yield* this.#latestOfPartialBatch(replica, endOffset);
+    const fromOffset = partial?.endOffset ?? replica.logStartOffset;
+    const batch = yield* latestBatch(replica, { fromOffset, endOffset });
+    if (batch === undefined || (partial !== undefined && partial.timestamp >= batch.maxTimestamp))
+      return partial?.found;
+    const record = latestOf(yield* this.#records(replica, batch.baseOffset));
+    return record && { ...positionOf(record), leaderEpoch: batch.leaderEpoch };
   }
 
-  /** What is left of a batch that the log starts in the middle of: its header may speak of a record that is deleted. */
-  *#latestOfCutBatch(replica: ReplicaState, endOffset: number): Portions<LatestOfCutBatch | undefined> {
+  /** Scans a partly deleted first batch, whose header may describe a deleted record. */
+  *#latestOfPartialBatch(replica: ReplicaState, endOffset: number): Portions<LatestOfPartialBatch | undefined> {
     yield* announced(replica, { offset: replica.logStartOffset, bytesMax: 1 });
     const { logStartOffset: offset } = replica;
     if (offset >= endOffset) return undefined;
@@ -65,7 +66,7 @@ export class TimestampLookup {
     return { found, timestamp: record?.timestamp ?? -1, endOffset: baseOffset + lastOffsetDelta + 1 };
   }
 
-  /** Those of the batch that contains the offset that are not deleted. */
+  /** The remaining records of the batch that contains the offset. */
   *#records(replica: ReplicaState, batchOffset: number): Portions<readonly DecodedRecord[]> {
     yield* announced(replica, { offset: Math.max(batchOffset, replica.logStartOffset), bytesMax: 1 });
     const offset = Math.max(batchOffset, replica.logStartOffset);

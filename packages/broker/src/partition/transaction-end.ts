@@ -2,9 +2,9 @@
 export interface TransactionEnd {
   readonly producerId: number;
   readonly producerEpoch: number;
-  /** Of the coordinator that has decided it. */
+  /** The epoch of the coordinator that decided it. */
   readonly coordinatorEpoch: number;
   readonly result: "commit" | "abort";
-  /** Kafka's `transaction.version` of the transaction: from 2 on each one has an epoch of its own. */
+  /** The transaction's `transaction.version`. From version 2 on, each transaction has its own producer epoch. */
   readonly transactionVersion: number;
 }

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { ManualTurns } from "../testing/turns.ts";
 import { TurnQueue } from "./turn-queue.ts";
 
-test("what comes at once is spread over turns, in order, and what is too large has a turn of its own", () => {
+test("spreads a burst over event loop turns in order, and gives oversized work its own turn", () => {
   const turns = new ManualTurns();
   const queue = new TurnQueue(turns, 10);
   const done: string[][] = [];

@@ -6,8 +6,8 @@ interface Waiting {
 }
 
 /**
- * Spreads work that comes all at once over turns of the event loop, in the order in which it came. A turn that brings little costs nothing: its end is
- * not waited for until the costs of some have added up.
+ * Spreads bursts of work over event loop turns, in arrival order. Light load costs nothing: a budget reset is scheduled
+ * only after enough cost has accumulated.
  */
 export class TurnQueue {
   readonly #timers: Pick<Timers, "defer">;
@@ -16,13 +16,13 @@ export class TurnQueue {
   #spent = 0;
   #planned = false;
 
-  /** @param costPerTurn In any unit. Work that costs more has a turn of its own. */
+  /** @param costPerTurn The budget, in any unit. Work that costs more gets its own turn. */
   constructor(timers: Pick<Timers, "defer">, costPerTurn: number) {
     this.#timers = timers;
     this.#costPerTurn = costPerTurn;
   }
 
-  /** Whether work may be done now, which counts it. What may not is to be handed to {@link add}. */
+  /** Charges the cost if the work may run now. Otherwise returns false, and the caller must use {@link add}. */
   admits(cost: number): boolean {
     if (this.#waiting.length > 0 || (this.#spent > 0 && this.#spent + cost > this.#costPerTurn)) return false;
     this.#spent += cost;
@@ -30,7 +30,7 @@ export class TurnQueue {
     return true;
   }
 
-  /** Has the work done on a later turn. */
+  /** Queues the work for a later event loop turn. */
   add(cost: number, work: () => void): void {
     this.#waiting.push({ cost, work });
     this.#plan();

@@ -7,10 +7,10 @@ import { UnknownProducers } from "./unknown-producers.ts";
 
 const PRODUCER = { topic: "topic", partition: 3, producerId: 7 };
 const append = { kind: "append" };
-const refused = (error: number) => ({ kind: "refused", error });
-const notYet = refused(errorCodes.LEADER_NOT_AVAILABLE);
-const outOfOrder = refused(errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER);
-const unknown = refused(errorCodes.UNKNOWN_PRODUCER_ID);
+const rejected = (error: number) => ({ kind: "refused", error });
+const notYet = rejected(errorCodes.LEADER_NOT_AVAILABLE);
+const outOfOrder = rejected(errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER);
+const unknown = rejected(errorCodes.UNKNOWN_PRODUCER_ID);
 
 /** A leader's partition that knows no producer yet. */
 function fixture(options: { logEndOffset?: number; askOthers?: AskOthers } = {}) {
@@ -25,16 +25,16 @@ function fixture(options: { logEndOffset?: number; askOthers?: AskOthers } = {})
     },
     former,
   );
-  /** As the partition does with every batch of a producer that its log does not know. */
+  /** Checks a batch of an unknown producer, as the partition does. */
   const send = (baseSequence: number, producerEpoch = 0) => {
     const sent = batch(baseSequence, producerEpoch);
     const verdict = producers.check(sent);
     producers.decided(sent, verdict.kind === "append" ? "appended" : "refused");
     return verdict;
   };
-  const refuse = (baseSequence: number, producerEpoch = 0) =>
+  const reject = (baseSequence: number, producerEpoch = 0) =>
     producers.decided(batch(baseSequence, producerEpoch), "refused");
-  return { former, send, refuse };
+  return { former, send, refuse: reject };
 }
 
 function batch(baseSequence: number, producerEpoch: number): LeaderBatch {
@@ -43,13 +43,13 @@ function batch(baseSequence: number, producerEpoch: number): LeaderBatch {
 }
 
 describe("UnknownProducers", () => {
-  it("begin a log that never held a record with 0", () => {
+  it("start an empty log with sequence 0", () => {
     const { send } = fixture();
     expect(send(1)).toEqual(unknown);
     expect(send(0)).toEqual(append);
   });
 
-  it("begin it elsewhere only when they come again after they were told that they are unknown", () => {
+  it("start it at another sequence only on a retry after UNKNOWN_PRODUCER_ID", () => {
     const { send } = fixture();
     expect(send(5)).toEqual(unknown);
     expect(send(6)).toEqual(outOfOrder);
@@ -58,27 +58,27 @@ describe("UnknownProducers", () => {
     expect(send(4)).toEqual(append);
   });
 
-  it("overtake no batch that the leader has refused", () => {
-    const { send, refuse } = fixture({ logEndOffset: 9 });
-    refuse(6);
-    refuse(5);
-    refuse(7);
+  it("never overtake a batch that the leader has rejected", () => {
+    const { send, refuse: reject } = fixture({ logEndOffset: 9 });
+    reject(6);
+    reject(5);
+    reject(7);
     expect(send(6)).toEqual(outOfOrder);
     expect(send(5)).toEqual(append);
   });
 
-  it("overtake none across the end of the sequences, and none of a new epoch", () => {
+  it("never overtake across the sequence wraparound or in a new epoch", () => {
     const last = 2 ** 31 - 1;
-    const { send, refuse } = fixture({ logEndOffset: 9 });
-    refuse(last);
+    const { send, refuse: reject } = fixture({ logEndOffset: 9 });
+    reject(last);
     expect(send(0)).toEqual(outOfOrder);
-    refuse(0, 1);
-    expect(send(last)).toEqual(refused(errorCodes.INVALID_PRODUCER_EPOCH));
+    reject(0, 1);
+    expect(send(last)).toEqual(rejected(errorCodes.INVALID_PRODUCER_EPOCH));
     expect(send(1, 1)).toEqual(outOfOrder);
     expect(send(0, 1)).toEqual(append);
   });
 
-  it("begin anywhere in a log that held records, since theirs may be deleted, but have to come twice: one before may be on its way", () => {
+  it("start at any sequence in a used log, but only on a retry, since an earlier batch may be in flight", () => {
     const { send } = fixture({ logEndOffset: 9 });
     expect(send(6)).toEqual(notYet);
     expect(send(7)).toEqual(outOfOrder);
@@ -88,26 +88,26 @@ describe("UnknownProducers", () => {
   });
 });
 
-describe("UnknownProducers of a topic that was deleted and made again", () => {
+describe("UnknownProducers of a recreated topic", () => {
   const next: NextSequence = { producerEpoch: 2, nextSequence: 40 };
 
-  it("go on after what was acknowledged there", () => {
+  it("continue after what was acknowledged in the deleted topic", () => {
     const { former, send } = fixture();
     former.note(PRODUCER, next);
     expect(send(41, 2)).toEqual(unknown);
-    expect(send(40, 1)).toEqual(refused(errorCodes.INVALID_PRODUCER_EPOCH));
+    expect(send(40, 1)).toEqual(rejected(errorCodes.INVALID_PRODUCER_EPOCH));
     expect(send(40, 2)).toEqual(append);
   });
 
-  it("overtake nothing that was not acknowledged there, also where others have written meanwhile", () => {
+  it("never overtake a batch that was not acknowledged there, even after other producers wrote", () => {
     const { former, send } = fixture({ logEndOffset: 9 });
     former.note(PRODUCER, next);
     expect(send(41, 2)).toEqual(notYet);
     expect(send(40, 2)).toEqual(append);
   });
 
-  it("wait for the other nodes to say what they know, and are taken then", () => {
-    const asked: { known: (next: NextSequence) => void; done: (answeredByAll: boolean) => void }[] = [];
+  it("wait for the other nodes' responses, and are then accepted", () => {
+    const asked: { known: (next: NextSequence) => void; done: (allResponded: boolean) => void }[] = [];
     const askOthers: AskOthers = (producer, known, done) => {
       expect(producer).toEqual({ ...PRODUCER, topicId: "new" });
       asked.push({ known, done });
@@ -126,14 +126,14 @@ describe("UnknownProducers of a topic that was deleted and made again", () => {
     expect(send(40, 2)).toEqual(append);
   });
 
-  it("are refused once all other nodes have said that they do not know them", () => {
-    const answers: ((answeredByAll: boolean) => void)[] = [];
-    const { send } = fixture({ askOthers: (_producer, _known, done) => answers.push(done) > 0 });
+  it("are rejected once no other node knows them", () => {
+    const responses: ((allResponded: boolean) => void)[] = [];
+    const { send } = fixture({ askOthers: (_producer, _known, done) => responses.push(done) > 0 });
     expect(send(40)).toEqual(notYet);
-    answers.shift()!(false);
+    responses.shift()!(false);
     expect(send(40)).toEqual(notYet);
-    answers.shift()!(true);
+    responses.shift()!(true);
     expect(send(40)).toEqual(unknown);
-    expect(answers).toEqual([]);
+    expect(responses).toEqual([]);
   });
 });

@@ -1,19 +1,19 @@
 import { isSequenceAfter } from "./former-producers.ts";
 import type { TransactionEnd } from "./transaction-end.ts";
 
-/** Of how many producers a partition remembers that their transactions are being verified. */
+/** Maximum number of pending verifications per partition. */
 const VERIFICATIONS_MAX = 10_000;
 const TRANSACTION_VERSION_2 = 2;
 const EPOCH_MAX = 2 ** 15 - 1;
 
-/** What a batch needs that opens a transaction in a partition, besides the consent of the transaction's coordinator. */
+/** The token that a batch needs, together with the coordinator's confirmation, to open a transaction in a partition. */
 export interface Verification {
   readonly producerId: number;
 }
 
 interface Pending extends Verification {
   producerEpoch: number;
-  /** Of the batches of that epoch that were to be verified. */
+  /** The lowest sequence that needed verification in this epoch. */
   lowestSequence: number;
 }
 
@@ -24,15 +24,15 @@ interface VerifiedBatch {
 }
 
 /**
- * Transactions about whose first batches their coordinators are being asked.
+ * Tracks transactions whose first batch is being verified with the coordinator.
  *
- * Invariant: no marker has come since the coordinator was asked. Else its consent may be that for the transaction before, and the batch would open one
- * that nobody ends (KIP-890, KAFKA-14402).
+ * Invariant: a token is valid only if no marker has arrived since the coordinator was asked. Otherwise the confirmation
+ * could be for the previous transaction, and the batch would open a hanging one (KIP-890, KAFKA-14402).
  */
 export class Verifications {
   readonly #pending = new Map<number, Pending>();
 
-  /** The same object for a producer until its transaction is open, or a marker comes. */
+  /** Returns the same token for a producer until its transaction opens or a marker arrives. */
   begin({ producerId, producerEpoch, baseSequence }: VerifiedBatch): Verification {
     const known = this.#pending.get(producerId);
     if (known === undefined) {
@@ -48,25 +48,26 @@ export class Verifications {
     return known;
   }
 
-  /** Whether nothing has come in between. */
+  /** Whether the token is still current. */
   isValid(producerId: number, verification: Verification | undefined): boolean {
     return verification !== undefined && this.#pending.get(producerId) === verification;
   }
 
-  /** Whether one before it was not verified, or not yet: its producer will send that again. */
+  /** Whether an earlier batch is still unverified, so that the producer will resend it. */
   isOvertaking({ producerId, producerEpoch, baseSequence }: VerifiedBatch): boolean {
     const pending = this.#pending.get(producerId);
     return pending?.producerEpoch === producerEpoch && isSequenceAfter(baseSequence, pending.lowestSequence);
   }
 
-  /** The producer's transaction is open. */
+  /** Called when the producer's transaction opens. */
   opened(producerId: number): void {
     if (this.#pending.size > 0) this.#pending.delete(producerId);
   }
 
   /**
-   * A marker has come; of unknown version where another node has led. From version 2 on it has a later epoch than its transaction: where that is the epoch
-   * of what is being verified, the next transaction has begun, and goes on.
+   * Invalidates the token when a marker arrives. The version is unknown for replicated markers. From version 2 on, a
+   * marker has a higher epoch than its transaction; if that is the epoch being verified, the token belongs to the next
+   * transaction and stays valid.
    */
   ended(end: Pick<TransactionEnd, "producerId" | "producerEpoch"> & { readonly transactionVersion?: number }): void {
     const pending = this.#pending.get(end.producerId);

@@ -1,45 +1,48 @@
-import type { AnswerRoom, ClientConnection } from "../ports.ts";
-import type { RoomTenant } from "./memory-room.ts";
-import type { ResponseRoom } from "./response-room.ts";
+import type { ClientConnection, ResponseMemoryBudget } from "../ports.ts";
+import type { PoolMember } from "./memory-pool.ts";
+import type { ResponseMemoryPool } from "./response-memory-pool.ts";
 
-/** So much cannot lie in the buffers of the two systems between: who has taken more has read it. */
-const TAKEN_BYTES_KNOWN = 8 * 1024 * 1024;
+/** More than the socket buffers at both ends can hold, so a client that has accepted this much is reading. */
+const PROVEN_READER_BYTES = 8 * 1024 * 1024;
 
 export interface ClientReaderOptions {
   readonly connection: ClientConnection;
-  readonly room: ResponseRoom;
-  /** Whether the next request, which has not been taken, is another fetch. */
+  readonly pool: ResponseMemoryPool;
+  /** Whether the next queued request is another fetch. */
   readonly hasNextFetch: () => boolean;
-  /** Requests may be taken that had to wait. */
-  readonly goOn: () => void;
+  /** Resumes dispatching queued requests. */
+  readonly resume: () => void;
   readonly close: (reason: string) => void;
 }
 
-/** One client as far as it reads: what is written to it, what it has not taken, and the fetches that wait until there is memory for their answers. */
-export class ClientReader implements RoomTenant, AnswerRoom {
+/**
+ * The response side of one connection: accounts for its response bytes in the {@link ResponseMemoryPool}, tracks
+ * whether the client reads them, and queues its fetches while memory is short.
+ */
+export class ClientReader implements PoolMember, ResponseMemoryBudget {
   #options: ClientReaderOptions;
   readonly #waiting: (() => void)[] = [];
-  /** Of responses that are ready, and not written. */
+  /** Bytes of responses that are ready but not written. */
   #readyBytes = 0;
-  /** Written, and not taken by the client yet, as far as that is too much. */
+  /** Bytes written while the socket was congested. They are released when it drains. */
   #unsentBytes = 0;
   #isCongested = false;
-  /** It has sent its request when it had all answers. */
-  #asksAfresh = false;
-  #wasAnswered = false;
-  #hasAskedAgain = false;
-  #hasTurn = false;
+  /** Whether the current fetch was sent with no other request outstanding. */
+  #isIdleFetch = false;
+  #hasCompletedFetch = false;
+  #hasFetchedAgain = false;
+  #hasGrant = false;
 
   constructor(options: ClientReaderOptions) {
     this.#options = options;
-    options.room.enter(this);
+    options.pool.enter(this);
   }
 
   get readyBytes(): number {
     return this.#readyBytes;
   }
 
-  /** It does not take what was written, or waits for memory: no request of it is taken. */
+  /** Whether dispatching must pause, because the socket is congested or a fetch is waiting for memory. */
   get isBusy(): boolean {
     return this.#isCongested || this.#waiting.length > 0;
   }
@@ -48,25 +51,28 @@ export class ClientReader implements RoomTenant, AnswerRoom {
     return this.#isCongested;
   }
 
-  /** Clients ask for more records when they have read what they asked for before. Those that do not read can only ask ahead. */
-  get isKnown(): boolean {
-    return this.#hasAskedAgain || this.movedBytes > TAKEN_BYTES_KNOWN;
+  /**
+   * A real consumer fetches again after it has read the previous response. A client that does not read can only
+   * pipeline.
+   */
+  get isProvenReader(): boolean {
+    return this.#hasFetchedAgain || this.movedBytes > PROVEN_READER_BYTES;
   }
 
-  get asksAhead(): boolean {
+  get isPipelining(): boolean {
     return this.#options.hasNextFetch();
   }
 
   get bytesMax(): number {
-    const { room } = this.#options;
-    if (!room.isShortFor(this)) return Number.POSITIVE_INFINITY;
-    return this.#asksAfresh && !this.asksAhead
-      ? Math.max(0, room.smallBytes - this.#readyBytes - this.#unsentBytes)
+    const { pool } = this.#options;
+    if (!pool.isShortFor(this)) return Number.POSITIVE_INFINITY;
+    return this.#isIdleFetch && !this.isPipelining
+      ? Math.max(0, pool.smallBytes - this.#readyBytes - this.#unsentBytes)
       : 0;
   }
 
   get turnBytesMax(): number {
-    return this.#options.room.stepBytes;
+    return this.#options.pool.stepBytes;
   }
 
   get idleBytes(): number {
@@ -77,74 +83,75 @@ export class ClientReader implements RoomTenant, AnswerRoom {
     return this.#options.connection.takenBytes ?? 0;
   }
 
-  /** A fetch has come, and nothing else is under way. */
-  asksAgain(): void {
-    this.#asksAfresh = true;
-    if (!this.#wasAnswered) return;
-    this.#hasAskedAgain = true;
-    this.#options.room.settle(this);
+  /** Called when a fetch arrives while no other request is outstanding. */
+  onIdleFetch(): void {
+    this.#isIdleFetch = true;
+    if (!this.#hasCompletedFetch) return;
+    this.#hasFetchedAgain = true;
+    this.#options.pool.settle(this);
   }
 
   wait(proceed: () => void): void {
     this.#waiting.push(proceed);
-    if (!this.#isCongested) this.#options.room.wait(this);
+    if (!this.#isCongested) this.#options.pool.wait(this);
   }
 
   proceed(): void {
-    // Who has not taken its last answer comes again when it has.
+    // A congested connection rejoins the queue when its socket drains.
     if (this.#isCongested) return;
-    this.#hasTurn = true;
+    this.#hasGrant = true;
     this.#waiting.shift()?.();
-    if (this.#waiting.length > 0) this.#options.room.wait(this);
-    this.#options.goOn();
+    if (this.#waiting.length > 0) this.#options.pool.wait(this);
+    this.#options.resume();
   }
 
   ready(bytes: number): void {
     this.#readyBytes += bytes;
-    this.#options.room.take(bytes);
+    this.#options.pool.acquire(bytes);
   }
 
-  /** @param isTaken The system has taken all that was written. */
+  /** @param isTaken Whether the kernel accepted all written bytes. */
   written(bytes: number, isTaken: boolean): void {
-    const { room } = this.#options;
+    const { pool } = this.#options;
     this.#readyBytes -= bytes;
-    this.#wasAnswered = this.#asksAfresh;
-    this.#asksAfresh = false;
+    this.#hasCompletedFetch = this.#isIdleFetch;
+    this.#isIdleFetch = false;
     if (!isTaken) {
-      SIMULATION: globalThis.chronikSometimes?.("a client reads more slowly than it is answered");
+      SIMULATION: globalThis.chronikSometimes?.("a client reads responses too slowly");
       this.#isCongested = true;
       this.#unsentBytes += bytes;
-    } else if (this.#hasTurn) room.lend(this, bytes);
-    else room.give(bytes);
-    this.#hasTurn = false;
+    } else if (this.#hasGrant) pool.holdUntilRead(this, bytes);
+    else pool.release(bytes);
+    this.#hasGrant = false;
   }
 
   drained(): void {
     this.#isCongested = false;
-    this.#options.room.give(this.#unsentBytes);
+    this.#options.pool.release(this.#unsentBytes);
     this.#unsentBytes = 0;
-    if (this.#waiting.length > 0) this.#options.room.wait(this);
+    if (this.#waiting.length > 0) this.#options.pool.wait(this);
   }
 
   /** Moves the connection and the bytes it holds to another pool. No fetch may be waiting. */
-  moveTo(room: ResponseRoom): void {
+  moveTo(pool: ResponseMemoryPool): void {
     this.end();
-    this.#options = { ...this.#options, room };
-    room.enter(this);
-    room.take(this.#readyBytes + this.#unsentBytes);
+    this.#options = { ...this.#options, pool };
+    pool.enter(this);
+    pool.acquire(this.#readyBytes + this.#unsentBytes);
   }
 
-  /** The connection is closed. */
+  /** Called when the connection closes. */
   end(): void {
-    const { room } = this.#options;
+    const { pool } = this.#options;
     this.#waiting.length = 0;
-    room.leave(this);
-    room.give(this.#readyBytes + this.#unsentBytes);
+    pool.leave(this);
+    pool.release(this.#readyBytes + this.#unsentBytes);
   }
 
   evict(): void {
     this.#options.close(
-      `it does not read its responses, which hold ${this.idleBytes} bytes that other clients wait for (queued.max.response.bytes)`,
+      `it does not read its responses, which hold ${this.idleBytes} bytes that other clients wait for ` +
+        "(queued.max.response.bytes)",
     );
   }
 }

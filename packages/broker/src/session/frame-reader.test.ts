@@ -14,7 +14,7 @@ function concatenate(parts: readonly Uint8Array[]): Uint8Array {
 }
 
 describe("FrameReader", () => {
-  it("returns the same frames however the stream is cut", () => {
+  it("returns the same frames however the stream is split", () => {
     fc.assert(
       fc.property(
         fc.array(fc.uint8Array({ maxLength: 40 }), { maxLength: 8 }),
@@ -37,7 +37,7 @@ describe("FrameReader", () => {
     );
   });
 
-  it("takes the rest of a large frame in the buffer that it hands on, once enough has come to believe its length", () => {
+  it("receives the rest of a large frame in place, once enough has arrived to trust its length", () => {
     const payload = Uint8Array.from({ length: 160_000 }, (_, at) => at % 251);
     const stream = framed(payload);
     const reader = new FrameReader(1_000_000);
@@ -60,13 +60,13 @@ describe("FrameReader", () => {
 
   it.each([
     ["TLS", "16030102000100", /speaks TLS to a plaintext listener: set security.protocol=PLAINTEXT/],
-    ["HTTP", "474554202f20", /speaks HTTP to a listener for Kafka clients/],
-    ["nothing that is known", "7f7f7f7f7f7f", /the request has 2139062143 bytes; socket.request.max.bytes is 1000/],
-  ])("says so where a client speaks %s", (_, hex, words) => {
+    ["HTTP", "474554202f20", /speaks HTTP to a Kafka listener/],
+    ["an unknown protocol", "7f7f7f7f7f7f", /the request has 2139062143 bytes; socket.request.max.bytes is 1000/],
+  ])("reports a client that speaks %s", (_, hex, words) => {
     expect(() => new FrameReader(1000).push(Buffer.from(hex, "hex"), () => {})).toThrow(words);
   });
 
-  it("knows them also where a request may be as large, but only by the first bytes of a connection", () => {
+  it("detects other protocols even with a large size limit, but only at the start of a connection", () => {
     const tls = Buffer.from("16030102000100", "hex");
     expect(() => new FrameReader(2 ** 31 - 1).push(tls, () => {})).toThrow(/speaks TLS/);
     const request = framed(Uint8Array.of(1, 2));
@@ -77,7 +77,7 @@ describe("FrameReader", () => {
     }
   });
 
-  it("copies a large frame as it comes, into a buffer that is no larger than what has arrived allows", () => {
+  it("copies a large frame incrementally, into a buffer proportional to the bytes received", () => {
     const reader = new FrameReader(1e8);
     const payload = new Uint8Array(3_000_000);
     for (let at = 0; at < payload.length; at++) payload[at] = at * 7;
@@ -90,7 +90,7 @@ describe("FrameReader", () => {
     expect(seen.map(({ length }) => length)).toEqual([3_000_000, 5]);
   });
 
-  it("refuses a length over the limit, also when it comes byte by byte, before the frame arrives", () => {
+  it("rejects an excessive length before the frame arrives, even if it is sent byte by byte", () => {
     const reader = new FrameReader(100);
     const announce = new Uint8Array([0, 0, 0, 101]);
     expect(() => reader.push(announce, () => {})).toThrow(FrameError);
@@ -99,7 +99,7 @@ describe("FrameReader", () => {
     expect(() => slow.push(announce.subarray(3), () => {})).toThrow(/101 bytes; socket.request.max.bytes is 100/);
   });
 
-  it("refuses a negative length", () => {
+  it("rejects a negative length", () => {
     expect(() => new FrameReader(100).push(new Uint8Array([255, 0, 0, 0, 1]), () => {})).toThrow(FrameError);
   });
 });

@@ -1,15 +1,18 @@
 import { foreignProtocol } from "./foreign-protocol.ts";
 
-/** Of the length before each frame. */
+/** Size of the length prefix of a frame. */
 export const LENGTH_BYTES = 4;
-/** What the first bytes of other protocols would be the length of is never less. Where requests may be so large, only the first one is judged by it. */
+/**
+ * The first bytes of TLS and HTTP decode to at least this length. If the size limit allows such requests, only the
+ * first frame is checked against it.
+ */
 const FOREIGN_BYTES_MIN = 0x1603_0000;
-/** From this size on a frame gets its buffer before it is whole: it is more than one read of a socket brings. */
+/** Frames of this size need more than one socket read and get their buffer before they are complete. */
 const LARGE_FRAME_BYTES = 64 * 1024;
-/** That is so many times as much as has arrived by then. */
+/** That buffer is at most this many times the size of the bytes received. */
 const AHEAD_MAX = 16;
 
-/** Why a connection's bytes cannot be understood any more. */
+/** The connection's byte stream is invalid. */
 export class FrameError extends Error {
   override readonly name = "FrameError";
   readonly code = "INVALID_FRAME";
@@ -17,41 +20,44 @@ export class FrameError extends Error {
 }
 
 /**
- * Cuts a byte stream into Kafka's frames: a four-byte length, then that many bytes.
+ * Splits a byte stream into Kafka frames: a four-byte length, then that many bytes.
  *
- * A frame that arrives in one piece is a view into that piece; one that arrives in several is copied together once: a small one when it
- * is complete, a large one as it comes, since to copy 100 MB at once takes 80 ms. What is allocated is in proportion to what has arrived, and not to
- * what has been announced.
+ * A frame that arrives in one read is a view of that read. Otherwise it is copied once: a small frame when it is
+ * complete, a large one incrementally, because copying 100 MB at once takes 80 ms. Allocation is proportional to the
+ * bytes received, not to the announced length.
  */
 export class FrameReader {
   readonly #frameBytesMax: number;
   readonly #allocate: (sizeBytes: number) => Uint8Array;
   #pieces: Uint8Array[] = [];
-  /** Of a large frame, its length included: what is buffered lies at its start, and in no piece. */
+  /** The buffer of a large frame, including its length. If set, it holds all buffered bytes. */
   #large: Uint8Array | null = null;
   #buffered = 0;
-  /** The client has sent a frame, so it speaks Kafka's protocol. */
+  /** Whether a frame has been read, which shows that the client speaks the Kafka protocol. */
   #hasRead = false;
-  /** The limit for clients that have to sign in, until they have. */
-  strangerBytesMax = Number.POSITIVE_INFINITY;
+  /** The frame size limit until the client has authenticated. */
+  unauthenticatedBytesMax = Number.POSITIVE_INFINITY;
 
-  /** @param allocate A buffer of so many bytes, whose contents may be anything. */
+  /** @param allocate Returns a buffer of the given size, which may be uninitialized. */
   constructor(frameBytesMax: number, allocate = (sizeBytes: number): Uint8Array => new Uint8Array(sizeBytes)) {
     this.#frameBytesMax = frameBytesMax;
     this.#allocate = allocate;
   }
 
-  /** What has arrived of a frame that is not whole. */
+  /** Bytes received of an incomplete frame. */
   get bufferedBytes(): number {
     return this.#buffered;
   }
 
-  /** What is missing of a large frame: a piece that is read into its start is not copied. */
+  /** The unfilled part of a large frame. Data read directly into its start is not copied. */
   get receiveBuffer(): Uint8Array | null {
     return this.#large?.subarray(this.#buffered) ?? null;
   }
 
-  /** Takes bytes as they come. Calls `onFrame` for each frame, without its length. Throws {@link FrameError} on a length out of range. */
+  /**
+   * Consumes received bytes and calls `onFrame` for each frame, without its length. Throws {@link FrameError} if a
+   * length is out of range.
+   */
   push(bytes: Uint8Array, onFrame: (frame: Uint8Array) => void): void {
     let rest = bytes;
     if (this.#buffered > 0) {
@@ -60,7 +66,7 @@ export class FrameReader {
       this.#keep(rest.subarray(0, wanted));
       rest = rest.subarray(wanted);
       if (this.#buffered > LENGTH_BYTES || this.#missingBytes() === 0) onFrame(this.#take());
-      // Only the length was complete: go on with the frame itself.
+      // Only the length is complete; continue with the frame.
       else return this.push(rest, onFrame);
     }
     while (rest.byteLength >= LENGTH_BYTES) {
@@ -73,13 +79,13 @@ export class FrameReader {
     if (rest.byteLength > 0) this.#keep(rest);
   }
 
-  /** Bytes until the length, or after that the frame, is complete. */
+  /** Bytes needed to complete the length or, after that, the frame. */
   #missingBytes(): number {
     if (this.#buffered < LENGTH_BYTES) return LENGTH_BYTES - this.#buffered;
     return LENGTH_BYTES + this.#lengthAt(this.#head()) - this.#buffered;
   }
 
-  /** The first piece, made to hold the whole length. */
+  /** Returns the first piece, merged if necessary to contain the whole length. */
   #head(): Uint8Array {
     if (this.#large !== null) return this.#large;
     if (this.#pieces[0]!.byteLength < LENGTH_BYTES) this.#pieces = [this.#join(this.#buffered)];
@@ -109,9 +115,9 @@ export class FrameReader {
 
   #lengthAt(bytes: Uint8Array): number {
     const length = this.#announcedAt(bytes);
-    if (length <= this.strangerBytesMax) return length;
-    const limit = `sasl.server.max.receive.size is ${this.strangerBytesMax}`;
-    throw new FrameError(`the request has ${length} bytes, and the client has not signed in; ${limit}`);
+    if (length <= this.unauthenticatedBytesMax) return length;
+    const limit = `sasl.server.max.receive.size is ${this.unauthenticatedBytesMax}`;
+    throw new FrameError(`the request has ${length} bytes, and the client has not authenticated; ${limit}`);
   }
 
   #announcedAt(bytes: Uint8Array): number {
@@ -125,7 +131,7 @@ export class FrameReader {
     return length;
   }
 
-  /** The pieces one after the other, in a buffer of so many bytes. */
+  /** Concatenates the pieces into a buffer of `totalBytes`. */
   #join(totalBytes: number): Uint8Array {
     const whole = this.#allocate(totalBytes);
     let position = 0;

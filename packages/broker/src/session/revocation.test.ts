@@ -7,7 +7,7 @@ import { LEVELS } from "../metadata/feature-level.ts";
 import type { MetadataImage } from "../metadata/image.ts";
 import { deletionCount, type ScramMechanism, scramChanges, scramUsers } from "../metadata/scram-credentials.ts";
 import { decodeSnapshot, encodeSnapshot } from "../metadata/snapshot-codec.ts";
-import type { SignIn } from "../ports.ts";
+import type { SaslProvider } from "../ports.ts";
 import { inspectNode } from "../testing/index.ts";
 import { SimConnection } from "../testing/sim-connection.ts";
 import { SimNode } from "../testing/sim-node.ts";
@@ -18,7 +18,7 @@ const OWNER = "User:alice";
 const TOKEN = { owner: OWNER, requester: OWNER, renewers: [], issuedAtMs: 0, maxMs: 9e12, expiresAtMs: 9e12 };
 
 /** Accepts the user name that the client sends. The name "token" stands for alice's delegation token. */
-const signIn: SignIn = {
+const signIn: SaslProvider = {
   mechanisms: [SHA_256, SHA_512],
   begin: () => ({
     next(message, done) {

@@ -1,7 +1,7 @@
 import { delegationToken } from "../metadata/delegation-tokens.ts";
 import type { MetadataImage } from "../metadata/image.ts";
 import { credentialVersion } from "../metadata/scram-credentials.ts";
-import type { SignIn } from "../ports.ts";
+import type { SaslProvider } from "../ports.ts";
 
 /** The credential that a client authenticated with. */
 export interface UsedCredential {
@@ -29,7 +29,7 @@ export function mayRevoke({ before, after }: ImageChange): boolean {
  * Returns why a credential that was valid in `before` is revoked in `after`, or null if it is still valid.
  * A password change revokes nothing, so that passwords can be rotated without disconnecting clients.
  */
-export function whyRevoked(used: UsedCredential, { before, after }: ImageChange, signIn: SignIn): string | null {
+export function whyRevoked(used: UsedCredential, { before, after }: ImageChange, signIn: SaslProvider): string | null {
   const { principal, mechanism, delegationTokenId } = used;
   if (delegationTokenId !== undefined) {
     if (delegationToken(after, delegationTokenId) !== undefined) return null;

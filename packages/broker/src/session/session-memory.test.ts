@@ -10,7 +10,7 @@ import {
 import { describe, expect, it } from "vitest";
 import { type Handler, handler } from "../handlers/handler.ts";
 import { EMPTY_IMAGE } from "../metadata/image.ts";
-import type { Credentials, SignIn } from "../ports.ts";
+import type { Credentials, SaslProvider } from "../ports.ts";
 import { RecordingConnection, RecordingLogger } from "../testing/recording-connection.ts";
 import { ManualTurns } from "../testing/turns.ts";
 import { Session } from "./session.ts";
@@ -20,7 +20,7 @@ import { UNAUTHENTICATED_BYTES_MAX, UNAUTHENTICATED_REQUESTS_MAX } from "./unaut
 const KB = 1024;
 const MEMORY_BYTES = 1024 * KB;
 const READ_BYTES = 64 * KB;
-/** Three of them fill the memory. */
+/** Three of these fill the pool. */
 const LARGE = fetchOf(300 * KB);
 const SMALL = fetchOf(KB);
 
@@ -41,13 +41,13 @@ function produceOf(sizeBytes: number): Uint8Array {
   return request(produce, { acks: 1, timeoutMs: 1, topicData: [{ name: "t", partitionData }] });
 }
 
-/** Of so many bytes of records. */
+/** Builds a fetch for this many bytes of records. */
 function fetchOf(sizeBytes: number): Uint8Array {
   const waits = { maxWaitMs: 1, minBytes: 1, maxBytes: sizeBytes };
   return request(fetch, { ...waits, isolationLevel: 0, sessionEpoch: 0, topics: [] });
 }
 
-/** A node that answers everything at once, and has little memory for it. */
+/** A node that responds immediately and has small memory pools. */
 class Node {
   readonly turns = new ManualTurns();
   readonly memory = new SessionMemory({
@@ -61,10 +61,10 @@ class Node {
     [
       fetch.key,
       handler(fetch, ({ maxBytes }, { room }, respond) => {
-        const answer = { partitionIndex: 0, errorCode: 0, highWatermark: 1, abortedTransactions: null };
+        const response = { partitionIndex: 0, errorCode: 0, highWatermark: 1, abortedTransactions: null };
         const records = new Uint8Array(maxBytes);
         const send = () =>
-          respond({ errorCode: 0, sessionId: 0, responses: [{ topic: "t", partitions: [{ ...answer, records }] }] });
+          respond({ errorCode: 0, sessionId: 0, responses: [{ topic: "t", partitions: [{ ...response, records }] }] });
         if (maxBytes <= room!.bytesMax) send();
         else room!.wait(send);
       }) as unknown as Handler,
@@ -82,7 +82,7 @@ class Node {
     return new Session({ connection, handlers: this.#handlers, requestBytesMax: 1e8, timers, logger, memory, signIn });
   }
 
-  /** Lets clients send as long as one of them can; then time passes. */
+  /** Lets the clients send until all are paused, then advances the time. */
   run(clients: readonly Client[], ms: number): void {
     for (let passedMs = 0; passedMs < ms; passedMs += 100) {
       while (clients.map((client) => client.send()).includes(true)) {
@@ -94,7 +94,7 @@ class Node {
   }
 }
 
-/** Only counts what is written to it. */
+/** Counts written bytes without storing them. */
 class CountingConnection extends RecordingConnection {
   takenBytes = 0;
 
@@ -104,20 +104,20 @@ class CountingConnection extends RecordingConnection {
   }
 }
 
-/** Sends requests as long as it is read from. */
+/** Sends requests while its connection is not paused. */
 class Client {
   readonly connection = new CountingConnection();
   readonly session: Session;
   authentications = 0;
   #rest: Uint8Array;
 
-  constructor(node: Node, bytes: Uint8Array, signIn?: SignIn) {
+  constructor(node: Node, bytes: Uint8Array, signIn?: SaslProvider) {
     if (signIn !== undefined) Object.assign(this.connection, { signIn, authenticated: () => this.authentications++ });
     this.session = node.accept(this.connection);
     this.#rest = bytes;
   }
 
-  get answers(): number {
+  get responseCount(): number {
     return this.connection.writes.length;
   }
 
@@ -133,33 +133,33 @@ class Client {
   }
 }
 
-describe("the memory for requests", () => {
-  it("is enough for any number of clients, and for a request that is larger than all of it", () => {
+describe("the request memory pool", () => {
+  it("serves any number of clients, and a request larger than the pool", () => {
     const node = new Node();
     const clients = Array.from({ length: 40 }, () => new Client(node, produceOf(400 * KB)));
     clients.push(new Client(node, produceOf(3000 * KB)));
     node.run(clients, 5000);
-    expect(clients.map(({ answers }) => answers)).toEqual(clients.map(() => 1));
+    expect(clients.map(({ responseCount }) => responseCount)).toEqual(clients.map(() => 1));
     expect(node.mostUsedBytes).toBeLessThan(MEMORY_BYTES + 3000 * KB + clients.length * READ_BYTES);
     expect([node.memory.requests.used, node.memory.responses.used]).toEqual([0, 0]);
   });
 
-  it("is taken from clients that stop in the middle of a request; small requests go on meanwhile", () => {
+  it("evicts clients that stall in the middle of a request, while small requests continue", () => {
     const node = new Node();
     const halves = Array.from({ length: 10 }, () => new Client(node, produceOf(400 * KB).subarray(0, 380 * KB)));
     node.run(halves, 100);
     expect(node.memory.requests.isFull).toBe(true);
     const small = new Client(node, produceOf(100));
     node.run([small], 100);
-    expect(small.answers).toBe(1);
+    expect(small.responseCount).toBe(1);
     const whole = Array.from({ length: 10 }, () => new Client(node, produceOf(400 * KB)));
     for (let second = 1; second <= 60; second++) {
       node.run([...halves, ...whole], 1000);
       small.ask(produceOf(100));
       node.run([small], 100);
-      expect(small.answers).toBe(1 + second);
+      expect(small.responseCount).toBe(1 + second);
     }
-    expect(whole.map(({ answers }) => answers)).toEqual(whole.map(() => 1));
+    expect(whole.map(({ responseCount }) => responseCount)).toEqual(whole.map(() => 1));
     const reasons = halves.flatMap(({ connection }) => connection.closeReason ?? []);
     expect(reasons.length).toBeGreaterThan(0);
     expect(reasons[0]).toContain("queued.max.request.bytes");
@@ -167,19 +167,19 @@ describe("the memory for requests", () => {
   });
 });
 
-describe("the memory for responses", () => {
-  /** They have asked, and read nothing. */
-  function deafClients(node: Node, count: number): Client[] {
+describe("the response memory pool", () => {
+  /** Creates clients that fetch and never read. */
+  function stalledClients(node: Node, count: number): Client[] {
     const deaf = Array.from({ length: count }, () => new Client(node, LARGE));
     for (const { connection } of deaf) connection.hasRoom = false;
     node.run(deaf, 100);
     return deaf;
   }
 
-  it("is not needed for small answers, and kept for those who read, whatever others leave unread", () => {
+  it("lets small responses through and keeps a reserve for clients that read", () => {
     const node = new Node();
-    const deaf = deafClients(node, 200);
-    expect(deaf.filter(({ answers }) => answers === 1)).toHaveLength(3);
+    const deaf = stalledClients(node, 200);
+    expect(deaf.filter(({ responseCount }) => responseCount === 1)).toHaveLength(3);
     const small = new Client(node, SMALL);
     const reader = new Client(node, SMALL);
     node.run([small, reader], 100);
@@ -187,29 +187,29 @@ describe("the memory for responses", () => {
       small.ask(SMALL);
       reader.ask(LARGE);
       node.run([small, reader], 100);
-      expect([small.answers, reader.answers]).toEqual([1 + round, 1 + round]);
+      expect([small.responseCount, reader.responseCount]).toEqual([1 + round, 1 + round]);
       node.run(deaf, 4900);
       expect(node.memory.responses.used).toBeLessThan(2 * MEMORY_BYTES);
     }
   });
 
-  it("is taken from clients that do not read, and given to those that wait, one after the other", () => {
+  it("evicts clients that do not read, and admits waiters one at a time", () => {
     const node = new Node();
-    const deaf = deafClients(node, 6);
+    const deaf = stalledClients(node, 6);
     const consumer = new Client(node, LARGE);
     const producer = new Client(node, produceOf(100));
     node.run([consumer, producer], 1000);
-    expect([consumer.answers, producer.answers]).toEqual([0, 1]);
+    expect([consumer.responseCount, producer.responseCount]).toEqual([0, 1]);
     node.run([consumer], 30_000);
-    expect(consumer.answers).toBe(1);
+    expect(consumer.responseCount).toBe(1);
     expect(deaf[0]!.connection.closeReason).toContain("queued.max.response.bytes");
     node.run([consumer], 30_000);
     expect([consumer.connection.closeReason, node.memory.responses.isFull]).toEqual([null, false]);
   });
 
-  it("is kept by clients that read steadily, however slowly, as long as somebody else gets on", () => {
+  it("does not evict slow but steady readers while other clients make progress", () => {
     const node = new Node();
-    const [slow, ...deaf] = deafClients(node, 40);
+    const [slow, ...deaf] = stalledClients(node, 40);
     for (let second = 0; second < 60; second++) {
       slow!.connection.takenBytes += 3 * KB;
       node.run(deaf, 1000);
@@ -218,25 +218,25 @@ describe("the memory for responses", () => {
     expect(deaf.filter(({ connection }) => connection.closeReason !== null).length).toBeGreaterThan(5);
   });
 
-  it("goes to clients that ask ahead when all others have got theirs, and then little of it", () => {
+  it("admits pipelining clients last, and with little memory", () => {
     const node = new Node();
     const many = Buffer.concat(new Array(50).fill(LARGE));
-    // The system takes whatever is written to them.
+    // The kernel accepts everything written to these clients.
     const ahead = Array.from({ length: 20 }, () => new Client(node, many));
     node.run(ahead, 30_000);
-    const answers = () => ahead.reduce((sum, client) => sum + client.answers, 0);
-    const before = answers();
+    const responses = () => ahead.reduce((sum, client) => sum + client.responseCount, 0);
+    const before = responses();
     const patient = new Client(node, LARGE);
     node.run([patient, ...ahead], 100);
-    expect(patient.answers).toBe(1);
+    expect(patient.responseCount).toBe(1);
     node.run(ahead, 60_000);
-    expect(answers() - before).toBeGreaterThan(3);
-    expect(answers() - before).toBeLessThan(10);
+    expect(responses() - before).toBeGreaterThan(3);
+    expect(responses() - before).toBeLessThan(10);
   });
 
-  it("is taken from the slowest where nobody else gets on", () => {
+  it("evicts the slowest readers if other clients make no progress", () => {
     const node = new Node();
-    const slow = deafClients(node, 3);
+    const slow = stalledClients(node, 3);
     const consumer = new Client(node, LARGE);
     const pass = (seconds: number, bytes: number) => {
       for (let second = 0; second < seconds; second++) {
@@ -245,14 +245,17 @@ describe("the memory for responses", () => {
       }
     };
     pass(40, 200 * KB);
-    expect([consumer.answers, slow.map(({ connection }) => connection.closeReason)]).toEqual([0, slow.map(() => null)]);
+    expect([consumer.responseCount, slow.map(({ connection }) => connection.closeReason)]).toEqual([
+      0,
+      slow.map(() => null),
+    ]);
     pass(40, KB);
-    expect(consumer.answers).toBe(1);
+    expect(consumer.responseCount).toBe(1);
   });
 });
 
 describe("unauthenticated connections", () => {
-  const sasl: SignIn = {
+  const sasl: SaslProvider = {
     mechanisms: ["ANY"],
     begin: () => ({
       next: (_message, done) => done({ kind: "signedIn", answer: new Uint8Array(0), principal: "User:alice" }),
@@ -273,10 +276,10 @@ describe("unauthenticated connections", () => {
     expect([client.authentications, node.mostUsedBytes < 10 * KB]).toEqual([1, true]);
     expect(countOpen(stalled)).toBeLessThanOrEqual(UNAUTHENTICATED_BYTES_MAX / (480 * KB));
     expect(countOpen(stalled)).toBeGreaterThan(20);
-    const before = client.answers;
+    const before = client.responseCount;
     client.ask(produceOf(600 * KB));
     node.run([client], 100);
-    expect([client.answers - before, client.connection.closeReason]).toEqual([1, null]);
+    expect([client.responseCount - before, client.connection.closeReason]).toEqual([1, null]);
   });
 
   it("are charged for many tiny reads", () => {
@@ -294,7 +297,7 @@ describe("unauthenticated connections", () => {
     expect([requests.used, responses.used > 0]).toEqual([10 * KB, true]);
     expect([unauthenticated.requests.used, unauthenticated.responses.used]).toEqual([0, 0]);
     client.session.closed();
-    expect([requests.used, requests.underWayBytes, responses.used]).toEqual([0, 0, 0]);
+    expect([requests.used, requests.inFlightBytes, responses.used]).toEqual([0, 0, 0]);
   });
 
   it("get a limited number of responses, which take no shared memory", () => {
@@ -303,7 +306,7 @@ describe("unauthenticated connections", () => {
     const client = new Client(node, Buffer.concat(new Array(UNAUTHENTICATED_REQUESTS_MAX).fill(versions)), sasl);
     client.connection.hasRoom = false;
     node.run([client], 100);
-    expect([client.answers, client.connection.closeReason, node.memory.responses.used]).toEqual([1, null, 0]);
+    expect([client.responseCount, client.connection.closeReason, node.memory.responses.used]).toEqual([1, null, 0]);
     client.session.drained();
     client.session.data(versions);
     expect(client.connection.closeReason).toBe("the client sent more than 32 requests without authenticating");

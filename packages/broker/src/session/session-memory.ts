@@ -1,12 +1,12 @@
 import type { Timers } from "../ports.ts";
-import { RequestRoom } from "./request-room.ts";
-import { ResponseRoom } from "./response-room.ts";
+import { RequestMemoryPool } from "./request-memory-pool.ts";
+import { ResponseMemoryPool } from "./response-memory-pool.ts";
 import { UnauthenticatedMemory } from "./unauthenticated-memory.ts";
 
-/** What a connection brings with one or two reads. */
+/** The size of one or two socket reads. */
 const READ_BYTES = 128 * 1024;
-/** What one fetch is answered with at most when its turn has come, a larger batch aside. */
-const TURN_BYTES = 1024 * 1024;
+/** Maximum size of an admitted fetch's response, unless a single batch is larger. */
+const GRANT_BYTES = 1024 * 1024;
 
 export interface SessionMemoryOptions {
   readonly requestBytesMax?: number | undefined;
@@ -14,18 +14,18 @@ export interface SessionMemoryOptions {
   readonly timers: Timers;
 }
 
-/** What all client connections of a node may take in memory together. */
+/** The memory pools shared by all client connections of a node. */
 export class SessionMemory {
-  readonly requests: RequestRoom;
-  readonly responses: ResponseRoom;
+  readonly requests: RequestMemoryPool;
+  readonly responses: ResponseMemoryPool;
   readonly unauthenticated: UnauthenticatedMemory;
 
   constructor(options: SessionMemoryOptions) {
     const { requestBytesMax = Number.POSITIVE_INFINITY, responseBytesMax = Number.POSITIVE_INFINITY, timers } = options;
-    this.requests = new RequestRoom({ bytesMax: requestBytesMax, stepBytes: READ_BYTES, timers });
-    this.responses = new ResponseRoom({
+    this.requests = new RequestMemoryPool({ bytesMax: requestBytesMax, stepBytes: READ_BYTES, timers });
+    this.responses = new ResponseMemoryPool({
       bytesMax: responseBytesMax,
-      stepBytes: TURN_BYTES,
+      stepBytes: GRANT_BYTES,
       timers,
     });
     this.unauthenticated = new UnauthenticatedMemory(timers);

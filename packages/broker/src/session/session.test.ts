@@ -15,17 +15,17 @@ import { RecordingConnection, RecordingLogger } from "../testing/recording-conne
 import { ManualTurns } from "../testing/turns.ts";
 import { Session } from "./session.ts";
 
-type Answer = (response: { errorCode: number } | null) => void;
+type Respond = (response: { errorCode: number } | null) => void;
 
-/** A session whose Heartbeat requests are answered by the test. */
+/** A session whose Heartbeat requests the test completes. */
 function fixture() {
   const connection = new RecordingConnection();
   const logger = new RecordingLogger();
   const turns = new ManualTurns();
-  const asked: { groupId: string; context: RequestContext; answer: Answer }[] = [];
+  const asked: { groupId: string; context: RequestContext; respond: Respond }[] = [];
   const heartbeatHandler = handler(heartbeat, (request, context, respond) => {
     if (request.groupId === "throw") throw new Error("a bug");
-    asked.push({ groupId: request.groupId, context, answer: respond as Answer });
+    asked.push({ groupId: request.groupId, context, respond: respond as Respond });
   });
   const handlers = new Map<number, Handler>([[heartbeat.key, heartbeatHandler as unknown as Handler]]);
   const source = { options: { clusterId: "c", nodeId: 1 }, image: () => ({ featureLevel: 1 }) };
@@ -43,7 +43,7 @@ function beat(correlationId: number, groupId = "g"): Uint8Array {
   return bytesOf({ api: heartbeat, version: 0, correlationId, clientId: "test", body } as never);
 }
 
-function answers(connection: RecordingConnection): { correlationId: number; errorCode: number }[] {
+function responses(connection: RecordingConnection): { correlationId: number; errorCode: number }[] {
   return connection.frames().map((frame) => {
     const { correlationId, body } = decodeResponse({ api: heartbeat, version: 0, frame });
     return { correlationId, errorCode: body.errorCode };
@@ -51,57 +51,57 @@ function answers(connection: RecordingConnection): { correlationId: number; erro
 }
 
 describe("Session", () => {
-  it("sends responses in request order, whatever order they are ready in, and those of one turn in one write", () => {
+  it("sends responses in request order, and those of one event loop turn in one write", () => {
     const { connection, turns, asked, session } = fixture();
     session.data(Uint8Array.from([1, 2, 3].flatMap((id) => [...beat(id)])));
-    asked[2]!.answer({ errorCode: 3 });
-    asked[1]!.answer({ errorCode: 2 });
+    asked[2]!.respond({ errorCode: 3 });
+    asked[1]!.respond({ errorCode: 2 });
     turns.endTurn();
     expect(connection.writes).toEqual([]);
-    asked[0]!.answer({ errorCode: 1 });
+    asked[0]!.respond({ errorCode: 1 });
     turns.endTurn();
     expect(connection.writes.length).toBe(1);
-    expect(answers(connection)).toEqual([1, 2, 3].map((id) => ({ correlationId: id, errorCode: id })));
+    expect(responses(connection)).toEqual([1, 2, 3].map((id) => ({ correlationId: id, errorCode: id })));
   });
 
-  it("leaves out a request without response and goes on behind it", () => {
+  it("skips a request without a response and continues", () => {
     const { connection, turns, asked, session } = fixture();
     session.data(Uint8Array.from([1, 2].flatMap((id) => [...beat(id)])));
-    asked[0]!.answer(null);
-    asked[1]!.answer({ errorCode: 0 });
+    asked[0]!.respond(null);
+    asked[1]!.respond({ errorCode: 0 });
     turns.endTurn();
-    expect(answers(connection)).toEqual([{ correlationId: 2, errorCode: 0 }]);
+    expect(responses(connection)).toEqual([{ correlationId: 2, errorCode: 0 }]);
   });
 
-  it("stops reading while too many requests are under way, and goes on when they are answered", () => {
+  it("stops reading while too many requests are in flight, and resumes when they complete", () => {
     const { connection, turns, asked, session } = fixture();
     for (let id = 0; id < 256; id++) session.data(beat(id));
     expect(connection.paused).toBe(true);
-    for (const { answer } of asked) answer({ errorCode: 0 });
+    for (const { respond } of asked) respond({ errorCode: 0 });
     turns.endTurn();
     expect(connection.paused).toBe(false);
-    expect(answers(connection).length).toBe(256);
+    expect(responses(connection).length).toBe(256);
   });
 
-  it("takes no more requests than there is room for, though one read brought them all, and takes the rest later", () => {
+  it("enforces the in-flight limit on requests from a single read, and processes the rest later", () => {
     const { connection, turns, asked, session } = fixture();
     session.data(Uint8Array.from(Array.from({ length: 1000 }, (_, id) => [...beat(id)]).flat()));
     expect([asked.length, connection.paused]).toEqual([256, true]);
-    for (let answered = 0; answered < 1000; answered++) {
-      asked[answered]!.answer({ errorCode: 0 });
+    for (let responded = 0; responded < 1000; responded++) {
+      asked[responded]!.respond({ errorCode: 0 });
       turns.endTurn();
     }
-    expect(answers(connection).map(({ correlationId }) => correlationId)).toEqual(
+    expect(responses(connection).map(({ correlationId }) => correlationId)).toEqual(
       Array.from({ length: 1000 }, (_, id) => id),
     );
     expect(connection.paused).toBe(false);
   });
 
-  it("takes no more requests while the client leaves its responses lying", () => {
+  it("processes no more requests while the client does not read its responses", () => {
     const { connection, turns, asked, session } = fixture();
     connection.hasRoom = false;
     session.data(beat(1));
-    asked[0]!.answer({ errorCode: 0 });
+    asked[0]!.respond({ errorCode: 0 });
     turns.endTurn();
     session.data(Uint8Array.from([...beat(2), ...beat(3)]));
     expect(asked.length).toBe(1);
@@ -110,7 +110,7 @@ describe("Session", () => {
     expect(asked.length).toBe(3);
   });
 
-  it("lets bytes behind a request pass, which some clients send", () => {
+  it("ignores trailing bytes after a request, which some clients send", () => {
     const { asked, session } = fixture();
     const longer = Uint8Array.from([...beat(1), 1, 0, 0]);
     longer[3]! += 3;
@@ -118,18 +118,18 @@ describe("Session", () => {
     expect(asked.length).toBe(1);
   });
 
-  it("stops reading while the client does not take its responses", () => {
+  it("stops reading while the client does not read its responses", () => {
     const { connection, turns, asked, session } = fixture();
     connection.hasRoom = false;
     session.data(beat(1));
-    asked[0]!.answer({ errorCode: 0 });
+    asked[0]!.respond({ errorCode: 0 });
     turns.endTurn();
     expect(connection.paused).toBe(true);
     session.drained();
     expect(connection.paused).toBe(false);
   });
 
-  it("closes on an API or a version that it does not have, on garbage, and on a request over the limit", () => {
+  it("closes on an unsupported API or version, on garbage, and on an oversized request", () => {
     const notThere = bytesOf({
       api: metadata,
       version: 1,
@@ -152,38 +152,38 @@ describe("Session", () => {
     }
   });
 
-  it("answers an unknown version of ApiVersions in v0, with the range of that API", () => {
+  it("responds to an unknown ApiVersions version in v0, with the supported range", () => {
     const { connection, turns, session } = fixture();
     const body = { clientSoftwareName: "future", clientSoftwareVersion: "9" };
     const request = bytesOf({ api: apiVersions, version: 4, correlationId: 9, clientId: null, body } as never);
     request[7] = 77;
     session.data(request);
     turns.endTurn();
-    const { body: answer } = decodeResponse({ api: apiVersions, version: 0, frame: connection.frames()[0]! });
-    expect(answer.errorCode).toBe(errorCodes.UNSUPPORTED_VERSION);
-    expect(answer.apiKeys).toEqual([{ apiKey: 18, minVersion: 0, maxVersion: apiVersions.versionMax }]);
+    const { body: respond } = decodeResponse({ api: apiVersions, version: 0, frame: connection.frames()[0]! });
+    expect(respond.errorCode).toBe(errorCodes.UNSUPPORTED_VERSION);
+    expect(respond.apiKeys).toEqual([{ apiKey: 18, minVersion: 0, maxVersion: apiVersions.versionMax }]);
   });
 
-  it("closes the connection and logs the stack where a handler throws", () => {
+  it("closes the connection and logs the stack if a handler throws", () => {
     const { connection, session, logger } = fixture();
     session.data(beat(1, "throw"));
     expect(connection.closeReason).toBe("a bug");
     expect(logger.lines).toMatchObject([{ level: "error", fields: { message: "a bug" } }]);
   });
 
-  it("closes where a response cannot be encoded, without throwing at whoever answered", () => {
+  it("closes if a response cannot be encoded, without throwing into the handler", () => {
     const { connection, session, asked, logger } = fixture();
     session.data(beat(1));
-    asked[0]!.answer({ errorCode: 1e9 });
+    asked[0]!.respond({ errorCode: 1e9 });
     expect(connection.closeReason).toMatch(/Heartbeat/);
     expect(logger.lines.length).toBe(1);
   });
 
-  it("does nothing with answers that come after the client has gone", () => {
+  it("ignores responses after the client has disconnected", () => {
     const { connection, session, asked, turns } = fixture();
     session.data(beat(1));
     session.closed();
-    asked[0]!.answer({ errorCode: 0 });
+    asked[0]!.respond({ errorCode: 0 });
     turns.endTurn();
     expect(connection.writes).toEqual([]);
   });

@@ -10,30 +10,30 @@ import {
 } from "@chronik/kafka-protocol";
 import type { Handler } from "../handlers/handler.ts";
 import type { RequestMeter } from "../metrics/request-meter.ts";
-import type { ClientConnection, ClientSession, ConnectionLife, Logger, RequestContext, Timers } from "../ports.ts";
+import type { ClientConnection, ClientSession, ConnectionLifetime, Logger, RequestContext, Timers } from "../ports.ts";
+import { type AuthenticationServices, authenticatorFor, type SaslAuthenticator } from "./authentication.ts";
 import { ClientReader } from "./client-reader.ts";
-import { encodeAnswer } from "./encode-answer.ts";
+import { encodeBoundedResponse } from "./encode-response.ts";
 import { foreignRequest } from "./foreign-protocol.ts";
 import { FrameError, FrameReader, LENGTH_BYTES } from "./frame-reader.ts";
 import { hasVersion } from "./has-version.ts";
 import { ClientThrottle } from "./quotas/client-throttle.ts";
 import type { QuotaKeeper } from "./quotas/quota-keeper.ts";
-import type { Sender } from "./request-room.ts";
+import type { Sender } from "./request-memory-pool.ts";
 import { SessionMemory } from "./session-memory.ts";
-import { type ClientSignIn, type SignInTools, signInOf } from "./sign-in.ts";
 import { UNAUTHENTICATED_REQUESTS_MAX, type UnauthenticatedSession } from "./unauthenticated-memory.ts";
 
-/** Requests of one connection that may be under way before no more are read from it. */
+/** Maximum number of in-flight requests per connection. */
 const REQUESTS_IN_FLIGHT_MAX = 256;
 /**
- * Bytes of requests of one connection that may be under way before no more are read from it: one group of the journal. More would only wait, for so long that
- * it takes a collection of the whole heap to free them.
+ * Maximum bytes of in-flight requests per connection: one journal group. More would only queue, and live long enough to
+ * need a full garbage collection.
  */
 const REQUEST_BYTES_IN_FLIGHT_MAX = 8 * 1024 * 1024;
-/** Bytes of responses of one connection that may be ready and not written before no more requests are taken. */
+/** Maximum bytes of unwritten responses per connection before request processing pauses. */
 const RESPONSE_BYTES_READY_MAX = 1024 * 1024;
 
-/** Who has neither signed in nor shown a certificate. */
+/** The principal of a client with neither SASL authentication nor a certificate. */
 const ANONYMOUS = "User:ANONYMOUS";
 
 export interface SessionOptions {
@@ -44,44 +44,43 @@ export interface SessionOptions {
   readonly logger: Logger;
   /** See `BrokerPorts`. */
   readonly allocate?: ((sizeBytes: number) => Uint8Array) | undefined;
-  /** Shared with the other sessions. Default: as much as it takes. */
+  /** Shared by all sessions. Default: unlimited. */
   readonly memory?: SessionMemory;
-  /** Shared with the other sessions. Default: there are no quotas. */
+  /** Shared by all sessions. Default: no quotas. */
   readonly quotas?: QuotaKeeper;
   readonly requests?: RequestMeter;
-  /** Must be there where clients of the connection sign in. */
-  readonly signIn?: SignInTools;
+  /** Required if the connection uses SASL. */
+  readonly signIn?: AuthenticationServices;
 }
 
-/** The place of one request in the order of responses. */
+/** A request's position in the response order. */
 interface Slot {
   readonly requestBytes: number;
-  /** Null until there is a response; empty where there will be none. */
+  /** Null until the response is ready; empty if there is no response. */
   chunks: readonly Uint8Array[] | null;
-  /** Why the connection ends behind it. */
-  lastWords?: string | undefined;
+  /** If set, the connection closes with this reason after the response. */
+  closeReason?: string | undefined;
 }
 
 /**
- * One client connection: requests in, responses out.
+ * One client connection: decodes requests, dispatches them and writes the responses.
  *
  * Invariants:
- * - Requests are handed to their handlers in the order in which they came; responses leave in that order too, whatever order
- *   they are ready in.
- * - What is under way is bounded in number and in bytes, of requests and of responses; beyond that, and while the client does
- *   not take its responses, no request is taken and the connection is not read. What one read brought waits here, whole.
- * - What it holds is counted in the memory that all connections share. Where that is short it is read from, and gets many records at once,
- *   only when it is its turn; all else goes on.
- * - Until its client has completed SASL authentication, it uses none of that memory (see `UnauthenticatedMemory`).
- * - Whatever bytes come in, the worst that happens is that this connection is closed, with the reason in the log.
+ * - Requests are dispatched in arrival order, and responses are written in the same order.
+ * - In-flight requests and unwritten responses are bounded. Beyond the limits, and while the client does not read, no
+ *   request is dispatched and the socket is paused. Frames from the last read stay queued.
+ * - Buffered bytes are charged to the shared memory pools. Under memory pressure, socket reads and large fetches wait
+ *   for admission; everything else continues.
+ * - Until the client has completed SASL authentication, it does not use those pools (see `UnauthenticatedMemory`).
+ * - The worst effect of any input is that this connection is closed and the reason is logged.
  */
 export class Session implements ClientSession {
   readonly #options: SessionOptions;
   readonly #frames: FrameReader;
   readonly #slots: Slot[] = [];
-  /** Cut from the stream, and not handed on yet. */
+  /** Complete frames that have not been dispatched yet. */
   #waiting: Uint8Array[] = [];
-  /** So many of them are handed on by now. */
+  /** Number of those frames dispatched in the current pump. */
   #taken = 0;
   readonly #nodeMemory: SessionMemory;
   /** The pools that this session is counted in at present. */
@@ -90,12 +89,12 @@ export class Session implements ClientSession {
   #unauthenticated: (UnauthenticatedSession & { requestCount: number }) | null = null;
   readonly #sender: Sender;
   readonly #reader: ClientReader;
-  readonly #life: ConnectionLife;
+  readonly #lifecycle: ConnectionLifetime;
   readonly #throttle: ClientThrottle | null;
-  /** Null where the client need not sign in. */
-  readonly #signIn: ClientSignIn | null;
+  /** Null if the connection does not use SASL. */
+  readonly #authenticator: SaslAuthenticator | null;
   #receivedBytes = 0;
-  /** Received and not given back: requests that are under way, wait here, or are not whole. */
+  /** Bytes charged to the request pool: in-flight, queued and partial requests. */
   #heldBytes = 0;
   #inFlightBytes = 0;
   #awaitsMemory = false;
@@ -114,14 +113,14 @@ export class Session implements ClientSession {
     this.#sender = this.#makeSender();
     this.#reader = new ClientReader({
       connection: options.connection,
-      room: this.#memory.responses,
+      pool: this.#memory.responses,
       hasNextFetch: () => isFetch(this.#waiting[this.#taken]),
-      goOn: () => this.#pump(),
+      resume: () => this.#pump(),
       close: (reason) => this.#close(reason, true),
     });
-    this.#life = this.#makeLife();
+    this.#lifecycle = this.#createLifecycle();
     this.#throttle = options.quotas === undefined ? null : new ClientThrottle(options.quotas, () => this.#pump());
-    this.#signIn = signInOf(options, (reason) => this.#close(reason));
+    this.#authenticator = authenticatorFor(options, (reason) => this.#close(reason));
     this.#memory.requests.enter(this.#sender);
   }
 
@@ -130,15 +129,15 @@ export class Session implements ClientSession {
     const { requests } = this.#memory;
     this.#receivedBytes += bytes.byteLength;
     this.#heldBytes += bytes.byteLength;
-    requests.take(bytes.byteLength);
-    if (this.#signIn !== null) this.#frames.strangerBytesMax = this.#signIn.requestBytesMax;
+    requests.acquire(bytes.byteLength);
+    if (this.#authenticator !== null) this.#frames.unauthenticatedBytesMax = this.#authenticator.requestBytesMax;
     const isIdle = this.#slots.length === 0 && this.#waiting.length === 0;
     this.#guard(() => this.#frames.push(bytes, (frame) => this.#waiting.push(frame)));
     if (this.#unauthenticated !== null && !this.#closed) {
       const reservedBytes = this.#frames.receiveBuffer?.byteLength ?? 0;
       this.#nodeMemory.unauthenticated.charge(this.#unauthenticated, bytes.byteLength, reservedBytes);
     }
-    if (isIdle && isFetch(this.#waiting[0])) this.#reader.asksAgain();
+    if (isIdle && isFetch(this.#waiting[0])) this.#reader.onIdleFetch();
     if (!this.#closed) this.#awaitsMemory = requests.mustPause(this.#sender);
     this.#pump();
   }
@@ -153,10 +152,10 @@ export class Session implements ClientSession {
   }
 
   closed(): void {
-    if (!this.#closed) this.#forget();
+    if (!this.#closed) this.#cleanUp();
   }
 
-  /** Takes requests as long as there is room for what they bring. */
+  /** Dispatches queued requests until a limit is reached. */
   #pump(): void {
     this.#guard(() => {
       while (this.#taken < this.#waiting.length && !this.#closed && !this.#full()) {
@@ -172,7 +171,7 @@ export class Session implements ClientSession {
     return (
       this.#reader.isBusy ||
       this.#throttle?.isMuted === true ||
-      this.#signIn?.isBusy === true ||
+      this.#authenticator?.isBusy === true ||
       this.#reader.readyBytes >= RESPONSE_BYTES_READY_MAX ||
       this.#slots.length >= REQUESTS_IN_FLIGHT_MAX ||
       this.#inFlightBytes >= REQUEST_BYTES_IN_FLIGHT_MAX
@@ -193,7 +192,7 @@ export class Session implements ClientSession {
     if (this.#unauthenticated !== null && ++this.#unauthenticated.requestCount > UNAUTHENTICATED_REQUESTS_MAX) {
       throw new FrameError(`the client sent more than ${UNAUTHENTICATED_REQUESTS_MAX} requests without authenticating`);
     }
-    if (this.#signIn?.takes(frame)) return this.#takeSignIn(this.#signIn, frame);
+    if (this.#authenticator?.takes(frame)) return this.#authenticate(this.#authenticator, frame);
     const header = decodeRequest(frame);
     const handler = this.#options.handlers.get(header.apiKey);
     const slot: Slot = { requestBytes: frame.byteLength, chunks: null };
@@ -211,25 +210,25 @@ export class Session implements ClientSession {
     const usage = this.#throttle?.begin(handler.api, context, frame.byteLength) ?? null;
     const request = decodeRequestBody(handler.api, frame, header);
     const beganMs = requests?.nowMs() ?? 0;
-    let answered = false;
+    let hasResponded = false;
     handler.handle(request, usage?.context ?? context, (response) => {
-      if (answered) throw new Error(`${handler.api.name} was answered twice`);
-      answered = true;
+      if (hasResponded) throw new Error(`the ${handler.api.name} handler responded twice`);
+      hasResponded = true;
       if (this.#closed) return;
-      const answer = usage === null ? response : usage.answered(response);
-      this.#answer(slot, answer === null ? [] : this.#encode(handler.api, header, answer));
-      if (!this.#closed) requests?.answered(handler.api, header.apiVersion, beganMs, answer, wokenMs);
+      const finalResponse = usage === null ? response : usage.answered(response);
+      this.#respond(slot, finalResponse === null ? [] : this.#encode(handler.api, header, finalResponse));
+      if (!this.#closed) requests?.answered(handler.api, header.apiVersion, beganMs, finalResponse, wokenMs);
     });
     usage?.handled();
   }
 
-  #takeSignIn(signIn: ClientSignIn, frame: Uint8Array): void {
+  #authenticate(signIn: SaslAuthenticator, frame: Uint8Array): void {
     const slot: Slot = { requestBytes: frame.byteLength, chunks: null };
     this.#admit(slot);
-    signIn.take(frame, (chunks, lastWords) => {
-      slot.lastWords = lastWords;
+    signIn.take(frame, (chunks, closeReason) => {
+      slot.closeReason = closeReason;
       if (this.#closed) return;
-      this.#answer(slot, chunks);
+      this.#respond(slot, chunks);
       if (this.#unauthenticated !== null && signIn.identity !== null) this.#onAuthenticated(this.#unauthenticated);
     });
   }
@@ -242,8 +241,8 @@ export class Session implements ClientSession {
     this.#memory = this.#nodeMemory;
     const { requests, responses } = this.#memory;
     requests.enter(this.#sender);
-    requests.underWayBytes += this.#inFlightBytes;
-    requests.take(this.#heldBytes);
+    requests.inFlightBytes += this.#inFlightBytes;
+    requests.acquire(this.#heldBytes);
     this.#reader.moveTo(responses);
     this.#options.connection.authenticated?.();
   }
@@ -251,11 +250,14 @@ export class Session implements ClientSession {
   #leaveRequestPool(): void {
     const { requests } = this.#memory;
     requests.leave(this.#sender);
-    requests.underWayBytes -= this.#inFlightBytes;
-    requests.give(this.#heldBytes);
+    requests.inFlightBytes -= this.#inFlightBytes;
+    requests.release(this.#heldBytes);
   }
 
-  /** An unknown version of ApiVersions is answered so that the client can choose another; all else ends the connection. */
+  /**
+   * An unknown version of ApiVersions gets a response, so that the client can choose another. Anything else closes the
+   * connection.
+   */
   #receiveUnsupported(header: RequestHeader, slot: Slot): void {
     if (header.apiKey !== apiVersions.key) {
       throw new FrameError(
@@ -264,13 +266,13 @@ export class Session implements ClientSession {
       );
     }
     this.#admit(slot);
-    this.#answer(slot, this.#encode(apiVersions, { ...header, apiVersion: 0 }, unsupportedApiVersions()));
+    this.#respond(slot, this.#encode(apiVersions, { ...header, apiVersion: 0 }, unsupportedApiVersions()));
   }
 
-  /** A response may come from anyone's turn: what is wrong with it must not be thrown there. */
+  /** Must not throw, because the response callback may run in unrelated code. */
   #encode(api: AnyApi, header: RequestHeader, body: unknown): readonly Uint8Array[] {
     try {
-      return encodeAnswer(api, header, body);
+      return encodeBoundedResponse(api, header, body);
     } catch (error) {
       this.#logBug(error);
       this.#close(`the response to ${api.name} cannot be encoded`);
@@ -280,7 +282,7 @@ export class Session implements ClientSession {
 
   #context(header: RequestHeader): RequestContext {
     const { listener, clientHost, isOwn = false, principal = ANONYMOUS } = this.#options.connection;
-    const identity = this.#signIn?.identity;
+    const identity = this.#authenticator?.identity;
     return {
       apiVersion: header.apiVersion,
       clientId: header.clientId,
@@ -289,7 +291,7 @@ export class Session implements ClientSession {
       clientHost,
       listener,
       isOwn,
-      connection: this.#life,
+      connection: this.#lifecycle,
       room: this.#reader,
       close: (reason) => this.#close(reason),
     };
@@ -298,10 +300,10 @@ export class Session implements ClientSession {
   #admit(slot: Slot): void {
     this.#slots.push(slot);
     this.#inFlightBytes += slot.requestBytes;
-    this.#memory.requests.underWayBytes += slot.requestBytes;
+    this.#memory.requests.inFlightBytes += slot.requestBytes;
   }
 
-  #answer(slot: Slot, chunks: readonly Uint8Array[]): void {
+  #respond(slot: Slot, chunks: readonly Uint8Array[]): void {
     slot.chunks = chunks;
     let responseBytes = 0;
     for (const chunk of chunks) responseBytes += chunk.byteLength;
@@ -311,7 +313,7 @@ export class Session implements ClientSession {
       return;
     }
     if (this.#flushScheduled) return;
-    // All that becomes ready in this turn goes out as one write.
+    // All responses that become ready in this event loop turn share one write.
     this.#flushScheduled = true;
     this.#options.timers.defer(() => this.#flush());
   }
@@ -324,7 +326,7 @@ export class Session implements ClientSession {
     let count = 0;
     let requestBytes = 0;
     let writtenBytes = 0;
-    let lastWords: string | undefined;
+    let closeReason: string | undefined;
     for (; count < this.#slots.length; count++) {
       const slot = this.#slots[count]!;
       if (slot.chunks === null) break;
@@ -333,16 +335,16 @@ export class Session implements ClientSession {
         writtenBytes += chunk.byteLength;
       }
       requestBytes += slot.requestBytes;
-      lastWords ??= slot.lastWords;
+      closeReason ??= slot.closeReason;
     }
     this.#slots.splice(0, count);
     this.#inFlightBytes -= requestBytes;
-    requests.underWayBytes -= requestBytes;
+    requests.inFlightBytes -= requestBytes;
     const doneBytes = requestBytes + count * LENGTH_BYTES;
     this.#heldBytes -= doneBytes;
-    requests.give(doneBytes);
+    requests.release(doneBytes);
     this.#reader.written(writtenBytes, out.length === 0 || this.#options.connection.write(out));
-    if (lastWords !== undefined) return this.#close(lastWords);
+    if (closeReason !== undefined) return this.#close(closeReason);
     this.#pump();
   }
 
@@ -352,20 +354,20 @@ export class Session implements ClientSession {
     if (full === this.#paused) return;
     this.#paused = full;
     if (full) {
-      SIMULATION: globalThis.chronikSometimes?.("a session takes no more requests for a while");
+      SIMULATION: globalThis.chronikSometimes?.("a session stops reading requests");
       this.#options.connection.pause();
     } else this.#options.connection.resume();
   }
 
-  #close(reason: string, isDeaf = false): void {
+  #close(reason: string, shouldAbort = false): void {
     if (this.#closed) return;
-    this.#forget();
+    this.#cleanUp();
     const { connection } = this.#options;
-    if (isDeaf && connection.abort !== undefined) connection.abort(reason);
+    if (shouldAbort && connection.abort !== undefined) connection.abort(reason);
     else connection.close(reason);
   }
 
-  #forget(): void {
+  #cleanUp(): void {
     this.#closed = true;
     this.#throttle?.end();
     this.#slots.length = 0;
@@ -373,11 +375,11 @@ export class Session implements ClientSession {
     this.#reader.end();
     this.#leaveRequestPool();
     if (this.#unauthenticated !== null) this.#nodeMemory.unauthenticated.release(this.#unauthenticated);
-    for (const ended of this.#life.atEnd) ended(this.#life);
-    this.#signIn?.end();
+    for (const ended of this.#lifecycle.atEnd) ended(this.#lifecycle);
+    this.#authenticator?.end();
   }
 
-  #makeLife(): ConnectionLife {
+  #createLifecycle(): ConnectionLifetime {
     const session = this;
     return {
       get isOver() {
@@ -395,7 +397,7 @@ export class Session implements ClientSession {
         return session.#frames.bufferedBytes;
       },
       get idleBytes() {
-        // Where its own requests are under way, it is not read from.
+        // If the broker has paused the socket and the client is reading, the client is not the one stalling.
         return session.#paused && !session.#reader.isCongested ? 0 : session.#heldBytes - session.#inFlightBytes;
       },
       get movedBytes() {
@@ -422,7 +424,7 @@ export class Session implements ClientSession {
   }
 }
 
-/** A frame begins with the API's key, in two bytes. */
+/** A frame starts with the two-byte API key. */
 function isFetch(frame: Uint8Array | undefined): boolean {
   return frame !== undefined && frame[1] === fetchApi.key && frame[0] === 0;
 }

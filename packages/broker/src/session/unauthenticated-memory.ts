@@ -1,6 +1,6 @@
 import type { Timers } from "../ports.ts";
-import { RequestRoom } from "./request-room.ts";
-import { ResponseRoom } from "./response-room.ts";
+import { RequestMemoryPool } from "./request-memory-pool.ts";
+import { ResponseMemoryPool } from "./response-memory-pool.ts";
 
 /** Bytes per connection that are not charged: enough for an ordinary SASL exchange, including a JWT. */
 const FREE_BYTES = 16 * 1024;
@@ -26,15 +26,15 @@ export interface UnauthenticatedSession {
  */
 export class UnauthenticatedMemory {
   /** Pools without a limit, which a session uses until its client has authenticated. */
-  readonly requests: RequestRoom;
-  readonly responses: ResponseRoom;
+  readonly requests: RequestMemoryPool;
+  readonly responses: ResponseMemoryPool;
   readonly #accounts = new Map<UnauthenticatedSession, { receivedBytes: number; chargedBytes: number }>();
   #chargedBytes = 0;
 
   constructor(timers: Timers) {
     const unlimited = { bytesMax: Number.POSITIVE_INFINITY, stepBytes: 0, timers };
-    this.requests = new RequestRoom(unlimited);
-    this.responses = new ResponseRoom(unlimited);
+    this.requests = new RequestMemoryPool(unlimited);
+    this.responses = new ResponseMemoryPool(unlimited);
   }
 
   /**

@@ -1,7 +1,7 @@
 import type { NodeAssembly } from "../node/assembly.ts";
 import { assemblyOf, type BrokerNode } from "../node/broker-node.ts";
 
-export { FOUNDERS_WAIT_MS } from "../cluster/quorum/founding.ts";
+export { INITIAL_VOTERS_WAIT_MS } from "../cluster/quorum/cluster-bootstrap.ts";
 export type { MetadataCommand } from "../metadata/command.ts";
 export type { MetadataImage, PartitionImage, TopicImage } from "../metadata/image.ts";
 export type { StorageTuning } from "../node/storage.ts";
@@ -13,9 +13,10 @@ export { storeMetadata } from "./store-metadata.ts";
 export type { NodeAssembly };
 
 /**
- * The parts of a node as they are now, to look at and not to touch: its Raft loop and log, metadata image, partitions, groups and
- * write-ahead log. Null before `recover`. They are the same objects for as long as the node lives.
+ * Returns a node's internals for read-only inspection: its Raft loop and log, metadata image, partitions, groups and
+ * write-ahead log. Null before `recover`. The objects stay the same for the lifetime of the node.
  */
 export function inspectNode(node: BrokerNode): NodeAssembly | null {
   return assemblyOf(node);
 }
+export { FOUNDERS_WAIT_MS } from "./deprecated.ts";

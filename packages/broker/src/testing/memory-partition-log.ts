@@ -1,5 +1,5 @@
 import { readBatches } from "@chronik/kafka-protocol";
-import type { BatchPlace, Done, EpochStart, LogBatch, PartitionLog, ReadRange, SegmentInfo } from "@chronik/wal";
+import type { BatchInfo, Done, EpochStart, LogBatch, PartitionLog, ReadRange, SegmentInfo } from "@chronik/wal";
 import { NO_SEGMENTS } from "@chronik/wal/testing";
 
 export interface MemoryBatch {
@@ -18,7 +18,7 @@ interface Contents {
 interface Write {
   readonly what: string;
   readonly apply: (contents: Contents) => Contents;
-  /** Nothing at or beyond this offset that was durable before stays so, nor can it be read until this write is durable. */
+  /** Data at or beyond this offset is neither durable nor readable until this write is durable. */
   readonly keepsBelow: number;
   readonly done: Done;
 }
@@ -33,16 +33,16 @@ const EMPTY: Contents = { startOffset: 0, batches: [] };
 const ONLY_LOG: MemoryLogKey = { topicId: "00000000000000000000000000000001", topic: "topic", partition: 0 };
 
 /**
- * One replica's log in memory, and beside it what a power cut would leave. Neither is ever changed, only exchanged. Its disk answers when the test says so. It behaves
- * as the logs of the WAL do; a test of the simulator holds the two against each other.
+ * An in-memory replica log that also tracks what a power failure would leave. Both states are immutable values. Writes
+ * become durable when the test syncs them. A simulator test checks that it behaves like the WAL's logs.
  */
 export class MemoryPartitionLog implements PartitionLog {
   readonly topicId: string;
   readonly topic: string;
   readonly partition: number;
-  /** Whether everything may be acknowledged at once. */
+  /** Whether records may be acknowledged before they are synced. */
   acksEarly = false;
-  /** What the next append as leader throws, and the next one as follower tells when it is synced. */
+  /** An error that leader appends throw, and that follower appends report when they are synced. */
   refusal: Error | null = null;
   readonly state = "online";
   readonly fault = null;
@@ -93,26 +93,26 @@ export class MemoryPartitionLog implements PartitionLog {
     return this.#written.batches;
   }
 
-  /** What a power cut would leave. */
+  /** The batches that would survive a power failure. */
   get durableBatches(): readonly MemoryBatch[] {
     return this.#durable.batches;
   }
 
-  /** What waits for the disk, in order. */
+  /** Descriptions of the unsynced writes, in order. */
   get pending(): readonly string[] {
     return this.#pending.map(({ what }) => what);
   }
 
-  /** Makes the oldest write that waits durable. */
+  /** Makes the oldest unsynced write durable. */
   syncNext(): void {
     const [write, ...others] = this.#pending;
-    if (write === undefined) throw new Error("nothing waits for the disk");
+    if (write === undefined) throw new Error("there is no unsynced write");
     this.#pending = others;
     this.#durable = write.apply(this.#durable);
     write.done(null);
   }
 
-  /** Makes all that waits durable or, where the disk fails, nothing of it. */
+  /** Makes all unsynced writes durable, or fails them all with `error`. */
   sync(error: Error | null = null): void {
     if (error === null) {
       for (let left = this.#pending.length; left > 0; left--) this.syncNext();
@@ -123,7 +123,7 @@ export class MemoryPartitionLog implements PartitionLog {
     for (const { done } of failed) done(error);
   }
 
-  /** The process is gone. What it had written may still be there, or only what was synced. */
+  /** Simulates a restart that keeps either all writes or only the synced ones. */
   restart({ keeps }: { readonly keeps: "written" | "synced" }): void {
     this.#pending = [];
     if (keeps === "synced") this.#written = this.#durable;
@@ -136,10 +136,10 @@ export class MemoryPartitionLog implements PartitionLog {
   }
 
   appendAsFollower(payload: Uint8Array, done: Done): void {
-    const { refusal } = this;
-    if (refusal !== null) {
-      const refused = () => done(refusal);
-      this.#write({ what: "refused append", apply: same, keepsBelow: Number.POSITIVE_INFINITY, done: refused });
+    const { refusal: rejection } = this;
+    if (rejection !== null) {
+      const fail = () => done(rejection);
+      this.#write({ what: "refused append", apply: same, keepsBelow: Number.POSITIVE_INFINITY, done: fail });
       return;
     }
     const batches = Array.from(readBatches(payload), ({ header, position }) => {
@@ -199,11 +199,11 @@ export class MemoryPartitionLog implements PartitionLog {
     return starts;
   }
 
-  offsetForTimestamp(timestampMs: number, fromOffset = this.logStartOffset): BatchPlace | undefined {
+  offsetForTimestamp(timestampMs: number, fromOffset = this.logStartOffset): BatchInfo | undefined {
     return this.#written.batches.find((batch) => batch.lastOffset >= fromOffset && batch.maxTimestamp >= timestampMs);
   }
 
-  /** One, however much is in it. */
+  /** Always a single segment. */
   segments(): readonly SegmentInfo[] {
     const maxTimestamp = this.#written.batches.reduce((latest, batch) => Math.max(latest, batch.maxTimestamp), -1);
     return [{ baseOffset: 0, endOffset: this.logEndOffset, sizeBytes: this.sizeBytes, maxTimestamp }];
@@ -218,7 +218,7 @@ export class MemoryPartitionLog implements PartitionLog {
   }
 
   readAhead(): void {
-    throw new Error("what is in memory need not be loaded");
+    throw new Error("an in-memory log needs no read-ahead");
   }
 
   sizeBetween(offset: number, endOffset: number): number {
@@ -232,7 +232,7 @@ export class MemoryPartitionLog implements PartitionLog {
 
   configure(): void {}
 
-  /** There are no checkpoints: the state is made anew from all of the log. */
+  /** There are no checkpoints: the state is always rebuilt from the whole log. */
   keepState(): void {}
 
   restoreState(): number {
@@ -243,7 +243,8 @@ export class MemoryPartitionLog implements PartitionLog {
     const [first] = batches;
     if (first?.baseOffset !== this.logEndOffset || first.leaderEpoch < this.lastEpoch) {
       throw new Error(
-        `a batch at ${first?.baseOffset} of epoch ${first?.leaderEpoch} does not follow what ends at ${this.logEndOffset}`,
+        `a batch at ${first?.baseOffset} of epoch ${first?.leaderEpoch} does not follow what ` +
+          `ends at ${this.logEndOffset}`,
       );
     }
     this.#write({

@@ -1,17 +1,17 @@
-import type { ClientConnection, SignIn } from "../ports.ts";
+import type { ClientConnection, SaslProvider } from "../ports.ts";
 
-/** The other end of a session: keeps what is written to it. */
+/** A client connection that records what is written to it. */
 export class RecordingConnection implements ClientConnection {
   readonly listener = "PLAINTEXT";
   readonly clientHost = "/127.0.0.1";
   readonly writes: Uint8Array[] = [];
   paused = false;
   closeReason: string | null = null;
-  /** What `write` answers: whether there is room for more. */
+  /** The return value of `write`. */
   hasRoom = true;
-  readonly signIn?: SignIn;
+  readonly signIn?: SaslProvider;
 
-  constructor(options: { readonly signIn?: SignIn } = {}) {
+  constructor(options: { readonly signIn?: SaslProvider } = {}) {
     if (options.signIn !== undefined) this.signIn = options.signIn;
   }
 
@@ -45,7 +45,7 @@ export class RecordingConnection implements ClientConnection {
   }
 }
 
-/** A logger that keeps its lines, so that a test can ask what was said. */
+/** A logger that records its lines for assertions. */
 export class RecordingLogger {
   readonly lines: { level: string; message: string; fields: unknown }[] = [];
   readonly debug = this.#at("debug");

@@ -1,4 +1,4 @@
-/** What decides about replicas, apart from the node around it: for those who run it under every order of events. */
+/** The replica logic without the surrounding node, for tests that explore every order of events. */
 export type { CommandResult } from "../metadata/command.ts";
 export { NO_LEADER } from "../metadata/image.ts";
 export { registerNode, TestCluster, TOPIC_ID } from "../metadata/testing/cluster.ts";

@@ -19,16 +19,16 @@ import type { SimNode } from "./sim-node.ts";
 /** A Kafka client of a simulated node, which waits in simulated time. */
 export class SimClient {
   readonly #sim: SimNode;
-  readonly #ways: Partial<ClientConnection>;
+  readonly #overrides: Partial<ClientConnection>;
   #correlationId = 0;
 
-  /** @param ways What its connections have besides. */
-  constructor(sim: SimNode, ways: Partial<ClientConnection> = {}) {
+  /** @param overrides Additional properties of its connections. */
+  constructor(sim: SimNode, overrides: Partial<ClientConnection> = {}) {
     this.#sim = sim;
-    this.#ways = ways;
+    this.#overrides = overrides;
   }
 
-  /** Asks on a connection of its own and waits for the answer; undefined where the node closes the connection instead. */
+  /** Sends a request on a new connection and waits for the response; undefined if the node closes the connection. */
   ask<Api extends AnyApi>(
     api: Api,
     body: RequestInputOf<Api>,
@@ -39,7 +39,7 @@ export class SimClient {
     return pending.response;
   }
 
-  /** Asks, and goes on without waiting. */
+  /** Sends a request without waiting for the response. */
   send<Api extends AnyApi>(
     api: Api,
     body: RequestInputOf<Api>,
@@ -63,7 +63,7 @@ export class SimClient {
       close: () => {
         pending.settled = true;
       },
-      ...this.#ways,
+      ...this.#overrides,
     };
     const session: ClientSession = this.#sim.node.accept(connection);
     const correlationId = ++this.#correlationId;
@@ -73,7 +73,7 @@ export class SimClient {
     return pending;
   }
 
-  /** Creates the topic by asking for it, and waits until all of it is led. */
+  /** Auto-creates the topic and waits until all its partitions have a leader. */
   createTopic(topic: string): void {
     const body = { topics: [{ name: topic }], allowAutoTopicCreation: true };
     this.#sim.eventually(() => {
@@ -82,7 +82,7 @@ export class SimClient {
     });
   }
 
-  /** Produces text records; undefined where no answer came. */
+  /** Produces text records; undefined if there was no response. */
   produce(
     topic: string,
     values: readonly string[],
@@ -115,7 +115,7 @@ export class SimClient {
     }
   }
 
-  /** ListOffsets; undefined where the answer is an error. */
+  /** Sends ListOffsets; undefined on an error. */
   offset(topic: string, timestamp: number): number | undefined {
     const topics = [{ name: topic, partitions: [{ partitionIndex: 0, timestamp }] }];
     const partition = this.ask(listOffsets, { replicaId: -1, topics }, { version: 8 })?.topics[0]?.partitions[0];

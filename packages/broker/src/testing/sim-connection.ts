@@ -5,18 +5,18 @@ import {
   type RequestInputOf,
   type ResponseOf,
 } from "@chronik/kafka-protocol";
-import type { ClientSession, SignIn } from "../ports.ts";
+import type { ClientSession, SaslProvider } from "../ports.ts";
 import { RecordingConnection } from "./recording-connection.ts";
 import type { SimNode } from "./sim-node.ts";
 
-/** One connection to a simulated node, for all that a client asks on it. */
+/** A persistent client connection to a simulated node. */
 export class SimConnection {
   readonly #sim: SimNode;
   readonly #session: ClientSession;
   readonly #connection: RecordingConnection;
   #sent = 0;
 
-  constructor(sim: SimNode, options: { readonly signIn?: SignIn } = {}) {
+  constructor(sim: SimNode, options: { readonly signIn?: SaslProvider } = {}) {
     this.#sim = sim;
     this.#connection = new RecordingConnection(options);
     this.#session = sim.node.accept(this.#connection);
@@ -27,7 +27,7 @@ export class SimConnection {
     return this.#connection.closeReason;
   }
 
-  /** Asks, and returns what looks for the answer, which is undefined until there is one. */
+  /** Sends a request. Returns a function that gets the response, or undefined until it has arrived. */
   send<Api extends AnyApi>(api: Api, body: RequestInputOf<Api>, version: number): () => ResponseOf<Api> | undefined {
     const index = this.#sent++;
     const chunks = encodeRequest({ api, version, correlationId: index, clientId: "sim", body: body as never });
@@ -39,12 +39,12 @@ export class SimConnection {
   }
 
   ask<Api extends AnyApi>(api: Api, body: RequestInputOf<Api>, version: number): ResponseOf<Api> {
-    const answer = this.send(api, body, version);
-    this.#sim.until(() => answer() !== undefined);
-    return answer()!;
+    const response = this.send(api, body, version);
+    this.#sim.until(() => response() !== undefined);
+    return response()!;
   }
 
-  /** Sends a frame without a header, and returns what looks for such an answer. */
+  /** Sends a frame without a header. Returns a function that gets the raw response. */
   sendBytes(frame: Uint8Array): () => Uint8Array | undefined {
     const index = this.#sent++;
     const length = new Uint8Array(4);

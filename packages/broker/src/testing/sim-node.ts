@@ -12,8 +12,8 @@ import { RecordingLogger } from "./recording-connection.ts";
 const JOURNAL = { fileBytes: 256 * 1024, firstFileBytes: 16 * 1024, readyFilesMax: 1 };
 const STORAGE = { journal: JOURNAL, raftJournal: JOURNAL, raftFrameBytesMax: 64 * 1024 };
 
-/** One process life of the node. Nothing of it runs after it was killed. */
-interface Life {
+/** One incarnation of the node. None of its callbacks run after it is killed. */
+interface Incarnation {
   readonly logger: RecordingLogger;
   node: BrokerNode;
   alive: boolean;
@@ -21,21 +21,21 @@ interface Life {
 
 export interface SimNodeOptions {
   readonly seed: number;
-  /** Over those that such a node has. */
+  /** Overrides of the default options. */
   readonly options?: Partial<BrokerOptions>;
   readonly ports?: Partial<BrokerPorts>;
-  /** Where its defaults are not wanted. */
+  /** Overrides of the WAL defaults. */
   readonly wal?: StorageTuning["wal"];
 }
 
-/** A node that is a cluster of its own, on a simulated disk and clock. Clusters of several nodes are the simulator's. */
+/** A single-node cluster on a simulated disk and clock. The simulator package covers larger clusters. */
 export class SimNode {
   readonly scheduler: SimScheduler;
   readonly disk: SimDisk;
   readonly fatal: Error[] = [];
   readonly #random: SeededRandom;
   readonly #directoryId: string;
-  #life: Life | null = null;
+  #incarnation: Incarnation | null = null;
 
   readonly #own: SimNodeOptions;
   readonly #storage: StorageTuning;
@@ -59,29 +59,29 @@ export class SimNode {
 
   /** Starts it, and waits until it is registered. */
   start(): void {
-    const life: Life = { logger: new RecordingLogger(), alive: true, node: undefined as never };
-    life.node = new BrokerNode({
-      ports: { ...this.#ports(life), ...this.#own.ports },
+    const incarnation: Incarnation = { logger: new RecordingLogger(), alive: true, node: undefined as never };
+    incarnation.node = new BrokerNode({
+      ports: { ...this.#ports(incarnation), ...this.#own.ports },
       options: { ...optionsOf(uuidFrom(this.#random), this.#directoryId), ...this.#own.options },
       storage: this.#storage,
       onFatal: (error) => this.fatal.push(error),
     });
-    this.#life = life;
-    life.node.recover();
-    life.node.startRaft();
+    this.#incarnation = incarnation;
+    incarnation.node.recover();
+    incarnation.node.startRaft();
     let isRegistered = false;
-    life.node.whenLeaderKnown(() => {
-      life.node.register([{ listener: "PLAINTEXT", host: "localhost", port: 9092 }], () => {
+    incarnation.node.whenLeaderKnown(() => {
+      incarnation.node.register([{ listener: "PLAINTEXT", host: "localhost", port: 9092 }], () => {
         isRegistered = true;
       });
     });
     this.until(() => isRegistered);
   }
 
-  /** Its power is cut: what was not synced may be lost. */
+  /** Simulates a power failure: unsynced data may be lost. */
   cutPower(): void {
     this.#running().alive = false;
-    this.#life = null;
+    this.#incarnation = null;
     this.disk.restart(this.#random.seed());
   }
 
@@ -95,7 +95,7 @@ export class SimNode {
     }
   }
 
-  /** Lets the simulation run, step by step, until the condition holds, which must only look. */
+  /** Steps the simulation until the condition holds. The condition must have no side effects. */
   until(condition: () => boolean, withinMs = 30_000): void {
     const deadlineMs = this.scheduler.nowMs() + withinMs;
     let holds = false;
@@ -110,22 +110,22 @@ export class SimNode {
     this.scheduler.advance(ms);
   }
 
-  #running(): Life {
-    if (this.#life === null) throw new Error("the node is down");
-    return this.#life;
+  #running(): Incarnation {
+    if (this.#incarnation === null) throw new Error("the node is down");
+    return this.#incarnation;
   }
 
-  #ports(life: Life): BrokerPorts {
+  #ports(incarnation: Incarnation): BrokerPorts {
     const { scheduler } = this;
     const noPeers = () => {
-      throw new Error("a node that is alone has nobody to talk to");
+      throw new Error("a single node has no peers");
     };
     return {
       clock: { monotonicMs: () => scheduler.nowMs(), nowMs: () => 1_700_000_000_000 + scheduler.nowMs() },
-      timers: timersOf(scheduler, life),
+      timers: timersOf(scheduler, incarnation),
       random: randomFrom(this.#random),
       disk: this.disk,
-      logger: life.logger,
+      logger: incarnation.logger,
       decompression: {
         decompress: (codec) => {
           throw new Error(`no ${codec} here`);
@@ -140,9 +140,9 @@ export class SimNode {
   }
 }
 
-function timersOf(scheduler: SimScheduler, life: Life): Timers {
+function timersOf(scheduler: SimScheduler, incarnation: Incarnation): Timers {
   const guarded = (callback: () => void) => () => {
-    if (life.alive) callback();
+    if (incarnation.alive) callback();
   };
   return {
     set: (delayMs, callback): TimerHandle => scheduler.timers.set(delayMs, guarded(callback)),

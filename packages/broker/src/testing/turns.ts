@@ -1,7 +1,7 @@
 import { ManualTime } from "@chronik/testkit";
 import type { Timers } from "../ports.ts";
 
-/** Time of which a test reads the milliseconds, and may set them without running any timer. */
+/** Manual time whose milliseconds a test can read, and set without running any timer. */
 export class ManualTurns extends ManualTime implements Timers {
   get nowMs(): number {
     return this.elapsedMs;

@@ -2,21 +2,21 @@ import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { fetchClusterMetadata, fetchTopicMetadata } from "../../src/metadata.ts";
 import type { Target } from "../bench-cluster.ts";
-import type { Door } from "../exchange.ts";
+import type { Endpoint } from "../exchange.ts";
 import { runLibrdkafka } from "./librdkafka.ts";
 import { runConsumerTool, runPerfTool } from "./perf-tool.ts";
 import { CONNECTIONS, prebuiltRequest, RECORD_BYTES, sendPrebuilt } from "./prebuilt.ts";
 import { prebuiltFetches, sendFetches } from "./prebuilt-fetches.ts";
 
-/** Programs of others, where they are. */
+/** Paths of third-party tools. */
 export interface Tools {
-  /** Of Apache Kafka's jars. */
+  /** Directory of Apache Kafka's jars. */
   readonly libs: string | undefined;
   /** librdkafka's `rdkafka_performance`. */
   readonly rdkafka: string | undefined;
 }
 
-export interface Surroundings extends Tools {
+export interface BenchContext extends Tools {
   readonly seconds: number;
   readonly signal: AbortSignal;
 }
@@ -27,18 +27,18 @@ export interface Case {
   readonly name: string;
   readonly nodes: 1 | 2 | 3;
   readonly unit: Unit;
-  /** Made beforehand, with as many replicas as there are nodes if it does not say how many. */
+  /** Created in advance. The replication factor defaults to the number of nodes. */
   readonly topic: { readonly name: string; readonly partitions: number; readonly replicas?: number };
-  /** Whether it is also measured how Apache Kafka does that where it syncs each batch before it answers, as Chronik does. */
+  /** Whether to also measure Apache Kafka syncing each batch before it responds, as Chronik does. */
   readonly isFlushed?: boolean;
-  /** Whether it takes root, who alone may empty the system's page cache. */
+  /** Whether the case needs root to drop the page cache. */
   readonly needsRoot?: boolean;
-  /** Whether the null broker can do it as well. */
+  /** Whether the null broker can run this case. */
   readonly hasCeiling: boolean;
-  /** What it cannot do without. */
+  /** The tool that this case requires. */
   readonly needs?: keyof Tools;
-  /** @param topic That of the case, or one like it. */
-  run(target: Target, surroundings: Surroundings, topic: string): Promise<Result>;
+  /** @param topic The case's topic, or a variant of it. */
+  run(target: Target, surroundings: BenchContext, topic: string): Promise<Result>;
 }
 
 interface Result {
@@ -46,7 +46,7 @@ interface Result {
   readonly bytes: number;
 }
 
-/** Of each request. */
+/** The layout of each produce request. */
 interface RequestShape {
   readonly partitions: number;
   readonly batchBytes: number;
@@ -61,23 +61,23 @@ function prebuilt(name: string, shape: RequestShape): Case {
     run: async ({ bootstrapServers }, { seconds }, topicName) => {
       const partitions = Array.from({ length: shape.partitions }, (_, index) => index);
       const request = prebuiltRequest(topicName, { ...shape, partitions });
-      const bytesPerS = await sendPrebuilt(doorOf(bootstrapServers[0]!), request, seconds);
+      const bytesPerS = await sendPrebuilt(endpointOf(bootstrapServers[0]!), request, seconds);
       return { value: bytesPerS / 1e6, bytes: bytesPerS * seconds };
     },
   };
 }
 
-/** The same load as {@link prebuilt}, shared by two nodes: what a machine gains by a second one. */
+/** Splits the load of {@link prebuilt} across two nodes, to measure the gain from a second node on one host. */
 function shared(name: string, shape: RequestShape): Case {
   const topic = { name: `shared-${shape.partitions}-${shape.batchBytes}`, partitions: shape.partitions, replicas: 1 };
   return {
     ...{ name, topic, nodes: 2, unit: "MB/s", hasCeiling: false },
     run: async ({ bootstrapServers }, { seconds }, topicName) => {
-      const doors = bootstrapServers.map(doorOf);
-      const led = await partitionsByLeader(doors, topicName);
-      const sent = doors.map((door, node) => {
+      const endpoints = bootstrapServers.map(endpointOf);
+      const led = await partitionsByLeader(endpoints, topicName);
+      const sent = endpoints.map((endpoint, node) => {
         const request = prebuiltRequest(topicName, { ...shape, partitions: led[node]! });
-        return sendPrebuilt(door, request, seconds, CONNECTIONS / doors.length);
+        return sendPrebuilt(endpoint, request, seconds, CONNECTIONS / endpoints.length);
       });
       const bytesPerS = (await Promise.all(sent)).reduce((sum, each) => sum + each, 0);
       return { value: bytesPerS / 1e6, bytes: bytesPerS * seconds };
@@ -85,22 +85,22 @@ function shared(name: string, shape: RequestShape): Case {
   };
 }
 
-/** Of each node, in the order of their ids. */
-async function partitionsByLeader(doors: readonly Door[], topic: string): Promise<number[][]> {
+/** Returns the partitions that each node leads, ordered by node id. */
+async function partitionsByLeader(endpoints: readonly Endpoint[], topic: string): Promise<number[][]> {
   const timeoutMs = 10_000;
-  const { brokerIds } = await fetchClusterMetadata(doors[0]!, { timeoutMs });
-  const { partitions } = await fetchTopicMetadata(doors[0]!, { topic, timeoutMs });
+  const { brokerIds } = await fetchClusterMetadata(endpoints[0]!, { timeoutMs });
+  const { partitions } = await fetchTopicMetadata(endpoints[0]!, { topic, timeoutMs });
   return brokerIds.map((id) => partitions.filter(({ leader }) => leader === id).map(({ partition }) => partition));
 }
 
 interface ToolCase extends Pick<Case, "name" | "nodes" | "unit"> {
   readonly partitions: number;
   readonly recordBytes: number;
-  /** Of the rate that is asked for, or else that can be expected. */
+  /** The target rate, or the expected rate for an unthrottled case. */
   readonly recordsPerS: number;
 }
 
-/** With `kafka-producer-perf-test`: as fast as it can where MB/s are wanted, else at the given rate. */
+/** A case that uses `kafka-producer-perf-test`: unthrottled for MB/s, otherwise at the given rate. */
 function withTool({ partitions, recordBytes, recordsPerS, ...rest }: ToolCase): Case {
   const isLimited = rest.unit === "ms p99";
   const topic = { name: `tool-${rest.nodes}-${partitions}`, partitions };
@@ -115,7 +115,7 @@ function withTool({ partitions, recordBytes, recordsPerS, ...rest }: ToolCase): 
   };
 }
 
-/** With `rdkafka_performance`, as fast as it can. */
+/** A case that uses `rdkafka_performance`, unthrottled. */
 function withLibrdkafka({ partitions, recordBytes, recordsPerS, ...rest }: ToolCase): Case {
   const topic = { name: `tool-${rest.nodes}-${partitions}`, partitions };
   return {
@@ -129,7 +129,7 @@ function withLibrdkafka({ partitions, recordBytes, recordsPerS, ...rest }: ToolC
   };
 }
 
-/** Reads what the case before it has left, from the page cache or from the disk. */
+/** Consumes the records of the preceding case, from the page cache or from disk. */
 function reading(name: string, { topic }: Case, { isCold }: { readonly isCold: boolean }): Case {
   return {
     ...{ name, topic, nodes: 1, unit: "MB/s", hasCeiling: false, needs: "libs", needsRoot: isCold },
@@ -142,15 +142,15 @@ function reading(name: string, { topic }: Case, { isCold }: { readonly isCold: b
   };
 }
 
-/** The same with fetches that cost their sender next to nothing. What has to come from the disk is read once. */
+/** Like `reading`, but with prebuilt fetches that cost the client almost nothing. Cold data is read only once. */
 function fetching(name: string, { topic }: Case, { isCold }: { readonly isCold: boolean }): Case {
   return {
     ...{ name, topic, nodes: 1, unit: "MB/s", hasCeiling: false, needsRoot: isCold },
     run: async ({ bootstrapServers }, { seconds }, topicName) => {
-      const door = doorOf(bootstrapServers[0]!);
-      const fetches = await prebuiltFetches(door, topicName);
+      const endpoint = endpointOf(bootstrapServers[0]!);
+      const fetches = await prebuiltFetches(endpoint, topicName);
       if (isCold) emptyPageCache();
-      const { bytes, bytesPerS } = await sendFetches(door, fetches, isCold ? 0 : seconds);
+      const { bytes, bytesPerS } = await sendFetches(endpoint, fetches, isCold ? 0 : seconds);
       return { value: bytesPerS / 1e6, bytes };
     },
   };
@@ -161,7 +161,7 @@ function emptyPageCache(): void {
   writeFileSync("/proc/sys/vm/drop_caches", "3");
 }
 
-/** Less than retention leaves of the topic. */
+/** Fewer records than retention keeps. */
 const RECORDS_READ = 400_000;
 const KILOBYTE = { recordBytes: KIB, recordsPerS: 100_000 } as const;
 const SMALL = { recordBytes: 100, recordsPerS: 500_000 } as const;
@@ -201,7 +201,7 @@ export const CASES: readonly Case[] = [
   }),
 ];
 
-function doorOf(address: string): Door {
+function endpointOf(address: string): Endpoint {
   const [host, port] = address.split(":");
   return { host: host!, port: Number(port), ca: undefined };
 }

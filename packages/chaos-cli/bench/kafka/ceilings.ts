@@ -3,12 +3,12 @@ import { once } from "node:events";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
-import type { Door } from "../exchange.ts";
+import type { Endpoint } from "../exchange.ts";
 
 const PROGRAM = fileURLToPath(new URL("null-broker.ts", import.meta.url));
 
-function start(folder: string, ...args: readonly string[]): ChildProcess {
-  const file = join(folder, "null-broker.data");
+function start(directory: string, ...args: readonly string[]): ChildProcess {
+  const file = join(directory, "null-broker.data");
   return spawn(process.execPath, [...process.execArgv, PROGRAM, file, ...args], {
     stdio: ["pipe", "pipe", "inherit"],
   });
@@ -16,25 +16,25 @@ function start(folder: string, ...args: readonly string[]): ChildProcess {
 
 async function firstLine(child: ChildProcess): Promise<string> {
   for await (const line of createInterface({ input: child.stdout! })) return line;
-  throw new Error("the null broker ended without a word");
+  throw new Error("the null broker exited without output");
 }
 
-/** What `null-broker.ts` is. */
+/** A child process running `null-broker.ts`. */
 export class NullBroker {
-  readonly door: Door;
+  readonly endpoint: Endpoint;
   readonly #child: ChildProcess;
 
   private constructor(child: ChildProcess, port: number) {
     this.#child = child;
-    this.door = { host: "127.0.0.1", port, ca: undefined };
+    this.endpoint = { host: "127.0.0.1", port, ca: undefined };
   }
 
   get pid(): number {
     return this.#child.pid!;
   }
 
-  static async start(folder: string): Promise<NullBroker> {
-    const child = start(folder, "serve");
+  static async start(directory: string): Promise<NullBroker> {
+    const child = start(directory, "serve");
     return new NullBroker(child, Number(await firstLine(child)));
   }
 
@@ -45,9 +45,9 @@ export class NullBroker {
   }
 }
 
-/** Bytes a second that the disk takes, each 8 MiB synced. */
-export async function bareDisk(folder: string, seconds: number): Promise<number> {
-  const child = start(folder, "disk", String(seconds));
+/** Measures the disk's write throughput in bytes per second, syncing every 8 MiB. */
+export async function bareDisk(directory: string, seconds: number): Promise<number> {
+  const child = start(directory, "disk", String(seconds));
   const speed = Number(await firstLine(child));
   child.kill();
   return speed;

@@ -1,9 +1,15 @@
 import { type PerfToolLoad, resultOf } from "./perf-tool.ts";
 
-/** The library's default. The program would set a second, and wait that long for its last batch: most of a short run. */
+/**
+ * The library's default. The tool would use one second, and waiting that long for the last batch would dominate a short
+ * run.
+ */
 const LINGER = ["-X", "linger.ms=5"];
 
-/** librdkafka's own `rdkafka_performance`, with the library's defaults. The bytes a second. @throws Error where it says no summary, or lost some. */
+/**
+ * Runs `rdkafka_performance` with the library's defaults and returns bytes per second. @throws Error if it prints no
+ * summary or loses records.
+ */
 export async function runLibrdkafka(
   program: string,
   bootstrapServers: readonly string[],

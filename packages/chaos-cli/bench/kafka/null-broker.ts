@@ -1,18 +1,19 @@
 /*
- * The least that any Node.js program must do for produce requests: receive them, check their bytes, write these once, sync them, answer. What it
- * reaches is what a broker in Node.js can reach on this machine, in this minute. With "disk" as its second argument it serves nobody, and writes as much as the disk takes.
+ * A null broker that does the minimum for produce requests: receive, checksum, write once, sync and respond. Its
+ * throughput is the current upper bound for a Node.js broker on this machine. With "disk" as the second argument, it
+ * only measures disk throughput.
  */
 import { fdatasync, openSync, writevSync } from "node:fs";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { crc32c } from "@node-rs/crc32";
 
-/** Written again from its start when it is as long as this, so that it does not fill the disk. */
+/** The file is overwritten from the start at this size, so that it does not fill the disk. */
 const FILE_BYTES = 1024 * 1024 * 1024;
 const DISK_CHUNKS = 8;
 const CHUNK_BYTES = 1024 * 1024;
-/** As long as the answer of a broker for one partition, and says nothing of an error. */
-const ANSWER = Buffer.alloc(64);
-ANSWER.writeInt32BE(ANSWER.length - 4);
+/** The size of a broker's response for one partition, with no error code set. */
+const RESPONSE = Buffer.alloc(64);
+RESPONSE.writeInt32BE(RESPONSE.length - 4);
 
 const [, , path, mode, seconds] = process.argv;
 const file = openSync(path!, "w");
@@ -40,7 +41,7 @@ class Group {
     writeOnce(group.map(({ frame }) => frame));
     fdatasync(file, (error) => {
       if (error !== null) throw error;
-      for (const { socket } of group) socket.write(ANSWER);
+      for (const { socket } of group) socket.write(RESPONSE);
       this.#syncing = false;
       if (this.#waiting.length > 0) this.#sync();
     });
@@ -80,7 +81,7 @@ function serve(): void {
   server.listen(0, "127.0.0.1", () => console.log((server.address() as AddressInfo).port));
 }
 
-/** Prints the bytes a second. */
+/** Prints the throughput in bytes per second. */
 function writeOnly(durationMs: number): void {
   const chunks = Array.from({ length: DISK_CHUNKS }, () => Buffer.alloc(CHUNK_BYTES, "chronik "));
   const startMs = performance.now();
@@ -100,5 +101,5 @@ function writeOnly(durationMs: number): void {
 
 if (mode === "disk") writeOnly(Number(seconds) * 1000);
 else serve();
-// Whoever started it is gone.
+// Exit when the parent process does.
 process.stdin.on("end", () => process.exit()).resume();

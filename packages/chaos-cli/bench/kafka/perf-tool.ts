@@ -6,27 +6,27 @@ export interface PerfToolLoad {
   readonly topic: string;
   readonly recordBytes: number;
   readonly records: number;
-  /** Records a second; −1 for as many as it can. */
+  /** Records per second, or −1 for unthrottled. */
   readonly throughput: number;
 }
 
 export interface PerfToolResult {
   readonly bytesPerS: number;
   readonly p99Ms: number;
-  /** Those of the warm-up, too. */
+  /** Includes the warm-up records. */
   readonly sentRecords: number;
 }
 
-/** The tenth column: what came in while it was fetching, and not joining its group. */
+/** The tenth column: throughput while fetching, excluding the time to join the group. */
 const FETCHED = /^(?:[^,]+, ){8}([\d.]+), /;
 const BYTES_PER_MB = 1024 * 1024;
 const SUMMARY = /steady state records sent, ([\d.]+) records\/sec .* ([\d.]+) ms 99th/;
 
 /**
- * Kafka's own `kafka-producer-perf-test`, with its defaults. It sends as many records beforehand, which do not count: in its first seconds the tool connects
- * and is compiled, and its slowest records would be those.
+ * Runs `kafka-producer-perf-test` with its defaults. An equal number of warm-up records is sent first, because
+ * connection setup and JIT compilation would otherwise dominate the tail latency.
  *
- * @throws Error where it says no summary.
+ * @throws Error if it prints no summary.
  */
 export async function runPerfTool(
   libs: string,
@@ -41,7 +41,10 @@ export async function runPerfTool(
   return { bytesPerS: Number(found[1]) * recordBytes, p99Ms: Number(found[2]), sentRecords };
 }
 
-/** Kafka's own `kafka-consumer-perf-test` reads a topic from its start. The bytes a second. @throws Error where it says no summary. */
+/**
+ * Runs `kafka-consumer-perf-test` from the start of a topic and returns bytes per second. @throws Error if it prints no
+ * summary.
+ */
 export async function runConsumerTool(
   libs: string,
   bootstrapServers: readonly string[],
@@ -56,7 +59,7 @@ export async function runConsumerTool(
 interface ToolRun {
   readonly bootstrapServers: readonly string[];
   readonly load: readonly (string | number)[];
-  /** Of the last line that it prints. */
+  /** Matches the last line of output. */
   readonly summary: RegExp;
   readonly signal: AbortSignal;
 }
@@ -72,16 +75,16 @@ async function runTool(
 }
 
 interface ProgramRun extends Pick<ToolRun, "summary" | "signal"> {
-  /** For people. */
+  /** Used in error messages. */
   readonly name: string;
   readonly program: string;
   readonly args: readonly string[];
 }
 
-/** Runs a program to its end. @throws Error where its last line is no summary. */
+/** Runs a program to completion. @throws Error if its last line is not a summary. */
 export async function resultOf({ name, program, args, summary, signal }: ProgramRun): Promise<RegExpExecArray> {
   const { stdout } = await promisify(execFile)(program, args, { signal, maxBuffer: 64 * 1024 * 1024 });
   const found = summary.exec(stdout.trim().split("\n").at(-1) ?? "");
-  if (found === null) throw new Error(`${name} says no result:\n${stdout.slice(-1000)}`);
+  if (found === null) throw new Error(`${name} printed no result:\n${stdout.slice(-1000)}`);
   return found;
 }

@@ -15,7 +15,7 @@ export function plot(rows: readonly Row[]): string {
   let y = 0;
   for (const { case: name, unit, contenders } of rows) {
     y += CASE_GAP;
-    const better = unit === "ms p99" ? ", less is better" : "";
+    const better = unit === "ms p99" ? ", lower is better" : "";
     parts.push(`<text class="case" x="0" y="${y}">${escaped(`${name} (${unit}${better})`)}</text>`);
     const most = Math.max(...contenders.map(({ median }) => median));
     for (const [at, { name: contender, median }] of contenders.entries()) {
@@ -33,8 +33,12 @@ export function plot(rows: readonly Row[]): string {
   }
   const height = y + 10;
   const style =
-    "text{font:12px system-ui,sans-serif;fill:#1f2937}.case{font-weight:600}@media(prefers-color-scheme:dark){text{fill:#e5e7eb}}";
-  return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${height}" role="img"><title>Chronik beside Apache Kafka</title><style>${style}</style>\n${parts.join("\n")}\n</svg>\n`;
+    "text{font:12px " +
+    "system-ui,sans-serif;fill:#1f2937}.case{font-weight:600}@media(prefers-color-scheme:dark){text{fill:#e5e7eb}}";
+  return (
+    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${height}" role="img"><title>Chronik beside ` +
+    `Apache Kafka</title><style>${style}</style>\n${parts.join("\n")}\n</svg>\n`
+  );
 }
 
 function escaped(text: string): string {

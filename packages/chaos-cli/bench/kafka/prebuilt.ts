@@ -1,7 +1,7 @@
 import { connect } from "node:net";
 import { encodeBatch, encodeRequest, produce } from "@chronik/kafka-protocol";
 import { readProduceResponse } from "../../src/produce.ts";
-import { type Door, exchange } from "../exchange.ts";
+import { type Endpoint, exchange } from "../exchange.ts";
 
 export const CONNECTIONS = 2;
 export const RECORD_BYTES = 1000;
@@ -10,12 +10,15 @@ const ACKS_ALL = -1;
 const TIMEOUT_MS = 30_000;
 
 interface RequestContents {
-  /** Each has one batch in the request. */
+  /** The request has one batch for each of these. */
   readonly partitions: readonly number[];
   readonly batchBytes: number;
 }
 
-/** A produce request, encoded once and sent again and again: the sender costs next to nothing, and what is measured is the server. */
+/**
+ * Encodes a produce request for repeated sending, so that the client's cost is negligible and only the server is
+ * measured.
+ */
 export function prebuiltRequest(topic: string, { partitions, batchBytes }: RequestContents): Buffer {
   const timestamp = Date.now();
   const value = Buffer.alloc(RECORD_BYTES, "chronik ");
@@ -32,35 +35,40 @@ export function prebuiltRequest(topic: string, { partitions, batchBytes }: Reque
   return Buffer.concat(encodeRequest(message));
 }
 
-/** Sends the request as fast as it is answered. Resolves with the bytes a second. @throws Error where the server refuses the first one. */
+/**
+ * Sends the request as fast as the server responds. Returns bytes per second. @throws Error if the first request is
+ * rejected.
+ */
 export async function sendPrebuilt(
-  door: Door,
+  endpoint: Endpoint,
   request: Buffer,
   seconds: number,
   connections = CONNECTIONS,
 ): Promise<number> {
-  await requireAccepted(door, request);
+  await requireAccepted(endpoint, request);
   const startMs = performance.now();
-  const goesOn = () => performance.now() - startMs < seconds * 1000;
+  const shouldContinue = () => performance.now() - startMs < seconds * 1000;
   const requests = { next: () => request };
-  const sent = await Promise.all(Array.from({ length: connections }, () => exchange(door, requests, goesOn)));
+  const sent = await Promise.all(
+    Array.from({ length: connections }, () => exchange(endpoint, requests, shouldContinue)),
+  );
   return sent.reduce((sum, bytes) => sum + bytes.sent, 0) / ((performance.now() - startMs) / 1000);
 }
 
-/** Sends the request once. @throws Error where the server refuses its first partition. */
-export async function requireAccepted({ host, port }: Door, request: Buffer): Promise<void> {
+/** Sends the request once. @throws Error if its first partition is rejected. */
+export async function requireAccepted({ host, port }: Endpoint, request: Buffer): Promise<void> {
   const socket = connect({ host, port });
   try {
     socket.write(request);
     let bytes = Buffer.alloc(0);
     for await (const chunk of socket as AsyncIterable<Buffer>) {
       bytes = Buffer.concat([bytes, chunk]);
-      const answer = readProduceResponse(bytes);
-      if (answer === null) continue;
-      if (answer.errorCode === 0) return;
-      throw new Error(`the server at ${host}:${port} refuses a produce request with error ${answer.errorCode}`);
+      const response = readProduceResponse(bytes);
+      if (response === null) continue;
+      if (response.errorCode === 0) return;
+      throw new Error(`the server at ${host}:${port} rejected a produce request with error ${response.errorCode}`);
     }
-    throw new Error(`the server at ${host}:${port} has closed the connection`);
+    throw new Error(`the server at ${host}:${port} closed the connection`);
   } finally {
     socket.destroy();
   }

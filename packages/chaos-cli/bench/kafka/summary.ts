@@ -1,18 +1,18 @@
 import { median } from "../figures.ts";
 import type { Case, Unit } from "./cases.ts";
 
-/** What one contender did in one round. */
+/** One contender's result in one round. */
 export interface Turn {
   readonly case: string;
   readonly contender: string;
   readonly value: number;
-  /** What it took of processors for each gigabyte. */
+  /** CPU seconds per gigabyte. */
   readonly cpuSPerGb: number;
-  /** The part of the processors' time that the host of a virtual machine gave to others meanwhile. */
+  /** Fraction of CPU time stolen by the hypervisor. */
   readonly stolen: number;
 }
 
-/** From here on a figure says more about the host than about the broker. */
+/** Above this steal time, a result reflects the host more than the broker. */
 const STOLEN_MAX = 0.1;
 
 export interface Row {
@@ -26,7 +26,7 @@ export interface Row {
     readonly cpuSPerGb: number;
     /** Median of the rounds. */
     readonly stolen: number;
-    /** The first contender's median over this one's. */
+    /** The first contender's median divided by this one's. */
     readonly ratio: number;
   }[];
 }
@@ -63,7 +63,7 @@ export function formatTable(rows: readonly Row[]): string {
         const range = `${rounded(least)}–${rounded(most)}`;
         const cost = Number.isNaN(cpuSPerGb) ? "" : `${cpuSPerGb.toFixed(1)} s CPU/GB`;
         const compared = index === 0 ? "" : `x ${ratio.toFixed(2)}`;
-        const doubt = stolen > STOLEN_MAX ? `  (the host took ${(stolen * 100).toFixed(0)} % of the processors)` : "";
+        const doubt = stolen > STOLEN_MAX ? `  (${(stolen * 100).toFixed(0)} % CPU steal)` : "";
         return `  ${name.padEnd(30)}${rounded(middle).padStart(8)}${range.padStart(16)}${cost.padStart(18)}${compared.padStart(10)}${doubt}`;
       }),
     ])

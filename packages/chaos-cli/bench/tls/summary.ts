@@ -1,21 +1,21 @@
 import { median } from "../figures.ts";
 import type { Work } from "./load.ts";
 
-/** What one server did in one round. */
+/** One server's result in one round. */
 export interface Turn {
   readonly server: string;
   readonly work: Work;
-  /** Bytes a second. */
+  /** Bytes per second. */
   readonly plain: number;
   readonly tls: number;
-  /** What the server took of processors, in milliseconds for each megabyte. */
+  /** Server CPU milliseconds per megabyte. */
   readonly plainCpuMs: number;
   readonly tlsCpuMs: number;
 }
 
 /** Medians of all rounds. */
 export interface Row extends Turn {
-  /** Throughput with TLS over throughput without: the median of the rounds' ratios. */
+  /** Median of the rounds' ratios of TLS to plaintext throughput. */
   readonly ratio: number;
 }
 

@@ -10,8 +10,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
- * Commits transactions on several clusters in turn. Prints "begins" and the cluster's name, and after its turn "ends", name, producers, transactions, seconds,
- * and the median ms of one.
+ * Commits transactions on several clusters in turn. Prints "begins" and the cluster's name before a turn, and "ends",
+ * name, producers, transactions, seconds and the median latency in ms after it.
  *
  * java -cp 'jars/*' TransactionLoad.java topic records recordBytes producers,... seconds rounds warm-up-seconds name=bootstrap-servers ...
  */
@@ -31,7 +31,7 @@ public class TransactionLoad {
       int producers = Integer.parseInt(count);
       Map<String, List<KafkaProducer<byte[], byte[]>>> open = new java.util.HashMap<>();
       for (String cluster : clusters) open.put(cluster, producers(cluster, producers));
-      // Round 0 is for the compilers of both sides, and does not count.
+      // Round 0 warms up both JIT compilers and is not measured.
       for (int round = 0; round <= rounds; round++) {
         for (String cluster : clusters) {
           String name = cluster.substring(0, cluster.indexOf('='));
@@ -39,7 +39,7 @@ public class TransactionLoad {
           Turn turn = run(open.get(cluster), load, round == 0 ? warmUpSeconds : seconds);
           if (round > 0) print(name, producers, turn);
         }
-        // Whoever comes second in one round comes first in the next.
+        // Reverse the order in each round.
         java.util.Collections.reverse(clusters);
       }
       for (var each : open.values()) each.forEach(KafkaProducer::close);
@@ -70,7 +70,7 @@ public class TransactionLoad {
     return new Turn(nanos.size(), seconds, nanos.stream().mapToLong(Long::longValue).sorted().toArray());
   }
 
-  /** One transaction after the other; how long each took. */
+  /** Commits transactions sequentially and returns their latencies. */
   private static List<Long> commit(KafkaProducer<byte[], byte[]> producer, Load load, long endNanos) {
     List<Long> nanos = new ArrayList<>();
     for (long begun; (begun = System.nanoTime()) < endNanos; ) {

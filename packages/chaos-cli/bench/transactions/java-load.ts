@@ -8,7 +8,7 @@ import type { Load, Turn } from "./load.ts";
 
 const PROGRAM = fileURLToPath(new URL("./TransactionLoad.java", import.meta.url));
 
-/** The Java client of these jars commits transactions on the clusters in turn. @throws Error where it fails. */
+/** Commits transactions on each cluster in turn with the Java client. @throws Error if the client fails. */
 export async function javaLoad(
   libs: string,
   targets: readonly Target[],
@@ -21,7 +21,7 @@ export async function javaLoad(
   const args = ["-cp", join(libs, "*"), PROGRAM, "load", ...numbers, ...clusters];
   const client = spawn("java", args, { stdio: ["ignore", "pipe", "inherit"], signal });
   const ended = once(client, "exit");
-  // The error is for whoever waits for the end, below.
+  // The rejection is handled where `ended` is awaited.
   ended.catch(() => {});
   const turns: Turn[] = [];
   const cpuMs = new Map<number, number>();
@@ -42,6 +42,6 @@ export async function javaLoad(
     }
   }
   const [code] = (await ended) as [number | null];
-  if (code !== 0) throw new Error(`the Java client ended with ${code}`);
+  if (code !== 0) throw new Error(`the Java client exited with code ${code}`);
   return turns;
 }

@@ -3,10 +3,10 @@ import type { Target } from "../bench-cluster.ts";
 import type { Load, Turn } from "./load.ts";
 
 const TOPIC = "load";
-/** By default KafkaJS waits 300 ms where a transaction before has not ended yet. */
+/** By default KafkaJS backs off for 300 ms if the previous transaction is still completing. */
 const RETRY = { initialRetryTime: 5, maxRetryTime: 50, retries: 100 };
 
-/** KafkaJS commits transactions on the clusters in turn. */
+/** Commits transactions on each cluster in turn with KafkaJS. */
 export async function kafkajsLoad(targets: readonly Target[], load: Load, signal: AbortSignal): Promise<Turn[]> {
   const turns: Turn[] = [];
   for (const count of load.producers) {
@@ -28,7 +28,7 @@ export async function kafkajsLoad(targets: readonly Target[], load: Load, signal
 }
 
 async function connect({ bootstrapServers }: Target, count: number): Promise<Producer[]> {
-  // It would log each attempt that it makes again; what fails for good is thrown.
+  // Disable logging of retries. Permanent failures are thrown.
   const kafka = new Kafka({ brokers: [...bootstrapServers], retry: RETRY, logLevel: logLevel.NOTHING });
   const admin = kafka.admin();
   await admin.connect();

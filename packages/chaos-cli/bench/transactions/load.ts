@@ -1,24 +1,24 @@
 export interface Load {
-  /** Of each transaction. */
+  /** Records per transaction. */
   readonly records: number;
   readonly recordBytes: number;
-  /** How many at a time: one load after the other. */
+  /** Numbers of concurrent producers, measured one after another. */
   readonly producers: readonly number[];
-  /** How long a turn takes. */
+  /** Duration of a turn. */
   readonly seconds: number;
-  /** Turns of each cluster that count. */
+  /** Measured turns per cluster. */
   readonly rounds: number;
-  /** How long the turn before them takes. */
+  /** Duration of the warm-up turn. */
   readonly warmUpSeconds: number;
 }
 
-/** What one cluster did in its turn. */
+/** One cluster's result in one turn. */
 export interface Turn {
   readonly target: string;
   readonly producers: number;
   readonly transactionsPerSecond: number;
-  /** Of one transaction, from its beginning until its end is acknowledged. */
+  /** Median time from beginning a transaction until its commit is acknowledged. */
   readonly medianMs: number;
-  /** What the cluster took of processors for each transaction. */
+  /** Cluster CPU time per transaction. */
   readonly cpuMs: number;
 }

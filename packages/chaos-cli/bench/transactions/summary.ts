@@ -8,11 +8,11 @@ export interface Row {
   readonly transactionsPerSecond: number;
   readonly medianMs: number;
   readonly cpuMs: number;
-  /** How many times as many transactions the first cluster did, in the middle of all rounds; null for that cluster itself. */
+  /** Median ratio of the first cluster's throughput to this one's. Null for the first cluster. */
   readonly ratio: number | null;
 }
 
-/** @param first the cluster that the others are compared with. */
+/** @param first The baseline cluster. */
 export function summarize(turns: readonly Turn[], first: string): Row[] {
   const loads = [...new Set(turns.map(({ producers }) => producers))];
   const targets = [...new Set(turns.map(({ target }) => target))];
@@ -41,6 +41,6 @@ export function formatTable(rows: readonly Row[]): string {
     const compared = ratio === null ? "" : `${first!.target} does × ${ratio.toFixed(2)}`;
     return [target.padEnd(24), ...numbers.map((number) => String(number).padStart(13)), "  ", compared].join("");
   });
-  const titles = ["producers", "a second", "ms each", "ms of CPU"].map((title) => title.padStart(13));
+  const titles = ["producers", "per second", "ms each", "ms of CPU"].map((title) => title.padStart(13));
   return [["".padEnd(24), ...titles].join(""), ...lines].join("\n");
 }

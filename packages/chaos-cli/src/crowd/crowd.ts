@@ -3,44 +3,44 @@ import { encodeProduceRequest } from "../produce.ts";
 import { encodeCommittedFetch } from "../transactions/committed-fetch.ts";
 import type { Address } from "../wire.ts";
 
-/** How many connections do what. */
+/** The number of connections of each kind. */
 export interface CrowdSizes {
-  /** Are connected, and say nothing. */
+  /** Connect and send nothing. */
   readonly idle: number;
-  /** Send a request a few bytes at a time, and never get to its end. */
+  /** Send a request a few bytes at a time, and never finish it. */
   readonly slow: number;
-  /** Ask for records again and again, and read no answer. */
+  /** Fetch repeatedly without reading any response. */
   readonly deaf: number;
-  /** Ask for records, and read the answers slowly, but steadily. */
+  /** Fetch, and read the responses slowly but steadily. */
   readonly steady: number;
 }
 
 export interface CrowdOptions extends CrowdSizes {
   readonly broker: Address;
-  /** With records for those that do not read them. */
+  /** A topic with records to fetch. */
   readonly topic: string;
 }
 
-/** So many connect at a time: more would wait in the system's queue, and some of them be refused. */
+/** Concurrent connection attempts. More could overflow the listen backlog. */
 const AT_ONCE = 100;
 const SLOW_REQUEST_BYTES = 100_000;
 const SLOW_BYTES = 16;
-/** Each connection has its turn once in so many ticks. */
+/** Each slow connection sends once in this many ticks. */
 const SLOW_TURNS = 10;
 const SLOW_TICK_MS = 50;
-/** A fetch is answered with up to 1 MiB. */
+/** Each fetch returns up to 1 MiB. */
 const DEAF_REQUESTS = 32;
-/** So much is read at a time, and then nothing for a while: about 300 kB a second. */
+/** Bytes read between pauses, for about 300 kB per second. */
 const STEADY_BYTES = 32 * 1024;
 const STEADY_PAUSE_MS = 100;
-const STEADY_ANSWER_BYTES = 1024 * 1024;
+const STEADY_RESPONSE_BYTES = 1024 * 1024;
 
-/** Connections that cost a broker something, and do nobody any good. */
+/** Opens misbehaving connections that consume a broker's resources. */
 export class Crowd {
   readonly #sockets: Readonly<Record<keyof CrowdSizes, Socket[]>> = { idle: [], slow: [], deaf: [], steady: [] };
   #timer: NodeJS.Timeout | undefined;
 
-  /** Resolves when all are connected and at it. @throws Error where a connection is refused. */
+  /** Resolves when all connections are open and active. @throws Error if a connection is refused. */
   async gather({ broker, topic, ...sizes }: CrowdOptions): Promise<void> {
     for (const kind of ["steady", "deaf", "slow", "idle"] as const) {
       const sockets = this.#sockets[kind];
@@ -67,7 +67,7 @@ export class Crowd {
     }, SLOW_TICK_MS);
   }
 
-  /** How many of each kind are connected still. */
+  /** Returns how many of each kind are still connected. */
   count(): CrowdSizes {
     const open = (kind: keyof CrowdSizes) => this.#sockets[kind].filter((socket) => !socket.destroyed).length;
     return { idle: open("idle"), slow: open("slow"), deaf: open("deaf"), steady: open("steady") };
@@ -79,16 +79,16 @@ export class Crowd {
   }
 }
 
-/** Asks for more when it has read about as much as an answer has. */
+/** Sends the next fetch after reading about one response's worth of bytes. */
 function readSteadily(socket: Socket, request: Buffer): void {
-  let unreadBytes = STEADY_ANSWER_BYTES;
+  let unreadBytes = STEADY_RESPONSE_BYTES;
   let budgetBytes = STEADY_BYTES;
   socket.write(request);
   socket.on("data", ({ length }: Buffer) => {
     unreadBytes -= length;
     budgetBytes -= length;
     if (unreadBytes <= 0) {
-      unreadBytes += STEADY_ANSWER_BYTES;
+      unreadBytes += STEADY_RESPONSE_BYTES;
       socket.write(request);
     }
     if (budgetBytes > 0) return;

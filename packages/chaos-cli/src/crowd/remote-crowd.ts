@@ -4,12 +4,12 @@ import { fileURLToPath } from "node:url";
 import { within } from "../wait-for.ts";
 import type { CrowdOptions, CrowdSizes } from "./crowd.ts";
 
-/** Seen from the folder that this is bundled into. */
+/** Relative to the bundle's directory. */
 const PROGRAM = fileURLToPath(new URL("./crowd-process.js", import.meta.url));
-/** Files that a process has open beside its connections: a node has logs, too. */
+/** File descriptors needed besides connections, such as a node's logs. */
 const OTHER_FILES = 300;
 
-/** A crowd in a process of its own. */
+/** Runs a `Crowd` in a child process. */
 export class RemoteCrowd {
   readonly #child: ChildProcess;
 
@@ -17,7 +17,7 @@ export class RemoteCrowd {
     this.#child = child;
   }
 
-  /** Resolves when all are connected. @throws Error where they are not in time. */
+  /** Resolves when all connections are open. @throws Error on timeout. */
   static async gather(options: CrowdOptions, limits: { timeoutMs: number; signal: AbortSignal }): Promise<RemoteCrowd> {
     const child = fork(PROGRAM, [JSON.stringify(options)], { stdio: ["ignore", "ignore", "inherit", "ipc"] });
     const crowd = new RemoteCrowd(child);
@@ -34,15 +34,15 @@ export class RemoteCrowd {
     }
   }
 
-  /** How many are connected still. */
+  /** Returns how many are still connected. */
   async count(): Promise<CrowdSizes> {
-    const answer = once(this.#child, "message");
+    const reply = once(this.#child, "message");
     this.#child.send("count");
-    const [sizes] = (await answer) as [CrowdSizes];
+    const [sizes] = (await reply) as [CrowdSizes];
     return sizes;
   }
 
-  /** Resolves when the process, and with it each connection, is gone. */
+  /** Resolves when the process has exited, which closes all its connections. */
   async disperse(): Promise<void> {
     if (this.#child.exitCode !== null || this.#child.signalCode !== null) return;
     const ended = once(this.#child, "exit");
@@ -51,16 +51,17 @@ export class RemoteCrowd {
   }
 }
 
-/** @throws Error where neither the crowd nor the node could have so many connections open. */
+/** @throws Error if the open file limit is too low for this many connections. */
 export function requireFiles(connections: number, limit = openFilesLimit()): void {
   const needed = connections + OTHER_FILES;
   if (limit >= needed) return;
   throw new Error(
-    `a process may open ${limit} files here, and both the node and its clients need ${needed}: raise it with ulimit -n ${needed}, or have fewer connections with --idle`,
+    `the open file limit is ${limit}, but the node and its clients each need ${needed}: raise it with ulimit ` +
+      `-n ${needed}, or reduce --idle`,
   );
 }
 
-/** Node.js has raised its own as far as it may, and its children have the same. */
+/** Node.js has already raised its soft limit to the maximum, and child processes inherit it. */
 function openFilesLimit(): number {
   const limit = execFileSync("sh", ["-c", "ulimit -n"], { encoding: "utf8" }).trim();
   return limit === "unlimited" ? Number.POSITIVE_INFINITY : Number(limit);

@@ -6,21 +6,21 @@ import { ms, type RunResult } from "../report.ts";
 import type { RunContext, Scenario } from "./scenario.ts";
 
 const ISR_MS_MAX = 60_000;
-/** A follower may take so long for a gigabyte, on a machine that has other things to do as well. */
+/** Generous, to allow for a busy machine. */
 const CATCH_UP_MS_PER_GB_MAX = 300_000;
-/** To write it, and then to catch up with it. */
+/** Covers both writing the data and catching up. */
 const MINUTES_PER_GB_MAX = 10;
 const WARM_UP_MS = 5000;
 const MEASURE_MS = 20_000;
 const POLL_MS = 100;
-/** A little below what a batch may have by default. */
+/** Slightly below the default batch size limit. */
 const VALUE_BYTES = 1_000_000;
 const GB = 1e9;
-/** On two cores, where producers write ten gigabytes more, on three nodes, while one is caught up. */
+/** On two cores, producers write about ten more gigabytes across three nodes while the follower copies one. */
 const DISK_GB_PER_GB = 11;
 const DISK_GB_MIN = 12;
 
-/** What a follower that lacks gigabytes costs the producers, from its return until it is in sync. */
+/** Measures the impact on producers while a follower that lags by gigabytes catches up. */
 export function bulkCatchUp(gigabytes: number): Scenario {
   return {
     name: "catch-up",
@@ -54,7 +54,7 @@ async function run({ cluster, client, steps, run: name, signal }: RunContext, gi
       return { host: host!, port: Number(port) };
     },
   });
-  /** Bytes a millisecond while something goes on. */
+  /** Measures bytes per millisecond until `work` resolves. */
   const rateDuring = async (work: Promise<unknown>) => {
     const [fromMs, fromBytes] = [performance.now(), producer.ackedBytes];
     await work;
@@ -73,7 +73,7 @@ async function run({ cluster, client, steps, run: name, signal }: RunContext, gi
       while (producer.ackedBytes < missed) await sleep(POLL_MS, undefined, { signal });
     })(),
   );
-  steps.step(`node ${follower} is down and lacks ${gigabytes} GB: ${show(alone)}`);
+  steps.step(`node ${follower} is down and ${gigabytes} GB behind: ${show(alone)}`);
 
   const restartedMs = performance.now();
   await cluster.start([follower]);
@@ -84,13 +84,17 @@ async function run({ cluster, client, steps, run: name, signal }: RunContext, gi
   );
   const during = await rateDuring(rejoining);
   const tookMs = performance.now() - restartedMs;
-  steps.step(`it catches up: ${show(during)}, ${percent(during / before)} of what it was; in sync after ${ms(tookMs)}`);
+  steps.step(
+    `during catch-up: ${show(during)}, ${percent(during / before)} of the baseline; in sync after ${ms(tookMs)}`,
+  );
 
   const peaks = cluster.nodeIds.map((nodeId) => cluster.usage(nodeId)?.residentBytesPeak ?? 0);
   await producer.stop();
-  const memory = peaks.includes(0) ? "known on Linux only" : peaks.map(megabytes).join(", ");
-  steps.step(`most memory that the nodes ever had: ${memory}`);
-  const summary = `producers kept ${percent(during / before)} while ${gigabytes} GB were caught up, in ${ms(tookMs)}`;
+  const memory = peaks.includes(0) ? "available only on Linux" : peaks.map(megabytes).join(", ");
+  steps.step(`peak memory per node: ${memory}`);
+  const summary =
+    `producers kept ${percent(during / before)} of their throughput while the follower copied ` +
+    `${gigabytes} GB in ${ms(tookMs)}`;
   return { passed: true, summary, tookMs, details: { follower, gigabytes, before, alone, during, peaks } };
 }
 

@@ -8,7 +8,7 @@ import type { RunContext, Scenario } from "./scenario.ts";
 
 const ISR_MS_MAX = 60_000;
 
-/** A follower is down for a while under load, comes back, catches up and is in sync again. */
+/** Kills a follower under load, restarts it later, and verifies that it rejoins the ISR. */
 export function catchUp(downSeconds: number): Scenario {
   return {
     name: "catch-up",
@@ -37,7 +37,7 @@ async function run(context: RunContext, downSeconds: number): Promise<RunResult>
 
   await inSync(`node ${follower} to leave the ISR`, (isr) => !isr.includes(follower));
   await sleep(downSeconds * 1000, undefined, { signal });
-  steps.step(`${load.countAcked()} records acknowledged while it is down, for ${downSeconds} s`);
+  steps.step(`${load.countAcked()} records acknowledged while it was down for ${downSeconds} s`);
 
   const restartedMs = performance.now();
   await cluster.start([follower]);

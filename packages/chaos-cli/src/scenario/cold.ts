@@ -8,15 +8,15 @@ import { waitFor } from "../wait-for.ts";
 import { CommittingConsumer } from "./committing-consumer.ts";
 import type { RunContext, Scenario } from "./scenario.ts";
 
-/** So much is acknowledged, and so many offsets are committed, before the power goes. */
+/** Minimum numbers of acknowledged records and offset commits before the kill. */
 const ACKED_MIN = 200;
 const COMMITS_MIN = 10;
 const WARM_UP_MS_MAX = 60_000;
 const LEADER_MS_MAX = 30_000;
-/** The load goes on for a while after the restart, with the producer's sequence numbers from before. */
-const AFTERGLOW_MS = 500;
+/** The load continues briefly after the restart, with the producer's existing sequence numbers. */
+const POST_RESTART_MS = 500;
 
-/** All three nodes die by kill -9 at once under load: everything acknowledged is there when they are back. */
+/** Kills all three nodes at once under load, and verifies that everything acknowledged survives the restart. */
 export const cold: Scenario = { name: "cold", stepCount: 6, measure: "restart to first new ack", run };
 
 async function run({ cluster, client, steps, run: name, signal }: RunContext): Promise<RunResult> {
@@ -33,9 +33,7 @@ async function run({ cluster, client, steps, run: name, signal }: RunContext): P
   await waitFor(warm, async () => (load.countAcked() >= ACKED_MIN && commits.count >= COMMITS_MIN ? true : undefined));
   const termBefore = await largestTerm(cluster);
   const before = await cluster.waitForPartition(topic, leads(topic));
-  steps.step(
-    `${load.countAcked()} records acknowledged, offset ${commits.acknowledged} committed, and the load goes on`,
-  );
+  steps.step(`${load.countAcked()} records acknowledged, offset ${commits.acknowledged} committed; the load continues`);
 
   await cluster.kill();
   commits.freeze();
@@ -50,24 +48,26 @@ async function run({ cluster, client, steps, run: name, signal }: RunContext): P
     load.countAcked() > ackedBefore ? true : undefined,
   );
   const tookMs = performance.now() - restartedMs;
-  steps.step(`started again: all ready after ${ms(readyMs)}, the first new ack after ${ms(tookMs)}`);
+  steps.step(`restarted: all ready after ${ms(readyMs)}, first new ack after ${ms(tookMs)}`);
 
   const committed = await client.committedOffset(topic, groupId);
   const termAfter = await largestTerm(cluster);
   const after = await cluster.waitForPartition(topic, leads(topic));
   const problems = [
     ...(committed < acknowledged || committed > attempted
-      ? [`the group's offset is ${committed}, and ${acknowledged} was committed`]
+      ? [`the group's offset is ${committed}, but ${acknowledged} was committed`]
       : []),
     ...(termAfter < termBefore ? [`the term went back from ${termBefore} to ${termAfter}`] : []),
     ...(after.leaderEpoch <= before.leaderEpoch
       ? [`the leader epoch went from ${before.leaderEpoch} to ${after.leaderEpoch}`]
       : []),
   ];
-  const kept = `committed offset ${committed}, term ${termBefore} → ${termAfter}, leader epoch ${before.leaderEpoch} → ${after.leaderEpoch}`;
-  steps.step(problems.length === 0 ? `kept: ${kept}` : `NOT kept: ${problems.join("; ")}`);
+  const kept =
+    `committed offset ${committed}, term ${termBefore} → ${termAfter}, leader epoch ` +
+    `${before.leaderEpoch} → ${after.leaderEpoch}`;
+  steps.step(problems.length === 0 ? `preserved: ${kept}` : `NOT preserved: ${problems.join("; ")}`);
 
-  await sleep(AFTERGLOW_MS, undefined, { signal });
+  await sleep(POST_RESTART_MS, undefined, { signal });
   await load.stop();
   const verdict = judge(producer.acked, await client.consumeAll(topic, name));
   steps.step(`consumed all: ${formatVerdict(verdict)}`);

@@ -1,6 +1,6 @@
 import type { Consumer } from "kafkajs";
 
-/** A member of a group that commits after every record, one commit at a time. */
+/** A group member that commits after every record, one commit at a time. */
 export class CommittingConsumer {
   readonly #consumer: Consumer;
   #acknowledged = -1;
@@ -12,7 +12,7 @@ export class CommittingConsumer {
     this.#consumer = consumer;
   }
 
-  /** Resolves when it has begun to read. */
+  /** Resolves when the consumer is running. */
   static async start(consumer: Consumer, topic: string): Promise<CommittingConsumer> {
     const committing = new CommittingConsumer(consumer);
     await consumer.subscribe({ topic, fromBeginning: true });
@@ -23,12 +23,12 @@ export class CommittingConsumer {
     return committing;
   }
 
-  /** The last offset whose commit the cluster has acknowledged; −1 before the first. */
+  /** The last offset whose commit was acknowledged, or −1. */
   get acknowledged(): number {
     return this.#acknowledged;
   }
 
-  /** The last offset that was sent to be committed. */
+  /** The last offset for which a commit was sent. */
   get attempted(): number {
     return this.#attempted;
   }
@@ -37,7 +37,7 @@ export class CommittingConsumer {
     return this.#count;
   }
 
-  /** Begins no further commit. One that is under way may still be tried again. */
+  /** Stops sending new commits. One in flight may still be retried. */
   freeze(): void {
     this.#frozen = true;
   }

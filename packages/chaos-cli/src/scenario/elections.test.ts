@@ -8,17 +8,17 @@ import { agreedController, ELECTION_MS_MAX, elections } from "./elections.ts";
 const view = (controllerId: number, ...brokerIds: number[]): ClusterMetadata => ({ controllerId, brokerIds });
 
 it.each<[string, ClusterMetadata[], number | undefined]>([
-  ["all name one", [view(2, 1, 2, 3), view(2, 1, 2, 3), view(2, 3, 2, 1)], 2],
-  ["node 0 is a node", [view(0, 1, 2, 3)], 0],
-  ["one knows of none", [view(2, 1, 2, 3), view(-1, 1, 2, 3)], undefined],
-  ["nobody knows of one", [view(-1, 1, 2, 3), view(-1, 1, 2, 3)], undefined],
-  ["two are named", [view(1, 1, 2, 3), view(2, 1, 2, 3)], undefined],
+  ["all views agree", [view(2, 1, 2, 3), view(2, 1, 2, 3), view(2, 3, 2, 1)], 2],
+  ["the controller is node 0", [view(0, 1, 2, 3)], 0],
+  ["one view has no controller", [view(2, 1, 2, 3), view(-1, 1, 2, 3)], undefined],
+  ["no view has a controller", [view(-1, 1, 2, 3), view(-1, 1, 2, 3)], undefined],
+  ["views disagree", [view(1, 1, 2, 3), view(2, 1, 2, 3)], undefined],
   ["a broker is missing from one view", [view(1, 1, 2, 3), view(1, 1, 3)], undefined],
-  ["another broker is there", [view(1, 1, 2, 4)], undefined],
-  ["nobody was asked", [], undefined],
-])("agreedController where %s", (_, views, expected) => expect(agreedController(views, [1, 2, 3])).toBe(expected));
+  ["a view has an unexpected broker", [view(1, 1, 2, 4)], undefined],
+  ["there are no views", [], undefined],
+])("agreedController if %s", (_, views, expected) => expect(agreedController(views, [1, 2, 3])).toBe(expected));
 
-/** A cluster that elects after so many milliseconds of a clock that only it moves. */
+/** A fake cluster that elects a leader after `electedMs` on a manual clock. */
 function fakeContext({ electedMs = 0, isr = [3, 1, 2], start = async () => {} }) {
   let nowMs = 0;
   vi.spyOn(performance, "now").mockImplementation(() => nowMs);
@@ -55,26 +55,26 @@ it("starts the third node last, and passes within the limit", async () => {
   expect(await elections.run(context)).toMatchObject({
     passed: true,
     tookMs: ELECTION_MS_MAX,
-    summary: "node 2 leads after 5000 ms; in sync: 1, 2, 3",
+    summary: "node 2 elected after 5000 ms; in sync: 1, 2, 3",
   });
   expect(started).toEqual([[2, 1], [3]]);
   expect(lines).toEqual([
     "[1/3] start three nodes: a:1",
-    "[2/3] node 2 leads, known on every node after 5000 ms",
-    "[3/3] created elections-r: node 3 leads it, in sync: 1, 2, 3",
+    "[2/3] node 2 is the leader, known on every node after 5000 ms",
+    "[3/3] created elections-r: leader node 3, in sync: 1, 2, 3",
   ]);
 });
 
-it("does not pass where the leader is known too late, and says how late", async () => {
+it("fails and reports the time if the leader is known too late", async () => {
   const { context } = fakeContext({ electedMs: ELECTION_MS_MAX + 1 });
   expect(await elections.run(context)).toMatchObject({
     passed: false,
     tookMs: 5001,
-    summary: "node 2 leads after 5001 ms, and 5000 ms is allowed; in sync: 1, 2, 3",
+    summary: "node 2 elected after 5001 ms (limit 5000 ms); in sync: 1, 2, 3",
   });
 });
 
-it("fails where a replica is not in sync, or a node ends before it is ready", async () => {
+it("fails if a replica is out of sync or a node exits before it is ready", async () => {
   await expect(elections.run(fakeContext({ isr: [1, 3] }).context)).rejects.toThrow("replicas of elections-r");
   const ended = fakeContext({ start: () => Promise.reject(new Error("node 1 ended")) });
   await expect(elections.run(ended.context)).rejects.toThrow("node 1 ended");

@@ -4,17 +4,17 @@ import { ms, type RunResult } from "../report.ts";
 import { waitFor } from "../wait-for.ts";
 import type { RunContext, Scenario } from "./scenario.ts";
 
-/** A leader must be known everywhere within this time; longer, and the run has failed. */
+/** The run fails unless every node knows the leader within this time. */
 export const ELECTION_MS_MAX = 5000;
-/** How long to look for one nevertheless, so that a failed run says how late it was. */
-const PATIENCE_MS = 30_000;
+/** Keep waiting beyond the limit, so that a failed run reports the actual time. */
+const TIMEOUT_MS = 30_000;
 const ISR_MS_MAX = 10_000;
 
 /**
- * Three nodes with nothing on their disks elect a leader of the metadata log, and have a topic's replicas in sync.
+ * Starts three empty nodes, and verifies that they elect a metadata leader and bring a topic's replicas in sync.
  *
- * The time runs from just before the third process is started: a majority of two could elect without it, but then its own
- * view comes late, and every node has to agree here.
+ * Timing starts just before the third process is spawned. Two nodes could elect a leader without it, but all three must
+ * agree for the run to pass.
  */
 export const elections: Scenario = {
   name: "elections",
@@ -31,13 +31,13 @@ async function run({ cluster, client, steps, run: name, signal }: RunContext): P
   const startedMs = performance.now();
   const ready = Promise.all([first, cluster.start([third!])]);
   const wait = new AbortController();
-  const limits = { timeoutMs: PATIENCE_MS, signal: AbortSignal.any([signal, wait.signal]) };
+  const limits = { timeoutMs: TIMEOUT_MS, signal: AbortSignal.any([signal, wait.signal]) };
   const known = waitFor({ what: "every node to know one leader", ...limits }, async () =>
     agreedController(await cluster.views(), NODE_IDS),
   ).then((controllerId) => ({ controllerId, tookMs: performance.now() - startedMs }));
-  // A node that ends before it is ready fails the run at once; nobody goes on asking the others for a leader then.
+  // If a node exits before it is ready, fail immediately and stop polling the others.
   const [{ controllerId, tookMs }] = await Promise.all([known, ready]).finally(() => wait.abort());
-  steps.step(`node ${controllerId} leads, known on every node after ${ms(tookMs)}`);
+  steps.step(`node ${controllerId} is the leader, known on every node after ${ms(tookMs)}`);
 
   await client.createTopic(topic);
   const partition = await cluster.waitForPartition(topic, {
@@ -46,26 +46,26 @@ async function run({ cluster, client, steps, run: name, signal }: RunContext): P
     is: ({ leader, isr }) => leader > 0 && isSame(isr, NODE_IDS),
   });
   const isr = [...partition.isr].sort((a, b) => a - b);
-  steps.step(`created ${topic}: node ${partition.leader} leads it, in sync: ${isr.join(", ")}`);
+  steps.step(`created ${topic}: leader node ${partition.leader}, in sync: ${isr.join(", ")}`);
 
   const passed = tookMs <= ELECTION_MS_MAX;
-  const late = passed ? "" : `, and ${ms(ELECTION_MS_MAX)} is allowed`;
+  const late = passed ? "" : ` (limit ${ms(ELECTION_MS_MAX)})`;
   return {
     passed,
-    summary: `node ${controllerId} leads after ${ms(tookMs)}${late}; in sync: ${isr.join(", ")}`,
+    summary: `node ${controllerId} elected after ${ms(tookMs)}${late}; in sync: ${isr.join(", ")}`,
     tookMs,
     details: { controllerId, partition },
   };
 }
 
-/** The leader of the metadata log, where all views name the same one and hold exactly these brokers; else undefined. */
+/** Returns the metadata leader if all views agree on it and list exactly these brokers. */
 export function agreedController(views: readonly ClusterMetadata[], brokerIds: readonly number[]): number | undefined {
   const controllerId = views[0]?.controllerId ?? -1;
   const agreed = views.every((view) => view.controllerId === controllerId && isSame(view.brokerIds, brokerIds));
   return agreed && controllerId >= 0 ? controllerId : undefined;
 }
 
-/** Whether these are the same ids, in whatever order. */
+/** Whether two lists have the same ids in any order. */
 function isSame(ids: readonly number[], others: readonly number[]): boolean {
   return ids.length === others.length && others.every((id) => ids.includes(id));
 }

@@ -8,7 +8,7 @@ const RECORDS_BEFORE = 50;
 const RECORDS_AFTER = 50;
 const LEADER_MS_MAX = 30_000;
 
-/** The leader of a topic dies by kill -9: nothing that was acknowledged may be lost, doubled or reordered. */
+/** Kills a partition leader, and verifies that no acknowledged record is lost, duplicated or reordered. */
 export const failover: Scenario = { name: "failover", stepCount: 7, measure: "kill to first new ack", run };
 
 async function run({ cluster, client, steps, run: name }: RunContext): Promise<RunResult> {
@@ -28,7 +28,7 @@ async function run({ cluster, client, steps, run: name }: RunContext): Promise<R
 
   const producer = new AckedProducer(await client.producer(), { topic, run: name });
   for (let sent = 0; sent < RECORDS_BEFORE; sent += 5) await producer.send(5);
-  steps.step(`produced ${RECORDS_BEFORE} records to it, each acknowledged by all in sync`);
+  steps.step(`produced ${RECORDS_BEFORE} records with acks=all`);
 
   const early = judge(producer.acked, await client.consumeAll(topic, name));
   steps.step(`consumed them: ${formatVerdict(early)}`);
@@ -40,7 +40,8 @@ async function run({ cluster, client, steps, run: name }: RunContext): Promise<R
   const [after, electedMs] = await awaitSuccessor(cluster, { topic, before, sinceMs: killedMs });
   const tookMs = await acked;
   await gone;
-  const election = `node ${after.leader} leads now, leader epoch ${after.leaderEpoch}, seen after ${ms(electedMs)}`;
+  const election =
+    `node ${after.leader} is the new leader, leader epoch ${after.leaderEpoch}, ` + `seen after ${ms(electedMs)}`;
   steps.step(`${election}; first new ack after ${ms(tookMs)}`);
 
   for (let sent = 1; sent < RECORDS_AFTER; sent += 7) await producer.send(7);
@@ -56,13 +57,13 @@ async function run({ cluster, client, steps, run: name }: RunContext): Promise<R
   };
 }
 
-/** What the others say once one of them leads, and how long that took. */
+/** Waits for a new leader. Returns the partition's new state and the elapsed time. */
 export async function awaitSuccessor(
   cluster: RunContext["cluster"],
   { topic, before, sinceMs }: { topic: string; before: PartitionMetadata; sinceMs: number },
 ): Promise<[PartitionMetadata, electedMs: number]> {
   const after = await cluster.waitForPartition(topic, {
-    what: `another leader of ${topic} than node ${before.leader}, of a later epoch`,
+    what: `a leader of ${topic} other than node ${before.leader}, with a later epoch`,
     timeoutMs: LEADER_MS_MAX,
     is: ({ leader, leaderEpoch }) => leader >= 0 && leader !== before.leader && leaderEpoch > before.leaderEpoch,
   });

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import type { Cluster } from "../cluster.ts";
 import { chooseFault, FAULTS } from "./faults.ts";
 
-/** Notes what is done to the nodes; a start takes as long as it takes to be killed, or ends at once. */
+/** Records the actions on nodes. A start either completes immediately or hangs until the node is killed. */
 class FakeCluster {
   readonly nodeIds = [1, 2, 3];
   readonly done: string[] = [];
@@ -47,7 +47,7 @@ describe("a fault", () => {
     ["kill -9 of a leader", ["kill 2", "start 2"]],
     ["kill -9 of both followers", ["kill 1,3", "start 1,3"]],
     ["kill -9 of all three", ["kill 1,2,3", "start 1,2,3"]],
-  ])("%s does what it says, and counts what it kills", async (name, done) => {
+  ])("%s performs its actions and counts its kills", async (name, done) => {
     const { cluster, killed } = strike(name);
     expect(await killed).toBe(done[0]!.split(",").length);
     expect(cluster.done).toEqual(done);
@@ -61,7 +61,7 @@ describe("a fault", () => {
     expect([...cluster.down]).toEqual([]);
   });
 
-  it("is an error where a node does not stop cleanly", async () => {
+  it("fails if a node does not stop cleanly", async () => {
     const cluster = new FakeCluster();
     cluster.unclean = ["node 1 (exit code 1)"];
     await expect(strike("graceful restart", cluster).killed).rejects.toThrow(
@@ -70,7 +70,7 @@ describe("a fault", () => {
   });
 });
 
-it("every fault is chosen, the frequent ones more often, and the same ones for the same seed", () => {
+it("every fault is chosen according to its weight, and deterministically for a seed", () => {
   const choose = (seed: number) => {
     const random = new SeededRandom(seed);
     return Array.from({ length: 500 }, () => chooseFault(random).name);

@@ -1,29 +1,29 @@
 import type { SeededRandom } from "@chronik/testkit";
 import type { Cluster } from "../cluster.ts";
 
-/** How long a node stays dead: from before anyone has noticed to after others lead. */
+/** Maximum downtime. The range covers restarts both before and after a failover. */
 const DEAD_MS_MAX = 500;
 const PAUSED_MS_MIN = 500;
 const PAUSED_MS_MAX = 5000;
 const LOOP_KILLS = 3;
-/** How far a node gets in a restart loop: from before it has opened its data to when it serves. */
+/** Maximum uptime in a restart loop. The range covers kills from before recovery until the node serves clients. */
 const LOOP_ALIVE_MS_MAX = 500;
 
-/** What a fault does to whom. */
+/** The environment in which a fault is injected. */
 export interface FaultContext {
   readonly cluster: Cluster;
   readonly random: SeededRandom;
-  /** Leads the partition that the fault is about. */
+  /** Leader of the targeted partition. */
   readonly leader: number;
-  /** Ends with an error where the run is ended. */
+  /** Rejects if the run is aborted. */
   sleep(durationMs: number): Promise<void>;
 }
 
 export interface Fault {
   readonly name: string;
-  /** How often it is chosen, beside the others. */
+  /** Relative probability of being chosen. */
   readonly weight: number;
-  /** Ends when every node runs again. Resolves with how many processes it has killed. */
+  /** Injects the fault. Resolves to the number of killed processes once every node is running again. */
   strike(context: FaultContext): Promise<number>;
 }
 
@@ -41,7 +41,7 @@ export function chooseFault(random: SeededRandom): Fault {
   return random.pick(FAULTS.flatMap((fault) => Array.from({ length: fault.weight }, () => fault)));
 }
 
-/** Kills these nodes at once, and starts them again a little later. */
+/** Kills these nodes simultaneously and restarts them shortly after. */
 export async function kill(
   { cluster, random, sleep }: Pick<FaultContext, "cluster" | "random" | "sleep">,
   nodeIds: readonly number[],
@@ -53,14 +53,14 @@ export async function kill(
   return nodeIds.length;
 }
 
-/** The node is killed again while it starts. */
+/** Repeatedly kills a node during its startup. */
 async function loop(context: FaultContext): Promise<number> {
   const { cluster, random, sleep } = context;
   const nodeId = random.pick(cluster.nodeIds);
   await cluster.kill([nodeId]);
   for (let killed = 1; killed < LOOP_KILLS; killed++) {
     const ready = cluster.start([nodeId]);
-    // It is killed before that.
+    // The node is usually killed before it is ready.
     ready.catch(() => {});
     await sleep(random.between(0, LOOP_ALIVE_MS_MAX));
     await cluster.kill([nodeId]);
@@ -77,7 +77,7 @@ async function pause({ cluster, random, sleep }: FaultContext): Promise<number> 
   return 0;
 }
 
-/** Restarts any node as an operator would. */
+/** Gracefully restarts a random node. */
 export async function restart({ cluster, random }: Pick<FaultContext, "cluster" | "random">): Promise<number> {
   const nodeId = random.pick(cluster.nodeIds);
   const unclean = await cluster.stop([nodeId]);

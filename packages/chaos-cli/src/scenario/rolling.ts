@@ -7,27 +7,27 @@ import { waitFor } from "../wait-for.ts";
 import type { RunContext, Scenario } from "./scenario.ts";
 
 const PARTITION_COUNT = 6;
-/** KafkaJS with its own defaults gives up after 5 retries, which is after about so long. */
+/** Roughly how long KafkaJS retries with its default settings (five retries). */
 const PRODUCE_MS_MAX = 9000;
 
-/** Of the versions whose nodes did not tell each other what they can read. */
+/** The feature level of versions that predate level negotiation. */
 const LEVEL_BEFORE_AGREEMENTS = 2;
 const AGREEMENT_MS_MAX = 30_000;
 
 export interface RollingOptions {
-  /** How often each node is restarted. */
+  /** How many times each node is restarted. */
   readonly rounds: number;
   /** The `chronik` command of an earlier version, which the nodes run until they are restarted. */
   readonly from?: Command | undefined;
 }
 
-/** Every node is restarted in turn, under load, perhaps to upgrade it: producers may have to try again, and none may fail. */
+/** Restarts each node in turn under load, optionally upgrading it. Producers may retry, but none may fail. */
 export function rolling(options: RollingOptions): Scenario {
   return {
     name: "rolling",
     stepCount: 3 + options.rounds * 3 + (options.from === undefined ? 0 : 1),
     minutesMax: 5 + options.rounds * 5,
-    measure: "longest time in which a partition acknowledged nothing",
+    measure: "longest gap in a partition's acknowledgments",
     run: (context) => run(context, options),
   };
 }
@@ -49,7 +49,7 @@ async function run(context: RunContext, { rounds, from }: RollingOptions): Promi
   const traffic = await Traffic.start(client, { topic, run: name, partitionCount: PARTITION_COUNT, signal });
   try {
     await traffic.flows();
-    steps.step(`${PARTITION_COUNT} partitions take records`);
+    steps.step(`${PARTITION_COUNT} partitions are accepting records`);
     const restarts: Restart[] = [];
     for (let round = 0; round < rounds; round++) {
       for (const nodeId of cluster.nodeIds) {
@@ -59,24 +59,27 @@ async function run(context: RunContext, { rounds, from }: RollingOptions): Promi
     }
     if (from !== undefined) {
       steps.step(`upgraded: the nodes agree on feature level ${await agreement(context, levelBefore)}`);
-      const refusal = await showTransaction(context, transactionsTopic);
-      if (refusal !== null) throw new Error(`a transactional producer is refused after the upgrade: ${refusal}`);
+      const rejection = await showTransaction(context, transactionsTopic);
+      if (rejection !== null) throw new Error(`a transactional producer was rejected after the upgrade: ${rejection}`);
     }
     const verdict = await traffic.close();
     const gaps = restarts.map(({ gapMs }) => gapMs);
     const worstMs = Math.max(...gaps);
     steps.step(`read everything back: ${formatVerdict(verdict)}; ${formatErrors(client.producerErrors)}`);
-    const times = `median ${ms(median(gaps)!)}, worst ${ms(worstMs)} without an acknowledgement`;
+    const times = `median ${ms(median(gaps)!)}, worst ${ms(worstMs)} without an acknowledgment`;
     const details = { restarts, errors: Object.fromEntries(client.producerErrors.counts), verdict };
     const passed = verdict.passed && worstMs <= PRODUCE_MS_MAX;
-    const late = worstMs <= PRODUCE_MS_MAX ? "" : `, and ${ms(PRODUCE_MS_MAX)} is allowed`;
+    const late = worstMs <= PRODUCE_MS_MAX ? "" : ` (limit ${ms(PRODUCE_MS_MAX)})`;
     return { passed, summary: `${formatVerdict(verdict)}; ${times}${late}`, tookMs: worstMs, details };
   } finally {
     traffic.abandon();
   }
 }
 
-/** What the nodes agree on, once they all say the same, and for a while only if it is more than before: not every version has something new. */
+/**
+ * Waits until all nodes report the same feature level. An unchanged level is accepted only after a delay, since not
+ * every version raises it.
+ */
 function agreement({ cluster, signal }: RunContext, before: number): Promise<number> {
   const startMs = performance.now();
   return waitFor({ what: "the nodes to agree on a feature level", timeoutMs: AGREEMENT_MS_MAX, signal }, async () => {
@@ -87,16 +90,18 @@ function agreement({ cluster, signal }: RunContext, before: number): Promise<num
   });
 }
 
-/** The version before may not know transactions; then no producer gets any until all nodes are upgraded. */
+/** If the old version lacks transactions, they are rejected until all nodes are upgraded. */
 async function showTransaction({ client, steps }: RunContext, topic: string): Promise<string | null> {
-  const refusal = await client.tryTransaction(topic);
-  steps.progress(refusal === null ? "a transaction is committed" : `a transactional producer is refused: ${refusal}`);
-  return refusal;
+  const rejection = await client.tryTransaction(topic);
+  steps.progress(
+    rejection === null ? "a transaction was committed" : `a transactional producer was rejected: ${rejection}`,
+  );
+  return rejection;
 }
 
 interface Restart {
   readonly nodeId: number;
-  /** The longest time in which some partition acknowledged nothing. */
+  /** The longest gap in any partition's acknowledgments. */
   readonly gapMs: number;
 }
 
@@ -116,13 +121,13 @@ async function restart(
   await traffic.flows();
   const gapMs = traffic.takeLongestGapMs();
   const times = `stopped in ${ms(stoppedMs - stoppingMs)}, in sync again ${ms(syncedMs - stoppedMs)} later`;
-  steps.step(`node ${nodeId} led ${led} partitions; ${times}; at most ${ms(gapMs)} without an acknowledgement`);
+  steps.step(`node ${nodeId} led ${led} partitions; ${times}; at most ${ms(gapMs)} without an acknowledgment`);
   return { nodeId, gapMs };
 }
 
-/** What the clients had to try again for. */
+/** Summarizes the errors that producers retried. */
 export function formatErrors({ counts, inARowMax }: ProducerErrors): string {
   if (counts.size === 0) return "producers saw no error";
   const each = [...counts].map(([message, count]) => `${count} × ${message}`);
-  return `producers tried again, at most ${inARowMax} times for a request: ${each.join("; ")}`;
+  return `producers retried, at most ${inARowMax} times per request: ${each.join("; ")}`;
 }

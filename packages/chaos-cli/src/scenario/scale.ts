@@ -5,7 +5,7 @@ import { ms, type RunResult } from "../report.ts";
 import type { RunContext, Scenario } from "./scenario.ts";
 
 const LEADERS_MS_MAX = 60_000;
-/** After the creation there is work left to do in the background; then it is measured for so long. */
+/** Time for background work after topic creation to finish, before the idle measurement. */
 const SETTLE_MS = 5000;
 const IDLE_MS = 20_000;
 const PARTITIONS_PER_MINUTE_MIN = 200;
@@ -15,7 +15,7 @@ export interface ScaleOptions {
   readonly partitions: number;
 }
 
-/** Many partitions on several nodes: how long they take to make, what they cost when nothing happens, how fast they move. */
+/** Measures many partitions on several nodes: creation time, idle cost and failover time. */
 export function scale(options: ScaleOptions): Scenario {
   return {
     name: "scale",
@@ -46,34 +46,34 @@ async function run(
 
   await sleep(SETTLE_MS, undefined, { signal });
   const idle = await measureIdle({ cluster, signal });
-  steps.step(`nothing to do for ${IDLE_MS / 1000} s: ${formatIdle(idle)}`);
+  steps.step(`idle for ${IDLE_MS / 1000} s: ${formatIdle(idle)}`);
 
   const [{ leader: victim }] = (await cluster.waitForSync(topic)) as [PartitionMetadata];
   const led = (await cluster.partitions(topic, victim)).filter(({ leader }) => leader === victim).length;
   const killedMs = performance.now();
   const gone = cluster.kill([victim]);
   await cluster.waitForPartitions(topic, {
-    what: `others to lead what node ${victim} led`,
+    what: `new leaders for the partitions of node ${victim}`,
     timeoutMs: LEADERS_MS_MAX,
     is: (partitions) => partitions.every(({ leader }) => leader > 0 && leader !== victim),
   });
   const tookMs = performance.now() - killedMs;
   await gone;
-  steps.step(`kill -9 of node ${victim}: the ${led} partitions that it led have other leaders after ${ms(tookMs)}`);
+  steps.step(`kill -9 of node ${victim}: the ${led} partitions that it led have new leaders after ${ms(tookMs)}`);
 
   const startedMs = performance.now();
   await cluster.start([victim]);
   await cluster.waitForSync(topic);
   const backMs = performance.now() - startedMs;
-  steps.step(`started it again: all replicas in sync after ${ms(backMs)}`);
+  steps.step(`restarted it: all replicas in sync after ${ms(backMs)}`);
   const summary = `created in ${ms(createdMs)}; ${formatIdle(idle)}; ${led} leaders moved in ${ms(tookMs)}`;
   return { passed: true, summary, tookMs, details: { createdMs, syncedMs, idle, victim, led, backMs } };
 }
 
-/** What a node uses while nobody asks anything of it. */
+/** A node's resource usage while idle. */
 interface Idle {
   readonly nodeId: number;
-  /** Of one core. */
+  /** Percentage of one core. */
   readonly cpuPercent: number;
   readonly usage: ProcessUsage;
 }
@@ -91,7 +91,7 @@ async function measureIdle({ cluster, signal }: Pick<RunContext, "cluster" | "si
 }
 
 export function formatIdle(idle: readonly Idle[]): string {
-  if (idle.length === 0) return "what the nodes use is known on Linux only";
+  if (idle.length === 0) return "resource usage is available only on Linux";
   const cpu = idle.map(({ cpuPercent }) => cpuPercent.toFixed(1)).join(", ");
   const resident = idle.map(({ usage }) => megabytes(usage.residentBytes)).join(", ");
   return `${cpu} % of a core, ${resident}`;

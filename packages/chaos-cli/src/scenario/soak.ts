@@ -7,22 +7,25 @@ import { chooseFault, FAULTS, type Fault } from "./faults.ts";
 import type { RunContext, Scenario } from "./scenario.ts";
 
 const PARTITION_COUNT = 4;
-/** Everything that is new is read back after so many kills. */
+/** New records are verified after this many kills. */
 const KILLS_PER_AUDIT = 50;
 const PROGRESS_MS = 10_000;
-/** On average; a quiet machine takes 2 s. */
+/** Average time limit per kill. An idle machine needs 2 s. */
 const MINUTES_PER_KILL_MAX = 0.25;
 
 export interface SoakOptions {
-  /** Ends when so many processes were killed by SIGKILL; other faults come on top. */
+  /** Number of SIGKILLs after which the run ends. Other faults do not count. */
   readonly kills: number;
-  /** Of the choice of faults. */
+  /** Seed for the choice of faults. */
   readonly seed: number;
 }
 
-/** Random faults one after the other, under idempotent producers: everything acknowledged is there once, in order. */
+/**
+ * Injects random faults under idempotent producers, and verifies that every acknowledged record is present once and in
+ * order.
+ */
 export function soak(options: SoakOptions): Scenario {
-  const measure = "longest time in which a partition acknowledged nothing";
+  const measure = "longest gap in a partition's acknowledgments";
   const minutesMax = 5 + options.kills * MINUTES_PER_KILL_MAX;
   return { name: "soak", stepCount: 4, minutesMax, measure, run: (context) => run(context, options) };
 }
@@ -37,29 +40,29 @@ async function run(context: RunContext, { kills, seed }: SoakOptions): Promise<R
   const traffic = await Traffic.start(client, { topic, run: name, partitionCount: PARTITION_COUNT, signal });
   try {
     await traffic.flows();
-    steps.step(`${PARTITION_COUNT} partitions take records; ${kills} kills, chosen by --seed ${seed}`);
+    steps.step(`${PARTITION_COUNT} partitions are accepting records; ${kills} kills, chosen by --seed ${seed}`);
     const strikes = await strikeUntil(context, { topic, traffic, kills, random: new SeededRandom(seed) });
     const killed = countKilled(strikes);
-    steps.step(`killed ${killed} processes; the longest time in which a partition acknowledged nothing:`);
+    steps.step(`killed ${killed} processes; longest gap in a partition's acknowledgments, by fault:`);
     for (const line of formatStrikes(strikes)) steps.progress(line);
     const verdict = await traffic.close();
     steps.step(`read everything back: ${formatVerdict(verdict)}`);
     const tookMs = Math.max(...strikes.map(({ gapMs }) => gapMs));
-    const summary = `${formatVerdict(verdict)} after ${killed} kills; at most ${ms(tookMs)} without an acknowledgement`;
+    const summary = `${formatVerdict(verdict)} after ${killed} kills; at most ${ms(tookMs)} without an acknowledgment`;
     return { passed: verdict.passed, summary, tookMs, details: { seed, killed, strikes, verdict } };
   } finally {
     traffic.abandon();
   }
 }
 
-/** A fault that has struck, and is over. */
+/** The result of one injected fault. */
 interface Strike {
   readonly fault: string;
-  /** Processes, by SIGKILL. */
+  /** Number of processes killed with SIGKILL. */
   readonly killed: number;
-  /** The longest time in which some partition acknowledged nothing. */
+  /** The longest gap in any partition's acknowledgments. */
   readonly gapMs: number;
-  /** From the moment that all nodes ran again to all replicas in sync. */
+  /** Time from all nodes running again until all replicas are in sync. */
   readonly syncMs: number;
 }
 
@@ -69,7 +72,7 @@ async function strikeUntil(
 ): Promise<Strike[]> {
   const strikes: Strike[] = [];
   let audited = 0;
-  let toldMs = performance.now();
+  let printedMs = performance.now();
   while (countKilled(strikes) < kills) {
     const fault = chooseFault(random);
     strikes.push(
@@ -84,14 +87,14 @@ async function strikeUntil(
       if (!verdict.passed) throw new Error(`${killed} killed; read back: ${formatVerdict(verdict)}`);
       audited = killed;
     }
-    if (performance.now() - toldMs < PROGRESS_MS) continue;
-    toldMs = performance.now();
+    if (performance.now() - printedMs < PROGRESS_MS) continue;
+    printedMs = performance.now();
     context.steps.progress(`${killed} of ${kills} killed, ${traffic.ackedCount} records acknowledged`);
   }
   return strikes;
 }
 
-/** Begins and ends with everything in sync, and records flowing. */
+/** Injects one fault. Starts and ends with all replicas in sync and records flowing. */
 async function strike(
   { cluster, signal }: RunContext,
   { topic, traffic, random, fault }: { topic: string; traffic: Traffic; random: SeededRandom; fault: Fault },
@@ -115,7 +118,7 @@ function countKilled(strikes: readonly Strike[]): number {
   return strikes.reduce((sum, { killed }) => sum + killed, 0);
 }
 
-/** A line for each kind of fault. */
+/** Returns one line per kind of fault. */
 export function formatStrikes(strikes: readonly Strike[]): string[] {
   return FAULTS.flatMap(({ name }) => {
     const gaps = strikes.filter(({ fault }) => fault === name).map(({ gapMs }) => gapMs);

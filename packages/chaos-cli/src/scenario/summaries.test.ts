@@ -6,8 +6,8 @@ import { formatIdle } from "./scale.ts";
 import { formatStrikes } from "./soak.ts";
 import { formatTransactionStrikes } from "./transactions.ts";
 
-describe("what a scenario says in the end", () => {
-  it("soak: a line for each kind of fault, also for one that never struck", () => {
+describe("scenario summaries", () => {
+  it("soak: one line per kind of fault, including those never injected", () => {
     const fault = "kill -9 of a leader";
     const lines = formatStrikes([
       { fault, killed: 1, gapMs: 300, syncMs: 1 },
@@ -18,26 +18,26 @@ describe("what a scenario says in the end", () => {
     expect(lines).toHaveLength(7);
   });
 
-  it("transactions: a line for each kind of fault that has struck", () => {
+  it("transactions: one line per kind of fault that was injected", () => {
     const fault = "kill -9 of a producer";
     const strikes = [300, 500].map((gapMs) => ({ fault, killed: 1, gapMs }));
     expect(formatTransactionStrikes(strikes)).toEqual(["kill -9 of a producer: 2 times, median 400 ms, worst 500 ms"]);
   });
 
-  it("rolling: what producers had to try again for", () => {
+  it("rolling: the errors that producers retried", () => {
     expect(formatErrors({ counts: new Map(), inARowMax: 0 })).toBe("producers saw no error");
     expect(formatErrors({ counts: new Map([["no leader", 7]]), inARowMax: 1 })).toBe(
-      "producers tried again, at most 1 times for a request: 7 × no leader",
+      "producers retried, at most 1 times per request: 7 × no leader",
     );
   });
 
-  it("scale: what the nodes use, or that nobody knows", () => {
+  it("scale: resource usage, or that it is unavailable", () => {
     const usage = { cpuMs: 1, residentBytes: 110e6, residentBytesPeak: 120e6 };
     expect(formatIdle([{ nodeId: 1, cpuPercent: 1.26, usage }])).toBe("1.3 % of a core, 110 MB");
-    expect(formatIdle([])).toBe("what the nodes use is known on Linux only");
+    expect(formatIdle([])).toBe("resource usage is available only on Linux");
   });
 
-  it("crowd: fails where the 99th percentile is more than twice what it was, and no single time decides that", () => {
+  it("crowd: fails if the 99th percentile more than doubles, but not for a single outlier", () => {
     const calm = Array.from({ length: 1000 }, (_, index) => (index < 980 ? 1 : 10));
     const slower = (factor: number) => [...calm.map((ms) => ms * factor), 5000];
     expect(judge(calm, slower(1.9))).toMatchObject({ passed: true, tookMs: 19 });
@@ -45,7 +45,7 @@ describe("what a scenario says in the end", () => {
     expect(judge(calm, slower(2.1)).summary).toContain("10.0 ms alone, 21.0 ms in the crowd: × 2.10");
   });
 
-  it("crowd: says which limit is too low for it", () => {
+  it("crowd: reports an open file limit that is too low", () => {
     expect(() => requireFiles(5600, 1024)).toThrow("ulimit -n 5900");
     expect(() => requireFiles(5600, 20_000)).not.toThrow();
   });

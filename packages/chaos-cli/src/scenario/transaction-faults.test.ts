@@ -4,7 +4,7 @@ import type { Cluster } from "../cluster.ts";
 import type { CopyingProducer } from "../transactions/copying-producer.ts";
 import { partitionOfKey, TRANSACTION_FAULTS } from "./transaction-faults.ts";
 
-/** Notes what is done to nodes and producers. Node 1 leads the topic, 2 coordinates transactions, 3 groups. */
+/** Records the actions on nodes and producers. Node 1 leads the topic, 2 coordinates transactions and 3 groups. */
 function setup() {
   const done: string[] = [];
   const leaders: Record<string, number> = { t: 1, __transaction_state: 2, __consumer_offsets: 3 };
@@ -43,7 +43,7 @@ function setup() {
   return { done, context };
 }
 
-describe("faults of transactions", () => {
+describe("transaction faults", () => {
   it.each([
     ["kill -9 of a partition's leader", 1, ["kill 1", "start 1"]],
     ["kill -9 of a transaction's coordinator", 1, ["kill 2", "start 2"]],
@@ -72,13 +72,13 @@ describe("faults of transactions", () => {
     expect([stop![0], start]).toEqual(["stop", ["start", stop![1]]]);
   });
 
-  it("all have a test", () => {
+  it("are all covered by a test", () => {
     expect(TRANSACTION_FAULTS).toHaveLength(9);
   });
 });
 
-it("a key belongs to the partition that Kafka gives it", () => {
-  // "polygenelubricants".hashCode() is the smallest int of Java.
+it("a key maps to the same partition as in Kafka", () => {
+  // "polygenelubricants".hashCode() is Java's Integer.MIN_VALUE.
   expect(partitionOfKey("polygenelubricants", 50)).toBe(0);
   expect(partitionOfKey("a", 50)).toBe(97 % 50);
   expect(partitionOfKey("ab", 50)).toBe((97 * 31 + 98) % 50);

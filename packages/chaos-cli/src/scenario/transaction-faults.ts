@@ -5,32 +5,32 @@ import { kill, restart } from "./faults.ts";
 
 const TRANSACTIONS_TOPIC = "__transaction_state";
 const OFFSETS_TOPIC = "__consumer_offsets";
-/** How long a producer stays dead. */
+/** Maximum downtime of a producer. */
 const PRODUCER_DEAD_MS_MAX = 200;
-/** Long enough that others take over. */
+/** Long enough for a failover. */
 const PAUSED_MS_MIN = 1000;
 const PAUSED_MS_MAX = 4000;
 /** How long two producers with the same transactional id fence each other. */
 const RIVALRY_MS_MAX = 1000;
-/** From one node's start to the next one's end: its replicas may be back in sync, or not. */
+/** Maximum time from one node's restart to the next kill. Its replicas may or may not be back in sync. */
 const APART_MS_MAX = 300;
 
-/** What a fault does to whom. */
+/** The environment in which a fault is injected. */
 export interface TransactionFaultContext {
   readonly cluster: Cluster;
   readonly random: SeededRandom;
   readonly topic: string;
-  /** Whose transaction the fault is about. */
+  /** The producer whose transaction is targeted. */
   readonly producer: CopyingProducer;
-  /** Ends with an error where the run is ended. */
+  /** Rejects if the run is aborted. */
   sleep(durationMs: number): Promise<void>;
 }
 
 export interface TransactionFault {
   readonly name: string;
-  /** How often it is chosen, beside the others. */
+  /** Relative probability of being chosen. */
   readonly weight: number;
-  /** Ends when every node and producer runs again. Resolves with how many processes it has killed. */
+  /** Injects the fault. Resolves to the number of killed processes once every node and producer is running again. */
   strike(context: TransactionFaultContext): Promise<number>;
 }
 
@@ -59,13 +59,13 @@ async function killCoordinator(context: TransactionFaultContext, topic: string):
   return kill(context, [await coordinatorOf(context, topic)]);
 }
 
-/** Of the producer's transactional id, or of its group, which has the same name. */
+/** Returns the coordinator of the producer's transactional id or of its group, which has the same name. */
 async function coordinatorOf({ cluster, producer }: TransactionFaultContext, topic: string): Promise<number> {
   const partitions = await cluster.waitForSync(topic);
   return partitions[partitionOfKey(producer.id, partitions.length)]!.leader;
 }
 
-/** Whoever coordinates dies, then whoever takes over. */
+/** Kills each node in turn, so that both the coordinator and its successor die. */
 async function killInTurn(context: TransactionFaultContext): Promise<number> {
   const { cluster, random, sleep } = context;
   for (const nodeId of cluster.nodeIds) {
@@ -83,7 +83,7 @@ async function killProducer({ producer, random, sleep }: TransactionFaultContext
   return 1;
 }
 
-/** It wakes up with requests in its sockets from when it coordinated, and with markers to send. */
+/** The coordinator resumes with stale requests in its sockets and markers to send. */
 async function pauseCoordinator(context: TransactionFaultContext): Promise<number> {
   const { cluster, random, sleep } = context;
   const nodeId = await coordinatorOf(context, TRANSACTIONS_TOPIC);
@@ -93,7 +93,7 @@ async function pauseCoordinator(context: TransactionFaultContext): Promise<numbe
   return 0;
 }
 
-/** It wakes up in the middle of a transaction that is not its own any more, and does not give up at once. */
+/** The old producer resumes in the middle of a transaction after being fenced, and keeps retrying for a while. */
 async function replaceProducer({ producer, random, sleep }: TransactionFaultContext): Promise<number> {
   const old = producer.process;
   old.signal("SIGSTOP");
@@ -105,7 +105,7 @@ async function replaceProducer({ producer, random, sleep }: TransactionFaultCont
   return 1;
 }
 
-/** As in Kafka: the hash of Java's strings. */
+/** Partitions by Java's `String.hashCode`, as Kafka does. */
 export function partitionOfKey(key: string, partitionCount: number): number {
   let hash = 0;
   for (let index = 0; index < key.length; index++) hash = (Math.imul(hash, 31) + key.charCodeAt(index)) | 0;

@@ -7,21 +7,24 @@ import { TransactionalLoad } from "../transactions/transactional-load.ts";
 import type { RunContext, Scenario } from "./scenario.ts";
 import { TRANSACTION_FAULTS } from "./transaction-faults.ts";
 
-/** Everything that is new is read back after so many kills. */
+/** New records are verified after this many kills. */
 const KILLS_PER_AUDIT = 50;
 const PROGRESS_MS = 10_000;
 const MINUTES_PER_KILL_MAX = 0.25;
-/** Enough that producers have different coordinators. With the default, 50, a restart costs twice the processor time. */
+/** Enough to give the producers different coordinators. With the default of 50, a restart costs twice the CPU time. */
 const COORDINATOR_PARTITIONS = 6;
 
 export interface TransactionsOptions {
-  /** Ends when so many processes were killed by SIGKILL; other faults come on top. */
+  /** Number of SIGKILLs after which the run ends. Other faults do not count. */
   readonly kills: number;
-  /** Of the choice of faults. */
+  /** Seed for the choice of faults. */
   readonly seed: number;
 }
 
-/** Nodes and producers die in the middle of transactions: each is there whole and once, with its offset, or not at all. */
+/**
+ * Kills nodes and producers during transactions, and verifies that each transaction and its offset appear exactly once
+ * or not at all.
+ */
 export function transactions(options: TransactionsOptions): Scenario {
   return {
     name: "transactions",
@@ -31,7 +34,7 @@ export function transactions(options: TransactionsOptions): Scenario {
       `transaction.state.log.num.partitions=${COORDINATOR_PARTITIONS}`,
       `offsets.topic.num.partitions=${COORDINATOR_PARTITIONS}`,
     ],
-    measure: "longest time in which a producer committed nothing",
+    measure: "longest gap in a producer's commits",
     run: (context) => run(context, options),
   };
 }
@@ -51,7 +54,7 @@ async function run(context: RunContext, { kills, seed }: TransactionsOptions): P
     steps.step(`${load.producers.length} producers commit transactions; ${kills} kills, chosen by --seed ${seed}`);
     const strikes = await strikeUntil(context, { topic, load, kills, random: new SeededRandom(seed) });
     const killed = countKilled(strikes);
-    steps.step(`killed ${killed} processes; the longest time in which a producer committed nothing:`);
+    steps.step(`killed ${killed} processes; longest gap in a producer's commits, by fault:`);
     for (const line of formatTransactionStrikes(strikes)) steps.progress(line);
     const verdict = await load.close();
     const words = formatTransactionVerdict(verdict);
@@ -65,26 +68,26 @@ async function run(context: RunContext, { kills, seed }: TransactionsOptions): P
   }
 }
 
-/** A fault that has struck, and is over. */
+/** The result of one injected fault. */
 interface Strike {
   readonly fault: string;
-  /** Processes, by SIGKILL. */
+  /** Number of processes killed with SIGKILL. */
   readonly killed: number;
-  /** The longest time in which some producer committed nothing. */
+  /** The longest gap in any producer's commits. */
   readonly gapMs: number;
 }
 
-interface Surroundings {
+interface Workload {
   readonly topic: string;
   readonly load: TransactionalLoad;
   readonly random: SeededRandom;
 }
 
-async function strikeUntil(context: RunContext, options: Surroundings & { kills: number }): Promise<Strike[]> {
+async function strikeUntil(context: RunContext, options: Workload & { kills: number }): Promise<Strike[]> {
   const { load, kills } = options;
   const strikes: Strike[] = [];
   let audited = 0;
-  let toldMs = performance.now();
+  let printedMs = performance.now();
   while (countKilled(strikes) < kills) {
     strikes.push(await strike(context, options, countKilled(strikes)));
     const killed = countKilled(strikes);
@@ -93,16 +96,16 @@ async function strikeUntil(context: RunContext, options: Surroundings & { kills:
       if (!verdict.passed) throw new Error(`${killed} killed; read back: ${formatTransactionVerdict(verdict)}`);
       audited = killed;
     }
-    if (performance.now() - toldMs < PROGRESS_MS) continue;
-    toldMs = performance.now();
+    if (performance.now() - printedMs < PROGRESS_MS) continue;
+    printedMs = performance.now();
     context.steps.progress(`${killed} of ${kills} killed, ${load.committedCount} transactions committed`);
   }
   return strikes;
 }
 
-/** Begins with everything in sync, and ends when every producer commits again. */
-async function strike({ cluster, signal }: RunContext, around: Surroundings, killedBefore: number): Promise<Strike> {
-  const { topic, load, random } = around;
+/** Injects one fault. Starts with all replicas in sync, and ends when every producer commits again. */
+async function strike({ cluster, signal }: RunContext, workload: Workload, killedBefore: number): Promise<Strike> {
+  const { topic, load, random } = workload;
   const fault = random.pick(TRANSACTION_FAULTS.flatMap((each) => Array.from({ length: each.weight }, () => each)));
   try {
     await cluster.waitForSync(topic);
@@ -125,7 +128,7 @@ function countKilled(strikes: readonly Strike[]): number {
   return strikes.reduce((sum, { killed }) => sum + killed, 0);
 }
 
-/** A line for each kind of fault that has struck. */
+/** Returns one line per kind of fault that was injected. */
 export function formatTransactionStrikes(strikes: readonly Strike[]): string[] {
   return TRANSACTION_FAULTS.flatMap(({ name }) => {
     const gaps = strikes.filter(({ fault }) => fault === name).map(({ gapMs }) => gapMs);

@@ -2,11 +2,11 @@ import { once } from "node:events";
 import type { AddressInfo } from "node:net";
 import { connect, createServer, type TLSSocket } from "node:tls";
 import { expect, test } from "vitest";
-import { Authority, type KeyPair } from "./certificates.ts";
+import { CertificateAuthority, type KeyPair } from "./certificates.ts";
 
 const HOST = "127.0.0.1";
 
-/** What a client that trusts `ca` makes of a server's certificate, in OpenSSL's words. */
+/** Returns OpenSSL's verdict on a server certificate for a client that trusts `ca`. */
 async function judge({ certificate, key }: KeyPair, ca: string): Promise<string> {
   const server = createServer({ cert: certificate, key }).listen(0, HOST);
   await once(server, "listening");
@@ -20,11 +20,14 @@ async function judge({ certificate, key }: KeyPair, ca: string): Promise<string>
   return verdict;
 }
 
-test("a certificate holds for its hosts and its time, for those who trust its authority", async () => {
-  const [authority, stranger] = await Promise.all([Authority.create("one"), Authority.create("another")]);
+test("a certificate is valid only for its hosts, until it expires, and if its CA is trusted", async () => {
+  const [authority, otherCa] = await Promise.all([
+    CertificateAuthority.create("one"),
+    CertificateAuthority.create("another"),
+  ]);
   const good = await authority.issue({ name: "node", hosts: [HOST, "localhost"] });
   expect(await judge(good, authority.certificate)).toBe("accepted");
-  expect(await judge(good, stranger.certificate)).toBe("UNABLE_TO_VERIFY_LEAF_SIGNATURE");
+  expect(await judge(good, otherCa.certificate)).toBe("UNABLE_TO_VERIFY_LEAF_SIGNATURE");
   const elsewhere = await authority.issue({ name: "node", hosts: ["kafka.example"] });
   expect(await judge(elsewhere, authority.certificate)).toBe("ERR_TLS_CERT_ALTNAME_INVALID");
   const old = await authority.issue({ name: "node", hosts: [HOST], days: -1 });

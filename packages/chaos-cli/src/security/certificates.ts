@@ -17,7 +17,7 @@ const KEYS = { name: "ECDSA", namedCurve: "P-256" } as const;
 const SIGNATURE = { name: "ECDSA", hash: "SHA-256" } as const;
 const DAY_MS = 24 * 60 * 60 * 1000;
 
-/** PEM texts. */
+/** A certificate and its key in PEM format. */
 export interface KeyPair {
   readonly certificate: string;
   /** PKCS 8, without a password. */
@@ -27,14 +27,14 @@ export interface KeyPair {
 export interface Subject {
   /** The common name. */
   readonly name: string;
-  /** Names and addresses that the certificate holds for; none for a client's. */
+  /** Subject alternative names. Omit for a client certificate. */
   readonly hosts?: readonly string[];
-  /** When it expires, counted from now; negative for a certificate that has expired. */
+  /** Days until expiry. Negative for an expired certificate. */
   readonly days?: number;
 }
 
-/** Signs certificates for tests: it lives as long as the process, and so do the certificates that matter. */
-export class Authority {
+/** An in-memory certificate authority for tests. */
+export class CertificateAuthority {
   readonly #certificate: X509Certificate;
   readonly #keys: webcrypto.CryptoKeyPair;
 
@@ -43,7 +43,7 @@ export class Authority {
     this.#keys = keys;
   }
 
-  static async create(name: string): Promise<Authority> {
+  static async create(name: string): Promise<CertificateAuthority> {
     const keys = await crypto.subtle.generateKey(KEYS, true, ["sign", "verify"]);
     const certificate = await X509CertificateGenerator.createSelfSigned({
       ...terms({ name }),
@@ -55,10 +55,10 @@ export class Authority {
         await SubjectKeyIdentifierExtension.create(keys.publicKey),
       ],
     });
-    return new Authority(certificate, keys);
+    return new CertificateAuthority(certificate, keys);
   }
 
-  /** The authority's own certificate, as PEM. */
+  /** The CA certificate in PEM format. */
   get certificate(): string {
     return this.#certificate.toString("pem");
   }
@@ -87,7 +87,7 @@ export class Authority {
   }
 }
 
-/** Valid from a while ago, since clocks differ. */
+/** Backdates the validity period to allow for clock skew. */
 function terms({ days = 30 }: Subject) {
   const nowMs = Date.now();
   return {

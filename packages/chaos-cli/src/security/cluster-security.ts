@@ -1,38 +1,38 @@
 import { randomBytes } from "node:crypto";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { Authority } from "./certificates.ts";
+import { CertificateAuthority } from "./certificates.ts";
 import type { ClientSecurity } from "./client-security.ts";
 
 const USER = "chaos";
-/** Tools that ask single questions sign in with PLAIN, and KafkaJS with SCRAM. */
+/** KafkaJS authenticates with SCRAM, and the single-request helpers with PLAIN. */
 const SCRAM = "SCRAM-SHA-512";
 const PLAIN_MODULE = "org.apache.kafka.common.security.plain.PlainLoginModule";
 
-/** The nodes of a cluster show each other certificates, and its clients use TLS and sign in. */
+/** Settings for mutual TLS between nodes, and for TLS with SASL for clients. */
 export interface ClusterSecurity {
   readonly client: ClientSecurity;
-  /** What a node is configured to be, each as name=value. */
+  /** Returns a node's security settings, each as name=value. */
   readonly settings: (nodeId: number) => readonly string[];
 }
 
-/** @param folder where the nodes' certificates go. */
-export async function secure(folder: string, nodeIds: readonly number[], host: string): Promise<ClusterSecurity> {
-  mkdirSync(folder, { recursive: true });
-  const authority = await Authority.create("Chaos authority");
-  const trustStore = join(folder, "authority.pem");
-  writeFileSync(trustStore, authority.certificate);
+/** @param directory Receives the nodes' certificates. */
+export async function secure(directory: string, nodeIds: readonly number[], host: string): Promise<ClusterSecurity> {
+  mkdirSync(directory, { recursive: true });
+  const ca = await CertificateAuthority.create("Chaos authority");
+  const trustStore = join(directory, "authority.pem");
+  writeFileSync(trustStore, ca.certificate);
   for (const nodeId of nodeIds) {
-    const { certificate, key } = await authority.issue({ name: `node-${nodeId}`, hosts: [host] });
-    writeFileSync(keyStoreOf(folder, nodeId), `${key}${certificate}\n`, { mode: 0o600 });
+    const { certificate, key } = await ca.issue({ name: `node-${nodeId}`, hosts: [host] });
+    writeFileSync(keyStoreOf(directory, nodeId), `${key}${certificate}\n`, { mode: 0o600 });
   }
   const password = randomBytes(16).toString("hex");
   return {
-    client: { ca: authority.certificate, user: USER, password },
+    client: { ca: ca.certificate, user: USER, password },
     settings: (nodeId) => [
       "listener.security.protocol.map=CLIENTS:SASL_SSL,CONTROLLER:SSL",
       "ssl.keystore.type=PEM",
-      `ssl.keystore.location=${keyStoreOf(folder, nodeId)}`,
+      `ssl.keystore.location=${keyStoreOf(directory, nodeId)}`,
       // Only nodes need certificates.
       "listener.name.controller.ssl.client.auth=required",
       "listener.name.controller.ssl.truststore.type=PEM",
@@ -44,6 +44,6 @@ export async function secure(folder: string, nodeIds: readonly number[], host: s
   };
 }
 
-function keyStoreOf(folder: string, nodeId: number): string {
-  return join(folder, `node-${nodeId}.pem`);
+function keyStoreOf(directory: string, nodeId: number): string {
+  return join(directory, `node-${nodeId}.pem`);
 }

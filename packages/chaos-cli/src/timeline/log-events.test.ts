@@ -12,16 +12,16 @@ const LOG = `2026-12-24 08:44:57.077 INFO  metadata leadership role=follower ter
     at stack (file.js:1:2)
 2026-12-24 08:45`;
 
-test("a node's log tells what happened to the cluster, and to whom", () => {
+test("extracts cluster events and the affected nodes from a node's log", () => {
   const events = eventsOfLog(LOG, 2).map(({ atMs, node, kind, phase = "", text }) =>
     [new Date(atMs).toISOString().slice(17, 23), node, kind, phase, text].join(" "),
   );
   expect(events).toEqual([
-    "57.077 1 election  leads the metadata log: term=1",
+    "57.077 1 election  became metadata leader: term=1",
     "57.333 2 process ends startup 7/7 Kafka listener opened, node is ready: PLAINTEXT://127.0.0.1:25645; peers=25648",
     "59.806 3 fencing begins node fenced: its replicas are offline; node=3, nodeEpoch=7",
     '59.811 3 isr  ISR shrunk: orders-2, isr=1,2, leaderEpoch=1, removed=3 (node 3 is "fenced")',
-    "00.296 2 election  looks for a leader of the metadata log: term=2",
+    "00.296 2 election  has no metadata leader: term=2",
     "00.807  isr  ISR shrunk: and 41 more",
   ]);
 });

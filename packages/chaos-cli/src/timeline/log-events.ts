@@ -1,19 +1,20 @@
-import { eventText, type ToldEvent } from "@chronik/console/timeline/told";
+import { eventText, type ReportedEvent } from "@chronik/console/timeline/told";
 
 type Fields = Readonly<Record<string, string>>;
 
-/** What a line of a node's log says about the cluster: whom it is about, and which state begins or ends with it. */
+/** Maps a log message prefix to a timeline event: its kind, the affected node, and the state that begins or ends. */
 interface Line {
   readonly begins: string;
-  readonly kind: ToldEvent["kind"];
-  readonly phase?: ToldEvent["phase"];
-  /** The field with the node that it is about. Default: the node whose log it is. */
+  readonly kind: ReportedEvent["kind"];
+  readonly phase?: ReportedEvent["phase"];
+  /** The field that names the affected node. Defaults to the node that wrote the log. */
   readonly node?: string;
 }
 
 const LINES: readonly Line[] = [
   { begins: "startup 7/7", kind: "process", phase: "ends" },
-  { begins: "this node cannot go on", kind: "process" },
+  { begins: "fatal ", kind: "process" },
+  { begins: "this node cannot go on", kind: "process" }, // Logged by earlier versions.
   { begins: "metadata leadership", kind: "election", node: "leader" },
   { begins: "leader changed", kind: "leader", node: "leader" },
   { begins: "partition offline", kind: "leader", node: "previousLeader" },
@@ -33,8 +34,8 @@ const LINES: readonly Line[] = [
 const LOG_LINE = /^(\d{4}-\d\d-\d\d) (\d\d:\d\d:\d\d\.\d{3}) [A-Z]+ +(.*)$/;
 const FIELD = / ([A-Za-z]+)=("(?:[^"\\]|\\.)*"|[^\s"]\S*)/g;
 
-/** What a node's log tells about the cluster. Lines that are about something else, or not in the text format, are passed over. */
-export function eventsOfLog(log: string, nodeId: number): ToldEvent[] {
+/** Extracts timeline events from a node's log. Ignores unrelated lines and those not in the text format. */
+export function eventsOfLog(log: string, nodeId: number): ReportedEvent[] {
   return log.split("\n").flatMap((text) => {
     const [, date, time, rest = ""] = LOG_LINE.exec(text) ?? [];
     const line = LINES.find(({ begins }) => rest.startsWith(begins));
@@ -45,22 +46,20 @@ export function eventsOfLog(log: string, nodeId: number): ToldEvent[] {
   });
 }
 
-/** Of a line that counts others, nobody in particular. */
+/** Returns the affected node, or null for a summary of suppressed lines. */
 function nodeOf({ node: name }: Line, message: string, fields: Fields, nodeId: number): number | null {
   if (name === undefined) return nodeId;
   if (/: and \d+ more$/.test(message)) return null;
-  // There can be several: the first one has the event.
+  // If several nodes are listed, the first one gets the event.
   const node = Number.parseInt(fields[name] ?? "", 10);
   return Number.isNaN(node) ? nodeId : node;
 }
 
-/** Each node says what its own role is; what they all mean is who leads. */
+/** Each node logs its own role. The text names only the leader and term, so that the nodes' events can be merged. */
 function textOf(message: string, { role, ...fields }: Fields): string {
   if (message !== "metadata leadership") return eventText(message, fields);
   const { term, leader } = fields;
-  return leader === "null"
-    ? `looks for a leader of the metadata log: term=${term}`
-    : `leads the metadata log: term=${term}`;
+  return leader === "null" ? `has no metadata leader: term=${term}` : `became metadata leader: term=${term}`;
 }
 
 function partsOf(text: string): { message: string; fields: Fields } {

@@ -2,12 +2,12 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Timeline, TimelineEvent, TimelineSeries } from "@chronik/console/timeline";
 import { highestOf, ratesOf, type Sample, stepsOf } from "@chronik/console/timeline/measure";
-import { byTime, mergeTellings, type ToldEvent, withEnds } from "@chronik/console/timeline/told";
+import { byTime, mergeReports, type ReportedEvent, withEnds } from "@chronik/console/timeline/told";
 import type { NodeFate } from "../cluster.ts";
 import type { Report } from "../report.ts";
 import { eventsOfLog } from "./log-events.ts";
 
-type What = Pick<ToldEvent, "kind" | "phase" | "text">;
+type What = Pick<ReportedEvent, "kind" | "phase" | "text">;
 
 const FATES: Readonly<Record<NodeFate, readonly What[]>> = {
   started: [{ kind: "process", text: "process starts" }],
@@ -16,15 +16,18 @@ const FATES: Readonly<Record<NodeFate, readonly What[]>> = {
     { kind: "process", phase: "begins", text: "process killed" },
   ],
   stopped: [{ kind: "process", phase: "begins", text: "SIGTERM" }],
-  paused: [{ kind: "fault", phase: "begins", text: "SIGSTOP: the process stands still" }],
+  paused: [{ kind: "fault", phase: "begins", text: "SIGSTOP: process suspended" }],
   resumed: [{ kind: "fault", phase: "ends", text: "SIGCONT" }],
 };
 
-/** Notes what was done to nodes and how clients fared, in all runs of a scenario. The nodes' logs tell the rest. */
+/**
+ * Records lifecycle actions and client measurements across all runs of a scenario, and merges them with the nodes'
+ * logs.
+ */
 export class RunRecorder {
   readonly #scenario: string;
   readonly #fromMs = Date.now();
-  readonly #told: ToldEvent[] = [];
+  readonly #actions: ReportedEvent[] = [];
   readonly #nodes = new Set<number>();
   readonly #events: TimelineEvent[] = [];
   readonly #acked: Sample[] = [];
@@ -37,7 +40,7 @@ export class RunRecorder {
 
   readonly onFate = (node: number, fate: NodeFate): void => {
     this.#nodes.add(node);
-    this.#told.push(...FATES[fate].map((what) => ({ atMs: Date.now(), node, ...what })));
+    this.#actions.push(...FATES[fate].map((what) => ({ atMs: Date.now(), node, ...what })));
   };
 
   readonly onAcked = (records: number, tookMs: number): void => {
@@ -50,15 +53,15 @@ export class RunRecorder {
   };
 
   /**
-   * To be called while the run's folder is there, and its nodes are gone.
+   * Call this after the nodes have exited and before the run's directory is removed.
    *
-   * @param violation What the cluster did wrong; null where that is nothing, or nobody knows.
+   * @param violation The failure of the run, or null if it passed or was aborted.
    */
-  runEnded(folder: string, violation: string | null): void {
+  runEnded(directory: string, violation: string | null): void {
     const nowMs = Date.now();
-    const logs = [...this.#nodes].map((node) => eventsOfLog(readLog(join(folder, `node-${node}.log`)), node));
-    const told = [...this.#told.splice(0), ...mergeTellings(logs)].sort(byTime);
-    this.#events.push(...withEnds(told, nowMs));
+    const logs = [...this.#nodes].map((node) => eventsOfLog(readLog(join(directory, `node-${node}.log`)), node));
+    const events = [...this.#actions.splice(0), ...mergeReports(logs)].sort(byTime);
+    this.#events.push(...withEnds(events, nowMs));
     if (violation !== null) this.#events.push({ atMs: nowMs, node: null, kind: "violation", text: violation });
   }
 
@@ -76,19 +79,19 @@ export class RunRecorder {
     };
   }
 
-  /** Those of clients that were counted. */
+  /** Returns the client series that have data. */
   #series(toMs: number): TimelineSeries[] {
     const steps = stepsOf(this.#fromMs, toMs);
     const series: TimelineSeries[] = [
       { name: "Acknowledged", unit: "records/s", node: null, points: ratesOf(this.#acked, steps) },
-      { name: "Slowest acknowledgement", unit: "ms", node: null, points: highestOf(this.#waits, steps) },
+      { name: "Slowest acknowledgment", unit: "ms", node: null, points: highestOf(this.#waits, steps) },
       { name: "Read", unit: "records/s", node: null, points: ratesOf(this.#read, steps) },
     ];
     return series.filter(({ points }) => points.some(([, value]) => value > 0));
   }
 }
 
-/** Empty where the node got no further than to its name. */
+/** Returns an empty string if the node never created its log. */
 function readLog(path: string): string {
   try {
     return readFileSync(path, "utf8");

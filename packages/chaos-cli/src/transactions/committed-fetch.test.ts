@@ -6,7 +6,7 @@ const CONTROL = 0b10_0000;
 const ABORT_KEY = Buffer.from([0, 0, 0, 0]);
 const COMMIT_KEY = Buffer.from([0, 0, 0, 1]);
 
-/** A record batch with one record, as a log has it. */
+/** Encodes a record batch with one record. */
 function batch(options: {
   offset: number;
   producer: number;
@@ -56,15 +56,15 @@ function read(from: number, aborted: Parameters<typeof response>[0], ...batches:
   return decodeCommittedFetch(response(aborted, Buffer.concat(batches)), from);
 }
 
-describe("a consumer of committed records", () => {
-  it("asks for them, from an offset on", () => {
+describe("a read_committed fetch", () => {
+  it("requests committed records from an offset", () => {
     const request = encodeCommittedFetch("t", 2, 5);
     expect(request.readInt32BE(0)).toBe(request.length - 4);
     const body = "ffffffff 00000064 00000001 00100000 01 00000001 0001 74 00000001 00000002 0000000000000005 00100000";
     expect(request.toString("hex").endsWith(body.replaceAll(" ", ""))).toBe(true);
   });
 
-  it("gets what was committed, and goes on behind the markers", () => {
+  it("returns committed records and advances past the markers", () => {
     const fetched = read(10, [], batch({ offset: 10, producer: 1, value: "a" }), end(11, 1, COMMIT_KEY));
     expect(fetched).toEqual({
       errorCode: 0,
@@ -75,7 +75,7 @@ describe("a consumer of committed records", () => {
     });
   });
 
-  it("gets nothing of what was aborted, also where the fetch begins inside of several such transactions", () => {
+  it("omits aborted records, even if the fetch starts inside several aborted transactions", () => {
     const { records, nextOffset } = read(
       13,
       [
@@ -93,7 +93,7 @@ describe("a consumer of committed records", () => {
     expect(nextOffset).toBe(19);
   });
 
-  it("leaves a batch that is cut off for the next fetch", () => {
+  it("leaves a partial batch for the next fetch", () => {
     const second = batch({ offset: 11, producer: 1, value: "b" });
     const { records, nextOffset } = read(
       10,
@@ -105,7 +105,7 @@ describe("a consumer of committed records", () => {
     expect(nextOffset).toBe(11);
   });
 
-  it("says so where a batch is compressed", () => {
+  it("rejects a compressed batch", () => {
     expect(() => read(0, [], batch({ offset: 0, producer: 1, attributes: 1 }))).toThrow("compressed");
   });
 });

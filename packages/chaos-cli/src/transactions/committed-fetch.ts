@@ -1,13 +1,13 @@
 import { encodeRequest, encodeString, Reader } from "../wire.ts";
 
-/** The first version that knows transactions. */
+/** The first version that supports transactions. */
 const FETCH = { key: 1, version: 4 } as const;
 const CLIENT = -1;
 const READ_COMMITTED = 1;
 const WAIT_MS_MAX = 100;
 const PARTITION_BYTES_MAX = 1024 * 1024;
 
-/** Places in the head of a record batch; see Kafka's record format, version 2. */
+/** Field positions in a record batch header (record format version 2). */
 const BATCH_LENGTH_AT = 8;
 const BATCH_LENGTH_FROM = 12;
 const ATTRIBUTES_AT = 21;
@@ -18,16 +18,16 @@ const RECORDS_AT = 61;
 const COMPRESSION = 0b111;
 const TRANSACTIONAL = 0b1_0000;
 const CONTROL = 0b10_0000;
-/** Of a control record's key. */
+/** The control record type of an abort marker. */
 const ABORT = 0;
 
-/** What a consumer of committed records gets of a partition. */
+/** The result of a read_committed fetch of one partition. */
 export interface CommittedFetch {
   readonly errorCode: number;
   readonly highWatermark: number;
-  /** Below it, it is sure how each transaction has ended. */
+  /** All transactions below this offset are complete. */
   readonly lastStableOffset: number;
-  /** Where to go on. */
+  /** The offset to fetch next. */
   readonly nextOffset: number;
   readonly records: readonly CommittedRecord[];
 }
@@ -59,10 +59,10 @@ export function encodeCommittedFetch(topic: string, partition: number, offset: n
 }
 
 /**
- * Leaves out what was aborted, as Kafka's own consumer does. KafkaJS 2.2.4 does not always: where a fetch begins inside of two transactions that were
- * aborted, it delivers a record of the second.
+ * Filters out aborted records like Kafka's own consumer. KafkaJS 2.2.4 is not used because it delivers an aborted
+ * record if a fetch starts inside two aborted transactions.
  *
- * @param offset that was fetched from
+ * @param offset The fetch offset.
  */
 export function decodeCommittedFetch(response: Buffer, offset: number): CommittedFetch {
   const reader = Reader.ofResponse(response);
@@ -71,7 +71,7 @@ export function decodeCommittedFetch(response: Buffer, offset: number): Committe
     reader.string(); // topic
     return reader.array(() => readPartition(reader, offset))[0];
   });
-  if (partition === undefined) throw new Error("the response holds no partition");
+  if (partition === undefined) throw new Error("the response contains no partition");
   return partition;
 }
 
@@ -106,14 +106,14 @@ function readCommitted(
     if ((attributes & CONTROL) !== 0) {
       if (readRecords(batch)[0]?.key?.readInt16BE(2) === ABORT) aborting.delete(producerId);
     } else if (!isAborted) {
-      // A batch may begin before the offset that was asked for.
+      // A batch may start before the fetch offset.
       records.push(...readRecords(batch).filter((record) => record.offset >= offset));
     }
   }
   return { nextOffset, records };
 }
 
-/** The last one may be cut off, and is left for the next fetch. */
+/** A partial last batch is left for the next fetch. */
 function* batchesOf(bytes: Buffer): Generator<Buffer> {
   for (let start = 0; start + BATCH_LENGTH_FROM <= bytes.length; ) {
     const end = start + BATCH_LENGTH_FROM + bytes.readInt32BE(start + BATCH_LENGTH_AT);
@@ -141,7 +141,7 @@ function readRecords(batch: Buffer): (CommittedRecord & { readonly key: Buffer |
   });
 }
 
-/** Zigzag, in groups of seven bits. */
+/** Reads zigzag varints. */
 class Varints {
   readonly #bytes: Buffer;
   position: number;
@@ -163,7 +163,7 @@ class Varints {
     return value % 2 === 0 ? value / 2 : -(value + 1) / 2;
   }
 
-  /** Null where its length is −1. */
+  /** Returns null if the length is −1. */
   bytes(): Buffer | null {
     const length = this.next();
     if (length < 0) return null;

@@ -1,13 +1,13 @@
 import type { Cluster } from "../cluster.ts";
 import { waitFor } from "../wait-for.ts";
-import { ask } from "../wire.ts";
+import { sendRequest } from "../wire.ts";
 import { type CommittedRecord, decodeCommittedFetch, encodeCommittedFetch } from "./committed-fetch.ts";
 
 const REQUEST_MS_MAX = 5000;
-/** Longer than a transaction may stay open: after that time, nobody ends it any more. */
+/** Longer than the transaction timeout. A transaction that is still open after this is hanging. */
 const STABLE_MS_MAX = 90_000;
 
-/** Reads what was committed to the partitions of a topic, each offset once. */
+/** Incrementally reads the committed records of a topic, each offset once. */
 export class CommittedReader {
   readonly #cluster: Cluster;
   readonly #topic: string;
@@ -22,23 +22,24 @@ export class CommittedReader {
   }
 
   /**
-   * Goes on to the ends that the partitions have when it is called, or a little further.
+   * Reads at least to the current end of each partition.
    *
-   * @throws Error where a transaction stays open, or a partition cannot be read.
+   * @throws Error if a transaction hangs or a partition cannot be read.
    */
-  async readOn(tell: (partition: number, record: CommittedRecord) => void): Promise<void> {
+  async readOn(onRecord: (partition: number, record: CommittedRecord) => void): Promise<void> {
     const partitions = await this.#cluster.waitForSync(this.#topic);
-    for (const { partition } of partitions) await this.#readPartition(partition, (record) => tell(partition, record));
+    for (const { partition } of partitions)
+      await this.#readPartition(partition, (record) => onRecord(partition, record));
   }
 
-  async #readPartition(partition: number, tell: (record: CommittedRecord) => void): Promise<void> {
+  async #readPartition(partition: number, onRecord: (record: CommittedRecord) => void): Promise<void> {
     let end: number | undefined;
     let seen = "nothing was read";
     const what = `the end of ${this.#topic}-${partition} to be stable`;
     const read = async (): Promise<true | undefined> => {
       const fetched = await this.#fetch(partition);
       const { nextOffset, highWatermark, lastStableOffset, records } = fetched;
-      for (const record of records) tell(record);
+      for (const record of records) onRecord(record);
       this.#next.set(partition, nextOffset);
       end ??= highWatermark;
       seen = `read up to ${nextOffset}, the last stable offset is ${lastStableOffset}, the high watermark ${highWatermark}`;
@@ -53,7 +54,10 @@ export class CommittedReader {
     const offset = this.#next.get(partition) ?? 0;
     const { leader } = (await this.#cluster.waitForSync(this.#topic))[partition]!;
     const request = encodeCommittedFetch(this.#topic, partition, offset);
-    const fetched = decodeCommittedFetch(await ask(this.#cluster.address(leader), request, REQUEST_MS_MAX), offset);
+    const fetched = decodeCommittedFetch(
+      await sendRequest(this.#cluster.address(leader), request, REQUEST_MS_MAX),
+      offset,
+    );
     if (fetched.errorCode !== 0) throw new Error(`error ${fetched.errorCode} for a fetch`);
     return fetched;
   }

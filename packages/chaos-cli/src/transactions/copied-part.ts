@@ -1,16 +1,16 @@
 /**
- * What a transaction writes: each copies one input into so many parts, the last of which goes where the first is, too. The inputs are numbers from 0, and
- * the offset that is committed with them is the next one.
+ * One record of a transaction. Each transaction copies one input into `PART_COUNT` parts, and the last part goes to the
+ * same partition as the first. Inputs are numbered from 0, and the transaction commits the next input as its offset.
  */
 export interface CopiedPart {
-  /** Which producer, from 0. */
+  /** Producer index, from 0. */
   readonly producer: number;
   readonly input: number;
-  /** No two transactions of a producer have the same. */
+  /** Unique among a producer's transactions. */
   readonly attempt: number;
   /** From 0. */
   readonly part: number;
-  /** Its transaction is to be aborted. */
+  /** Whether the transaction will be aborted. */
   readonly doomed: boolean;
 }
 
@@ -23,7 +23,7 @@ export function formatPart({ producer, input, attempt, part, doomed }: CopiedPar
   return `producer ${producer}, input ${input}, attempt ${attempt}, part ${part}${doomed ? ", doomed" : ""}`;
 }
 
-/** Undefined for what no producer writes. */
+/** Returns undefined for a value that no producer writes. */
 export function parsePart(value: string): CopiedPart | undefined {
   const match = VALUE.exec(value);
   if (match === null) return undefined;

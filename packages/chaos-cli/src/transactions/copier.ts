@@ -5,62 +5,62 @@ import { KafkaJsClient } from "./kafkajs-client.ts";
 import { Kip890Client } from "./kip890-client.ts";
 import type { TransactionalClient, TransactionalClientOptions } from "./transactional-client.ts";
 
-/** Of one request. After about a second without success, the transaction is given up, and the producer begins anew. */
+/** Retries a request for about a second. Then the transaction is abandoned and the producer reinitializes. */
 const RETRY: RetryOptions = { initialRetryTime: 50, maxRetryTime: 50, multiplier: 1, factor: 0, retries: 20 };
 const REQUEST_MS_MAX = 2000;
 const CONNECT_MS_MAX = 1000;
 const RETRY_MS = 50;
-/** Every so manyeth transaction is aborted, and its input copied by the next. */
+/** One in this many transactions is aborted, and the next one copies its input again. */
 const DOOMED_EVERY = 7;
-/** No process runs so many transactions. */
+/** More transactions than any process runs. */
 export const ATTEMPTS_PER_PROCESS = 10_000_000;
 
 export interface CopierOptions extends TransactionalClientOptions {
   /** From 0. */
   readonly producer: number;
-  /** How many processes this producer has had before. */
+  /** Number of earlier processes of this producer. */
   readonly processCount: number;
 }
 
-/** What a copier tells while it runs. */
-export type Told =
+/** An event that a copier reports. */
+export type CopierEvent =
   | { readonly kind: "committed"; readonly input: number; readonly attempt: number }
   | { readonly kind: "failed"; readonly error: string }
   | { readonly kind: "stopped"; readonly offset: number };
 
 /**
- * Copies one input after the other, each in a transaction with its offset, as a program does that promises exactly once: after any error it takes its
- * transactional id anew, which ends what was under way, and goes on from the offset of its group.
+ * An exactly-once copy loop: each input is copied in a transaction that also commits its offset. After any error the
+ * copier reinitializes its transactional id, which completes the open transaction, and resumes from its group's offset.
  */
 export class Copier {
   readonly #options: CopierOptions;
-  readonly #tell: (told: Told) => void;
+  readonly #report: (event: CopierEvent) => void;
   #attempt: number;
   #connections = 0;
   #stopping = false;
 
-  constructor(options: CopierOptions, tell: (told: Told) => void) {
+  constructor(options: CopierOptions, report: (event: CopierEvent) => void) {
     this.#options = options;
-    this.#tell = tell;
+    this.#report = report;
     this.#attempt = options.processCount * ATTEMPTS_PER_PROCESS;
   }
 
-  /** Begins no further transaction. */
+  /** Stops starting new transactions. */
   stop(): void {
     this.#stopping = true;
   }
 
-  /** Resolves after {@link stop}, when what was under way has ended. */
+  /** Resolves after {@link stop} once the current transaction has completed. */
   async run(): Promise<void> {
     for (;;) {
       const isLast = this.#stopping;
-      const offset = await this.#copyOn();
-      if (isLast && offset !== undefined) return this.#tell({ kind: "stopped", offset });
+      const offset = await this.#copyLoop();
+      if (isLast && offset !== undefined) return this.#report({ kind: "stopped", offset });
     }
   }
 
-  /** Copies until it is stopped, and resolves with the next input; after an error, with undefined. */
-  async #copyOn(): Promise<number | undefined> {
+  /** Copies until stopped. Resolves to the next input, or to undefined after an error. */
+  async #copyLoop(): Promise<number | undefined> {
     let client: TransactionalClient | undefined;
     try {
       const kafka = this.#connect();
@@ -69,7 +69,7 @@ export class Copier {
       while (!this.#stopping) if (await this.#copy(client, input)) input++;
       return input;
     } catch (error) {
-      this.#tell({ kind: "failed", error: (error as Error).message });
+      this.#report({ kind: "failed", error: (error as Error).message });
       await sleep(RETRY_MS);
       return undefined;
     } finally {
@@ -77,14 +77,14 @@ export class Copier {
     }
   }
 
-  /** Clients of both kinds share the cluster. */
+  /** Uses both kinds of client on the same cluster. */
   #open(kafka: Kafka): Promise<TransactionalClient> {
     return this.#options.producer % 2 === 0
       ? Kip890Client.open(this.#options)
       : KafkaJsClient.open(kafka, this.#options);
   }
 
-  /** Whether the transaction was committed, rather than aborted. */
+  /** Returns true if the transaction was committed, false if it was aborted. */
   async #copy(client: TransactionalClient, input: number): Promise<boolean> {
     const { producer } = this.#options;
     const attempt = this.#attempt++;
@@ -95,7 +95,7 @@ export class Copier {
     }
     await client.commitOffset(input + 1);
     await client.end(doomed ? "abort" : "commit");
-    if (!doomed) this.#tell({ kind: "committed", input, attempt });
+    if (!doomed) this.#report({ kind: "committed", input, attempt });
     return !doomed;
   }
 
@@ -111,7 +111,7 @@ export class Copier {
     }
   }
 
-  /** Each time by another node: KafkaJS stays with one that stands still. */
+  /** Rotates the bootstrap node, because KafkaJS would keep using a suspended one. */
   #connect(): Kafka {
     const { bootstrapServers } = this.#options;
     const first = this.#connections++ % bootstrapServers.length;

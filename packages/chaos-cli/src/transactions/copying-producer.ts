@@ -1,12 +1,12 @@
 import { type ChildProcess, fork } from "node:child_process";
 import { fileURLToPath } from "node:url";
-import type { CopierOptions, Told } from "./copier.ts";
+import type { CopierEvent, CopierOptions } from "./copier.ts";
 import type { ProducerRecord } from "./transaction-audit.ts";
 
-/** Seen from the folder that this is bundled into. */
+/** Relative to the bundle's directory. */
 const PROGRAM = fileURLToPath(new URL("./copier-process.js", import.meta.url));
 
-/** A producer that copies inputs in transactions, as a process, or as one after the other where it is killed. */
+/** A transactional producer that runs a `Copier` in a child process, and tracks its results across restarts. */
 export class CopyingProducer {
   readonly #options: Omit<CopierOptions, "processCount">;
   readonly #committed = new Map<number, number>();
@@ -21,50 +21,50 @@ export class CopyingProducer {
     this.#options = options;
   }
 
-  /** Its transactional id, and its group. */
+  /** The transactional id, which is also the group id. */
   get id(): string {
     return this.#options.id;
   }
 
-  /** The attempts that were answered as committed, by input. */
+  /** The attempt whose commit was acknowledged, by input. */
   get committed(): ReadonlyMap<number, number> {
     return this.#committed;
   }
 
-  /** How often a transaction, or the beginning of a process, met each error. */
+  /** Error counts by message. */
   get errors(): ReadonlyMap<string, number> {
     return this.#errors;
   }
 
-  /** The longest time from one commit to the next, or to now, since this was last asked. */
+  /** Returns the longest gap between commits since the last call, including the current gap. */
   takeLongestGapMs(): number {
     const gapMs = Math.max(this.#longestGapMs, performance.now() - this.#committedMs);
     this.#longestGapMs = 0;
     return gapMs;
   }
 
-  /** A process that takes the transactional id from the one before, which need not be dead. */
+  /** Starts a process that takes over the transactional id. Its predecessor may still be alive. */
   start(): void {
     const options: CopierOptions = { ...this.#options, processCount: this.#processCount++ };
-    this.#current = new Process(options, (told) => this.#hear(told));
+    this.#current = new Process(options, (event) => this.#onEvent(event));
   }
 
-  /** What has been started last. Its signals are its own: it can be killed later than its successor has begun. */
+  /** The most recently started process. A caller can keep the handle to kill it after its successor has started. */
   get process(): Pick<Process, "kill" | "signal"> {
     return this.#current!;
   }
 
-  /** Resolves when its last transaction has ended. @throws Error where its process ends in another way. */
+  /** Resolves when the last transaction has completed. @throws Error if the process exits abnormally. */
   async stop(): Promise<ProducerRecord> {
     await this.#current?.stop();
     return { committed: this.#committed, offset: this.#offset };
   }
 
-  #hear(told: Told): void {
-    if (told.kind === "failed") this.#errors.set(told.error, (this.#errors.get(told.error) ?? 0) + 1);
-    else if (told.kind === "stopped") this.#offset = told.offset;
+  #onEvent(event: CopierEvent): void {
+    if (event.kind === "failed") this.#errors.set(event.error, (this.#errors.get(event.error) ?? 0) + 1);
+    else if (event.kind === "stopped") this.#offset = event.offset;
     else {
-      this.#committed.set(told.input, told.attempt);
+      this.#committed.set(event.input, event.attempt);
       const nowMs = performance.now();
       this.#longestGapMs = Math.max(this.#longestGapMs, nowMs - this.#committedMs);
       this.#committedMs = nowMs;
@@ -76,16 +76,16 @@ class Process {
   readonly #child: ChildProcess;
   readonly #ended: Promise<number | null>;
 
-  constructor(options: CopierOptions, hear: (told: Told) => void) {
+  constructor(options: CopierOptions, onEvent: (event: CopierEvent) => void) {
     this.#child = fork(PROGRAM, [JSON.stringify(options)], { stdio: ["ignore", "ignore", "inherit", "ipc"] });
-    this.#child.on("message", (told) => hear(told as Told));
-    // What it told before its end may be heard after it.
-    const heard = new Promise<void>((resolve) => this.#child.once("disconnect", () => resolve()));
+    this.#child.on("message", (event) => onEvent(event as CopierEvent));
+    // Messages sent before the exit may arrive after it.
+    const disconnected = new Promise<void>((resolve) => this.#child.once("disconnect", () => resolve()));
     this.#ended = new Promise((resolve, reject) => {
-      this.#child.once("close", (code) => void heard.then(() => resolve(code)));
+      this.#child.once("close", (code) => void disconnected.then(() => resolve(code)));
       this.#child.once("error", reject);
     });
-    // Whoever stops or kills it gets the error.
+    // The rejection is handled in `stop` and `kill`.
     this.#ended.catch(() => {});
   }
 
@@ -93,7 +93,7 @@ class Process {
     this.#child.kill(signal);
   }
 
-  /** kill -9. Resolves when the process is gone. */
+  /** Sends SIGKILL. Resolves when the process has exited. */
   async kill(): Promise<void> {
     this.signal("SIGKILL");
     await this.#ended;
@@ -102,6 +102,6 @@ class Process {
   async stop(): Promise<void> {
     if (this.#child.connected) this.#child.send("stop");
     const code = await this.#ended;
-    if (code !== 0) throw new Error(`a producer's process ended by itself (exit code ${code})`);
+    if (code !== 0) throw new Error(`a producer process exited unexpectedly (exit code ${code})`);
   }
 }

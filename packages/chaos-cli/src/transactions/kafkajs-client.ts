@@ -1,7 +1,7 @@
 import type { Kafka, Producer, Transaction } from "kafkajs";
 import type { TransactionalClient, TransactionalClientOptions } from "./transactional-client.ts";
 
-/** KafkaJS 2.2.4, which enters partitions into transactions itself, as all clients did before KIP-890. */
+/** KafkaJS 2.2.4, which adds partitions to transactions explicitly, like all clients before KIP-890. */
 export class KafkaJsClient implements TransactionalClient {
   readonly #producer: Producer;
   readonly #options: TransactionalClientOptions;
@@ -18,7 +18,7 @@ export class KafkaJsClient implements TransactionalClient {
     const client = new KafkaJsClient(producer, options);
     try {
       await producer.connect();
-      // With the first transaction it gets its epoch.
+      // The first transaction obtains the producer epoch.
       client.#transaction = await producer.transaction();
       return client;
     } catch (error) {
@@ -27,7 +27,7 @@ export class KafkaJsClient implements TransactionalClient {
     }
   }
 
-  /** One partition at a time: where one of several changes its leader, KafkaJS may leave another out. */
+  /** Sends to one partition at a time, because KafkaJS may skip a partition if another one changes its leader. */
   async send(partition: number, value: string): Promise<void> {
     this.#transaction ??= await this.#producer.transaction();
     await this.#transaction.send({ topic: this.#options.topic, acks: -1, messages: [{ partition, value }] });

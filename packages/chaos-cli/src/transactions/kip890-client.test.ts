@@ -11,13 +11,13 @@ import {
 import { afterEach, expect, it } from "vitest";
 import { Kip890Client } from "./kip890-client.ts";
 
-type Answer = object | "hang up";
+type Reply = object | "hang up";
 
 let close: (() => void) | undefined;
 afterEach(() => close?.());
 
-/** A broker that leads and coordinates everything, and answers as `answer` says; by default, without an error. */
-async function setup(answer: (api: string, count: number) => Answer | undefined) {
+/** A broker that leads and coordinates everything. `respond` overrides its responses, which succeed by default. */
+async function setup(respond: (api: string, count: number) => Reply | undefined) {
   const requests: { api: string; body: object }[] = [];
   const server = createServer((socket) => {
     socket.on("error", () => {});
@@ -39,10 +39,10 @@ async function setup(answer: (api: string, count: number) => Answer | undefined)
     const body = decodeRequestBody(api, frame, header);
     requests.push({ api: api.name, body });
     const count = requests.filter((request) => request.api === api.name).length;
-    const said = answer(api.name, count) ?? DEFAULTS[api.name]!(node);
-    if (said === "hang up") return void socket.destroy();
+    const reply = respond(api.name, count) ?? DEFAULTS[api.name]!(node);
+    if (reply === "hang up") return void socket.destroy();
     const { apiVersion: version, correlationId } = header;
-    socket.write(Buffer.concat(encodeResponse({ api, version, correlationId, body: said as never })));
+    socket.write(Buffer.concat(encodeResponse({ api, version, correlationId, body: reply as never })));
   }
   const options = { bootstrapServers: [`127.0.0.1:${port}`], topic: "t", inputTopic: "inputs", id: "x" };
   const sent = (name: string) => requests.filter(({ api }) => api === name).map(({ body }) => body);
@@ -69,7 +69,7 @@ function produced(errorCode: number) {
   return { responses: [{ name: "t", partitionResponses: [{ index: 0, errorCode, baseOffset: 0 }] }] };
 }
 
-/** Of each batch that was sent: its epoch and sequence. */
+/** Returns the epoch and sequence of each batch that was sent. */
 function batches(requests: readonly object[]) {
   return requests.map((request) => {
     const { records } = (request as ProduceRequest).topicData[0]!.partitionData[0]!;
@@ -78,7 +78,7 @@ function batches(requests: readonly object[]) {
   });
 }
 
-it("goes on with the epoch that the end of a transaction brings, and repeats what got no answer as it was", async () => {
+it("adopts the epoch from EndTxn, and retries a request unchanged if it got no response", async () => {
   const { client, sent } = await setup((api, count) => {
     if (api === "InitProducerId" && count === 1) return { errorCode: errorCodes.CONCURRENT_TRANSACTIONS };
     if (api === "Produce" && count === 2) return produced(errorCodes.NOT_LEADER_OR_FOLLOWER);
@@ -103,7 +103,7 @@ it("goes on with the epoch that the end of a transaction brings, and repeats wha
   expect(sent("TxnOffsetCommit")).toMatchObject([{ topics: [{ partitions: [{ committedOffset: 1 }] }] }]);
 });
 
-it("gives up at once where another has its id", async () => {
+it("fails immediately when it is fenced", async () => {
   const { client } = await setup((api) =>
     api === "Produce" ? produced(errorCodes.INVALID_PRODUCER_EPOCH) : undefined,
   );

@@ -14,10 +14,10 @@ import {
   txnOffsetCommit,
 } from "@chronik/kafka-protocol";
 import { fetchTopicMetadata } from "../metadata.ts";
-import { type Address, ask } from "../wire.ts";
+import { type Address, sendRequest } from "../wire.ts";
 import type { TransactionalClient, TransactionalClientOptions } from "./transactional-client.ts";
 
-/** Each the first with which brokers enter what a transaction writes to, and each transaction has its own epoch. */
+/** The first versions with implicit partition enrollment and a new epoch per transaction. */
 const PRODUCE_VERSION = 12;
 const TXN_OFFSET_COMMIT_VERSION = 5;
 const END_TXN_VERSION = 5;
@@ -29,16 +29,16 @@ const TRANSACTION = 1;
 const TRANSACTION_TIMEOUT_MS = 60_000;
 const REQUEST_MS_MAX = 2000;
 const RETRY_MS = 50;
-/** Then it gives up, and its successor ends what it has begun. */
+/** After this time the client gives up, and its successor completes the transaction. */
 const TRY_MS_MAX = 5000;
 
-/** What a client that follows KIP-890 does, as Kafka's own does from 4.0 on: it repeats whatever got no answer, the end of a transaction, too. */
+/** A KIP-890 client, like Kafka's own since 4.0. It retries any request that got no response, including EndTxn. */
 export class Kip890Client implements TransactionalClient {
   readonly #options: TransactionalClientOptions;
-  /** By partition, within the present epoch. */
+  /** By partition, within the current epoch. */
   readonly #sequences = new Map<number, number>();
   #identity = { producerId: -1, producerEpoch: -1 };
-  #asked = 0;
+  #requestCount = 0;
 
   private constructor(options: TransactionalClientOptions) {
     this.#options = options;
@@ -47,10 +47,10 @@ export class Kip890Client implements TransactionalClient {
   static async open(options: TransactionalClientOptions): Promise<Kip890Client> {
     const client = new Kip890Client(options);
     const body = { transactionalId: options.id, transactionTimeoutMs: TRANSACTION_TIMEOUT_MS };
-    const answer = await client.#retry("InitProducerId", async () =>
-      client.#ask(initProducerId, INIT_PRODUCER_ID_VERSION, await client.#coordinator(TRANSACTION), body),
+    const response = await client.#retry("InitProducerId", async () =>
+      client.#request(initProducerId, INIT_PRODUCER_ID_VERSION, await client.#coordinator(TRANSACTION), body),
     );
-    client.#become(answer);
+    client.#become(response);
     return client;
   }
 
@@ -62,8 +62,8 @@ export class Kip890Client implements TransactionalClient {
     const topicData = [{ name: topic, partitionData: [{ index: partition, records }] }];
     const body = { transactionalId: id, acks: -1, timeoutMs: REQUEST_MS_MAX, topicData };
     await this.#retry("Produce", async () => {
-      const answer = await this.#ask(produce, PRODUCE_VERSION, await this.#leader(partition), body);
-      return answer.responses[0]!.partitionResponses[0]!;
+      const response = await this.#request(produce, PRODUCE_VERSION, await this.#leader(partition), body);
+      return response.responses[0]!.partitionResponses[0]!;
     });
     this.#sequences.set(partition, baseSequence + 1);
   }
@@ -74,17 +74,22 @@ export class Kip890Client implements TransactionalClient {
     const topics = [{ name: inputTopic, partitions }];
     const body = { ...this.#identity, transactionalId: id, groupId: id, memberId: "", topics };
     await this.#retry("TxnOffsetCommit", async () => {
-      const answer = await this.#ask(txnOffsetCommit, TXN_OFFSET_COMMIT_VERSION, await this.#coordinator(GROUP), body);
-      return answer.topics[0]!.partitions[0]!;
+      const response = await this.#request(
+        txnOffsetCommit,
+        TXN_OFFSET_COMMIT_VERSION,
+        await this.#coordinator(GROUP),
+        body,
+      );
+      return response.topics[0]!.partitions[0]!;
     });
   }
 
   async end(result: "commit" | "abort"): Promise<void> {
     const body = { ...this.#identity, transactionalId: this.#options.id, committed: result === "commit" };
-    const answer = await this.#retry("EndTxn", async () =>
-      this.#ask(endTxn, END_TXN_VERSION, await this.#coordinator(TRANSACTION), body),
+    const response = await this.#retry("EndTxn", async () =>
+      this.#request(endTxn, END_TXN_VERSION, await this.#coordinator(TRANSACTION), body),
     );
-    this.#become(answer);
+    this.#become(response);
   }
 
   async close(): Promise<void> {}
@@ -94,23 +99,23 @@ export class Kip890Client implements TransactionalClient {
     this.#sequences.clear();
   }
 
-  /** @throws Error that names the request, where it is refused for good, or for too long. */
-  async #retry<Answer extends { readonly errorCode: number }>(
+  /** @throws Error naming the request, if it fails permanently or for too long. */
+  async #retry<Response extends { readonly errorCode: number }>(
     name: string,
-    attempt: () => Promise<Answer>,
-  ): Promise<Answer> {
+    attempt: () => Promise<Response>,
+  ): Promise<Response> {
     const deadlineMs = performance.now() + TRY_MS_MAX;
     for (;;) {
       let problem: string;
       try {
-        const answer = await attempt();
-        if (answer.errorCode === 0) return answer;
-        const info = errorInfo(answer.errorCode);
-        problem = `${name}: ${info?.name ?? answer.errorCode}`;
-        // CONCURRENT_TRANSACTIONS counts as one that is not, and every client tries again.
-        if (info?.retriable !== true && info?.name !== "CONCURRENT_TRANSACTIONS") throw new Refused(problem);
+        const response = await attempt();
+        if (response.errorCode === 0) return response;
+        const info = errorInfo(response.errorCode);
+        problem = `${name}: ${info?.name ?? response.errorCode}`;
+        // CONCURRENT_TRANSACTIONS is not marked retriable, but every client retries it.
+        if (info?.retriable !== true && info?.name !== "CONCURRENT_TRANSACTIONS") throw new FatalError(problem);
       } catch (error) {
-        if (error instanceof Refused) throw error;
+        if (error instanceof FatalError) throw error;
         problem = `${name}: ${(error as Error).message}`;
       }
       if (performance.now() >= deadlineMs) throw new Error(problem);
@@ -120,8 +125,8 @@ export class Kip890Client implements TransactionalClient {
 
   async #coordinator(keyType: number): Promise<Address> {
     const body = { keyType, coordinatorKeys: [this.#options.id] };
-    const answer = await this.#ask(findCoordinator, FIND_COORDINATOR_VERSION, this.#anyNode(), body);
-    const { errorCode, host, port } = answer.coordinators[0]!;
+    const response = await this.#request(findCoordinator, FIND_COORDINATOR_VERSION, this.#anyNode(), body);
+    const { errorCode, host, port } = response.coordinators[0]!;
     if (errorCode !== 0) throw new Error(errorInfo(errorCode)?.name ?? `error ${errorCode}`);
     return { host, port };
   }
@@ -135,7 +140,7 @@ export class Kip890Client implements TransactionalClient {
   }
 
   #anyNode(): Address {
-    return this.#node(this.#asked++ % this.#options.bootstrapServers.length);
+    return this.#node(this.#requestCount++ % this.#options.bootstrapServers.length);
   }
 
   #node(index: number): Address {
@@ -143,17 +148,17 @@ export class Kip890Client implements TransactionalClient {
     return { host: hostname, port: Number(port) };
   }
 
-  async #ask<Api extends AnyApi>(
+  async #request<Api extends AnyApi>(
     api: Api,
     version: number,
     broker: Address,
     body: RequestInputOf<Api>,
   ): Promise<ResponseOf<Api>> {
     const request = encodeRequest({ api, version, correlationId: 1, clientId: this.#options.id, body });
-    const frame = await ask(broker, Buffer.concat(request), REQUEST_MS_MAX);
+    const frame = await sendRequest(broker, Buffer.concat(request), REQUEST_MS_MAX);
     return decodeResponse({ api, version, frame }).body as ResponseOf<Api>;
   }
 }
 
-/** Trying again is of no use. */
-class Refused extends Error {}
+/** A non-retriable error. */
+class FatalError extends Error {}

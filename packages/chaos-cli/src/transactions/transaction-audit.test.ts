@@ -17,35 +17,35 @@ function setup() {
   return { audit, read, judge };
 }
 
-describe("transactions are judged", () => {
-  it("as whole and once, whether or not the answer arrived", () => {
+describe("the transaction audit", () => {
+  it("accepts a transaction that is complete and unique, whether or not its commit was acknowledged", () => {
     const { read, judge } = setup();
     read(0, 0);
     read(1, 2);
     const verdict = judge(new Map([[0, 0]]), 2);
     expect(verdict).toEqual({ passed: true, answered: 1, copied: 2, problems: [] });
-    expect(formatTransactionVerdict(verdict)).toBe("1 transactions answered as committed, 2 there, whole and once");
+    expect(formatTransactionVerdict(verdict)).toBe("1 commits acknowledged, 2 transactions complete and unique");
   });
 
   it.each<[string, (world: ReturnType<typeof setup>) => void, [number, number][], number]>([
-    ["is there in part", ({ read }) => read(0, 0, [0, 1]), [[0, 0]], 1],
+    ["is incomplete", ({ read }) => read(0, 0, [0, 1]), [[0, 0]], 1],
     ["input 0 of producer 0 is missing", () => {}, [], 1],
-    ["answered as committed, and is missing", () => {}, [[0, 0]], 0],
-    ["answered as committed in attempt 0, and is there from attempt 1", ({ read }) => read(0, 1), [[0, 0]], 1],
-    ["is there twice, also from attempt 0", ({ read }) => [read(0, 0), read(0, 1)], [[0, 0]], 1],
-    ["is there twice", ({ read }) => [read(0, 0), read(0, 0, [3])], [[0, 0]], 1],
-    ["is there, and was aborted", ({ read }) => read(0, 0, PARTS, { doomed: true }), [], 1],
-    ["comes after a later one", ({ read }) => [read(6, 1, [0]), read(0, 0)], [], 1],
-    ["is there, and the group's offset is 0", ({ read }) => read(0, 0), [], 0],
-    ["answered as committed, and the group's offset is 0", ({ read }) => read(0, 0), [[0, 0]], 0],
-    ["holds a record that nobody has sent", ({ audit }) => audit.read(3, parsePart("hello")), [], 0],
+    ["was acknowledged as committed, but is missing", () => {}, [[0, 0]], 0],
+    ["acknowledged as committed in attempt 0, but is present from attempt 1", ({ read }) => read(0, 1), [[0, 0]], 1],
+    ["is duplicated, also from attempt 0", ({ read }) => [read(0, 0), read(0, 1)], [[0, 0]], 1],
+    ["is duplicated", ({ read }) => [read(0, 0), read(0, 0, [3])], [[0, 0]], 1],
+    ["is visible but was aborted", ({ read }) => read(0, 0, PARTS, { doomed: true }), [], 1],
+    ["is out of order", ({ read }) => [read(6, 1, [0]), read(0, 0)], [], 1],
+    ["is present, but the group's offset is 0", ({ read }) => read(0, 0), [], 0],
+    ["acknowledged as committed, but the group's offset is 0", ({ read }) => read(0, 0), [[0, 0]], 0],
+    ["contains a record that no producer sent", ({ audit }) => audit.read(3, parsePart("hello")), [], 0],
     [
       "is in partition 5",
       ({ audit }) => audit.read(5, { producer: 0, input: 0, attempt: 0, part: 0, doomed: false }),
       [],
       0,
     ],
-  ])("as broken: %s", (words, happen, committed, offset) => {
+  ])("reports: %s", (words, happen, committed, offset) => {
     const world = setup();
     happen(world);
     const verdict = world.judge(new Map(committed), offset);
@@ -53,7 +53,7 @@ describe("transactions are judged", () => {
     expect(formatTransactionVerdict(verdict)).toContain(words);
   });
 
-  it("by what was answered alone, while more are under way", () => {
+  it("checks only acknowledged commits while transactions are still running", () => {
     const { read, judge } = setup();
     read(0, 0);
     read(1, 1, [0]);
@@ -61,14 +61,14 @@ describe("transactions are judged", () => {
     expect(judge(new Map([[2, 2]]), 0, false).problems).toHaveLength(1);
   });
 
-  it("with a summary that stays short", () => {
+  it("keeps its summary short", () => {
     const verdict = setup().judge(new Map(), 40);
     expect(verdict.problems).toHaveLength(40);
     expect(formatTransactionVerdict(verdict)).toContain("(40 problems in all)");
   });
 });
 
-it("a part is read as it was written", () => {
+it("a part round-trips through its text form", () => {
   for (const doomed of [true, false]) {
     const part = { producer: 2, input: 17, attempt: 20_000_004, part: 3, doomed };
     expect(parsePart(formatPart(part))).toEqual(part);

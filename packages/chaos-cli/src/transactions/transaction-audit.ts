@@ -1,21 +1,21 @@
 import { type CopiedPart, PART_COUNT, partitionOf } from "./copied-part.ts";
 
-/** What a producer was told, or has read of its group. */
+/** A producer's acknowledged commits and its group's offset. */
 export interface ProducerRecord {
-  /** The attempt that was answered as committed, by input. */
+  /** The attempt whose commit was acknowledged, by input. */
   readonly committed: ReadonlyMap<number, number>;
-  /** The offset that its group has committed: how many inputs are copied. */
+  /** The group's committed offset, which is the number of copied inputs. */
   readonly offset: number;
 }
 
-/** What became of the transactions. */
+/** The result of a transaction audit. */
 export interface TransactionVerdict {
   readonly passed: boolean;
-  /** Transactions that were answered as committed. */
+  /** Number of acknowledged commits. */
   readonly answered: number;
-  /** Inputs whose copy is there, whole and once. */
+  /** Number of inputs that were copied completely and exactly once. */
   readonly copied: number;
-  /** What is wrong, a sentence each. */
+  /** One sentence per problem. */
   readonly problems: readonly string[];
 }
 
@@ -28,38 +28,39 @@ interface Copy {
 }
 
 /**
- * Judges what a consumer of committed records has read. For each producer, the inputs up to the offset of its group must be there, each as the whole of one
- * transaction, and that must be the one that was answered as committed, if any was. Nothing else may be there.
+ * Verifies the records of a read_committed consumer. For each producer, every input below its group's offset must
+ * appear as exactly one complete transaction, which must be the acknowledged one if there is any. No other record may
+ * appear.
  */
 export class TransactionAudit {
-  /** By input, of each producer. */
+  /** By producer, then by input. */
   readonly #copies = new Map<number, Map<number, Copy>>();
   /** The last input, by producer and partition. */
   readonly #last = new Map<string, number>();
   readonly #problems: string[] = [];
 
-  /** To be told of each record once, ascending within a partition. Undefined for what no producer writes. */
+  /** Call once per record, in order within each partition. `part` is undefined for a value that no producer writes. */
   read(partition: number, part: CopiedPart | undefined): void {
-    if (part === undefined) return this.#note(`partition ${partition} holds a record that nobody has sent`);
+    if (part === undefined) return this.#note(`partition ${partition} contains a record that no producer sent`);
     const { producer, input, attempt } = part;
     const words = `${nameOf(part)} (part ${part.part}, attempt ${attempt})`;
-    if (part.doomed) this.#note(`${words} is there, and was aborted`);
+    if (part.doomed) this.#note(`${words} is visible but was aborted`);
     if (partition !== partitionOf(part)) this.#note(`${words} is in partition ${partition}`);
     const lane = `${producer} ${partition}`;
-    if (input < (this.#last.get(lane) ?? 0)) this.#note(`${words} comes after a later one`);
+    if (input < (this.#last.get(lane) ?? 0)) this.#note(`${words} is out of order`);
     this.#last.set(lane, input);
     const copies = this.#copiesOf(producer);
     const copy = copies.get(input);
     const bit = 1 << part.part;
     if (copy === undefined) copies.set(input, { attempt, parts: bit });
-    else if (copy.attempt !== attempt) this.#note(`${words} is there twice, also from attempt ${copy.attempt}`);
-    else if ((copy.parts & bit) !== 0) this.#note(`${words} is there twice`);
+    else if (copy.attempt !== attempt) this.#note(`${words} is duplicated, also from attempt ${copy.attempt}`);
+    else if ((copy.parts & bit) !== 0) this.#note(`${words} is duplicated`);
     else copy.parts |= bit;
   }
 
   /**
-   * @param producers by number. To be had before the records are read
-   * @param isOver whether no transaction was under way any more
+   * @param producers Indexed by producer. Must be captured before the records are read.
+   * @param isOver Whether all transactions had completed.
    */
   verdict(producers: readonly ProducerRecord[], { isOver }: { isOver: boolean }): TransactionVerdict {
     const problems = [...this.#problems];
@@ -69,19 +70,20 @@ export class TransactionAudit {
       for (let input = 0; input < offset; input++) {
         const copy = copies.get(input);
         if (copy?.parts === WHOLE) copied++;
-        else problems.push(`${nameOf({ producer, input })} ${copy === undefined ? "is missing" : "is there in part"}`);
+        else problems.push(`${nameOf({ producer, input })} ${copy === undefined ? "is missing" : "is incomplete"}`);
       }
       for (const [input, attempt] of committed) {
         const found = copies.get(input)?.attempt;
-        const words = `${nameOf({ producer, input })} was answered as committed`;
-        if (isOver && input >= offset) problems.push(`${words}, and the group's offset is ${offset}`);
-        if (found === undefined) problems.push(`${words}, and is missing`);
-        else if (found !== attempt) problems.push(`${words} in attempt ${attempt}, and is there from attempt ${found}`);
+        const words = `${nameOf({ producer, input })} was acknowledged as committed`;
+        if (isOver && input >= offset) problems.push(`${words}, but the group's offset is ${offset}`);
+        if (found === undefined) problems.push(`${words}, but is missing`);
+        else if (found !== attempt)
+          problems.push(`${words} in attempt ${attempt}, but is present from attempt ${found}`);
       }
       if (!isOver) continue;
       for (const input of copies.keys())
         if (input >= offset)
-          problems.push(`${nameOf({ producer, input })} is there, and the group's offset is ${offset}`);
+          problems.push(`${nameOf({ producer, input })} is present, but the group's offset is ${offset}`);
     }
     const answered = producers.reduce((sum, { committed }) => sum + committed.size, 0);
     return { passed: problems.length === 0, answered, copied, problems };
@@ -106,9 +108,9 @@ function nameOf({ producer, input }: Pick<CopiedPart, "producer" | "input">): st
 
 const PROBLEMS_SHOWN = 5;
 
-/** `120 transactions answered as committed, 121 whole and once`, and what is wrong. */
+/** Formats the counts and the first few problems. */
 export function formatTransactionVerdict({ answered, copied, problems }: TransactionVerdict): string {
   const shown = problems.slice(0, PROBLEMS_SHOWN).map((problem) => `; ${problem}`);
   const more = problems.length > PROBLEMS_SHOWN ? `; … (${problems.length} problems in all)` : "";
-  return `${answered} transactions answered as committed, ${copied} there, whole and once${shown.join("")}${more}`;
+  return `${answered} commits acknowledged, ${copied} transactions complete and unique${shown.join("")}${more}`;
 }

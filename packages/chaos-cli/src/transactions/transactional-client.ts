@@ -1,23 +1,23 @@
 /**
- * A producer that has its transactional id, and one transaction after the other. After any error it is of no use any more: whether a transaction that was to
- * be committed is, nobody knows until its successor has the id.
+ * An initialized transactional producer that runs one transaction at a time. It is unusable after any error, and the
+ * outcome of a pending commit is unknown until a successor has initialized the same id.
  */
 export interface TransactionalClient {
-  /** One record, which is acknowledged when this resolves. The first one begins a transaction. */
+  /** Sends one record and resolves when it is acknowledged. The first record begins a transaction. */
   send(partition: number, value: string): Promise<void>;
-  /** How many inputs are copied, for the producer's group. */
+  /** Adds the number of copied inputs to the transaction as the group's offset. */
   commitOffset(offset: number): Promise<void>;
-  /** Resolves when it is sure that the transaction ends so. */
+  /** Resolves when the outcome is guaranteed. */
   end(result: "commit" | "abort"): Promise<void>;
   close(): Promise<void>;
 }
 
 export interface TransactionalClientOptions {
-  /** Of the nodes 1, 2 and so on. */
+  /** Ordered by node id, starting at 1. */
   readonly bootstrapServers: readonly string[];
   readonly topic: string;
-  /** The offsets are those of its first partition. */
+  /** Offsets are committed for partition 0 of this topic. */
   readonly inputTopic: string;
-  /** The transactional id, and the group. */
+  /** The transactional id, which is also the group id. */
   readonly id: string;
 }

@@ -17,7 +17,7 @@ export interface TransactionalLoadOptions {
   readonly signal: AbortSignal;
 }
 
-/** Producers that copy inputs in transactions, and what has been read back of what they were promised. */
+/** Runs transactional copy producers, and verifies their acknowledged commits by reading them back. */
 export class TransactionalLoad {
   readonly #options: TransactionalLoadOptions;
   readonly producers: readonly CopyingProducer[];
@@ -35,17 +35,17 @@ export class TransactionalLoad {
     for (const producer of this.producers) producer.start();
   }
 
-  /** Transactions that were answered as committed. */
+  /** Number of acknowledged commits. */
   get committedCount(): number {
     return this.producers.reduce((sum, { committed }) => sum + committed.size, 0);
   }
 
-  /** The longest time in which some producer had nothing committed, since this was last asked. */
+  /** Returns the longest gap in any producer's commits since the last call. */
   takeLongestGapMs(): number {
     return Math.max(...this.producers.map((producer) => producer.takeLongestGapMs()));
   }
 
-  /** What producers met, and how often: the most frequent first. */
+  /** Producer error counts, most frequent first. */
   get errors(): ReadonlyMap<string, number> {
     const sums = new Map<string, number>();
     for (const { errors } of this.producers) {
@@ -54,7 +54,7 @@ export class TransactionalLoad {
     return new Map([...sums].sort(([, a], [, b]) => b - a));
   }
 
-  /** Resolves when every producer has had something new committed. */
+  /** Resolves when every producer has committed a new transaction. */
   async flows(): Promise<void> {
     const before = this.producers.map(({ committed }) => committed.size);
     const what = "every producer to commit a transaction";
@@ -62,18 +62,18 @@ export class TransactionalLoad {
       this.producers.every(({ committed }, index) => committed.size > before[index]!) ? true : undefined,
     ).catch((error: unknown) => {
       const errors = [...this.errors].map(([text, count]) => `${count} × ${text}`);
-      throw new Error(`${(error as Error).message}; producers met ${errors.join(", ") || "no error"}`);
+      throw new Error(`${(error as Error).message}; producer errors: ${errors.join(", ") || "none"}`);
     });
   }
 
-  /** Reads what has been committed since the last time, while more is produced. */
+  /** Verifies the transactions committed since the last audit, while production continues. */
   async audit(): Promise<TransactionVerdict> {
     const producers = this.producers.map(({ committed }) => ({ committed: new Map(committed), offset: 0 }));
     await this.#readOn();
     return this.#audit.verdict(producers, { isOver: false });
   }
 
-  /** Ends the load, and judges everything. */
+  /** Stops the load and verifies everything. */
   async close(): Promise<TransactionVerdict> {
     const { signal } = this.#options;
     const stopped = Promise.all(this.producers.map((producer) => producer.stop()));
@@ -82,7 +82,7 @@ export class TransactionalLoad {
     return this.#audit.verdict(producers, { isOver: true });
   }
 
-  /** Leaves no process behind. */
+  /** Kills all producer processes. */
   async kill(): Promise<void> {
     await Promise.all(this.producers.map((producer) => producer.process.kill()));
   }

@@ -1,6 +1,6 @@
-/** What is shown stands behind the `#` of the page's address, so that the node serves one page for all of it: `#/topics/orders?partition=3`. */
+/** The view state, stored in the URL fragment so that the node serves a single page: `#/topics/orders?partition=3`. */
 export interface Address {
-  /** Decoded, such as `["topics", "orders"]`; empty for the first view. */
+  /** Decoded segments, such as `["topics", "orders"]`. Empty for the start view. */
   readonly path: readonly string[];
   readonly query: Query;
 }
@@ -15,19 +15,19 @@ export function parseAddress(hash: string): Address {
   };
 }
 
-/** A link to what the address says. What is undefined or empty in the query is left out. */
+/** Builds a link. Undefined and empty query values are omitted. */
 export function linkTo(path: readonly string[], query: Readonly<Record<string, string | undefined>> = {}): string {
   return `#/${path.map(encodeURIComponent).join("/")}${queryText(query)}`;
 }
 
-/** With its `?`, or nothing. */
+/** Returns the query string including its `?`, or an empty string. */
 export function queryText(query: Readonly<Record<string, string | number | undefined>>): string {
   const given = Object.entries(query).filter(([, value]) => value !== undefined && value !== "");
   if (given.length === 0) return "";
   return `?${new URLSearchParams(given.map(([name, value]) => [name, String(value)]))}`;
 }
 
-/** An address that somebody has cut or typed is read as far as it can be. */
+/** Tolerates invalid escapes in truncated or hand-typed addresses. */
 function decoded(part: string): string {
   try {
     return decodeURIComponent(part);

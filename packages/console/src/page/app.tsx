@@ -12,32 +12,32 @@ export function App() {
   const state = useSession();
   const address = useAddress();
   const { session, error } = state;
-  const [crash, forgive] = useErrorBoundary();
+  const [crash, resetError] = useErrorBoundary();
   useSearchKey();
 
-  const mayLook = session !== undefined && (!session.needsSignIn || session.principal !== null);
+  const hasAccess = session !== undefined && (!session.needsSignIn || session.principal !== null);
   const view = viewOf(address);
-  // Another view, not the same one with another search.
-  const place = mayLook ? address.path.join("/") : "";
-  const main = useArrival(place, view.title);
+  // Changes with the view, but not with its query.
+  const route = hasAccess ? address.path.join("/") : "";
+  const main = useRouteFocus(route, view.title);
 
   return (
     <>
-      {/* No link: the address belongs to the views. */}
+      {/* A button instead of a link, because the URL fragment is used for routing. */}
       <button type="button" class="skip" onClick={() => main.current?.focus()}>
         Skip to content
       </button>
-      <Header state={state} section={address.path[0] ?? "cluster"} mayLook={mayLook} />
+      <Header state={state} section={address.path[0] ?? "cluster"} hasAccess={hasAccess} />
       <main id="main" ref={main} tabIndex={-1}>
         {crash !== undefined ? (
-          <Failure error={new RequestError(`This view failed: ${crash}`, 0)} retry={forgive} />
+          <Failure error={new RequestError(`This view failed: ${crash}`, 0)} retry={resetError} />
         ) : error?.needsToken ? (
           <TokenForm give={state.giveToken} />
         ) : session === undefined ? (
           error && <Failure error={error} retry={state.reload} />
         ) : session.problem !== null ? (
           <Failure error={new RequestError(session.problem, 0)} retry={state.reload} />
-        ) : mayLook ? (
+        ) : hasAccess ? (
           <SessionContext.Provider value={session}>{view.content}</SessionContext.Provider>
         ) : (
           <SignInForm session={session} signIn={state.signIn} />
@@ -47,8 +47,8 @@ export function App() {
   );
 }
 
-/** Whoever follows a link to another view begins at its top, also with a screen reader. */
-function useArrival(place: string, title: string) {
+/** Moves the focus to the top of a new view after navigation, for keyboard and screen reader users. */
+function useRouteFocus(route: string, title: string) {
   const main = useRef<HTMLElement>(null);
   const last = useRef<string | null>(null);
   useEffect(() => {
@@ -56,8 +56,8 @@ function useArrival(place: string, title: string) {
   }, [title]);
   useEffect(() => {
     const isElsewhere = !main.current?.contains(document.activeElement);
-    if (last.current !== null && last.current !== place && isElsewhere) main.current?.focus({ preventScroll: true });
-    last.current = place;
-  }, [place]);
+    if (last.current !== null && last.current !== route && isElsewhere) main.current?.focus({ preventScroll: true });
+    last.current = route;
+  }, [route]);
   return main;
 }

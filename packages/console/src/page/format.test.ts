@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
 import { bytes, count, counted, distance, sum, time } from "./format.ts";
 
-test("numbers keep all their digits, also those that JavaScript cannot hold", () => {
+test("numbers keep all digits, even beyond JavaScript's precision", () => {
   expect(count("9223372036854775807")).toBe("9,223,372,036,854,775,807");
   expect(distance("1", "9223372036854775807")).toBe(9223372036854775806n);
   expect(distance(null, "3")).toBeNull();
   expect(sum(["2", null, 3n])).toBe(5n);
 });
 
-test("things are counted in English", () => {
+test("counts use singular and plural", () => {
   expect(counted(1, "topic")).toBe("1 topic");
   expect(counted(0, "topic")).toBe("0 topics");
 });
@@ -24,7 +24,7 @@ test("sizes have three digits and a unit", () => {
   ]);
 });
 
-test("a time that no calendar has is said to be none", () => {
-  expect(time(Number.MAX_SAFE_INTEGER)).toContain("no valid time");
+test("an out-of-range time is shown as invalid", () => {
+  expect(time(Number.MAX_SAFE_INTEGER)).toContain("invalid time");
   expect(time(0)).toMatch(/^19(69|70)-\d\d-\d\d \d\d:\d\d:00\.000$/);
 });

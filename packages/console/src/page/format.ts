@@ -2,12 +2,12 @@ const integers = new Intl.NumberFormat("en", { maximumFractionDigits: 0 });
 const short = new Intl.NumberFormat("en", { maximumSignificantDigits: 3 });
 const UNITS = ["B", "kB", "MB", "GB", "TB", "PB"];
 
-/** `12,480`. Offsets come as decimal text, since they can exceed a number. */
+/** Formats like `12,480`. Offsets arrive as decimal strings, because they can exceed a JavaScript number. */
 export function count(value: number | bigint | string): string {
   return integers.format(typeof value === "string" ? BigInt(value) : value);
 }
 
-/** `one(3, "topic")` is `3 topics`. */
+/** `counted(3, "topic")` returns `3 topics`. */
 export function counted(value: number, noun: string, plural = `${noun}s`): string {
   return `${count(value)} ${value === 1 ? noun : plural}`;
 }
@@ -29,7 +29,7 @@ export function time(ms: number): string {
 
 export function day(ms: number): string {
   const date = new Date(ms);
-  if (Number.isNaN(date.getTime())) return "no valid time";
+  if (Number.isNaN(date.getTime())) return "invalid time";
   return `${date.getFullYear()}-${padded(date.getMonth() + 1)}-${padded(date.getDate())}`;
 }
 
@@ -43,12 +43,12 @@ function padded(value: number, length = 2): string {
   return String(value).padStart(length, "0");
 }
 
-/** How many records lie between two offsets; null where one of them is not known. */
+/** Returns the number of offsets between two positions, or null if either is unknown. */
 export function distance(start: string | null, end: string | null): bigint | null {
   return start === null || end === null ? null : BigInt(end) - BigInt(start);
 }
 
-/** The sum of what is known. */
+/** Sums the values, treating null as 0. */
 export function sum(values: Iterable<bigint | string | null>): bigint {
   let total = 0n;
   for (const value of values) total += BigInt(value ?? 0);

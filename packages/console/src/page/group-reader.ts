@@ -2,10 +2,10 @@ import type { GroupDetails } from "../api.ts";
 import { ask } from "./request.ts";
 
 const PAGE = 1000;
-/** A group that reads more partitions is shown with so many: the sum of its lag still counts all. */
+/** Limits the offsets shown for very large groups. The total lag still covers all of them. */
 const PAGES_MAX = 10;
 
-/** A group with its offsets, which come in parts. */
+/** Fetches a group with all pages of its offsets. */
 export async function readGroup(path: string, { signal }: { signal: AbortSignal }): Promise<GroupDetails> {
   const first = await ask<GroupDetails>(path, { query: { limit: PAGE }, signal });
   const offsets = [...first.offsets];

@@ -1,7 +1,7 @@
-/** Fits beside a list, and on a narrow screen. */
+/** Bytes per row. Fits next to the list and on narrow screens. */
 const ROW = 8;
 
-/** `0010  63 68 72 6f 6e 69 6b 00  chronik.`: the bytes of base64, as hexadecimal tools show them. */
+/** Formats base64 data as a hex dump: `0010  63 68 72 6f 6e 69 6b 00  chronik.` */
 export function hexDump(base64: string): string {
   const bytes = Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
   const lines: string[] = [];

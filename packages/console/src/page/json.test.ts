@@ -6,22 +6,22 @@ const laidOut = (json: string) =>
     .map(({ text }) => text)
     .join("");
 
-test("JSON is laid out as JSON.stringify does it", () => {
+test("formats JSON like JSON.stringify", () => {
   const value = { a: [1, 2.5, { b: null }], 'c"d:{': "x, y", empty: {}, none: [], nested: [[]] };
   expect(laidOut(JSON.stringify(value))).toBe(JSON.stringify(value, null, 2));
   expect(laidOut(JSON.stringify(value, null, 7))).toBe(JSON.stringify(value, null, 2));
 });
 
-test("numbers keep their digits, and names that are there twice stay", () => {
+test("keeps all digits of numbers, and duplicate keys", () => {
   expect(laidOut('{"a":12345678901234567890,"a":1.0}')).toBe('{\n  "a": 12345678901234567890,\n  "a": 1.0\n}');
 });
 
-test("what is cut off is laid out as far as it goes", () => {
+test("formats truncated JSON as far as possible", () => {
   expect(laidOut('{"a":[1,{"b":"unfini')).toBe('{\n  "a": [\n    1,\n    {\n      "b": "unfini');
   expect(laidOut("}}")).toBe("\n}\n}");
 });
 
-test("names and values are told apart", () => {
+test("distinguishes keys from values", () => {
   const kinds = layOutJson('{"a":"b","c":true}').filter(({ kind }) => kind !== "space" && kind !== "mark");
   expect(kinds.map(({ kind, text }) => `${kind} ${text}`)).toEqual([
     'name "a"',

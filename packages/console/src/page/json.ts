@@ -1,4 +1,4 @@
-/** A piece of JSON, laid out: `space` is what stands between two others. */
+/** A token of formatted JSON. `space` is the whitespace between tokens. */
 export interface JsonPiece {
   readonly kind: "name" | "string" | "literal" | "mark" | "space";
   readonly text: string;
@@ -9,8 +9,8 @@ const OPENING = "{[";
 const CLOSING = "}]";
 
 /**
- * Lays JSON out, line by line. It works on the text, not on its values: numbers keep all their digits, names stay in order, and what is cut off in the middle
- * is laid out as far as it goes.
+ * Pretty-prints JSON from its text, without parsing it. Numbers keep all their digits, keys keep their order, and
+ * truncated input is formatted as far as it goes.
  */
 export function layOutJson(json: string): JsonPiece[] {
   const tokens = (json.match(TOKEN) ?? []).filter((token) => !/^\s/.test(token));
@@ -34,7 +34,7 @@ export function layOutJson(json: string): JsonPiece[] {
   return pieces;
 }
 
-/** Deeper than this, spaces would outweigh the text. */
+/** Beyond this depth, indentation would outweigh the text. */
 const INDENT_MAX = 40;
 
 function kindOf(token: string, next: string): JsonPiece["kind"] {

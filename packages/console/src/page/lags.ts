@@ -6,7 +6,10 @@ import { ask } from "./request.ts";
 const EVERY_MS = 10_000;
 const AT_ONCE = 4;
 
-/** How far groups lag behind in all, by id; null where nobody knows. The list of groups does not say it, since it costs the node a look at each topic. */
+/**
+ * Polls the total lag of each group, or null if unknown. The group list omits it, because computing it queries every
+ * topic.
+ */
 export function useLags(groupIds: readonly string[]): ReadonlyMap<string, string | null> {
   const [lags, setLags] = useState<ReadonlyMap<string, string | null>>(new Map());
   const wanted = JSON.stringify(groupIds);
@@ -31,7 +34,7 @@ async function lagOf(groupId: string, signal: AbortSignal): Promise<string | nul
     const path = `groups/${encodeURIComponent(groupId)}`;
     return (await ask<GroupDetails>(path, { query: { limit: 1 }, signal })).totalLag;
   } catch {
-    // The group is gone, or the viewer may not see it. Its own page says which.
+    // The group was deleted or the viewer lacks permission. The group's own page shows which.
     return null;
   }
 }

@@ -1,22 +1,22 @@
 import { useCallback, useEffect, useState } from "preact/hooks";
 import { ask, asRequestError, type RequestError } from "./request.ts";
 
-/** What the last answers were, so that the way back shows at once what was there. */
-const answers = new Map<string, unknown>();
-const ANSWERS_MAX = 40;
-/** Told to the window when the node wants to know who asks. */
+/** Recent responses, so that navigating back renders immediately. */
+const cache = new Map<string, unknown>();
+const CACHE_SIZE_MAX = 40;
+/** The window event that is dispatched when the node responds with 401. */
 export const SIGNED_OUT = "chronik-signed-out";
 
 export interface Live<T> {
-  /** Of the last answer, also while the next one is on its way or has failed. */
+  /** The last successful response. Kept while the next request is pending or has failed. */
   readonly data: T | undefined;
   readonly error: RequestError | undefined;
-  /** Whether `data` answers another question than this one, whose answer comes soon. */
+  /** Whether `data` belongs to a previous path and the current one is still loading. */
   readonly isOld: boolean;
   readonly reload: () => void;
 }
 
-/** For answers that come in parts. Always the same function, or it is asked anew each time. */
+/** A custom reader, for paged responses. Must be a stable function, or every render refetches. */
 type Read<T> = (path: string, options: { readonly signal: AbortSignal }) => Promise<T>;
 
 interface Known<T> {
@@ -26,9 +26,10 @@ interface Known<T> {
 }
 
 /**
- * Asks the node, and again `everyMs` after each answer while somebody looks. What is there stays until something else is, so that nothing jumps.
+ * Fetches a path, and polls it `everyMs` after each response while the tab is visible. The previous data stays until
+ * new data arrives, which avoids layout shifts.
  *
- * A component that is to forget the answers to other questions gets a `key`.
+ * Give the component a `key` if it must not show the data of a previous path.
  */
 export function useLive<T>(path: string, everyMs: number | null = null, read: Read<T> = ask): Live<T> {
   const [known, setKnown] = useState<Known<T>>({ path });
@@ -50,12 +51,15 @@ export function useLive<T>(path: string, everyMs: number | null = null, read: Re
     });
   }, [path, everyMs, round, read]);
 
-  const current = (known.path === path ? known.data : undefined) ?? (answers.get(path) as T | undefined);
+  const current = (known.path === path ? known.data : undefined) ?? (cache.get(path) as T | undefined);
   const data = current ?? known.data;
   return { data, error: known.error, isOld: current === undefined && data !== undefined, reload };
 }
 
-/** Runs `read` at once, and again `everyMs` after it has ended, unless nobody looks. Returns what ends it. */
+/**
+ * Runs `read` now, and again `everyMs` after each completion while the tab is visible. Returns a function that stops
+ * it.
+ */
 export function repeat(everyMs: number | null, read: (signal: AbortSignal) => Promise<void>): () => void {
   const abort = new AbortController();
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -82,15 +86,15 @@ export function repeat(everyMs: number | null, read: (signal: AbortSignal) => Pr
 }
 
 function remember(path: string, data: unknown): void {
-  answers.delete(path);
-  answers.set(path, data);
-  for (const oldest of answers.keys()) {
-    if (answers.size <= ANSWERS_MAX) break;
-    answers.delete(oldest);
+  cache.delete(path);
+  cache.set(path, data);
+  for (const oldest of cache.keys()) {
+    if (cache.size <= CACHE_SIZE_MAX) break;
+    cache.delete(oldest);
   }
 }
 
-/** What one user saw is not for the next one. */
-export function forgetAnswers(): void {
-  answers.clear();
+/** Clears the cache, so that one user's data is not shown to the next. */
+export function clearCache(): void {
+  cache.clear();
 }

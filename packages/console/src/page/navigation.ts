@@ -3,7 +3,7 @@ import { type Address, linkTo, parseAddress } from "./address.ts";
 
 const CHANGED = "chronik-address";
 
-/** What the address says, and again whenever it changes. */
+/** Returns the current address and rerenders when it changes. */
 export function useAddress(): Address {
   const [hash, setHash] = useState(location.hash);
   useEffect(() => {
@@ -16,7 +16,7 @@ export function useAddress(): Address {
   return parseAddress(hash);
 }
 
-/** For what is typed: the address follows, and the way back does not lead through each letter. */
+/** Updates the address without a history entry, so that Back does not step through each typed character. */
 export function replaceAddress(path: readonly string[], query: Readonly<Record<string, string | undefined>>): void {
   history.replaceState(history.state, "", linkTo(path, query));
   dispatchEvent(new Event(CHANGED));

@@ -1,13 +1,13 @@
 import type { ApiError, Session } from "../api.ts";
 import { queryText } from "./address.ts";
 
-/** What the node said instead of an answer, or why there was none. */
+/** An error response from the node, or a network failure. */
 export class RequestError extends Error {
-  /** 0 where the node did not answer. */
+  /** 0 if the node did not respond. */
   readonly status: number;
-  /** Whether signing in with another user could help. */
+  /** Whether signing in as another user could help. */
   readonly signIn: boolean;
-  /** Whether the node asks for `chronik.admin.token`. */
+  /** Whether the node requires an access token. */
   readonly needsToken: boolean;
 
   constructor(message: string, status: number, { signIn = false, needsToken = false }: Partial<ApiError> = {}) {
@@ -29,23 +29,27 @@ export interface RequestOptions {
   readonly signal?: AbortSignal;
 }
 
-/** Of the session; the node refuses changes without it. */
+/** The session's CSRF token, which the node requires for changes. */
 let csrfToken = "";
 
 /** @throws RequestError */
 export async function ask<T>(path: string, options: RequestOptions = {}): Promise<T> {
   const response = await send(path, options);
-  return response.json().catch(noAnswer);
+  return response.json().catch(onNetworkError);
 }
 
-/** Each answer has what changes need from then on. */
+/** Requests the session and stores its CSRF token. */
 export async function askSession(path: "session" | "token", options: RequestOptions = {}): Promise<Session> {
   const session = await ask<Session>(path, options);
   csrfToken = session.csrfToken;
   return session;
 }
 
-/** The answer as it comes. @throws RequestError where it is a failure. */
+/**
+ * Returns the raw response.
+ *
+ * @throws RequestError on failure.
+ */
 export async function send(path: string, options: RequestOptions = {}): Promise<Response> {
   let response = await fetchFrom(path, options);
   if (response.status === 403 && options.method !== undefined && (await hasNewToken())) {
@@ -55,7 +59,9 @@ export async function send(path: string, options: RequestOptions = {}): Promise<
   return response;
 }
 
-/** A node that has started anew knows another token than the page. What it refused for that reason can be asked again. */
+/**
+ * A restarted node has a new CSRF token. Returns whether it changed, in which case a rejected request can be retried.
+ */
 async function hasNewToken(): Promise<boolean> {
   const before = csrfToken;
   const response = await fetchFrom("session", {});
@@ -71,13 +77,13 @@ function fetchFrom(path: string, options: RequestOptions): Promise<Response> {
     ...(body === undefined ? {} : { body: JSON.stringify(body) }),
     ...(signal === undefined ? {} : { signal }),
   });
-  return fetch(request).catch(noAnswer);
+  return fetch(request).catch(onNetworkError);
 }
 
-/** Who has given up a request wants no words about it. */
-function noAnswer(error: Error): never {
+/** An aborted request is rethrown as is, so that no error is shown. */
+function onNetworkError(error: Error): never {
   if (error.name === "AbortError") throw error;
-  throw new RequestError("The node does not answer.", 0);
+  throw new RequestError("The node is not responding.", 0);
 }
 
 function headersFor(method: string, body: object | undefined): Record<string, string> {
@@ -87,15 +93,15 @@ function headersFor(method: string, body: object | undefined): Record<string, st
   };
 }
 
-/** The API answers with JSON; who guards it, and what stands between it and the page, may answer with text. */
+/** The API responds with JSON, but the admin port's access check or a proxy may respond with plain text. */
 async function failureOf(response: Response): Promise<RequestError> {
   const text = await response.text().catch(() => "");
   try {
-    const answer = JSON.parse(text) as ApiError;
-    if (typeof answer.error === "string") return new RequestError(answer.error, response.status, answer);
+    const body = JSON.parse(text) as ApiError;
+    if (typeof body.error === "string") return new RequestError(body.error, response.status, body);
   } catch {
     // Not JSON.
   }
-  const words = text.length > 0 && text.length < 300 && !text.includes("<") ? text.trim() : response.statusText;
-  return new RequestError(words || `The node answers with status ${response.status}.`, response.status);
+  const message = text.length > 0 && text.length < 300 && !text.includes("<") ? text.trim() : response.statusText;
+  return new RequestError(message || `The node responded with status ${response.status}.`, response.status);
 }

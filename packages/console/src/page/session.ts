@@ -1,26 +1,26 @@
 import { createContext } from "preact";
 import { useCallback, useEffect, useState } from "preact/hooks";
 import type { Session, SignIn } from "../api.ts";
-import { forgetAnswers, SIGNED_OUT } from "./live.ts";
+import { clearCache, SIGNED_OUT } from "./live.ts";
 import { askSession, RequestError } from "./request.ts";
 
 export interface SessionState {
-  /** Undefined until the node has answered. */
+  /** Undefined until the node has responded. */
   readonly session: Session | undefined;
   readonly error: RequestError | undefined;
   readonly reload: () => Promise<void>;
-  /** These throw a RequestError with the words for the form. */
+  /** These throw a RequestError with a message for the form. */
   readonly signIn: (who: SignIn) => Promise<void>;
   readonly giveToken: (token: string) => Promise<void>;
   readonly signOut: () => Promise<void>;
 }
 
-/** Who looks at the page, as the node knows it. */
+/** Tracks the viewer's session. */
 export function useSession(): SessionState {
   const [state, setState] = useState<{ session?: Session; error?: RequestError }>({});
   const become = useCallback(async (asked: Promise<Session>) => {
     const session = await asked;
-    forgetAnswers();
+    clearCache();
     setState({ session });
   }, []);
   const reload = useCallback(async () => {
@@ -28,7 +28,7 @@ export function useSession(): SessionState {
       setState({ session: await askSession("session") });
     } catch (error) {
       if (!(error instanceof RequestError)) throw error;
-      // A node that is away for a moment takes nobody's page away.
+      // Keep the page if the node is briefly unreachable.
       setState((before) => (error.status === 0 ? { ...before, error } : { error }));
     }
   }, []);
@@ -49,5 +49,5 @@ export function useSession(): SessionState {
   };
 }
 
-/** For views that change something. There is one wherever they are shown. */
+/** The current session. Non-null in all views. */
 export const SessionContext = createContext<Session | null>(null);

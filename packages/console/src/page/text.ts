@@ -1,6 +1,6 @@
 /**
- * Text from strangers, with what one cannot see made visible: control characters would vanish, and marks for the writing direction would turn the text around
- * them, so that a name could pass for another one.
+ * Replaces invisible characters in untrusted text with visible symbols. Otherwise control characters would vanish and
+ * bidirectional marks could make one name look like another.
  */
 export function visible(text: string): string {
   return text.replace(UNSEEN, (character) => {
@@ -10,10 +10,10 @@ export function visible(text: string): string {
   });
 }
 
-// biome-ignore lint/suspicious/noControlCharactersInRegex: these are what is looked for
+// biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern is meant to match them
 const UNSEEN = /[\u0000-\u001f\u007f-\u009f\u00ad\u061c\u200b\u200e\u200f\u2028-\u202e\u2060-\u2069\ufeff]/g;
 
-/** The same, but lines stay lines. */
+/** Like {@link visible}, but preserves line breaks and tabs. */
 export function visibleLines(text: string): string {
   return text
     .split(/\r?\n/)

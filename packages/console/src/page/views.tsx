@@ -9,12 +9,12 @@ import { TopicView } from "./views/topic.tsx";
 import { TopicsView } from "./views/topics.tsx";
 
 export interface View {
-  /** Of the window. */
+  /** The window title. */
   readonly title: string;
   readonly content: ComponentChild;
 }
 
-/** What an address shows. */
+/** Routes an address to its view. */
 export function viewOf({ path, query }: Address): View {
   const [section, name, part] = path;
   if (section === undefined || section === "cluster") return { title: "Cluster", content: <ClusterView /> };
@@ -28,15 +28,15 @@ export function viewOf({ path, query }: Address): View {
   }
   if (section === "settings") return { title: "Settings", content: <SettingsView node={name} query={query} /> };
   if (section === "timeline") return { title: "Timeline", content: <TimelineView query={query} /> };
-  return { title: "Nothing here", content: <Nowhere /> };
+  return { title: "Page not found", content: <NotFound /> };
 }
 
-function Nowhere() {
+function NotFound() {
   return (
     <section class="empty">
-      <h1>Nothing here</h1>
+      <h1>Page not found</h1>
       <p>
-        This address shows nothing. <a href="#/">See the cluster.</a>
+        There is no page at this address. <a href="#/">Go to the cluster overview.</a>
       </p>
     </section>
   );

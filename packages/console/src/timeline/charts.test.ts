@@ -21,7 +21,7 @@ test("series of the same name are lines of one chart", () => {
   ]);
 });
 
-test("a line has a gap where nobody measured", () => {
+test("a line has a gap where samples are missing", () => {
   const [chart] = chartsOf({
     series: [
       series(1, [
@@ -46,7 +46,7 @@ test("points that share a column of pixels show their extremes", () => {
   expect(path.length).toBeLessThan(2000);
 });
 
-test("values and the top of a chart are short", () => {
+test("formats values and axis maximums compactly", () => {
   expect([0, 0.123, 9.5, 999, 1000, 12_345, 2_000_000].map((value) => formatValue(value, "records/s"))).toEqual([
     "0",
     "0.12",

@@ -1,7 +1,7 @@
 import { firstFrom, type TimeScale } from "./time-window.ts";
 import type { Timeline, TimelineSeries } from "./timeline.ts";
 
-/** Series that mean the same, of several nodes. */
+/** The series of one metric from several nodes. */
 export interface Chart {
   readonly name: string;
   readonly unit: TimelineSeries["unit"];
@@ -12,7 +12,7 @@ export interface ChartLine {
   readonly node: number | null;
   readonly curve?: string | undefined;
   readonly points: TimelineSeries["points"];
-  /** Points that are further apart have nothing between them: nobody measured. */
+  /** Points further apart than this are not connected, because samples are missing. */
   readonly gapMs: number;
 }
 
@@ -32,7 +32,7 @@ export function chartsOf({ series }: Pick<Timeline, "series">): Chart[] {
   return [...charts.values()];
 }
 
-/** The largest value that is seen; 0 where there is none. */
+/** Returns the largest visible value, or 0 if there is none. */
 export function highestOf(chart: Chart, scale: TimeScale): number {
   let highest = 0;
   for (const line of chart.lines) {
@@ -42,7 +42,7 @@ export function highestOf(chart: Chart, scale: TimeScale): number {
   return highest;
 }
 
-/** SVG path. Where several points share a column of pixels, the lowest and the highest stand for them. */
+/** Builds the SVG path of a line. Points that share a pixel column are reduced to their minimum and maximum. */
 export function pathOf(line: ChartLine, scale: TimeScale, y: (value: number) => number): string {
   const [from, to] = seen(line, scale);
   const parts: string[] = [];
@@ -62,7 +62,7 @@ export function pathOf(line: ChartLine, scale: TimeScale, y: (value: number) => 
     }
     const x = end - index === 1 ? scale.x(atMs) : column;
     const isFirst = atMs - lastMs > line.gapMs;
-    // A dash of its own, so that a point without neighbours is seen, too.
+    // Start with a short dash, so that an isolated point is visible.
     parts.push(isFirst ? `M${(x - 1).toFixed(1)} ${y(high).toFixed(1)}h2` : `L${x.toFixed(1)} ${y(high).toFixed(1)}`);
     if (low < high) parts.push(`V${y(low).toFixed(1)}`);
     lastMs = columnMs;
@@ -71,7 +71,7 @@ export function pathOf(line: ChartLine, scale: TimeScale, y: (value: number) => 
   return parts.join("");
 }
 
-/** What was measured nearest to the time; undefined where nobody measured. */
+/** Returns the sample nearest to a time, or undefined if it falls in a gap. */
 export function valueAt(line: ChartLine, ms: number): number | undefined {
   const after = firstFrom(line.points, ms, pointMs);
   const near = [line.points[after - 1], line.points[after]].filter((point) => point !== undefined);
@@ -80,7 +80,7 @@ export function valueAt(line: ChartLine, ms: number): number | undefined {
   return nearest !== undefined && Math.abs(nearest[0] - ms) <= line.gapMs ? nearest[1] : undefined;
 }
 
-/** `12.3k`, `1.2 MB`, `250`; without the time of a rate. */
+/** Formats like `12.3k`, `1.2 MB` or `250`, without the "/s" of a rate. */
 export function formatValue(value: number, unit: TimelineSeries["unit"]): string {
   const steps = ["", "k", "M", "G", "T"];
   let step = 0;
@@ -94,14 +94,14 @@ export function formatValue(value: number, unit: TimelineSeries["unit"]): string
   return unit === "ms" ? `${number} ms` : `${number}${steps[step]}`;
 }
 
-/** The next round number. */
+/** Rounds up to a round axis maximum. */
 export function roundUp(value: number): number {
   if (value <= 0) return 1;
   const power = 10 ** Math.floor(Math.log10(value));
   return [1, 1.5, 2, 3, 4, 5, 6, 8, 10].map((factor) => factor * power).find((round) => round >= value) ?? 10 * power;
 }
 
-/** Of the points in the window, and one on each side, so that lines reach the edges. */
+/** Returns the index range of the visible points, plus one on each side so that lines reach the edges. */
 function seen({ points }: ChartLine, { window }: TimeScale): [from: number, to: number] {
   const from = firstFrom(points, window.fromMs, pointMs);
   return [Math.max(0, from - 1), Math.min(points.length, firstFrom(points, window.toMs, pointMs) + 1)];

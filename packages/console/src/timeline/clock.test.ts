@@ -25,7 +25,7 @@ test("ticks are round times of day, and the date at midnight", () => {
   expect(utc.zoneAt(threeMs)).toBe("UTC");
 });
 
-test("a run without a date counts from its start", () => {
+test("a run without wall-clock time counts from its start", () => {
   const clock = new Clock({ isWallClock: false });
   expect(clock.ticks({ fromMs: -10, toMs: 2000 }, 5).map(({ label }) => label)).toEqual([
     "0.0 s",
@@ -37,7 +37,7 @@ test("a run without a date counts from its start", () => {
   expect(clock.exact(1234.5678)).toBe("1.235 s");
 });
 
-test("durations have the unit that suits them", () => {
+test("durations use a suitable unit", () => {
   expect([0.25, 250, 12_340, 240_000, 9_000_000].map(formatDuration)).toEqual([
     "0.3 ms",
     "250 ms",

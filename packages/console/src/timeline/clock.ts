@@ -18,7 +18,7 @@ const LARGE = [1, 2, 5, 10, 15, 30]
 const DAYS = [1, 2, 7, 14, 28, 91, 365, 3650].map((count) => count * DAY);
 const STEPS = [...SMALL, ...SECONDS, ...LARGE, ...DAYS];
 
-/** Puts times into words: the time of day, or seconds since the run began. */
+/** Formats times as time of day, or as seconds since the start of a run. */
 export class Clock {
   readonly #isWallClock: boolean;
   readonly #isUtc: boolean;
@@ -32,12 +32,12 @@ export class Clock {
     return this.#isWallClock;
   }
 
-  /** Whether it has the same words for the same time. */
+  /** Returns whether the other clock formats times identically. */
   isLike(other: Clock | null): boolean {
     return other !== null && other.#isWallClock === this.#isWallClock && other.#isUtc === this.#isUtc;
   }
 
-  /** Which clock it is, for a caption; empty where there is none but the time itself. */
+  /** Returns the time zone label, or an empty string for relative time. */
   zoneAt(ms: number): string {
     if (!this.#isWallClock) return "";
     const minutes = Math.round(this.#offsetMs(ms) / MINUTE);
@@ -46,7 +46,7 @@ export class Clock {
     return `UTC${minutes < 0 ? "−" : "+"}${hours}${rest === 0 ? "" : `:${two(rest)}`}`;
   }
 
-  /** As exactly as it is known. */
+  /** Formats with millisecond precision. */
   exact(ms: number): string {
     if (!this.#isWallClock) return `${(ms / SECOND).toFixed(3)} s`;
     return this.#iso(ms).slice(11, 23);
@@ -56,7 +56,7 @@ export class Clock {
     return this.#isWallClock ? this.#iso(ms).slice(0, 10) : "";
   }
 
-  /** Round times, as many as there is room for. */
+  /** Returns at most `countMax` ticks at round times. */
   ticks(window: TimeWindow, countMax: number): Tick[] {
     const length = lengthOf(window);
     const stepMs = STEPS.find((step) => length / step <= countMax) ?? STEPS.at(-1)!;

@@ -10,17 +10,17 @@ const PINNED = 200;
 const DISTANCE_PX = 14;
 const LIFT_PX = 18;
 
-/** The words for what a mark stands for, beside it. Screen readers read them aloud. */
+/** The tooltip that describes a mark's events. It is a live region for screen readers. */
 export class Details {
   readonly element = html("div", { class: "chronik-timeline-details", role: "status" });
   #shown = "";
 
-  /** A pinned one stays when the pointer leaves, and its text can be selected. */
+  /** A pinned tooltip stays when the pointer leaves, and its text can be selected. */
   show(spot: Spot, clock: Clock, { pinned = false } = {}): void {
     const { events } = spot;
     const title = titleOf(events, clock);
     const shown = `${pinned} ${title} ${events[0]!.atMs}`;
-    // It may be read, or its text be selected, while the plot around it changes.
+    // Rewrite only on change, so that reading or selecting the text survives a repaint.
     if (shown !== this.#shown) this.#write(events, { title, clock, pinned });
     this.#shown = shown;
     this.#place(spot);
@@ -39,19 +39,23 @@ export class Details {
   ): void {
     const lines = events.slice(0, pinned ? PINNED : GLANCE).map((event) => html("p", {}, lineOf(event, clock)));
     const rest = events.length - lines.length;
-    const more = rest > 0 ? [html("p", { class: "chronik-timeline-quiet" }, `and ${rest} more: double-click`)] : [];
+    const more =
+      rest > 0 ? [html("p", { class: "chronik-timeline-quiet" }, `and ${rest} more (double-click to zoom in)`)] : [];
     this.element.replaceChildren(html("p", {}, html("strong", {}, title)), ...lines, ...more);
     this.element.classList.toggle("pinned", pinned);
   }
 
-  /** Beside the mark, since what happened at the same time stands above and below it; below it where there is no room. */
+  /**
+   * Places the tooltip beside the mark, because simultaneous events are above and below it. Falls back to below the
+   * mark.
+   */
   #place({ x, y, left: markLeft, right, isMark }: Spot): void {
     const width = this.element.offsetWidth;
-    const room = this.element.parentElement!.clientWidth - width;
+    const leftMax = this.element.parentElement!.clientWidth - width;
     const after = (isMark ? right : x) + DISTANCE_PX;
     const before = markLeft - DISTANCE_PX - width;
-    const isBeside = after <= room || before >= 0;
-    const left = isBeside ? (after <= room ? after : before) : Math.min(markLeft, Math.max(0, room));
+    const isBeside = after <= leftMax || before >= 0;
+    const left = isBeside ? (after <= leftMax ? after : before) : Math.min(markLeft, Math.max(0, leftMax));
     const top = isBeside ? y - LIFT_PX : y + DISTANCE_PX;
     this.element.style.transform = `translate(${Math.round(left)}px, ${Math.round(top)}px)`;
   }

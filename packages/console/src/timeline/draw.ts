@@ -1,50 +1,56 @@
+/**
+ * The interactive timeline: a canvas plot with a toolbar, a tooltip and a text list of the events. `Drawing` holds the
+ * view state (visible range, filter, selection) and turns gestures and keys into changes to it. `layout.ts` places the
+ * lanes and charts, and `plot.ts` paints them at most once per animation frame.
+ */
 import { type Chart, chartsOf } from "./charts.ts";
 import { Clock } from "./clock.ts";
 import { Details } from "./details.ts";
 import { html } from "./elements.ts";
 import { EventList } from "./event-list.ts";
-import { Gestures, type Place } from "./gestures.ts";
+import { Gestures, type Position } from "./gestures.ts";
 import { keyActionOf } from "./keys.ts";
 import { GUTTER_PX, type Layout, layOut } from "./layout.ts";
 import { Palette } from "./palette.ts";
 import { paint, type Spot, scaleOf, spotAt } from "./plot.ts";
 import { type Lane, lanesOf, matches } from "./rows.ts";
 import { addStyle } from "./style.ts";
-import { firstFrom, moved, type TimeScale, type TimeWindow, withRoom, zoomed } from "./time-window.ts";
+import { firstFrom, moved, type TimeScale, type TimeWindow, withMargin, zoomed } from "./time-window.ts";
 import type { Timeline, TimelineEvent } from "./timeline.ts";
 import { Toolbar } from "./toolbar.ts";
 
 export interface DrawingOptions {
-  /** Times of day in UTC. Default: in the viewer's time zone. */
+  /** Show times in UTC. Default: the viewer's time zone. */
   readonly isUtc?: boolean;
-  /** What is shown first. Default: everything. */
+  /** The initial visible range. Default: everything. */
   readonly window?: TimeWindow;
-  /** Hears what is shown, a moment after it has changed. */
+  /** Called shortly after the visible range changes. */
   readonly onWindow?: (window: TimeWindow) => void;
 }
 
 export interface TimelineDrawing {
-  /** What is shown. */
+  /** The visible range. */
   readonly window: TimeWindow;
-  /** Another state of the same timeline. Who looks at its end goes on to look at its end. */
+  /** Replaces the data. A view at the end of the timeline follows the new end. */
   update(timeline: Timeline): void;
   show(window: TimeWindow): void;
-  /** Takes it off the page. */
+  /** Removes the drawing from the page. */
   remove(): void;
 }
 
-/** Draws a timeline into an element of a page, with all that it takes to look around in it. Its colours: see `style.ts`. */
+/** Draws an interactive timeline into an element. See `style.ts` for its colors. */
 export function drawTimeline(element: Element, timeline: Timeline, options: DrawingOptions = {}): TimelineDrawing {
   return new Drawing(element, timeline, options);
 }
 
-const ROOM = 0.01;
+const MARGIN = 0.01;
 const LIST_DELAY_MS = 120;
 const ZOOM_IN = 0.5;
-/** A group that is zoomed to fills so much of the plot. */
-const GROUP_ROOM = 0.25;
+/** The margin around a group of events after zooming to it, as a share of its duration. */
+const GROUP_MARGIN = 0.25;
 const HELP =
-  "Drag to move, Ctrl + wheel or pinch to zoom. Keys: ← → from event to event, Shift + ← → move, + − zoom, 0 everything.";
+  "Drag to pan, Ctrl + wheel or pinch to zoom. Keys: ← → previous or next event, Shift + ← → " +
+  "pan, + − zoom, 0 show all.";
 
 class Drawing implements TimelineDrawing {
   readonly #options: DrawingOptions;
@@ -71,7 +77,7 @@ class Drawing implements TimelineDrawing {
   #selected: TimelineEvent | null = null;
   #layout: Layout | null = null;
   #spots: readonly Spot[] = [];
-  #pointer: Place | null = null;
+  #pointer: Position | null = null;
   #frame = 0;
   #listTimer: ReturnType<typeof setTimeout> | undefined;
 
@@ -126,7 +132,7 @@ class Drawing implements TimelineDrawing {
   }
 
   get #bounds(): TimeWindow {
-    return withRoom(this.#timeline, ROOM);
+    return withMargin(this.#timeline, MARGIN);
   }
 
   get #scale(): TimeScale {
@@ -166,7 +172,7 @@ class Drawing implements TimelineDrawing {
     this.#toolbar.show(timeline);
     this.#missing.textContent = missingOf(timeline);
     const selected = this.#selected;
-    // The same event is another object now.
+    // After an update, the selected event is a different object.
     const isSelected = (event: TimelineEvent) => event.atMs === selected?.atMs && event.text === selected.text;
     this.#selected = timeline.events.find(isSelected) ?? null;
     this.#filter();
@@ -185,14 +191,14 @@ class Drawing implements TimelineDrawing {
     this.#redraw();
   }
 
-  /** What is shown has changed. */
+  /** Call when the visible range or the data changes. */
   #redraw(): void {
     this.#repaint();
     clearTimeout(this.#listTimer);
-    this.#listTimer = setTimeout(() => this.#tell(), LIST_DELAY_MS);
+    this.#listTimer = setTimeout(() => this.#publishWindow(), LIST_DELAY_MS);
   }
 
-  /** With the next picture of the screen, however often it is asked for. */
+  /** Coalesces repaints into the next animation frame. */
   #repaint(): void {
     cancelAnimationFrame(this.#frame);
     this.#frame = requestAnimationFrame(() => this.#paint());
@@ -219,7 +225,7 @@ class Drawing implements TimelineDrawing {
     else this.#details.hide();
   }
 
-  /** As sharp as the screen is. */
+  /** Sizes the canvas for the device pixel ratio. */
   #contextFor({ widthPx, heightPx }: Layout): CanvasRenderingContext2D {
     const ratio = window.devicePixelRatio;
     const [width, height] = [Math.round(widthPx * ratio), Math.round(heightPx * ratio)];
@@ -232,7 +238,7 @@ class Drawing implements TimelineDrawing {
     return context;
   }
 
-  #tell(): void {
+  #publishWindow(): void {
     const { fromMs, toMs } = this.#window;
     const isShown = ({ atMs, endMs = atMs }: TimelineEvent) => atMs < toMs && endMs >= fromMs;
     this.#list.show(this.#events.filter(isShown), this.#clock);
@@ -248,7 +254,7 @@ class Drawing implements TimelineDrawing {
     this.show(zoomed(this.#window, { factor, aroundMs }, this.#bounds));
   }
 
-  #point(at: Place | null): void {
+  #point(at: Position | null): void {
     this.#pointer = at;
     this.#repaint();
   }
@@ -264,7 +270,7 @@ class Drawing implements TimelineDrawing {
     this.#repaint();
   }
 
-  /** Goes to an event that may be anywhere. */
+  /** Selects an event and scrolls to it if it is not visible. */
   #choose(event: TimelineEvent): void {
     this.#selected = event;
     const { fromMs, toMs } = this.#window;
@@ -272,11 +278,11 @@ class Drawing implements TimelineDrawing {
     this.show(isSeen ? this.#window : moved(this.#window, event.atMs - (fromMs + toMs) / 2, this.#bounds));
   }
 
-  /** Into a group, so that its events come apart; elsewhere a step closer. */
+  /** Zooms into a group to separate its events, or by one step elsewhere. */
   #enter(spot: Spot | undefined, x: number): void {
     const [first, last] = [spot?.events[0], spot?.events.at(-1)];
     if (first === undefined || last === undefined || first.atMs === last.atMs) return this.#zoom(ZOOM_IN, x);
-    this.show(withRoom({ fromMs: first.atMs, toMs: last.atMs }, GROUP_ROOM));
+    this.show(withMargin({ fromMs: first.atMs, toMs: last.atMs }, GROUP_MARGIN));
   }
 
   #key(event: KeyboardEvent): void {
@@ -301,7 +307,7 @@ class Drawing implements TimelineDrawing {
     }
   }
 
-  /** From mark to mark in the order of time, and on beyond the edge of what is shown. */
+  /** Moves to the next or previous mark in time order, scrolling beyond the visible range if needed. */
   #step(by: 1 | -1): void {
     const marks = this.#spots.filter(({ isMark, x }) => isMark && x >= GUTTER_PX);
     marks.sort((a, b) => a.x - b.x || a.y - b.y);
@@ -316,9 +322,9 @@ class Drawing implements TimelineDrawing {
   }
 }
 
-/** What a viewer would take for nothing having happened. */
+/** Explains which data is missing, so that it is not mistaken for an absence of events. */
 function missingOf({ withoutProcess = [] }: Timeline): string {
   if (withoutProcess.length === 0) return "";
   const nodes = `${withoutProcess.length === 1 ? "node" : "nodes"} ${withoutProcess.join(", ")}`;
-  return `Of ${nodes} this shows what the cluster knows, and neither stalls nor counters: these are in their own timelines.`;
+  return `For ${nodes}, only cluster events are shown. Stalls and metrics are in each node's own timeline.`;
 }

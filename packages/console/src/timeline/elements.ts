@@ -2,7 +2,7 @@ type Attributes = Readonly<Record<string, string | number | undefined>>;
 
 const SVG = "http://www.w3.org/2000/svg";
 
-/** Texts are set as text, never as markup. */
+/** Strings are inserted as text, never as markup. */
 export function svg(name: string, attributes: Attributes = {}, ...children: readonly (Element | string)[]): SVGElement {
   return filled(document.createElementNS(SVG, name) as SVGElement, attributes, children);
 }

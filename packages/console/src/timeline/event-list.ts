@@ -6,7 +6,7 @@ import type { TimelineEvent, TimelineKind } from "./timeline.ts";
 
 const PAGE = 200;
 
-/** The events as text: for screen readers, and for all who would rather read. */
+/** A text list of the events, which also serves screen readers. */
 export class EventList {
   readonly element: HTMLDetailsElement;
   readonly #title = html("summary");
@@ -22,29 +22,30 @@ export class EventList {
     this.#more.addEventListener("click", () => this.#add());
   }
 
-  /** Of the time that is shown. Who reads while more happens keeps the place. */
+  /** Shows the events of the visible range. Updates incrementally, so that the reader keeps their position. */
   show(events: readonly TimelineEvent[], clock: Clock): void {
-    const gone = clock.isLike(this.#clock) ? this.#goneFrom(events) : null;
+    const dropped = clock.isLike(this.#clock) ? this.#droppedFrom(events) : null;
     const before = this.#events;
     this.#events = events;
     this.#clock = clock;
     this.#title.textContent = events.length === 1 ? "1 event" : `${events.length.toLocaleString("en")} events`;
     const items = [...this.#items.children];
-    for (const item of items.slice(0, gone ?? items.length)) item.remove();
-    if (gone === null) return this.#add();
-    for (const [index, item] of items.slice(gone).entries()) {
-      // It still goes on, or has ended.
-      if (events[index]!.endMs !== before[gone + index]!.endMs) item.replaceWith(this.#item(events[index]!));
+    for (const item of items.slice(0, dropped ?? items.length)) item.remove();
+    if (dropped === null) return this.#add();
+    for (const [index, item] of items.slice(dropped).entries()) {
+      // A lasting event was extended or has ended.
+      if (events[index]!.endMs !== before[dropped + index]!.endMs) item.replaceWith(this.#item(events[index]!));
     }
     if (this.#more.hidden) this.#add();
   }
 
-  /** How many are not there any more, where those that are left are the same and others only follow; else null. */
-  #goneFrom(events: readonly TimelineEvent[]): number | null {
+  /** Returns how many events were dropped from the front if the new list continues the old one, or else null. */
+  #droppedFrom(events: readonly TimelineEvent[]): number | null {
     const [first] = events;
-    const gone = this.#events.findIndex((event) => isSame(event, first));
-    const goesOn = gone >= 0 && this.#events.slice(gone).every((event, index) => isSame(event, events[index]));
-    return goesOn ? gone : null;
+    const dropped = this.#events.findIndex((event) => isSame(event, first));
+    const isContinuation =
+      dropped >= 0 && this.#events.slice(dropped).every((event, index) => isSame(event, events[index]));
+    return isContinuation ? dropped : null;
   }
 
   #add(): void {
@@ -73,7 +74,7 @@ function isSame(one: TimelineEvent, other: TimelineEvent | undefined): boolean {
   return one.atMs === other?.atMs && one.text === other.text && one.node === other.node;
 }
 
-/** The mark of a kind, beside its name. */
+/** Returns the icon of an event kind. */
 export function symbolOf(kind: TimelineKind): SVGElement {
   const shape = svg("path", { d: KIND_LOOKS[kind].path, class: "shape" });
   return svg(

@@ -4,13 +4,13 @@ import { keyActionOf } from "./keys.ts";
 const press = (key: string, held = {}) =>
   keyActionOf({ key, shiftKey: false, ctrlKey: false, metaKey: false, altKey: false, ...held });
 
-test("arrows go from event to event, and move with Shift", () => {
+test("arrow keys step between events, and pan with Shift", () => {
   expect(press("ArrowRight")).toEqual({ kind: "step", by: 1 });
   expect(press("ArrowLeft", { shiftKey: true })).toMatchObject({ kind: "move", share: -0.1 });
   expect([press("+"), press("-"), press("0")].map((action) => action?.kind)).toEqual(["zoom", "zoom", "all"]);
 });
 
-test("what belongs to the browser stays with it", () => {
+test("browser shortcuts are not intercepted", () => {
   expect([
     press("Tab"),
     press("ArrowDown"),

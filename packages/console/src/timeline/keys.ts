@@ -1,7 +1,7 @@
 export type KeyAction =
-  /** To the event before or after. */
+  /** Selects the previous or next event. */
   | { readonly kind: "step"; readonly by: 1 | -1 }
-  /** By a share of what is shown. */
+  /** Pans by a share of the visible range. */
   | { readonly kind: "move"; readonly share: number }
   | { readonly kind: "zoom"; readonly factor: number }
   | { readonly kind: "all" }
@@ -13,7 +13,7 @@ type Key = Pick<KeyboardEvent, "key" | "shiftKey" | "ctrlKey" | "metaKey" | "alt
 const PAGE = 0.9;
 const STEP = 0.1;
 
-/** What a key asks for while the plot has the focus; undefined where it is the browser's. */
+/** Maps a key press on the focused plot to an action. Returns undefined for keys that the browser should handle. */
 export function keyActionOf({ key, shiftKey, ctrlKey, metaKey, altKey }: Key): KeyAction | undefined {
   if (ctrlKey || metaKey || altKey) return undefined;
   switch (key) {

@@ -2,14 +2,14 @@ import type { TimelineKind } from "./timeline.ts";
 
 export interface KindLook {
   readonly name: string;
-  /** SVG path around 0, 0; it fits into a circle of radius 7. */
+  /** An SVG path centered on 0, 0 that fits in a circle of radius 7. */
   readonly path: string;
 }
 
-/** What marks look like, in the order of their rows. Each kind has a shape of its own: colours are not for everybody. */
+/** The appearance of each event kind, in row order. Each has its own shape, so that color is not the only cue. */
 export const KIND_LOOKS: Readonly<Record<TimelineKind, KindLook>> = {
   violation: {
-    name: "broken promise",
+    name: "violation",
     path: "M-6-3.5-3.5-6 0-2.5 3.5-6 6-3.5 2.5 0 6 3.5 3.5 6 0 2.5-3.5 6-6 3.5-2.5 0Z",
   },
   fault: { name: "fault", path: "M1.5-7-5 1.2H-.8L-2 7 5-1.6H.7Z" },

@@ -1,7 +1,7 @@
 import type { Chart, ChartLine } from "./charts.ts";
 import { type Lane, nameOfLane, type Row } from "./rows.ts";
 
-/** Where things stand whatever time is shown. */
+/** The positions of lanes and charts, which do not depend on the visible time range. */
 export interface Layout {
   readonly widthPx: number;
   readonly heightPx: number;
@@ -13,7 +13,7 @@ export interface LaneBox {
   readonly name: string;
   readonly y: number;
   readonly heightPx: number;
-  /** With the middle of each. */
+  /** `y` is the center of each row. */
   readonly rows: readonly { readonly row: Row; readonly y: number }[];
 }
 
@@ -22,14 +22,14 @@ export interface ChartBox {
   readonly title: string;
   readonly titleY: number;
   readonly captions: readonly Caption[];
-  /** Of the curves. */
+  /** The top of the plot area. */
   readonly y: number;
 }
 
-/** A sample of a line, with the name of its node, and room for a value. */
+/** A legend entry: a line sample, the node's name, and space for a value. */
 export interface Caption {
   readonly line: ChartLine;
-  readonly words: string;
+  readonly label: string;
   readonly x: number;
   readonly y: number;
 }
@@ -42,7 +42,7 @@ const ROW_PX = 18;
 const LANE_GAP_PX = 3;
 const LINE_PX = 16;
 const CHART_GAP_PX = 14;
-/** About as wide as digits and letters are on average. */
+/** The approximate average character width. */
 const LETTER_PX = 6.3;
 const VALUE_PX = 58;
 
@@ -73,19 +73,19 @@ function chartBox(chart: Chart, top: number, widthPx: number): ChartBox {
   const titleY = top + 12;
   const [only] = lines;
   let x = title.length * LETTER_PX + 16;
-  // One line needs no sample to tell it from others.
+  // A single line needs no legend.
   if (lines.length === 1 && only!.node === null && only!.curve === undefined) {
-    return { chart, title, titleY, captions: [{ line: only!, words: "", x, y: titleY }], y: top + LINE_PX + 8 };
+    return { chart, title, titleY, captions: [{ line: only!, label: "", x, y: titleY }], y: top + LINE_PX + 8 };
   }
   let y = titleY;
   const captions = lines.map((line) => {
-    const words = nameOfLine(line);
-    const width = SAMPLE_PX + 8 + words.length * LETTER_PX + VALUE_PX;
+    const label = nameOfLine(line);
+    const width = SAMPLE_PX + 8 + label.length * LETTER_PX + VALUE_PX;
     if (x + width > widthPx && x > 0) {
       x = 0;
       y += LINE_PX;
     }
-    const caption = { line, words, x, y };
+    const caption = { line, label, x, y };
     x += width;
     return caption;
   });

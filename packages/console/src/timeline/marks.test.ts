@@ -13,7 +13,7 @@ const event = (atMs: number, endMs?: number): TimelineEvent => ({
 const scale = new TimeScale({ fromMs: 0, toMs: 1000 }, 1000);
 
 describe("marks", () => {
-  test("stand where their events are", () => {
+  test("are placed at the times of their events", () => {
     const marks = marksOf([event(100), event(500)], scale);
     expect(marks.map(({ x, events }) => [x, events.length])).toEqual([
       [100, 1],
@@ -21,7 +21,7 @@ describe("marks", () => {
     ]);
   });
 
-  test("stand for all events that they would cover, and never cover each other", () => {
+  test("group the events that they would cover, and never overlap", () => {
     const events = Array.from({ length: 20_000 }, (_, index) => event(index / 20));
     const marks = marksOf(events, scale);
     expect(marks.flatMap((mark) => mark.events)).toEqual(events);
@@ -41,13 +41,13 @@ describe("marks", () => {
     expect(after).toEqual(before.filter((atMs) => atMs >= after[0]!));
   });
 
-  test("that lie before the window are left out", () => {
+  test("before the window are omitted", () => {
     expect(marksOf([event(100)], new TimeScale({ fromMs: 900, toMs: 1000 }, 1000))).toEqual([]);
   });
 });
 
 describe("bars", () => {
-  test("last as long as their events, and end with the window", () => {
+  test("span their events and are clipped to the window", () => {
     expect(barsOf([event(-50, 20), event(500, 600), event(990, 5000), event(2000, 3000)], scale)).toMatchObject([
       { x: 0, widthPx: 20 },
       { x: 500, widthPx: 100 },
@@ -55,7 +55,7 @@ describe("bars", () => {
     ]);
   });
 
-  test("are one where they touch", () => {
+  test("merge when they touch", () => {
     expect(barsOf([event(100, 300), event(150, 200), event(300, 400)], scale)).toMatchObject([
       { x: 100, widthPx: 300 },
     ]);

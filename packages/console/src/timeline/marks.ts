@@ -1,14 +1,14 @@
 import { firstFrom, type TimeScale } from "./time-window.ts";
 import type { TimelineEvent } from "./timeline.ts";
 
-/** One mark on the screen: an event, or a burst of them that would cover each other. */
+/** One mark on the screen: an event, or a group of events that would overlap. */
 export interface Mark {
-  /** Where its shape has its middle. */
+  /** The center of its shape. */
   readonly x: number;
   readonly events: readonly TimelineEvent[];
 }
 
-/** A bar on the screen, for events that last. */
+/** A bar for events that have a duration. */
 export interface Bar {
   readonly x: number;
   readonly widthPx: number;
@@ -21,15 +21,17 @@ const BAR_PX_MIN = 2;
 
 const atMs = (event: TimelineEvent) => event.atMs;
 
-/** How far a mark reaches to the right of its middle, with the count beside it. */
+/** Returns how far a mark and its count extend to the right of its center. */
 export function reachOf(count: number): number {
   return MARK_PX / 2 + (count > 1 ? 2 + DIGIT_PX * String(count).length : 0);
 }
 
 /**
- * The marks of a row. It looks at no more events than there are marks, so that a hundred thousand cost as little as a hundred.
+ * Computes the marks of a row. Uses binary search, so that the work depends on the number of marks and not on the
+ * number of events.
  *
- * Grouping begins at a time that stays the same while the window moves by less than its length; so groups do not change while somebody drags.
+ * Grouping starts at an anchor that is stable while the window moves by less than its length, so groups do not change
+ * during a drag.
  */
 export function marksOf(events: readonly TimelineEvent[], scale: TimeScale): Mark[] {
   const marks: Mark[] = [];
@@ -45,7 +47,7 @@ export function marksOf(events: readonly TimelineEvent[], scale: TimeScale): Mar
   return marks;
 }
 
-/** The count takes room, too, and that can cover further events. */
+/** The count label also takes space, which can cover further events. */
 function endOfGroup(events: readonly TimelineEvent[], start: number, scale: TimeScale): number {
   const fromMs = events[start]!.atMs;
   let end = start + 1;
@@ -57,7 +59,7 @@ function endOfGroup(events: readonly TimelineEvent[], start: number, scale: Time
   }
 }
 
-/** The bars of a row's lasting events; those that touch each other are one. */
+/** Computes the bars of a row's lasting events, merging those that touch. */
 export function barsOf(lasting: readonly TimelineEvent[], scale: TimeScale): Bar[] {
   const bars: { from: number; to: number; events: TimelineEvent[] }[] = [];
   for (const event of lasting) {

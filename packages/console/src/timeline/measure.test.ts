@@ -3,7 +3,7 @@ import { highestOf, ratesOf, stepsOf } from "./measure.ts";
 
 const steps = { fromMs: 1000, toMs: 2000, stepMs: 250 };
 
-test("rates are for a second, and 0 where nothing was measured", () => {
+test("rates are per second, and 0 without samples", () => {
   const samples = [
     [1000, 5],
     [1249, 5],
@@ -31,7 +31,7 @@ test("the highest of each step is kept", () => {
   ]);
 });
 
-test("a long time has longer steps, not more of them", () => {
+test("a longer range has longer steps, not more steps", () => {
   expect(ratesOf([], stepsOf(0, 86_400_000))).toHaveLength(400);
   expect(stepsOf(0, 0).stepMs).toBeGreaterThan(0);
 });

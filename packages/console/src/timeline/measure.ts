@@ -1,6 +1,6 @@
 import type { TimelineSeries } from "./timeline.ts";
 
-/** Something that was measured, and when. */
+/** A timestamped measurement. */
 export type Sample = readonly [atMs: number, value: number];
 
 export interface Steps {
@@ -12,12 +12,12 @@ export interface Steps {
 const STEPS = 400;
 const STEP_MS_MIN = 50;
 
-/** So many steps that a chart shows them all. */
+/** Divides a range into no more steps than a chart can show. */
 export function stepsOf(fromMs: number, toMs: number): Steps {
   return { fromMs, toMs, stepMs: Math.max(STEP_MS_MIN, (toMs - fromMs) / STEPS) };
 }
 
-/** The samples of each step added up, for a second; 0 where there are none. */
+/** Sums the samples of each step into a per-second rate. Steps without samples are 0. */
 export function ratesOf(samples: readonly Sample[], steps: Steps): TimelineSeries["points"] {
   const sums = new Float64Array(countOf(steps));
   for (const [atMs, value] of samples) {

@@ -3,33 +3,33 @@ import { KINDS } from "./kinds.ts";
 import type { TimelineKind } from "./timeline.ts";
 
 const NAMES = ["text", "quiet", "background", "lane", "line", "focus"] as const;
-export const SERIES_COLOURS = 6;
+export const SERIES_COLORS = 6;
 
-/** What a canvas paints with: it does not know the page's custom properties, so they are looked up on elements that have them. */
+/** Resolves CSS custom properties to colors for the canvas, by reading them from hidden sample elements. */
 export class Palette {
-  /** Is hidden, and has to stand inside what it gives the colours of. */
-  readonly element = html("div", { class: "chronik-timeline-colours", "aria-hidden": "true" });
+  /** A hidden element that must be placed inside the timeline, so that it inherits its colors. */
+  readonly element = html("div", { class: "chronik-timeline-colors", "aria-hidden": "true" });
   readonly #samples = new Map<string, HTMLElement>();
-  readonly #colours = new Map<string, string>();
+  readonly #colors = new Map<string, string>();
 
-  /** @param onChange The page has other colours, as when it becomes dark. */
+  /** @param onChange Called when the page's colors change, such as on a switch to dark mode. */
   constructor(onChange: () => void) {
-    const series = Array.from({ length: SERIES_COLOURS }, (_, index) => `series-${index + 1}`);
+    const series = Array.from({ length: SERIES_COLORS }, (_, index) => `series-${index + 1}`);
     for (const name of [...NAMES, ...KINDS, ...series]) {
       const sample = html("i", { class: `of-${name}` });
       this.#samples.set(name, sample);
       this.element.append(sample);
     }
-    // Their colours change within a moment and not at once, only so that this is heard.
+    // The samples have a short color transition only so that this event fires.
     this.element.addEventListener("transitionend", onChange);
   }
 
-  /** Looks them up anew. */
+  /** Reads the colors again. */
   refresh(): void {
-    for (const [name, sample] of this.#samples) this.#colours.set(name, getComputedStyle(sample).color);
+    for (const [name, sample] of this.#samples) this.#colors.set(name, getComputedStyle(sample).color);
   }
 
   of(name: (typeof NAMES)[number] | TimelineKind | `series-${number}`): string {
-    return this.#colours.get(name) ?? "gray";
+    return this.#colors.get(name) ?? "gray";
   }
 }

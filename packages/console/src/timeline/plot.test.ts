@@ -9,7 +9,7 @@ import type { Timeline, TimelineEvent } from "./timeline.ts";
 
 const KINDS = ["election", "leader", "isr", "stall"] as const;
 
-/** Takes all that is painted, and remembers the texts. */
+/** A fake canvas that records the painted text. */
 function canvas() {
   const texts: string[] = [];
   let calls = 0;
@@ -46,7 +46,7 @@ function draw(events: readonly TimelineEvent[], pointer: { x: number; y: number 
 
 beforeEach(() => void vi.stubGlobal("Path2D", class {}));
 
-test("events are where their time, their node and their kind are", () => {
+test("positions events by time, node and kind", () => {
   const stall: TimelineEvent = { atMs: 400, endMs: 600, node: 2, kind: "stall", text: "" };
   const election: TimelineEvent = { atMs: 400, node: 1, kind: "election", text: "" };
   const { spots, texts, layout } = draw([election, stall]);
@@ -60,18 +60,18 @@ test("events are where their time, their node and their kind are", () => {
   expect(spotAt(spots, { x: GUTTER_PX + 385, y: first! }, 12)?.events).toEqual([election]);
 });
 
-test("the pointer reads time and values", () => {
+test("shows the time and values at the pointer", () => {
   expect(draw([], { x: GUTTER_PX + 900, y: 50 }).texts).toEqual(expect.arrayContaining(["0.900 s", "7"]));
   expect(draw([], { x: 10, y: 50 }).texts).not.toContain("7");
 });
 
-test("curves of one chart have names of their own", () => {
+test("labels each curve of a chart", () => {
   const { texts } = draw([], { x: GUTTER_PX + 1000, y: 50 });
   const from = texts.indexOf("Produce latency");
   expect(texts.slice(from, from + 5)).toEqual(["Produce latency", "node 2 p50", "1.5 ms", "node 2 p99", "20 ms"]);
 });
 
-test("a hundred times as many events are hardly more to paint", () => {
+test("painting cost barely grows with a hundred times as many events", () => {
   const many = (count: number) =>
     Array.from({ length: count }, (_, index): TimelineEvent => {
       return { atMs: (1000 * index) / count, node: 1 + (index % 2), kind: KINDS[index % 4]!, text: "" };

@@ -1,9 +1,13 @@
+/**
+ * Paints one frame of the timeline on a canvas: axis, lanes with their marks and bars, charts, and the pointer's
+ * crosshair. Painting is stateless and returns the hit areas of the events.
+ */
 import { formatValue, highestOf, pathOf, roundUp, valueAt } from "./charts.ts";
 import type { Clock } from "./clock.ts";
 import { KIND_LOOKS } from "./kinds.ts";
 import { AXIS_PX, CHART_PX, type ChartBox, GUTTER_PX, type LaneBox, type Layout, SAMPLE_PX } from "./layout.ts";
 import { barsOf, MARK_PX, marksOf, reachOf } from "./marks.ts";
-import { type Palette, SERIES_COLOURS } from "./palette.ts";
+import { type Palette, SERIES_COLORS } from "./palette.ts";
 import { TimeScale, type TimeWindow } from "./time-window.ts";
 import type { TimelineEvent, TimelineKind } from "./timeline.ts";
 
@@ -14,27 +18,27 @@ export interface Scene {
   readonly palette: Palette;
   readonly font: string;
   readonly selected: TimelineEvent | null;
-  /** Where the pointer is; null where it is elsewhere. */
+  /** The pointer position, or null if it is outside the plot. */
   readonly pointer: { readonly x: number; readonly y: number } | null;
 }
 
-/** What is drawn for one or more events, and where. */
+/** The hit area of a mark or bar, with its events. */
 export interface Spot {
   readonly x: number;
   readonly y: number;
   readonly left: number;
   readonly right: number;
   readonly events: readonly TimelineEvent[];
-  /** Marks can be reached by keyboard; bars belong to one. */
+  /** Only marks are reachable by keyboard. Each bar also has a mark. */
   readonly isMark: boolean;
 }
 
 const HALF_ROW_PX = 9;
 const TICK_PX = 86;
 const END_PX = 8;
-/** Lines of several nodes differ in more than their colour. */
+/** Dash patterns, so that lines differ in more than color. */
 const DASHES = [[], [6, 4], [1.5, 3.5], [9, 3, 2, 3], [3, 3], [12, 4]];
-/** What lasts, and concerns everything on the node. */
+/** Lasting events that affect the whole node, and therefore shade its lane. */
 const SHADING: readonly TimelineKind[] = ["process", "fencing", "fault"];
 
 const shapes = new Map<TimelineKind, Path2D>();
@@ -43,7 +47,11 @@ export function scaleOf(window: TimeWindow, widthPx: number): TimeScale {
   return new TimeScale(window, Math.max(40, widthPx - GUTTER_PX - END_PX));
 }
 
-/** The mark at a place, or else the bar. @param slackPx Fingers are less exact. */
+/**
+ * Returns the mark at a position, or else the bar.
+ *
+ * @param slackPx Extra tolerance for touch input.
+ */
 export function spotAt(spots: readonly Spot[], at: { x: number; y: number }, slackPx = 0): Spot | undefined {
   const isThere = ({ left, right, y }: Spot) =>
     at.x >= left - slackPx && at.x <= right + slackPx && Math.abs(at.y - y) <= HALF_ROW_PX + slackPx;
@@ -52,7 +60,7 @@ export function spotAt(spots: readonly Spot[], at: { x: number; y: number }, sla
   return found.sort((one, other) => distance(one) - distance(other))[0];
 }
 
-/** Paints one picture of the timeline. Returns where its events are. */
+/** Paints one frame and returns the hit areas. */
 export function paint(context: CanvasRenderingContext2D, scene: Scene): readonly Spot[] {
   return new Painter(context, scene).paint();
 }
@@ -97,12 +105,12 @@ class Painter {
   #axis(): void {
     const { clock, window, layout, palette } = this.#scene;
     const { heightPx } = layout;
-    this.#text(clock.zoneAt(window.fromMs), 0, AXIS_PX - 9, { size: 11, colour: "quiet" });
+    this.#text(clock.zoneAt(window.fromMs), 0, AXIS_PX - 9, { size: 11, color: "quiet" });
     for (const { ms, label } of clock.ticks(window, this.#scale.widthPx / TICK_PX)) {
       const x = GUTTER_PX + this.#scale.x(ms);
       this.#line([x, AXIS_PX - 4, x, heightPx - AXIS_PX + 4], palette.of("line"));
       for (const y of [AXIS_PX - 9, heightPx - 6]) {
-        this.#text(label, x, y, { size: 11, colour: "quiet", align: "center" });
+        this.#text(label, x, y, { size: 11, color: "quiet", align: "center" });
       }
     }
   }
@@ -117,10 +125,10 @@ class Painter {
       }
     }
     for (const { row, y } of rows) {
-      const colour = palette.of(row.kind);
+      const color = palette.of(row.kind);
       for (const { x, widthPx, events } of barsOf(row.lasting, this.#scale)) {
         const left = x + GUTTER_PX;
-        this.#box({ x: left, y: y - 4, width: widthPx, height: 8, radius: 2 }, colour, 0.35);
+        this.#box({ x: left, y: y - 4, width: widthPx, height: 8, radius: 2 }, color, 0.35);
         this.#spots.push({ x: left, y, left, right: left + widthPx, events, isMark: false });
       }
       for (const { x, events } of marksOf(row.events, this.#scale)) this.#mark(row.kind, x + GUTTER_PX, y, events);
@@ -155,8 +163,8 @@ class Painter {
       [y + CHART_PX, 0],
     ] as const) {
       this.#line([GUTTER_PX, at, layout.widthPx, at], palette.of("line"));
-      const look = { size: 11, colour: "quiet", align: "right" } as const;
-      this.#text(formatValue(value, chart.unit), GUTTER_PX - 6, at + 4, look);
+      const style = { size: 11, color: "quiet", align: "right" } as const;
+      this.#text(formatValue(value, chart.unit), GUTTER_PX - 6, at + 4, style);
     }
   }
 
@@ -176,21 +184,21 @@ class Painter {
     const titlePx = this.#text(title, 0, titleY);
     const { pointer } = this.#scene;
     const ms = pointer === null ? null : this.#msAt(pointer.x);
-    captions.forEach(({ line, words, x, y }, index) => {
+    captions.forEach(({ line, label, x, y }, index) => {
       let at = Math.max(x, titlePx + 12);
-      if (words !== "") {
+      if (label !== "") {
         this.#lineStyle(index);
         this.#context.stroke(new Path2D(`M${x} ${y - 4}h${SAMPLE_PX}`));
         this.#context.setLineDash([]);
         at = x + SAMPLE_PX + 6;
-        at += this.#text(words, at, y, { size: 11, colour: "quiet" }) + 5;
+        at += this.#text(label, at, y, { size: 11, color: "quiet" }) + 5;
       }
       const measured = ms === null ? undefined : valueAt(line, ms);
       if (measured !== undefined) this.#text(formatValue(measured, chart.unit), at, y, { size: 11, weight: 600 });
     });
   }
 
-  /** A line through everything, with the time. */
+  /** Draws the crosshair with its time label. */
   #pointer(): void {
     const { pointer, palette, layout, clock } = this.#scene;
     const ms = pointer === null ? null : this.#msAt(pointer.x);
@@ -204,7 +212,7 @@ class Painter {
     const width = this.#context.measureText(label).width + 12;
     const left = Math.min(Math.max(x - width / 2, 0), layout.widthPx - width);
     this.#box({ x: left, y: 1, width, height: 17, radius: 4 }, palette.of("text"));
-    this.#text(label, left + width / 2, 13, { size: 11, colour: "background", align: "center" });
+    this.#text(label, left + width / 2, 13, { size: 11, color: "background", align: "center" });
   }
 
   #msAt(x: number): number | null {
@@ -213,16 +221,16 @@ class Painter {
   }
 
   #lineStyle(index: number): void {
-    this.#context.strokeStyle = this.#scene.palette.of(`series-${(index % SERIES_COLOURS) + 1}`);
+    this.#context.strokeStyle = this.#scene.palette.of(`series-${(index % SERIES_COLORS) + 1}`);
     this.#context.lineWidth = 1.5;
     this.#context.lineJoin = "round";
     this.#context.setLineDash(DASHES[index % DASHES.length]!);
   }
 
-  #line([x1, y1, x2, y2]: readonly [number, number, number, number], colour: string): void {
-    // On whole pixels, or it is blurred.
+  #line([x1, y1, x2, y2]: readonly [number, number, number, number], color: string): void {
+    // Align to pixels to avoid blurring.
     const sharp = (at: number) => Math.round(at) + 0.5;
-    this.#context.strokeStyle = colour;
+    this.#context.strokeStyle = color;
     this.#context.lineWidth = 1;
     this.#context.beginPath();
     this.#context.moveTo(sharp(x1), sharp(y1));
@@ -232,10 +240,10 @@ class Painter {
 
   #box(
     { x, y, width, height, radius }: { x: number; y: number; width: number; height: number; radius: number },
-    colour: string,
+    color: string,
     opacity = 1,
   ): void {
-    this.#context.fillStyle = colour;
+    this.#context.fillStyle = color;
     this.#context.globalAlpha = opacity;
     this.#context.beginPath();
     this.#context.roundRect(x, y, width, height, radius);
@@ -247,19 +255,19 @@ class Painter {
     this.#context.font = `${weight} ${size}px ${this.#scene.font}`;
   }
 
-  /** Returns how wide it is. */
+  /** Returns the width of the text. */
   #text(
     text: string,
     x: number,
     y: number,
-    look: { size?: number; weight?: number; colour?: "text" | "quiet" | "background"; align?: CanvasTextAlign } = {},
+    style: { size?: number; weight?: number; color?: "text" | "quiet" | "background"; align?: CanvasTextAlign } = {},
   ): number {
     if (text === "") return 0;
-    this.#setFont(look.size ?? 12, look.weight);
-    this.#context.textAlign = look.align ?? "left";
-    this.#context.fillStyle = this.#scene.palette.of(look.colour ?? "text");
+    this.#setFont(style.size ?? 12, style.weight);
+    this.#context.textAlign = style.align ?? "left";
+    this.#context.fillStyle = this.#scene.palette.of(style.color ?? "text");
     this.#context.fillText(text, x, y);
-    return look.align === undefined ? this.#context.measureText(text).width : 0;
+    return style.align === undefined ? this.#context.measureText(text).width : 0;
   }
 }
 

@@ -4,16 +4,16 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { ReportFile } from "./report-file.ts";
 
-let folder: string;
+let directory: string;
 beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), "chronik-report-"));
+  directory = mkdtempSync(join(tmpdir(), "chronik-report-"));
 });
-afterAll(() => rmSync(folder, { recursive: true }));
+afterAll(() => rmSync(directory, { recursive: true }));
 
 const timeline = { title: "a run", fromMs: 0, toMs: 1, isWallClock: false, nodes: [1], events: [], series: [] };
 
-test("a file that can be written stays as it is until there is a report", () => {
-  const path = join(folder, "run.html");
+test("leaves a writable file unchanged until the report is written", () => {
+  const path = join(directory, "run.html");
   const file = new ReportFile(path);
   expect(existsSync(path)).toBe(false);
   file.write(timeline);
@@ -23,9 +23,9 @@ test("a file that can be written stays as it is until there is a report", () => 
   expect(readFileSync(path, "utf8")).toBe(first);
 });
 
-test("one that cannot is refused at once, with what to do", () => {
-  writeFileSync(join(folder, "file"), "");
-  expect(() => new ReportFile(join(folder, "missing/run.html"))).toThrow("its folder does not exist; make it");
-  expect(() => new ReportFile(join(folder, "file/run.html"))).toThrow("its folder does not exist; make it");
-  expect(() => new ReportFile(folder)).toThrow("that is a folder; name a file in it");
+test("rejects an unwritable path immediately and explains the fix", () => {
+  writeFileSync(join(directory, "file"), "");
+  expect(() => new ReportFile(join(directory, "missing/run.html"))).toThrow("its directory does not exist; create it");
+  expect(() => new ReportFile(join(directory, "file/run.html"))).toThrow("its directory does not exist; create it");
+  expect(() => new ReportFile(directory)).toThrow("it is a directory; choose a file in it");
 });

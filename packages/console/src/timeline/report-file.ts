@@ -3,11 +3,15 @@ import { resolve } from "node:path";
 import { reportPage } from "./report-page.ts";
 import type { Timeline } from "./timeline.ts";
 
-/** Where a program writes its report once it has done its work. */
+/** The destination of an HTML report that a program writes when it finishes. */
 export class ReportFile {
   readonly path: string;
 
-  /** Makes sure that it can be written, and leaves what is there as it is. @throws {Error} that says why not, and what to do. */
+  /**
+   * Checks that the path is writable without modifying an existing file.
+   *
+   * @throws Error if it is not.
+   */
   constructor(path: string) {
     this.path = resolve(path);
     const isNew = !existsSync(this.path);
@@ -19,7 +23,7 @@ export class ReportFile {
     if (isNew) rmSync(this.path);
   }
 
-  /** @throws {Error} that says why not */
+  /** @throws Error if the file cannot be written. */
   write(timeline: Timeline): void {
     try {
       writeFileSync(this.path, reportPage(timeline));
@@ -33,13 +37,13 @@ function reasonOf({ code, message }: NodeJS.ErrnoException): string {
   switch (code) {
     case "ENOENT":
     case "ENOTDIR":
-      return "its folder does not exist; make it, or name another file";
+      return "its directory does not exist; create it or choose another file";
     case "EISDIR":
-      return "that is a folder; name a file in it, such as report.html";
+      return "it is a directory; choose a file in it, such as report.html";
     case "EACCES":
     case "EPERM":
     case "EROFS":
-      return "this user may not write there; name another file";
+      return "permission denied; choose another file";
     default:
       return message;
   }

@@ -19,21 +19,21 @@ const timeline: Timeline = {
   series: [],
 };
 
-test("the committed script is what its sources are bundled to", () => {
-  const folder = mkdtempSync(join(tmpdir(), "chronik-report-script-"));
+test("the committed script matches its sources", () => {
+  const directory = mkdtempSync(join(tmpdir(), "chronik-report-script-"));
   try {
     const generator = fileURLToPath(new URL("../../scripts/generate-report-script.mjs", import.meta.url));
-    execFileSync(process.execPath, [generator, folder], { stdio: "pipe" });
+    execFileSync(process.execPath, [generator, directory], { stdio: "pipe" });
     const committed = fileURLToPath(new URL("generated/report-script.ts", import.meta.url));
-    // toBe would print both.
-    const isSame = readFileSync(join(folder, "report-script.ts"), "utf8") === readFileSync(committed, "utf8");
+    // Compare first, because a failing toBe would print both scripts.
+    const isSame = readFileSync(join(directory, "report-script.ts"), "utf8") === readFileSync(committed, "utf8");
     expect(isSame, "run npm run generate in packages/console").toBe(true);
   } finally {
-    rmSync(folder, { recursive: true });
+    rmSync(directory, { recursive: true });
   }
 });
 
-test("texts stay texts, in the page and in its script", () => {
+test("escapes text in the page and in its script", () => {
   const page = reportPage(timeline);
   expect(page.match(/<script/g)).toHaveLength(2);
   expect(page.match(/<\/script/g)).toHaveLength(2);
@@ -42,7 +42,7 @@ test("texts stay texts, in the page and in its script", () => {
   expect(JSON.parse(json!)).toEqual({ timeline });
 });
 
-test("the policy allows the script and the style of the page, and nothing else", () => {
+test("the content security policy allows only the page's own script and style", () => {
   const page = reportPage(timeline);
   const [, policy] = /Content-Security-Policy" content="(.*?)"/.exec(page)!;
   const hashOf = (text: string) => `sha256-${createHash("sha256").update(text).digest("base64")}`;

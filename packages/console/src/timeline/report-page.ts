@@ -5,7 +5,7 @@ const STYLE =
   "html{background:light-dark(#fff,#14171e)}body{margin:0;padding:16px 24px}h1{font:600 20px/1.4 system-ui,sans-serif;margin:0 0 12px}";
 const STYLE_HASH = "sha256-59ovLWcGpHKIg9rwxLwu/6PE08/p6FHoKezcY7sjoZQ=";
 
-/** Nothing is fetched, nothing is sent, and no script runs but this one. */
+/** Allows no network access and no script other than the embedded one. */
 const POLICY = [
   "default-src 'none'",
   `script-src '${REPORT_SCRIPT_HASH}'`,
@@ -14,7 +14,7 @@ const POLICY = [
   "form-action 'none'",
 ].join("; ");
 
-/** A timeline as one HTML file, which a browser opens from disk, offline. */
+/** Renders a timeline as a self-contained HTML file that works offline. */
 export function reportPage(timeline: Timeline): string {
   const title = escapeHtml(timeline.title);
   return `<!doctype html>
@@ -29,7 +29,7 @@ export function reportPage(timeline: Timeline): string {
 </head>
 <body>
 <h1>${title}</h1>
-<main><noscript>This page draws its timeline with JavaScript, which is switched off.</noscript></main>
+<main><noscript>This page draws its timeline with JavaScript, which is disabled.</noscript></main>
 <script type="application/json" id="timeline">${escapeJson({ timeline })}</script>
 <script>${REPORT_SCRIPT}</script>
 </body>
@@ -49,7 +49,7 @@ function escapeHtml(text: string): string {
   return text.replace(/[&<>"']/g, (character) => ENTITIES[character]!);
 }
 
-/** What stands in a script element ends at the first `</script`, whatever JSON makes of it. */
+/** A script element ends at the first `</script`, even inside a JSON string. */
 function escapeJson(value: object): string {
   return JSON.stringify(value).replace(
     /[<>&\u2028\u2029]/g,

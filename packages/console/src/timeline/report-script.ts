@@ -1,4 +1,4 @@
-/* The script of a report: it draws the timeline that stands in the page. */
+/* The script of a report. Draws the timeline that is embedded in the page. */
 import { drawTimeline } from "./draw.ts";
 
 const { timeline } = JSON.parse(document.getElementById("timeline")!.textContent!);

@@ -9,7 +9,7 @@ const events: readonly TimelineEvent[] = [
   { atMs: 4, node: 7, kind: "isr", text: "ISR grows" },
 ];
 
-test("each node has a lane, also one that is not listed, and the cluster where something concerns it", () => {
+test("creates a lane per node, including unlisted ones, and a cluster lane if it has events", () => {
   const lanes = lanesOf({ nodes: [3, 2] }, events);
   expect(lanes.map(({ name, rows }) => [name, rows.map(({ kind }) => kind)])).toEqual([
     ["cluster", ["fault"]],
@@ -21,7 +21,7 @@ test("each node has a lane, also one that is not listed, and the cluster where s
   expect(lanesOf({ nodes: [1] }, []).map(({ name }) => name)).toEqual(["node 1"]);
 });
 
-test("a search finds texts and nodes", () => {
+test("search matches event text and node names", () => {
   const found = (search: string) => events.filter((event) => matches(event, { hidden: new Set(), search }));
   expect(found("orders-1")).toEqual([events[0]]);
   expect(found("node 2")).toEqual([events[0], events[2]]);

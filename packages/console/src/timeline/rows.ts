@@ -1,26 +1,26 @@
 import { KINDS } from "./kinds.ts";
 import type { Timeline, TimelineEvent, TimelineKind } from "./timeline.ts";
 
-/** The events of a node; of the cluster where `node` is null. */
+/** The events of one node, or of the cluster if `node` is null. */
 export interface Lane {
   readonly node: number | null;
   readonly name: string;
-  /** One for each kind that occurs at all, so that marks of two kinds never cover each other. */
+  /** One row per event kind that occurs, so that marks of different kinds never overlap. */
   readonly rows: readonly Row[];
 }
 
 export interface Row {
   readonly kind: TimelineKind;
-  /** Ascending. */
+  /** In ascending time order. */
   readonly events: readonly TimelineEvent[];
-  /** Of them, those that last. */
+  /** The subset of events that have a duration. */
   readonly lasting: readonly TimelineEvent[];
 }
 
 /** Which events are drawn and listed. */
 export interface EventFilter {
   readonly hidden: ReadonlySet<TimelineKind>;
-  /** In lower case. */
+  /** In lowercase. */
   readonly search: string;
 }
 
@@ -29,7 +29,7 @@ export function matches(event: TimelineEvent, { hidden, search }: EventFilter): 
   return search === "" || `${nameOfLane(event.node)} ${event.text}`.toLowerCase().includes(search);
 }
 
-/** The cluster's lane comes first, where anything happened to it; each node has one. */
+/** Returns one lane per node, preceded by the cluster's lane if it has events. */
 export function lanesOf(timeline: Pick<Timeline, "nodes">, events: readonly TimelineEvent[]): Lane[] {
   const nodes: (number | null)[] = [...timeline.nodes];
   for (const { node } of events) if (node !== null && !nodes.includes(node)) nodes.push(node);

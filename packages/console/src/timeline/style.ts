@@ -1,12 +1,12 @@
-const COLOURS = [
+const COLORS = [
   ...["text", "quiet", "background", "lane", "line", "focus"],
   ...["violation", "fault", "process", "election", "leader", "isr", "fencing", "stall", "disk"],
   ...[1, 2, 3, 4, 5, 6].map((number) => `series-${number}`),
 ];
 
 /**
- * A page may set each `--timeline-…` property; without them the colours follow its `color-scheme`. All names begin with `chronik-timeline`,
- * so that they meet none of the page's.
+ * A page can override each `--timeline-…` property. By default the colors follow its `color-scheme`. All class names
+ * start with `chronik-timeline` to avoid collisions.
  */
 const STYLE = `
 .chronik-timeline {
@@ -58,10 +58,10 @@ const STYLE = `
 .chronik-timeline-plot:active { cursor: grabbing; }
 .chronik-timeline-plot.over-mark { cursor: pointer; }
 .chronik-timeline-plot canvas { display: block; }
-.chronik-timeline-colours { position: absolute; visibility: hidden; width: 0; height: 0; overflow: hidden; }
-.chronik-timeline-colours i { transition: color 1ms; }
+.chronik-timeline-colors { position: absolute; visibility: hidden; width: 0; height: 0; overflow: hidden; }
+.chronik-timeline-colors i { transition: color 1ms; }
 .chronik-timeline .shape { fill: currentColor; }
-${COLOURS.map((name) => `.chronik-timeline .of-${name} { color: var(--${name}); }`).join("\n")}
+${COLORS.map((name) => `.chronik-timeline .of-${name} { color: var(--${name}); }`).join("\n")}
 .chronik-timeline-details {
   position: absolute; left: 0; top: 0; z-index: 1; width: max-content; max-width: min(460px, 100%); max-height: 260px; overflow: auto; padding: 8px 10px;
   background: var(--background); border: 1px solid var(--quiet); border-radius: 6px; box-shadow: 0 4px 16px rgb(0 0 0 / .2); overflow-wrap: anywhere; cursor: auto;
@@ -90,7 +90,7 @@ ${COLOURS.map((name) => `.chronik-timeline .of-${name} { color: var(--${name}); 
 
 const sheets = new WeakMap<Document, CSSStyleSheet>();
 
-/** As a constructed style sheet, which a Content-Security-Policy without `unsafe-inline` allows. */
+/** Adds a constructed style sheet, which a Content-Security-Policy allows without `unsafe-inline`. */
 export function addStyle(element: Element): void {
   const root = element.getRootNode();
   const place = root instanceof ShadowRoot ? root : element.ownerDocument;

@@ -1,20 +1,20 @@
-/** A stretch of time. */
+/** A time range. */
 export interface TimeWindow {
   readonly fromMs: number;
   readonly toMs: number;
 }
 
-/** Nothing is recorded more finely. */
+/** The minimum window length. Events are not recorded more precisely. */
 const SHORTEST_MS = 2;
 
-/** The same length elsewhere, no further than the bounds. */
+/** Shifts a window, keeping its length and staying within the bounds. */
 export function moved(window: TimeWindow, byMs: number, bounds: TimeWindow): TimeWindow {
   const length = Math.min(lengthOf(window), lengthOf(bounds));
   const fromMs = Math.min(Math.max(window.fromMs + byMs, bounds.fromMs), bounds.toMs - length);
   return { fromMs, toMs: fromMs + length };
 }
 
-/** Shorter by a factor below 1, longer by one above; the given time keeps its place. */
+/** Scales a window around a fixed time. A factor below 1 zooms in. */
 export function zoomed(window: TimeWindow, zoom: { factor: number; aroundMs: number }, bounds: TimeWindow): TimeWindow {
   const length = lengthOf(window);
   const wanted = Math.min(Math.max(length * zoom.factor, SHORTEST_MS), lengthOf(bounds));
@@ -27,13 +27,13 @@ export function lengthOf({ fromMs, toMs }: TimeWindow): number {
   return toMs - fromMs;
 }
 
-/** The given times with some room around them, so that no mark stands on the edge. */
-export function withRoom({ fromMs, toMs }: TimeWindow, share: number): TimeWindow {
-  const room = Math.max((toMs - fromMs) * share, SHORTEST_MS / 2);
-  return { fromMs: fromMs - room, toMs: toMs + room };
+/** Adds a margin to a range, so that no mark sits on the edge. */
+export function withMargin({ fromMs, toMs }: TimeWindow, share: number): TimeWindow {
+  const margin = Math.max((toMs - fromMs) * share, SHORTEST_MS / 2);
+  return { fromMs: fromMs - margin, toMs: toMs + margin };
 }
 
-/** Where times are on the screen. */
+/** Maps between times and pixel positions. */
 export class TimeScale {
   readonly window: TimeWindow;
   readonly widthPx: number;
@@ -56,7 +56,7 @@ export class TimeScale {
   }
 }
 
-/** Index of the first item that is not before the time; ascending items. */
+/** Returns the index of the first item at or after a time, by binary search. The items must be sorted. */
 export function firstFrom<Item>(items: readonly Item[], ms: number, timeOf: (item: Item) => number): number {
   let low = 0;
   let high = items.length;

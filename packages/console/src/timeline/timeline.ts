@@ -1,52 +1,55 @@
-/** What happened to a cluster, on one time axis. A node, a chaos run and a simulated seed all tell it in this form. Plain data. */
+/**
+ * A cluster's events and metrics on one time axis. Nodes, chaos runs and simulations all produce this format. Plain
+ * data.
+ */
 export interface Timeline {
   readonly title: string;
-  /** Of one clock for all: since 1970, or since the run began. */
+  /** All times use one clock: milliseconds since the Unix epoch or since the start of the run. */
   readonly fromMs: number;
   readonly toMs: number;
-  /** Whether times are since 1970; else they are since the run began. */
+  /** True if times are since the Unix epoch, false if they are since the start of the run. */
   readonly isWallClock: boolean;
   readonly nodes: readonly number[];
-  /** Those of them that did not tell this themselves: there is what the cluster knows of them, and nothing of their processes. Default: none. */
+  /** The nodes for which only cluster-level events are known, and no process events. Default: none. */
   readonly withoutProcess?: readonly number[];
-  /** Ascending. */
+  /** In ascending time order. */
   readonly events: readonly TimelineEvent[];
   readonly series: readonly TimelineSeries[];
 }
 
 export type TimelineKind =
-  /** A node starts, stops or dies. */
+  /** A node starts, stops or crashes. */
   | "process"
-  /** Leaders of the metadata quorum. */
+  /** A leader change in the metadata quorum. */
   | "election"
-  /** Leaders of partitions. */
+  /** A partition leader change. */
   | "leader"
   | "isr"
-  /** The cluster does without a node, or takes it back. */
+  /** A node is fenced or unfenced. */
   | "fencing"
-  /** The event loop or a disk stood still. */
+  /** The event loop or a disk stalled. */
   | "stall"
   | "disk"
-  /** What a chaos run or the simulator did to the cluster. */
+  /** A fault injected by a chaos run or the simulator. */
   | "fault"
-  /** A promise was broken. */
+  /** An invariant was violated. */
   | "violation";
 
 export interface TimelineEvent {
   readonly atMs: number;
-  /** For what lasts. */
+  /** Set for events that have a duration. */
   readonly endMs?: number;
-  /** Null for what concerns the cluster, or the clients. */
+  /** Null for events of the cluster or its clients. */
   readonly node: number | null;
   readonly kind: TimelineKind;
-  /** One line, in the words of the node's log. */
+  /** One line, worded like the node's log. */
   readonly text: string;
 }
 
 /** Throughput, latency, lag. */
 export interface TimelineSeries {
   readonly name: string;
-  /** Tells apart what one chart shows of the same node: `p99`. Default: it shows one thing. */
+  /** Distinguishes several curves of one node in a chart, such as `p99`. Default: a single curve. */
   readonly curve?: string;
   readonly unit: "records/s" | "bytes/s" | "ms" | "records";
   readonly node: number | null;

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { eventText, mergeTellings, type ToldEvent, withEnds } from "./told-events.ts";
+import { eventText, mergeReports, type ReportedEvent, withEnds } from "./told-events.ts";
 
-const told = (atMs: number, text: string, phase?: ToldEvent["phase"]): ToldEvent => ({
+const reported = (atMs: number, text: string, phase?: ReportedEvent["phase"]): ReportedEvent => ({
   atMs,
   node: 1,
   kind: "fencing",
@@ -9,13 +9,13 @@ const told = (atMs: number, text: string, phase?: ToldEvent["phase"]): ToldEvent
   phase,
 });
 
-test("a state lasts until its end is told, or goes on", () => {
+test("a state lasts until its end is reported, or else stays open", () => {
   const events = withEnds(
     [
-      told(1, "fenced", "begins"),
-      told(2, "fenced", "begins"),
-      told(5, "unfenced", "ends"),
-      told(7, "fenced", "begins"),
+      reported(1, "fenced", "begins"),
+      reported(2, "fenced", "begins"),
+      reported(5, "unfenced", "ends"),
+      reported(7, "fenced", "begins"),
     ],
     9,
   );
@@ -27,11 +27,11 @@ test("a state lasts until its end is told, or goes on", () => {
   ]);
 });
 
-test("what several nodes told is told once, also where it happened twice", () => {
-  const merged = mergeTellings([
-    [told(1, "fenced"), told(5, "unfenced"), told(9.1, "fenced")],
-    [told(1.5, "fenced"), told(9, "fenced")],
-    [told(5.1, "unfenced"), told(5.2, "something else")],
+test("deduplicates events from several nodes, but keeps events that happened twice", () => {
+  const merged = mergeReports([
+    [reported(1, "fenced"), reported(5, "unfenced"), reported(9.1, "fenced")],
+    [reported(1.5, "fenced"), reported(9, "fenced")],
+    [reported(5.1, "unfenced"), reported(5.2, "something else")],
   ]);
   expect(merged.map(({ atMs, text }) => [atMs, text])).toEqual([
     [1, "fenced"],
@@ -41,7 +41,7 @@ test("what several nodes told is told once, also where it happened twice", () =>
   ]);
 });
 
-test("a log line becomes a sentence", () => {
+test("formats a log entry as one line", () => {
   expect(eventText("leader changed", { topicPartition: "orders-0", leader: 2, reason: "node 1 is fenced" })).toBe(
     "leader changed: orders-0, leader=2 (node 1 is fenced)",
   );

@@ -1,20 +1,24 @@
 import type { TimelineEvent } from "./timeline.ts";
 
-/** An event as somebody told it at that moment, who did not always know yet how long it would last. */
-export interface ToldEvent extends TimelineEvent {
-  /** `begins`: it lasts until an event of the same kind and node `ends` it. */
+/** An event as it was reported at the time, when its duration may not have been known yet. */
+export interface ReportedEvent extends TimelineEvent {
+  /** An event that `begins` lasts until one of the same kind and node `ends` it. */
   readonly phase?: "begins" | "ends" | undefined;
 }
 
-/** With how long each lasted; what goes on lasts until `toMs`. @param told Ascending. */
-export function withEnds(told: readonly ToldEvent[], toMs: number): TimelineEvent[] {
+/**
+ * Pairs begin and end events to compute durations. Events that are still open last until `toMs`.
+ *
+ * @param reported In ascending time order.
+ */
+export function withEnds(reported: readonly ReportedEvent[], toMs: number): TimelineEvent[] {
   const open = new Map<string, { endMs?: number }>();
-  return told.map(({ phase, ...rest }) => {
+  return reported.map(({ phase, ...rest }) => {
     const event: { -readonly [Name in keyof TimelineEvent]: TimelineEvent[Name] } = rest;
     if (phase === undefined) return event;
     const key = `${event.kind} ${event.node}`;
     const begun = open.get(key);
-    // What is told to begin twice goes on.
+    // A second begin event continues the first.
     if (phase === "begins" && begun !== undefined) return event;
     if (phase === "begins") {
       event.endMs = toMs;
@@ -28,19 +32,20 @@ export function withEnds(told: readonly ToldEvent[], toMs: number): TimelineEven
 }
 
 /**
- * What several nodes told of the same cluster, each event once: as often as the one who told it most often, and when it was told first.
+ * Merges the reports of several nodes about one cluster. Each event appears as many times as any single node reported
+ * it, at the earliest reported time.
  *
- * @param tellings Each ascending.
+ * @param reports Each in ascending time order.
  */
-export function mergeTellings(tellings: readonly (readonly ToldEvent[])[]): ToldEvent[] {
-  const all = tellings.flatMap((events, teller) => events.map((event) => ({ event, teller })));
+export function mergeReports(reports: readonly (readonly ReportedEvent[])[]): ReportedEvent[] {
+  const all = reports.flatMap((events, source) => events.map((event) => ({ event, teller: source })));
   all.sort((one, other) => one.event.atMs - other.event.atMs);
-  const counts = tellings.map(() => new Map<string, number>());
+  const counts = reports.map(() => new Map<string, number>());
   const merged = new Map<string, number>();
-  return all.flatMap(({ event, teller }) => {
+  return all.flatMap(({ event, teller: source }) => {
     const key = `${event.kind} ${event.node} ${event.text}`;
-    const count = (counts[teller]!.get(key) ?? 0) + 1;
-    counts[teller]!.set(key, count);
+    const count = (counts[source]!.get(key) ?? 0) + 1;
+    counts[source]!.set(key, count);
     if (count <= (merged.get(key) ?? 0)) return [];
     merged.set(key, count);
     return [event];
@@ -49,12 +54,12 @@ export function mergeTellings(tellings: readonly (readonly ToldEvent[])[]): Told
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** For `sort`. */
+/** A comparator for `sort`. */
 export function byTime(one: { readonly atMs: number }, other: { readonly atMs: number }): number {
   return one.atMs - other.atMs;
 }
 
-/** A line of a node's log as one sentence: `leader changed: orders-0, leader=2, leaderEpoch=1 (node 1 is fenced)`. */
+/** Formats a log entry as one line: `leader changed: orders-0, leader=2, leaderEpoch=1 (node 1 is fenced)`. */
 export function eventText(message: string, fields: Fields = {}): string {
   const { topicPartition, reason, ...others } = fields;
   const named = Object.entries(others).map(([name, value]) => `${name}=${textOf(value)}`);

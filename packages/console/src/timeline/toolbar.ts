@@ -5,24 +5,24 @@ import type { EventFilter } from "./rows.ts";
 import type { Timeline, TimelineKind } from "./timeline.ts";
 
 export interface ToolbarActions {
-  /** The filter has changed. */
+  /** Called when the filter changes. */
   filter(): void;
   zoom(factor: number): void;
   showAll(): void;
-  /** Times are to be in UTC, as in the logs of nodes, or in the viewer's time zone. */
+  /** Switches between UTC, which node logs use, and the viewer's time zone. */
   setUtc(isUtc: boolean): void;
 }
 
-/** What the marks mean, each kind a switch; a search; and buttons for those who know no gesture. */
+/** The legend, whose entries toggle event kinds, plus a search field and zoom buttons. */
 export class Toolbar {
   readonly element = html("div", { class: "chronik-timeline-bar" });
-  readonly #kinds = html("div", { class: "chronik-timeline-kinds", role: "group", "aria-label": "Kinds of events" });
+  readonly #kinds = html("div", { class: "chronik-timeline-kinds", role: "group", "aria-label": "Event kinds" });
   readonly #search = html("input", {
     type: "search",
     placeholder: "Search events",
     "aria-label": "Search events",
   });
-  readonly #utc = html("button", { type: "button", title: "Times in UTC, as in the logs of nodes" }, "UTC");
+  readonly #utc = html("button", { type: "button", title: "Show times in UTC, as in node logs" }, "UTC");
   readonly #hidden = new Set<TimelineKind>();
   readonly #actions: ToolbarActions;
 
@@ -42,7 +42,7 @@ export class Toolbar {
       this.#utc,
       button("−", "Zoom out", () => actions.zoom(2)),
       button("+", "Zoom in", () => actions.zoom(0.5)),
-      button("All", "Show all of the time", () => actions.showAll()),
+      button("All", "Show all events", () => actions.showAll()),
     );
     this.element.append(this.#kinds, look);
   }
@@ -51,7 +51,7 @@ export class Toolbar {
     return { hidden: this.#hidden, search: this.#search.value.trim().toLowerCase() };
   }
 
-  /** Offers the kinds that there are, and another time zone where that makes a difference. */
+  /** Shows the kinds that occur, and the UTC toggle if it would make a difference. */
   show({ events, isWallClock, toMs }: Timeline): void {
     this.#utc.hidden = !isWallClock || new Date(toMs).getTimezoneOffset() === 0;
     const counts = new Map<TimelineKind, number>();
@@ -81,8 +81,8 @@ export class Toolbar {
   }
 }
 
-function button(words: string, label: string, action: () => void): HTMLButtonElement {
-  const element = html("button", { type: "button", "aria-label": label, title: label }, words);
+function button(text: string, label: string, action: () => void): HTMLButtonElement {
+  const element = html("button", { type: "button", "aria-label": label, title: label }, text);
   element.addEventListener("click", action);
   return element;
 }

@@ -1,7 +1,7 @@
 import type { RecordList, RecordView } from "../../src/api.ts";
 import { type MockTopic, recordAt } from "./topics.ts";
 
-/** A part of a topic, by time, as the node would give it. */
+/** Returns a page of records by timestamp, as a node would. */
 export function listRecords(topic: MockTopic, written: readonly RecordView[], query: URLSearchParams): RecordList {
   const limit = Number(query.get("limit") ?? 50);
   const all = recordsOf(topic, query.get("partition")).concat(written);
@@ -27,7 +27,7 @@ export function listRecords(topic: MockTopic, written: readonly RecordView[], qu
   };
 }
 
-/** Of very many partitions only some are read together. */
+/** As on a node, at most 100 partitions are read together. */
 function recordsOf(topic: MockTopic, partition: string | null): RecordView[] {
   const partitions =
     partition === null

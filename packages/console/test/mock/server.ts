@@ -20,20 +20,20 @@ const TYPES = { html: "text/html; charset=utf-8", js: "text/javascript", css: "t
 export const TOKEN = "let-me-in";
 export const PASSWORD = "tide";
 
-/** What a test changes while the page looks. */
+/** The state that a test can change while the page is open. */
 export interface MockState {
   session: Session;
   overview: Overview;
   needsToken: boolean;
-  /** A node that fails at everything. */
+  /** Makes every API request fail. */
   isBroken: boolean;
   hasTopics: boolean;
   readonly written: RecordView[];
-  /** What the page asked for, as `GET /api/…`. */
+  /** The requests received, formatted like `GET /api/…`. */
   readonly requests: string[];
 }
 
-/** The API of `src/api.ts` with a cluster made up, on a free port of this machine. */
+/** Serves the API of `src/api.ts` for a fake cluster on an ephemeral loopback port. */
 export class MockServer {
   readonly state: MockState = {
     session: SESSION,
@@ -49,7 +49,7 @@ export class MockServer {
 
   private constructor() {
     this.#server = createServer((request, response) => {
-      this.#answer(request, response).catch((error) => send(response, 500, { error: String(error) }));
+      this.#respond(request, response).catch((error) => send(response, 500, { error: String(error) }));
     });
   }
 
@@ -73,12 +73,12 @@ export class MockServer {
     return this.#followers.size;
   }
 
-  /** To those who follow. */
-  tell(event: string, data: object): void {
+  /** Sends an event to all followers. */
+  emit(event: string, data: object): void {
     for (const follower of this.#followers) follower.write(`event: ${event}\ndata: ${JSON.stringify(data)}\n\n`);
   }
 
-  async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
+  async #respond(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const url = new URL(request.url ?? "/", this.url);
     const file = FILES[url.pathname];
     if (file !== undefined) {

@@ -1,10 +1,10 @@
 import type { Content, RecordView, TopicDetails } from "../../src/api.ts";
 
-/** A topic whose records are computed when somebody asks for them, so that it can be of any size. */
+/** A topic whose records are generated on demand, so that it can have any size. */
 export interface MockTopic {
   readonly name: string;
   readonly partitionCount: number;
-  /** Of each partition, at the beginning. */
+  /** The initial number of records per partition. */
   readonly recordCount: number;
   readonly valueAt: (partition: number, offset: number) => Content | null;
   readonly keyAt: (partition: number, offset: number) => Content | null;
@@ -17,7 +17,7 @@ const RECORD_EVERY_MS = 1373;
 const PLACES = ["Lisbon", "Oslo", "Trieste", "Gdansk", "Cork", "Bergen"];
 const GOODS = ["tea", "coffee", "rope", "paper", "salt"];
 
-/** In a script and in a handler that would run if the page took it for markup. */
+/** A script and an event handler that would run if the page treated this as markup. */
 export const MARKUP = `<img src=x onerror="document.title='owned'"><script>document.title='owned'</script>`;
 export const HUGE_BYTES = 50_000_000;
 
@@ -53,7 +53,7 @@ export const TOPICS: readonly MockTopic[] = [
 
 const ODD_VALUES: readonly (Content | null)[] = [
   text(MARKUP),
-  // The digits of a number that JavaScript cannot hold.
+  // A number that exceeds JavaScript's precision.
   json('{"id":12345678901234567890,"nested":{"empty":[],"list":[1,2]}}'),
   {
     sizeBytes: 3000,
@@ -61,7 +61,7 @@ const ODD_VALUES: readonly (Content | null)[] = [
     text: Buffer.from("\u0000\u0001chronik\u00ff".repeat(30), "latin1").toString("base64"),
   },
   null,
-  // Only its beginning comes with the list.
+  // The list contains only its beginning.
   { sizeBytes: HUGE_BYTES, encoding: "json", text: `{"rows":[${'{"a":1},'.repeat(500)}` },
   text(""),
 ];

@@ -1,9 +1,7 @@
 import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, type ResponseOf } from "../api.ts";
 import { int16, int32, int64, string } from "../schema/field.ts";
 
-/**
- * Enters a group's offsets into a producer's transaction.
- */
+/** Adds a group's offsets to a producer's transaction. */
 export const addOffsetsToTxn = defineApi({
   key: 25,
   name: "AddOffsetsToTxn",

@@ -17,8 +17,8 @@ const addPartitionsToTxnTopicResult = {
 } as const;
 
 /**
- * Enters partitions into a producer's transaction. From version 4 on brokers ask it of each other, for several
- * transactions at once and to verify only (KIP-890); clients stop at 3.
+ * Adds partitions to a producer's transaction. Clients use versions up to 3. Version 4 and later are sent between
+ * brokers and support batching and verification (KIP-890).
  */
 export const addPartitionsToTxn = defineApi({
   key: 24,

@@ -1,9 +1,7 @@
 import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, type ResponseOf } from "../api.ts";
 import { array, bool, int16, int32, string } from "../schema/field.ts";
 
-/**
- * Starts, changes and cancels moves of replicas (KIP-455).
- */
+/** Starts, changes and cancels partition reassignments (KIP-455). */
 export const alterPartitionReassignments = defineApi({
   key: 45,
   name: "AlterPartitionReassignments",

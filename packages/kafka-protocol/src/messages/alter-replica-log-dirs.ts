@@ -1,9 +1,7 @@
 import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, type ResponseOf } from "../api.ts";
 import { array, int16, int32, string } from "../schema/field.ts";
 
-/**
- * Moves replicas between the log folders of a broker (KIP-113).
- */
+/** Moves replicas between the log directories of a broker (KIP-113). */
 export const alterReplicaLogDirs = defineApi({
   key: 34,
   name: "AlterReplicaLogDirs",

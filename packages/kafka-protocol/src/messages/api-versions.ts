@@ -2,10 +2,11 @@ import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, t
 import { array, bool, int16, int32, int64, string } from "../schema/field.ts";
 
 /**
- * Which APIs and versions a broker has; the first thing that a client asks.
+ * Lists the APIs and versions that a broker supports. It is the first request that a client sends.
  *
- * Its response header is never flexible, so that a client can read it before it knows the broker, and a request of an
- * unknown version is answered in version 0 (KIP-511). From version 5 on a client says whom it means to talk to (KIP-1242).
+ * The response header is never flexible, so that a client can parse it without knowing the broker, and a request with
+ * an unknown version gets a version 0 response (KIP-511). From version 5, the client names the cluster and node that it
+ * expects (KIP-1242).
  */
 export const apiVersions = defineApi({
   key: 18,

@@ -1,9 +1,7 @@
 import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, type ResponseOf } from "../api.ts";
 import { array, bytes, int16, int32, int64, string } from "../schema/field.ts";
 
-/**
- * Makes a delegation token: a password that stands for its owner for a while (KIP-48).
- */
+/** Creates a delegation token, a temporary credential for its owner (KIP-48). */
 export const createDelegationToken = defineApi({
   key: 38,
   name: "CreateDelegationToken",

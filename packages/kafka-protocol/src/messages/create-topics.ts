@@ -2,8 +2,8 @@ import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, t
 import { array, bool, int8, int16, int32, string, uuid } from "../schema/field.ts";
 
 /**
- * Creates topics, from counts or from given assignments. Version 5 answers with the resulting configuration (KIP-525),
- * version 7 with the topic id.
+ * Creates topics from counts or explicit assignments. Version 5 returns the resulting configuration (KIP-525), and
+ * version 7 the topic id.
  */
 export const createTopics = defineApi({
   key: 19,

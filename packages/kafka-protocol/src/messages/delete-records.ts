@@ -1,9 +1,7 @@
 import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, type ResponseOf } from "../api.ts";
 import { array, int16, int32, int64, string } from "../schema/field.ts";
 
-/**
- * Moves the start of partitions' logs up to an offset; −1 stands for the high watermark.
- */
+/** Advances the log start offset of partitions. An offset of −1 means the high watermark. */
 export const deleteRecords = defineApi({
   key: 21,
   name: "DeleteRecords",

@@ -1,9 +1,7 @@
 import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, type ResponseOf } from "../api.ts";
 import { array, bool, int8, int16, int32, string } from "../schema/field.ts";
 
-/**
- * The configuration of topics, brokers and groups, with where each value comes from.
- */
+/** Describes the configuration of topics, brokers and groups, including the source of each value. */
 export const describeConfigs = defineApi({
   key: 32,
   name: "DescribeConfigs",

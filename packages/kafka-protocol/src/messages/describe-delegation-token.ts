@@ -1,9 +1,7 @@
 import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, type ResponseOf } from "../api.ts";
 import { array, bytes, int16, int32, int64, string } from "../schema/field.ts";
 
-/**
- * Delegation tokens that the client may see, with their passwords (KIP-48).
- */
+/** Lists the delegation tokens that the client may see, with their HMACs (KIP-48). */
 export const describeDelegationToken = defineApi({
   key: 41,
   name: "DescribeDelegationToken",

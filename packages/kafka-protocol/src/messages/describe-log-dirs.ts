@@ -1,9 +1,7 @@
 import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, type ResponseOf } from "../api.ts";
 import { array, bool, int16, int32, int64, string } from "../schema/field.ts";
 
-/**
- * Sizes and lags of the replicas in a broker's log folders.
- */
+/** Describes the size and lag of the replicas in a broker's log directories. */
 export const describeLogDirs = defineApi({
   key: 35,
   name: "DescribeLogDirs",

@@ -1,9 +1,7 @@
 import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, type ResponseOf } from "../api.ts";
 import { array, int16, int32, int64, string } from "../schema/field.ts";
 
-/**
- * The producers that a partition remembers, with their open transactions (KIP-664).
- */
+/** Describes the active producers of partitions, with their open transactions (KIP-664). */
 export const describeProducers = defineApi({
   key: 61,
   name: "DescribeProducers",

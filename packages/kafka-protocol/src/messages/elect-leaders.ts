@@ -1,9 +1,7 @@
 import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, type ResponseOf } from "../api.ts";
 import { array, int8, int16, int32, string } from "../schema/field.ts";
 
-/**
- * Moves partition leadership to the preferred replica, or to any that is left (KIP-460).
- */
+/** Elects the preferred replica as leader or, in an unclean election, any live replica (KIP-460). */
 export const electLeaders = defineApi({
   key: 43,
   name: "ElectLeaders",

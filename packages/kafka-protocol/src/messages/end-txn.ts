@@ -1,9 +1,7 @@
 import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, type ResponseOf } from "../api.ts";
 import { bool, int16, int32, int64, string } from "../schema/field.ts";
 
-/**
- * Commits or aborts a transaction. From version 5 on it also answers with the epoch to go on with (KIP-890).
- */
+/** Commits or aborts a transaction. From version 5, the response carries the next producer epoch (KIP-890). */
 export const endTxn = defineApi({
   key: 26,
   name: "EndTxn",

@@ -1,9 +1,7 @@
 import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, type ResponseOf } from "../api.ts";
 import { bytes, int16, int32, int64 } from "../schema/field.ts";
 
-/**
- * Lets a delegation token end sooner, or at once (KIP-48).
- */
+/** Shortens the lifetime of a delegation token, or expires it immediately (KIP-48). */
 export const expireDelegationToken = defineApi({
   key: 40,
   name: "ExpireDelegationToken",

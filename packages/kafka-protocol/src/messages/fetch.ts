@@ -4,9 +4,10 @@ import { array, INT64_MAX, int8, int16, int32, int64, records, string, struct, u
 /**
  * Reads record batches from partitions, waiting until there are enough of them. Consumers and followers share it.
  *
- * Version 7 brings sessions (KIP-227), 9 leader epochs (KIP-320), 10 zstd, 11 reading from the closest replica (KIP-392),
- * 12 truncation on fetch (KIP-595), 13 topic ids (KIP-516), 15 `replicaState` in place of `replicaId` (KIP-903), 16 the new
- * leader's endpoint (KIP-951), 17 directory ids (KIP-853), 18 the follower's high watermark (KIP-1166).
+ * Version 7 brings sessions (KIP-227), 9 leader epochs (KIP-320), 10 zstd, 11 reading from the closest replica
+ * (KIP-392), 12 truncation on fetch (KIP-595), 13 topic ids (KIP-516), 15 `replicaState` in place of `replicaId`
+ * (KIP-903), 16 the new leader's endpoint (KIP-951), 17 directory ids (KIP-853), 18 the follower's high watermark
+ * (KIP-1166).
  */
 export const fetch = defineApi({
   key: 1,

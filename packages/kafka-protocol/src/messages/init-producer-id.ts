@@ -1,9 +1,7 @@
 import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, type ResponseOf } from "../api.ts";
 import { int16, int32, int64, string } from "../schema/field.ts";
 
-/**
- * Gives a producer its id and epoch, and fences its predecessor where it is transactional (KIP-98, KIP-360).
- */
+/** Assigns a producer id and epoch. For a transactional producer, also fences its predecessor (KIP-98, KIP-360). */
 export const initProducerId = defineApi({
   key: 22,
   name: "InitProducerId",

@@ -2,10 +2,10 @@ import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, t
 import { array, bool, bytes, int16, int32, string } from "../schema/field.ts";
 
 /**
- * Enters a group's rebalance, and returns when it has gathered its members. Only the leader's answer lists them.
+ * Joins a group's rebalance and returns once all members have joined. Only the leader's response lists the members.
  *
- * From version 4 on a new member is first sent away with an id of its own (KIP-394). Versions 0 and 1 remain for old
- * librdkafka (KAFKA-19444).
+ * From version 4, a new member first receives a member id and must rejoin with it (KIP-394). Versions 0 and 1 remain
+ * for old librdkafka (KAFKA-19444).
  */
 export const joinGroup = defineApi({
   key: 11,

@@ -1,9 +1,7 @@
 import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, type ResponseOf } from "../api.ts";
 import { array, int16, int32, string } from "../schema/field.ts";
 
-/**
- * The moves of replicas that are under way (KIP-455).
- */
+/** Lists the partition reassignments in progress (KIP-455). */
 export const listPartitionReassignments = defineApi({
   key: 46,
   name: "ListPartitionReassignments",

@@ -2,10 +2,10 @@ import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, t
 import { array, bool, int16, int32, string, uuid } from "../schema/field.ts";
 
 /**
- * The cluster as a client sees it: brokers, controller, topics, partitions and their leaders.
+ * Describes the cluster to a client: brokers, controller, topics, partitions and their leaders.
  *
- * No topics means all of them in version 0 (empty list) and from 1 on (null); an empty list means none from 1 on. Topic ids
- * are answered from version 10 and may be asked by from 12 on (KIP-516).
+ * To request all topics, send an empty list in version 0 and null from version 1, in which an empty list means no
+ * topics. Responses carry topic ids from version 10, and requests may use them from version 12 (KIP-516).
  */
 export const metadata = defineApi({
   key: 3,

@@ -2,8 +2,8 @@ import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, t
 import { array, int16, int32, int64, string, uuid } from "../schema/field.ts";
 
 /**
- * Stores a group's offsets. From version 9 on, groups of the consumer protocol commit with their member epoch (KIP-848);
- * version 10 has topic ids.
+ * Stores a group's offsets. From version 9 on, groups of the consumer protocol commit with their member epoch
+ * (KIP-848); version 10 has topic ids.
  */
 export const offsetCommit = defineApi({
   key: 8,

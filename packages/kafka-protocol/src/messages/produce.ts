@@ -4,8 +4,9 @@ import { array, int16, int32, int64, records, string, struct, uuid } from "../sc
 /**
  * Appends record batches to partitions. From version 3 on, each partition carries exactly one magic 2 batch.
  *
- * Version 7 allows zstd. Version 8 reports errors per record (KIP-467). Version 10 names the new leader (KIP-951). Version
- * 12 adds partitions to a transaction implicitly (KIP-890). Version 13 has topic ids instead of names (KIP-516).
+ * Version 7 allows zstd. Version 8 reports errors per record (KIP-467). Version 10 names the new leader (KIP-951).
+ * Version 12 adds partitions to a transaction implicitly (KIP-890). Version 13 has topic ids instead of names
+ * (KIP-516).
  */
 export const produce = defineApi({
   key: 0,

@@ -1,9 +1,7 @@
 import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, type ResponseOf } from "../api.ts";
 import { bytes, int16, int32, int64 } from "../schema/field.ts";
 
-/**
- * Lets a delegation token last longer (KIP-48).
- */
+/** Extends the lifetime of a delegation token (KIP-48). */
 export const renewDelegationToken = defineApi({
   key: 39,
   name: "RenewDelegationToken",

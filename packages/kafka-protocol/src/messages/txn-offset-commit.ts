@@ -2,7 +2,8 @@ import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, t
 import { array, int16, int32, int64, string, uuid } from "../schema/field.ts";
 
 /**
- * Stores a group's offsets as part of a transaction. Version 5 enters the group implicitly (KIP-890). Version 6 has topic ids (KIP-1319).
+ * Stores a group's offsets as part of a transaction. Version 5 adds the group to the transaction implicitly (KIP-890).
+ * Version 6 has topic ids (KIP-1319).
  */
 export const txnOffsetCommit = defineApi({
   key: 28,

@@ -1,9 +1,7 @@
 import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, type ResponseOf } from "../api.ts";
 import { int16, int32, string } from "../schema/field.ts";
 
-/**
- * Removes a broker from the cluster for good.
- */
+/** Permanently removes a broker from the cluster. */
 export const unregisterBroker = defineApi({
   key: 64,
   name: "UnregisterBroker",

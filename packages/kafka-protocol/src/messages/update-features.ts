@@ -1,9 +1,7 @@
 import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, type ResponseOf } from "../api.ts";
 import { array, bool, int8, int16, int32, string } from "../schema/field.ts";
 
-/**
- * Moves cluster features to other levels (KIP-584).
- */
+/** Changes the version levels of cluster features (KIP-584). */
 export const updateFeatures = defineApi({
   key: 57,
   name: "UpdateFeatures",

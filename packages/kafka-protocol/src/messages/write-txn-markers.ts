@@ -1,9 +1,7 @@
 import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, type ResponseOf } from "../api.ts";
 import { array, bool, int8, int16, int32, int64, string } from "../schema/field.ts";
 
-/**
- * Has partition leaders write the commit or abort markers of transactions. Brokers ask it of each other.
- */
+/** Asks partition leaders to write transaction commit or abort markers. Sent between brokers. */
 export const writeTxnMarkers = defineApi({
   key: 27,
   name: "WriteTxnMarkers",

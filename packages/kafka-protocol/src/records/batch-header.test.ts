@@ -46,14 +46,14 @@ describe("readBatchHeader", () => {
     expect(headerOf(batch).sizeBytes).toBe(batch.length);
   });
 
-  test("knows an old record format from its magic, however short it is", () => {
+  test("detects an old record format by its magic, however short the input", () => {
     const batch = someBatch();
     batch[16] = 1;
     expect(readBatchHeader(batch)).toEqual({ ok: false, problem: "UNSUPPORTED_MAGIC" });
     expect(readBatchHeader(batch.subarray(0, 17))).toEqual({ ok: false, problem: "UNSUPPORTED_MAGIC" });
   });
 
-  test("refuses a length that is shorter than the header", () => {
+  test("rejects a length that is shorter than the header", () => {
     for (const length of [48, 0, -1, -(2 ** 31)]) {
       const batch = someBatch();
       new DataView(batch.buffer).setInt32(8, length);
@@ -76,7 +76,7 @@ describe("readBatchHeader", () => {
 });
 
 describe("verifyBatchCrc", () => {
-  test("notices every bit of what the CRC covers, and of the CRC", () => {
+  test("detects a flip of any bit in the CRC or in the bytes that it covers", () => {
     const batch = someBatch();
     expect(verifyBatchCrc(batch)).toBe(true);
     for (let bit = 17 * 8; bit < batch.length * 8; bit++) {
@@ -86,12 +86,12 @@ describe("verifyBatchCrc", () => {
     }
   });
 
-  test("a batch that is cut off is not whole", () => {
+  test("fails for a truncated batch", () => {
     const batch = someBatch();
     expect(verifyBatchCrc(batch.subarray(0, -1))).toBe(false);
   });
 
-  test("looks at one batch among others", () => {
+  test("verifies one batch among several", () => {
     const batch = someBatch();
     const log = Uint8Array.of(...batch, ...batch, 1, 2, 3);
     log[batch.length - 1]! ^= 1;
@@ -115,7 +115,7 @@ describe("stamping in place", () => {
     );
   });
 
-  test("the time of the append changes attributes, the last timestamp and the CRC", () => {
+  test("the log append time changes the attributes, the max timestamp and the CRC", () => {
     const before = someBatch();
     const after = before.slice();
     stampLogAppendTime(after, 0, 1_700_000_000_000);
@@ -127,7 +127,7 @@ describe("stamping in place", () => {
     expect(decodeRecords(after).map((record) => record.timestamp)).toEqual([1_700_000_000_000, 1_700_000_000_000]);
   });
 
-  test("timestamps are stamped with a CRC that is right, whatever they are", () => {
+  test("stamping any timestamps leaves a valid CRC", () => {
     const timestamp = fc.oneof(fc.integer({ min: -1 }), fc.constantFrom(2 ** 62 + 2048, 2 ** 63, -(2 ** 63), -5));
     fc.assert(
       fc.property(timestamp, fc.boolean(), fc.nat(9000), (maxTimestamp, logAppendTime, valueBytes) => {
@@ -143,12 +143,12 @@ describe("stamping in place", () => {
     );
   });
 
-  test("numbers that do not fit are refused", () => {
+  test("out-of-range numbers are rejected", () => {
     const batch = someBatch();
-    const refused = expect.objectContaining({ name: "ProtocolError", code: "OUT_OF_RANGE" });
-    for (const value of [Number.NaN, 1.5, 2 ** 60]) expect(() => stampBaseOffset(batch, 0, value)).toThrow(refused);
+    const rejected = expect.objectContaining({ name: "ProtocolError", code: "OUT_OF_RANGE" });
+    for (const value of [Number.NaN, 1.5, 2 ** 60]) expect(() => stampBaseOffset(batch, 0, value)).toThrow(rejected);
     for (const value of [Number.NaN, 1.5, 2 ** 40]) {
-      expect(() => stampPartitionLeaderEpoch(batch, 0, value)).toThrow(refused);
+      expect(() => stampPartitionLeaderEpoch(batch, 0, value)).toThrow(rejected);
     }
     expect(verifyBatchCrc(batch)).toBe(true);
     expect(headerOf(batch)).toEqual(headerOf(someBatch()));
@@ -165,7 +165,7 @@ test("the CRC of all bytes of a batch follows from its header", () => {
 });
 
 describe("attributes", () => {
-  test("each means one thing", () => {
+  test("each attribute is independent of the others", () => {
     const flags = { logAppendTime: false, transactional: false, control: false, deleteHorizon: false };
     const none = { codec: "none", ...flags } as const;
     expect(batchAttributes(none)).toBe(0);
@@ -177,7 +177,7 @@ describe("attributes", () => {
     expect([0, 8, 16, 32, 64].map(hasDeleteHorizon)).toEqual([false, false, false, false, true]);
   });
 
-  test("codecs have Kafka's numbers, and three of them no meaning", () => {
+  test("codecs use Kafka's ids, and three ids are undefined", () => {
     const names = [0, 1, 2, 3, 4, 5, 6, 7].map(batchCompression);
     expect(names).toEqual(["none", "gzip", "snappy", "lz4", "zstd", null, null, null]);
   });

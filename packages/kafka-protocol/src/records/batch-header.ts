@@ -1,8 +1,8 @@
 /**
- * The header of a record batch of magic 2 (KIP-98), read and changed in place, without looking at the records.
+ * Reads and modifies the header of a magic 2 record batch (KIP-98) in place, without parsing the records.
  *
- * The CRC covers everything from the attributes on; base offset, batch length and partition leader epoch lie before
- * it, so that a broker can stamp them without computing it anew.
+ * The CRC covers everything from the attributes onward. Base offset, batch length and partition leader epoch precede
+ * it, so a broker can set them without recomputing the CRC.
  */
 import { crc32c, crc32cConcat } from "@chronik/crc32c";
 import { ProtocolError } from "../error.ts";
@@ -11,7 +11,7 @@ import { type CompressionCodec, compressionCodecs } from "./compression.ts";
 /** Bytes from the start of a batch to its first record. */
 export const BATCH_HEADER_BYTES = 61;
 
-/** The batch length on the wire counts what comes after it. */
+/** End of the batch length field, which counts only the bytes after it. */
 export const BATCH_LENGTH_END = 12;
 
 /** The only record format that Kafka 4 still writes. */
@@ -37,10 +37,10 @@ const ATTRIBUTE_DELETE_HORIZON = 0x40;
 
 const TWO_POW_32 = 0x1_0000_0000;
 
-/** To derive a CRC takes as long as to compute it of so many bytes. */
+/** Batch size above which deriving the CRC is faster than recomputing it. */
 const DERIVED_CRC_BYTES_MIN = 4096;
 
-/** A batch's header, field by field as on the wire, and its size. Nothing in it has been checked but magic and length. */
+/** The fields of a batch header in wire order, plus the batch size. Only magic and length have been validated. */
 export interface BatchHeader {
   readonly baseOffset: number;
   /** Bytes after the first twelve. */
@@ -52,7 +52,7 @@ export interface BatchHeader {
   readonly attributes: number;
   /** The last offset is `baseOffset` + this. */
   readonly lastOffsetDelta: number;
-  /** Milliseconds since the Unix epoch; −1 where there is none. With a delete horizon set, it is that. */
+  /** Milliseconds since the Unix epoch, or −1 if absent. Holds the delete horizon if that attribute is set. */
   readonly baseTimestamp: number;
   readonly maxTimestamp: number;
   readonly producerId: number;
@@ -63,7 +63,7 @@ export interface BatchHeader {
   readonly sizeBytes: number;
 }
 
-/** Why there is no header. */
+/** The reason why a header could not be read. */
 export type BatchHeaderProblem =
   /** The bytes end before the header does. */
   | "TRUNCATED"
@@ -76,7 +76,7 @@ export type BatchHeaderResult =
   | { readonly ok: true; readonly header: BatchHeader }
   | { readonly ok: false; readonly problem: BatchHeaderProblem };
 
-/** The header of the batch at `position`. The batch may reach beyond the end of `bytes`. Never throws. */
+/** Reads the header of the batch at `position`. The batch may extend beyond the end of `bytes`. Never throws. */
 export function readBatchHeader(bytes: Uint8Array, position = 0): BatchHeaderResult {
   const available = bytes.length - position;
   if (available <= OFFSET_MAGIC) return TRUNCATED;
@@ -106,7 +106,7 @@ export function readBatchHeader(bytes: Uint8Array, position = 0): BatchHeaderRes
   };
 }
 
-/** Whether a whole, undamaged batch of magic 2 starts at `position`. Never throws. */
+/** Returns whether a complete magic 2 batch with a valid CRC starts at `position`. Never throws. */
 export function verifyBatchCrc(bytes: Uint8Array, position = 0): boolean {
   const result = readBatchHeader(bytes, position);
   if (!result.ok || result.header.sizeBytes > bytes.length - position) return false;
@@ -114,28 +114,29 @@ export function verifyBatchCrc(bytes: Uint8Array, position = 0): boolean {
 }
 
 /**
- * The CRC-32C of all bytes of a batch, its first ones included, without a look at its records: it follows from the one in the header, which must be right.
+ * Returns the CRC-32C of an entire batch, including the fields that the header's CRC does not cover. The result is
+ * derived from the header's CRC, which must be valid, so the records are not read.
  *
- * @param batch One whole batch.
+ * @param batch Exactly one batch.
  */
 export function crcOfWholeBatch(batch: Uint8Array): number {
   const uncovered = crc32c(batch.subarray(0, OFFSET_ATTRIBUTES));
   return crc32cConcat(uncovered, int32At(batch, OFFSET_CRC) >>> 0, batch.length - OFFSET_ATTRIBUTES);
 }
 
-/** Sets the base offset of the batch at `position`: its records' offsets move with it. The CRC stays right. */
+/** Sets the base offset of the batch at `position`, which shifts the offsets of its records. The CRC stays valid. */
 export function stampBaseOffset(bytes: Uint8Array, position: number, baseOffset: number): void {
   setInt64At(bytes, position, baseOffset);
 }
 
-/** Sets the epoch of the leader that appends the batch at `position`. The CRC stays right. */
+/** Sets the partition leader epoch of the batch at `position`. The CRC stays valid. */
 export function stampPartitionLeaderEpoch(bytes: Uint8Array, position: number, leaderEpoch: number): void {
   setInt32At(bytes, position + OFFSET_LEADER_EPOCH, leaderEpoch);
 }
 
 /**
- * Gives all records of the whole batch at `position` the time of their append, and computes the CRC anew.
- * The caller has read the header and checked that the batch is whole.
+ * Sets the log append time of the batch at `position` and recomputes the CRC. The caller must have checked that the
+ * batch is complete.
  */
 export function stampLogAppendTime(bytes: Uint8Array, position: number, timestampMs: number): void {
   const attributes = int16At(bytes, position + OFFSET_ATTRIBUTES) | ATTRIBUTE_LOG_APPEND_TIME;
@@ -146,8 +147,9 @@ export function stampLogAppendTime(bytes: Uint8Array, position: number, timestam
 }
 
 /**
- * Says in the header of the whole batch at `position` what its records' timestamps are: the producer's, of which `maxTimestamp` is the latest, or,
- * with `logAppendTime`, all the same. The CRC must be right before, and is right after: that of a large batch is derived, without a look at the records.
+ * Sets the timestamp type and the max timestamp of the complete batch at `position`. With `logAppendTime`,
+ * `maxTimestamp` applies to all records; otherwise it is the latest producer timestamp. The CRC must be valid before
+ * the call and is valid afterwards. For a large batch it is derived without reading the records.
  */
 export function stampTimestamps(
   bytes: Uint8Array,
@@ -163,7 +165,7 @@ export function stampTimestamps(
   const changed = bytes.subarray(attributesAt, timestampAt + 8);
   const restBytes = sizeBytes - (timestampAt + 8 - position);
   const isDerived = sizeBytes >= DERIVED_CRC_BYTES_MIN;
-  // Taking away what the changed part adds to the CRC is the same as adding it: both are XOR.
+  // XOR is its own inverse, so concatenating the changed part again removes its contribution to the CRC.
   const rest = isDerived ? crc32cConcat(crc32c(changed), int32At(bytes, position + OFFSET_CRC) >>> 0, restBytes) : 0;
   bytes[attributesAt] = attributes >> 8;
   bytes[attributesAt + 1] = attributes;
@@ -177,12 +179,12 @@ export function stampCrc(bytes: Uint8Array, position: number, sizeBytes: number)
   setInt32At(bytes, position + OFFSET_CRC, computeCrc(bytes, position, sizeBytes));
 }
 
-/** How the batch is compressed; null where Kafka does not define the number. */
+/** Returns the batch's compression codec, or null if Kafka does not define the codec id. */
 export function batchCompression(attributes: number): CompressionCodec | null {
   return compressionCodecs[attributes & ATTRIBUTE_CODEC] ?? null;
 }
 
-/** Whether `maxTimestamp` is the time of the append, and every record's; otherwise records carry their producer's. */
+/** Returns whether the timestamp type is LogAppendTime, in which case `maxTimestamp` applies to every record. */
 export function isLogAppendTime(attributes: number): boolean {
   return (attributes & ATTRIBUTE_LOG_APPEND_TIME) !== 0;
 }
@@ -201,7 +203,7 @@ export function hasDeleteHorizon(attributes: number): boolean {
   return (attributes & ATTRIBUTE_DELETE_HORIZON) !== 0;
 }
 
-/** What {@link batchAttributes} puts together. */
+/** The input of {@link batchAttributes}. */
 export interface BatchAttributes {
   readonly codec: CompressionCodec;
   readonly logAppendTime: boolean;
@@ -228,7 +230,7 @@ function computeCrc(bytes: Uint8Array, position: number, sizeBytes: number): num
   return crc32c(bytes.subarray(position + OFFSET_ATTRIBUTES, position + sizeBytes));
 }
 
-// By single bytes rather than through a DataView, which would have to be made for each batch.
+// Reads single bytes to avoid allocating a DataView per batch.
 function int16At(bytes: Uint8Array, at: number): number {
   return ((bytes[at]! << 24) >> 16) | bytes[at + 1]!;
 }
@@ -242,14 +244,15 @@ function int64At(bytes: Uint8Array, at: number): number {
 }
 
 function setInt32At(bytes: Uint8Array, at: number, value: number): void {
-  if ((value | 0) !== value && value >>> 0 !== value) throw new ProtocolError("OUT_OF_RANGE", `${value} is no int32`);
+  if ((value | 0) !== value && value >>> 0 !== value)
+    throw new ProtocolError("OUT_OF_RANGE", `${value} is not an int32`);
   bytes[at] = value >>> 24;
   bytes[at + 1] = value >>> 16;
   bytes[at + 2] = value >>> 8;
   bytes[at + 3] = value;
 }
 
-/** Timestamps are whatever clients make up: any int64, as the nearest double, of which 2^63 stands for the largest. */
+/** Clients may send any int64 as a timestamp. It is held as the nearest double, so 2^63 represents the largest. */
 function setTimestampAt(bytes: Uint8Array, at: number, value: number): void {
   const isLargest = value >= 2 ** 63;
   const high = Math.floor(value / TWO_POW_32);
@@ -258,7 +261,7 @@ function setTimestampAt(bytes: Uint8Array, at: number, value: number): void {
 }
 
 function setInt64At(bytes: Uint8Array, at: number, value: number): void {
-  if (!Number.isSafeInteger(value)) throw new ProtocolError("OUT_OF_RANGE", `${value} is no safe integer`);
+  if (!Number.isSafeInteger(value)) throw new ProtocolError("OUT_OF_RANGE", `${value} is not a safe integer`);
   const high = Math.floor(value / TWO_POW_32);
   setInt32At(bytes, at, high);
   setInt32At(bytes, at + 4, value - high * TWO_POW_32);

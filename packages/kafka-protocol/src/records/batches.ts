@@ -1,18 +1,18 @@
 import { ProtocolError } from "../error.ts";
 import { type BatchHeader, readBatchHeader } from "./batch-header.ts";
 
-/** A batch and where it is. */
+/** A batch header and the position of the batch. */
 export interface LocatedBatch {
   readonly header: BatchHeader;
-  /** Where the batch starts in the bytes that were walked; it takes `header.sizeBytes`. */
+  /** Start of the batch in the input. The batch is `header.sizeBytes` long. */
   readonly position: number;
 }
 
 /**
- * The whole batches in `bytes`, one after the other. A batch that is cut off by the end is left out, as at the end of
- * a fetch it may be.
+ * Iterates over the complete batches in `bytes`. A truncated last batch, which a fetch response may contain, is
+ * skipped.
  *
- * @throws ProtocolError INVALID_BATCH where something other than a batch of magic 2 begins.
+ * @throws ProtocolError INVALID_BATCH on anything other than a magic 2 batch.
  */
 export function* readBatches(bytes: Uint8Array, position = 0): Generator<LocatedBatch, void, undefined> {
   while (position < bytes.length) {

@@ -34,7 +34,7 @@ const record: fc.Arbitrary<RecordInput> = fc.record({
 });
 
 describe("checkRecords", () => {
-  it("finds the latest timestamp of whatever can be encoded", () => {
+  it("finds the max timestamp of any encodable batch", () => {
     fc.assert(
       fc.property(fc.array(record, { minLength: 1, maxLength: 20 }), (records) => {
         const maxTimestamp = Math.max(...records.map(({ timestamp }) => timestamp));
@@ -43,12 +43,12 @@ describe("checkRecords", () => {
     );
   });
 
-  it("takes batches of many records, whose numbers grow longer", () => {
+  it("accepts batches with enough records to need multi-byte varints", () => {
     const records = Array.from({ length: 70_000 }, (_, index) => ({ timestamp: index, key: null, value: null }));
     expect(check(encodeBatch({ records }))).toEqual({ ok: true, maxTimestamp: 69_999 });
   });
 
-  it("says the same where it goes on a little at a time", () => {
+  it("gives the same result when run incrementally", () => {
     fc.assert(
       fc.property(
         fc.array(record, { minLength: 1, maxLength: 30 }),
@@ -70,22 +70,22 @@ describe("checkRecords", () => {
     );
   });
 
-  it("names the first thousand of the records that break a rule, and says how many there are", () => {
+  it("lists the first 1,000 invalid records and counts all of them", () => {
     const records = Array.from({ length: 5000 }, () => ({ timestamp: 1, key: null, value: null }));
     const report = check(encodeBatch({ records }), { ...ANY, keysNeeded: true });
     expect(report).toMatchObject({ kind: "faults", count: 5000 });
     expect(!report.ok && report.kind === "faults" && report.faults).toHaveLength(1000);
   });
 
-  it("refuses a record with more headers than can be looked at in one go", () => {
+  it("rejects a record with too many headers", () => {
     const headers = Array.from({ length: 100_001 }, () => ({ key: "", value: null }));
-    const message = "it has 100001 headers, and may have 100000";
+    const message = "it has 100001 headers, but the limit is 100000";
     expect(check(encodeBatch({ records: [{ timestamp: 1, key: null, value: null, headers }] }))).toMatchObject({
       message,
     });
   });
 
-  it("passes exactly what can be decoded and is numbered in order, whatever is done to the bytes", () => {
+  it("accepts mutated bytes exactly if they decode and have consecutive offsets", () => {
     const changes = fc.array(fc.tuple(fc.nat(), fc.oneof(fc.nat(255), fc.constantFrom(0, 1, 2, 127, 128))), {
       maxLength: 3,
     });
@@ -99,16 +99,16 @@ describe("checkRecords", () => {
         const batch = whole.subarray(0, whole.length - cut);
         new DataView(batch.buffer).setInt32(8, batch.length - 12);
         const found = decoded(batch);
-        const isSound = found?.every(({ offset }, index) => offset === index) ?? false;
-        if (isSound) passed++;
-        expect(check(batch).ok).toBe(isSound);
+        const isValid = found?.every(({ offset }, index) => offset === index) ?? false;
+        if (isValid) passed++;
+        expect(check(batch).ok).toBe(isValid);
       }),
       { numRuns: runs(3000) },
     );
     expect(passed).toBeGreaterThan(100);
   });
 
-  it("says which records break a rule, and what is wrong with them", () => {
+  it("reports which records violate a rule, and why", () => {
     const records = [500, 1500, -1, 2500].map((timestamp) => ({ timestamp, key: null, value: null }));
     const batch = encodeBatch({ records });
     expect(check(batch, { ...ANY, timestampMin: 1000, timestampMax: 2000 })).toEqual({
@@ -116,8 +116,8 @@ describe("checkRecords", () => {
       kind: "faults",
       count: 2,
       faults: [
-        { index: 0, kind: "timestamp", message: "timestamp 500 is out of range: it may be 1000 at least" },
-        { index: 3, kind: "timestamp", message: "timestamp 2500 is out of range: it may be 2000 at most" },
+        { index: 0, kind: "timestamp", message: "timestamp 500 is out of range: it must be at least 1000" },
+        { index: 3, kind: "timestamp", message: "timestamp 2500 is out of range: it must be at most 2000" },
       ],
     });
     const keyed = encodeBatch({ records: [{ timestamp: 1, key: Uint8Array.of(1), value: null }, ...records] });
@@ -125,7 +125,7 @@ describe("checkRecords", () => {
     expect(report).toMatchObject({ kind: "faults", faults: [1, 2, 3, 4].map((index) => ({ index, kind: "key" })) });
   });
 
-  it("reads timestamps that no clock shows, and refuses them by the rules only", () => {
+  it("reads extreme timestamps and rejects them only if the rules require it", () => {
     const batch = encodeBatch({ records: [{ timestamp: 1_766_000_000_000_000_000, key: null, value: null }] });
     expect(check(batch)).toEqual({ ok: true, maxTimestamp: 1_766_000_000_000_000_000 });
     expect(check(batch, { ...ANY, timestampMax: 2 ** 45 })).toMatchObject({ kind: "faults" });
@@ -152,13 +152,13 @@ describe("checkBatchRecords", () => {
     expect(checkBatchRecords(compressed, read.header, ANY, decompression)).toEqual({ ok: true, maxTimestamp: 7 });
   });
 
-  it("says why that failed", () => {
+  it("reports why decompression failed", () => {
     const decompression = { with: { decompress: reversed }, bytesMax: 10 };
     const report = checkBatchRecords(compressed, read.header, ANY, decompression);
-    expect(report).toEqual({ ok: false, kind: "tooLarge", message: "the records take more than 10 bytes" });
-    const damaged = compressed.slice();
-    damaged[BATCH_HEADER_BYTES] = 255;
-    expect(checkBatchRecords(damaged, read.header, ANY, { ...decompression, bytesMax: 1000 })).toEqual({
+    expect(report).toEqual({ ok: false, kind: "tooLarge", message: "the decompressed records exceed 10 bytes" });
+    const corrupted = compressed.slice();
+    corrupted[BATCH_HEADER_BYTES] = 255;
+    expect(checkBatchRecords(corrupted, read.header, ANY, { ...decompression, bytesMax: 1000 })).toEqual({
       ok: false,
       kind: "broken",
       index: -1,
@@ -166,7 +166,7 @@ describe("checkBatchRecords", () => {
     });
   });
 
-  it("refuses LZ4 frames whose blocks depend on each other", () => {
+  it("rejects LZ4 frames whose blocks depend on each other", () => {
     const decompression = { with: { decompress: reversed }, bytesMax: 1000 };
     const frame = (flags: number) => {
       const batch = compressed.slice();

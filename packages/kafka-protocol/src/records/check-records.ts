@@ -1,6 +1,6 @@
 /**
- * What a broker asks of the records of a batch before it takes them. One pass over their headers: keys and values are passed over, and
- * nothing is allocated for a record that is in order.
+ * Validates the records of a produced batch before the broker appends it. It makes one pass over the record framing,
+ * skips keys and values, and allocates nothing for a valid record.
  */
 import { BATCH_HEADER_BYTES, type BatchHeader, batchCompression, NO_TIMESTAMP } from "./batch-header.ts";
 import type { Decompression } from "./compression.ts";
@@ -8,52 +8,52 @@ import { decompressPayload } from "./record.ts";
 
 const LZ4_FLAGS_AT = 4;
 const LZ4_INDEPENDENT_BLOCKS = 0x20;
-/** So many records of a batch are named with what is wrong with them: more than a million may be in one. */
+/** Maximum number of invalid records reported per batch. A batch can hold more than a million. */
 const FAULTS_MAX = 1000;
 /** Kafka sets no limit. This one bounds how long it takes to check one record. */
 const HEADERS_MAX = 100_000;
 
 export interface RecordRules {
-  /** The earliest timestamp that a record may have, in milliseconds since the Unix epoch; −∞ for any. */
+  /** The earliest allowed timestamp in milliseconds since the Unix epoch, or −∞ for no limit. */
   readonly timestampMin: number;
-  /** The latest; ∞ for any. */
+  /** The latest allowed timestamp, or ∞ for no limit. */
   readonly timestampMax: number;
   /** Whether every record needs a key. */
   readonly keysNeeded: boolean;
 }
 
-/** A record that breaks a rule, by its place in the batch. */
+/** A record that violates a rule, identified by its index in the batch. */
 export interface RecordFault {
   readonly index: number;
   readonly kind: "timestamp" | "key";
   readonly message: string;
 }
 
-/** Can be sent to another thread. */
+/** The result of validation. It is plain data, so it can be posted to another thread. */
 export type RecordsReport =
   | {
       readonly ok: true;
-      /** The latest timestamp of all records; −1 where none has one. */
+      /** The max timestamp of the records, or −1 if none has a timestamp. */
       readonly maxTimestamp: number;
     }
-  /** The bytes are not the records that the header announces. `index`: where that was noticed; −1 where it is not about one of them. */
+  /** The records are malformed or do not match the header. `index` is the offending record, or −1 if there is none. */
   | { readonly ok: false; readonly kind: "broken"; readonly index: number; readonly message: string }
-  /** The records take more than they may when they are decompressed. */
+  /** The decompressed records exceed the size limit. */
   | { readonly ok: false; readonly kind: "tooLarge"; readonly message: string }
-  /** They are, and some of them break a rule: `count` in all, of which the first 1,000 are listed. */
+  /** The records are well-formed, but `count` of them violate a rule. The first 1,000 are listed. */
   | { readonly ok: false; readonly kind: "faults"; readonly faults: readonly RecordFault[]; readonly count: number };
 
-/** What checking the records of a compressed batch needs. */
+/** Options for validating a compressed batch. */
 export interface RecordsDecompression {
   readonly with: Decompression;
-  /** What its records may take. */
+  /** Maximum size of the decompressed records. */
   readonly bytesMax: number;
 }
 
 /**
- * Checks the records of one whole batch, whose header was read. What this passes {@link decodeRecords} decodes. Never throws.
+ * Validates the records of one complete batch. {@link decodeRecords} can decode any batch that passes. Never throws.
  *
- * @param batch Starts with the batch.
+ * @param batch Bytes that start with the batch.
  */
 export function checkBatchRecords(
   batch: Uint8Array,
@@ -73,14 +73,18 @@ export function checkBatchRecords(
   } catch (error) {
     const { message, cause } = error as Error;
     if (cause instanceof RangeError) {
-      return { ok: false, kind: "tooLarge", message: `the records take more than ${decompression.bytesMax} bytes` };
+      return {
+        ok: false,
+        kind: "tooLarge",
+        message: `the decompressed records exceed ${decompression.bytesMax} bytes`,
+      };
     }
     const reason = cause instanceof Error ? `: ${cause.message}` : "";
     return broken(-1, `the compressed records cannot be read, ${message}${reason}`);
   }
 }
 
-/** The same for records that are not compressed, or no more. */
+/** Like {@link checkBatchRecords}, for an uncompressed or already decompressed payload. */
 export function checkRecords(
   payload: Uint8Array,
   header: Pick<BatchHeader, "recordsCount" | "baseTimestamp">,
@@ -89,27 +93,27 @@ export function checkRecords(
   return checkFrom(payload, header, rules, null, 0)!;
 }
 
-/** The same a little at a time: a batch may hold millions of records. */
+/** Validates a batch incrementally, because a batch can hold millions of records. */
 export class RecordsCheck {
   readonly #payload: Uint8Array;
   readonly #header: Pick<BatchHeader, "recordsCount" | "baseTimestamp">;
   readonly #rules: RecordRules;
   readonly #progress: Progress = { index: 0, at: 0, maxTimestamp: NO_TIMESTAMP, faults: null, faultCount: 0 };
 
-  /** @param batch Starts with the batch, which is not compressed. */
+  /** @param batch Bytes that start with an uncompressed batch. */
   constructor(batch: Uint8Array, header: BatchHeader, rules: RecordRules) {
     this.#payload = batch.subarray(BATCH_HEADER_BYTES, header.sizeBytes);
     this.#header = header;
     this.#rules = rules;
   }
 
-  /** Checks about so many more records, where one with headers counts for as many. Null where there are others to check. */
+  /** Validates about `count` more records; each record header counts as one more. Returns null if records remain. */
   next(count: number): RecordsReport | null {
     return checkFrom(this.#payload, this.#header, this.#rules, this.#progress, count);
   }
 }
 
-/** Up to where records are checked, and what was found. */
+/** The position and findings of an incremental validation. */
 interface Progress {
   index: number;
   at: number;
@@ -119,8 +123,9 @@ interface Progress {
 }
 
 /**
- * Checks `count` records from where `progress` is, or all where that is null. Those of the ordinary kind, whose numbers take two bytes at most and which have
- * no headers, are read in place: that is three times as fast as {@link readRecord}, to which all others go.
+ * Validates `count` records starting at `progress`, or all records if `progress` is null. Typical records, with short
+ * varints and no headers, are parsed inline, which is three times as fast as {@link readRecord}. All others fall back
+ * to it.
  */
 function checkFrom(
   payload: Uint8Array,
@@ -143,7 +148,8 @@ function checkFrom(
   }
   for (; index < end; index++) {
     const start = at;
-    // From 0x80 on: a number goes on, or is negative and should not be. What lies beyond the end reads as undefined, and counts as 0.
+    // 0x80 or more means that a varint is too long for the fast path or is unexpectedly negative. Bytes beyond the end
+    // read as undefined and count as 0.
     let unusual = 0;
     let coded = payload[at++]!;
     if (coded >= 0x80) {
@@ -152,7 +158,7 @@ function checkFrom(
     }
     const recordEnd = at + (coded >>> 1);
     unusual |= (coded & 1) << 7;
-    at++; // Its attributes: none are defined.
+    at++; // Skip the record attributes; none are defined.
     coded = payload[at++]!;
     if (coded >= 0x80) {
       unusual |= payload[at]!;
@@ -206,53 +212,56 @@ function checkFrom(
     Object.assign(progress, { index, at, maxTimestamp, faults, faultCount });
     return null;
   }
-  if (at !== payload.length) return broken(-1, "more bytes follow on the last record");
+  if (at !== payload.length) return broken(-1, "unexpected bytes after the last record");
   return faults === null ? { ok: true, maxTimestamp } : { ok: false, kind: "faults", faults, count: faultCount };
 }
 
-/** What {@link readRecord} found. One for all, since it is needed for the next line only. */
+/** Output of {@link readRecord}. One shared object suffices, because the caller consumes it immediately. */
 const read = { timestampDelta: 0, hasKey: false, headerCount: 0 };
 
-/** Reads any record, up to `next`. Returns what is wrong with it; null where that is nothing. */
+/** Parses any record and leaves `next` at its end. Returns a description of the problem, or null if it is valid. */
 function readRecord(payload: Uint8Array, at: number, index: number): string | null {
   const recordBytes = varint(payload, at);
   const recordEnd = next + recordBytes;
-  if (recordBytes <= 0 || recordEnd > payload.length) return "its length goes beyond the batch";
+  if (recordBytes <= 0 || recordEnd > payload.length) return "its length exceeds the batch";
   read.timestampDelta = varlong(payload, next + 1);
   const offsetDelta = varint(payload, next);
   const keyBytes = varint(payload, next);
   const valueBytes = varint(payload, keyBytes > 0 ? next + keyBytes : next);
   if (valueBytes > 0) next += valueBytes;
-  passHeaders(payload, recordEnd);
-  if (read.headerCount > HEADERS_MAX) return `it has ${read.headerCount} headers, and may have ${HEADERS_MAX}`;
+  skipHeaders(payload, recordEnd);
+  if (read.headerCount > HEADERS_MAX) return `it has ${read.headerCount} headers, but the limit is ${HEADERS_MAX}`;
   if (next !== recordEnd || keyBytes < -1 || valueBytes < -1) return "its fields do not add up to its length";
   read.hasKey = keyBytes !== -1;
-  return offsetDelta === index ? null : `it says that it is number ${offsetDelta}`;
+  return offsetDelta === index ? null : `it has the unexpected offset delta ${offsetDelta}`;
 }
 
 function keyFault(index: number): RecordFault {
-  return { index, kind: "key", message: "a compacted topic takes no record without a key" };
+  return { index, kind: "key", message: "a compacted topic cannot accept a record without a key" };
 }
 
 function timestampFault(index: number, timestamp: number, { timestampMin, timestampMax }: RecordRules): RecordFault {
-  const limit = timestamp > timestampMax ? `${timestampMax} at most` : `${timestampMin} at least`;
-  const message = `timestamp ${timestamp} is out of range: it may be ${limit}`;
+  const limit = timestamp > timestampMax ? `at most ${timestampMax}` : `at least ${timestampMin}`;
+  const message = `timestamp ${timestamp} is out of range: it must be ${limit}`;
   return { index, kind: "timestamp", message };
 }
 
-/** Where something ends that is none: beyond everything. An integer like all other places, or V8 would treat them all as doubles. */
-const NOWHERE = 2 ** 30;
+/**
+ * Sentinel position after malformed input, beyond any payload. It is a small integer like all other positions;
+ * otherwise V8 would represent them all as doubles.
+ */
+const INVALID_POSITION = 2 ** 30;
 
-/** Where the number ends that was read last. A variable of the module, since a pair of results would be an object for every number. */
+/** End position of the last varint read. A module variable avoids allocating a result pair per varint. */
 let next = 0;
 
-/** Goes on from `next` to where the headers of a record end. */
-function passHeaders(bytes: Uint8Array, recordEnd: number): void {
+/** Advances `next` past the headers of a record. */
+function skipHeaders(bytes: Uint8Array, recordEnd: number): void {
   const count = varint(bytes, next);
   read.headerCount = 0;
-  // Each takes two bytes at least.
+  // Each header takes at least two bytes.
   if (count === 0 || !(count > 0 && count * 2 <= recordEnd - next)) {
-    if (count !== 0) next = NOWHERE;
+    if (count !== 0) next = INVALID_POSITION;
     return;
   }
   read.headerCount = count;
@@ -260,7 +269,7 @@ function passHeaders(bytes: Uint8Array, recordEnd: number): void {
   for (let left = count; left > 0; left--) {
     const keyBytes = varint(bytes, next);
     const valueBytes = varint(bytes, next + keyBytes);
-    next = keyBytes < 0 || valueBytes < -1 ? NOWHERE : next + Math.max(0, valueBytes);
+    next = keyBytes < 0 || valueBytes < -1 ? INVALID_POSITION : next + Math.max(0, valueBytes);
     if (!(next <= recordEnd)) return;
   }
 }
@@ -282,15 +291,17 @@ function longVarint(bytes: Uint8Array, at: number): number {
     coded |= (byte & 0x7f) << shift;
     if (byte < 0x80) {
       // Five bytes carry 35 bits, of which the last byte may use four.
-      next = shift < 28 || byte <= 0x0f ? at : NOWHERE;
+      next = shift < 28 || byte <= 0x0f ? at : INVALID_POSITION;
       return (coded >>> 1) ^ -(coded & 1);
     }
   }
-  next = NOWHERE;
+  next = INVALID_POSITION;
   return 0;
 }
 
-/** A signed integer of at most 64 bits, as a timestamp's distance is: the nearest double. Two bytes do for 8 seconds. */
+/**
+ * Reads a signed varint of up to 64 bits, such as a timestamp delta, as the nearest double. Two bytes cover 8 seconds.
+ */
 function varlong(bytes: Uint8Array, at: number): number {
   const first = bytes[at]!;
   if (first < 0x80) {
@@ -307,7 +318,7 @@ function varlong(bytes: Uint8Array, at: number): number {
 }
 
 function longVarlong(bytes: Uint8Array, at: number): number {
-  // The lowest 28 bits are kept apart: the lowest of all is the sign, and must not be lost to rounding.
+  // Keep the low 28 bits separate: the lowest is the sign and must not be lost to rounding.
   let low = 0;
   let high = 0;
   for (let shift = 0; shift < 70; shift += 7) {
@@ -316,12 +327,12 @@ function longVarlong(bytes: Uint8Array, at: number): number {
     else high += (byte & 0x7f) * 2 ** (shift - 28);
     if (byte < 0x80) {
       // Ten bytes carry 70 bits, of which the last byte may use one.
-      next = shift < 63 || byte <= 1 ? at : NOWHERE;
+      next = shift < 63 || byte <= 1 ? at : INVALID_POSITION;
       const magnitude = (low >>> 1) + high * 2 ** 27;
       return (low & 1) === 0 ? magnitude : -magnitude - 1;
     }
   }
-  next = NOWHERE;
+  next = INVALID_POSITION;
   return 0;
 }
 

@@ -1,4 +1,4 @@
-/** Control batches: one record each, whose key tells what it means. Consumers pass over them; they do take an offset. */
+/** Control batches hold one record, whose key gives its type. They occupy an offset, but consumers skip them. */
 import { int16, int32 } from "../schema/field.ts";
 import { VersionedCodec } from "../schema/versioned.ts";
 import { encodeBatch } from "./encode-batch.ts";
@@ -30,7 +30,7 @@ export interface EndTxnMarker {
   readonly coordinatorEpoch: number;
 }
 
-/** A marker and where it is to stand. */
+/** A marker plus the header fields of its batch. */
 export interface EndTxnMarkerBatch extends EndTxnMarker {
   readonly producerId: number;
   readonly producerEpoch: number;
@@ -42,7 +42,7 @@ export interface EndTxnMarkerBatch extends EndTxnMarker {
   readonly partitionLeaderEpoch?: number;
 }
 
-/** The control batch that ends a transaction. */
+/** Encodes the control batch that ends a transaction. */
 export function encodeEndTxnMarker(marker: EndTxnMarkerBatch): Uint8Array {
   const key = controlKey.encode({ type: marker.result === "commit" ? COMMIT : ABORT }, 0);
   const value = endTxnMarkerValue.encode({ coordinatorEpoch: marker.coordinatorEpoch }, 0);
@@ -58,9 +58,9 @@ export function encodeEndTxnMarker(marker: EndTxnMarkerBatch): Uint8Array {
 }
 
 /**
- * The marker in the record of a control batch; null where it is a control record of another type.
+ * Decodes the transaction marker in a control record. Returns null for other types of control record.
  *
- * @throws ProtocolError where it is no control record at all.
+ * @throws ProtocolError if the record is not a control record.
  */
 export function decodeEndTxnMarker(record: DecodedRecord): EndTxnMarker | null {
   const { type } = controlKey.decode(record.key ?? NOTHING).value;

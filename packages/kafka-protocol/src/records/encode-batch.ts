@@ -22,7 +22,7 @@ export interface RecordInput {
   readonly key: Uint8Array | null;
   readonly value: Uint8Array | null;
   readonly headers?: readonly RecordHeader[];
-  /** Its offset is the batch's base offset + this. Default: one more than the record before; 0 for the first. */
+  /** Offset relative to the base offset. Defaults to the previous record's delta + 1, or 0 for the first record. */
   readonly offsetDelta?: number;
 }
 
@@ -41,19 +41,24 @@ export interface BatchInput {
   readonly baseSequence?: number;
   readonly transactional?: boolean;
   readonly control?: boolean;
-  /** Given where all records are to have the time of their append, in milliseconds since the Unix epoch. */
+  /** If set, the batch uses LogAppendTime with this timestamp, in milliseconds since the Unix epoch. */
   readonly logAppendTimeMs?: number;
-  /** Default: the last record's. What a batch keeps when compaction has taken its last records. */
+  /**
+   * Defaults to the last record's delta. A compacted batch keeps its original value if its last records were removed.
+   */
   readonly lastOffsetDelta?: number;
-  /** From when on compaction may drop the batch's tombstones and markers, in milliseconds since the Unix epoch (KIP-534). Default: not known. */
+  /**
+   * Time after which compaction may remove the batch's tombstones and markers, in milliseconds since the Unix epoch
+   * (KIP-534). Unset by default.
+   */
   readonly deleteHorizonMs?: number;
   readonly compression?: { readonly codec: Exclude<CompressionCodec, "none">; readonly with: Compression };
 }
 
 /**
- * A batch of magic 2. The result is the caller's own.
+ * Encodes a magic 2 batch. The caller owns the result.
  *
- * @throws ProtocolError where a number does not fit its field, or the codec fails.
+ * @throws ProtocolError if a number does not fit its field or the codec fails.
  */
 export function encodeBatch(batch: BatchInput): Uint8Array {
   const { records } = batch;
@@ -83,7 +88,7 @@ function writeHeader(writer: Writer, batch: BatchInput, derived: Derived): void 
   writer.int32(BATCH_HEADER_BYTES - BATCH_LENGTH_END + derived.payloadBytes);
   writer.int32(batch.partitionLeaderEpoch ?? -1);
   writer.int8(BATCH_MAGIC);
-  writer.uint32(0); // The CRC, once the rest is there.
+  writer.uint32(0); // CRC placeholder.
   writer.int16(
     batchAttributes({
       codec: batch.compression?.codec ?? "none",
@@ -152,7 +157,7 @@ function nullableBytesSize(bytes: Uint8Array | null): number {
   return bytes === null ? 1 : varlongBytes(bytes.length) + bytes.length;
 }
 
-/** The bytes that the zigzag code of `value` takes. */
+/** Returns the size of the zigzag varint encoding of `value`. */
 function varlongBytes(value: number): number {
   if (Math.abs(value) > 2 ** 52) return Math.ceil(zigzag(value).toString(2).length / 7);
   let coded = value < 0 ? -2 * value - 1 : 2 * value;

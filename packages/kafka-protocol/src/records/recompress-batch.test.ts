@@ -20,23 +20,23 @@ const headerOf = (batch: Uint8Array) => {
 describe("recompressBatch", () => {
   const records = [1, 2, 3].map((timestamp) => ({ timestamp, key: null, value: new Uint8Array(500).fill(timestamp) }));
   const plain = encodeBatch({ records, baseOffset: 70, producerId: 5, producerEpoch: 1, baseSequence: 9 });
-  const anew = (batch: Uint8Array, codec: "none" | "gzip") =>
+  const recompress = (batch: Uint8Array, codec: "none" | "gzip") =>
     recompressBatch(batch, headerOf(batch), { codec, compression });
 
   it("changes how records are stored, and nothing else", () => {
-    const packed = anew(plain, "gzip");
+    const packed = recompress(plain, "gzip");
     expect(packed.length).toBeLessThan(plain.length / 2);
     expect(verifyBatchCrc(packed)).toBe(true);
     const { attributes, crc, batchLength, sizeBytes, ...rest } = headerOf(packed);
     expect(headerOf(plain)).toMatchObject(rest);
     expect(attributes).toBe(1);
     expect(decodeRecords(packed, 0, { compression })).toEqual(decodeRecords(plain));
-    expect(anew(packed, "none")).toEqual(plain);
+    expect(recompress(packed, "none")).toEqual(plain);
   });
 
-  it("leaves alone what is as it should be, and throws where records cannot be read", () => {
-    expect(anew(plain, "none")).toBe(plain);
-    const broken = anew(plain, "gzip").fill(9, 70);
-    expect(() => anew(broken, "none")).toThrow("gzip failed");
+  it("returns a batch that already uses the codec, and throws on unreadable records", () => {
+    expect(recompress(plain, "none")).toBe(plain);
+    const broken = recompress(plain, "gzip").fill(9, 70);
+    expect(() => recompress(broken, "none")).toThrow("gzip failed");
   });
 });

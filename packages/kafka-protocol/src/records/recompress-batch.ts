@@ -9,15 +9,15 @@ const CODEC_BITS = 0x07;
 export interface RecompressOptions {
   readonly codec: CompressionCodec;
   readonly compression: Compression;
-  /** What the records may take. Default: as for `decodeRecords`. */
+  /** Maximum size of the decompressed records. Same default as in `decodeRecords`. */
   readonly decompressedBytesMax?: number;
 }
 
 /**
- * A whole batch, whose header was read, with its records compressed as `codec` says. Everything else stays: offsets, timestamps, producer and sequence, and
- * the records themselves, which are not looked at. The result has its own bytes, unless the batch is compressed like that already.
+ * Recompresses a complete batch with `codec`. Offsets, timestamps, producer id and sequence are preserved, and the
+ * records are not parsed. Returns a new buffer, or `batch` itself if it already uses `codec`.
  *
- * @throws ProtocolError COMPRESSION_FAILED where the records cannot be decompressed.
+ * @throws ProtocolError COMPRESSION_FAILED if the records cannot be decompressed.
  */
 export function recompressBatch(
   batch: Uint8Array,
@@ -29,11 +29,11 @@ export function recompressBatch(
   const limit = decompressedBytesMax === undefined ? {} : { decompressedBytesMax };
   const plain = decompressPayload(header, payload, { compression, ...limit });
   const records = codec === "none" ? plain : compression.compress(codec, plain);
-  const made = new Uint8Array(BATCH_HEADER_BYTES + records.length);
-  made.set(batch.subarray(0, BATCH_HEADER_BYTES));
-  made.set(records, BATCH_HEADER_BYTES);
-  new DataView(made.buffer).setInt32(LENGTH_AT, made.length - BATCH_LENGTH_END);
-  made[CODEC_AT] = (made[CODEC_AT]! & ~CODEC_BITS) | compressionCodecs.indexOf(codec);
-  stampCrc(made, 0, made.length);
-  return made;
+  const result = new Uint8Array(BATCH_HEADER_BYTES + records.length);
+  result.set(batch.subarray(0, BATCH_HEADER_BYTES));
+  result.set(records, BATCH_HEADER_BYTES);
+  new DataView(result.buffer).setInt32(LENGTH_AT, result.length - BATCH_LENGTH_END);
+  result[CODEC_AT] = (result[CODEC_AT]! & ~CODEC_BITS) | compressionCodecs.indexOf(codec);
+  stampCrc(result, 0, result.length);
+  return result;
 }

@@ -50,7 +50,7 @@ describe("batches", () => {
     );
   });
 
-  test("a delete horizon stands where the base timestamp was, and records keep their times", () => {
+  test("a delete horizon replaces the base timestamp, and records keep their timestamps", () => {
     const batch = encodeBatch({ records: [record("a", 500), record("b", 900)], deleteHorizonMs: 86_400_000 });
     const read = readBatchHeader(batch);
     expect(read.ok && hasDeleteHorizon(read.header.attributes)).toBe(true);
@@ -58,7 +58,7 @@ describe("batches", () => {
     expect(decodeRecords(batch).map(({ timestamp }) => timestamp)).toEqual([500, 900]);
   });
 
-  test("the header says what is in it", () => {
+  test("the header describes the contents", () => {
     const batch = encodeBatch({
       baseOffset: 10,
       partitionLeaderEpoch: 3,
@@ -85,7 +85,7 @@ describe("batches", () => {
     });
   });
 
-  test("one that compaction has emptied keeps its range of offsets", () => {
+  test("a batch emptied by compaction keeps its offset range", () => {
     const batch = encodeBatch({ baseOffset: 10, records: [], lastOffsetDelta: 4, producerId: 1 });
     expect(readBatchHeader(batch)).toMatchObject({
       header: { lastOffsetDelta: 4, recordsCount: 0, baseTimestamp: -1, maxTimestamp: -1, sizeBytes: 61 },
@@ -93,7 +93,7 @@ describe("batches", () => {
     expect(decodeRecords(batch)).toEqual([]);
   });
 
-  test("records may leave gaps, and the last of them may be gone", () => {
+  test("offsets may have gaps, including at the end", () => {
     const records = [{ ...record("a"), offsetDelta: 2 }, record("b"), { ...record("c"), offsetDelta: 7 }];
     const batch = encodeBatch({ baseOffset: 100, records, lastOffsetDelta: 9 });
     expect(decodeRecords(batch).map(({ offset }) => offset)).toEqual([102, 103, 107]);
@@ -101,7 +101,7 @@ describe("batches", () => {
     expect(readBatchHeader(encodeBatch({ records }))).toMatchObject({ header: { lastOffsetDelta: 7 } });
   });
 
-  test("the time of the append is every record's", () => {
+  test("the log append time applies to every record", () => {
     const batch = encodeBatch({ records: [record("a", 5), record("b", 9)], logAppendTimeMs: 1234 });
     expect(decodeRecords(batch).map(({ timestamp }) => timestamp)).toEqual([1234, 1234]);
     expect(readBatchHeader(batch)).toMatchObject({ header: { baseTimestamp: 5, maxTimestamp: 1234, attributes: 8 } });
@@ -112,7 +112,7 @@ describe("batches", () => {
     expect(decodeRecords(batch)[0]!.value!.buffer).toBe(batch.buffer);
   });
 
-  test("what does not fit its field is refused", () => {
+  test("out-of-range values are rejected", () => {
     expect(() => encodeBatch({ records: [{ ...record("a"), offsetDelta: 2 ** 31 }] })).toThrow(code("OUT_OF_RANGE"));
     expect(() => encodeBatch({ records: [], producerEpoch: 40_000 })).toThrow(code("OUT_OF_RANGE"));
     expect(() => encodeBatch({ records: [record("a", 0.5)] })).toThrow(code("OUT_OF_RANGE"));
@@ -123,7 +123,7 @@ describe("batches", () => {
 describe("codecs", () => {
   const compressed = encodeBatch({ records: [record("a".repeat(500))], compression: { codec: "gzip", with: gzip } });
 
-  test("one that fails is the cause of an error", () => {
+  test("a codec failure becomes the cause of the error", () => {
     const broken: Compression = {
       compress: () => {
         throw new RangeError("too hard");
@@ -137,21 +137,21 @@ describe("codecs", () => {
     expect(() => encodeBatch({ records: [], compression: { codec: "lz4", with: broken } })).toThrow(failed);
   });
 
-  test("one that is missing, or that Kafka does not define, is an error", () => {
+  test("a missing or undefined codec is an error", () => {
     expect(() => decodeRecords(compressed)).toThrow(code("COMPRESSION_FAILED"));
     const undefinedCodec = compressed.slice();
     undefinedCodec[22] = 5;
     expect(() => decodeRecords(undefinedCodec, 0, { compression: gzip })).toThrow(code("INVALID_BATCH"));
   });
 
-  test("is told how much it may return", () => {
+  test("the codec receives the size limit", () => {
     const options = { compression: gzip, decompressedBytesMax: 100 };
     expect(() => decodeRecords(compressed, 0, options)).toThrow(code("COMPRESSION_FAILED"));
     expect(decodeRecords(compressed, 0, { ...options, decompressedBytesMax: 600 })).toHaveLength(1);
   });
 });
 
-describe("damaged batches", () => {
+describe("corrupt batches", () => {
   const batch = encodeBatch({
     records: [
       { timestamp: 1, key: text("key"), value: text("value"), headers: [{ key: "h", value: text("x") }] },
@@ -159,19 +159,19 @@ describe("damaged batches", () => {
     ],
   });
 
-  test("cut off anywhere, one is refused", () => {
+  test("a batch truncated at any position is rejected", () => {
     for (let length = 0; length < batch.length; length++) {
       expect(() => decodeRecords(batch.subarray(0, length)), `${length}`).toThrow(ProtocolError);
     }
   });
 
-  test("with bits flipped, one decodes or is refused, and nothing else happens", () => {
+  test("a batch with flipped bits either decodes or throws a ProtocolError", () => {
     fc.assert(
       fc.property(fc.array(fc.nat({ max: batch.length * 8 - 1 }), { minLength: 1, maxLength: 4 }), (bits) => {
-        const damaged = batch.slice();
-        for (const bit of bits) damaged[bit >> 3]! ^= 1 << (bit & 7);
+        const corrupted = batch.slice();
+        for (const bit of bits) corrupted[bit >> 3]! ^= 1 << (bit & 7);
         try {
-          decodeRecords(damaged, 0, { compression: gzip });
+          decodeRecords(corrupted, 0, { compression: gzip });
         } catch (error) {
           expect(error).toBeInstanceOf(ProtocolError);
         }
@@ -180,19 +180,19 @@ describe("damaged batches", () => {
     );
   });
 
-  test("a count of records that the bytes cannot hold is refused", () => {
+  test("a record count that exceeds the available bytes is rejected", () => {
     for (const count of [-1, 3, 2 ** 31 - 1]) {
-      const damaged = batch.slice();
-      new DataView(damaged.buffer).setInt32(57, count);
-      stampCrc(damaged, 0, damaged.length);
-      expect(() => decodeRecords(damaged), `${count}`).toThrow(ProtocolError);
+      const corrupted = batch.slice();
+      new DataView(corrupted.buffer).setInt32(57, count);
+      stampCrc(corrupted, 0, corrupted.length);
+      expect(() => decodeRecords(corrupted), `${count}`).toThrow(ProtocolError);
     }
   });
 
-  test("fewer records than bytes are refused", () => {
-    const damaged = batch.slice();
-    new DataView(damaged.buffer).setInt32(57, 1);
-    expect(() => decodeRecords(damaged)).toThrow(code("TRAILING_BYTES"));
+  test("bytes after the last record are rejected", () => {
+    const corrupted = batch.slice();
+    new DataView(corrupted.buffer).setInt32(57, 1);
+    expect(() => decodeRecords(corrupted)).toThrow(code("TRAILING_BYTES"));
   });
 
   test.each([
@@ -203,20 +203,20 @@ describe("damaged batches", () => {
     ["a negative count of headers", [12, 0, 0, 0, 1, 1, 1]],
     ["more headers than bytes", [12, 0, 0, 0, 1, 1, 0x7e]],
     ["a header without a key", [16, 0, 0, 0, 1, 1, 2, 1, 1]],
-  ])("a record with %s is refused", (_name, recordBytes) => {
+  ])("a record with %s is rejected", (_name, recordBytes) => {
     const header = encodeBatch({ records: [] });
-    const damaged = Uint8Array.of(...header, ...recordBytes);
-    const view = new DataView(damaged.buffer);
-    view.setInt32(8, damaged.length - 12);
+    const corrupted = Uint8Array.of(...header, ...recordBytes);
+    const view = new DataView(corrupted.buffer);
+    view.setInt32(8, corrupted.length - 12);
     view.setInt32(57, 1);
-    expect(() => decodeRecords(damaged)).toThrow(ProtocolError);
+    expect(() => decodeRecords(corrupted)).toThrow(ProtocolError);
   });
 });
 
 describe("readBatches", () => {
   const [a, b] = [encodeBatch({ records: [record("a")] }), encodeBatch({ baseOffset: 1, records: [record("bb")] })];
 
-  test("gives where each batch is, and leaves out one that is cut off", () => {
+  test("yields the position of each batch and skips a truncated one", () => {
     const log = Uint8Array.of(...a, ...b);
     const walk = (length: number) => [...readBatches(log.subarray(0, length))].map(({ position }) => position);
     expect(walk(log.length)).toEqual([0, a.length]);
@@ -227,7 +227,7 @@ describe("readBatches", () => {
     expect([...readBatches(log, a.length)].map(({ header }) => header.baseOffset)).toEqual([1]);
   });
 
-  test("refuses what is no batch", () => {
+  test("rejects bytes that are not a batch", () => {
     const log = Uint8Array.of(...a, ...new Uint8Array(100));
     const batches = readBatches(log);
     expect(batches.next().value?.position).toBe(0);
@@ -245,7 +245,7 @@ describe("control records", () => {
     expect(decodeEndTxnMarker(control(Uint8Array.of(0, 0, 0, 2), Uint8Array.of(0, 0)))).toBeNull();
   });
 
-  test("that are none are refused", () => {
+  test("are rejected if malformed", () => {
     expect(() => decodeEndTxnMarker(control(null, null))).toThrow(code("TRUNCATED"));
     expect(() => decodeEndTxnMarker(control(Uint8Array.of(0, 0, 0), null))).toThrow(code("TRUNCATED"));
     expect(() => decodeEndTxnMarker(control(Uint8Array.of(0, 0, 0, 1), null))).toThrow(code("TRUNCATED"));
@@ -253,7 +253,7 @@ describe("control records", () => {
   });
 });
 
-test("records keep timestamps that no clock shows, however far apart they are", () => {
+test("records keep extreme timestamps, however far apart they are", () => {
   const timestamps = [1_766_000_000_000, 1_766_000_000_000_000_000, -(2 ** 62), 5];
   const batch = encodeBatch({ records: timestamps.map((timestamp) => ({ timestamp, key: null, value: null })) });
   const decoded = decodeRecords(batch).map(({ timestamp }) => timestamp);

@@ -10,7 +10,7 @@ import {
 } from "./batch-header.ts";
 import type { Decompression } from "./compression.ts";
 
-/** A key and a value that go with a record. */
+/** A key-value header of a record. */
 export interface RecordHeader {
   readonly key: string;
   /** A view; see {@link decodeRecords}. */
@@ -20,7 +20,7 @@ export interface RecordHeader {
 /** One record of a batch. */
 export interface DecodedRecord {
   readonly offset: number;
-  /** Milliseconds since the Unix epoch; the batch's where that has the time of the append. */
+  /** Milliseconds since the Unix epoch. With LogAppendTime, this is the batch's max timestamp. */
   readonly timestamp: number;
   /** Views; see {@link decodeRecords}. */
   readonly key: Uint8Array | null;
@@ -28,15 +28,15 @@ export interface DecodedRecord {
   readonly headers: readonly RecordHeader[];
 }
 
-/** What decoding records needs besides the batch. */
+/** Options of {@link decodeRecords}. */
 export interface DecodeRecordsOptions {
   /** Needed for compressed batches only. */
   readonly compression?: Decompression;
-  /** How much a batch's records may take when they are decompressed. Default 256 MiB. */
+  /** Maximum size of a batch's decompressed records. Default 256 MiB. */
   readonly decompressedBytesMax?: number;
 }
 
-/** What the records of one batch may take when they are decompressed, where nobody says otherwise. */
+/** Default limit on the decompressed size of one batch. */
 export const DECOMPRESSED_BYTES_MAX = 256 * 1024 * 1024;
 
 /** Length, attributes, timestamp and offset delta, key and value length, count of headers: one byte each. */
@@ -46,11 +46,11 @@ const RECORD_BYTES_MIN = 7;
 const RECORD_HEADER_BYTES_MIN = 2;
 
 /**
- * The records of the whole batch at `position`. Keys and values are views of `bytes`, or of what the codec returned:
- * valid for as long as that is left alone. Does not check the CRC.
+ * Decodes the records of the complete batch at `position`, without checking the CRC. Keys and values are views of
+ * `bytes` or of the codec's output, and stay valid as long as that buffer is not modified.
  *
- * @throws ProtocolError where the batch is cut short or not of magic 2, its codec is unknown or fails, or its records do
- *   not add up to what its header says.
+ * @throws ProtocolError if the batch is truncated or not magic 2, its codec is unknown or fails, or its records do not
+ * match its header.
  */
 export function decodeRecords(bytes: Uint8Array, position = 0, options: DecodeRecordsOptions = {}): DecodedRecord[] {
   const result = readBatchHeader(bytes, position);
@@ -72,12 +72,13 @@ export function decodeRecords(bytes: Uint8Array, position = 0, options: DecodeRe
   return decoded;
 }
 
-/** What a batch holds behind its header, decompressed. Throws as {@link decodeRecords} does. */
+/** Returns the decompressed bytes that follow the batch header. Throws like {@link decodeRecords}. */
 export function decompressPayload(header: BatchHeader, payload: Uint8Array, options: DecodeRecordsOptions): Uint8Array {
   const codec = batchCompression(header.attributes);
   if (codec === "none") return payload;
   if (codec === null) throw new ProtocolError("INVALID_BATCH", `unknown codec in attributes ${header.attributes}`);
-  if (options.compression === undefined) throw new ProtocolError("COMPRESSION_FAILED", `no codec for ${codec} here`);
+  if (options.compression === undefined)
+    throw new ProtocolError("COMPRESSION_FAILED", `cannot decompress ${codec}: pass the compression option`);
   try {
     return options.compression.decompress(codec, payload, options.decompressedBytesMax ?? DECOMPRESSED_BYTES_MAX);
   } catch (error) {

@@ -1,13 +1,13 @@
 import type { FieldSpec, Fields } from "./field.ts";
 
-/** Names become identifiers of generated code, so nothing else may pass. */
+/** Field names become identifiers in generated code, so they must match this pattern. */
 const NAME = /^[a-z][A-Za-z0-9]*$/;
 
 /**
- * Checks what the types of a declaration cannot: that names are identifiers, that tags are unique, that what defaults to
- * null may be null, that defaults fit.
+ * Validates what the type system cannot: names are identifiers, tags are unique, a null default implies a nullable
+ * field, and defaults fit.
  *
- * @throws Error naming the field: declarations are code, so this is a bug and not a failure.
+ * @throws Error naming the field. Declarations are code, so this indicates a bug.
  */
 export function checkFields(path: string, fields: Fields): void {
   const tags = new Set<number>();
@@ -18,7 +18,7 @@ export function checkFields(path: string, fields: Fields): void {
       if (!Number.isInteger(field.tag) || field.tag < 0) throw new Error(`${where}: not a tag`);
       if (tags.has(field.tag)) throw new Error(`${where}: tag ${field.tag} is taken`);
       tags.add(field.tag);
-      // A sized region has to lie in one segment of the writer, where a payload would begin another.
+      // A sized region must lie within one writer segment, and records would start a new one.
       if (containsRecords(field)) throw new Error(`${where}: records in a tagged field`);
     }
     checkField(where, field);

@@ -42,8 +42,8 @@ type Input = InferInput<typeof codec.fields>;
 
 const code = (code: string) => expect.objectContaining({ name: "ProtocolError", code });
 
-describe("the types that a declaration gives", () => {
-  test("decoded values have every field, null where a version allows it", () => {
+describe("types inferred from a declaration", () => {
+  test("decoded values have every field, nullable if any version allows null", () => {
     expectTypeOf<Decoded>().toEqualTypeOf<{
       name: string;
       rack: string | null;
@@ -58,7 +58,7 @@ describe("the types that a declaration gives", () => {
     }>();
   });
 
-  test("values to encode may leave fields out, and take any decoded value", () => {
+  test("input types allow omitted fields and accept any decoded value", () => {
     expectTypeOf<Decoded>().toExtend<Input>();
     expectTypeOf<{ members: readonly { id: string }[] }>().toExtend<Input>();
     expectTypeOf<{ name: number }>().not.toExtend<Input>();
@@ -83,7 +83,7 @@ describe("Codec", () => {
     });
   });
 
-  test("defaults of arrays and structures are made anew for each value", () => {
+  test("array and struct defaults are created afresh for each value", () => {
     const encoded = codec.encode({}, 0);
     const [first, second] = [codec.decode(encoded, 0), codec.decode(encoded, 0)];
     first.ids?.push(1);
@@ -100,10 +100,10 @@ describe("Codec", () => {
     }
   });
 
-  test("a field that the version lacks may be set where it is ignorable, and only there", () => {
+  test("a field that the version lacks may be set only if it is ignorable", () => {
     expect(codec.encode({ rack: "r" }, 0)).toEqual(codec.encode({}, 0));
     expect(codec.encode({ members: [{ reason: "why" }] }, 2)).toEqual(codec.encode({ members: [{}] }, 2));
-    const refused: [Input, number][] = [
+    const rejected: [Input, number][] = [
       [{ epoch: 0 }, 1],
       [{ ids: [1] }, 0],
       [{ ids: null }, 0],
@@ -113,7 +113,7 @@ describe("Codec", () => {
       [{ offline: true }, 3],
       [{ next: {} }, 2],
     ];
-    for (const [value, version] of refused) {
+    for (const [value, version] of rejected) {
       expect(() => codec.encode(value, version), JSON.stringify(value)).toThrow(code("FIELD_NOT_IN_VERSION"));
     }
   });
@@ -132,13 +132,13 @@ describe("Codec", () => {
     expect(codec.encode(defaults, 0)).toEqual(codec.encode({}, 0));
   });
 
-  test("null is refused in a version that does not allow it", () => {
+  test("null is rejected in a version that does not allow it", () => {
     expect(() => codec.encode({ rack: null }, 1)).toThrow(code("UNEXPECTED_NULL"));
     expect(() => codec.encode({ rack: "r", ids: null }, 2)).toThrow(code("UNEXPECTED_NULL"));
     expect(codec.decode(codec.encode({ ids: null }, 3), 3).ids).toBeNull();
   });
 
-  test("values of JavaScript callers that are null against their type are refused as well", () => {
+  test("null from an untyped caller is rejected as well", () => {
     for (const name of ["name", "members", "metadata", "leader"]) {
       const value = { [name]: null } as Input;
       expect(() => codec.encode(value, 5), name).toThrow(code("UNEXPECTED_NULL"));
@@ -147,7 +147,7 @@ describe("Codec", () => {
     expect(() => codec.encode({ epoch: null as never }, 5)).toThrow(code("OUT_OF_RANGE"));
   });
 
-  test("tagged fields are written in the order of their tags, and only where they are not the default", () => {
+  test("tagged fields are written in tag order, and only if they differ from the default", () => {
     const plain = codec.encode({}, 4);
     expect(plain.at(-1)).toBe(0);
     const tagged = codec.encode({ leader: { id: 3 }, offline: true }, 4);
@@ -173,13 +173,13 @@ describe("Codec", () => {
     expect(codec.decode(withTags, 4)).toMatchObject({ name: "n", offline: true, leader: { id: -1 } });
   });
 
-  test("a tagged field whose size and value disagree is refused", () => {
+  test("a tagged field whose size and value disagree is rejected", () => {
     const plain = codec.encode({}, 4);
     const withTag = Uint8Array.of(...plain.subarray(0, -1), 1, 0, 2, 1, 1);
     expect(() => codec.decode(withTag, 4)).toThrow(code("INVALID_LENGTH"));
   });
 
-  test("versions that there are not are refused, and others still work", () => {
+  test("unsupported versions are rejected without affecting the others", () => {
     for (const version of [-1, 6, 1.5, Number.NaN]) {
       expect(() => codec.encode({}, version)).toThrow(code("UNSUPPORTED_VERSION"));
       expect(() => codec.decode(new Uint8Array(9), version)).toThrow(code("UNSUPPORTED_VERSION"));
@@ -187,7 +187,7 @@ describe("Codec", () => {
     expect(codec.decode(codec.encode({ name: "n" }, 5), 5).name).toBe("n");
   });
 
-  test("errors tell which message they come from", () => {
+  test("errors name the message", () => {
     expect(() => codec.decode(new Uint8Array(1), 2)).toThrow("Example v2: 2 bytes wanted at 0, 1 left");
     expect(() => codec.encode({ epoch: 0 }, 1)).toThrow("Example v1: epoch is set, which this version does not have");
   });
@@ -198,7 +198,7 @@ describe("Codec", () => {
     expect(metadata.buffer).toBe(encoded.buffer);
   });
 
-  test("large records go by reference, and an encoding that fails leaves nothing behind", () => {
+  test("large records are passed by reference, and a failed encode leaves no state", () => {
     const writer = new Writer();
     const batches = new Uint8Array(4096);
     codec.write(writer, { batches }, 5);
@@ -227,10 +227,10 @@ describe("Codec", () => {
   });
 });
 
-describe("declarations that make no sense", () => {
+describe("invalid declarations", () => {
   const declare = (fields: Fields) => () => new Codec({ name: "Bad", versions: "0", flexible: "0+", fields });
 
-  test("are refused", () => {
+  test("are rejected", () => {
     expect(declare({ "not-a-name": int32() })).toThrow("Bad.not-a-name: not a field name");
     expect(declare({ a: struct({ of: { "b;": int32() } }) })).toThrow("Bad.a.b;: not a field name");
     expect(declare({ a: int32({ tag: 0 }), b: int32({ tag: 0 }) })).toThrow("Bad.b: tag 0 is taken");

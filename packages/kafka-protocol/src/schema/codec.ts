@@ -7,7 +7,7 @@ import { compileEncoder, type Encoder } from "./compile-encoder.ts";
 import type { Fields, Infer, InferInput } from "./field.ts";
 import { includes, parseVersions, type VersionRange, type Versions } from "./versions.ts";
 
-/** What a message is called, and which versions of it there are. */
+/** The declaration of a message: its name, versions and fields. */
 export interface CodecOptions<F extends Fields> {
   /** For error messages. */
   readonly name: string;
@@ -35,28 +35,28 @@ export class Codec<F extends Fields> {
   }
 
   /**
-   * The message that `bytes` holds from `offset` to their end. Fields of type bytes are views of `bytes`: they are valid
-   * for as long as whoever owns `bytes` leaves them alone.
+   * Decodes the message that spans from `offset` to the end of `bytes`. Bytes fields are views of `bytes` and stay
+   * valid as long as it is not modified.
    *
-   * @throws ProtocolError where that is not exactly one message of this version.
+   * @throws ProtocolError if the input is not exactly one message of this version.
    */
   decode(bytes: Uint8Array, version: number, offset = 0): Infer<F> {
     return this.#decode(bytes, version, offset, (reader) => reader.close());
   }
 
   /**
-   * The message that begins at `offset`, like {@link decode}; what comes behind it is let pass.
+   * Like {@link decode}, but ignores trailing bytes.
    *
-   * @throws ProtocolError where no message of this version begins there.
+   * @throws ProtocolError if no message of this version starts at `offset`.
    */
   decodeLeading(bytes: Uint8Array, version: number, offset = 0): Infer<F> {
     return this.#decode(bytes, version, offset, () => {});
   }
 
   /**
-   * The message in one piece, copied.
+   * Encodes the message into one new buffer.
    *
-   * @throws ProtocolError where this version cannot carry the value.
+   * @throws ProtocolError if this version cannot represent the value.
    */
   encode(value: InferInput<F>, version: number): Uint8Array {
     try {
@@ -67,13 +67,13 @@ export class Codec<F extends Fields> {
     }
   }
 
-  /** Reads one message and leaves the reader behind it. */
+  /** Reads one message and advances the reader past it. */
   read(reader: Reader, version: number): Infer<F> {
     const decoder = this.#decoders[version] ?? this.#compileDecoder(version);
     return decoder(reader) as Infer<F>;
   }
 
-  /** Appends the message. Where it throws, part of the message may have been written: discard it. */
+  /** Appends the message. If this throws, the writer may hold a partial message and must be discarded. */
   write(writer: Writer, value: InferInput<F>, version: number): void {
     const encoder = this.#encoders[version] ?? this.#compileEncoder(version);
     try {

@@ -2,8 +2,9 @@
  * Compiles a structure at one version into a straight-line JavaScript function that reads it.
  *
  * Why generated source: an interpreter (closures over fields) dispatches on every field and builds objects by computed
- * keys; the generated code is a run of monomorphic calls that end in one object literal, which the JIT inlines. The source
- * contains nothing but this file's text, the declared field names (checked to be identifiers) and declared defaults.
+ * keys; the generated code is a run of monomorphic calls that end in one object literal, which the JIT inlines. The
+ * source contains nothing but this file's text, the declared field names (checked to be identifiers) and declared
+ * defaults.
  */
 import type { Reader } from "../wire/reader.ts";
 import { EMPTY_BYTES } from "./empty.ts";
@@ -79,7 +80,7 @@ class DecoderCompiler {
   #arrayFunction(element: FieldSpec, nullable: boolean): string {
     const name = `array${this.#names++}`;
     const count = methodName("arrayCount", nullable, this.#edition);
-    // An element without bytes would make any count plausible.
+    // Without a minimum of one byte per element, any count would pass the bounds check.
     const elementBytesMin = Math.max(1, bytesMin(element, this.#edition));
     this.functions.push(
       `function ${name}(r) {

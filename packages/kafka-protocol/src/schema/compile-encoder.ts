@@ -1,7 +1,7 @@
 /**
- * Compiles a structure at one version into a straight-line JavaScript function that writes it; see `compile-decoder.ts`
- * for why, and for what the source is made of. As in Kafka, a tagged field is written only where it is not its default,
- * and a field that the version lacks must have its default unless it is ignorable.
+ * Compiles one version of a structure into a straight-line JavaScript function that writes it. See `compile-decoder.ts`
+ * for the rationale. As in Kafka, a tagged field is written only if it differs from its default, and a field that the
+ * version lacks must have its default unless it is ignorable.
  */
 import { ProtocolError } from "../error.ts";
 import type { Writer } from "../wire/writer.ts";

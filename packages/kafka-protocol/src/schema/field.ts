@@ -1,6 +1,6 @@
 /**
- * The words that messages are declared in. A declaration follows Kafka's schema of the message field by field, and both
- * the codec and the TypeScript types are derived from it:
+ * Field constructors for declaring messages. A declaration follows Kafka's schema of the message field by field, and
+ * both the codec and the TypeScript types are derived from it:
  *
  * ```ts
  * const fields = {
@@ -20,7 +20,7 @@ declare const types: unique symbol;
 /** The largest int64; as a JavaScript number it is 2^63. */
 export const INT64_MAX: number = 2 ** 63;
 
-/** One field of a structure. `Value` is what decoding gives, `Input` what encoding takes. */
+/** One field of a structure. `Value` is the decoded type, and `Input` the type that encoding accepts. */
 export interface Field<Value, Input = Value> extends FieldSpec {
   /** Exists in types only. */
   readonly [types]?: { readonly value: Value; readonly input: Input };
@@ -28,10 +28,10 @@ export interface Field<Value, Input = Value> extends FieldSpec {
 
 export type Fields = Readonly<Record<string, Field<unknown, unknown>>>;
 
-/** The type of a decoded structure: every field is there; one that its version lacks has its default. */
+/** The type of a decoded structure. Every field is present; fields that the version lacks have their defaults. */
 export type Infer<F extends Fields> = { -readonly [Name in keyof F]: ValueOf<F[Name]> };
 
-/** The type of a structure to encode: a field that is left out has its default. */
+/** The type of a structure to encode. Omitted fields get their defaults. */
 export type InferInput<F extends Fields> = { readonly [Name in keyof F]?: InputOf<F[Name]> | undefined };
 
 export type ValueOf<S> = S extends Field<infer Value, infer _Input> ? Value : never;
@@ -46,11 +46,13 @@ export interface FieldSpec {
   readonly versions: VersionRange;
   /** The versions in which it may be null on the wire. */
   readonly nullable: VersionRange;
-  /** Where it is a tagged field (KIP-482), its tag; it is then tagged in every version that has it. */
+  /** The tag of a tagged field (KIP-482), or null. A tagged field is tagged in all its versions. */
   readonly tag: number | null;
   /** Whether a value other than the default is silently dropped in a version without the field. */
   readonly ignorable: boolean;
-  /** Null, or the value of a scalar or a string. Other kinds default to empty ones, structures to all their defaults. */
+  /**
+   * Null, or the value of a scalar or a string. Other kinds default to empty ones, structures to all their defaults.
+   */
   readonly default: null | boolean | number | string;
   /** The element of an array. */
   readonly element: FieldSpec | null;
@@ -58,10 +60,10 @@ export interface FieldSpec {
   readonly fields: Fields | null;
 }
 
-/** What can be said of a field of any kind; see {@link FieldSpec}. */
+/** Options common to all kinds of field. See {@link FieldSpec}. */
 export interface FieldOptions {
   readonly versions?: Versions;
-  /** `true` where it is nullable in every version that has it. */
+  /** `true` if the field is nullable in all its versions. */
   readonly nullable?: Versions | true;
   readonly ignorable?: true;
   readonly tag?: number;
@@ -88,7 +90,7 @@ type ElementValue<Of> = Of extends Field<infer Value, infer _Input> ? Value : Of
 type ElementInput<Of> =
   Of extends Field<infer _Value, infer Input> ? Input : Of extends Fields ? InferInput<Of> : never;
 
-// Named, rather than spelled out where they are used, so that declarations and errors show the fields once.
+// These types are named rather than inlined, so that declaration files and compiler errors list the fields once.
 /** See {@link array}. `Null` is `null` or `never`. */
 export interface ArrayField<Of, Null> extends Field<ElementValue<Of>[] | Null, readonly ElementInput<Of>[] | Null> {}
 /** See {@link struct}. `Null` is `null` or `never`. */
@@ -120,7 +122,7 @@ export function bytes<const O extends NullDefaulting>(options?: O): Field<Uint8A
   return specify("bytes", options ?? {}, "");
 }
 
-/** Like {@link bytes}, for record batches: encodes by reference where it is large. */
+/** Like {@link bytes}, for record batches. Large values are encoded by reference. */
 export function records<const O extends NullDefaulting>(options?: O): Field<Uint8Array | NullIf<O>> {
   return specify("records", options ?? {}, "");
 }

@@ -4,11 +4,11 @@ import type { Fields, Infer, InferInput } from "./field.ts";
 import { prefixed, readPrefix } from "./versioned.ts";
 
 /**
- * The key of a record in an internal topic: two bytes that tell what kind of record it is, and its fields. Keys have
- * one version only, for a key that changed would no longer replace its predecessor.
+ * Codec for the key of an internal topic record: a 2-byte record type followed by the fields. Keys have only one
+ * version, because a key with a different encoding would not replace its predecessor during compaction.
  */
 export class KeyCodec<F extends Fields> {
-  /** The kinds that have these fields; the last one is written. */
+  /** The record types that share these fields. Encoding uses the last one. */
   readonly kinds: readonly number[];
   readonly #codec: Codec<F>;
 
@@ -17,7 +17,7 @@ export class KeyCodec<F extends Fields> {
     this.#codec = new Codec({ name: options.name, versions: "0", flexible: "none", fields: options.fields });
   }
 
-  /** @throws ProtocolError where a value does not fit its field. */
+  /** @throws ProtocolError if a value does not fit its field. */
   encode(value: InferInput<F>): Uint8Array {
     return prefixed(this.kinds.at(-1)!, this.#codec.encode(value, 0));
   }
@@ -27,7 +27,7 @@ export class KeyCodec<F extends Fields> {
     return bytes.length >= 2 && this.kinds.includes(readPrefix(bytes));
   }
 
-  /** @throws ProtocolError where `bytes` are not exactly one key of these kinds. */
+  /** @throws ProtocolError if `bytes` is not exactly one key of these record types. */
   decode(bytes: Uint8Array): Infer<F> {
     const kind = readPrefix(bytes);
     if (!this.kinds.includes(kind)) {

@@ -1,4 +1,4 @@
-/** Questions about a structure at one version, which both compilers ask. */
+/** Layout of a structure in one version, shared by the encoder and decoder compilers. */
 import type { FieldSpec, Fields } from "./field.ts";
 import { includes } from "./versions.ts";
 

@@ -11,8 +11,8 @@ export interface Versioned<Value> {
 }
 
 /**
- * A structure that says its own version, in two bytes before it: what is kept in the values of internal topics, and what
- * group members send each other.
+ * Codec for a structure with a 2-byte version prefix, as used in the values of internal topics and in the consumer
+ * protocol.
  */
 export class VersionedCodec<F extends Fields> {
   readonly codec: Codec<F>;
@@ -21,15 +21,15 @@ export class VersionedCodec<F extends Fields> {
     this.codec = new Codec(options);
   }
 
-  /** @throws ProtocolError where this version cannot carry the value. */
+  /** @throws ProtocolError if this version cannot represent the value. */
   encode(value: InferInput<F>, version: number): Uint8Array {
     return prefixed(version, this.codec.encode(value, version));
   }
 
   /**
-   * Fields of type bytes are views of `bytes`.
+   * Bytes fields are views of `bytes`.
    *
-   * @throws ProtocolError where `bytes` are not exactly one such structure, UNSUPPORTED_VERSION where it is newer.
+   * @throws ProtocolError if `bytes` is not exactly one such structure; UNSUPPORTED_VERSION if its version is too new.
    */
   decode(bytes: Uint8Array): Versioned<Infer<F>> {
     const version = readPrefix(bytes);
@@ -45,7 +45,7 @@ export function readPrefix(bytes: Uint8Array): number {
   return ((bytes[0]! << 24) >> 16) | bytes[1]!;
 }
 
-/** `bytes` with two bytes before them. */
+/** Returns a copy of `bytes` with a 2-byte prefix. */
 export function prefixed(prefix: number, bytes: Uint8Array): Uint8Array {
   const whole = new Uint8Array(PREFIX_BYTES + bytes.length);
   whole[0] = prefix >> 8;

@@ -12,7 +12,7 @@ test.each([
   for (const version of outside) expect(includes(range, version)).toBe(false);
 });
 
-test("what is not a range is refused", () => {
+test("an invalid range is rejected", () => {
   for (const text of ["", "-1", "1-", "a", "1+2", "1.5", "0x1", " 1"]) {
     expect(() => parseVersions(text as never), text).toThrow("not a version range");
   }

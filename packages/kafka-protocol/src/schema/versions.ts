@@ -1,7 +1,7 @@
 /** A range of versions as Kafka's own schemas write it: `"3+"`, `"0-6"`, `"4"` or `"none"`. */
 export type Versions = `${number}+` | `${number}-${number}` | `${number}` | "none";
 
-/** The same, parsed: inclusive at both ends; empty where `min` exceeds `max`. */
+/** A parsed, inclusive version range. It is empty if `min` exceeds `max`. */
 export interface VersionRange {
   readonly min: number;
   readonly max: number;
@@ -12,7 +12,7 @@ export const NO_VERSIONS: VersionRange = { min: 0, max: -1 };
 
 const PATTERN = /^(\d+)(?:(\+)|-(\d+))?$/;
 
-/** @throws Error where `text` is not a range: it comes from a declaration, never from the wire. */
+/** @throws Error if `text` is not a range. Ranges come from declarations, never from the wire. */
 export function parseVersions(text: Versions): VersionRange {
   if (text === "none") return NO_VERSIONS;
   const match = PATTERN.exec(text);

@@ -1,6 +1,6 @@
 /**
- * What `__consumer_offsets` holds of groups of the consumer protocol (KIP-848): the group, what it wants each member to own, and each member
- * with what it owns. A record without a value removes what its key names.
+ * The `__consumer_offsets` records of consumer protocol groups (KIP-848): group metadata, target assignment, member
+ * metadata and current assignment. A tombstone deletes the item that its key names.
  */
 import { array, bytes, int8, int32, int64, string, struct, uuid } from "../schema/field.ts";
 import { KeyCodec } from "../schema/keyed.ts";
@@ -19,7 +19,7 @@ export const consumerGroupMetadataValue = new VersionedCodec({
   flexible: "0+",
   fields: {
     epoch: int32(),
-    /** Of the topics that the group consumes; 0 where it is not known. */
+    /** Hash of the metadata of the subscribed topics, or 0 if unknown. */
     metadataHash: int64({ tag: 0, default: 0 }),
   },
 });
@@ -43,7 +43,9 @@ export const consumerGroupMemberMetadataValue = new VersionedCodec({
     subscribedTopicRegex: string({ nullable: true }),
     rebalanceTimeoutMs: int32({ default: -1 }),
     serverAssignor: string({ nullable: true }),
-    /** Of a member that speaks the classic protocol in a group of this one; null for all others, which Kafka writes down. */
+    /**
+     * Set for a classic protocol member of a consumer protocol group. For other members Kafka writes an explicit null.
+     */
     classicMemberMetadata: struct({
       tag: 0,
       nullable: true,
@@ -100,7 +102,7 @@ export const consumerGroupCurrentMemberAssignmentValue = new VersionedCodec({
   fields: {
     memberEpoch: int32(),
     previousMemberEpoch: int32(),
-    /** 0: has what it is to have; 1: has to give up partitions first; 2: waits for partitions that others have to give up. */
+    /** 0: stable; 1: must revoke partitions first; 2: waiting for other members to release partitions. */
     state: int8(),
     assignedPartitions: array({ of: ownedPartitions }),
     partitionsPendingRevocation: array({ of: ownedPartitions }),

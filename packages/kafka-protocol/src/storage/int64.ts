@@ -1,22 +1,25 @@
-/** Integers of 64 bits, by hand: files with hundreds of thousands of them are made between two requests. */
+/** Hand-written int64 accessors. Snapshots with hundreds of thousands of values are encoded between two requests. */
 import { ProtocolError } from "../error.ts";
 
 const TWO_POW_32 = 0x1_0000_0000;
 
-/** @throws ProtocolError `OUT_OF_RANGE` where the value is not a safe integer. */
+/** @throws ProtocolError `OUT_OF_RANGE` if the value is not a safe integer. */
 export function setInt64(view: DataView, at: number, value: number): void {
-  if (!Number.isSafeInteger(value)) throw new ProtocolError("OUT_OF_RANGE", `${value} is no safe integer`);
+  if (!Number.isSafeInteger(value)) throw new ProtocolError("OUT_OF_RANGE", `${value} is not a safe integer`);
   setAnyInt64(view, at, value);
 }
 
-/** @throws ProtocolError `OUT_OF_RANGE` where the value is not a safe integer. */
+/** @throws ProtocolError `OUT_OF_RANGE` if the value is not a safe integer. */
 export function getInt64(view: DataView, at: number): number {
   const value = getAnyInt64(view, at);
-  if (!Number.isSafeInteger(value)) throw new ProtocolError("OUT_OF_RANGE", `${value} is no safe integer`);
+  if (!Number.isSafeInteger(value)) throw new ProtocolError("OUT_OF_RANGE", `${value} is not a safe integer`);
   return value;
 }
 
-/** What a log holds is stored as it is, however odd: a state that cannot be written would stop the node. 2^63 stands for the largest int64. */
+/**
+ * Stores any value that a log can contain, because unwritable state would stop the node. 2^63 represents the largest
+ * int64.
+ */
 export function setAnyInt64(view: DataView, at: number, value: number): void {
   const isLargest = value >= 2 ** 63;
   const high = Math.floor(value / TWO_POW_32);
@@ -24,7 +27,7 @@ export function setAnyInt64(view: DataView, at: number, value: number): void {
   view.setUint32(at + 4, isLargest ? 0xffff_ffff : value - high * TWO_POW_32);
 }
 
-/** As the nearest double. */
+/** Reads an int64 as the nearest double. */
 export function getAnyInt64(view: DataView, at: number): number {
   return view.getInt32(at) * TWO_POW_32 + view.getUint32(at + 4);
 }

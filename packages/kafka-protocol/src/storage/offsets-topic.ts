@@ -1,19 +1,19 @@
 /**
- * What `__consumer_offsets` holds: one record per committed offset, and one per group of the classic protocol. A record
- * without a value removes what its key names.
+ * The `__consumer_offsets` records for committed offsets and classic groups. A tombstone deletes the item that its key
+ * names.
  */
 import { array, bytes, int32, int64, string, uuid } from "../schema/field.ts";
 import { KeyCodec } from "../schema/keyed.ts";
 import { VersionedCodec } from "../schema/versioned.ts";
 
-/** Kind 0 is what Kafka wrote before 0.9, of the same fields. */
+/** Record type 0 has the same fields and was written by Kafka before 0.9. */
 export const offsetCommitKey = new KeyCodec({
   name: "OffsetCommitKey",
   kinds: [0, 1],
   fields: { group: string(), topic: string(), partition: int32() },
 });
 
-/** Version 1 alone has a time of expiry; from 3 on there is the leader epoch, from 4 on the topic's id. */
+/** Only version 1 has an expiry time. Version 3 adds the leader epoch, and version 4 the topic id. */
 export const offsetCommitValue = new VersionedCodec({
   name: "OffsetCommitValue",
   versions: "0-4",

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { decodeProducerSnapshot, encodeProducerSnapshot } from "./producer-snapshot.ts";
 
 const ENTRY = { producerId: 7, producerEpoch: 2, lastSequence: 9, lastOffset: 104, offsetDelta: 4, timestamp: 1000 };
-/** Field by field, as in Kafka's `ProducerStateManager`: the checksum covers what comes behind it. */
+/** Field by field, as in Kafka's `ProducerStateManager`. The checksum covers the bytes after it. */
 const FIELDS = [
   "00000001",
   "0000000000000007",
@@ -21,7 +21,7 @@ const BYTES = Buffer.from(`0001${CHECKSUM}${FIELDS}`, "hex");
 const code = (code: string) => expect.objectContaining({ name: "ProtocolError", code });
 
 describe("a producer snapshot", () => {
-  test("has Kafka's bytes", () => {
+  test("matches Kafka's encoding", () => {
     expect(Buffer.from(encodeProducerSnapshot([ENTRY], 1)).toString("hex")).toBe(BYTES.toString("hex"));
     expect(decodeProducerSnapshot(BYTES)).toEqual([{ ...ENTRY, coordinatorEpoch: -1, currentTxnFirstOffset: -1 }]);
   });
@@ -34,7 +34,7 @@ describe("a producer snapshot", () => {
     ]);
   });
 
-  test("has as many entries as it says, and numbers that are exact", () => {
+  test("requires a matching entry count and safe integers", () => {
     expect(() => encodeProducerSnapshot([ENTRY], 2)).toThrow(code("INVALID_LENGTH"));
     expect(() => encodeProducerSnapshot([{ ...ENTRY, lastOffset: 2 ** 53 }], 1)).toThrow(code("OUT_OF_RANGE"));
     const checked = (fields: string) => {
@@ -48,7 +48,7 @@ describe("a producer snapshot", () => {
     expect(() => decodeProducerSnapshot(checked(huge))).toThrow(code("OUT_OF_RANGE"));
   });
 
-  test("takes any time and id that a client made up", () => {
+  test("accepts any timestamp and producer id from a client", () => {
     for (const made of [1_766_000_000_000_000_000, 2 ** 63, -(2 ** 63), -2]) {
       const [entry] = decodeProducerSnapshot(
         encodeProducerSnapshot([{ ...ENTRY, timestamp: made, producerId: made }], 1),
@@ -57,11 +57,11 @@ describe("a producer snapshot", () => {
     }
   });
 
-  test("is refused where a single bit differs, or bytes are missing", () => {
+  test("is rejected if a bit is flipped or bytes are missing", () => {
     for (let bit = 0; bit < BYTES.length * 8; bit++) {
-      const damaged = Uint8Array.from(BYTES);
-      damaged[bit >> 3]! ^= 1 << (bit & 7);
-      expect(() => decodeProducerSnapshot(damaged)).toThrow(
+      const corrupted = Uint8Array.from(BYTES);
+      corrupted[bit >> 3]! ^= 1 << (bit & 7);
+      expect(() => decodeProducerSnapshot(corrupted)).toThrow(
         code(bit < 16 ? "UNSUPPORTED_VERSION" : "CHECKSUM_MISMATCH"),
       );
     }

@@ -1,12 +1,14 @@
 /**
- * Kafka's `<offset>.snapshot` files: which batches of which producers a log holds below that offset, so that a start need
- * not read the whole log to know (KIP-98). Version 1, big-endian: the version in two bytes, a CRC-32C in four of all that
- * follows, the count of entries in four, and the entries, which have one size.
+ * Kafka's `<offset>.snapshot` files. A snapshot holds the producer state below that offset, so that startup does not
+ * have to read the whole log (KIP-98). Version 1 is big-endian: a 2-byte version, a 4-byte CRC-32C of the rest, a
+ * 4-byte entry count, and fixed-size entries.
  *
- * Kafka keeps one entry per producer, its last batch. An entry more for each earlier batch of the same producer, oldest
- * first, keeps the format: who reads such a file puts the entries into a map by producer, where the last one stays.
+ * Kafka stores one entry per producer, for its last batch. Additional entries for earlier batches of the same producer,
+ * oldest first, are compatible with the format: Kafka loads the entries into a map by producer id, so the last one
+ * wins.
  *
- * By hand and not by a schema: a snapshot may have hundreds of thousands of entries, and is made between two requests.
+ * The codec is hand-written for speed: a snapshot may have hundreds of thousands of entries and is encoded between two
+ * requests.
  */
 import { crc32c } from "@chronik/crc32c";
 import { ProtocolError } from "../error.ts";
@@ -27,23 +29,26 @@ export interface ProducerSnapshotEntry {
   readonly producerEpoch: number;
   readonly lastSequence: number;
   readonly lastOffset: number;
-  /** From the batch's first offset to its last. */
+  /** The batch's last offset minus its first. */
   readonly offsetDelta: number;
-  /** The batch's largest, in milliseconds since the Unix epoch. Clients make it up: like the id, it may be any int64, as the nearest double. */
+  /**
+   * The batch's max timestamp, in milliseconds since the Unix epoch. Like the producer id, it comes from the client and
+   * may be any int64, held as the nearest double.
+   */
   readonly timestamp: number;
-  /** −1 where no transaction has ended. */
+  /** −1 if no transaction has ended. */
   readonly coordinatorEpoch: number;
-  /** −1 where no transaction is open. */
+  /** −1 if no transaction is open. */
   readonly currentTxnFirstOffset: number;
 }
 
-/** The same to encode. */
+/** An entry to encode. The transaction fields are optional. */
 export type ProducerSnapshotEntryInput = Omit<ProducerSnapshotEntry, "coordinatorEpoch" | "currentTxnFirstOffset"> &
   Partial<ProducerSnapshotEntry>;
 
 /**
- * @param count How many entries there are.
- * @throws ProtocolError `OUT_OF_RANGE` where an offset is not a safe integer.
+ * @param count The number of entries.
+ * @throws ProtocolError `OUT_OF_RANGE` if an offset is not a safe integer.
  */
 export function encodeProducerSnapshot(entries: Iterable<ProducerSnapshotEntryInput>, count: number): Uint8Array {
   const bytes = new Uint8Array(HEADER_BYTES + count * ENTRY_BYTES);
@@ -62,12 +67,12 @@ export function encodeProducerSnapshot(entries: Iterable<ProducerSnapshotEntryIn
     setInt64(view, at + 38, entry.currentTxnFirstOffset ?? NO_OFFSET);
     at += ENTRY_BYTES;
   }
-  if (at !== bytes.length) throw new ProtocolError("INVALID_LENGTH", `there are not ${count} entries`);
+  if (at !== bytes.length) throw new ProtocolError("INVALID_LENGTH", `the number of entries is not ${count}`);
   view.setUint32(CRC_AT, crc32c(bytes.subarray(CHECKED_FROM)));
   return bytes;
 }
 
-/** How many bytes a snapshot takes that others follow, as its header says. */
+/** Returns the size of the snapshot at the start of `bytes`, according to its header. Other data may follow it. */
 export function producerSnapshotSize(bytes: Uint8Array): number {
   if (bytes.length < HEADER_BYTES) throw new ProtocolError("TRUNCATED", "the producer snapshot has no header");
   const count = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength).getInt32(CHECKED_FROM);
@@ -75,14 +80,14 @@ export function producerSnapshotSize(bytes: Uint8Array): number {
 }
 
 /**
- * @throws ProtocolError where `bytes` are not exactly one snapshot: UNSUPPORTED_VERSION where it is of another version,
- *   CHECKSUM_MISMATCH where it is not what was written.
+ * @throws ProtocolError if `bytes` is not exactly one snapshot: UNSUPPORTED_VERSION for another version,
+ * CHECKSUM_MISMATCH if it is corrupt.
  */
 export function decodeProducerSnapshot(bytes: Uint8Array): ProducerSnapshotEntry[] {
   if (bytes.length < HEADER_BYTES) throw new ProtocolError("TRUNCATED", "the producer snapshot has no header");
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   if (view.getInt16(0) !== VERSION) {
-    throw new ProtocolError("UNSUPPORTED_VERSION", `a producer snapshot of version ${view.getInt16(0)}`);
+    throw new ProtocolError("UNSUPPORTED_VERSION", `unsupported producer snapshot version ${view.getInt16(0)}`);
   }
   if (view.getUint32(CRC_AT) !== crc32c(bytes.subarray(CHECKED_FROM))) {
     throw new ProtocolError("CHECKSUM_MISMATCH", "the checksum of the producer snapshot does not match");

@@ -6,7 +6,7 @@ import { transactionLogKey, transactionLogValue } from "./transactions-topic.ts"
 const code = (code: string) => expect.objectContaining({ name: "ProtocolError", code });
 
 describe("keys", () => {
-  test("tell their kind in two bytes", () => {
+  test("start with a 2-byte record type", () => {
     const key = offsetCommitKey.encode({ group: "g", topic: "t", partition: 3 });
     expect([...key]).toEqual([0, 1, 0, 1, 0x67, 0, 1, 0x74, 0, 0, 0, 3]);
     expect(offsetCommitKey.accepts(key)).toBe(true);
@@ -18,12 +18,12 @@ describe("keys", () => {
     });
   });
 
-  test("of kind 0 are what old brokers wrote for the same", () => {
+  test("of the legacy type 0 have the same fields", () => {
     const key = Uint8Array.of(0, 0, 0, 1, 0x67, 0, 1, 0x74, 0, 0, 0, 3);
     expect(offsetCommitKey.decode(key)).toEqual({ group: "g", topic: "t", partition: 3 });
   });
 
-  test("of another kind, or cut off, are refused", () => {
+  test("are rejected if truncated or of another type", () => {
     const key = groupMetadataKey.encode({ group: "g" });
     expect(() => offsetCommitKey.decode(key)).toThrow(code("UNSUPPORTED_VERSION"));
     for (let length = 0; length < key.length; length++) {
@@ -34,7 +34,7 @@ describe("keys", () => {
 });
 
 describe("values", () => {
-  test("tell their version in two bytes", () => {
+  test("start with a 2-byte version", () => {
     const value = offsetCommitValue.encode({ offset: 7, metadata: "m", commitTimestamp: 9, leaderEpoch: 2 }, 3);
     expect([...value.subarray(0, 2)]).toEqual([0, 3]);
     expect(offsetCommitValue.decode(value)).toEqual({
@@ -50,7 +50,7 @@ describe("values", () => {
     });
   });
 
-  test("of a version newer than any known, or cut off, are refused", () => {
+  test("are rejected if truncated or of an unknown version", () => {
     const value = transactionLogValue.encode({ producerId: 1 }, 1);
     value[1] = 2;
     expect(() => transactionLogValue.decode(value)).toThrow(code("UNSUPPORTED_VERSION"));
@@ -75,7 +75,7 @@ describe("values", () => {
     ]);
   });
 
-  test("of groups are read like the newest version where members count versions of their own", () => {
+  test("of groups are decoded as the latest version if members use their own version numbers", () => {
     const assignment = consumerProtocolAssignment.encode({ assignedPartitions: [{ topic: "t", partitions: [2] }] }, 3);
     assignment[1] = 4;
     const { version, value } = consumerProtocolAssignment.decode(Uint8Array.of(...assignment, 1));

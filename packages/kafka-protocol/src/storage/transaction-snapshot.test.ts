@@ -7,18 +7,18 @@ const ended = Float64Array.of(300, 310);
 const code = (code: string) => expect.objectContaining({ name: "ProtocolError", code });
 
 describe("the transactions of a snapshot", () => {
-  test("come back as they were, also where there are none", () => {
+  test("round-trip, even if there are none", () => {
     expect(decodeTransactionSnapshot(encodeTransactionSnapshot({ aborted, ended }))).toEqual({ aborted, ended });
     const none = { aborted: new Float64Array(0), ended: new Float64Array(0) };
     expect(decodeTransactionSnapshot(encodeTransactionSnapshot(none))).toEqual(none);
   });
 
-  test("are refused where a single bit differs, or bytes are missing", () => {
+  test("are rejected if a bit is flipped or bytes are missing", () => {
     const bytes = encodeTransactionSnapshot({ aborted, ended });
     for (let bit = 0; bit < bytes.length * 8; bit++) {
-      const damaged = Uint8Array.from(bytes);
-      damaged[bit >> 3]! ^= 1 << (bit & 7);
-      expect(() => decodeTransactionSnapshot(damaged)).toThrow(
+      const corrupted = Uint8Array.from(bytes);
+      corrupted[bit >> 3]! ^= 1 << (bit & 7);
+      expect(() => decodeTransactionSnapshot(corrupted)).toThrow(
         code(bit < 16 ? "UNSUPPORTED_VERSION" : "CHECKSUM_MISMATCH"),
       );
     }
@@ -27,7 +27,7 @@ describe("the transactions of a snapshot", () => {
     }
   });
 
-  test("are found behind the producers", () => {
+  test("follow the producer entries", () => {
     const entry = {
       producerId: 7,
       producerEpoch: 2,

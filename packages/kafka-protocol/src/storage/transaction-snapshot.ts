@@ -1,9 +1,10 @@
 /**
- * What a log holds of transactions below some offset, behind the producers of a snapshot (`producer-snapshot.ts`): the aborted ones, with the four
- * numbers that Kafka has in its `.txnindex` files, and those whose end was not committed yet.
+ * The transaction state of a log below some offset, stored after the producer entries of a snapshot
+ * (`producer-snapshot.ts`). It lists the aborted transactions, with the four fields of Kafka's `.txnindex` files, and
+ * the transactions whose marker was not yet committed.
  *
- * Version 1, big-endian: the version in two bytes, a CRC-32C in four of all that follows, two counts of four bytes, and the transactions, whose numbers
- * have eight bytes each.
+ * Version 1 is big-endian: a 2-byte version, a 4-byte CRC-32C of the rest, two 4-byte counts, and the transactions as
+ * 8-byte integers.
  */
 import { crc32c } from "@chronik/crc32c";
 import { ProtocolError } from "../error.ts";
@@ -14,14 +15,14 @@ const CRC_AT = 2;
 const CHECKED_FROM = 6;
 const HEADER_BYTES = 14;
 
-/** Numbers of a transaction in {@link TransactionSnapshot.aborted}. */
+/** Number of values per transaction in {@link TransactionSnapshot.aborted}. */
 export const ABORTED_NUMBERS = 4;
-/** Numbers of a transaction in {@link TransactionSnapshot.ended}. */
+/** Number of values per transaction in {@link TransactionSnapshot.ended}. */
 export const ENDED_NUMBERS = 2;
 
-/** Each list has the numbers of one transaction after those of another, without objects: there may be hundreds of thousands. */
+/** Flat arrays rather than objects, because there may be hundreds of thousands of transactions. */
 export interface TransactionSnapshot {
-  /** Producer id, first offset, offset of the marker, and the offset below which all transactions had ended then. */
+  /** Producer id, first offset, marker offset, and the last stable offset at that time. */
   readonly aborted: Float64Array;
   /** First offset, and offset of the marker. */
   readonly ended: Float64Array;
@@ -45,15 +46,14 @@ export function encodeTransactionSnapshot({ aborted, ended }: TransactionSnapsho
 }
 
 /**
- * @throws ProtocolError where `bytes` are not exactly that: UNSUPPORTED_VERSION where they are of another version, CHECKSUM_MISMATCH where they are not
- *   what was written.
+ * @throws ProtocolError if `bytes` is not exactly one transaction snapshot: UNSUPPORTED_VERSION for another version,
+ * CHECKSUM_MISMATCH if it is corrupt.
  */
 export function decodeTransactionSnapshot(bytes: Uint8Array): TransactionSnapshot {
-  if (bytes.length < HEADER_BYTES)
-    throw new ProtocolError("TRUNCATED", "the transactions of a snapshot have no header");
+  if (bytes.length < HEADER_BYTES) throw new ProtocolError("TRUNCATED", "the transaction snapshot has no header");
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   if (view.getInt16(0) !== VERSION) {
-    throw new ProtocolError("UNSUPPORTED_VERSION", `transactions of a snapshot of version ${view.getInt16(0)}`);
+    throw new ProtocolError("UNSUPPORTED_VERSION", `unsupported transaction snapshot version ${view.getInt16(0)}`);
   }
   if (view.getUint32(CRC_AT) !== crc32c(bytes.subarray(CHECKED_FROM))) {
     throw new ProtocolError("CHECKSUM_MISMATCH", "the checksum of a snapshot's transactions does not match");
@@ -61,7 +61,10 @@ export function decodeTransactionSnapshot(bytes: Uint8Array): TransactionSnapsho
   const abortedLength = view.getInt32(CHECKED_FROM) * ABORTED_NUMBERS;
   const endedLength = view.getInt32(CHECKED_FROM + 4) * ENDED_NUMBERS;
   if (abortedLength < 0 || endedLength < 0 || bytes.length !== HEADER_BYTES + 8 * (abortedLength + endedLength)) {
-    throw new ProtocolError("INVALID_LENGTH", `${bytes.length} bytes do not hold the transactions that they say`);
+    throw new ProtocolError(
+      "INVALID_LENGTH",
+      `the transaction counts do not match the snapshot size of ${bytes.length} bytes`,
+    );
   }
   return {
     aborted: readNumbers(view, HEADER_BYTES, abortedLength),

@@ -1,4 +1,4 @@
-/** What `__transaction_state` holds: one record per transactional id. A record without a value removes its id. */
+/** The `__transaction_state` records, one per transactional id. A tombstone deletes the id. */
 import { array, int8, int16, int32, int64, string } from "../schema/field.ts";
 import { KeyCodec } from "../schema/keyed.ts";
 import { VersionedCodec } from "../schema/versioned.ts";

@@ -5,7 +5,7 @@ const reader = (...bytes: number[]): Reader => new Reader(Uint8Array.from(bytes)
 const code = (code: string) => expect.objectContaining({ name: "ProtocolError", code });
 
 describe("Reader", () => {
-  test("integers are big-endian and signed unless they say otherwise", () => {
+  test("integers are big-endian, and signed by default", () => {
     expect(reader(0xff).int8()).toBe(-1);
     expect(reader(0xff, 0xfe).int16()).toBe(-2);
     expect(reader(0xff, 0xfe).uint16()).toBe(0xfffe);
@@ -56,7 +56,7 @@ describe("Reader", () => {
     expect(reader(...bytes).varlong()).toBe(value);
   });
 
-  test("varints that are too long or too large are refused", () => {
+  test("varints that are too long or too large are rejected", () => {
     expect(() => reader(0xff, 0xff, 0xff, 0xff, 0x1f).uvarint()).toThrow(code("INVALID_VARINT"));
     expect(() => reader(0x80, 0x80, 0x80, 0x80, 0x80, 0x00).uvarint()).toThrow(code("INVALID_VARINT"));
     const tenBytes = [0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80];
@@ -77,7 +77,7 @@ describe("Reader", () => {
     expect(reader(0).compactNullableBytes()).toBeNull();
   });
 
-  test("null is refused where it is not allowed", () => {
+  test("null is rejected if the type is not nullable", () => {
     expect(() => reader(0xff, 0xff).string()).toThrow(code("UNEXPECTED_NULL"));
     expect(() => reader(0).compactString()).toThrow(code("UNEXPECTED_NULL"));
     expect(() => reader(0xff, 0xff, 0xff, 0xff).bytes()).toThrow(code("UNEXPECTED_NULL"));
@@ -86,7 +86,7 @@ describe("Reader", () => {
     expect(() => reader(0).compactArrayCount(1)).toThrow(code("UNEXPECTED_NULL"));
   });
 
-  test("lengths and counts that cannot be are refused", () => {
+  test("impossible lengths and counts are rejected", () => {
     expect(() => reader(0xff, 0xfe).nullableString()).toThrow(code("INVALID_LENGTH"));
     expect(() => reader(0xff, 0xff, 0xff, 0xfe).nullableBytes()).toThrow(code("INVALID_LENGTH"));
     expect(() => reader(0x80, 0, 0, 0).nullableArrayCount(1)).toThrow(code("INVALID_LENGTH"));
@@ -100,7 +100,7 @@ describe("Reader", () => {
     expect(() => new Reader(long).compactString()).toThrow(code("INVALID_LENGTH"));
   });
 
-  test("a message may not have more elements than a reader is willing to hold", () => {
+  test("the number of elements per message is limited", () => {
     const bytes = new Uint8Array(8 + ELEMENTS_MAX + 1);
     new DataView(bytes.buffer).setInt32(0, ELEMENTS_MAX);
     new DataView(bytes.buffer).setInt32(4, 1);
@@ -139,7 +139,7 @@ describe("Reader", () => {
     expect(() => within.int8()).toThrow(code("TRUNCATED"));
   });
 
-  test("closing finds what is left over", () => {
+  test("close detects trailing bytes", () => {
     const two = reader(1, 2);
     two.int8();
     expect(() => two.close()).toThrow(code("TRAILING_BYTES"));

@@ -8,19 +8,19 @@ const TWO_POW_32 = 0x1_0000_0000;
 export const STRING_BYTES_MAX = 0x7fff;
 
 /**
- * How many array elements all arrays of one message may have together. An element can take one byte on the wire and a
- * hundred in memory; without this, a frame of 100 MB would ask for 10 GB.
+ * Maximum total number of array elements in one message. An element can take one byte on the wire and a hundred in
+ * memory, so without this limit a 100 MB frame could allocate 10 GB.
  */
 export const ELEMENTS_MAX = 5_000_000;
 
 /**
  * Reads Kafka's primitive types from a frame.
  *
- * Invariants: `position` never passes `end`; nothing is read beyond `end`; a length or count is compared with the bytes
- * that are left before anything is allocated for it; the only exception is {@link ProtocolError}. What `bytes` and its
- * kin return are views of the frame, valid for as long as the frame's owner leaves it alone.
+ * Invariants: `position` never passes `end`; nothing is read beyond `end`; lengths and counts are checked against the
+ * remaining bytes before any allocation; only {@link ProtocolError} is thrown. `bytes` and related methods return views
+ * of the frame, which stay valid as long as the frame is not modified.
  *
- * The unsigned varints of lengths follow KIP-482: a compact length is the length + 1, and 0 is null.
+ * Compact lengths follow KIP-482: an unsigned varint of the length + 1, with 0 for null.
  */
 export class Reader {
   readonly source: Uint8Array;
@@ -32,7 +32,7 @@ export class Reader {
   #elementsLeft = ELEMENTS_MAX;
 
   constructor(source: Uint8Array, position = 0) {
-    // A Buffer's `subarray` would give Buffers, whose `slice` does not copy: nobody should have to know.
+    // Use a plain Uint8Array: a Buffer's `subarray` returns Buffers, whose `slice` unexpectedly does not copy.
     this.source =
       source.constructor === Uint8Array ? source : new Uint8Array(source.buffer, source.byteOffset, source.length);
     this.position = position;
@@ -97,7 +97,7 @@ export class Reader {
 
   /** A signed integer of at most 64 bits, zigzag-coded; like {@link int64}, the nearest double. */
   varlong(): number {
-    // The lowest 28 bits are kept apart: the lowest of all is the sign, and must not be lost to rounding.
+    // Keep the low 28 bits separate: the lowest is the sign and must not be lost to rounding.
     let low = 0;
     let high = 0;
     let shift = 0;
@@ -196,7 +196,7 @@ export class Reader {
     return this.position + size;
   }
 
-  /** Checks that a tagged field's value ended where its size said. */
+  /** Checks that a tagged field's value matched its declared size. */
   closeTagged(end: number): void {
     if (this.position !== end) {
       throw new ProtocolError("INVALID_LENGTH", `tagged field ends at ${this.position}, its size says ${end}`);
@@ -250,7 +250,7 @@ export class Reader {
     return length;
   }
 
-  /** Moves on by `count` bytes; returns where they start. */
+  /** Advances by `count` bytes and returns the previous position. */
   #advance(count: number): number {
     const start = this.position;
     if (start + count > this.end) this.#require(count);

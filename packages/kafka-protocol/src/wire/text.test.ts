@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { decodeText, encodeText, writeAscii } from "./text.ts";
 
-test("any text survives, wherever it lies", () => {
+test("any text round-trips at any position", () => {
   fc.assert(
     fc.property(fc.string({ unit: "grapheme", maxLength: 80 }), fc.nat({ max: 9 }), (text, before) => {
       const bytes = encodeText(text);
@@ -26,7 +26,7 @@ test("a byte order mark is a character like any other", () => {
   expect(decodeText(Uint8Array.of(0xef, 0xbb, 0xbf, 0x61), 0, 4)).toBe("\u{feff}a");
 });
 
-test("ASCII is written in place; anything else is refused", () => {
+test("ASCII is written in place; anything else is rejected", () => {
   const target = new Uint8Array(5);
   expect(writeAscii("abc", target, 1)).toBe(true);
   expect([...target]).toEqual([0, 0x61, 0x62, 0x63, 0]);

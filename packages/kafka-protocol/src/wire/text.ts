@@ -14,7 +14,7 @@ const encoder = new TextEncoder();
 /** Like Kafka, replaces malformed sequences by U+FFFD and gives a byte order mark no meaning. */
 const decoder = new TextDecoder("utf-8", { fatal: false, ignoreBOM: true });
 
-/** Above this many bytes the platform's decoder is faster: it takes 80 ns to begin with, the loop 5 ns a byte. */
+/** Above this size the platform's decoder is faster: it has 80 ns of overhead, while the loop takes 5 ns per byte. */
 const ASCII_LOOP_BYTES_MAX = 16;
 
 /** The text in `bytes[start, end)`. */
@@ -39,8 +39,7 @@ export function decodeText(bytes: Uint8Array, start: number, end: number): strin
 }
 
 /**
- * Writes `text` at `position` if it is all ASCII, one byte per character.
- * False where it is not; what was written until then is garbage.
+ * Writes `text` at `position` if it is pure ASCII. Otherwise returns false, and the bytes written so far are garbage.
  */
 export function writeAscii(text: string, target: Uint8Array, position: number): boolean {
   for (let i = 0; i < text.length; i++) {

@@ -29,7 +29,7 @@ describe("UUIDs", () => {
     expect(uuidToBase64(ZERO_UUID)).toBe("AAAAAAAAAAAAAAAAAAAAAA");
   });
 
-  test("what is not one is refused", () => {
+  test("an invalid UUID is rejected", () => {
     for (const text of [
       "",
       "A".repeat(21),

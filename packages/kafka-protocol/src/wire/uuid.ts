@@ -26,7 +26,7 @@ export function uuidFromBytes(bytes: Uint8Array, position = 0): string {
   return text;
 }
 
-/** Writes `uuid` into the 16 bytes at `position`. False where `uuid` is not one; the bytes are then garbage. */
+/** Writes `uuid` into the 16 bytes at `position`. Returns false if `uuid` is invalid; the bytes are then garbage. */
 export function writeUuid(uuid: string, target: Uint8Array, position = 0): boolean {
   if (uuid.length !== 2 * UUID_BYTES) return false;
   let invalid = 0;
@@ -56,7 +56,7 @@ export function uuidToBase64(uuid: string): string {
   return text + BASE64_DIGITS[(bits << (6 - bitsCount)) & 0x3f]!;
 }
 
-/** The UUID that Kafka prints as `text`; null where `text` is not one. */
+/** Parses Kafka's printed form of a UUID. Returns null if `text` is invalid. */
 export function uuidFromBase64(text: string): string | null {
   if (!BASE64_PATTERN.test(text)) return null;
   let uuid = "";
@@ -72,7 +72,7 @@ export function uuidFromBase64(text: string): string | null {
   return uuid;
 }
 
-/** The value of a lower-case hexadecimal digit; negative where it is none. */
+/** Returns the value of a lowercase hexadecimal digit, or −1 for any other character. */
 function hexDigit(unit: number): number {
   if (unit >= 0x30 && unit <= 0x39) return unit - 0x30;
   if (unit >= 0x61 && unit <= 0x66) return unit - 0x57;

@@ -7,7 +7,7 @@ const code = (code: string) => expect.objectContaining({ name: "ProtocolError", 
 const joined = (chunks: Uint8Array[]): Uint8Array => Uint8Array.from(chunks.flatMap((chunk) => [...chunk]));
 
 describe("Writer", () => {
-  test("what it writes, a reader reads", () => {
+  test("its output round-trips through a reader", () => {
     const writer = new Writer();
     fc.assert(
       fc.property(
@@ -51,7 +51,7 @@ describe("Writer", () => {
     }
   });
 
-  test("numbers that do not fit their type are refused", () => {
+  test("numbers that do not fit their type are rejected", () => {
     const writer = new Writer();
     const bad: [keyof Writer, unknown][] = [
       ["int8", 128],
@@ -80,7 +80,7 @@ describe("Writer", () => {
     }
   });
 
-  test("strings too long for their length are refused", () => {
+  test("strings that exceed the length limit are rejected", () => {
     const writer = new Writer();
     for (const text of ["x".repeat(32_768), "é".repeat(16_384)]) {
       expect(() => writer.string(text)).toThrow(code("INVALID_LENGTH"));
@@ -108,7 +108,7 @@ describe("Writer", () => {
     expect(writer.bytesWritten).toBe(0);
   });
 
-  test("chunks that were taken stay as they are while the writer goes on", () => {
+  test("later writes do not modify chunks that were taken", () => {
     const writer = new Writer();
     const taken = Array.from({ length: 3000 }, (_, i) => {
       writer.string(`message number ${i}`);

@@ -7,13 +7,13 @@ const TWO_POW_32 = 0x1_0000_0000;
 const TWO_POW_52 = 2 ** 52;
 const TWO_POW_63 = 2 ** 63;
 
-/** Payloads of this size and more are referenced; below it, one copy is cheaper than one more buffer to write. */
+/** Payloads of at least this size are referenced. Below it, copying is cheaper than writing another buffer. */
 const REFERENCE_BYTES_MIN = 1024;
 
-/** The size of a slab; the first is made when it is needed. Larger ones are made for single messages that need them. */
+/** Default slab size. Slabs are allocated lazily, and are larger if a single message needs it. */
 const SLAB_BYTES = 64 * 1024;
 
-/** What {@link Writer.varlong} writes of a number whose code a double cannot hold. 2^63 stands for the largest int64. */
+/** Zigzag-encodes a number whose encoding does not fit a double. 2^63 represents the largest int64. */
 export function zigzag(value: number): bigint {
   const exact = value === TWO_POW_63 ? 2n ** 63n - 1n : BigInt(value);
   return exact < 0n ? -2n * exact - 1n : 2n * exact;
@@ -22,13 +22,13 @@ export function zigzag(value: number): bigint {
 /**
  * Writes Kafka's primitive types into a list of chunks.
  *
- * Bytes go into a slab. What has been taken from a slab is never written again: the next message goes behind it, and
- * a full slab is dropped for a new one, to live for as long as its chunks do. So chunks may wait in a socket's queue
- * while the writer goes on, and no buffer is made or copied per message.
+ * Bytes go into a slab. A region that has been taken is never rewritten: the next message follows it, and a full slab
+ * is replaced and lives on for as long as its chunks do. Chunks can therefore wait in a socket's queue while the writer
+ * continues, with no allocation or copy per message.
  *
- * Invariants: the open segment is `slab[start, position)`; `chunks` holds what comes before it; a payload that
- * {@link payload} references closes the segment, so the segments and payloads in order are the message. A sized region
- * ({@link openSized}) lies in one segment.
+ * Invariants: the open segment is `slab[start, position)`; `chunks` holds everything before it; a payload that
+ * {@link payload} references closes the segment, so the segments and payloads in order form the message. A sized region
+ * ({@link openSized}) lies within one segment.
  */
 export class Writer {
   #slab: Uint8Array = new Uint8Array(0);
@@ -44,8 +44,8 @@ export class Writer {
   }
 
   /**
-   * Ends the message and returns its chunks, in order. They are the caller's: the writer will not change them. Chunks
-   * that {@link payload} referenced belong to whoever passed them in.
+   * Finishes the message and returns its chunks in order. The writer never modifies them again. Chunks that
+   * {@link payload} referenced still belong to the caller that passed them in.
    */
   take(): Uint8Array[] {
     this.#closeSegment();
@@ -55,7 +55,7 @@ export class Writer {
     return chunks;
   }
 
-  /** Ends the message and returns it in one piece, copied, so that the slab's room is free again. */
+  /** Finishes the message and returns it as one copy, which frees its space in the slab. */
   takeCopy(): Uint8Array {
     const copy = new Uint8Array(this.bytesWritten);
     let position = 0;
@@ -249,7 +249,7 @@ export class Writer {
     this.#slab.set(value, at);
   }
 
-  /** Adds `value` without a length: by reference where it is large, so it must not change until it has been sent. */
+  /** Adds `value` without a length. A large value is referenced, so it must not change until it has been sent. */
   payload(value: Uint8Array): void {
     if (value.length < REFERENCE_BYTES_MIN) {
       this.raw(value);
@@ -261,8 +261,8 @@ export class Writer {
   }
 
   /**
-   * Opens a region that its size, an unsigned varint, will precede. Regions nest. The returned mark goes to
-   * {@link closeSized}; no payload may be referenced in between.
+   * Opens a region that is prefixed with its size as an unsigned varint. Regions nest. Pass the returned mark to
+   * {@link closeSized}, and do not reference a payload in between.
    */
   openSized(): number {
     const mark = this.#position - this.#start;
@@ -270,7 +270,7 @@ export class Writer {
     return mark;
   }
 
-  /** Closes a region: one byte was left for its size; where that takes more, the region moves up. */
+  /** Closes a region. One byte was reserved for its size; if the size needs more, the contents are shifted. */
   closeSized(mark: number): void {
     const regionStart = this.#start + mark + 1;
     const size = this.#position - regionStart;
@@ -300,8 +300,8 @@ export class Writer {
   }
 
   /**
-   * Makes room for `count` bytes; returns where they start. The slab may be another one afterwards, so its result goes
-   * into a variable before the slab or its view is mentioned.
+   * Reserves `count` bytes and returns their position. This may replace the slab, so store the result in a variable
+   * before accessing the slab or its view.
    */
   #advance(count: number): number {
     if (this.#position + count > this.#slab.length) this.#replaceSlab(count);
@@ -310,7 +310,7 @@ export class Writer {
     return at;
   }
 
-  /** Moves the open segment into a new slab with room for `count` more bytes. */
+  /** Moves the open segment into a new slab with space for `count` more bytes. */
   #replaceSlab(count: number): void {
     const segment = this.#slab.subarray(this.#start, this.#position);
     this.#slab = new Uint8Array(Math.max(SLAB_BYTES, 2 * (segment.length + count)));
@@ -329,7 +329,7 @@ function uvarintBytes(value: number): number {
 }
 
 function outOfRange(type: string, value: unknown): ProtocolError {
-  return new ProtocolError("OUT_OF_RANGE", `${typeof value} ${String(value)} is no ${type}`);
+  return new ProtocolError("OUT_OF_RANGE", `${typeof value} ${String(value)} is not a valid ${type}`);
 }
 
 function tooLong(lengthBytes: number): ProtocolError {
@@ -337,7 +337,7 @@ function tooLong(lengthBytes: number): ProtocolError {
 }
 
 /**
- * The writer of everything in this package that encodes in one go: encoding is synchronous and leaves the writer empty,
- * so one is enough, and its slab is shared by many small messages.
+ * The writer shared by all one-shot encoders in this package. Encoding is synchronous and leaves the writer empty, so
+ * one instance is enough, and many small messages share its slab.
  */
 export const sharedWriter: Writer = new Writer();

@@ -4,7 +4,7 @@ import type { FieldSpec } from "../../src/schema/field.ts";
 import { includes } from "../../src/schema/versions.ts";
 import { defaultOf } from "./golden.ts";
 
-/** Any value of a message that its version can carry: what the version lacks has its default. */
+/** Generates any value that this version of a message can represent. Absent fields have their defaults. */
 export function arbitraryOf(codec: Codec<Fields>, version: number): fc.Arbitrary<Record<string, unknown>> {
   return structure(codec.fields, version);
 }

@@ -27,7 +27,7 @@ export interface GoldenVector {
   readonly version: number;
   readonly json: Json;
   readonly bytes: Uint8Array;
-  /** What comes of writing the value in each other version: the CRC-32C of the bytes, or null for an exception. */
+  /** The result of encoding the value in each other version: the CRC-32C of the bytes, or null for an exception. */
   readonly others: Readonly<Record<string, number | null>>;
 }
 

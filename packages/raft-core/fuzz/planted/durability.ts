@@ -1,9 +1,9 @@
 import type { PlantedBug } from "@chronik/testkit/proofs";
 
-/** What is promised, and what is on stable storage. */
+/** Bugs that send a promise before it is on stable storage, or lose it afterwards. */
 export const DURABILITY_BUGS: readonly PlantedBug[] = [
   {
-    name: "term and vote are told before they are durable",
+    name: "term and vote are sent before they are durable",
     package: "raft-core",
     find: "this.#sendAfter(this.log.pipeline.hardStateSeq, message);",
     replace: "this.outbox.send(message);",
@@ -15,13 +15,13 @@ export const DURABILITY_BUGS: readonly PlantedBug[] = [
     replace: "dueSeq > 0 ? pipeline.hardStateSeq : dueSeq",
   },
   {
-    name: "the vote is forgotten by a restart",
+    name: "the vote is lost on restart",
     package: "raft-core",
     find: "this.vote = hardState.vote;",
     replace: "this.vote = NO_NODE;",
   },
   {
-    name: "the term is forgotten by a restart",
+    name: "the term is lost on restart",
     package: "raft-core",
     find: "this.term = hardState.term;",
     replace: "this.term = this.log.lastTerm;",
@@ -39,7 +39,7 @@ export const DURABILITY_BUGS: readonly PlantedBug[] = [
     replace: "",
   },
   {
-    name: "an acknowledgement outlives what it acknowledges",
+    name: "an acknowledgement is sent after its entries were overwritten",
     package: "raft-core",
     find: "if (entries[0]!.index <= this.log.lastIndex) this.outbox.retract(entries[0]!.index);",
     replace: "",
@@ -51,7 +51,7 @@ export const DURABILITY_BUGS: readonly PlantedBug[] = [
     replace: "this.#takeWrite(ready);\n    this.#takeCommitted(ready);",
   },
   {
-    name: "a term that rises in mid-append is told with the answer (hashicorp #695)",
+    name: "a response carries a term that changed during the append (hashicorp #695)",
     package: "raft-core",
     find: "ready.messages = core.outbox.take();",
     replace:

@@ -1,6 +1,6 @@
 import type { PlantedBug } from "@chronik/testkit/proofs";
 
-/** Who may lead. */
+/** Election bugs. */
 export const ELECTION_BUGS: readonly PlantedBug[] = [
   {
     name: "two votes in one term",
@@ -9,13 +9,13 @@ export const ELECTION_BUGS: readonly PlantedBug[] = [
     replace: "const free = true;\n  core.vote = NO_NODE;",
   },
   {
-    name: "re-elected in the same epoch: a restarted candidate stands in its old term again (KAFKA-10527)",
+    name: "a restarted candidate campaigns in its old term again (KAFKA-10527)",
     package: "raft-core",
     find: "this.#enterTerm(this.term + 1);",
     replace: "this.#enterTerm(this.vote === this.id ? this.term : this.term + 1);",
   },
   {
-    name: "anybody is up to date (section 5.4.1)",
+    name: "every candidate's log counts as up to date (section 5.4.1)",
     package: "raft-core",
     find: "if (candidate.lastLogTerm !== lastTerm) return candidate.lastLogTerm > lastTerm;",
     replace: "if (lastTerm >= 0) return true;",
@@ -27,26 +27,26 @@ export const ELECTION_BUGS: readonly PlantedBug[] = [
     replace: "",
   },
   {
-    name: "PreVote deadlock: a candidate that is behind in term is not told (etcd #8501, #8243)",
+    name: "PreVote deadlock: a candidate with a stale term gets no response (etcd #8501, #8243)",
     package: "raft-core",
     find: 'core.send({ ...envelope, kind: "preVoteResponse", granted: false });',
     replace: "",
   },
   {
-    name: "PreVote + CheckQuorum: a leader that is behind in term is not told (etcd #9586)",
+    name: "PreVote + CheckQuorum: a leader with a stale term gets no response (etcd #9586)",
     package: "raft-core",
     find: "const envelope = { from: core.id, to: message.from, term: core.term };",
     replace:
       "if (isFromLeader(message)) return;\n  const envelope = { from: core.id, to: message.from, term: core.term };",
   },
   {
-    name: "terms run away in a restart loop: no pre-vote (thesis, section 9.6)",
+    name: "without pre-vote, a restart loop inflates the term (thesis, section 9.6)",
     package: "raft-core",
     find: "if (core.promotable) preCampaign(core);",
     replace: "if (core.promotable) campaign(core, false);",
   },
   {
-    name: "a pre-vote from an earlier try counts",
+    name: "a pre-vote from an earlier round counts",
     package: "raft-core",
     find: "if (message.granted && message.term !== core.term + 1) return;",
     replace: "",
@@ -58,7 +58,7 @@ export const ELECTION_BUGS: readonly PlantedBug[] = [
     replace: "const granted = free && isUpToDate(core, message) && isVoter(core.configuration, core.id);",
   },
   {
-    name: "a leader without a quorum goes on (openraft #2080)",
+    name: "a leader without a quorum does not step down (openraft #2080)",
     package: "raft-core",
     find: "if (!quorumHeard(core, leading)) {",
     replace: "if (!quorumHeard(core, leading) && core.id === 0) {",

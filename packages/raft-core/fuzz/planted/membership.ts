@@ -1,6 +1,6 @@
 import type { PlantedBug } from "@chronik/testkit/proofs";
 
-/** Whose majority counts. */
+/** Membership change bugs. */
 export const MEMBERSHIP_BUGS: readonly PlantedBug[] = [
   {
     name: "pending config change and campaign: a configuration counts only when it is committed (etcd #12133)",
@@ -9,13 +9,13 @@ export const MEMBERSHIP_BUGS: readonly PlantedBug[] = [
     replace: "return this.history.at(this.commit);",
   },
   {
-    name: "a removed leader leads for ever (etcd #11038)",
+    name: "a removed leader never steps down (etcd #11038)",
     package: "raft-core",
     find: "if (isVoter(configuration, core.id)) return;",
     replace: "if (isVoter(configuration, core.id) || core.id > 0) return;",
   },
   {
-    name: "removing the leader of two: it goes before its removal is committed (etcd #10563)",
+    name: "the leader of two voters leaves before its removal is committed (etcd #10563)",
     package: "raft-core",
     find: "if (core.history.latestIndex > core.commit) return;",
     replace: "if (core.history.latestIndex > core.commit && isVoter(core.configuration, core.id)) return;",

@@ -1,6 +1,6 @@
 import type { PlantedBug } from "@chronik/testkit/proofs";
 
-/** Linearizable reads (thesis, section 6.4). Each of them must be seen by what clients hear alone, too. */
+/** Bugs in linearizable reads (thesis, section 6.4). The client history alone must also reveal each of them. */
 export const READ_BUGS: readonly PlantedBug[] = [
   {
     name: "ReadIndex before a commit in the current term (etcd #7331)",
@@ -15,9 +15,9 @@ export const READ_BUGS: readonly PlantedBug[] = [
     replace: "leading.heartbeatRound",
   },
   {
-    name: "an answer to an earlier life of a follower is taken for one to its reads",
+    name: "a read is confirmed by a response to an earlier incarnation of the follower",
     package: "raft-core",
-    find: "this.#lastId = random.below(LIVES) * READS_PER_LIFE;",
+    find: "this.#lastId = random.below(ID_RANGES) * IDS_PER_RANGE;",
     replace: "this.#lastId = random.below(1);",
   },
   {
@@ -33,13 +33,13 @@ export const READ_BUGS: readonly PlantedBug[] = [
     replace: "if (applied >= 0) callback({ ok: true, readIndex });",
   },
   {
-    name: "a lease outlives the promise it rests on (thesis, section 6.4.1)",
+    name: "a lease outlives the followers' promise not to vote (thesis, section 6.4.1)",
     package: "raft-core",
     find: "this.#leaseStartMs < this.#lease.durationMs;",
     replace: "this.#leaseStartMs < this.#lease.durationMs * 3;",
   },
   {
-    name: "a lease begins when the answer comes, not when it was asked for (thesis, section 6.4.1)",
+    name: "a lease starts when the response arrives, not when the request was sent (thesis, section 6.4.1)",
     package: "raft-core",
     find: "this.#leaseStartMs = this.#rounds.shift()!.sentAtMs;",
     replace: "this.#rounds.shift();\n      this.#leaseStartMs = this.#lease!.clock.nowMs();",
@@ -51,19 +51,19 @@ export const READ_BUGS: readonly PlantedBug[] = [
     replace: "",
   },
   {
-    name: "who promised not to vote campaigns on request (thesis, section 6.4.1)",
+    name: "a follower that promised not to vote campaigns on request (thesis, section 6.4.1)",
     package: "raft-core",
     find: "if (core.options.lease === undefined || !hearsLeader(core)) preCampaign(core);",
     replace: "preCampaign(core);",
   },
   {
-    name: "a promise not to vote is forgotten by a restart (thesis, section 6.4.1)",
+    name: "a promise not to vote is lost on restart (thesis, section 6.4.1)",
     package: "raft-core",
     find: "options.lease !== undefined && hardState.term > 0 ? options.electionTimeoutTicks : 0;",
     replace: "0;",
   },
   {
-    name: "who promised not to vote forgets its leader all the same (thesis, section 6.4.1)",
+    name: "a follower that promised not to vote forgets its leader (thesis, section 6.4.1)",
     package: "raft-core",
     find: 'core.role === "follower" && core.options.lease === undefined',
     replace: 'core.role === "follower"',

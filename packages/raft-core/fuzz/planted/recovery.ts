@@ -1,15 +1,15 @@
 import type { PlantedBug } from "@chronik/testkit/proofs";
 
-/** Groups that lost their quorum for good. */
+/** Bugs in the recovery of a group that permanently lost its quorum. */
 export const RECOVERY_BUGS: readonly PlantedBug[] = [
   {
-    name: "a recovery goes on in a term that the dead may have been in",
+    name: "a recovery reuses a term that the lost voters may have reached",
     package: "raft-core",
     find: "core.term + RECOVERY_TERM_GAP",
     replace: "core.term + 1",
   },
   {
-    name: "a recovered group still counts the dead",
+    name: "a recovered group still counts the lost voters",
     package: "raft-core",
     find: "configurationOf({ voters: [id] })",
     replace: "configurationOf({ voters: [id, ...excludedVoters] })",

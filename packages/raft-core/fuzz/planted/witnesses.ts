@@ -1,9 +1,9 @@
 import type { PlantedBug } from "@chronik/testkit/proofs";
 
-/** Voters without payloads. */
+/** Witness bugs. */
 export const WITNESS_BUGS: readonly PlantedBug[] = [
   {
-    name: "a witness campaigns, and can hand nothing on",
+    name: "a witness campaigns although it cannot replicate commands",
     package: "raft-core",
     find: "if (this.options.witness || isWitness(this.configuration, this.id)) return false;",
     replace: "if (isWitness(this.configuration, NO_NODE)) return false;",
@@ -27,7 +27,7 @@ export const WITNESS_BUGS: readonly PlantedBug[] = [
     replace: '(witness ? "nothing" : "omitted")',
   },
   {
-    name: "a member turns from a witness into a full one, or back, in one change",
+    name: "a member switches between witness and full member in one change",
     package: "raft-core",
     find: "isWitness(configuration, id) !== isWitness(after, id)",
     replace: "isWitness(configuration, id) !== isWitness(configuration, id)",
@@ -39,13 +39,13 @@ export const WITNESS_BUGS: readonly PlantedBug[] = [
     replace: "witnesses.includes(id)).length * 2 > half.length + 1",
   },
   {
-    name: "a witness is sent what the leader's own disk does not have yet",
+    name: "a witness is sent entries that are not durable on the leader",
     package: "raft-core",
     find: "(witness ? witnessLastIndex(core) : log.lastIndex)",
     replace: "log.lastIndex",
   },
   {
-    name: "a witness gets ahead of who stays while its leader is being removed",
+    name: "a witness gets ahead of the remaining voters while the leader is being removed",
     package: "raft-core",
     find: "if (configuration.voters.includes(self)) return durableIndex;",
     replace: "if (self > 0) return durableIndex;",

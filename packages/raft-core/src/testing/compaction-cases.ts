@@ -1,6 +1,6 @@
 import { contents, entries, equal, equalList, hardState, type LogRig, type RigCase, rigCase, snapshot } from "./rig.ts";
 
-/** Snapshots of the own log, and snapshots that came from the leader. */
+/** Cases for local snapshots and for snapshots from the leader. */
 export const compactionCases: readonly RigCase[] = [
   ...[1, 3, 5].map((keepFrom) =>
     rigCase(`a snapshot at 4 that keeps entries from ${keepFrom} on`, async (rig) => {
@@ -12,13 +12,13 @@ export const compactionCases: readonly RigCase[] = [
       equal(log.term(keepFrom - 2), undefined);
       equal(log.entries({ from: keepFrom, to: 7, bytesMax: 1_000 }).length, 7 - keepFrom);
       await expectSameAfterRestart(rig);
-      // A restart may drop more, but nothing that has no snapshot.
+      // A restart may drop more entries, but only ones that the snapshot covers.
       const first = rig.log.firstIndex();
       equal(first >= keepFrom && first <= 5, true);
     }),
   ),
 
-  rigCase("a second snapshot takes the place of the first; the log goes on behind it", async (rig) => {
+  rigCase("a second snapshot replaces the first, and the log continues after it", async (rig) => {
     rig.append({ hardState: hardState(1, 1, 5), entries: entries(1, 6) });
     rig.append({ entries: [], compaction: { snapshot: snapshot(2), keepFrom: 2 } });
     rig.append({ entries: [], compaction: { snapshot: snapshot(5), keepFrom: 6 } });
@@ -30,7 +30,7 @@ export const compactionCases: readonly RigCase[] = [
     await expectSameAfterRestart(rig);
   }),
 
-  rigCase("a compaction takes effect before the entries of its write, and its hard state counts", async (rig) => {
+  rigCase("a compaction takes effect before the entries of its write, and the hard state is stored", async (rig) => {
     rig.append({ hardState: hardState(1), entries: entries(1, 3) });
     rig.append({
       hardState: hardState(5, 4, 3),
@@ -43,7 +43,7 @@ export const compactionCases: readonly RigCase[] = [
     await expectSameAfterRestart(rig);
   }),
 
-  rigCase("a snapshot whose data was left out is told from one whose data is empty", async (rig) => {
+  rigCase("a snapshot with omitted data is distinct from one with empty data", async (rig) => {
     rig.append({ hardState: hardState(1, 1, 4), entries: entries(1, 4) });
     rig.append({ entries: [], compaction: { snapshot: { ...snapshot(2, 1, 0), dataOmitted: true }, keepFrom: 3 } });
     equal(rig.log.snapshot()?.dataOmitted, true);
@@ -57,10 +57,10 @@ export const compactionCases: readonly RigCase[] = [
 
   ...[
     { what: "beyond the end of the log", index: 100 },
-    { what: "within a log that does not agree", index: 2 },
+    { what: "within a conflicting log", index: 2 },
     { what: "at the end of the log", index: 4 },
   ].map(({ what, index }) =>
-    rigCase(`a snapshot from the leader, ${what}: every entry goes`, async (rig) => {
+    rigCase(`a snapshot from the leader ${what} drops every entry`, async (rig) => {
       rig.append({ hardState: hardState(1), entries: entries(1, 4) });
       rig.append({
         hardState: hardState(7, 2, index),

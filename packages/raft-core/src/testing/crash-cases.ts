@@ -1,10 +1,10 @@
 import type { LogReader, LogWrite } from "../ports.ts";
 import { contents, entries, equal, hardState, type MakeRig, type RigCase, snapshot } from "./rig.ts";
 
-/** A disk that takes more steps than this for a history is not looked at in between. */
+/** Maximum number of storage steps at which a crash is tested per history. */
 const STEPS_MAX = 400;
 
-/** Histories in which each write changes what was there before in another way. */
+/** Write sequences in which each write changes the log in a different way. */
 const HISTORIES: readonly { readonly what: string; readonly writes: readonly LogWrite[] }[] = [
   {
     what: "appends and hard states",
@@ -36,19 +36,22 @@ const HISTORIES: readonly { readonly what: string; readonly writes: readonly Log
   },
 ];
 
-/** Power is lost at every step. What is found is what some number of writes made, none in part, all that were durable. */
+/**
+ * Simulates a power failure at every step. The recovered log must equal a prefix of the writes that includes every
+ * acknowledged one.
+ */
 export const crashCases: readonly RigCase[] = HISTORIES.map(({ what, writes }) => ({
-  name: `a power cut anywhere in ${what} leaves whole writes, in order, and all that were durable`,
+  name: `a power failure during ${what} leaves a prefix of whole writes, including all durable ones`,
   run: async (makeRig: MakeRig) => {
     const states = await statesOf(makeRig, writes);
     for (let steps = 0; steps <= STEPS_MAX; steps++) {
-      if (await cutAfter(makeRig, writes, states, steps)) return;
+      if (await crashAfter(makeRig, writes, states, steps)) return;
     }
   },
 }));
 
-/** Returns whether everything was durable by then. */
-async function cutAfter(
+/** Crashes after `steps` storage steps. Returns whether all writes were durable by then. */
+async function crashAfter(
   makeRig: MakeRig,
   writes: readonly LogWrite[],
   states: readonly string[],
@@ -62,8 +65,8 @@ async function cutAfter(
     await rig.crash();
     const found = states.indexOf(contents(rig.log));
     if (found < durable) {
-      const as = found === -1 ? "no number of writes made it" : `${found} writes made it`;
-      throw new Error(`after ${steps} steps ${durable} writes were durable, and the log is as ${as}`);
+      const as = found === -1 ? "no prefix of the writes" : `only the first ${found}`;
+      throw new Error(`after ${steps} steps ${durable} writes were durable, but the log matches ${as}`);
     }
     // What was lost can be written again.
     for (const write of writes.slice(found)) rig.append(write);
@@ -76,7 +79,9 @@ async function cutAfter(
   }
 }
 
-/** What the log looks like after none, one, two, … of the writes; each is another, or nothing would be shown. */
+/**
+ * Returns the log's contents after each prefix of the writes. They must all differ, or the test would prove nothing.
+ */
 async function statesOf(makeRig: MakeRig, writes: readonly LogWrite[]): Promise<string[]> {
   const rig = await makeRig();
   try {

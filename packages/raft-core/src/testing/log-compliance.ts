@@ -3,7 +3,7 @@ import { crashCases } from "./crash-cases.ts";
 import { readAndWriteCases } from "./read-and-write-cases.ts";
 import { LogRig, type RaftLogUnderTest } from "./rig.ts";
 
-/** One thing that a log must do. `run` throws where it does not. */
+/** One requirement on a log. `run` throws if it is not met. */
 export interface ComplianceCase {
   readonly name: string;
   readonly run: () => Promise<void>;

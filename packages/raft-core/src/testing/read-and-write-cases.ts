@@ -4,7 +4,7 @@ import { contents, entries, entry, equal, equalList, hardState, type RigCase, ri
 const KINDS: readonly EntryKind[] = ["command", "noop", "configuration", "omitted"];
 const UNLIMITED = Number.POSITIVE_INFINITY;
 
-/** What is written can be read, at once and after a restart. */
+/** Cases that check that writes are readable, both immediately and after a restart. */
 export const readAndWriteCases: readonly RigCase[] = [
   rigCase("an empty log: index 0 has term 0, and there is nothing else", async (rig) => {
     for (const restarted of [false, true]) {
@@ -18,7 +18,7 @@ export const readAndWriteCases: readonly RigCase[] = [
     }
   }),
 
-  rigCase("a write can be read at once, and again after a restart", async (rig) => {
+  rigCase("a write is readable immediately and after a restart", async (rig) => {
     rig.append({ hardState: hardState(3, 2, 1), entries: [entry(1, 1), entry(2, 3)] });
     const before = contents(rig.log);
     for (const restarted of [false, true]) {
@@ -37,20 +37,23 @@ export const readAndWriteCases: readonly RigCase[] = [
     }
   }),
 
-  rigCase("entries: a range without its end, at least one, then as many as fit bytesMax of data", async (rig) => {
-    rig.append({ hardState: hardState(1), entries: entries(1, 5) });
-    const indexes = (from: number, to: number, bytesMax: number) =>
-      rig.log.entries({ from, to, bytesMax }).map(({ index }) => index);
-    equalList(indexes(2, 5, UNLIMITED), [2, 3, 4]);
-    equalList(indexes(1, 6, 30), [1, 2, 3]);
-    equalList(indexes(1, 6, 29), [1, 2]);
-    equalList(indexes(1, 6, 0), [1]);
-    equalList(indexes(5, 6, 0), [5]);
-    await rig.settle();
-    equalList(indexes(1, 6, 30), [1, 2, 3]);
-  }),
+  rigCase(
+    "entries excludes the end of the range and returns at least one, then as many as fit bytesMax",
+    async (rig) => {
+      rig.append({ hardState: hardState(1), entries: entries(1, 5) });
+      const indexes = (from: number, to: number, bytesMax: number) =>
+        rig.log.entries({ from, to, bytesMax }).map(({ index }) => index);
+      equalList(indexes(2, 5, UNLIMITED), [2, 3, 4]);
+      equalList(indexes(1, 6, 30), [1, 2, 3]);
+      equalList(indexes(1, 6, 29), [1, 2]);
+      equalList(indexes(1, 6, 0), [1]);
+      equalList(indexes(5, 6, 0), [5]);
+      await rig.settle();
+      equalList(indexes(1, 6, 30), [1, 2, 3]);
+    },
+  ),
 
-  rigCase("an index that comes again replaces everything from there on", async (rig) => {
+  rigCase("rewriting an index replaces all entries from there", async (rig) => {
     rig.append({ hardState: hardState(1), entries: entries(1, 6) });
     rig.append({ hardState: hardState(2), entries: entries(3, 4, 2) });
     const expectTail = () => {

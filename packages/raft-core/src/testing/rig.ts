@@ -1,29 +1,29 @@
 import type { Entry, EntryKind, HardState, Snapshot } from "../entry.ts";
 import type { LogReader, LogWrite, RaftLog } from "../ports.ts";
 
-/** A {@link RaftLog} with what a test needs to move its disk. */
+/** A {@link RaftLog} with controls for its storage. */
 export interface RaftLogUnderTest {
-  /** Empty, and this case's own. */
+  /** An empty log, used only by this case. */
   readonly log: RaftLog;
   /**
-   * Lets the storage behind the log do one more thing, the smaller the better; false where nothing is left to do. Callbacks
-   * of writes run in here, and nowhere else.
+   * Advances the storage by one step, as small as possible. Returns false if it is idle. Write callbacks must run only
+   * in here.
    */
   readonly step: () => boolean | Promise<boolean>;
   /**
-   * The process dies now and its machine loses power. Resolves to the log that is opened from what is left; `step` is
-   * about that one from now on, and the old one never calls back again.
+   * Simulates a power failure and returns the log reopened from what survived. From then on `step` drives the new log,
+   * and the old one never calls back.
    */
   readonly crash: () => RaftLog | Promise<RaftLog>;
   readonly dispose?: () => void | Promise<void>;
 }
 
-/** Steps after which a write that is still not durable never will be. */
+/** Number of steps after which a write is considered stuck. */
 const STEPS_MAX = 100_000;
 
 export type MakeRig = () => Promise<LogRig>;
 
-/** A case before it knows which log it is about. */
+/** A case that is not yet bound to a log. */
 export interface RigCase {
   readonly name: string;
   readonly run: (makeRig: MakeRig) => Promise<void>;
@@ -47,7 +47,7 @@ export function rigCase(name: string, body: (rig: LogRig) => Promise<void>): Rig
 /** The log under test, and how far its writes have got. */
 export class LogRig {
   log: RaftLog;
-  /** What `done` was called with, in the order of the calls: the number of the write, from 0. */
+  /** The zero-based numbers of the completed writes, in the order of their callbacks. */
   readonly completed: number[] = [];
   readonly #subject: RaftLogUnderTest;
   #appended = 0;
@@ -62,7 +62,7 @@ export class LogRig {
     this.log = subject.log;
   }
 
-  /** Hands a write over; it is durable when {@link completed} has its number. */
+  /** Starts a write. It is durable once its number is in {@link completed}. */
   append(write: LogWrite): void {
     const number = this.#appended++;
     this.#appending = true;
@@ -78,17 +78,17 @@ export class LogRig {
     return this.#subject.step();
   }
 
-  /** Until everything that was handed over is durable. */
+  /** Steps until every write is durable. */
   async settle(): Promise<void> {
     for (let steps = 0; this.completed.length < this.#appended; steps++) {
       if (steps > STEPS_MAX) throw new Error(`write ${this.completed.length} never became durable`);
       if (!(await this.step()) && this.completed.length < this.#appended) {
-        throw new Error(`nothing is left to do, and write ${this.completed.length} is not durable`);
+        throw new Error(`the storage is idle, but write ${this.completed.length} is not durable`);
       }
     }
   }
 
-  /** Appends, waits, and has the log opened again after a power cut. */
+  /** Appends, waits for durability, and reopens the log after a power failure. */
   async settleAndCrash(...writes: readonly LogWrite[]): Promise<void> {
     for (const write of writes) this.append(write);
     await this.settle();
@@ -97,7 +97,7 @@ export class LogRig {
 
   async crash(): Promise<void> {
     this.log = await this.#subject.crash();
-    // What was not durable by now is never heard of again.
+    // Writes that were not durable by now never complete.
     this.#appended = this.completed.length;
   }
 
@@ -123,7 +123,7 @@ export function snapshot(index: number, term = 1, size = 10): Snapshot {
   return { index, term, configuration: Uint8Array.of(1, 2, 3), data: new Uint8Array(size).fill(index) };
 }
 
-/** All that may be read of a log, as text. Entries that the snapshot covers are left out: a restart may drop them. */
+/** Formats the readable contents of a log. Omits entries that the snapshot covers, because a restart may drop them. */
 export function contents(log: LogReader): string {
   const found = log.snapshot();
   const from = Math.max(log.firstIndex(), (found?.index ?? 0) + 1);
@@ -147,7 +147,7 @@ function describeEntry({ index, term, kind, data }: Entry): string {
   return `${index}/${term} ${kind} ${describeBytes(data)}`;
 }
 
-/** Bytes by their number, and a hash (FNV-1a) that a wrong one changes. */
+/** Formats bytes as their length and FNV-1a hash. */
 function describeBytes(data: Uint8Array): string {
   let hash = 2166136261;
   for (const byte of data) hash = Math.imul(hash ^ byte, 16777619) >>> 0;
@@ -155,7 +155,7 @@ function describeBytes(data: Uint8Array): string {
 }
 
 export function equal<Value>(actual: Value, expected: Value): void {
-  if (!Object.is(actual, expected)) throw new Error(`expected ${String(expected)}, but it is ${String(actual)}`);
+  if (!Object.is(actual, expected)) throw new Error(`expected ${String(expected)}, but got ${String(actual)}`);
 }
 
 /** Lists, compared as text. */

@@ -10,7 +10,7 @@ import {
   type Status,
 } from "../../src/index.ts";
 import { ElectionChecker } from "./election-checker.ts";
-import { RefusalChecker } from "./refusal-checker.ts";
+import { RejectionChecker } from "./rejection-checker.ts";
 import { bytesEqual, slotOf } from "./slot.ts";
 import { Violation } from "./violation.ts";
 import { sameContent, WitnessChecker } from "./witness-checker.ts";
@@ -23,39 +23,41 @@ interface Known {
 interface Committed {
   readonly term: number;
   readonly entry: Entry;
-  /** The term in which it became committed: later leaders have it, those of earlier terms that come late need not. */
+  /**
+   * The term in which it was committed. Leaders of later terms must have it; delayed leaders of earlier terms need not.
+   */
   readonly inTerm: number;
 }
 
-interface Life {
+interface Incarnation {
   commit: number;
-  /** Up to where its committed entries were compared with everybody's. */
+  /** Highest index up to which its committed entries have been compared with those of the other nodes. */
   compared: number;
   term: number;
   role: Status["role"];
 }
 
 /**
- * Watches a whole group and knows what no server does: everything that any of them ever wrote, sent or committed. Every
- * method throws {@link Violation} as soon as an invariant of Raft does not hold.
+ * Checks Raft's invariants with a global view of everything that any server wrote, sent or committed. Every method
+ * throws {@link Violation} as soon as one does not hold.
  *
- * Entries are shared in the simulation, so most comparisons end at the same reference; where not, all bytes are compared.
+ * The simulation shares entry objects, so most comparisons are by reference; otherwise all bytes are compared.
  */
 export class Checker {
   /** Highest index that any server ever knew to be committed. */
   maxCommit = 0;
   readonly witnesses = new WitnessChecker();
   readonly #elections = new ElectionChecker();
-  readonly #refusals = new RefusalChecker();
+  readonly #rejections = new RejectionChecker();
   readonly #written = new Map<number, Known>();
   readonly #committed: (Committed | undefined)[] = [];
   readonly #states = new Map<number, number>();
   readonly #fingerprint: (snapshot: Uint8Array) => number;
   /** By ascending index. */
   readonly #configurations: { index: number; bytes: Uint8Array }[] = [];
-  readonly #lives = new Map<NodeId, Life>();
+  readonly #incarnations = new Map<NodeId, Incarnation>();
 
-  /** `fingerprint`: of the state in a snapshot's bytes, to compare with what {@link applied} was told. */
+  /** `fingerprint` digests the state in a snapshot, for comparison with the digests passed to {@link applied}. */
   constructor(fingerprint: (snapshot: Uint8Array) => number) {
     this.#fingerprint = fingerprint;
   }
@@ -64,27 +66,27 @@ export class Checker {
   wrote(node: NodeId, log: LogReader, write: LogWrite): void {
     this.witnesses.wrote(node, write);
     const { entries } = write;
-    const life = this.#lives.get(node);
+    const incarnation = this.#incarnations.get(node);
     let previous = entries.length > 0 ? log.term(entries[0]!.index - 1) : undefined;
     for (const entry of entries) {
       if (previous !== undefined) this.#matches(node, entry, previous);
       const committed = this.#committed[entry.index];
       const lost = committed !== undefined && committed.term !== entry.term;
-      if (lost && life !== undefined && entry.index <= life.commit) {
+      if (lost && incarnation !== undefined && entry.index <= incarnation.commit) {
         throw new Violation(`node ${node} truncated the committed entry ${entry.index}`);
       }
       previous = entry.term;
     }
     if (write.compaction === undefined) return;
     const { snapshot, keepFrom } = write.compaction;
-    if (keepFrom !== undefined) this.#compare(life?.compared ?? 0, snapshot.index, life?.term ?? 0, log);
+    if (keepFrom !== undefined) this.#compare(incarnation?.compared ?? 0, snapshot.index, incarnation?.term ?? 0, log);
     this.#snapshotted(node, snapshot);
   }
 
-  /** What a message promises is on the sender's stable storage at that moment. */
+  /** Checks that what a message promises is on the sender's stable storage when it is sent. */
   sent(message: Message, durable: LogReader): void {
     const { term, vote } = durable.hardState();
-    // A pre-vote is about the term that might come.
+    // A pre-vote carries a future term.
     const ahead =
       message.kind === "preVoteRequest" ? 1 : message.kind === "preVoteResponse" && message.granted ? Infinity : 0;
     if (term < message.term - ahead) {
@@ -98,12 +100,12 @@ export class Checker {
     }
     this.#elections.sent(message, durable);
     this.witnesses.sent(message, durable);
-    this.#refusals.sent(message);
+    this.#rejections.sent(message);
   }
 
-  /** Before a server takes a message. */
-  hears(status: Status, message: Message): void {
-    this.#refusals.hears(status, message);
+  /** Called before a server processes a message. */
+  receiving(status: Status, message: Message): void {
+    this.#rejections.receiving(status, message);
   }
 
   /** State-machine safety (section 5.4.3). `state` is a digest of everything applied. */
@@ -113,41 +115,41 @@ export class Checker {
     else if (known !== state) throw new Violation(`state machines differ at ${index}: node ${node}`);
   }
 
-  /** A server is new, or came back from its disk. */
+  /** Called when a server starts or restarts. */
   started(node: NodeId): void {
-    this.#lives.delete(node);
-    this.#refusals.started(node);
+    this.#incarnations.delete(node);
+    this.#rejections.started(node);
   }
 
   /** After every step of a server. */
   stepped(status: Status, log: LogReader): void {
     this.witnesses.stepped(status);
     const { id, commit, term, role } = status;
-    let life = this.#lives.get(id);
-    if (life === undefined) {
-      life = { commit: 0, compared: 0, term: 0, role: "follower" };
-      this.#lives.set(id, life);
+    let incarnation = this.#incarnations.get(id);
+    if (incarnation === undefined) {
+      incarnation = { commit: 0, compared: 0, term: 0, role: "follower" };
+      this.#incarnations.set(id, incarnation);
     }
-    if (commit < life.commit) throw new Violation(`the commit of node ${id} went back`);
-    if (term < life.term) throw new Violation(`the term of node ${id} went back`);
-    if (commit > status.lastIndex) throw new Violation(`node ${id} committed what it does not have`);
-    if (role !== life.role || term !== life.term) {
+    if (commit < incarnation.commit) throw new Violation(`the commit of node ${id} went back`);
+    if (term < incarnation.term) throw new Violation(`the term of node ${id} went back`);
+    if (commit > status.lastIndex) throw new Violation(`node ${id} committed beyond its last index`);
+    if (role !== incarnation.role || term !== incarnation.term) {
       if (role === "candidate") this.#elections.campaigned(status);
       if (role === "leader") this.#elected(status, log);
     }
     for (const [peer, progress] of status.peers) {
       if (progress.next <= progress.match) throw new Violation(`next <= match for ${peer} on ${id}`);
     }
-    // What the log was not given yet can be compared later.
+    // Entries not yet handed to the log are compared later.
     const upTo = Math.min(commit, status.writtenIndex);
-    if (upTo > life.compared) {
-      this.#compare(life.compared, upTo, term, log);
-      life.compared = upTo;
+    if (upTo > incarnation.compared) {
+      this.#compare(incarnation.compared, upTo, term, log);
+      incarnation.compared = upTo;
     }
     if (commit > this.maxCommit) this.maxCommit = commit;
-    life.commit = commit;
-    life.term = term;
-    life.role = role;
+    incarnation.commit = commit;
+    incarnation.term = term;
+    incarnation.role = role;
   }
 
   /** Linearizable reads (section 8): a read sees everything that was committed anywhere before it began. */
@@ -185,7 +187,9 @@ export class Checker {
     }
   }
 
-  /** State-machine safety again, for entries of every kind. `term` is the one in which they were committed, or later. */
+  /**
+   * State-machine safety again, for entries of every kind. `term` is the one in which they were committed, or later.
+   */
   #compare(from: number, upTo: number, term: number, log: LogReader): void {
     const first = Math.max(from + 1, log.firstIndex());
     if (first > upTo) return;

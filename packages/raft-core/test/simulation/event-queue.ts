@@ -1,11 +1,11 @@
-/** Something that is to happen. */
+/** A scheduled event. */
 export interface Event {
   readonly atMs: number;
   readonly order: number;
   readonly run: () => void;
 }
 
-/** What is to happen, earliest first; what is to happen at the same time, in the order in which it was planned (a heap). */
+/** A min-heap of events by time. Events with equal times run in the order in which they were added. */
 export class EventQueue {
   readonly #heap: Event[] = [];
   #order = 0;

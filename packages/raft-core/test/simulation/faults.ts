@@ -5,8 +5,8 @@ import { drawWeather, linkOf } from "./weather.ts";
 import { drawChange } from "./witnesses.ts";
 import { TICK_MS, type World } from "./world.ts";
 
-/** What a server that is down says about the members. */
-const NOBODY: Configuration = {
+/** The configuration assumed for a server that is down. */
+const EMPTY_CONFIGURATION: Configuration = {
   voters: [],
   votersOutgoing: [],
   learners: [],
@@ -18,10 +18,10 @@ const NOBODY: Configuration = {
 /** How many kinds of faults {@link Faults.kinds} has. */
 export const FAULT_COUNT = 20;
 
-/** Everything that can go wrong in a run, one method each. All randomness is the world's. */
+/** Fault injection, one method per kind of fault. All randomness comes from the world's generator. */
 export class Faults {
-  /** Set to false when the world heals: faults that were going to end later do not end then. */
-  goOn = true;
+  /** Set to false when the faults end, which cancels the remaining steps of multi-step faults. */
+  active = true;
   readonly #world: World;
   readonly #shape: Shape;
   readonly #nodes: readonly NodeId[];
@@ -37,14 +37,14 @@ export class Faults {
     this.#kinds = kinds.flatMap((fault, at) => Array<() => void>(this.#shape.faultWeights[at] ?? 0).fill(fault));
   }
 
-  /** Something goes wrong, or some of it is mended. */
+  /** Injects a random fault or repairs some. */
   disturb(): void {
     const { random } = this.#world;
     if (random.chance(0.4)) this.#repair();
     else if (this.#kinds.length > 0) random.pick(this.#kinds)();
   }
 
-  /** Who is asked for a vote dies and comes back, and who was just elected dies. */
+  /** Restarts a voter during an election, or crashes a newly elected leader. */
   disturbElection(): void {
     const world = this.#world;
     const { random } = world;
@@ -58,7 +58,7 @@ export class Faults {
         this.#mark("voter restarted");
       } else if (status?.role === "leader" && !status.ready && random.chance(0.5)) {
         world.crash(id);
-        world.schedule(random.between(1, 200), () => this.goOn && world.start(id));
+        world.schedule(random.between(1, 200), () => this.active && world.start(id));
         this.#mark("unready leader crashed");
       }
     }
@@ -88,9 +88,9 @@ export class Faults {
       () => this.#slowLinks(),
       () => this.#narrowLinks(),
       () => this.#stallClock(anyone()),
-      () => this.#loseTouch(random.chance(0.5) ? leaderOrAnyone() : anyone()),
+      () => this.#reportPeerDown(random.chance(0.5) ? leaderOrAnyone() : anyone()),
       () => this.#abandon(leaderOrAnyone()),
-      () => this.#delayAnswers(leaderOrAnyone()),
+      () => this.#delayResponses(leaderOrAnyone()),
       () => this.#strand(leaderOrAnyone(), anyone()),
       () => this.#forgetByRestart(leaderOrAnyone()),
       () => this.#readAcrossRestart(anyone()),
@@ -133,31 +133,31 @@ export class Faults {
     world.schedule(world.random.between(10, 400), () => world.resume(id));
   }
 
-  /** A leader is stopped until another one leads. When it goes on, it is asked before anything can tell it that it is late. */
+  /** Suspends the leader until it is replaced, then sends it a read on resume, before it can learn that it is stale. */
   #pauseUntilReplaced(): void {
     const world = this.#world;
     const stopped = world.leader();
     if (stopped === undefined) return;
     world.pause(stopped.id);
     const untilMs = world.nowMs + 400;
-    const look = () => {
+    const poll = () => {
       const leader = world.leader();
       const replaced = leader !== undefined && leader.id !== stopped.id && leader.ready;
       if (replaced) this.#mark("replaced while stopped");
       if (replaced || world.nowMs >= untilMs) world.resume(stopped.id, () => world.read(stopped.id));
-      else world.schedule(1, look);
+      else world.schedule(1, poll);
     };
-    look();
+    poll();
   }
 
-  /** Now and then nobody hears the one that is told to campaign: it is left alone in a term of its own. */
+  /** Transfers leadership. Sometimes the target's messages are dropped, which leaves it alone in a new term. */
   #transfer(from: NodeId, to: NodeId): void {
     const world = this.#world;
     const { random } = world;
     if (random.chance(0.3)) return this.#transferLate(from, to);
     this.#askToTransfer(from, to);
     if (!random.chance(0.5)) {
-      // The old leader is cut off from the others meanwhile, and is asked: it must not answer from what it remembers.
+      // Isolate the old leader meanwhile. It must not serve reads from its stale state.
       if (random.chance(0.5)) this.#isolate(from, random.between(10, 200));
       return;
     }
@@ -172,7 +172,7 @@ export class Faults {
     if (ok === true) this.#mark(this.#shape.lease ? "lease transfer" : "transfer");
   }
 
-  /** What tells the other one to campaign is late: the leader has given the transfer up by then, and is cut off. */
+  /** Delays TimeoutNow until the leader has aborted the transfer and is isolated. */
   #transferLate(from: NodeId, to: NodeId): void {
     const world = this.#world;
     const timeoutMs = this.#shape.electionTimeoutTicks * TICK_MS;
@@ -183,17 +183,17 @@ export class Faults {
       world.network.timeoutNowLateMs = 0;
     });
     world.schedule(lateMs - 3, () => {
-      if (this.goOn) this.#isolate(from, timeoutMs + 20);
+      if (this.active) this.#isolate(from, timeoutMs + 20);
     });
     this.#mark("late transfer");
   }
 
-  /** Its peers believe that the leader is gone, and some of them campaign; it cannot hear of it. */
+  /** Isolates the leader and tells its peers that it is down, so that some of them campaign. */
   #abandon(leader: NodeId): void {
     const world = this.#world;
     this.#isolate(leader, world.random.between(50, 250));
     world.schedule(3, () => {
-      if (!this.goOn) return;
+      if (!this.active) return;
       for (const id of this.#nodes) if (id !== leader) world.act(id, (loop) => loop.forgetLeader());
       for (const id of this.#nodes) {
         if (id !== leader && world.random.chance(0.6)) world.act(id, (loop) => loop.campaign());
@@ -202,7 +202,10 @@ export class Faults {
     this.#mark("leader abandoned");
   }
 
-  /** Only one server hears the leader for a while, and its disk stalls: what it has in hand is taken back by the next leader. */
+  /**
+   * Partitions the leader with one follower whose disk stalls. The next leader truncates that follower's pending
+   * entries.
+   */
   #strand(leader: NodeId, other: NodeId): void {
     const world = this.#world;
     const { random } = world;
@@ -218,23 +221,23 @@ export class Faults {
     this.#mark("stranded with a slow disk");
   }
 
-  /** All who have just heard the leader are restarted, and asked to campaign; it cannot hear of it. */
+  /** Isolates the leader, then restarts its followers and asks them to campaign. */
   #forgetByRestart(leader: NodeId): void {
     const world = this.#world;
     this.#isolate(leader, this.#shape.electionTimeoutTicks * TICK_MS);
     world.schedule(3, () => {
-      if (!this.goOn) return;
+      if (!this.active) return;
       for (const id of this.#nodes) {
         if (id === leader || world.status(id) === undefined) continue;
         world.crash(id);
         world.start(id);
-        world.schedule(world.random.between(1, 20), () => this.goOn && world.act(id, (loop) => loop.campaign()));
+        world.schedule(world.random.between(1, 20), () => this.active && world.act(id, (loop) => loop.campaign()));
       }
       this.#mark("promises forgotten");
     });
   }
 
-  /** A follower asks to read, restarts and asks again, and then the first answer comes. */
+  /** A follower forwards a read, restarts and reads again before the first response arrives. */
   #readAcrossRestart(id: NodeId): void {
     const world = this.#world;
     const { random } = world;
@@ -246,34 +249,34 @@ export class Faults {
     for (let reads = 0; reads < 3; reads++) world.read(id);
     world.schedule(random.between(5, 25), () => {
       late.clear();
-      if (!this.goOn || world.status(id) === undefined) return;
+      if (!this.active || world.status(id) === undefined) return;
       world.crash(id);
       world.start(id);
-      for (let ms = 4; ms < lateMs; ms += 4) world.schedule(ms, () => this.goOn && world.read(id));
+      for (let ms = 4; ms < lateMs; ms += 4) world.schedule(ms, () => this.active && world.read(id));
       this.#mark("read across a restart");
     });
   }
 
-  /** What the leader hears is old, and soon it is not heard itself. */
-  #delayAnswers(leader: NodeId): void {
+  /** Delays all messages to the leader, then drops all messages from it. */
+  #delayResponses(leader: NodeId): void {
     const world = this.#world;
     const { random } = world;
     const { late } = world.network;
     if (late.size > 0) return;
-    // Less than what the leader waits for them before it steps down.
+    // Shorter than the check-quorum timeout.
     const timeoutMs = this.#shape.electionTimeoutTicks * TICK_MS;
     const lateMs = random.between(timeoutMs / 2, (timeoutMs * 4) / 5);
     for (const from of this.#nodes) late.set(linkOf(from, leader), lateMs);
     const heard = this.#nodes.map((to) => linkOf(leader, to));
-    world.schedule(lateMs + random.between(10, 100), () => this.goOn && world.network.cutFor(heard, 3 * timeoutMs));
+    world.schedule(lateMs + random.between(10, 100), () => this.active && world.network.cutFor(heard, 3 * timeoutMs));
     world.schedule(lateMs + 100 + 3 * timeoutMs, () => late.clear());
     this.#mark("old answers");
   }
 
-  /** A little later, so that what was just sent still arrives, nobody hears this one, and it hears nobody. */
+  /** Isolates a node after a short delay, so that messages just sent still arrive. */
   #isolate(id: NodeId, forMs: number): void {
     const links = this.#nodes.flatMap((other) => [linkOf(id, other), linkOf(other, id)]);
-    this.#world.schedule(2, () => this.goOn && this.#world.network.cutFor(links, forMs));
+    this.#world.schedule(2, () => this.active && this.#world.network.cutFor(links, forMs));
   }
 
   #partition(): void {
@@ -295,7 +298,7 @@ export class Faults {
     this.#mark(kind);
   }
 
-  /** Where old and new members could decide apart, a partition is what makes them. */
+  /** Often adds a partition, which lets old and new members decide independently if the change is unsafe. */
   #changeMembers(at: NodeId): void {
     const { random } = this.#world;
     if (random.chance(0.4)) this.#partition();
@@ -318,13 +321,13 @@ export class Faults {
 
   #anyChanges(at: NodeId): MemberChange[] {
     const { random } = this.#world;
-    const configuration = this.#world.status(at)?.configuration ?? NOBODY;
+    const configuration = this.#world.status(at)?.configuration ?? EMPTY_CONFIGURATION;
     return Array.from({ length: random.pick([1, 1, 2, 3]) }, () =>
       drawChange(random, { configuration, nodes: this.#nodes, witnesses: this.#shape.witnesses }),
     );
   }
 
-  /** The group is to be who can be reached now, and nobody else. */
+  /** Returns changes that make the reachable nodes the only members. */
   #membersInReach(at: NodeId): MemberChange[] {
     const { blocked } = this.#world.network;
     const inReach = (id: NodeId) => !blocked.has(linkOf(at, id)) && !blocked.has(linkOf(id, at));
@@ -332,7 +335,7 @@ export class Faults {
     return this.#nodes.map((node) => ({ kind: inReach(node) ? add(node) : "remove", node }));
   }
 
-  /** Only learners that nobody ever takes for a voter: a voter must not forget its vote. */
+  /** Wipes only permanent learners, because a voter must not forget its vote. */
   #wipe(): void {
     this.#world.wipe(this.#world.random.pick(this.#shape.learners));
     this.#mark("lost disk");
@@ -353,7 +356,7 @@ export class Faults {
     this.#mark("slow links");
   }
 
-  /** As behind a router that drops large packets in silence: heartbeats and votes pass, and no log goes on. */
+  /** Drops large messages, like an MTU black hole: heartbeats and votes pass, but replication stalls. */
   #narrowLinks(): void {
     const { random, network } = this.#world;
     const { narrow } = network;
@@ -370,8 +373,8 @@ export class Faults {
     this.#mark("clock stalls");
   }
 
-  /** The owner says that the leader, or a peer, is gone; it may be wrong. */
-  #loseTouch(id: NodeId): void {
+  /** The application reports, perhaps wrongly, that the leader or a peer is down. */
+  #reportPeerDown(id: NodeId): void {
     const { random } = this.#world;
     this.#world.act(id, (loop) => {
       if (random.chance(0.5)) loop.reportUnreachable(random.pick(this.#nodes));

@@ -2,8 +2,8 @@ import type { SeededRandom } from "@chronik/testkit";
 import type { Entry, Message } from "../../src/index.ts";
 
 /**
- * A copy of the message as nobody would have sent it: fields that are no counts, entries with a gap or from the future. Nothing
- * of it may be believed. What a broken copy could say without contradicting itself is not tried: that is lying, and out of scope.
+ * Returns a malformed copy of a message: invalid numbers, or entries with a gap or a future term. The receiver must
+ * reject it. Corruption that leaves a message self-consistent is Byzantine and out of scope.
  */
 export function garble(message: Message, random: SeededRandom): Message {
   if (message.kind === "appendRequest" && message.entries.length > 0 && random.chance(0.8)) {
@@ -18,7 +18,7 @@ function garbleEntries(entries: readonly Entry[], term: number, random: SeededRa
   const replaced = (by: Entry) => entries.map((other, index) => (index === at ? by : other));
   switch (random.below(4)) {
     case 0:
-      // The first of them is missing, so the rest does not join on to what was said to be before.
+      // Drop the first entry, so that the rest does not follow `prevLogIndex`.
       return entries.length > 1 ? entries.slice(1) : replaced({ ...entry, index: entry.index + 1 });
     case 1:
       return replaced({ ...entry, index: entry.index + random.pick([1, 1, 2, -1]) });

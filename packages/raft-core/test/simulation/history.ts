@@ -7,41 +7,41 @@ interface Call {
   readonly command: Command;
   readonly call: number;
   return: number;
-  answer: number | undefined;
-  /** Where in the log it took effect, as far as the servers tell: where the search looks first. */
+  result: number | undefined;
+  /** The log position at which it took effect according to the servers. It guides the search. */
   rank: number;
 }
 
 /**
- * What clients asked and heard, each moment with its own number. Commands carry the number they got here.
+ * The client history: calls and responses on one logical clock. Commands carry the id assigned here.
  *
- * A client that hears nothing is never told: its command may take effect at any later time, or never. One that no server has
- * applied by the end of the run has had no effect on anything that anybody heard, and is left out, which keeps the search small.
+ * A command without a response may take effect at any later time, or never. If no server has applied it by the end of
+ * the run, it cannot have affected any response and is omitted, which keeps the search small.
  */
 export class History {
   readonly #calls: (Call | undefined)[] = [];
   readonly #applied: boolean[] = [];
   #now = 0;
 
-  /** A client asks. Returns the number of its command. */
+  /** Records a call and returns the id of its command. */
   call(command: Command): number {
     const id = this.#calls.length;
-    this.#calls.push({ id, command, call: this.#now++, return: Number.POSITIVE_INFINITY, answer: undefined, rank: 0 });
+    this.#calls.push({ id, command, call: this.#now++, return: Number.POSITIVE_INFINITY, result: undefined, rank: 0 });
     return id;
   }
 
-  /** It was refused, or its answer does not matter: as if it had never been asked. Not for what may have taken effect. */
+  /** Removes a call that was rejected or whose result is irrelevant. Must not be used if it may have taken effect. */
   forget(id: number): void {
     this.#calls[id] = undefined;
   }
 
-  /** `appliedIndex`: for a read, how far the server was that answered. */
-  answer(id: number, answer: number, appliedIndex?: number): void {
+  /** Records a response. For a read, `appliedIndex` is the applied index of the responding server. */
+  result(id: number, result: number, appliedIndex?: number): void {
     const call = this.#calls[id];
-    if (call === undefined || call.answer !== undefined) return;
+    if (call === undefined || call.result !== undefined) return;
     if (appliedIndex !== undefined) call.rank = appliedIndex + 0.5;
     call.return = this.#now++;
-    call.answer = answer;
+    call.result = result;
   }
 
   /** Some server applied it. */
@@ -52,21 +52,21 @@ export class History {
     if (call !== undefined) call.rank = index;
   }
 
-  get answered(): number {
-    return this.#calls.filter((call) => call?.answer !== undefined).length;
+  get completed(): number {
+    return this.#calls.filter((call) => call?.result !== undefined).length;
   }
 
-  /** Commands that may have taken effect and whose clients never heard. */
+  /** Number of commands that took effect without a response to the client. */
   get indefinite(): number {
     return this.#calls.filter((call) => call !== undefined && this.#isIndefinite(call)).length;
   }
 
-  /** @throws {Violation} where no order of the operations explains what clients heard */
+  /** @throws {Violation} if the history is not linearizable */
   check(): Verdict {
     let verdict: Verdict = "linearizable";
     for (let key = 0; key < KEYS; key++) {
       const found = checkLinearizable(REGISTER, this.#operationsOn(key));
-      if (found === "violated") throw new Violation(`clients of register ${key} heard what no order explains`);
+      if (found === "violated") throw new Violation(`the history of register ${key} is not linearizable`);
       if (found === "unknown") verdict = "unknown";
     }
     return verdict;
@@ -76,14 +76,14 @@ export class History {
     const operations: Operation<Command, number>[] = [];
     for (const call of this.#calls) {
       if (call === undefined || call.command.key !== key) continue;
-      if (call.answer === undefined && !this.#isIndefinite(call)) continue;
-      const { command, answer, rank } = call;
-      operations.push({ input: command, output: answer, call: call.call, return: call.return, rank });
+      if (call.result === undefined && !this.#isIndefinite(call)) continue;
+      const { command, result, rank } = call;
+      operations.push({ input: command, output: result, call: call.call, return: call.return, rank });
     }
     return operations;
   }
 
-  #isIndefinite({ id, answer }: Call): boolean {
-    return answer === undefined && this.#applied[id] === true;
+  #isIndefinite({ id, result }: Call): boolean {
+    return result === undefined && this.#applied[id] === true;
   }
 }

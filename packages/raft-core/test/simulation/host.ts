@@ -17,29 +17,29 @@ export class Host {
   readonly id: NodeId;
   log = new MemoryLog();
   loop: MessageLoop | undefined;
-  /** Grows with every start: what belongs to an earlier life is not delivered. */
-  life = 0;
-  /** Stopped (SIGSTOP): what would have happened meanwhile is kept for later. */
+  /** Incremented on every start. Events of an earlier incarnation are not delivered. */
+  incarnation = 0;
+  /** Suspended (SIGSTOP). Events are parked until the process resumes. */
   paused = false;
   parked: (() => void)[] = [];
-  /** Lives whose last messages never left the machine. */
+  /** Incarnations whose last messages never left the host. */
   readonly silenced = new Set<number>();
   failure: RaftError | undefined;
   registers = new Registers();
-  /** Commands proposed here in this life whose clients wait. */
+  /** Commands proposed in this incarnation whose clients are still waiting. */
   readonly waiting = new Set<number>();
   /** As of its last step; undefined while it is down. */
   status: Status | undefined;
-  /** This disk alone takes so long; undefined: as the weather says. */
+  /** Maximum latency of this disk, or undefined to use the current network and disk conditions. */
   diskMsMax: number | undefined;
-  /** How late its ticks come; its clock is right all the same. */
+  /** Delay of its ticks. Its clock is not affected. */
   tickLateMs = 0;
 
   constructor(id: NodeId) {
     this.id = id;
   }
 
-  /** @throws {Violation} where the loop has stopped by itself */
+  /** @throws {Violation} if the loop has failed */
   assertAlive(): void {
     if (this.failure === undefined) return;
     const { cause } = this.failure;
@@ -48,7 +48,7 @@ export class Host {
   }
 }
 
-/** The host's log as its loop sees it: every write passes by `onAppend` first. */
+/** Wraps the host's log to pass every write to `onAppend` first. */
 export class WatchedLog implements RaftLog {
   readonly #log: MemoryLog;
   readonly #onAppend: (write: LogWrite) => void;

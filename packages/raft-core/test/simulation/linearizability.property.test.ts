@@ -4,14 +4,14 @@ import { runs } from "../../../../test-size.ts";
 import { checkLinearizable, type Operation } from "./linearizability.ts";
 import { type Command, REGISTER } from "./registers.ts";
 
-/** Tries every order of every choice of operations: what the search must agree with. */
-function triesEverything(history: readonly Operation<Command, number>[], register = 0): boolean {
+/** Brute-force reference: tries every order of every subset of the operations. */
+function bruteForce(history: readonly Operation<Command, number>[], register = 0): boolean {
   const heard = history.filter((operation) => operation.return !== Number.POSITIVE_INFINITY);
   if (heard.length === 0) return true;
   return history.some((operation, at) => {
     if (heard.some((other) => other !== operation && other.return < operation.call)) return false;
     const next = REGISTER.step(register, operation.input, operation.output);
-    return next !== undefined && triesEverything(history.toSpliced(at, 1), next);
+    return next !== undefined && bruteForce(history.toSpliced(at, 1), next);
   });
 }
 
@@ -21,20 +21,20 @@ const command = fc.oneof(
   fc.record({ kind: fc.constant("cas" as const), key: fc.constant(0), value, expected: value }),
   fc.record({ kind: fc.constant("read" as const), key: fc.constant(0), value: fc.constant(0 as const) }),
 );
-/** Few values and many answers that fit by chance, so that both verdicts are frequent. */
+/** Few distinct values, so that random results often fit and both verdicts are frequent. */
 const operation = fc.record({
   input: command,
-  answer: value,
+  result: value,
   call: fc.integer({ min: 0, max: 20 }),
   takes: fc.integer({ min: 1, max: 12 }),
   heard: fc.boolean(),
   rank: fc.integer({ min: 0, max: 5 }),
 });
 const histories = fc.array(operation, { maxLength: 6 }).map((drawn) =>
-  drawn.map(({ input, answer, call, takes, heard, rank }, at): Operation<Command, number> => {
-    const outputs = { put: 0, cas: answer % 2, read: answer };
+  drawn.map(({ input, result, call, takes, heard, rank }, at): Operation<Command, number> => {
+    const outputs = { put: 0, cas: result % 2, read: result };
     const { kind } = input as { kind: keyof typeof outputs };
-    // Moments are distinct: every operation has its own fraction.
+    // A per-operation fraction keeps the timestamps distinct.
     const begin = call + at / 100;
     if (!heard && kind !== "read")
       return { input, output: undefined, call: begin, return: Number.POSITIVE_INFINITY, rank };
@@ -42,12 +42,12 @@ const histories = fc.array(operation, { maxLength: 6 }).map((drawn) =>
   }),
 );
 
-test("the search finds an order exactly where there is one", () => {
+test("the search finds an order exactly if one exists", () => {
   let linearizable = 0;
   let violated = 0;
   fc.assert(
     fc.property(histories, (history) => {
-      const expected = triesEverything(history);
+      const expected = bruteForce(history);
       if (expected) linearizable++;
       else violated++;
       expect(checkLinearizable(REGISTER, history)).toBe(expected ? "linearizable" : "violated");

@@ -18,50 +18,50 @@ const read = (value: number, call: number, end: number): Operation<Command, numb
 const cas = (
   expected: number,
   value: number,
-  answer: 0 | 1,
+  result: 0 | 1,
   call: number,
   end: number,
 ): Operation<Command, number> => ({
   input: { kind: "cas", key: 0, expected, value },
-  output: answer,
+  output: result,
   call,
   return: end,
 });
 
-describe("histories that one register could have answered", () => {
+describe("linearizable histories", () => {
   test.each<[string, Operation<Command, number>[]]>([
-    ["nothing at all", []],
-    ["one after the other", [put(1, 0, 1), read(1, 2, 3)]],
-    ["a read beside a put sees the old value", [put(1, 0, 3), read(0, 1, 2)]],
-    ["a read beside a put sees the new value", [put(1, 0, 3), read(1, 1, 2)]],
+    ["an empty history", []],
+    ["sequential operations", [put(1, 0, 1), read(1, 2, 3)]],
+    ["a read concurrent with a put sees the old value", [put(1, 0, 3), read(0, 1, 2)]],
+    ["a read concurrent with a put sees the new value", [put(1, 0, 3), read(1, 1, 2)]],
     ["two puts at once, in either order", [put(1, 0, 2), put(2, 1, 3), read(1, 4, 5)]],
-    ["an unanswered put that took effect", [put(1, 0, never), read(1, 1, 2)]],
-    ["an unanswered put that took effect late", [put(1, 0, never), read(0, 1, 2), read(1, 3, 4)]],
-    ["an unanswered put that never did", [put(1, 0, never), read(0, 1, 2), read(0, 3, 4)]],
-    ["of two comparisons at once one fits", [cas(0, 1, 1, 0, 2), cas(0, 2, 0, 1, 3), read(1, 4, 5)]],
+    ["an unacknowledged put that took effect", [put(1, 0, never), read(1, 1, 2)]],
+    ["an unacknowledged put that took effect late", [put(1, 0, never), read(0, 1, 2), read(1, 3, 4)]],
+    ["an unacknowledged put that never took effect", [put(1, 0, never), read(0, 1, 2), read(0, 3, 4)]],
+    ["one of two concurrent compare-and-sets succeeds", [cas(0, 1, 1, 0, 2), cas(0, 2, 0, 1, 3), read(1, 4, 5)]],
     ["a chain that only one order explains", [put(1, 0, 9), cas(2, 3, 1, 1, 8), cas(1, 2, 1, 2, 7), read(3, 10, 11)]],
   ])("%s", (_, history) => {
     expect(checkLinearizable(REGISTER, history)).toBe("linearizable");
   });
 });
 
-describe("histories that no order explains", () => {
+describe("non-linearizable histories", () => {
   test.each<[string, Operation<Command, number>[]]>([
     ["a stale read", [put(1, 0, 1), read(0, 2, 3)]],
-    ["a value that nobody wrote", [put(1, 0, 1), read(2, 2, 3)]],
+    ["a value that was never written", [put(1, 0, 1), read(2, 2, 3)]],
     ["a value from the future", [read(1, 0, 1), put(1, 2, 3)]],
-    ["an unanswered put from the future", [read(1, 0, 1), put(1, 2, never)]],
+    ["an unacknowledged put from the future", [read(1, 0, 1), put(1, 2, never)]],
     ["back to the old value", [put(1, 0, 5), read(1, 1, 2), read(0, 3, 4)]],
-    ["an unanswered put taken back", [put(1, 0, never), read(1, 1, 2), read(0, 3, 4)]],
+    ["an unacknowledged put that is undone", [put(1, 0, never), read(1, 1, 2), read(0, 3, 4)]],
     ["a lost put", [put(1, 0, 1), put(2, 2, 3), read(1, 4, 5)]],
-    ["both comparisons fit", [cas(0, 1, 1, 0, 2), cas(0, 2, 1, 1, 3)]],
+    ["both compare-and-sets succeed", [cas(0, 1, 1, 0, 2), cas(0, 2, 1, 1, 3)]],
     ["two readers disagree", [put(1, 0, 9), put(2, 1, 10), read(1, 11, 12), read(2, 13, 14)]],
   ])("%s", (_, history) => {
     expect(checkLinearizable(REGISTER, history)).toBe("violated");
   });
 });
 
-test("a search that takes too long says so, and not more", () => {
+test("a search that exceeds its step limit returns unknown", () => {
   const history = [put(1, 0, 1), read(0, 2, 3)];
   expect(checkLinearizable(REGISTER, history, 1)).toBe("unknown");
 });

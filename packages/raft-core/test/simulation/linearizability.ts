@@ -1,32 +1,32 @@
 /*
- * Is a concurrent history what one copy of the object could have answered? The search of Wing and Gong (1993) with the
- * memory of Lowe (2017), as in Porcupine: take operations one by one that began before anybody else ended, as long as the
- * object's answers agree; go back where they do not; never visit the same set of taken operations with the same state twice.
+ * A linearizability checker: the search of Wing and Gong (1993) with the memoization of Lowe (2017), as in Porcupine.
+ * It repeatedly linearizes an operation that began before any remaining one ended, backtracks if the model's output
+ * differs, and never revisits the same set of linearized operations with the same state.
  */
 
 /** A sequential object. States are compared with `===`. */
 export interface Model<S extends number | string, I, O> {
   readonly initial: S;
-  /** The next state; undefined where `output` cannot be the answer. `output` undefined: nobody heard it, any will do. */
+  /** Returns the next state, or undefined if `output` is impossible. An undefined `output` matches any result. */
   step(state: S, input: I, output: O | undefined): S | undefined;
 }
 
 /** One client's operation. `call` and `return` are distinct moments of one clock. */
 export interface Operation<I, O> {
   readonly input: I;
-  /** Undefined where the client never heard. */
+  /** Undefined if the client got no response. */
   readonly output: O | undefined;
   readonly call: number;
-  /** `Infinity` where the client never heard: it may take effect at any later time, or never. */
+  /** `Infinity` if the client got no response: the operation may take effect at any later time, or never. */
   readonly return: number;
-  /** A guess at where it stands in the order: looked at first. A wrong guess costs time and never the verdict. */
+  /** A hint at its position in the order. A wrong hint costs time but does not change the verdict. */
   readonly rank?: number;
 }
 
-/** `unknown`: given up after too many steps. */
+/** `unknown` means that the search exceeded its step limit. */
 export type Verdict = "linearizable" | "violated" | "unknown";
 
-/** So many steps of the search; histories of the simulation mostly need a few hundred. */
+/** Step limit of the search. Most simulated histories need a few hundred. */
 const STEPS_MAX = 50_000;
 
 export function checkLinearizable<S extends number | string, I, O>(
@@ -42,11 +42,11 @@ export function checkLinearizable<S extends number | string, I, O>(
   return "unknown";
 }
 
-/** A moment of the history: an operation begins or ends. Linked, so that what is taken can be lifted out and put back. */
+/** The call or return of an operation, in a linked list from which linearized operations are lifted and restored. */
 interface Moment {
   readonly operation: number;
   readonly at: number;
-  /** Present where the operation begins, unless it never ends. */
+  /** For a call, the matching return, if there is one. */
   end: Moment | undefined;
   readonly begins: boolean;
   before: Moment | undefined;
@@ -80,10 +80,10 @@ class Search<S extends number | string, I, O> {
     this.#path.push(this.#frame(model.initial));
   }
 
-  /** One try; a verdict where the search is over. */
+  /** Tries one candidate. Returns a verdict if the search is over. */
   step(): Verdict | undefined {
-    // Everybody who heard an answer is taken: the others may all be "never".
-    if (!this.#anybodyEnds()) return "linearizable";
+    // All completed operations are linearized. The rest may never have taken effect.
+    if (!this.#hasPendingReturn()) return "linearizable";
     const frame = this.#path.at(-1)!;
     if (frame.taken !== undefined) this.#untake(frame);
     const candidate = frame.candidates[frame.next++];
@@ -100,12 +100,12 @@ class Search<S extends number | string, I, O> {
     return undefined;
   }
 
-  #anybodyEnds(): boolean {
+  #hasPendingReturn(): boolean {
     for (let moment = this.#head.after; moment !== undefined; moment = moment.after) if (!moment.begins) return true;
     return false;
   }
 
-  /** Next may come whoever began before anybody else ended. */
+  /** The candidates are the operations that began before any remaining one ended. */
   #frame(state: S): Frame<S> {
     const candidates: Moment[] = [];
     for (let moment = this.#head.after; moment?.begins === true; moment = moment.after) candidates.push(moment);
@@ -137,7 +137,7 @@ class Search<S extends number | string, I, O> {
   }
 }
 
-/** All moments in order, behind a head that is none. */
+/** Links all calls and returns in time order, after a sentinel head. */
 function link<I, O>(operations: readonly Operation<I, O>[]): Moment {
   const moments: Moment[] = [];
   operations.forEach((operation, at) => {

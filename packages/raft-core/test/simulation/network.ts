@@ -3,30 +3,30 @@ import type { Message, NodeId } from "../../src/index.ts";
 import { garble } from "./garble.ts";
 import { CALM, linkOf, type Weather } from "./weather.ts";
 
-/** One copy of a message on its way. */
+/** One in-flight copy of a message. */
 export interface Arrival {
   readonly message: Message;
-  /** Mostly whom it is for. */
+  /** The receiver, which differs from the addressee if the message is misrouted. */
   readonly to: NodeId;
   readonly delayMs: number;
-  /** What whoever gets it must count it as, and do nothing else. */
+  /** If set, the receiver must drop the message and count it under this reason. */
   readonly stray?: "misrouted" | "malformed";
 }
 
-/** What becomes of messages between servers, link by link. A link is one direction, by {@link linkOf}. */
+/** The simulated network. Faults apply per link; a link is one direction (see {@link linkOf}). */
 export class Network {
   weather: Weather = { ...CALM };
-  /** Let nothing through. */
+  /** Links that drop everything. */
   readonly blocked = new Set<number>();
-  /** Let only small messages through: none with entries or a piece of a snapshot. */
+  /** Links that drop messages with entries or snapshot chunks. */
   readonly narrow = new Set<number>();
-  /** Are slower by so many milliseconds. */
+  /** Extra delay per link, in milliseconds. */
   readonly slow = new Map<number, number>();
-  /** As {@link slow}, and not mended before its time. */
+  /** Like {@link slow}, but not cleared by random repairs. */
   readonly late = new Map<number, number>();
-  /** What tells a server to campaign is so much slower than the rest. */
+  /** Extra delay of TimeoutNow messages. */
   timeoutNowLateMs = 0;
-  /** Links that are cut for a time that was fixed when they were, and how often. */
+  /** Links blocked for a fixed time, with the number of overlapping blocks. */
   readonly #cut = new Map<number, number>();
   readonly #random: SeededRandom;
   readonly #nodes: readonly NodeId[];
@@ -63,7 +63,7 @@ export class Network {
     }
   }
 
-  /** Nothing passes on these links for so long, whatever else is mended meanwhile. */
+  /** Blocks these links for `ms`, regardless of repairs in the meantime. */
   cutFor(links: readonly number[], ms: number): void {
     for (const link of links) this.#cut.set(link, (this.#cut.get(link) ?? 0) + 1);
     this.#schedule(ms, () => {
@@ -75,7 +75,7 @@ export class Network {
     });
   }
 
-  /** All messages pass again, and in time. */
+  /** Ends all network faults. */
   calm(): void {
     this.weather = { ...CALM };
     this.blocked.clear();

@@ -13,10 +13,10 @@ import { Violation } from "./violation.ts";
 import { sameContent } from "./witness-checker.ts";
 
 /**
- * A group lives through some disorder and loses a majority of its disks. One of the survivors is recovered, and the others and
- * new nodes join it. What it has then is exactly what that survivor's log held.
+ * Runs a group through random faults, destroys a majority of its disks, recovers one survivor, and adds the other
+ * survivors and new nodes. The result must be exactly what the survivor's log held.
  *
- * @throws {Violation} where it is anything else, or where the group does not work again
+ * @throws {Violation} if the state differs or the group does not work again
  */
 export function runRecovery(seed: number): { assumed: number; survivors: number } {
   const random = new SeededRandom(seed);
@@ -41,10 +41,10 @@ export function runRecovery(seed: number): { assumed: number; survivors: number 
   const log = before.log(id).crash();
   const kept = commandsOf(log);
   const result = unsafelyRecoverQuorum({ id, voters, witnesses, log });
-  if (!result.ok) throw new Violation(`recovery refused: ${result.reason}`);
+  if (!result.ok) throw new Violation(`recovery rejected: ${result.reason}`);
   log.append(result.write, () => {});
   log.complete();
-  for (const voter of voters) if (voter !== id) noSlotTwice(log, before.log(voter));
+  for (const voter of voters) if (voter !== id) checkNoCollision(log, before.log(voter));
 
   const others = best!.complete ? alive.filter((other) => other !== id) : [];
   const logs = new Map(others.map((other): [NodeId, MemoryLog] => [other, before.log(other).crash()]));
@@ -96,25 +96,25 @@ function proposeAt(lab: Lab, id: NodeId, text: string): void {
   if (lab.status(id).role === "leader" && lab.status(id).transferee === 0) lab.propose(id, text);
 }
 
-/** Less than a majority, and a full member among them. */
+/** Picks a minority that includes a full member. */
 function survivorsOf(random: SeededRandom, voters: readonly NodeId[], witnesses: readonly NodeId[]): readonly NodeId[] {
   const full = random.pick(voters.filter((id) => !witnesses.includes(id)));
-  const room = random.between(0, ((voters.length - 1) >> 1) - 1);
+  const othersCount = random.between(0, ((voters.length - 1) >> 1) - 1);
   const rest = voters.filter((id) => id !== full);
-  while (rest.length > room) rest.splice(random.below(rest.length), 1);
+  while (rest.length > othersCount) rest.splice(random.below(rest.length), 1);
   return [full, ...rest];
 }
 
-/** Everything that the log stands for, in order: what its snapshot holds, and what comes behind. */
+/** Returns all commands of the log in order: those in its snapshot, then those after it. */
 function commandsOf(log: LogReader): string[] {
   const snapshot = log.snapshot();
   const text = (bytes: Uint8Array) => Buffer.from(bytes).toString();
   const state = snapshot === undefined ? [] : (JSON.parse(text(snapshot.data)) as string[]);
-  const behind = entriesOf(log).filter(({ kind, index }) => kind === "command" && index > (snapshot?.index ?? 0));
-  return [...state, ...behind.map(({ data }) => text(data))];
+  const suffix = entriesOf(log).filter(({ kind, index }) => kind === "command" && index > (snapshot?.index ?? 0));
+  return [...state, ...suffix.map(({ data }) => text(data))];
 }
 
-/** What any survivor knows to be committed is in the one that goes on. */
+/** Checks that the recovered log has every entry that another survivor knows to be committed. */
 function keepsCommitted(best: LogReader, other: LogReader): void {
   for (const { index, term } of entriesOf(other)) {
     if (index > other.hardState().commit || index < best.firstIndex()) continue;
@@ -123,12 +123,12 @@ function keepsCommitted(best: LogReader, other: LogReader): void {
   }
 }
 
-/** The dead may be in later terms. Should one come back in spite of all, its entries must not be taken for others. */
-function noSlotTwice(recovered: LogReader, old: LogReader): void {
+/** Lost voters may be in later terms. If one returns anyway, its entries must not collide with different ones. */
+function checkNoCollision(recovered: LogReader, old: LogReader): void {
   for (const entry of entriesOf(recovered)) {
     const other = entriesOf(old).find(({ index, term }) => index === entry.index && term === entry.term);
     if (other !== undefined && !sameContent(entry, other)) {
-      throw new Violation(`entry ${entry.index}/${entry.term} exists twice with another content`);
+      throw new Violation(`entry ${entry.index}/${entry.term} exists twice with different contents`);
     }
   }
 }

@@ -1,43 +1,43 @@
 import type { Model } from "./linearizability.ts";
 
-/** So many registers there are, all 0 at first. */
+/** Number of registers. All start at 0. */
 export const KEYS = 4;
 
-/** What a client asks of one register. Values are integers in [0, 2^20). */
+/** An operation on one register. Values are integers in [0, 2^20). */
 export type Command =
   | { readonly kind: "put"; readonly key: number; readonly value: number }
-  /** Mixes `value` in, so that the result tells the whole order of what was appended. */
+  /** Hashes `value` into the register, so that the result depends on the order of all appends. */
   | { readonly kind: "append"; readonly key: number; readonly value: number }
-  /** Compare and set: answers 1 where the register held `expected`, else 0. */
+  /** Compare and set: returns 1 if the register held `expected`, otherwise 0. */
   | { readonly kind: "cas"; readonly key: number; readonly value: number; readonly expected: number }
   | { readonly kind: "read"; readonly key: number; readonly value: 0 };
 
 /** What one command does to one register: the specification, for the state machine and for the checker of histories. */
-export function execute(register: number, command: Command): { register: number; answer: number } {
+export function execute(register: number, command: Command): { register: number; result: number } {
   switch (command.kind) {
     case "read":
-      return { register, answer: register };
+      return { register, result: register };
     case "put":
-      return { register: command.value, answer: 0 };
+      return { register: command.value, result: 0 };
     case "append": {
       const mixed = Math.imul(register ^ Math.imul(command.value, 0x9e3779b1), 0x85ebca6b) >>> 12;
-      return { register: mixed, answer: mixed };
+      return { register: mixed, result: mixed };
     }
     case "cas":
-      return register === command.expected ? { register: command.value, answer: 1 } : { register, answer: 0 };
+      return register === command.expected ? { register: command.value, result: 1 } : { register, result: 0 };
   }
 }
 
 /** One register, sequentially. Registers are independent: a history is linearizable if each one's part is. */
 export const REGISTER: Model<number, Command, number> = {
   initial: 0,
-  step(register, command, answer) {
+  step(register, command, result) {
     const done = execute(register, command);
-    return answer === undefined || answer === done.answer ? done.register : undefined;
+    return result === undefined || result === done.result ? done.register : undefined;
   },
 };
 
-/** A command in the log: its number, by which it is done only once however often it comes, and what to do. */
+/** A command in the log, with an id that deduplicates it. */
 export interface Numbered {
   readonly id: number;
   readonly command: Command;
@@ -45,7 +45,7 @@ export interface Numbered {
 
 const decoded = new WeakMap<Uint8Array, Numbered>();
 
-/** Readable text, so that what fails can be read. */
+/** Encodes as text, so that failures are readable. */
 export function encodeCommand(numbered: Numbered): Uint8Array {
   const { id, command } = numbered;
   const expected = command.kind === "cas" ? ` ${command.expected}` : "";
@@ -54,10 +54,10 @@ export function encodeCommand(numbered: Numbered): Uint8Array {
   return data;
 }
 
-/** What {@link encodeCommand} made of it: servers share the bytes in the simulation, as they are never changed. */
+/** Looks up the command by identity: simulated servers share the immutable bytes from {@link encodeCommand}. */
 export function decodeCommand(data: Uint8Array): Numbered {
   const numbered = decoded.get(data);
-  if (numbered === undefined) throw new Error(`nobody proposed ${Buffer.from(data).toString("latin1")}`);
+  if (numbered === undefined) throw new Error(`unknown command ${Buffer.from(data).toString("latin1")}`);
   return numbered;
 }
 
@@ -67,7 +67,7 @@ export class Registers {
   /** One bit per command number. */
   #done = new Int32Array(4);
   #digest = 0;
-  /** The last command's. */
+  /** Index of the last applied command. */
   appliedIndex = 0;
 
   value(key: number): number {
@@ -82,7 +82,7 @@ export class Registers {
     return mixed >>> 0;
   }
 
-  /** The answer; undefined for a command that was done before. */
+  /** Applies a command and returns its result, or undefined for a duplicate. */
   apply(index: number, { id, command }: Numbered): number | undefined {
     this.appliedIndex = index;
     this.#digest = mix(mix(this.#digest, index), id);
@@ -95,9 +95,9 @@ export class Registers {
     const bit = 1 << (id & 31);
     if ((this.#done[word]! & bit) !== 0) return undefined;
     this.#done[word]! |= bit;
-    const { register, answer } = execute(this.#values[command.key]!, command);
+    const { register, result } = execute(this.#values[command.key]!, command);
     this.#values[command.key] = register;
-    return answer;
+    return result;
   }
 
   encode(): Uint8Array {
@@ -109,7 +109,7 @@ export class Registers {
 
   static decode(bytes: Uint8Array): Registers {
     const registers = new Registers();
-    // A copy: where these bytes begin need not be aligned.
+    // Copy, because the bytes may be unaligned.
     const all = new Int32Array(bytes.slice().buffer);
     registers.#digest = all[0]!;
     registers.appliedIndex = all[1]!;

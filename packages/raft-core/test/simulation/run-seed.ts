@@ -7,11 +7,11 @@ import { runWalk } from "./walk.ts";
 
 /** What is run for one seed. */
 export interface SeedOptions {
-  /** Walks without time that go before the scenario; each has its own numbers. */
+  /** Number of untimed random walks before the scenario, each with its own derived seed. */
   readonly walks: number;
-  /** Groups that lose their quorum and are recovered; they go in between. */
+  /** Number of quorum recoveries, which run between the walks and the scenario. */
   readonly recoveries: number;
-  /** How long the scenario suffers, in simulated milliseconds. */
+  /** Duration of fault injection in the scenario, in simulated milliseconds. */
   readonly chaosMs: number;
   /** Default true. */
   readonly readsCheckedByIndex?: boolean;
@@ -19,12 +19,12 @@ export interface SeedOptions {
 
 export interface SeedResult {
   readonly seed: number;
-  /** Of all that happened; of the walk or scenario that broke, as far as it got. */
+  /** Hash of the whole run or, on a failure, of the failed part so far. */
   readonly hash: string;
   readonly marks: readonly Mark[];
   readonly simulatedMs: number;
   readonly history: Verdict;
-  /** Present where an invariant broke. */
+  /** Present if an invariant was violated. */
   readonly failure?: Failure;
 }
 
@@ -37,7 +37,9 @@ export interface Failure {
   readonly events: readonly TraceEvent[];
 }
 
-/** Runs everything that belongs to a seed. Never throws because of what it finds. `recording`: with a story, and slower. */
+/**
+ * Runs all parts of a seed. Violations are returned, not thrown. `recording` keeps the events as text, which is slower.
+ */
 export function runSeed(seed: number, options: SeedOptions, recording = false): SeedResult {
   const { walks, recoveries, chaosMs, readsCheckedByIndex } = options;
   const nothing = { seed, marks: [], simulatedMs: 0, history: "unknown" as const };

@@ -1,29 +1,29 @@
 import type { NodeId, Status } from "../../src/index.ts";
 import { FAULT_COUNT, Faults } from "./faults.ts";
-import { Finale } from "./finale.ts";
 import type { Verdict } from "./linearizability.ts";
+import { LivenessCheck } from "./liveness-check.ts";
 import type { Mark } from "./marks.ts";
 import { type Command, KEYS } from "./registers.ts";
 import { drawShape, type Shape } from "./shape.ts";
 import type { Trace } from "./trace.ts";
 import { TICK_MS, World } from "./world.ts";
 
-/** What a run went through, for the proof that the generator reaches the states it is meant to reach. */
+/** What a run covered, to verify that the generator reaches the intended states. */
 export interface Report {
   readonly seed: number;
   readonly marks: ReadonlySet<Mark>;
   readonly commit: number;
   readonly reads: number;
-  /** Whether the history of what clients heard could be decided. */
+  /** The verdict of the linearizability check. */
   readonly history: Verdict;
   /** How much time passed in it. */
   readonly simulatedMs: number;
-  /** By which two runs are compared. */
+  /** Hash for comparing two runs. */
   readonly hash: string;
 }
 
 export interface ScenarioOptions {
-  /** How long faults go on. Default 3000. */
+  /** Duration of fault injection. Default 3000. */
   readonly chaosMs?: number;
   readonly trace?: Trace;
   /** As in {@link WorldOptions}. */
@@ -31,9 +31,9 @@ export interface ScenarioOptions {
 }
 
 /**
- * One run from one seed: a group lives through random faults, then everything heals and it must work again.
+ * Runs one seed: a group goes through random faults and must work again after they end.
  *
- * @throws {Violation} where an invariant breaks, or where the healed group does not come back
+ * @throws {Violation} if an invariant is violated or the group does not recover
  */
 export function runScenario(seed: number, options: ScenarioOptions = {}): Report {
   const scenario = new Scenario(seed, options);
@@ -52,7 +52,7 @@ class Scenario {
   readonly #faults: Faults;
   #proposals = 0;
   #chaos = true;
-  /** What some client read last, for commands that compare. */
+  /** Each node's last index at the previous observation, to detect truncation. */
   readonly #lastIndexes = new Map<NodeId, number>();
 
   constructor(seed: number, options: ScenarioOptions) {
@@ -65,7 +65,7 @@ class Scenario {
       voters: shape.voters,
       witnesses: shape.witnesses,
       ...(shape.learners.length === 0 ? {} : { learners: shape.learners }),
-      // Ticks are exact here, or late; one is lost to where in its tick a follower heard the leader.
+      // Ticks here are exact or late. Subtract one, because a follower may hear the leader at any point within a tick.
       ...(shape.lease ? { leaseMs: (shape.electionTimeoutTicks - 1) * TICK_MS } : {}),
       node: shape.node,
       of: (id) => shape.of[id - 1]!,
@@ -98,8 +98,13 @@ class Scenario {
   /** All faults end; within a bounded time there is a leader, and a new command reaches every member. */
   heal(): void {
     this.#chaos = false;
-    this.#faults.goOn = false;
-    new Finale({ world: this.#world, shape: this.#shape, nodes: NODES, mark: (mark) => this.#marks.add(mark) }).run();
+    this.#faults.active = false;
+    new LivenessCheck({
+      world: this.#world,
+      shape: this.#shape,
+      nodes: NODES,
+      mark: (mark) => this.#marks.add(mark),
+    }).run();
     this.#countRefused();
   }
 
@@ -120,10 +125,10 @@ class Scenario {
 
   #use(): void {
     const world = this.#world;
-    if (this.#shape.electionsSuffer) this.#faults.disturbElection();
+    if (this.#shape.electionFaults) this.#faults.disturbElection();
     const leader = world.leader();
     const at = leader !== undefined && world.random.chance(0.7) ? leader.id : world.random.pick(NODES);
-    // Whoever believes to lead is asked to read: above all the one that is wrong about it.
+    // Send reads to every node that believes it is the leader, especially a stale one.
     for (const id of NODES) if (world.status(id)?.role === "leader" && world.random.chance(0.3)) this.#read(id);
     if (world.random.chance(0.1)) this.#read(at);
     else {
@@ -140,11 +145,11 @@ class Scenario {
     const role = world.status(id)?.role;
     world.read(id, world.random.below(KEYS));
     if (role === "follower") this.#marks.add("follower read");
-    // Answered at once: nobody else was asked.
+    // An immediate response means that the lease was used.
     if (this.#shape.lease && role === "leader" && world.readsDone > before) this.#marks.add("lease read");
   }
 
-  /** Now and then one that compares, with what the register holds somewhere, so that it often fits. */
+  /** Draws a command. A compare-and-set expects the value on some replica, so that it often succeeds. */
   #command(): Command {
     const { random, hosts } = this.#world;
     const key = random.below(KEYS);
@@ -187,7 +192,7 @@ class Scenario {
   }
 }
 
-/** No full member but the leader has what is committed: it was a witness's acknowledgement that made it so. */
+/** Returns whether no full follower has the committed entries, so that a witness's acknowledgment committed them. */
 function decidesAlone({ commit, peers }: Status): boolean {
   for (const { voter, witness, match } of peers.values()) if (voter && !witness && match >= commit) return false;
   return true;

@@ -3,20 +3,20 @@ import type { NodeId } from "../../src/index.ts";
 import { drawWitnesses } from "./witnesses.ts";
 
 /**
- * What one run is like. Runs differ in what they suffer from and how they are set up (swarm testing, Groce et al. 2012): all
- * faults and small limits at once would keep each other from showing anything.
+ * The parameters of one run. Runs differ in their faults and configuration (swarm testing, Groce et al. 2012), because
+ * enabling all faults and small limits at once would mask their effects.
  */
 export interface Shape {
   readonly voters: readonly NodeId[];
-  /** From the start. Where there are any, the members never change, and learners may lose their disks. */
+  /** Initial learners. If there are any, the membership never changes, and learners may lose their disks. */
   readonly learners: readonly NodeId[];
   /** Nodes whose storage is a witness's, members or not. */
   readonly witnesses: readonly NodeId[];
   readonly electionTimeoutTicks: number;
   readonly lease: boolean;
-  /** Voters restart while they are asked, leaders die before they have committed anything. */
-  readonly electionsSuffer: boolean;
-  /** Before it heals, logs and terms are driven apart. */
+  /** Restart voters during elections, and crash leaders before their first commit. */
+  readonly electionFaults: boolean;
+  /** Make logs and terms diverge before the liveness check. */
   readonly drivenApart: boolean;
   /** Messages reach the wrong server, or arrive broken. */
   readonly strays: boolean;
@@ -36,30 +36,37 @@ export interface Shape {
     readonly withheldMessagesMax: number;
     readonly pendingReadsMax: number;
   };
-  /** By node: what differs between the servers of one group. */
+  /** Per-node settings. */
   readonly of: readonly {
     readonly electionDelayTicks: number;
     readonly loop: { readonly snapshotIntervalEntries: number; readonly snapshotKeepEntries: number };
   }[];
 }
 
-/** Who the voters are at first. Of an even number two halves can believe anything. */
-const FOUNDERS: readonly (readonly NodeId[])[] = [[1], [1, 2], [1, 2, 3], [1, 2, 3], [1, 2, 3, 4], [1, 2, 3, 4, 5]];
+/** Choices of initial voters. Even sizes allow a split into equal halves. */
+const INITIAL_VOTERS: readonly (readonly NodeId[])[] = [
+  [1],
+  [1, 2],
+  [1, 2, 3],
+  [1, 2, 3],
+  [1, 2, 3, 4],
+  [1, 2, 3, 4, 5],
+];
 
 export function drawShape(seed: number, nodes: readonly NodeId[], faultCount: number): Shape {
   const random = new SeededRandom(seed);
   const withLearners = random.chance(0.12);
-  const voters = withLearners ? [1, 2, 3] : random.pick(FOUNDERS);
-  const electionsSuffer = random.chance(0.4);
+  const voters = withLearners ? [1, 2, 3] : random.pick(INITIAL_VOTERS);
+  const electionFaults = random.chance(0.4);
   const electionTimeoutTicks = random.pick([5, 10, 20]);
   const weights = Array.from({ length: faultCount }, () => random.pick([0, 1, 1, 3]));
-  // Many runs suffer from few things, so that these can show what they do.
+  // Many runs use only a few kinds of fault, so that their effects are not masked.
   if (random.chance(0.5)) {
     weights.fill(0);
     for (let kinds = random.between(1, 3); kinds > 0; kinds--) weights[random.below(faultCount)] = 3;
   }
   // Some histories need many elections close together, and little else.
-  if (electionsSuffer && random.chance(0.5)) weights.fill(0);
+  if (electionFaults && random.chance(0.5)) weights.fill(0);
   const tiny = random.chance(0.1);
   const limit = (...choices: readonly number[]) => (tiny ? 1 : random.pick(choices));
   const snapshotIntervalEntries = random.pick([8, 40, 100_000]);
@@ -68,11 +75,11 @@ export function drawShape(seed: number, nodes: readonly NodeId[], faultCount: nu
   return {
     voters,
     learners: withLearners ? [4, 5] : [],
-    // Beside the rest of the shape: without witnesses it is the same.
+    // Uses a separate generator, so that witnesses do not affect the rest of the shape.
     witnesses: drawWitnesses(new SeededRandom(seed + 1), withLearners ? voters : nodes, voters),
     electionTimeoutTicks,
     lease: random.chance(0.4),
-    electionsSuffer,
+    electionFaults,
     drivenApart: voters.length === 3 && random.chance(0.35),
     strays: random.chance(0.3),
     faultGapMsMax: random.pick([40, 100, 300]),
@@ -80,7 +87,7 @@ export function drawShape(seed: number, nodes: readonly NodeId[], faultCount: nu
     node: {
       electionTimeoutTicks,
       heartbeatTicks: random.pick([1, 1, 2, 3]),
-      appendBytesMax: electionsSuffer ? limit(1, 1, 4096) : limit(1, 24, 4096),
+      appendBytesMax: electionFaults ? limit(1, 1, 4096) : limit(1, 24, 4096),
       uncommittedBytesMax: limit(80, 4096),
       committedBytesMax: limit(1, 64, 4096),
       inflightCountMax: limit(1, 3, 64),

@@ -1,4 +1,4 @@
-/** Where a term and an index meet, as one number: a key that needs no string. Exact for indexes below 2^26. */
+/** Packs a term and an index into one numeric key. Exact for indexes below 2^26. */
 export function slotOf(term: number, index: number): number {
   return term * 0x4000000 + index;
 }

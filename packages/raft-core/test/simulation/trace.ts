@@ -1,21 +1,20 @@
 import type { Entry, LogWrite, Message, NodeId, Status } from "../../src/index.ts";
 
-/** One line of a run's story. */
+/** One recorded event. */
 export interface TraceEvent {
-  /** Milliseconds, or steps where there is no time. */
+  /** Milliseconds, or steps in an untimed walk. */
   readonly at: number;
-  /** 0: what concerns the whole group. */
+  /** 0 for an event of the whole group. */
   readonly node: NodeId;
   readonly text: string;
 }
 
-/** So many of the last events are kept of each node. */
+/** Number of recent events kept per node. */
 const EVENTS_PER_NODE_MAX = 40;
 
 /**
- * What happened in a run: always as a rolling hash, by which two runs are compared, and as text only where somebody is
- * going to read it. Everything that leaves a server or changes it goes into the hash: messages, writes, applied
- * states, status.
+ * The trace of a run. It always keeps a rolling hash for comparing runs, and keeps text only when recording. The hash
+ * covers every output and state change of a server: messages, writes, applied states and status.
  */
 export class Trace {
   readonly recording: boolean;
@@ -40,7 +39,7 @@ export class Trace {
     return all.sort((a, b) => a.order - b.order).map(({ event }) => event);
   }
 
-  /** `text` is called only where it will be read. */
+  /** Records an event. `text` is called only when recording. */
   note(at: number, node: NodeId, text: () => string): void {
     if (!this.recording) return;
     const events = this.#events.get(node) ?? [];
@@ -146,7 +145,7 @@ export class Trace {
   }
 }
 
-/** Numbers of their own, so that no name needs to be hashed. */
+/** Numeric codes, to avoid hashing the names. */
 const KIND_CODES: Record<Message["kind"], number> = {
   preVoteRequest: 1,
   preVoteResponse: 2,

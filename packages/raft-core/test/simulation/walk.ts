@@ -21,21 +21,22 @@ interface Walker {
   readonly id: NodeId;
   log: MemoryLog;
   node: RawNode;
-  /** Writes on their way to the disk. */
+  /** Sequence numbers of in-flight writes. */
   writes: number[];
   registers: Registers;
-  /** What was committed when each read was asked for. */
+  /** The highest commit index at the start of each read. */
   reads: Map<number, number>;
   /** As of the last step. */
   status: Status;
 }
 
 /**
- * A random walk without time: at every step any message may arrive, any write may be done, anybody may campaign, crash or be
- * asked. There is no network that is likely and no clock that keeps events apart, so histories that need five
- * unlucky events in a row come up within thousands of steps. Walks differ in how likely each kind of event is. Safety only: nobody promises that anything gets done.
+ * An untimed random walk. At each step any message may arrive, any write may complete, and any node may campaign, crash
+ * or get a request. No network model or clock spaces events apart, so histories that need five unlucky events in a row
+ * occur within thousands of steps. Walks differ in the probability of each kind of event. Only safety is checked, not
+ * liveness.
  *
- * @throws {Violation} where an invariant breaks
+ * @throws {Violation} if an invariant is violated
  */
 export function runWalk(
   seed: number,
@@ -58,17 +59,17 @@ class Walk {
   readonly #witnesses: readonly NodeId[];
   readonly #moves: readonly ((walker: Walker) => void)[];
   readonly #disksStall: boolean;
-  /** Whose disk is slow, if anybody's. */
+  /** The node with a slow disk, if any. */
   #lazy: NodeId = NO_NODE;
-  /** All other disks are done at once. */
+  /** Whether all other disks complete writes immediately. */
   readonly #eager: boolean;
-  /** How likely the oldest message is the one that arrives. */
+  /** Probability that the oldest message is delivered first. */
   readonly #inOrder: number;
-  /** How likely it is at a step that from then on only some hear each other. */
+  /** Probability per step of starting a new partition. */
   readonly #phaseChance: number;
   /** Members change one at a time, never by way of a joint configuration. */
   readonly #simpleChanges: boolean;
-  /** They hear each other, and the others do so among themselves. */
+  /** One side of the partition. The remaining nodes form the other. */
   #together: ReadonlySet<NodeId> = new Set();
   #inFlight: Message[] = [];
   #serial = 0;
@@ -122,7 +123,7 @@ class Walk {
     this.#process(walker);
   }
 
-  /** Some are among themselves for a while, and one of them campaigns: who was among others before has other entries. */
+  /** Starts a new partition, in which one node campaigns. Nodes that change sides bring diverging entries. */
   #nextPhase(): void {
     const random = this.#random;
     if (random.chance(0.5)) this.#drawLazy();
@@ -134,7 +135,10 @@ class Walk {
     if (able.length > 0) this.#campaign(random.pick(able), true);
   }
 
-  /** Whose disk stalls hears every leader there is: some alone with it, and some with those that did not hear the one before. */
+  /**
+   * The node with the stalled disk meets every leader: sometimes alone, sometimes with the nodes that missed the
+   * previous leader.
+   */
   #drawTogether(): readonly Walker[] {
     const random = this.#random;
     const isLeader = ({ status }: Walker) => status.role === "leader";
@@ -143,14 +147,14 @@ class Walk {
     return this.#walkers.filter((walker) => walker.id === this.#lazy || isLeader(walker) === withLeader);
   }
 
-  /** A disk that stalls from now on may have been as fast as the others before. */
+  /** Picks the slow disk, which may have been fast until now. */
   #drawLazy(): void {
     this.#lazy = this.#disksStall && this.#random.chance(0.6) ? this.#random.pick(this.#nodes) : NO_NODE;
   }
 
   /**
-   * What may happen at a step, as often as it is likely in this walk. `restless`: everybody gives the leader up whenever
-   * anybody campaigns, for many leaders and few entries of each.
+   * Returns the possible moves, repeated by weight. With `restless`, every campaign makes all nodes forget the leader,
+   * which gives many leaders with few entries each.
    */
   #drawMoves(membersChange: boolean, restless: boolean): readonly ((walker: Walker) => void)[] {
     const random = this.#random;
@@ -190,8 +194,8 @@ class Walk {
     const at = this.#inFlight.findIndex((message) => arrives(message) && skip-- === 0);
     const message = this.#inFlight[at]!;
     if (!random.chance(0.1)) this.#inFlight.splice(at, 1);
-    this.#note(walker.id, () => `hears ${describeMessage(message)}`);
-    this.#checker.hears(walker.status, message);
+    this.#note(walker.id, () => `receives ${describeMessage(message)}`);
+    this.#checker.receiving(walker.status, message);
     walker.node.step(message);
   }
 
@@ -200,7 +204,7 @@ class Walk {
       other.node.forgetLeader();
       this.#process(other);
     }
-    // Two that ask at the same time may stand in the same term.
+    // Two simultaneous candidates may campaign in the same term.
     for (const candidate of restless && this.#random.chance(0.3)
       ? [walker, this.#random.pick(this.#walkers)]
       : [walker]) {
@@ -210,8 +214,8 @@ class Walk {
   }
 
   /**
-   * What a leader says about its log to one, it says to another as well: true of its log, and not what it would say, as where it
-   * takes a witness for a full member.
+   * Delivers a leader's append or snapshot to another node as well. It is valid for the leader's log but not for that
+   * node, as when a witness is mistaken for a full member.
    */
   #deliverMistaken(walker: Walker): void {
     const about = this.#inFlight.filter(
@@ -219,8 +223,8 @@ class Walk {
     );
     if (about.length === 0) return;
     const message = { ...this.#random.pick(about), to: walker.id };
-    this.#note(walker.id, () => `hears ${describeMessage(message)}, which was not for it`);
-    this.#checker.hears(walker.status, message);
+    this.#note(walker.id, () => `receives ${describeMessage(message)}, which was meant for another node`);
+    this.#checker.receiving(walker.status, message);
     walker.node.step(message);
   }
 
@@ -245,13 +249,13 @@ class Walk {
     this.#process(leader);
   }
 
-  /** Some server that believes to lead. */
+  /** Picks a server that believes it is the leader. */
   #anyLeader(): Walker | undefined {
     const leaders = this.#walkers.filter(({ status }) => status.role === "leader");
     return leaders.length === 0 ? undefined : this.#random.pick(leaders);
   }
 
-  /** Every life of an owner counts its reads from 1, as owners do. */
+  /** Read ids restart at 1 in each incarnation, as in a real application. */
   #read(walker: Walker): void {
     const readId = walker.reads.size + 1;
     if (walker.node.readIndex(readId).ok) walker.reads.set(readId, this.#checker.maxCommit);

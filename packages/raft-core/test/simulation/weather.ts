@@ -1,17 +1,17 @@
 import type { SeededRandom } from "@chronik/testkit";
 import type { NodeId } from "../../src/index.ts";
 
-/** What the network and the disks do to everybody; times in milliseconds. */
+/** Network and disk conditions for all nodes. Times are in milliseconds. */
 export interface Weather {
   lossChance: number;
   duplicateChance: number;
   delayMsMax: number;
-  /** Now and then a message takes this much longer. */
+  /** Maximum extra delay of an occasional straggling message. */
   stragglerMsMax: number;
   diskMsMax: number;
-  /** A message arrives at somebody it is not for as well. */
+  /** Probability that a copy of a message reaches the wrong node. */
   misrouteChance: number;
-  /** A broken copy of a message arrives as well. */
+  /** Probability that a malformed copy of a message is delivered too. */
   garbleChance: number;
 }
 

@@ -11,9 +11,9 @@ import {
 import { bytesEqual } from "./slot.ts";
 import { Violation } from "./violation.ts";
 
-/** What must hold of witnesses, and of everybody else because of them. */
+/** Checks the invariants that involve witnesses. */
 export class WitnessChecker {
-  /** The servers whose storage is a witness's, for all their lives. */
+  /** The servers that are witnesses, in all their incarnations. */
   readonly ids = new Set<NodeId>();
   #members = new Map<NodeId, boolean>();
 
@@ -50,7 +50,7 @@ export class WitnessChecker {
     for (const [id, isWitness] of members) {
       const was = this.#members.get(id);
       if (was !== undefined && was !== isWitness)
-        throw new Violation(`member ${id} turned from one kind into the other`);
+        throw new Violation(`member ${id} switched between witness and full member`);
     }
     this.#members = members;
     for (const half of [configuration.voters, configuration.votersOutgoing]) {

@@ -4,7 +4,7 @@ import type { Configuration, MemberChange, NodeId } from "../../src/index.ts";
 const KINDS = ["addVoter", "addVoter", "addVoter", "addLearner", "remove"] as const;
 const KINDS_WITH_WITNESS = [...KINDS, "addWitness"] as const;
 
-/** Which nodes of this run are witnesses, if any: among the voters at most half, as every configuration asks for. */
+/** Picks the witnesses of this run, if any. At most half of the voters are witnesses. */
 export function drawWitnesses(
   random: SeededRandom,
   nodes: readonly NodeId[],
@@ -17,8 +17,8 @@ export function drawWitnesses(
 }
 
 /**
- * A change that an operator could ask for. Who is no member is added as what it is; a member may be asked to become
- * anything, and turning it from one kind into the other must be refused.
+ * Draws a change that an operator could request. A non-member is added as its actual kind. A member may be asked to
+ * become anything; a switch between witness and full member must be rejected.
  */
 export function drawChange(
   random: SeededRandom,

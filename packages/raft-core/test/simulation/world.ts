@@ -28,10 +28,10 @@ export interface WorldOptions {
   readonly nodes: readonly NodeId[];
   readonly voters: readonly NodeId[];
   readonly learners?: readonly NodeId[];
-  /** Nodes whose storage is a witness's; those among the voters are witnesses from the start. */
+  /** Witness nodes. Those that are among the voters are part of the initial configuration. */
   readonly witnesses?: readonly NodeId[];
   readonly node?: Partial<MessageLoopOptions["node"]>;
-  /** What is different for one node: its priority, when it takes snapshots. */
+  /** Per-node settings: election priority and snapshot interval. */
   readonly of?: (id: NodeId) => {
     electionDelayTicks: number;
     loop: Pick<MessageLoopOptions, "snapshotIntervalEntries" | "snapshotKeepEntries">;
@@ -74,7 +74,7 @@ export class World {
     if (host.loop !== undefined) return;
     this.checker.started(id);
     this.note(id, () => "starts");
-    host.life++;
+    host.incarnation++;
     host.registers = new Registers();
     const { log } = host;
     const watched = new WatchedLog(log, (write) => this.#append(host, log, write));
@@ -106,24 +106,24 @@ export class World {
     this.#scheduleTick(host);
   }
 
-  /** The process dies: some of its unfinished writes have reached the disk, and its last messages left or did not. */
+  /** Crashes the process. Some of its unfinished writes survive, and its last messages may be lost. */
   crash(id: NodeId): void {
     const host = this.host(id);
     if (host.loop === undefined) return;
     host.loop.stop();
-    if (this.random.chance(0.5)) host.silenced.add(host.life);
+    if (this.random.chance(0.5)) host.silenced.add(host.incarnation);
     host.loop = undefined;
     host.status = undefined;
     host.paused = false;
     host.parked = [];
     host.waiting.clear();
-    host.life++;
+    host.incarnation++;
     const survivors = this.random.between(0, host.log.waitingCount);
     this.note(id, () => `dies, and ${survivors} of its ${host.log.waitingCount} unfinished writes survive`);
     host.log = host.log.crash(survivors);
   }
 
-  /** It dies and comes back with an empty disk. Only for who has no vote: a voter must not forget. */
+  /** Restarts a node with an empty disk. Only for non-voters, because a voter must not forget its vote. */
   wipe(id: NodeId): void {
     this.crash(id);
     this.note(id, () => "loses its disk");
@@ -131,30 +131,30 @@ export class World {
     this.start(id);
   }
 
-  /** SIGSTOP: nothing happens on this server until {@link resume}, but time goes on. */
+  /** SIGSTOP: the server does nothing until {@link resume}, but time advances. */
   pause(id: NodeId): void {
     this.host(id).paused = true;
     this.note(id, () => "stopped");
   }
 
-  /** SIGCONT: first `andFirst`, then everything that came meanwhile. */
+  /** SIGCONT: runs `andFirst`, then the parked events. */
   resume(id: NodeId, andFirst: () => void = () => {}): void {
     const host = this.host(id);
     if (!host.paused) return;
     host.paused = false;
-    this.note(id, () => "goes on");
+    this.note(id, () => "resumes");
     andFirst();
     const { parked } = host;
     host.parked = [];
     for (const run of parked) this.schedule(0, run);
   }
 
-  /** A client's command. Undefined where the server is down or stopped. */
+  /** Proposes a client's command. Returns undefined if the server is down or suspended. */
   propose(id: NodeId, command: Command): ProposeResult | undefined {
     const host = this.host(id);
     if (host.loop === undefined || host.paused) return undefined;
     const number = this.history.call(command);
-    // Before it is proposed: a single voter without a disk to wait for could apply it at once.
+    // Register first: a single voter with an instant disk could apply it immediately.
     host.waiting.add(number);
     const data = encodeCommand({ id: number, command });
     const result = this.act(id, (loop) => loop.propose([data]));
@@ -173,7 +173,7 @@ export class World {
         if (!outcome.ok) return;
         this.readsDone++;
         const { registers } = this.host(id);
-        this.history.answer(number, registers.value(key), registers.appliedIndex);
+        this.history.result(number, registers.value(key), registers.appliedIndex);
         this.note(id, () => `read #${number} at ${outcome.readIndex}, asked when ${committedBefore} was committed`);
         if (this.#options.readsCheckedByIndex !== false) {
           this.checker.read(id, outcome.readIndex, committedBefore);
@@ -182,7 +182,9 @@ export class World {
     );
   }
 
-  /** Something done to a running server's loop, and checked. Undefined where the server is down or stopped. */
+  /**
+   * Runs an action on a server's loop and checks the invariants. Returns undefined if the server is down or suspended.
+   */
   act<T>(id: NodeId, action: (loop: MessageLoop) => T): T | undefined {
     const host = this.host(id);
     if (host.loop === undefined || host.paused) return undefined;
@@ -220,7 +222,7 @@ export class World {
     this.runUntil(() => false, ms);
   }
 
-  /** Runs until the condition holds; false where that takes longer than `ms`. */
+  /** Runs until the condition holds. Returns false if that takes longer than `ms`. */
   runUntil(condition: () => boolean, ms: number): boolean {
     const endMs = this.nowMs + ms;
     while (!condition()) {
@@ -235,7 +237,7 @@ export class World {
     return true;
   }
 
-  /** Into the story of the run, where somebody is going to read it. */
+  /** Adds an event to the trace, if it is recording. */
   note(node: NodeId, text: () => string): void {
     this.trace.note(this.nowMs, node, text);
   }
@@ -262,11 +264,11 @@ export class World {
     this.checker.stepped(status, host.log);
   }
 
-  /** Runs on this life of the server, after its pause. */
+  /** Schedules `run` on the server's current incarnation, deferring it while the server is suspended. */
   #at(host: Host, delayMs: number, run: () => void): void {
-    const { life } = host;
+    const { incarnation } = host;
     const attempt = () => {
-      if (host.life !== life) return;
+      if (host.incarnation !== incarnation) return;
       if (host.paused) {
         host.parked.push(attempt);
         return;
@@ -302,22 +304,22 @@ export class World {
   }
 
   #deliver(sender: Host, { message, to, delayMs, stray }: Arrival): void {
-    const { life } = sender;
+    const { incarnation } = sender;
     const target = this.hosts.get(to);
     if (target === undefined) return;
     const arrive = () => {
-      if (target.loop === undefined || sender.silenced.has(life)) return;
+      if (target.loop === undefined || sender.silenced.has(incarnation)) return;
       if (target.paused) {
         target.parked.push(arrive);
         return;
       }
-      this.note(to, () => `hears ${describeMessage(message)}`);
+      this.note(to, () => `receives ${describeMessage(message)}`);
       const before = target.status!;
-      if (stray === undefined) this.checker.hears(before, message);
+      if (stray === undefined) this.checker.receiving(before, message);
       target.loop.step(message);
       this.#check(target);
       if (stray !== undefined && target.status!.refused[stray] === before.refused[stray]) {
-        throw new Violation(`node ${to} took a ${stray} ${message.kind}`);
+        throw new Violation(`node ${to} accepted a ${stray} ${message.kind}`);
       }
     };
     this.schedule(delayMs, arrive);
@@ -335,12 +337,12 @@ export class World {
 
   #apply(host: Host, entry: Entry): void {
     const numbered = decodeCommand(entry.data);
-    const answer = host.registers.apply(entry.index, numbered);
+    const result = host.registers.apply(entry.index, numbered);
     const { fingerprint } = host.registers;
     this.trace.applied(host.id, entry.index, fingerprint);
     this.checker.applied(host.id, entry.index, fingerprint);
     this.history.applied(numbered.id, entry.index);
-    if (answer !== undefined && host.waiting.delete(numbered.id)) this.history.answer(numbered.id, answer);
+    if (result !== undefined && host.waiting.delete(numbered.id)) this.history.result(numbered.id, result);
   }
 }
 

@@ -15,7 +15,7 @@ const SPEC = { name: "new", partitions: 2, replicationFactor: 3 };
 
 function administrating(options: Partial<AdminOptions> = {}) {
   const brokers = new ScriptedBrokers();
-  /** What is answered, one after the other; the last one for ever; null for hanging up. */
+  /** Error codes to respond with, in order. The last one repeats. Null closes the connection. */
   const script: (number | null)[] = [0];
   const next = () => (script.length > 1 ? script.shift()! : script[0]!);
   brokers.on(createTopics, ({ body, respond, close }) => {
@@ -36,10 +36,10 @@ function administrating(options: Partial<AdminOptions> = {}) {
   brokers.on(incrementalAlterConfigs, ({ body, respond, close }) => {
     const errorCode = next();
     if (errorCode === null) return close();
-    const answer = ({ resourceType, resourceName }: (typeof body.resources)[number]) => {
+    const response = ({ resourceType, resourceName }: (typeof body.resources)[number]) => {
       return { errorCode, errorMessage: null, resourceType, resourceName };
     };
-    respond({ responses: body.resources.map(answer) });
+    respond({ responses: body.resources.map(response) });
   });
   brokers.on(electLeaders, ({ respond }) => respond({ replicaElectionResults: [] }));
   brokers.on(describeConfigs, ({ body, respond }) => {
@@ -54,18 +54,18 @@ function administrating(options: Partial<AdminOptions> = {}) {
   return { brokers, queue: brokers.queue, admin, script, outcome };
 }
 
-describe("an admin", () => {
+describe("Admin", () => {
   it.each([
-    ["that is done", [0], "ok"],
-    ["that is refused", [errorCodes.INVALID_PARTITIONS], "fail"],
-    ["of one that exists", [errorCodes.TOPIC_ALREADY_EXISTS], "fail"],
-    ["that is answered only when it is tried again", [null, errorCodes.TOPIC_ALREADY_EXISTS], "ok"],
-    ["that takes too long once", [errorCodes.REQUEST_TIMED_OUT, 0], "ok"],
-    ["whose end is never known", [errorCodes.REQUEST_TIMED_OUT], "info"],
-    ["that fails after one that may have succeeded", [null, errorCodes.INVALID_REQUEST], "info"],
-  ] as const)("tells of a creation %s", (_, answers, type) => {
+    ["that succeeds", [0], "ok"],
+    ["that is rejected", [errorCodes.INVALID_PARTITIONS], "fail"],
+    ["of an existing topic", [errorCodes.TOPIC_ALREADY_EXISTS], "fail"],
+    ["that gets a response only on retry", [null, errorCodes.TOPIC_ALREADY_EXISTS], "ok"],
+    ["that times out once", [errorCodes.REQUEST_TIMED_OUT, 0], "ok"],
+    ["with an unknown outcome", [errorCodes.REQUEST_TIMED_OUT], "info"],
+    ["that fails after an attempt that may have succeeded", [null, errorCodes.INVALID_REQUEST], "info"],
+  ] as const)("records a creation %s", (_, responses, type) => {
     const { admin, queue, script, outcome } = administrating();
-    script.splice(0, script.length, ...answers);
+    script.splice(0, script.length, ...responses);
     let created: boolean | undefined;
     admin.createTopic(SPEC, (is) => {
       created = is;
@@ -76,31 +76,31 @@ describe("an admin", () => {
   });
 
   it.each([
-    ["that is done", [0], "ok"],
-    ["that is refused", [errorCodes.INVALID_PARTITIONS], "fail"],
-    ["that is answered only when it is tried again", [null, errorCodes.INVALID_PARTITIONS], "ok"],
-    ["whose end is never known", [errorCodes.REQUEST_TIMED_OUT], "info"],
-  ] as const)("tells of more partitions %s", (_, answers, type) => {
+    ["that succeeds", [0], "ok"],
+    ["that is rejected", [errorCodes.INVALID_PARTITIONS], "fail"],
+    ["that gets a response only on retry", [null, errorCodes.INVALID_PARTITIONS], "ok"],
+    ["with an unknown outcome", [errorCodes.REQUEST_TIMED_OUT], "info"],
+  ] as const)("records a partition increase %s", (_, responses, type) => {
     const { admin, queue, script, outcome } = administrating();
-    script.splice(0, script.length, ...answers);
+    script.splice(0, script.length, ...responses);
     admin.growTopic("new", 3);
     queue.runFor(600);
     expect(outcome()).toEqual([`grow-topic ${type}`]);
   });
 
   it.each([
-    ["that is done", [0], "ok"],
-    ["that is refused", [errorCodes.INVALID_CONFIG], "fail"],
+    ["that succeeds", [0], "ok"],
+    ["that is rejected", [errorCodes.INVALID_CONFIG], "fail"],
     ["that may have happened", [null, errorCodes.INVALID_CONFIG], "info"],
-  ] as const)("tells of a configuration %s", (_, answers, type) => {
+  ] as const)("records a configuration change %s", (_, responses, type) => {
     const { admin, queue, script, outcome } = administrating();
-    script.splice(0, script.length, ...answers);
+    script.splice(0, script.length, ...responses);
     admin.alterTopic("new", ["segment.ms", "7"]);
     queue.runFor(600);
     expect(outcome()).toEqual([`alter-topic ${type}`]);
   });
 
-  it("is idle again when it has had leaders elected", () => {
+  it("becomes idle after a leader election", () => {
     const { admin, queue } = administrating();
     admin.stop();
     admin.electLeaders();
@@ -110,30 +110,30 @@ describe("an admin", () => {
   });
 
   it.each([
-    ["that is done", [0], "ok"],
-    ["at a node that does not know the topic yet", [errorCodes.UNKNOWN_TOPIC_OR_PARTITION, 0], "ok"],
-    ["of a topic that nobody knows", [errorCodes.UNKNOWN_TOPIC_OR_PARTITION], "fail"],
+    ["that succeeds", [0], "ok"],
+    ["on a node that does not know the topic yet", [errorCodes.UNKNOWN_TOPIC_OR_PARTITION, 0], "ok"],
+    ["of an unknown topic", [errorCodes.UNKNOWN_TOPIC_OR_PARTITION], "fail"],
     ["that may have happened", [null, errorCodes.UNKNOWN_TOPIC_OR_PARTITION], "info"],
-    ["that nobody answers, twice", [null], "info"],
-  ] as const)("tells of a deletion %s", (_, answers, type) => {
+    ["that never gets a response", [null], "info"],
+  ] as const)("records a deletion %s", (_, responses, type) => {
     const { admin, queue, script, outcome } = administrating();
-    script.splice(0, script.length, ...answers);
+    script.splice(0, script.length, ...responses);
     admin.deleteTopic("old");
     queue.runFor(600);
     expect(outcome()).toEqual([`delete-topic ${type}`]);
   });
 
-  it("describes a topic, and lists all", () => {
+  it("describes a topic and lists all topics", () => {
     const { admin, queue } = administrating();
-    const told: unknown[] = [];
-    admin.describeTopic("t", (configs) => told.push(configs));
-    admin.listTopics((topics) => told.push(topics));
+    const results: unknown[] = [];
+    admin.describeTopic("t", (configs) => results.push(configs));
+    admin.listTopics((topics) => results.push(topics));
     queue.runFor(50);
-    expect(told).toContainEqual(new Map([["a", "1"]]));
-    expect(told).toContainEqual(new Set(["t"]));
+    expect(results).toContainEqual(new Map([["a", "1"]]));
+    expect(results).toContainEqual(new Set(["t"]));
   });
 
-  it("creates and deletes topics of its own, and is idle when it was stopped and all is answered", () => {
+  it("creates and deletes its own topics, and is idle once stopped with no request in flight", () => {
     const { admin, queue, outcome } = administrating({ intervalMs: 20, topicsMax: 2 });
     queue.runFor(2000);
     let idle = false;

@@ -22,16 +22,16 @@ import { errorName, isRetriable } from "./produce-errors.ts";
 
 /** Times are milliseconds of simulated time. */
 export interface AdminOptions extends ClientOptions {
-  /** Between one thing and the next that it does by itself, on average; 0 for nothing by itself. Default 0. */
+  /** Average interval between random operations; 0 disables them. Default 0. */
   readonly intervalMs?: number;
-  /** Of the topics that it creates by itself. Default 1 and −1, the brokers' default. */
+  /** For the topics that it creates at random. Defaults: 1 partition and replication factor −1 (the broker default). */
   readonly partitions?: number;
   readonly replicationFactor?: number;
-  /** How long it tries. Default 10,000. */
+  /** How long an operation is retried. Default 10,000. */
   readonly timeoutMs?: number;
-  /** Somebody's topic, whose records it deletes, and of which it changes what is kept. Default: none. */
+  /** A workload topic whose records it deletes and whose retention it changes. Default: none. */
   readonly cleans?: { readonly topic: string; readonly partitions: number };
-  /** Topics of its own that it keeps, before it deletes one. Default 3. */
+  /** Number of own topics at which it starts deleting them. Default 3. */
   readonly topicsMax?: number;
 }
 
@@ -42,18 +42,18 @@ export interface TopicSpec {
   readonly configs?: Readonly<Record<string, string>>;
 }
 
-/** A topic that the admin has made by itself. */
+/** A topic that the admin created at random. */
 interface OwnTopic {
   readonly name: string;
   partitions: number;
 }
 
-/** One attempt. Tells an error code, or null where there was no answer, and then whether the request was sent. */
+/** One attempt. Reports an error code, or null if there was no response, and whether the request was sent. */
 type Attempt = (done: (error: number | null, sent: boolean) => void) => void;
 
 const RESOURCE_TOPIC = 2;
 const OPERATION_SET = 0;
-/** Often more than there are: that is refused. */
+/** Often beyond the end of the log, so that some deletions are rejected. */
 const RECORDS_DELETED_MAX = 100;
 const RETENTIONS: readonly (readonly [string, string])[] = [
   ["retention.ms", "-1"],
@@ -61,8 +61,11 @@ const RETENTIONS: readonly (readonly [string, string])[] = [
   ["retention.bytes", "-1"],
   ["retention.bytes", "1000"],
 ];
-/** After these nothing has been done. One node may not know yet of a topic that another has created. */
-const REFUSALS: ReadonlySet<number> = new Set([
+/**
+ * Errors that guarantee that the request had no effect. A node may not know yet about a topic that another node
+ * created.
+ */
+const REJECTIONS: ReadonlySet<number> = new Set([
   errorCodes.UNKNOWN_TOPIC_OR_PARTITION,
   errorCodes.INVALID_TOPIC_EXCEPTION,
   errorCodes.TOPIC_ALREADY_EXISTS,
@@ -73,14 +76,17 @@ const REFUSALS: ReadonlySet<number> = new Set([
   errorCodes.OFFSET_OUT_OF_RANGE,
 ]);
 
-/** Creates, grows, configures, describes and deletes topics: when it is asked to, and by itself some of its own, `<id>-<n>`. */
+/**
+ * Simulated admin client. Creates, grows, configures, describes and deletes topics, both on request and at random. Its
+ * own topics are named `<id>-<n>`.
+ */
 export class Admin implements ClientProcess {
   readonly id: string;
   onIdle: () => void = () => {};
   readonly #options: AdminOptions;
   readonly #cluster: ClusterClient;
   readonly #own: OwnTopic[] = [];
-  #made = 0;
+  #createdCount = 0;
   #open = 0;
   #running = false;
 
@@ -91,7 +97,7 @@ export class Admin implements ClientProcess {
   }
 
   get idle(): boolean {
-    return this.#cluster.life.ended || (!this.#running && this.#open === 0);
+    return this.#cluster.lifecycle.ended || (!this.#running && this.#open === 0);
   }
 
   start(): void {
@@ -109,18 +115,18 @@ export class Admin implements ClientProcess {
 
   kill(): void {
     this.#running = false;
-    this.#cluster.life.end();
+    this.#cluster.lifecycle.end();
   }
 
   pause(): void {
-    this.#cluster.life.pause();
+    this.#cluster.lifecycle.pause();
   }
 
   resume(): void {
-    this.#cluster.life.resume();
+    this.#cluster.lifecycle.resume();
   }
 
-  /** Creates a topic, trying again until its time is over; the history has the outcome, and `done` whether it is there. */
+  /** Creates a topic, retrying until the timeout. Records the outcome in the history and reports success to `done`. */
   createTopic(spec: TopicSpec, done: (created: boolean) => void = () => {}): void {
     const { name, partitions, replicationFactor } = spec;
     const configs = Object.entries(spec.configs ?? {}).map(([config, value]) => ({ name: config, value }));
@@ -129,15 +135,15 @@ export class Admin implements ClientProcess {
       this.#cluster.sendAny({
         api: createTopics,
         body: () => ({ topics, timeoutMs: Math.floor(this.#cluster.requestTimeoutMs / 2), validateOnly: false }),
-        done: (answer) => {
-          if (answer.kind === "answered") attempted(answer.body.topics[0]?.errorCode ?? null, true);
-          else attempted(null, answer.kind === "posted" || answer.sent);
+        done: (response) => {
+          if (response.kind === "responded") attempted(response.body.topics[0]?.errorCode ?? null, true);
+          else attempted(null, response.kind === "posted" || response.sent);
         },
       }),
     );
   }
 
-  /** Deletes a topic, in the same way; `done` is told whether it is gone. */
+  /** Deletes a topic. Retries and reports like {@link createTopic}. */
   deleteTopic(name: string, done: (deleted: boolean) => void = () => {}): void {
     this.#try({ f: "delete-topic", topic: name }, null, done, (attempted) =>
       this.#cluster.sendAny({
@@ -146,15 +152,15 @@ export class Admin implements ClientProcess {
           const timeoutMs = Math.floor(this.#cluster.requestTimeoutMs / 2);
           return version >= 6 ? { topics: [{ name }], timeoutMs } : { topicNames: [name], timeoutMs };
         },
-        done: (answer) => {
-          if (answer.kind === "answered") attempted(answer.body.responses[0]?.errorCode ?? null, true);
-          else attempted(null, answer.kind === "posted" || answer.sent);
+        done: (response) => {
+          if (response.kind === "responded") attempted(response.body.responses[0]?.errorCode ?? null, true);
+          else attempted(null, response.kind === "posted" || response.sent);
         },
       }),
     );
   }
 
-  /** Gives a topic more partitions, in the same way; `done` is told whether it has them. */
+  /** Adds partitions to a topic. Retries and reports like {@link createTopic}. */
   growTopic(name: string, partitions: number, done: (grown: boolean) => void = () => {}): void {
     const topics = [{ name, count: partitions, assignments: null }];
     const value = { f: "grow-topic", topic: name, partitions } as const;
@@ -162,15 +168,15 @@ export class Admin implements ClientProcess {
       this.#cluster.sendAny({
         api: createPartitions,
         body: () => ({ topics, timeoutMs: Math.floor(this.#cluster.requestTimeoutMs / 2), validateOnly: false }),
-        done: (answer) => {
-          if (answer.kind === "answered") attempted(answer.body.results[0]?.errorCode ?? null, true);
-          else attempted(null, answer.kind === "posted" || answer.sent);
+        done: (response) => {
+          if (response.kind === "responded") attempted(response.body.results[0]?.errorCode ?? null, true);
+          else attempted(null, response.kind === "posted" || response.sent);
         },
       }),
     );
   }
 
-  /** Sets a configuration of a topic, in the same way; `done` is told whether it is set. */
+  /** Sets a topic configuration. Retries and reports like {@link createTopic}. */
   alterTopic(
     name: string,
     [config, value]: readonly [string, string],
@@ -182,15 +188,15 @@ export class Admin implements ClientProcess {
       this.#cluster.sendAny({
         api: incrementalAlterConfigs,
         body: () => ({ resources, validateOnly: false }),
-        done: (answer) => {
-          if (answer.kind === "answered") attempted(answer.body.responses[0]?.errorCode ?? null, true);
-          else attempted(null, answer.kind === "posted" || answer.sent);
+        done: (response) => {
+          if (response.kind === "responded") attempted(response.body.responses[0]?.errorCode ?? null, true);
+          else attempted(null, response.kind === "posted" || response.sent);
         },
       }),
     );
   }
 
-  /** Deletes the records of a partition below an offset, in the same way, of the topic that it cleans. */
+  /** Deletes the records below an offset in a partition of the `cleans` topic. Retries like {@link createTopic}. */
   deleteRecords(topic: string, partition: number, offset: number): void {
     const topics = [{ name: topic, partitions: [{ partitionIndex: partition, offset }] }];
     this.#try(
@@ -204,16 +210,17 @@ export class Admin implements ClientProcess {
         this.#cluster.send(leader.nodeId, {
           api: deleteRecords,
           body: () => ({ topics, timeoutMs: Math.floor(this.#cluster.requestTimeoutMs / 2) }),
-          done: (answer) => {
-            if (answer.kind === "answered") attempted(answer.body.topics[0]?.partitions[0]?.errorCode ?? null, true);
-            else attempted(null, answer.kind === "posted" || answer.sent);
+          done: (response) => {
+            if (response.kind === "responded")
+              attempted(response.body.topics[0]?.partitions[0]?.errorCode ?? null, true);
+            else attempted(null, response.kind === "posted" || response.sent);
           },
         });
       },
     );
   }
 
-  /** Has preferred leaders elected wherever they can be, once. */
+  /** Requests a preferred leader election for all partitions, without retrying. */
   electLeaders(): void {
     this.#open++;
     this.#cluster.sendAny({
@@ -223,15 +230,15 @@ export class Admin implements ClientProcess {
     });
   }
 
-  /** A topic's configuration, once; null where it was not told. */
+  /** Fetches a topic's configuration, without retrying. Reports null on failure. */
   describeTopic(name: string, done: (configs: ReadonlyMap<string, string | null> | null) => void): void {
     this.#open++;
     const resources = [{ resourceType: RESOURCE_TOPIC, resourceName: name, configurationKeys: null }];
     this.#cluster.sendAny({
       api: describeConfigs,
       body: () => ({ resources, includeSynonyms: false }),
-      done: (answer) => {
-        const result = answer.kind === "answered" ? answer.body.results[0] : undefined;
+      done: (response) => {
+        const result = response.kind === "responded" ? response.body.results[0] : undefined;
         const known = result?.errorCode === errorCodes.NONE ? result.configs : undefined;
         done(known === undefined ? null : new Map(known.map((config) => [config.name, config.value])));
         this.#closeOne();
@@ -239,43 +246,46 @@ export class Admin implements ClientProcess {
     });
   }
 
-  /** The names of all topics that some node knows of, once; null where none told. */
+  /** Lists the topics that one node knows, without retrying. Reports null on failure. */
   listTopics(done: (topics: ReadonlySet<string> | null) => void): void {
     this.#open++;
     this.#cluster.sendAny({
       api: metadata,
       body: () => ({ topics: null, allowAutoTopicCreation: false }),
-      done: (answer) => {
-        const topics = answer.kind === "answered" ? answer.body.topics : null;
+      done: (response) => {
+        const topics = response.kind === "responded" ? response.body.topics : null;
         done(topics === null ? null : new Set(topics.flatMap(({ name }) => (name === null ? [] : [name]))));
         this.#closeOne();
       },
     });
   }
 
-  /** Tries until it is known how it ended. `proof`: the error that, after an attempt whose end is not known, says that it succeeded. */
+  /**
+   * Retries until the outcome is known or the timeout expires. `successError` is the error that proves that an earlier
+   * attempt with an unknown outcome succeeded.
+   */
   #try(
     value: CreateTopicValue | DeleteTopicValue | GrowTopicValue | AlterTopicValue | DeleteRecordsValue,
-    proof: number | null,
+    successError: number | null,
     done: (is: boolean) => void,
     attempt: Attempt,
   ): void {
     const { history, timeoutMs } = this.#options;
     const operation = history.invoke(this.id, value);
-    const deadlineMs = this.#cluster.life.nowMs + (timeoutMs ?? 10_000);
+    const deadlineMs = this.#cluster.lifecycle.nowMs + (timeoutMs ?? 10_000);
     let uncertain = false;
     this.#open++;
     const once = () => {
       operation.attempts = (operation.attempts ?? 0) + 1;
       attempt((error, sent) => {
-        const succeeded = error === errorCodes.NONE || (error !== null && error === proof && uncertain);
-        if (error === null ? sent : !REFUSALS.has(error)) uncertain = true;
-        const goesOn = error === null || isRetriable(error);
-        if (!succeeded && goesOn && this.#cluster.life.nowMs < deadlineMs) {
-          this.#cluster.life.after(this.#cluster.retryBackoffMs, once);
+        const succeeded = error === errorCodes.NONE || (error !== null && error === successError && uncertain);
+        if (error === null ? sent : !REJECTIONS.has(error)) uncertain = true;
+        const canRetry = error === null || isRetriable(error);
+        if (!succeeded && canRetry && this.#cluster.lifecycle.nowMs < deadlineMs) {
+          this.#cluster.lifecycle.after(this.#cluster.retryBackoffMs, once);
           return;
         }
-        const reason = error === null ? "no answer" : errorName(error);
+        const reason = error === null ? "no response" : errorName(error);
         if (succeeded) history.ok(operation);
         else if (uncertain) history.info(operation, reason);
         else history.fail(operation, reason);
@@ -293,7 +303,7 @@ export class Admin implements ClientProcess {
 
   #actLater(): void {
     const { random, intervalMs } = this.#options;
-    this.#cluster.life.after((intervalMs! * (50 + random.below(101))) / 100, () => {
+    this.#cluster.lifecycle.after((intervalMs! * (50 + random.below(101))) / 100, () => {
       if (!this.#running) return;
       this.#act();
       this.#actLater();
@@ -310,7 +320,7 @@ export class Admin implements ClientProcess {
       return this.alterTopic(random.pick(this.#own).name, ["segment.ms", String(1 + random.below(1000))]);
     }
     if (this.#own.length < (topicsMax ?? 3)) {
-      const name = `${this.id}-${this.#made++}`;
+      const name = `${this.id}-${this.#createdCount++}`;
       const spec = { name, partitions: partitions ?? 1, replicationFactor: replicationFactor ?? -1 };
       return this.createTopic(spec, (created) => {
         if (created) this.#own.push({ name, partitions: spec.partitions });

@@ -9,41 +9,41 @@ import {
   type ResponseOf,
 } from "@chronik/kafka-protocol";
 import type { ByteStream } from "@chronik/transport-tcp";
-import type { ClientLife } from "./client-life.ts";
+import type { ClientLifecycle } from "./client-lifecycle.ts";
 import type { Endpoint, VersionCaps } from "./ports.ts";
 import { ResponseFrames } from "./response-frames.ts";
 
-/** What became of a request. */
-export type Answer<Api extends AnyApi> =
-  | { readonly kind: "answered"; readonly version: number; readonly body: ResponseOf<Api> }
-  /** Handed to the connection; no answer is to come. */
+/** The outcome of a request. */
+export type RequestOutcome<Api extends AnyApi> =
+  | { readonly kind: "responded"; readonly version: number; readonly body: ResponseOf<Api> }
+  /** Written to the connection; no response is expected. */
   | { readonly kind: "posted" }
-  /** `sent`: bytes of it were handed to the connection, so that it may have been, or may still be, carried out. */
+  /** If `sent` is true, bytes were written to the connection, so the request may have been or may still be executed. */
   | { readonly kind: "failed"; readonly sent: boolean; readonly reason: string };
 
 export interface Request<Api extends AnyApi> {
   readonly api: Api;
-  /** Made when the version is known, once. */
+  /** Called once, when the version is known. */
   readonly body: (version: number) => RequestInputOf<Api>;
-  /** Default: the connection's. Counts from the moment of asking. */
+  /** Measured from the call to `send`. Default: the connection's timeout. */
   readonly timeoutMs?: number;
-  /** Whether the broker answers. Default true. */
-  readonly answered?: boolean;
-  readonly done: (answer: Answer<Api>) => void;
+  /** Whether the broker sends a response. Default true. */
+  readonly expectsResponse?: boolean;
+  readonly done: (response: RequestOutcome<Api>) => void;
 }
 
 export interface BrokerConnectionOptions {
-  readonly life: ClientLife;
+  readonly lifecycle: ClientLifecycle;
   readonly endpoint: Endpoint;
   readonly clientId: string;
   readonly versionMax: VersionCaps;
   readonly requestTimeoutMs: number;
   readonly connectTimeoutMs: number;
-  /** The versions are agreed on. */
+  /** Called when API versions have been negotiated. */
   readonly onReady: () => void;
-  /** Once, and before the requests under way are told. */
+  /** Called once, before in-flight requests are failed. */
   readonly onClosed: (reason: string) => void;
-  /** The broker broke the protocol: `name` is that of an anomaly. */
+  /** Called when the broker violates the protocol. `name` identifies the anomaly. */
   readonly onAnomaly: (name: string, detail: string) => void;
 }
 
@@ -60,18 +60,18 @@ interface ApiRange {
 }
 
 /**
- * One connection to a broker: asks for its versions first, then sends requests one behind the other without waiting for answers.
+ * A connection to a broker. Negotiates API versions and then pipelines requests.
  *
  * Invariants:
- * - Every request is told what became of it exactly once, and never from inside {@link send}.
- * - Answers come in the order of the requests; a broker that answers otherwise is reported and not listened to any more.
- * - A request that is not answered in its time ends the connection, as in Kafka's own clients: what is behind it would wait too.
+ * - Every request's callback runs exactly once, and never from inside {@link send}.
+ * - Responses arrive in request order. A violation is reported and closes the connection.
+ * - A request timeout closes the connection, as in Kafka's clients, because later requests would be blocked too.
  */
 export class BrokerConnection {
   readonly #options: BrokerConnectionOptions;
   readonly #stream: ByteStream;
   readonly #frames: ResponseFrames;
-  /** Asked for before the versions were known. */
+  /** Requests queued until the API versions are known. */
   #waiting: Pending[] = [];
   /** Sent, oldest first. */
   readonly #inFlight: Pending[] = [];
@@ -81,16 +81,16 @@ export class BrokerConnection {
 
   constructor(options: BrokerConnectionOptions) {
     this.#options = options;
-    this.#frames = new ResponseFrames((frame) => this.#answered(frame));
-    this.#stream = options.life.connect(options.endpoint, {
-      connected: () => this.#askVersions(),
+    this.#frames = new ResponseFrames((frame) => this.#onResponse(frame));
+    this.#stream = options.lifecycle.connect(options.endpoint, {
+      connected: () => this.#requestVersions(),
       data: (bytes) => this.#data(bytes),
       ended: () => this.close("the broker closed the connection"),
       failed: (error) => this.close(error.message),
       closed: () => this.close("the connection is closed"),
     });
-    options.life.after(options.connectTimeoutMs, () => {
-      if (this.#ranges === null) this.close("no connection in time");
+    options.lifecycle.after(options.connectTimeoutMs, () => {
+      if (this.#ranges === null) this.close("connection timed out");
     });
   }
 
@@ -98,24 +98,24 @@ export class BrokerConnection {
     return this.#closed;
   }
 
-  /** Requests that wait for an answer, or for the connection. */
+  /** Number of requests that are waiting for a response or for the connection. */
   get inFlightCount(): number {
     return this.#inFlight.length + this.#waiting.length;
   }
 
   send(request: Request<AnyApi>): void {
-    const { life, requestTimeoutMs } = this.#options;
+    const { lifecycle, requestTimeoutMs } = this.#options;
     if (this.#closed) {
-      life.after(0, () => request.done({ kind: "failed", sent: false, reason: "the connection is closed" }));
+      lifecycle.after(0, () => request.done({ kind: "failed", sent: false, reason: "the connection is closed" }));
       return;
     }
-    const timer = life.after(request.timeoutMs ?? requestTimeoutMs, () => this.#timedOut(pending));
+    const timer = lifecycle.after(request.timeoutMs ?? requestTimeoutMs, () => this.#timedOut(pending));
     const pending: Pending = { request, timer, correlationId: -1, version: -1 };
     if (this.#ranges === null) this.#waiting.push(pending);
     else this.#transmit(pending);
   }
 
-  /** Ends it, and tells all requests under way. */
+  /** Closes the connection and fails all pending requests. */
   close(reason: string): void {
     if (this.#closed) return;
     this.#closed = true;
@@ -129,17 +129,17 @@ export class BrokerConnection {
     for (const { request } of waiting) request.done({ kind: "failed", sent: false, reason });
   }
 
-  #askVersions(): void {
-    const { life, connectTimeoutMs, versionMax, onReady } = this.#options;
+  #requestVersions(): void {
+    const { lifecycle, connectTimeoutMs, versionMax, onReady } = this.#options;
     const version = Math.min(apiVersions.versionMax, versionMax[apiVersions.name] ?? Number.POSITIVE_INFINITY);
     const request: Request<typeof apiVersions> = {
       api: apiVersions,
       body: () => ({ clientSoftwareName: "chronik-simulator", clientSoftwareVersion: "0" }),
-      done: (answer) => {
-        if (answer.kind !== "answered") return;
-        if (answer.body.errorCode !== errorCodes.NONE) return this.close(`ApiVersions: ${answer.body.errorCode}`);
+      done: (response) => {
+        if (response.kind !== "responded") return;
+        if (response.body.errorCode !== errorCodes.NONE) return this.close(`ApiVersions: ${response.body.errorCode}`);
         this.#ranges = new Map(
-          answer.body.apiKeys.map(({ apiKey, minVersion, maxVersion }) => [
+          response.body.apiKeys.map(({ apiKey, minVersion, maxVersion }) => [
             apiKey,
             { min: minVersion, max: maxVersion },
           ]),
@@ -148,7 +148,7 @@ export class BrokerConnection {
         for (const pending of this.#waiting.splice(0)) this.#transmit(pending);
       },
     };
-    const timer = life.after(connectTimeoutMs, () => this.close("no versions in time"));
+    const timer = lifecycle.after(connectTimeoutMs, () => this.close("ApiVersions timed out"));
     this.#write({ request: request as never, timer, correlationId: -1, version });
   }
 
@@ -159,8 +159,8 @@ export class BrokerConnection {
     const version = Math.min(api.versionMax, range?.max ?? -1, cap);
     if (range === undefined || version < Math.max(api.versionMin, range.min)) {
       pending.timer.cancel();
-      const reason = `the broker has no version of ${api.name} that this client knows`;
-      this.#options.life.after(0, () => pending.request.done({ kind: "failed", sent: false, reason }));
+      const reason = `the broker and this client have no common version of ${api.name}`;
+      this.#options.lifecycle.after(0, () => pending.request.done({ kind: "failed", sent: false, reason }));
       return;
     }
     pending.version = version;
@@ -172,7 +172,7 @@ export class BrokerConnection {
       pending.timer.cancel();
       return pending.request.done({ kind: "failed", sent: false, reason: "the connection is closed" });
     }
-    const { api, body, answered } = pending.request;
+    const { api, body, expectsResponse } = pending.request;
     const { version } = pending;
     pending.correlationId = ++this.#correlationId;
     const { clientId } = this.#options;
@@ -183,14 +183,14 @@ export class BrokerConnection {
       clientId,
       body: body(version) as never,
     });
-    if (answered !== false) {
+    if (expectsResponse !== false) {
       this.#inFlight.push(pending);
       this.#stream.write(chunks, ignore);
       return;
     }
     this.#stream.write(chunks, ignore);
     pending.timer.cancel();
-    this.#options.life.after(0, () => pending.request.done({ kind: "posted" }));
+    this.#options.lifecycle.after(0, () => pending.request.done({ kind: "posted" }));
   }
 
   #data(bytes: Uint8Array): void {
@@ -199,36 +199,39 @@ export class BrokerConnection {
       this.#frames.push(bytes);
     } catch (error) {
       if (!(error instanceof RangeError)) throw error;
-      this.#broken("undecodable-response", error.message);
+      this.#onProtocolViolation("undecodable-response", error.message);
     }
   }
 
-  #answered(frame: Uint8Array): void {
+  #onResponse(frame: Uint8Array): void {
     if (this.#closed) return;
     const correlationId = decodeCorrelationId(frame);
     const pending = this.#inFlight[0];
     if (pending === undefined || pending.correlationId !== correlationId) {
       const awaited = pending === undefined ? "nothing" : `${pending.correlationId} (${pending.request.api.name})`;
-      return this.#broken("out-of-order-response", `an answer to ${correlationId} where ${awaited} was awaited`);
+      return this.#onProtocolViolation(
+        "out-of-order-response",
+        `received a response to ${correlationId}, expected ${awaited}`,
+      );
     }
     const { api, done } = pending.request;
     const body = this.#decode(api, pending.version, frame);
     if (body === null) return;
     this.#inFlight.shift();
     pending.timer.cancel();
-    done({ kind: "answered", version: pending.version, body });
+    done({ kind: "responded", version: pending.version, body });
   }
 
   #decode(api: AnyApi, version: number, frame: Uint8Array): ResponseOf<AnyApi> | null {
     try {
       return decodeResponse({ api, version, frame }).body;
     } catch (error) {
-      this.#broken("undecodable-response", `${api.name} v${version}: ${(error as Error).message}`);
+      this.#onProtocolViolation("undecodable-response", `${api.name} v${version}: ${(error as Error).message}`);
       return null;
     }
   }
 
-  #broken(name: string, detail: string): void {
+  #onProtocolViolation(name: string, detail: string): void {
     const { host, port } = this.#options.endpoint;
     this.#options.onAnomaly(name, `${host}:${port}: ${detail}`);
     this.close(name);
@@ -236,9 +239,9 @@ export class BrokerConnection {
 
   #timedOut(pending: Pending): void {
     const at = this.#waiting.indexOf(pending);
-    if (at < 0) return this.close(`no answer to ${pending.request.api.name} in time`);
+    if (at < 0) return this.close(`${pending.request.api.name} timed out`);
     this.#waiting.splice(at, 1);
-    pending.request.done({ kind: "failed", sent: false, reason: "not connected in time" });
+    pending.request.done({ kind: "failed", sent: false, reason: "timed out waiting for the connection" });
   }
 }
 

@@ -29,7 +29,7 @@ function everyone(seed: number) {
   return { clients, producers, consumers, members, member };
 }
 
-/** Stops everybody, reads what is there, and looks for what must not be. */
+/** Stops all clients, reads the final logs and checks the history for anomalies. */
 function conclude({ clients, producers, consumers, members }: ReturnType<typeof everyone>): {
   anomalies: string[];
   acked: number;
@@ -54,7 +54,7 @@ function conclude({ clients, producers, consumers, members }: ReturnType<typeof 
 }
 
 describe.each(SEEDS)("clients, seed %i", (seed) => {
-  it("produce, consume and commit in a cluster in which nothing happens", () => {
+  it("produce, consume and commit in a cluster without faults", () => {
     const all = everyone(seed);
     all.clients.world.queue.runFor(3000);
     const { anomalies, acked } = conclude(all);
@@ -63,7 +63,7 @@ describe.each(SEEDS)("clients, seed %i", (seed) => {
     expect(acked).toBeGreaterThan(150);
   });
 
-  it("go on after nodes lose power and are cut off, and after they themselves die and stand still", () => {
+  it("continue after node power losses and partitions, and after their own crashes and pauses", () => {
     const all = everyone(seed);
     const { world, cluster } = all.clients;
     const [first, second, third] = cluster.ids as [number, number, number];
@@ -95,7 +95,7 @@ describe.each(SEEDS)("clients, seed %i", (seed) => {
   });
 });
 
-it("clients do the same again from the same seed", () => {
+it("clients behave identically for the same seed", () => {
   const run = () => {
     const all = everyone(7);
     all.clients.world.queue.runFor(500);

@@ -3,22 +3,22 @@ import { describe, expect, it } from "vitest";
 import { ClusterClient } from "./cluster-client.ts";
 import { ScriptedBrokers } from "./testing/scripted-brokers.ts";
 
-describe("a client of a cluster", () => {
-  it("asks the bootstrap nodes first, and then knows the leaders", () => {
+describe("ClusterClient", () => {
+  it("discovers the leaders through the bootstrap nodes", () => {
     const brokers = new ScriptedBrokers();
     const client = new ClusterClient(brokers.options("c"));
-    let told = 0;
+    let results = 0;
     client.onMetadata(() => {
-      told++;
+      results++;
     });
     client.follow("t");
     brokers.queue.runFor(50);
-    expect(told).toBe(1);
+    expect(results).toBe(1);
     expect(client.metadata.leader("t", 0)).toEqual({ nodeId: 1, epoch: 0 });
     expect(brokers.dialled.map(({ host }) => host)).toEqual(["node1"]);
   });
 
-  it("backs off from a node that cannot be reached, for longer each time up to a limit, and goes on", () => {
+  it("backs off exponentially from an unreachable node, up to a limit, and recovers", () => {
     const brokers = new ScriptedBrokers();
     brokers.down.add(1);
     const client = new ClusterClient({
@@ -42,7 +42,7 @@ describe("a client of a cluster", () => {
     expect(client.metadata.leader("t", 0)).toBeDefined();
   });
 
-  it("asks the first nodes again when none of those that it knows can be reached", () => {
+  it("falls back to the bootstrap nodes if no known node is reachable", () => {
     const brokers = new ScriptedBrokers();
     const client = new ClusterClient({
       ...brokers.options("c"),
@@ -57,7 +57,7 @@ describe("a client of a cluster", () => {
     expect(brokers.dialled.filter(({ host }) => host === "node9").length).toBeGreaterThan(1);
   });
 
-  it("asks for metadata again when it is old", () => {
+  it("refreshes stale metadata", () => {
     const brokers = new ScriptedBrokers();
     const client = new ClusterClient({ ...brokers.options("c"), metadataMaxAgeMs: 200 });
     client.follow("t");
@@ -67,21 +67,21 @@ describe("a client of a cluster", () => {
     expect(client.metadata.leader("t", 0)).toEqual({ nodeId: 2, epoch: 1 });
   });
 
-  it("fails a request to a node that it does not know, later and unsent", () => {
+  it("fails a request to an unknown node asynchronously, as unsent", () => {
     const brokers = new ScriptedBrokers();
     const client = new ClusterClient(brokers.options("c"));
-    const answers: unknown[] = [];
-    client.send(7, { api: metadata, body: () => ({ topics: [] }), done: (answer) => answers.push(answer) });
-    expect(answers).toEqual([]);
+    const responses: unknown[] = [];
+    client.send(7, { api: metadata, body: () => ({ topics: [] }), done: (response) => responses.push(response) });
+    expect(responses).toEqual([]);
     brokers.queue.runFor(1);
-    expect(answers).toMatchObject([{ kind: "failed", sent: false }]);
+    expect(responses).toMatchObject([{ kind: "failed", sent: false }]);
   });
 
   it.each([
     [{ Metadata: 9 }, 12],
     [{ Metadata: 9, Produce: 7 }, 7],
     [{ Metadata: 10 }, 13],
-  ])("uses no version that needs topic ids where it cannot learn them: %o", (versionMax, version) => {
+  ])("avoids versions that need topic ids if it cannot learn them: %o", (versionMax, version) => {
     const brokers = new ScriptedBrokers();
     const client = new ClusterClient({ ...brokers.options("c"), versionMax });
     client.follow("t");
@@ -91,7 +91,7 @@ describe("a client of a cluster", () => {
     expect(brokers.named("Produce")[0]!.version).toBe(version);
   });
 
-  it("keeps a coordinator's connection apart", () => {
+  it("uses a separate connection for a coordinator", () => {
     const brokers = new ScriptedBrokers();
     const client = new ClusterClient(brokers.options("c"));
     client.follow("t");

@@ -1,14 +1,14 @@
 import { type AnyApi, metadata, type ResponseOf } from "@chronik/kafka-protocol";
 import { BrokerConnection, type Request } from "./broker-connection.ts";
-import { ClientLife } from "./client-life.ts";
+import { ClientLifecycle } from "./client-lifecycle.ts";
 import { MetadataView } from "./metadata-view.ts";
 import type { ClientOptions, Endpoint, VersionCaps } from "./ports.ts";
 
-/** The way to one node, connected or not. */
+/** Connection state for one node. */
 interface Link {
   endpoint: Endpoint;
   connection: BrokerConnection | null;
-  /** Connections in a row that came to nothing. */
+  /** Number of consecutive failed connections. */
   failures: number;
   redialAtMs: number;
 }
@@ -21,14 +21,14 @@ const RECONNECT_BACKOFF_MS_MAX = 1000;
 const METADATA_MAX_AGE_MS = 10_000;
 
 /**
- * A client's view of the cluster and its connections to it: what producers, consumers and admins have in common.
+ * A client's view of the cluster and its connections. Shared by producers, consumers and admins.
  *
  * Invariants:
- * - At most one connection to a node, one more to it as a coordinator, and one request for metadata under way.
- * - A node that could not be reached is left alone for a time that doubles, as far as a limit, until it answers.
+ * - Each node has at most one regular and one coordinator connection. At most one metadata request is in flight.
+ * - An unreachable node is retried with capped exponential backoff until it responds.
  */
 export class ClusterClient {
-  readonly life: ClientLife;
+  readonly lifecycle: ClientLifecycle;
   readonly metadata = new MetadataView();
   readonly retryBackoffMs: number;
   readonly requestTimeoutMs: number;
@@ -45,7 +45,7 @@ export class ClusterClient {
   constructor(options: ClientOptions) {
     this.#options = options;
     this.#versionMax = consistent(options.versionMax ?? {});
-    this.life = new ClientLife(options.queue, options.sockets);
+    this.lifecycle = new ClientLifecycle(options.queue, options.sockets);
     this.retryBackoffMs = options.retryBackoffMs ?? RETRY_BACKOFF_MS;
     this.requestTimeoutMs = options.requestTimeoutMs ?? REQUEST_TIMEOUT_MS;
   }
@@ -59,38 +59,38 @@ export class ClusterClient {
     this.#options.onProducerId?.(producerId, transactionalId);
   }
 
-  /** Called whenever metadata has come. */
+  /** Registers a listener for metadata updates. */
   onMetadata(listener: () => void): void {
     this.#listeners.push(listener);
   }
 
-  /** Asks for the topic's metadata from now on. */
+  /** Includes the topic in all future metadata requests. */
   follow(topic: string): void {
     this.#topics.add(topic);
     this.refresh();
   }
 
-  /** Asks for metadata, at once or, so soon after the last time, a little later. */
+  /** Requests metadata, after a backoff if the last refresh was recent. */
   refresh(): void {
     if (this.#refreshing) this.#refreshWanted = true;
-    else this.#refreshIn(Math.max(0, this.#refreshedAtMs + this.retryBackoffMs - this.life.nowMs));
+    else this.#refreshIn(Math.max(0, this.#refreshedAtMs + this.retryBackoffMs - this.lifecycle.nowMs));
   }
 
   /**
-   * Sends to a node that the metadata names; as a coordinator over a connection of its own, since answers keep the order of the
-   * requests and a JoinGroup may wait for long.
+   * Sends a request to a node from the metadata. Coordinator requests use a separate connection, because responses are
+   * ordered and a JoinGroup can block for a long time.
    */
   send<Api extends AnyApi>(nodeId: number, request: Request<Api>, as: "node" | "coordinator" = "node"): void {
     const endpoint = this.metadata.brokers.get(nodeId);
     if (endpoint === undefined) return this.#fail(request, `node ${nodeId} is not known`);
     const link = this.#link(`${as} ${nodeId}`, endpoint);
-    if (!this.#isOpen(link)) return this.#fail(request, `node ${nodeId} could not be reached a moment ago`);
+    if (!this.#isOpen(link)) return this.#fail(request, `node ${nodeId} was recently unreachable`);
     this.#connection(link).send(request as unknown as Request<AnyApi>);
   }
 
   /**
-   * Sends to some node: one whose connection is free, else a new one, else the one with the least to do. Answers keep the order of the
-   * requests, so that what is sent behind a long poll waits for it.
+   * Sends a request to the least loaded node: an idle connection if possible, otherwise a new one, otherwise the one
+   * with the fewest requests. Responses are ordered, so a request sent after a long poll waits for it.
    */
   sendAny<Api extends AnyApi>(request: Request<Api>): void {
     const links = this.#knownLinks().filter((link) => this.#isOpen(link));
@@ -108,7 +108,7 @@ export class ClusterClient {
 
   #knownLinks(): Link[] {
     const links = [...this.metadata.brokers].map(([nodeId, endpoint]) => this.#link(`node ${nodeId}`, endpoint));
-    // The nodes that were known may all have moved or gone: then the first ones are asked again (KIP-899).
+    // All known nodes may have moved or been removed. Fall back to the bootstrap servers (KIP-899).
     if (links.some((link) => this.#isOpen(link))) return links;
     return this.#options.bootstrap.map((endpoint) => this.#link(`${endpoint.host}:${endpoint.port}`, endpoint));
   }
@@ -129,14 +129,14 @@ export class ClusterClient {
   }
 
   #isOpen(link: Link): boolean {
-    return link.connection !== null || link.redialAtMs <= this.life.nowMs;
+    return link.connection !== null || link.redialAtMs <= this.lifecycle.nowMs;
   }
 
   #connection(link: Link): BrokerConnection {
     if (link.connection !== null) return link.connection;
     const { id, history, connectTimeoutMs } = this.#options;
     const connection = new BrokerConnection({
-      life: this.life,
+      lifecycle: this.lifecycle,
       endpoint: link.endpoint,
       clientId: id,
       versionMax: this.#versionMax,
@@ -161,28 +161,28 @@ export class ClusterClient {
     const max = this.#options.reconnectBackoffMsMax ?? RECONNECT_BACKOFF_MS_MAX;
     const backoffMs = Math.min(max, base * 2 ** link.failures);
     link.failures++;
-    // Between 80 and 120 %, so that clients do not come back all at once.
-    link.redialAtMs = this.life.nowMs + (backoffMs * (80 + this.#options.random.below(41))) / 100;
+    // Jitter of ±20%, so that clients do not all reconnect at once.
+    link.redialAtMs = this.lifecycle.nowMs + (backoffMs * (80 + this.#options.random.below(41))) / 100;
   }
 
   #fail<Api extends AnyApi>(request: Request<Api>, reason: string): void {
     this.refresh();
-    this.life.after(0, () => request.done({ kind: "failed", sent: false, reason }));
+    this.lifecycle.after(0, () => request.done({ kind: "failed", sent: false, reason }));
   }
 
   #refreshIn(delayMs: number): void {
     this.#refreshTimer?.cancel();
-    this.#refreshTimer = this.life.after(delayMs, () => this.#ask());
+    this.#refreshTimer = this.lifecycle.after(delayMs, () => this.#fetchMetadata());
   }
 
-  #ask(): void {
+  #fetchMetadata(): void {
     if (this.#refreshing) return;
     this.#refreshing = true;
     this.#refreshWanted = false;
     const topics = [...this.#topics].map((name) => ({ name }));
     this.sendMetadataRequest(topics, (response) => {
       this.#refreshing = false;
-      this.#refreshedAtMs = this.life.nowMs;
+      this.#refreshedAtMs = this.lifecycle.nowMs;
       if (response !== null) this.metadata.update(response);
       const again = response === null || this.#refreshWanted;
       this.#refreshIn(again ? this.retryBackoffMs : (this.#options.metadataMaxAgeMs ?? METADATA_MAX_AGE_MS));
@@ -190,7 +190,7 @@ export class ClusterClient {
     });
   }
 
-  /** Asks some node for metadata, without taking it over. Null where that failed. */
+  /** Requests metadata from any node without updating the view. Reports null on failure. */
   sendMetadataRequest(
     topics: { name: string }[] | null,
     done: (response: ResponseOf<typeof metadata> | null) => void,
@@ -198,23 +198,23 @@ export class ClusterClient {
     this.sendAny({
       api: metadata,
       body: () => ({ topics, allowAutoTopicCreation: false }),
-      done: (answer) => done(answer.kind === "answered" ? answer.body : null),
+      done: (response) => done(response.kind === "responded" ? response.body : null),
     });
   }
 }
 
-/** Dialling costs more than a connection that is free, and less than waiting behind another request. */
-const DIALLING_LOAD = 0.5;
+/** Connecting costs more than using an idle connection and less than waiting for another request. */
+const CONNECTING_LOAD = 0.5;
 
 function load({ connection }: Link): number {
-  return connection?.inFlightCount ?? DIALLING_LOAD;
+  return connection?.inFlightCount ?? CONNECTING_LOAD;
 }
 
-/** The first version of Metadata that tells the ids of topics, and the last versions of others that can do without. */
+/** The first Metadata version with topic ids, and the last versions of other APIs that work without them. */
 const TOPIC_ID_VERSION = 10;
 const NAMES_ONLY: VersionCaps = { Produce: 12, Fetch: 12, OffsetCommit: 9, OffsetFetch: 9 };
 
-/** The caps, and those that follow from them. */
+/** Adds the version caps that are implied by the given ones. */
 function consistent(versionMax: VersionCaps): VersionCaps {
   if ((versionMax[metadata.name] ?? TOPIC_ID_VERSION) >= TOPIC_ID_VERSION) return versionMax;
   const caps: Record<string, number> = { ...versionMax };

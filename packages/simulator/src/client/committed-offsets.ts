@@ -1,35 +1,38 @@
 import { errorCodes, offsetFetch, type ResponseOf } from "@chronik/kafka-protocol";
 import type { History } from "../history/history.ts";
 import type { CommittedOperation } from "../history/operation.ts";
-import type { Answer } from "./broker-connection.ts";
+import type { RequestOutcome } from "./broker-connection.ts";
 import type { ClusterClient } from "./cluster-client.ts";
 import type { CoordinatorLink } from "./coordinator-link.ts";
 import { errorName } from "./produce-errors.ts";
 
-/** What to ask for. */
-export interface CommittedQuestion {
+/** Parameters of an OffsetFetch request. */
+export interface CommittedOffsetsQuery {
   readonly cluster: ClusterClient;
   readonly link: CoordinatorLink;
   readonly history: History;
   readonly group: string;
   readonly topic: string;
   readonly partitions: readonly number[];
-  /** Of the member that asks; null for somebody who asks while nothing is wrong with the cluster. */
+  /** Generation of the requesting member; null for a non-member that reads while the cluster is healthy. */
   readonly generation: number | null;
-  /** Of a member of the consumer protocol, whose generation is its epoch. */
+  /** Set for members that use the consumer protocol. `generation` is then the member epoch. */
   readonly memberId?: string;
 }
 
-/** Asks what a group has committed: by partition, −1 for nothing; null where it was not told, and then nothing is in the history. */
-export function askCommitted(
-  question: CommittedQuestion,
+/**
+ * Fetches a group's committed offsets by partition (−1 if none). Reports null on failure, and records the reads as
+ * failed.
+ */
+export function fetchCommitted(
+  query: CommittedOffsetsQuery,
   done: (offsets: ReadonlyMap<number, number> | null) => void,
 ): void {
-  const { cluster, link, history, group, topic, partitions, generation, memberId } = question;
+  const { cluster, link, history, group, topic, partitions, generation, memberId } = query;
   const reads: CommittedOperation[] = partitions.map((partition) =>
     history.invoke(cluster.id, { f: "committed", group, topic, partition, generation }),
   );
-  link.ask({
+  link.send({
     api: offsetFetch,
     body: (version) => {
       const wanted = { name: topic, topicId: cluster.metadata.topicId(topic), partitionIndexes: [...partitions] };
@@ -38,8 +41,8 @@ export function askCommitted(
       const groups = [{ groupId: group, topics: [wanted], ...member }];
       return version >= 8 ? { groups, ...stable } : oneGroup(wanted, stable);
     },
-    done: (answer) => {
-      const offsets = offsetsIn(answer, partitions, (error) => link.noteError(error));
+    done: (response) => {
+      const offsets = offsetsIn(response, partitions, (error) => link.noteError(error));
       for (const read of reads) {
         if (typeof offsets === "string") history.fail(read, offsets);
         else history.ok(read, offsets.get(read.partition));
@@ -58,14 +61,14 @@ interface Committed {
   readonly metadata: string;
 }
 
-/** What is committed, or why that is not told. */
+/** Returns the committed offsets, or the reason for the failure. */
 function offsetsIn(
-  answer: Answer<typeof offsetFetch>,
+  response: RequestOutcome<typeof offsetFetch>,
   partitions: readonly number[],
   noteError: (error: number) => void,
 ): Map<number, Committed> | string {
-  if (answer.kind !== "answered") return answer.kind === "failed" ? answer.reason : "no answer";
-  const { errorCode, found } = answer.version >= 8 ? inGroup(answer.body) : alone(answer.body);
+  if (response.kind !== "responded") return response.kind === "failed" ? response.reason : "no response";
+  const { errorCode, found } = response.version >= 8 ? inGroup(response.body) : topLevel(response.body);
   const failure = [errorCode, ...found.map((partition) => partition.errorCode)].find(
     (code) => code !== errorCodes.NONE,
   );
@@ -79,7 +82,7 @@ function offsetsIn(
       { offset, metadata: metadata ?? "" },
     ]),
   );
-  return partitions.every((partition) => offsets.has(partition)) ? offsets : "the answer lacks a partition";
+  return partitions.every((partition) => offsets.has(partition)) ? offsets : "the response is missing a partition";
 }
 
 function inGroup({ groups }: ResponseOf<typeof offsetFetch>) {
@@ -90,6 +93,6 @@ function inGroup({ groups }: ResponseOf<typeof offsetFetch>) {
   };
 }
 
-function alone({ errorCode, topics }: ResponseOf<typeof offsetFetch>) {
+function topLevel({ errorCode, topics }: ResponseOf<typeof offsetFetch>) {
   return { errorCode, found: topics[0]?.partitions ?? [] };
 }

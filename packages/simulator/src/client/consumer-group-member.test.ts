@@ -13,24 +13,24 @@ import { ScriptedBrokers } from "./testing/scripted-brokers.ts";
 
 type Heartbeat = RequestOf<typeof consumerGroupHeartbeat>;
 
-/** A coordinator on node 2 that says what the test has put into `told`. */
+/** Sets up a coordinator on node 2 that responds with the state that the test puts into `scripted`. */
 function joining(options: Partial<ConsumerGroupMemberOptions> = {}) {
   const brokers = new ScriptedBrokers();
   brokers.leaders = [0, 1, 2].map(() => ({ leaderId: 1, leaderEpoch: 0 }));
-  const told = { errorCode: 0, epoch: 1, partitions: [0, 1], offsetsError: 0 };
+  const scripted = { errorCode: 0, epoch: 1, partitions: [0, 1], offsetsError: 0 };
   brokers.on(fetch, () => {});
   brokers.on(findCoordinator, ({ respond }) => {
     respond({ coordinators: [{ key: "g", nodeId: 2, host: "node2", port: 9092, errorCode: 0 }] });
   });
   brokers.on(consumerGroupHeartbeat, ({ body: { memberId }, respond }) => {
-    const { errorCode, epoch: memberEpoch, partitions } = told;
+    const { errorCode, epoch: memberEpoch, partitions } = scripted;
     if (errorCode !== 0) return respond({ errorCode, memberEpoch: 0, heartbeatIntervalMs: 0 });
     const assignment = { topicPartitions: [{ topicId: brokers.topicId, partitions }] };
     respond({ errorCode, memberId, memberEpoch, heartbeatIntervalMs: 100, assignment });
   });
   brokers.on(offsetFetch, ({ body, respond }) => {
     const partitions = body.groups[0]!.topics![0]!.partitionIndexes.map((partitionIndex) => {
-      return { partitionIndex, committedOffset: 7, metadata: "", errorCode: told.offsetsError };
+      return { partitionIndex, committedOffset: 7, metadata: "", errorCode: scripted.offsetsError };
     });
     respond({ groups: [{ groupId: "g", errorCode: 0, topics: [{ name: "t", partitions }] }] });
   });
@@ -46,13 +46,13 @@ function joining(options: Partial<ConsumerGroupMemberOptions> = {}) {
   member.start();
   brokers.queue.runFor(80);
   const heartbeats = () => brokers.named("ConsumerGroupHeartbeat").map(({ body }) => body as Heartbeat);
-  return { brokers, queue: brokers.queue, history: brokers.history, member, told, heartbeats };
+  return { brokers, queue: brokers.queue, history: brokers.history, member, told: scripted, heartbeats };
 }
 
 const owned = ({ topicPartitions }: Heartbeat) => topicPartitions?.flatMap(({ partitions }) => partitions) ?? null;
 
-describe("a member of the consumer protocol", () => {
-  it("takes what it is given, says so at once, and reads on from what is committed", () => {
+describe("ConsumerGroupMember", () => {
+  it("acknowledges its assignment immediately and resumes from the committed offsets", () => {
     const { member, heartbeats, history, brokers } = joining();
     expect([member.stable, member.epoch, member.assigned, member.position(1)]).toEqual([true, 1, [0, 1], 7]);
     expect(heartbeats().map((one) => [one.memberEpoch, one.subscribedTopicNames, owned(one)])).toEqual([
@@ -64,9 +64,9 @@ describe("a member of the consumer protocol", () => {
     expect(groups).toMatchObject([{ memberId: "member-m", memberEpoch: 1 }]);
   });
 
-  it("commits what it has to give up, and keeps the rest", () => {
-    const { member, told, queue, heartbeats, history } = joining();
-    told.partitions = [1];
+  it("commits revoked partitions and keeps the others", () => {
+    const { member, told: scripted, queue, heartbeats, history } = joining();
+    scripted.partitions = [1];
     queue.runFor(120);
     expect([member.stable, member.assigned, member.position(0), member.position(1)]).toEqual([true, [1], undefined, 7]);
     expect(history.of("commit").map(({ partition, offset, generation }) => [partition, offset, generation])).toEqual([
@@ -76,13 +76,13 @@ describe("a member of the consumer protocol", () => {
   });
 
   it.each([errorCodes.FENCED_MEMBER_EPOCH, errorCodes.UNKNOWN_MEMBER_ID])(
-    "owns nothing any more after error %i, and joins again",
+    "drops its assignment after error %i and rejoins",
     (error) => {
-      const { member, told, queue, heartbeats } = joining();
-      told.errorCode = error;
+      const { member, told: scripted, queue, heartbeats } = joining();
+      scripted.errorCode = error;
       queue.runFor(100);
       expect([member.stable, member.assigned, member.position(0)]).toEqual([false, [], undefined]);
-      told.errorCode = 0;
+      scripted.errorCode = 0;
       const before = heartbeats().length;
       queue.runFor(100);
       expect([heartbeats()[before]!.memberEpoch, owned(heartbeats()[before]!)]).toEqual([0, []]);
@@ -90,22 +90,22 @@ describe("a member of the consumer protocol", () => {
     },
   );
 
-  it("says everything again after an error, since it cannot know what was heard", () => {
-    const { member, told, queue, heartbeats } = joining();
-    told.errorCode = errorCodes.NOT_COORDINATOR;
+  it("sends its full state after an error, because the last heartbeat may have been lost", () => {
+    const { member, told: scripted, queue, heartbeats } = joining();
+    scripted.errorCode = errorCodes.NOT_COORDINATOR;
     queue.runFor(100);
     const last = heartbeats().at(-1)!;
     expect([last.memberEpoch, last.subscribedTopicNames, owned(last)]).toEqual([1, ["t"], [0, 1]]);
     expect(member.assigned).toEqual([0, 1]);
   });
 
-  it("does not read before it knows where to go on", () => {
-    const { member, told, queue } = joining();
-    told.offsetsError = errorCodes.NOT_COORDINATOR;
-    told.partitions = [0, 1, 2];
+  it("does not fetch before it knows the committed offsets", () => {
+    const { member, told: scripted, queue } = joining();
+    scripted.offsetsError = errorCodes.NOT_COORDINATOR;
+    scripted.partitions = [0, 1, 2];
     queue.runFor(120);
     expect([member.stable, member.assigned, member.position(2)]).toEqual([false, [0, 1, 2], undefined]);
-    told.offsetsError = 0;
+    scripted.offsetsError = 0;
     queue.runFor(100);
     expect([member.stable, member.position(2)]).toEqual([true, 7]);
   });
@@ -113,7 +113,7 @@ describe("a member of the consumer protocol", () => {
   it.each([
     [null, -1],
     ["i", -2],
-  ])("commits and leaves when it is stopped, with the instance id %s by epoch %i", (groupInstanceId, epoch) => {
+  ])("commits and leaves on stop, with instance id %s and epoch %i", (groupInstanceId, epoch) => {
     const { member, queue, heartbeats, history } = joining({ groupInstanceId });
     member.stop();
     queue.runFor(100);

@@ -1,49 +1,50 @@
 import { consumerGroupHeartbeat, errorCodes, type ResponseOf } from "@chronik/kafka-protocol";
 import { ClusterClient } from "./cluster-client.ts";
-import { askCommitted } from "./committed-offsets.ts";
+import { fetchCommitted } from "./committed-offsets.ts";
 import { CoordinatorLink } from "./coordinator-link.ts";
 import { Fetcher, type FetchOptions } from "./fetcher.ts";
 import { OffsetCommitter } from "./offset-committer.ts";
 import type { ClientOptions, ClientProcess } from "./ports.ts";
 
-/** Times are milliseconds of simulated time. Where nothing is committed a member begins at the start of the log. */
+/** Times are in simulated milliseconds. Without a committed offset, a member starts at the beginning of the log. */
 export interface ConsumerGroupMemberOptions extends ClientOptions, Omit<FetchOptions, "reset"> {
   readonly group: string;
   readonly topic: string;
   /** Its `group.instance.id`, which makes it a static member. Default null. */
   readonly groupInstanceId?: string | null;
-  /** How long it may take to give partitions up. Default 3000. */
+  /** Maximum time to revoke partitions. Default 3000. */
   readonly rebalanceTimeoutMs?: number;
   /** Default 500. */
   readonly commitIntervalMs?: number;
 }
 
-/** Member epochs that say that it leaves: for good, or until its next process comes. */
-const LEAVES = -1;
-const LEAVES_FOR_A_WHILE = -2;
-/** Until the coordinator has named an interval. */
+/** Member epochs that signal leaving: permanently, or temporarily for a static member. */
+const LEAVE_EPOCH = -1;
+const STATIC_LEAVE_EPOCH = -2;
+/** Heartbeat interval until the coordinator specifies one. */
 const FIRST_INTERVAL_MS = 300;
 
-/** The errors after which it owns nothing any more, and has to join again. */
+/** Errors after which the member loses its assignment and must rejoin. */
 const LOST: ReadonlySet<number> = new Set([
   errorCodes.UNKNOWN_MEMBER_ID,
   errorCodes.FENCED_MEMBER_EPOCH,
   errorCodes.GROUP_ID_NOT_FOUND,
 ]);
 
-/** A partition that it owns. Replaced, never reused: what comes for another object is late. */
+/** An owned partition. Each assignment creates a new object, so responses for an older object are stale. */
 interface Owned {
-  /** It is known where to go on. */
+  /** Whether the start position is known. */
   isRead: boolean;
 }
 
 /**
- * A member of a consumer group of the consumer protocol (KIP-848): its heartbeats say what it owns, and their answers what it is to own. It commits what it has
- * read of a partition before it gives that up, and keeps reading the others.
+ * A group member that uses the consumer protocol (KIP-848). Heartbeats report the owned partitions, and responses carry
+ * the target assignment. The member commits a partition's position before revoking it, and keeps reading the other
+ * partitions.
  *
  * Invariants:
- * - It commits only what is in the history as polled.
- * - Each time it loses all that it owns, it counts up `#attempt`; what comes for an older one changes nothing.
+ * - It commits only offsets that the history records as polled.
+ * - Losing the assignment increments `#attempt`. Responses for an older attempt are ignored.
  */
 export class ConsumerGroupMember implements ClientProcess {
   readonly id: string;
@@ -60,13 +61,13 @@ export class ConsumerGroupMember implements ClientProcess {
   #epoch = 0;
   #intervalMs = FIRST_INTERVAL_MS;
   readonly #owned = new Map<number, Owned>();
-  /** What it is to own, as the coordinator said last. */
+  /** The latest target assignment from the coordinator. */
   #target: ReadonlySet<number> = new Set();
   #topicId = "";
-  /** What the coordinator has been told that it owns; null where that has to be said again, with all else. */
-  #said: string | null = null;
-  #isGivingUp = false;
-  #isAsking = false;
+  /** The owned partitions last reported to the coordinator; null if the full state must be sent again. */
+  #reported: string | null = null;
+  #isRevoking = false;
+  #heartbeatInFlight = false;
   #nextHeartbeat: { cancel(): void } | null = null;
 
   constructor(options: ConsumerGroupMemberOptions) {
@@ -86,10 +87,10 @@ export class ConsumerGroupMember implements ClientProcess {
     return this.#state === "stopped";
   }
 
-  /** It reads what it is to own, and nothing else. */
+  /** Whether it is reading exactly its target assignment. */
   get stable(): boolean {
     const hasAll = this.#owned.size === this.#target.size && [...this.#owned.values()].every(({ isRead }) => isRead);
-    return this.#state === "running" && this.#epoch > 0 && !this.#isGivingUp && hasAll;
+    return this.#state === "running" && this.#epoch > 0 && !this.#isRevoking && hasAll;
   }
 
   /** The partitions that it owns. */
@@ -101,7 +102,7 @@ export class ConsumerGroupMember implements ClientProcess {
     return this.#epoch;
   }
 
-  /** The next offset that it will read; undefined where it does not read the partition. */
+  /** Returns the next offset to read, or undefined if it is not reading the partition. */
   position(partition: number): number | undefined {
     return this.#fetcher.position(partition);
   }
@@ -113,71 +114,75 @@ export class ConsumerGroupMember implements ClientProcess {
     this.#heartbeat();
   }
 
-  /** Commits, leaves, and hangs up. */
+  /** Commits, leaves the group and disconnects. */
   stop(): void {
     if (this.#state !== "running") return;
     const positions = this.#fetcher.positionsOf(this.assigned);
-    const who = this.#committing();
+    const committer = this.#committing();
     const hasJoined = this.#epoch > 0;
     this.#loseAll();
     this.#state = "leaving";
     if (!hasJoined) return this.#end();
-    this.#committer.commitLast(who, positions, () => this.#leave());
+    this.#committer.commitLast(committer, positions, () => this.#leave());
   }
 
   kill(): void {
     this.#state = "stopped";
     this.#attempt++;
     this.#fetcher.stop();
-    this.#cluster.life.end();
+    this.#cluster.lifecycle.end();
   }
 
   pause(): void {
-    this.#cluster.life.pause();
+    this.#cluster.lifecycle.pause();
   }
 
   resume(): void {
-    this.#cluster.life.resume();
+    this.#cluster.lifecycle.resume();
   }
 
   #heartbeatIn(delayMs: number): void {
     this.#nextHeartbeat?.cancel();
-    this.#nextHeartbeat = this.#cluster.life.after(delayMs, () => this.#heartbeat());
+    this.#nextHeartbeat = this.#cluster.lifecycle.after(delayMs, () => this.#heartbeat());
   }
 
-  /** One at a time: what has changed meanwhile is said with the next one. */
+  /** Only one heartbeat is in flight at a time. Changes in the meantime go into the next one. */
   #heartbeat(): void {
-    if (this.#state !== "running" || this.#isAsking) return;
+    if (this.#state !== "running" || this.#heartbeatInFlight) return;
     const { topic, rebalanceTimeoutMs = 3000 } = this.#options;
     const attempt = this.#attempt;
     const partitions = this.assigned.toSorted((one, other) => one - other);
     const owned = partitions.join();
-    const isWhole = this.#said === null;
-    const whole = isWhole && { rebalanceTimeoutMs, subscribedTopicNames: [topic] };
+    const isFull = this.#reported === null;
+    const full = isFull && { rebalanceTimeoutMs, subscribedTopicNames: [topic] };
     const topicPartitions = partitions.length === 0 ? [] : [{ topicId: this.#topicId, partitions }];
-    const body = { ...this.#identity(this.#epoch), ...whole, ...(this.#said !== owned && { topicPartitions }) };
-    this.#said = owned;
-    this.#isAsking = true;
-    this.#link.ask({
+    const body = { ...this.#identity(this.#epoch), ...full, ...(this.#reported !== owned && { topicPartitions }) };
+    this.#reported = owned;
+    this.#heartbeatInFlight = true;
+    this.#link.send({
       api: consumerGroupHeartbeat,
       body: () => body,
-      done: (answer) => {
-        this.#isAsking = false;
+      done: (response) => {
+        this.#heartbeatInFlight = false;
         if (this.#state !== "running") return;
         if (attempt !== this.#attempt) return this.#heartbeat();
-        if (answer.kind !== "answered") this.#tryAgain();
-        else if (answer.body.errorCode === errorCodes.NONE) this.#told(answer.body);
-        else this.#refused(answer.body.errorCode);
+        if (response.kind !== "responded") this.#tryAgain();
+        else if (response.body.errorCode === errorCodes.NONE) this.#onHeartbeatResponse(response.body);
+        else this.#onHeartbeatError(response.body.errorCode);
       },
     });
   }
 
   #tryAgain(): void {
-    this.#said = null;
+    this.#reported = null;
     this.#heartbeatIn(this.#cluster.retryBackoffMs);
   }
 
-  #told({ memberEpoch, heartbeatIntervalMs, assignment }: ResponseOf<typeof consumerGroupHeartbeat>): void {
+  #onHeartbeatResponse({
+    memberEpoch,
+    heartbeatIntervalMs,
+    assignment,
+  }: ResponseOf<typeof consumerGroupHeartbeat>): void {
     const { group, topic, history } = this.#options;
     const hasMoved = memberEpoch !== this.#epoch || assignment !== null;
     this.#epoch = memberEpoch;
@@ -197,51 +202,51 @@ export class ConsumerGroupMember implements ClientProcess {
     this.#reconcile();
   }
 
-  #refused(error: number): void {
+  #onHeartbeatError(error: number): void {
     this.#link.noteError(error);
     if (error === errorCodes.FENCED_INSTANCE_ID) return this.#end();
     if (LOST.has(error)) this.#loseAll();
     this.#tryAgain();
   }
 
-  /** Gives up first, then takes what is new, and says so at once. */
+  /** Revokes partitions first, then adds the new ones and acknowledges immediately. */
   #reconcile(): void {
-    if (this.#isGivingUp) return;
+    if (this.#isRevoking) return;
     const leaving = this.assigned.filter((partition) => !this.#target.has(partition));
-    if (leaving.length > 0) return this.#giveUp(leaving);
+    if (leaving.length > 0) return this.#revoke(leaving);
     const added = [...this.#target].filter((partition) => !this.#owned.has(partition));
     for (const partition of added) this.#owned.set(partition, { isRead: false });
     if (added.length > 0)
-      this.#askCommitted(new Map(added.map((partition) => [partition, this.#owned.get(partition)!])));
-    if (this.#said !== this.assigned.toSorted((one, other) => one - other).join()) this.#heartbeat();
+      this.#fetchCommitted(new Map(added.map((partition) => [partition, this.#owned.get(partition)!])));
+    if (this.#reported !== this.assigned.toSorted((one, other) => one - other).join()) this.#heartbeat();
   }
 
-  #giveUp(partitions: readonly number[]): void {
+  #revoke(partitions: readonly number[]): void {
     const attempt = this.#attempt;
     const positions = this.#fetcher.positionsOf(partitions);
     for (const partition of partitions) this.#fetcher.revoke(partition);
-    this.#isGivingUp = true;
+    this.#isRevoking = true;
     this.#committer.commitNext(this.#committing(), positions, (error) => {
       this.#link.noteError(error ?? errorCodes.NONE);
       if (attempt !== this.#attempt) return;
-      this.#isGivingUp = false;
+      this.#isRevoking = false;
       this.#committer.forget();
       for (const partition of partitions) this.#owned.delete(partition);
       this.#reconcile();
     });
   }
 
-  /** Asks where to go on, until it is told. */
-  #askCommitted(asked: ReadonlyMap<number, Owned>): void {
+  /** Fetches the committed offsets, retrying until it succeeds. */
+  #fetchCommitted(asked: ReadonlyMap<number, Owned>): void {
     const left = new Map([...asked].filter(([partition, owned]) => this.#owned.get(partition) === owned));
     if (left.size === 0) return;
     const { group, topic, history } = this.#options;
     const [cluster, link, memberId, generation] = [this.#cluster, this.#link, this.#memberId, this.#epoch];
     const partitions = [...left.keys()];
-    askCommitted({ cluster, link, history, group, topic, partitions, generation, memberId }, (offsets) => {
+    fetchCommitted({ cluster, link, history, group, topic, partitions, generation, memberId }, (offsets) => {
       if (this.#state !== "running") return;
       if (offsets === null) {
-        cluster.life.after(cluster.retryBackoffMs, () => this.#askCommitted(left));
+        cluster.lifecycle.after(cluster.retryBackoffMs, () => this.#fetchCommitted(left));
         return;
       }
       for (const [partition, owned] of left) {
@@ -254,10 +259,10 @@ export class ConsumerGroupMember implements ClientProcess {
   }
 
   #commitLater(): void {
-    this.#cluster.life.after(this.#options.commitIntervalMs ?? 500, () => {
+    this.#cluster.lifecycle.after(this.#options.commitIntervalMs ?? 500, () => {
       if (this.#state !== "running") return;
       if (this.#epoch > 0) {
-        // What is wrong with the member it hears with its next heartbeat.
+        // Errors are ignored here because the next heartbeat reports them.
         this.#committer.commit(this.#committing(), this.#fetcher.positionsOf(this.assigned), () => {});
       }
       this.#commitLater();
@@ -273,15 +278,15 @@ export class ConsumerGroupMember implements ClientProcess {
     this.#epoch = 0;
     this.#owned.clear();
     this.#target = new Set();
-    this.#said = null;
-    this.#isGivingUp = false;
+    this.#reported = null;
+    this.#isRevoking = false;
     this.#fetcher.revokeAll();
     this.#committer.forget();
   }
 
   #leave(): void {
-    const body = this.#identity(this.#groupInstanceId === null ? LEAVES : LEAVES_FOR_A_WHILE);
-    this.#link.ask({ api: consumerGroupHeartbeat, body: () => body, done: () => this.#end() });
+    const body = this.#identity(this.#groupInstanceId === null ? LEAVE_EPOCH : STATIC_LEAVE_EPOCH);
+    this.#link.send({ api: consumerGroupHeartbeat, body: () => body, done: () => this.#end() });
   }
 
   #identity(memberEpoch: number) {

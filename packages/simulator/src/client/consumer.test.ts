@@ -12,7 +12,9 @@ import { recordBytes } from "./record-text.ts";
 import { type Incoming, ScriptedBrokers } from "./testing/scripted-brokers.ts";
 
 type FetchIn = Incoming<typeof fetch>;
-type Answer = NonNullable<NonNullable<ResponseInputOf<typeof fetch>["responses"]>[number]["partitions"]>[number];
+type PartitionResponse = NonNullable<
+  NonNullable<ResponseInputOf<typeof fetch>["responses"]>[number]["partitions"]
+>[number];
 
 /** A batch of records `v<offset>`. */
 function batch(baseOffset: number, count: number, partitionLeaderEpoch = 0): Uint8Array {
@@ -36,9 +38,15 @@ function consuming(options: Partial<ConsumerOptions> = {}) {
   consumer.start();
   const { queue, history } = brokers;
   queue.runFor(50);
-  const answer = (partition: Partial<Answer> & { errorCode?: number }) => {
-    const answered = { partitionIndex: 0, errorCode: 0, highWatermark: 1000, records: new Uint8Array(0), ...partition };
-    fetches.at(-1)!.respond({ responses: [{ topic: "t", topicId: brokers.topicId, partitions: [answered] }] });
+  const respondWith = (partition: Partial<PartitionResponse> & { errorCode?: number }) => {
+    const responded = {
+      partitionIndex: 0,
+      errorCode: 0,
+      highWatermark: 1000,
+      records: new Uint8Array(0),
+      ...partition,
+    };
+    fetches.at(-1)!.respond({ responses: [{ topic: "t", topicId: brokers.topicId, partitions: [responded] }] });
     queue.runFor(40);
   };
   const wanted = () => fetches.at(-1)!.body.topics[0]!.partitions[0]!;
@@ -48,40 +56,40 @@ function consuming(options: Partial<ConsumerOptions> = {}) {
   const startsAt = (start: number) => {
     offset = start;
   };
-  return { brokers, queue, consumer, fetches, answer, wanted, polled, seeks, reports, startsAt };
+  return { brokers, queue, consumer, fetches, respondWith, wanted, polled, seeks, reports, startsAt };
 }
 
-describe("a consumer", () => {
-  it("begins where its policy says, and reads on after the last record", () => {
-    const { consumer, answer, wanted, polled, seeks } = consuming();
+describe("Consumer", () => {
+  it("starts according to its reset policy and continues after the last record", () => {
+    const { consumer, respondWith, wanted, polled, seeks } = consuming();
     expect(seeks()).toEqual([[0, "reset"]]);
     expect(wanted()).toMatchObject({ fetchOffset: 0, currentLeaderEpoch: 0, lastFetchedEpoch: -1 });
-    answer({ records: batch(0, 3) });
+    respondWith({ records: batch(0, 3) });
     expect(polled()).toEqual([["v0", "v1", "v2"]]);
     expect(wanted()).toMatchObject({ fetchOffset: 3, lastFetchedEpoch: 0 });
     expect(consumer.position(0)).toBe(3);
   });
 
-  it("takes of a batch that begins before its position only what follows", () => {
-    const { answer, polled, seeks, reports } = consuming({ from: 2 });
+  it("skips the records of a batch that precede its position", () => {
+    const { respondWith, polled, seeks, reports } = consuming({ from: 2 });
     expect(seeks()).toEqual([[2, "assigned"]]);
-    answer({ records: batch(0, 4) });
+    respondWith({ records: batch(0, 4) });
     expect(polled()).toEqual([["v2", "v3"]]);
     expect(reports()).toEqual([]);
   });
 
-  it("leaves out a batch that is cut off by the end", () => {
-    const { answer, polled, wanted } = consuming();
+  it("ignores a truncated batch at the end of a response", () => {
+    const { respondWith, polled, wanted } = consuming();
     const both = Uint8Array.from([...batch(0, 1), ...batch(1, 1)]);
-    answer({ records: both.subarray(0, both.length - 5) });
+    respondWith({ records: both.subarray(0, both.length - 5) });
     expect(polled()).toEqual([["v0"]]);
     expect(wanted().fetchOffset).toBe(1);
   });
 
-  it("begins anew where its position is out of range", () => {
-    const { answer, wanted, seeks, startsAt } = consuming({ from: 9 });
+  it("resets a position that is out of range", () => {
+    const { respondWith, wanted, seeks, startsAt } = consuming({ from: 9 });
     startsAt(4);
-    answer({ errorCode: errorCodes.OFFSET_OUT_OF_RANGE });
+    respondWith({ errorCode: errorCodes.OFFSET_OUT_OF_RANGE });
     expect(seeks()).toEqual([
       [9, "assigned"],
       [4, "reset"],
@@ -89,43 +97,43 @@ describe("a consumer", () => {
     expect(wanted().fetchOffset).toBe(4);
   });
 
-  it("goes back where the leader says that the logs part", () => {
-    const { answer, wanted, seeks } = consuming();
-    answer({ records: batch(0, 5) });
-    answer({ divergingEpoch: { epoch: 0, endOffset: 3 } });
+  it("seeks back to where the leader reports that the logs diverge", () => {
+    const { respondWith, wanted, seeks } = consuming();
+    respondWith({ records: batch(0, 5) });
+    respondWith({ divergingEpoch: { epoch: 0, endOffset: 3 } });
     expect(seeks().at(-1)).toEqual([3, "truncated"]);
     expect(wanted().fetchOffset).toBe(3);
   });
 
-  it("asks a new leader whether it has what was read, before it reads on", () => {
-    const { brokers, queue, answer, wanted, seeks, fetches } = consuming({ metadataMaxAgeMs: 50 });
-    const asked: unknown[] = [];
+  it("validates its position with a new leader before it continues", () => {
+    const { brokers, queue, respondWith, wanted, seeks, fetches } = consuming({ metadataMaxAgeMs: 50 });
+    const requested: unknown[] = [];
     brokers.on(offsetForLeaderEpoch, ({ body, node, respond }) => {
-      asked.push([node, body.topics[0]!.partitions[0]]);
+      requested.push([node, body.topics[0]!.partitions[0]]);
       const partitions = [{ partition: 0, errorCode: 0, leaderEpoch: 0, endOffset: 2 }];
       respond({ topics: [{ topic: "t", partitions }] });
     });
-    answer({ records: batch(0, 5) });
+    respondWith({ records: batch(0, 5) });
     brokers.leaders = [{ leaderId: 2, leaderEpoch: 1 }];
-    answer({ errorCode: errorCodes.FENCED_LEADER_EPOCH });
+    respondWith({ errorCode: errorCodes.FENCED_LEADER_EPOCH });
     queue.runFor(200);
-    expect(asked).toEqual([[2, { partition: 0, currentLeaderEpoch: 1, leaderEpoch: 0 }]]);
+    expect(requested).toEqual([[2, { partition: 0, currentLeaderEpoch: 1, leaderEpoch: 0 }]]);
     expect(seeks().at(-1)).toEqual([2, "truncated"]);
     expect(fetches.at(-1)!.node).toBe(2);
     expect(wanted()).toMatchObject({ fetchOffset: 2, currentLeaderEpoch: 1 });
   });
 
-  it("waits a little after an error that passes", () => {
-    const { answer, fetches, queue } = consuming({ retryBackoffMs: 100 });
-    answer({ errorCode: errorCodes.LEADER_NOT_AVAILABLE });
+  it("backs off after a retriable error", () => {
+    const { respondWith, fetches, queue } = consuming({ retryBackoffMs: 100 });
+    respondWith({ errorCode: errorCodes.LEADER_NOT_AVAILABLE });
     expect(fetches).toHaveLength(1);
     queue.runFor(100);
     expect(fetches).toHaveLength(2);
   });
 
-  it("reads on from another connection when one breaks", () => {
-    const { queue, fetches, answer, wanted } = consuming();
-    answer({ records: batch(0, 2) });
+  it("continues on a new connection after a disconnect", () => {
+    const { queue, fetches, respondWith, wanted } = consuming();
+    respondWith({ records: batch(0, 2) });
     fetches.at(-1)!.close();
     queue.runFor(200);
     expect(wanted().fetchOffset).toBe(2);
@@ -133,30 +141,30 @@ describe("a consumer", () => {
   });
 
   it.each([
-    ["a damaged batch", (bytes: Uint8Array) => bytes.fill(0xff, bytes.length - 3), "corrupt-batch"],
-    ["bytes that are no batch", (bytes: Uint8Array) => bytes.fill(7), "corrupt-batch"],
-  ])("reports %s", (_, damage, name) => {
-    const { answer, reports } = consuming();
+    ["a corrupt batch", (bytes: Uint8Array) => bytes.fill(0xff, bytes.length - 3), "corrupt-batch"],
+    ["bytes that are not a batch", (bytes: Uint8Array) => bytes.fill(7), "corrupt-batch"],
+  ])("reports %s", (_, corrupt, name) => {
+    const { respondWith, reports } = consuming();
     const bytes = batch(0, 1);
-    damage(bytes);
-    answer({ records: bytes });
+    corrupt(bytes);
+    respondWith({ records: bytes });
     expect(reports()[0]).toBe(name);
   });
 
-  it("reports records above the high watermark, and batches that end before its position", () => {
-    const { queue, answer, reports } = consuming({ from: 3 });
-    answer({ records: batch(0, 2) });
+  it("reports records above the high watermark and batches that end before its position", () => {
+    const { queue, respondWith, reports } = consuming({ from: 3 });
+    respondWith({ records: batch(0, 2) });
     expect(reports()).toEqual(["batch-before-position"]);
     queue.runFor(100);
-    answer({ records: batch(3, 2), highWatermark: 4 });
+    respondWith({ records: batch(3, 2), highWatermark: 4 });
     expect(reports()).toEqual(["batch-before-position", "read-above-high-watermark"]);
   });
 
-  it("gives each partition its turn, where an answer has room for one batch", () => {
+  it("rotates through the partitions if a response fits only one batch", () => {
     const brokers = new ScriptedBrokers();
     brokers.leaders = Array.from({ length: 3 }, () => ({ leaderId: 1, leaderEpoch: 0 }));
     const served: number[] = [];
-    // The first partition that is asked for fills the answer, as with a small `maxBytes`.
+    // The first requested partition fills the response, as with a small `maxBytes`.
     brokers.on(fetch, ({ body, respond }) => {
       const partitions = body.topics[0]!.partitions.map(({ partition, fetchOffset }, index) => ({
         partitionIndex: partition,
@@ -172,19 +180,19 @@ describe("a consumer", () => {
     expect(served.slice(0, 7)).toEqual([0, 1, 2, 0, 1, 2, 0]);
   });
 
-  it("pauses only after an answer that had nothing to read", () => {
-    const { fetches, answer, queue } = consuming({ maxWaitMs: 0, pollIntervalMs: 100 });
-    answer({ records: batch(0, 1) });
+  it("pauses only after an empty response", () => {
+    const { fetches, respondWith, queue } = consuming({ maxWaitMs: 0, pollIntervalMs: 100 });
+    respondWith({ records: batch(0, 1) });
     expect(fetches).toHaveLength(2);
-    answer({});
+    respondWith({});
     expect(fetches).toHaveLength(2);
     queue.runFor(100);
     expect(fetches).toHaveLength(3);
   });
 
-  it("speaks old versions, too", () => {
-    const { answer, fetches, polled } = consuming({ versionMax: { Fetch: 4, ListOffsets: 1, Metadata: 4 } });
-    answer({ records: batch(0, 1) });
+  it("supports old API versions", () => {
+    const { respondWith, fetches, polled } = consuming({ versionMax: { Fetch: 4, ListOffsets: 1, Metadata: 4 } });
+    respondWith({ records: batch(0, 1) });
     expect(fetches[0]!.version).toBe(4);
     expect(polled()).toEqual([["v0"]]);
   });

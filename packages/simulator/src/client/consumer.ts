@@ -4,13 +4,13 @@ import type { ClientOptions, ClientProcess } from "./ports.ts";
 
 export interface ConsumerOptions extends ClientOptions, FetchOptions {
   readonly topic: string;
-  /** How many partitions the topic has: all of them are read. */
+  /** Partition count of the topic. All partitions are read. */
   readonly partitions: number;
-  /** Where to begin in each; where it is not said, where `reset` says. */
+  /** Start offset in each partition. Default: according to `reset`. */
   readonly from?: number;
 }
 
-/** A consumer that assigns itself all partitions of a topic, and reads them for as long as it lives. */
+/** A consumer that assigns itself all partitions of a topic and reads them until it stops. */
 export class Consumer implements ClientProcess {
   readonly id: string;
   onIdle: () => void = () => {};
@@ -30,7 +30,7 @@ export class Consumer implements ClientProcess {
     return !this.#running;
   }
 
-  /** The next offset that it will read; undefined while it does not know. */
+  /** Returns the next offset to read, or undefined if it is not known yet. */
   position(partition: number): number | undefined {
     return this.#fetcher.position(partition);
   }
@@ -42,7 +42,7 @@ export class Consumer implements ClientProcess {
     for (let partition = 0; partition < partitions; partition++) this.#fetcher.assign(partition, from ?? null);
   }
 
-  /** Nothing that it has under way matters to anybody: it hangs up. */
+  /** Disconnects immediately, because its in-flight requests have no side effects. */
   stop(): void {
     if (!this.#running) return;
     this.kill();
@@ -52,14 +52,14 @@ export class Consumer implements ClientProcess {
   kill(): void {
     this.#running = false;
     this.#fetcher.stop();
-    this.#cluster.life.end();
+    this.#cluster.lifecycle.end();
   }
 
   pause(): void {
-    this.#cluster.life.pause();
+    this.#cluster.lifecycle.pause();
   }
 
   resume(): void {
-    this.#cluster.life.resume();
+    this.#cluster.lifecycle.resume();
   }
 }

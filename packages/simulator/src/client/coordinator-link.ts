@@ -2,13 +2,16 @@ import { type AnyApi, errorCodes, findCoordinator, type ResponseOf } from "@chro
 import type { Request } from "./broker-connection.ts";
 import type { ClusterClient } from "./cluster-client.ts";
 
-/** The errors that say that somebody else has to be asked. */
+/** Errors after which the coordinator must be rediscovered. */
 const LOST: ReadonlySet<number> = new Set([errorCodes.NOT_COORDINATOR, errorCodes.COORDINATOR_NOT_AVAILABLE]);
 
-/** As in FindCoordinator: what the key names. */
+/** The key types of FindCoordinator. */
 const KEY_TYPES = { group: 0, transaction: 1 } as const;
 
-/** The way to the coordinator of a group, or of a transactional id: found when it is needed, and forgotten as soon as it fails or says that it is none. */
+/**
+ * Routes requests to the coordinator of a group or transactional id. The coordinator is discovered on demand and
+ * forgotten when a request fails or the node reports that it is not the coordinator.
+ */
 export class CoordinatorLink {
   readonly #cluster: ClusterClient;
   readonly #key: string;
@@ -26,22 +29,22 @@ export class CoordinatorLink {
     return this.#inFlightCount;
   }
 
-  /** Asks the coordinator; it fails, unsent, where none is found. Does not try again by itself. */
-  ask<Api extends AnyApi>(request: Request<Api>): void {
+  /** Sends a request to the coordinator, without retrying. Fails it as unsent if no coordinator is found. */
+  send<Api extends AnyApi>(request: Request<Api>): void {
     this.#inFlightCount++;
     const counted: Request<Api> = {
       ...request,
-      done: (answer) => {
+      done: (response) => {
         this.#inFlightCount--;
-        if (answer.kind === "failed") this.#nodeId = null;
-        request.done(answer);
+        if (response.kind === "failed") this.#nodeId = null;
+        request.done(response);
       },
     };
     if (this.#nodeId !== null) this.#cluster.send(this.#nodeId, counted, "coordinator");
     else this.#find((reason) => this.#found(counted, reason));
   }
 
-  /** Takes note of an error that the coordinator answered. */
+  /** Forgets the coordinator if the error requires rediscovery. */
   noteError(error: number): void {
     if (LOST.has(error)) this.#nodeId = null;
   }
@@ -59,9 +62,9 @@ export class CoordinatorLink {
         if (version >= 4) return { coordinatorKeys: [key], keyType };
         return version >= 1 ? { key, keyType } : { key };
       },
-      done: (answer) => {
-        if (answer.kind !== "answered") return done(answer.kind === "failed" ? answer.reason : null);
-        const { nodeId, host, port, errorCode } = coordinatorIn(answer.body, answer.version);
+      done: (response) => {
+        if (response.kind !== "responded") return done(response.kind === "failed" ? response.reason : null);
+        const { nodeId, host, port, errorCode } = coordinatorIn(response.body, response.version);
         if (errorCode !== errorCodes.NONE) return done(`FindCoordinator: error ${errorCode}`);
         this.#cluster.metadata.addBroker(nodeId, { host, port });
         this.#nodeId = nodeId;
@@ -72,6 +75,6 @@ export class CoordinatorLink {
 }
 
 function coordinatorIn(body: ResponseOf<typeof findCoordinator>, version: number) {
-  const nobody = { nodeId: -1, host: "", port: -1, errorCode: errorCodes.COORDINATOR_NOT_AVAILABLE };
-  return version >= 4 ? (body.coordinators[0] ?? nobody) : body;
+  const notFound = { nodeId: -1, host: "", port: -1, errorCode: errorCodes.COORDINATOR_NOT_AVAILABLE };
+  return version >= 4 ? (body.coordinators[0] ?? notFound) : body;
 }

@@ -32,21 +32,21 @@ function reading(readCommitted: boolean, options: { lastStableOffset?: number; f
   ];
   const records = Uint8Array.from(parts.flatMap((part) => [...part]));
   const abortedTransactions = readCommitted ? [{ producerId: 1, firstOffset: 0 }] : null;
-  const answer = { partitionIndex: 0, highWatermark: 9, lastStableOffset, abortedTransactions, records };
-  const { records: found, nextOffset } = fetched.decode(answer, from);
+  const response = { partitionIndex: 0, highWatermark: 9, lastStableOffset, abortedTransactions, records };
+  const { records: found, nextOffset } = fetched.decode(response, from);
   return { values: found.map(({ value }) => value).join(""), nextOffset, reports };
 }
 
-describe("what a fetch brought", () => {
-  it("has no markers, which take an offset all the same", () => {
+describe("FetchedRecords", () => {
+  it("omits markers but advances past their offsets", () => {
     expect(reading(false)).toEqual({ values: "abcd", nextOffset: 7, reports: [] });
   });
 
-  it("has no aborted records for who reads what is committed: from the offset that is named to the producer's next marker", () => {
+  it("omits aborted records for read_committed, from the first offset to the producer's next marker", () => {
     expect(reading(true)).toEqual({ values: "bcd", nextOffset: 7, reports: [] });
   });
 
-  it("ends at the last stable offset for them", () => {
+  it("ends at the last stable offset for read_committed", () => {
     expect(reading(true, { lastStableOffset: 6 }).reports).toEqual(["read-above-last-stable-offset"]);
     expect(reading(false, { lastStableOffset: 6 }).reports).toEqual([]);
   });

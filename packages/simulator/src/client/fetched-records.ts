@@ -11,42 +11,42 @@ import {
 import type { PolledRecord } from "../history/operation.ts";
 import { recordText } from "./record-text.ts";
 
-/** One partition's part of a fetch. */
-export interface FetchAnswer {
+/** One partition of a fetch response. */
+export interface FetchPartitionData {
   readonly partitionIndex: number;
   readonly highWatermark: number;
-  /** −1 where the version does not tell. */
+  /** −1 if the API version does not include it. */
   readonly lastStableOffset: number;
-  /** Null for who reads what is not committed. */
+  /** Null for read_uncommitted. */
   readonly abortedTransactions: readonly { readonly producerId: number; readonly firstOffset: number }[] | null;
   readonly records: Uint8Array | null;
 }
 
 export interface Fetched {
   readonly records: readonly PolledRecord[];
-  /** The offset to go on at, and the leader epoch of the last batch. */
+  /** The next offset to fetch, and the leader epoch of the last batch. */
   readonly nextOffset: number;
   readonly lastEpoch: number;
 }
 
-/** Opens what a fetch brought as Kafka's consumer does, and reports what no broker may send. */
+/** Decodes fetched records like Kafka's consumer, and reports data that a broker must never send. */
 export class FetchedRecords {
   readonly #readCommitted: boolean;
   readonly #report: (name: string, detail: string) => void;
 
-  /** `report` gets the name of an anomaly, and a text that goes on after the topic's name. */
+  /** `report` receives the name of an anomaly and a detail to append to the topic name. */
   constructor(readCommitted: boolean, report: (name: string, detail: string) => void) {
     this.#readCommitted = readCommitted;
     this.#report = report;
   }
 
-  /** The records from an offset on: a batch may begin before it. */
-  decode(answer: FetchAnswer, fromOffset: number): Fetched {
-    const { partitionIndex, records: bytes } = answer;
+  /** Returns the records from `fromOffset` on. The first batch may start earlier. */
+  decode(response: FetchPartitionData, fromOffset: number): Fetched {
+    const { partitionIndex, records: bytes } = response;
     const records: PolledRecord[] = [];
-    const aborted = new AbortedProducers(this.#readCommitted ? answer.abortedTransactions : null);
-    if (answer.lastStableOffset > answer.highWatermark) {
-      const detail = `-${partitionIndex}: ${answer.lastStableOffset}, high watermark ${answer.highWatermark}`;
+    const aborted = new AbortedProducers(this.#readCommitted ? response.abortedTransactions : null);
+    if (response.lastStableOffset > response.highWatermark) {
+      const detail = `-${partitionIndex}: ${response.lastStableOffset}, high watermark ${response.highWatermark}`;
       this.#report("last-stable-offset-above-high-watermark", detail);
     }
     let nextOffset = fromOffset;
@@ -54,9 +54,9 @@ export class FetchedRecords {
     try {
       for (const { header, position } of readBatches(bytes ?? new Uint8Array(0))) {
         const end = header.baseOffset + header.lastOffsetDelta + 1;
-        this.#check(answer, { end, header, fromOffset });
+        this.#check(response, { end, header, fromOffset });
         if (!verifyBatchCrc(bytes!, position)) {
-          this.#report("corrupt-batch", whereOf(answer, { end, header, fromOffset }));
+          this.#report("corrupt-batch", describeBatch(response, { end, header, fromOffset }));
         }
         if (!aborted.hides(header, bytes!, position)) {
           for (const { offset, key, value, timestamp } of decodeRecords(bytes!, position)) {
@@ -74,9 +74,9 @@ export class FetchedRecords {
     return { records, nextOffset, lastEpoch };
   }
 
-  #check(answer: FetchAnswer, batch: Place): void {
-    const { highWatermark, lastStableOffset } = answer;
-    const where = () => whereOf(answer, batch);
+  #check(response: FetchPartitionData, batch: BatchLocation): void {
+    const { highWatermark, lastStableOffset } = response;
+    const where = () => describeBatch(response, batch);
     if (batch.end <= batch.fromOffset) this.#report("batch-before-position", where());
     if (batch.end > highWatermark) {
       this.#report("read-above-high-watermark", `${where()}, high watermark ${highWatermark}`);
@@ -87,31 +87,31 @@ export class FetchedRecords {
   }
 }
 
-interface Place {
+interface BatchLocation {
   readonly end: number;
   readonly header: BatchHeader;
   readonly fromOffset: number;
 }
 
-function whereOf({ partitionIndex }: FetchAnswer, { end, header, fromOffset }: Place): string {
-  return `-${partitionIndex}: batch ${header.baseOffset}–${end - 1}, asked for ${fromOffset}`;
+function describeBatch({ partitionIndex }: FetchPartitionData, { end, header, fromOffset }: BatchLocation): string {
+  return `-${partitionIndex}: batch ${header.baseOffset}–${end - 1}, requested ${fromOffset}`;
 }
 
-/** Whose transactions are aborted, at the place that is being read: from the offset that the answer names up to the marker. */
+/** Tracks the producers with an aborted transaction at the read position, from its first offset up to its marker. */
 class AbortedProducers {
-  /** By their first offsets, those that are to come yet. */
-  readonly #coming: { readonly producerId: number; readonly firstOffset: number }[];
+  /** Aborted transactions not reached yet, sorted by first offset. */
+  readonly #upcoming: { readonly producerId: number; readonly firstOffset: number }[];
   readonly #open = new Set<number>();
 
-  constructor(transactions: FetchAnswer["abortedTransactions"]) {
-    this.#coming = [...(transactions ?? [])].sort((one, other) => one.firstOffset - other.firstOffset);
+  constructor(transactions: FetchPartitionData["abortedTransactions"]) {
+    this.#upcoming = [...(transactions ?? [])].sort((one, other) => one.firstOffset - other.firstOffset);
   }
 
-  /** Whether no consumer sees the batch: it is a marker, or part of an aborted transaction. */
+  /** Returns whether the batch is hidden from consumers: a marker, or part of an aborted transaction. */
   hides(header: BatchHeader, bytes: Uint8Array, position: number): boolean {
     const { attributes, producerId, baseOffset, lastOffsetDelta } = header;
-    while (this.#coming.length > 0 && this.#coming[0]!.firstOffset <= baseOffset + lastOffsetDelta) {
-      this.#open.add(this.#coming.shift()!.producerId);
+    while (this.#upcoming.length > 0 && this.#upcoming[0]!.firstOffset <= baseOffset + lastOffsetDelta) {
+      this.#open.add(this.#upcoming.shift()!.producerId);
     }
     if (!isControlBatch(attributes)) return isTransactionalBatch(attributes) && this.#open.has(producerId);
     const [record] = decodeRecords(bytes, position);

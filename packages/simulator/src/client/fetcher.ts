@@ -14,18 +14,18 @@ import type { PartitionLeader } from "./metadata-view.ts";
 
 /** How a consumer fetches. Times are milliseconds of simulated time. */
 export interface FetchOptions {
-  /** The long poll: a fetch is answered after so long though there is nothing. Default 500. */
+  /** Long poll timeout, after which an empty response is returned. Default 500. */
   readonly maxWaitMs?: number;
   /** Default 1. */
   readonly minBytes?: number;
-  /** Of a response, and of a partition in it. Default 1 MiB each. */
+  /** Size limits per response and per partition. Default 1 MiB each. */
   readonly maxBytes?: number;
   readonly partitionMaxBytes?: number;
   /** Default false. */
   readonly readCommitted?: boolean;
-  /** Where to go where there is no position, or one that is out of range. Default `earliest`. */
+  /** Where to start if the position is missing or out of range. Default `earliest`. */
   readonly reset?: "earliest" | "latest";
-  /** The pause after an answer that had nothing to read; after any other the next fetch follows at once. Default 0. */
+  /** Pause after an empty response. After other responses, the next fetch is sent immediately. Default 0. */
   readonly pollIntervalMs?: number;
 }
 
@@ -33,27 +33,27 @@ export interface FetcherOptions extends FetchOptions {
   readonly cluster: ClusterClient;
   readonly history: History;
   readonly topic: string;
-  /** The group whose member it is. */
+  /** The consumer's group, if any. */
   readonly group: string | null;
-  /** Called with all records that come, in order; with none where there was only something that consumers pass over. */
+  /** Receives all records in order. The list is empty if the response contained only hidden batches. */
   readonly onRecords?: (partition: number, records: readonly PolledRecord[]) => void;
 }
 
-/** Where the consumer is in one partition. Replaced, never reused: what comes for another object is late. */
+/** The position in one partition. Each assignment creates a new object, so responses for an older object are stale. */
 interface Position {
   readonly partition: number;
-  /** The next offset to read; null while it has to be asked for. */
+  /** The next offset to read; null while it must be looked up. */
   offset: number | null;
-  /** The epoch of the last record read; −1 where none was. */
+  /** Epoch of the last record read, or −1. */
   lastEpoch: number;
-  /** The leader epoch in which the position was last found to be in the log. */
+  /** The leader epoch in which the position was last validated. */
   checkedEpoch: number;
-  /** A question of its own is under way, or it was answered an error and waits. */
+  /** Whether an offset lookup is in flight or the partition is backing off after an error. */
   busy: boolean;
 }
 
-/** One partition of a fetch that is under way, as it was when that was sent. */
-interface Asked {
+/** One partition of an in-flight fetch, as of when the request was sent. */
+interface RequestedPartition {
   readonly position: Position;
   readonly offset: number;
   readonly leaderEpoch: number;
@@ -65,22 +65,22 @@ type FetchedPartition = ResponseOf<typeof fetch>["responses"][number]["partition
 const LATEST = -1;
 const EARLIEST = -2;
 const BYTES_MAX = 1024 * 1024;
-/** The first version that tells a consumer where its log and the leader's part (KIP-595). */
+/** The first Fetch version that reports log divergence to a consumer (KIP-595). */
 const LAST_EPOCH_VERSION = 12;
 
 /**
- * Reads partitions from their leaders: one long poll at a time to each node, for all partitions that it leads.
+ * Reads partitions from their leaders, with one long poll per node that covers all partitions it leads.
  *
- * Invariant: whenever a position is anything else than one after the record read last, the history has a `seek` that says why.
+ * Invariant: whenever a position moves other than by reading, the history records a `seek` with the reason.
  */
 export class Fetcher {
   readonly #options: FetcherOptions;
   readonly #cluster: ClusterClient;
-  /** In the order in which they are asked for. As in Kafka's clients, a partition that brought records goes to the end. */
+  /** In fetch order. As in Kafka's clients, a partition that returned records moves to the end. */
   readonly #positions = new Map<number, Position>();
   readonly #fetchingNodes = new Set<number>();
   readonly #records: FetchedRecords;
-  #questions = 0;
+  #lookupsInFlight = 0;
   #pumpTimerSet = false;
   #stopped = false;
 
@@ -93,17 +93,17 @@ export class Fetcher {
     cluster.onMetadata(() => this.pump());
   }
 
-  /** Requests under way. */
+  /** Number of in-flight requests. */
   get inFlightCount(): number {
-    return this.#fetchingNodes.size + this.#questions;
+    return this.#fetchingNodes.size + this.#lookupsInFlight;
   }
 
-  /** The next offset to be read; undefined where it is not known (yet), or the partition not assigned. */
+  /** Returns the next offset to read, or undefined if it is unknown or the partition is not assigned. */
   position(partition: number): number | undefined {
     return this.#positions.get(partition)?.offset ?? undefined;
   }
 
-  /** Of those of these partitions that have one. */
+  /** Returns the known positions of the given partitions. */
   positionsOf(partitions: readonly number[]): Map<number, number> {
     const positions = new Map<number, number>();
     for (const partition of partitions) {
@@ -113,7 +113,7 @@ export class Fetcher {
     return positions;
   }
 
-  /** Reads the partition from now on; without an offset from where `reset` says. */
+  /** Starts reading the partition. If `offset` is null, the `reset` policy applies. */
   assign(partition: number, offset: number | null, reason: SeekReason = "assigned"): void {
     this.#positions.set(partition, { partition, offset: null, lastEpoch: -1, checkedEpoch: -1, busy: false });
     if (offset !== null) this.#seek(this.#positions.get(partition)!, offset, reason);
@@ -133,9 +133,9 @@ export class Fetcher {
     this.#positions.clear();
   }
 
-  /** Sends all that can be sent. */
+  /** Sends every request that can be sent now. */
   pump(): void {
-    if (this.#stopped || this.#cluster.life.ended) return;
+    if (this.#stopped || this.#cluster.lifecycle.ended) return;
     const byNode = new Map<number, Position[]>();
     let waiting = false;
     for (const position of this.#positions.values()) {
@@ -160,7 +160,7 @@ export class Fetcher {
     const { topic, maxWaitMs, minBytes, maxBytes, readCommitted, pollIntervalMs } = this.#options;
     const { metadata } = this.#cluster;
     this.#fetchingNodes.add(node);
-    const asked: Asked[] = positions.map((position) => ({
+    const requested: RequestedPartition[] = positions.map((position) => ({
       position,
       offset: position.offset!,
       leaderEpoch: metadata.leader(topic, position.partition)?.epoch ?? -1,
@@ -178,23 +178,23 @@ export class Fetcher {
           {
             topic,
             topicId: metadata.topicId(topic),
-            partitions: asked.map((one) => this.#wanted(one, version)),
+            partitions: requested.map((one) => this.#wanted(one, version)),
           },
         ],
       }),
-      done: (answer) => {
+      done: (reply) => {
         this.#fetchingNodes.delete(node);
         if (this.#stopped) return;
-        if (answer.kind === "answered") this.#fetched(node, asked, answer.body);
+        if (reply.kind === "responded") this.#fetched(node, requested, reply.body);
         else for (const position of positions) this.#backOff(position);
-        const hasMoved = asked.some(({ position, offset }) => position.offset !== offset);
+        const hasMoved = requested.some(({ position, offset }) => position.offset !== offset);
         if (hasMoved || (pollIntervalMs ?? 0) === 0) this.pump();
         else this.#pumpIn(pollIntervalMs!);
       },
     });
   }
 
-  #wanted({ position, offset, leaderEpoch }: Asked, version: number): FetchPartition {
+  #wanted({ position, offset, leaderEpoch }: RequestedPartition, version: number): FetchPartition {
     return {
       partition: position.partition,
       currentLeaderEpoch: leaderEpoch,
@@ -204,37 +204,37 @@ export class Fetcher {
     };
   }
 
-  #fetched(node: number, asked: readonly Asked[], response: ResponseOf<typeof fetch>): void {
+  #fetched(node: number, requested: readonly RequestedPartition[], response: ResponseOf<typeof fetch>): void {
     const { metadata } = this.#cluster;
     for (const { nodeId, host, port } of response.nodeEndpoints) metadata.addBroker(nodeId, { host, port });
-    const answers = response.errorCode === errorCodes.NONE ? (response.responses[0]?.partitions ?? []) : [];
-    for (const { position, offset, leaderEpoch } of asked) {
+    const partitionResponses = response.errorCode === errorCodes.NONE ? (response.responses[0]?.partitions ?? []) : [];
+    for (const { position, offset, leaderEpoch } of requested) {
       if (this.#positions.get(position.partition) !== position || position.offset !== offset) continue;
-      const answer = answers.find(({ partitionIndex }) => partitionIndex === position.partition);
-      if (answer === undefined) this.#backOff(position);
-      else this.#partitionFetched(node, position, { ...answer, leaderEpoch });
+      const reply = partitionResponses.find(({ partitionIndex }) => partitionIndex === position.partition);
+      if (reply === undefined) this.#backOff(position);
+      else this.#partitionFetched(node, position, { ...reply, leaderEpoch });
     }
   }
 
-  #partitionFetched(node: number, position: Position, answer: FetchedPartition & { leaderEpoch: number }): void {
+  #partitionFetched(node: number, position: Position, reply: FetchedPartition & { leaderEpoch: number }): void {
     const { topic } = this.#options;
     const { metadata } = this.#cluster;
-    const { leaderId: nodeId, leaderEpoch: epoch } = answer.currentLeader;
+    const { leaderId: nodeId, leaderEpoch: epoch } = reply.currentLeader;
     if (nodeId >= 0) metadata.hint(topic, position.partition, { nodeId, epoch });
-    if (answer.errorCode === errorCodes.OFFSET_OUT_OF_RANGE) return this.#lose(position);
-    if (answer.errorCode !== errorCodes.NONE) return this.#backOff(position);
-    if (answer.divergingEpoch.endOffset >= 0) return this.#truncated(position, answer.divergingEpoch);
+    if (reply.errorCode === errorCodes.OFFSET_OUT_OF_RANGE) return this.#invalidate(position);
+    if (reply.errorCode !== errorCodes.NONE) return this.#backOff(position);
+    if (reply.divergingEpoch.endOffset >= 0) return this.#truncated(position, reply.divergingEpoch);
     const from = position.offset!;
-    const fetched = this.#records.decode(answer, from);
+    const fetched = this.#records.decode(reply, from);
     if (fetched.nextOffset === from) {
-      // Bytes without a record to read were reported; asking again at once would only get the same.
-      if ((answer.records?.length ?? 0) > 0) this.#backOff(position);
+      // The unreadable bytes have been reported. An immediate retry would return the same bytes.
+      if ((reply.records?.length ?? 0) > 0) this.#backOff(position);
       return;
     }
     position.offset = fetched.nextOffset;
     position.lastEpoch = fetched.lastEpoch;
-    // The leader of this epoch gave it out: its log has it.
-    position.checkedEpoch = answer.leaderEpoch;
+    // The leader of this epoch served the records, so they are in its log.
+    position.checkedEpoch = reply.leaderEpoch;
     this.#positions.delete(position.partition);
     this.#positions.set(position.partition, position);
     metadata.epochSeen(topic, position.partition, fetched.lastEpoch);
@@ -250,7 +250,7 @@ export class Fetcher {
     onRecords?.(partition, records);
   }
 
-  /** Asks where to begin. */
+  /** Looks up the start offset according to the reset policy. */
   #reset(position: Position, leader: PartitionLeader): void {
     const { topic, reset, readCommitted } = this.#options;
     const partition = {
@@ -258,7 +258,7 @@ export class Fetcher {
       currentLeaderEpoch: leader.epoch,
       timestamp: reset === "latest" ? LATEST : EARLIEST,
     };
-    this.#ask(position);
+    this.#beginLookup(position);
     this.#cluster.send(leader.nodeId, {
       api: listOffsets,
       body: (version) => ({
@@ -266,44 +266,44 @@ export class Fetcher {
         ...(version >= 2 && { isolationLevel: readCommitted === true ? 1 : 0 }),
         topics: [{ name: topic, partitions: [partition] }],
       }),
-      done: (answer) => {
-        const found = answer.kind === "answered" ? answer.body.topics[0]?.partitions[0] : undefined;
+      done: (reply) => {
+        const found = reply.kind === "responded" ? reply.body.topics[0]?.partitions[0] : undefined;
         const known = found?.errorCode === errorCodes.NONE && found.offset >= 0;
-        this.#told(position, known, () => this.#seek(position, found!.offset, "reset"));
+        this.#endLookup(position, known, () => this.#seek(position, found!.offset, "reset"));
       },
     });
   }
 
-  /** Asks a new leader whether it has what was read (KIP-320). */
+  /** Validates the position with a new leader (KIP-320). */
   #check(position: Position, leader: PartitionLeader): void {
     const { topic } = this.#options;
     const { partition, lastEpoch: leaderEpoch } = position;
-    this.#ask(position);
+    this.#beginLookup(position);
     this.#cluster.send(leader.nodeId, {
       api: offsetForLeaderEpoch,
       body: () => ({
         replicaId: -1,
         topics: [{ topic, partitions: [{ partition, currentLeaderEpoch: leader.epoch, leaderEpoch }] }],
       }),
-      done: (answer) => {
-        const found = answer.kind === "answered" ? answer.body.topics[0]?.partitions[0] : undefined;
-        this.#told(position, found?.errorCode === errorCodes.NONE, () => {
+      done: (reply) => {
+        const found = reply.kind === "responded" ? reply.body.topics[0]?.partitions[0] : undefined;
+        this.#endLookup(position, found?.errorCode === errorCodes.NONE, () => {
           position.checkedEpoch = leader.epoch;
           const { leaderEpoch: epoch, endOffset } = found!;
-          if (endOffset < 0) this.#lose(position);
+          if (endOffset < 0) this.#invalidate(position);
           else if (endOffset < position.offset!) this.#truncated(position, { epoch, endOffset });
         });
       },
     });
   }
 
-  /** The leader's log has nothing to do with where the consumer is: it has to ask where to begin. */
-  #lose(position: Position): void {
+  /** Discards a position that is invalid in the leader's log, which triggers a reset. */
+  #invalidate(position: Position): void {
     position.offset = null;
     position.lastEpoch = -1;
   }
 
-  /** What was read is not in the leader's log any more, from some offset on. */
+  /** Seeks back because records that were already read are no longer in the leader's log. */
   #truncated(position: Position, { epoch, endOffset }: { epoch: number; endOffset: number }): void {
     position.lastEpoch = epoch;
     this.#seek(position, Math.min(endOffset, position.offset!), "truncated");
@@ -315,13 +315,13 @@ export class Fetcher {
     history.done(this.#cluster.id, { f: "seek", topic, partition: position.partition, offset, reason, group });
   }
 
-  #ask(position: Position): void {
+  #beginLookup(position: Position): void {
     position.busy = true;
-    this.#questions++;
+    this.#lookupsInFlight++;
   }
 
-  #told(position: Position, known: boolean, use: () => void): void {
-    this.#questions--;
+  #endLookup(position: Position, known: boolean, use: () => void): void {
+    this.#lookupsInFlight--;
     position.busy = false;
     if (this.#stopped || this.#positions.get(position.partition) !== position) return;
     if (known) use();
@@ -333,7 +333,7 @@ export class Fetcher {
     this.#cluster.refresh();
     if (position.busy) return;
     position.busy = true;
-    this.#cluster.life.after(this.#cluster.retryBackoffMs, () => {
+    this.#cluster.lifecycle.after(this.#cluster.retryBackoffMs, () => {
       position.busy = false;
       this.pump();
     });
@@ -342,7 +342,7 @@ export class Fetcher {
   #pumpIn(delayMs: number): void {
     if (this.#pumpTimerSet) return;
     this.#pumpTimerSet = true;
-    this.#cluster.life.after(delayMs, () => {
+    this.#cluster.lifecycle.after(delayMs, () => {
       this.#pumpTimerSet = false;
       this.pump();
     });

@@ -16,7 +16,7 @@ import { GroupMember, type GroupMemberOptions } from "./group-member.ts";
 import { decodeAssignment, encodeSubscription } from "./range-assignor.ts";
 import { type Incoming, ScriptedBrokers } from "./testing/scripted-brokers.ts";
 
-/** A coordinator on node 2 with two members, of whom the tested one leads. */
+/** Sets up a coordinator on node 2 with two members. The member under test is the leader. */
 function joining(options: Partial<GroupMemberOptions> = {}) {
   const brokers = new ScriptedBrokers();
   brokers.leaders = [0, 1, 2].map(() => ({ leaderId: 1, leaderEpoch: 0 }));
@@ -75,8 +75,8 @@ function joining(options: Partial<GroupMemberOptions> = {}) {
   return { brokers, queue: brokers.queue, history: brokers.history, member, errors, committed };
 }
 
-describe("a group member", () => {
-  it("joins with the id that it is given, leads, assigns, and reads on from what is committed", () => {
+describe("GroupMember", () => {
+  it("joins with the given id, assigns partitions as leader and resumes from the committed offsets", () => {
     const { brokers, member, history } = joining();
     expect(member.stable).toBe(true);
     expect(brokers.named("JoinGroup").map(({ body }) => body.memberId)).toEqual(["", "m-1"]);
@@ -92,7 +92,7 @@ describe("a group member", () => {
     expect(brokers.named("JoinGroup").every(({ node }) => node === 2)).toBe(true);
   });
 
-  it("commits its positions once, and under its generation", () => {
+  it("commits each position once, with its generation", () => {
     const { brokers, history, queue } = joining();
     queue.runFor(400);
     expect(brokers.named("OffsetCommit")).toHaveLength(1);
@@ -105,7 +105,7 @@ describe("a group member", () => {
     ]);
   });
 
-  it("commits and joins again when the group rebalances", () => {
+  it("commits and rejoins when the group rebalances", () => {
     const { brokers, history, queue, errors } = joining();
     errors.heartbeat = errorCodes.REBALANCE_IN_PROGRESS;
     queue.runFor(60);
@@ -118,7 +118,7 @@ describe("a group member", () => {
     expect(history.of("assigned").map(({ generation }) => generation)).toEqual([1, 2]);
   });
 
-  it("forgets its id when the group does not know it", () => {
+  it("discards a member id that the group does not know", () => {
     const { brokers, queue, errors } = joining();
     errors.heartbeat = errorCodes.UNKNOWN_MEMBER_ID;
     queue.runFor(60);
@@ -130,7 +130,7 @@ describe("a group member", () => {
     ["join", errorCodes.NOT_COORDINATOR],
     ["sync", errorCodes.REBALANCE_IN_PROGRESS],
     ["offsets", errorCodes.NOT_COORDINATOR],
-  ] as const)("tries again after an error of %s", (step, error) => {
+  ] as const)("retries after an error from %s", (step, error) => {
     const { queue, errors, member } = joining();
     errors.heartbeat = errorCodes.ILLEGAL_GENERATION;
     errors[step] = error;
@@ -146,14 +146,14 @@ describe("a group member", () => {
   it.each([
     [errorCodes.ILLEGAL_GENERATION, "fail"],
     [errorCodes.NOT_COORDINATOR, "info"],
-  ] as const)("knows whether a commit that is answered %i has happened", (error, type) => {
+  ] as const)("classifies the outcome of a commit that returns error %i", (error, type) => {
     const { queue, errors, history } = joining();
     errors.commit = error;
     queue.runFor(60);
     expect(history.of("commit")[0]!.type).toBe(type);
   });
 
-  it("commits and leaves when it is stopped", () => {
+  it("commits and leaves on stop", () => {
     const { brokers, queue, member } = joining();
     let idle = 0;
     member.onIdle = () => {
@@ -166,7 +166,7 @@ describe("a group member", () => {
     expect(brokers.named("OffsetCommit")).toHaveLength(1);
   });
 
-  it("waits for a commit under way when it is stopped, and then commits the rest", () => {
+  it("waits for an in-flight commit on stop and then commits the rest", () => {
     const { brokers, queue, member, history } = joining({ commitIntervalMs: 20 });
     const waiting: Incoming<typeof offsetCommit>[] = [];
     brokers.on(offsetCommit, (incoming) => waiting.push(incoming));
@@ -200,7 +200,7 @@ describe("a group member", () => {
     ).toBe(position);
   });
 
-  it("tries to commit for a while when it is stopped and nobody answers", () => {
+  it("retries the final commit for a while if it gets no response", () => {
     const { brokers, queue, member, errors } = joining({ commitIntervalMs: 10_000 });
     errors.commit = errorCodes.NOT_COORDINATOR;
     member.stop();
@@ -212,7 +212,7 @@ describe("a group member", () => {
     expect(brokers.named("OffsetCommit").length).toBeGreaterThan(1);
   });
 
-  it("keeps its place when it is static, under its instance's name", () => {
+  it("keeps its membership as a static member, under its instance id", () => {
     const { brokers, queue, member, history } = joining({ groupInstanceId: "i" });
     expect(brokers.named("JoinGroup").map(({ body }) => body.groupInstanceId)).toEqual(["i"]);
     expect(history.of("assigned")[0]!.member).toBe("i");
@@ -222,14 +222,14 @@ describe("a group member", () => {
     expect(brokers.named("LeaveGroup")).toEqual([]);
   });
 
-  it("ends when another process has taken its instance id", () => {
+  it("exits when another process takes over its instance id", () => {
     const { queue, member, errors } = joining({ groupInstanceId: "i" });
     errors.heartbeat = errorCodes.FENCED_INSTANCE_ID;
     queue.runFor(100);
     expect([member.fenced, member.idle]).toEqual([true, true]);
   });
 
-  it("is quiet after it was killed", () => {
+  it("sends nothing after it is killed", () => {
     const { brokers, queue, member } = joining();
     member.kill();
     const before = brokers.requests.length;

@@ -1,13 +1,13 @@
 import { errorCodes, heartbeat, joinGroup, leaveGroup, type ResponseOf, syncGroup } from "@chronik/kafka-protocol";
 import { ClusterClient } from "./cluster-client.ts";
-import { askCommitted } from "./committed-offsets.ts";
+import { fetchCommitted } from "./committed-offsets.ts";
 import { CoordinatorLink } from "./coordinator-link.ts";
 import { Fetcher, type FetchOptions } from "./fetcher.ts";
 import { OffsetCommitter } from "./offset-committer.ts";
 import type { ClientOptions, ClientProcess } from "./ports.ts";
 import { decodeAssignment, encodeSubscription, RANGE, rangeAssignments } from "./range-assignor.ts";
 
-/** Times are milliseconds of simulated time. Where nothing is committed a member begins at the start of the log. */
+/** Times are in simulated milliseconds. Without a committed offset, a member starts at the beginning of the log. */
 export interface GroupMemberOptions extends ClientOptions, Omit<FetchOptions, "reset"> {
   readonly group: string;
   readonly topic: string;
@@ -21,26 +21,26 @@ export interface GroupMemberOptions extends ClientOptions, Omit<FetchOptions, "r
   readonly heartbeatIntervalMs?: number;
   /** Default 500. */
   readonly commitIntervalMs?: number;
-  /** Whether {@link GroupMember.stop} says good-bye. Default true, and false for static members. */
+  /** Whether {@link GroupMember.stop} sends LeaveGroup. Default true, or false for static members. */
   readonly leavesOnStop?: boolean;
 }
 
-/** `stable`: it has an assignment, and reads. The step before asks what the group has committed of it. */
+/** In `asking`, the member fetches the committed offsets of its assignment. In `stable`, it consumes. */
 type State = "stopped" | "joining" | "syncing" | "asking" | "stable" | "leaving";
 
 type Joined = ResponseOf<typeof joinGroup>;
 
 const PROTOCOL_TYPE = "consumer";
-/** Bounds the time of a JoinGroup beyond the rebalance that it waits for. */
+/** Added to the rebalance timeout to get the JoinGroup request timeout. */
 const JOIN_MARGIN_MS = 2000;
 
 /**
- * A member of a consumer group of the classic protocol: joins, gets a range of the topic's partitions, reads on from what the group has
- * committed, and commits what it has read from time to time and before it gives a partition up.
+ * A group member that uses the classic protocol. It joins, receives a range of partitions, resumes from the committed
+ * offsets, and commits periodically and before revoking a partition.
  *
  * Invariants:
- * - It commits only what is in the history as polled.
- * - Each attempt to join counts up `#attempt`; what comes for an older one changes nothing.
+ * - It commits only offsets that the history records as polled.
+ * - Each join increments `#attempt`. Responses for an older attempt are ignored.
  */
 export class GroupMember implements ClientProcess {
   readonly id: string;
@@ -76,12 +76,12 @@ export class GroupMember implements ClientProcess {
     return this.#state === "stopped";
   }
 
-  /** It has an assignment and reads. */
+  /** Whether it has an assignment and is consuming. */
   get stable(): boolean {
     return this.#state === "stable";
   }
 
-  /** Another process has its instance id: it has ended by itself. */
+  /** Whether it exited because another process took over its instance id. */
   get fenced(): boolean {
     return this.#fenced;
   }
@@ -90,12 +90,12 @@ export class GroupMember implements ClientProcess {
     return this.#generation;
   }
 
-  /** The partitions it has; none while it is not stable. */
+  /** The assigned partitions; empty during a rebalance. */
   get assigned(): readonly number[] {
     return this.#assigned;
   }
 
-  /** The next offset that it will read; undefined where it has no such partition. */
+  /** Returns the next offset to read, or undefined if the partition is not assigned. */
   position(partition: number): number | undefined {
     return this.#fetcher.position(partition);
   }
@@ -107,12 +107,12 @@ export class GroupMember implements ClientProcess {
     this.#join();
   }
 
-  /** Commits, leaves where it is to, and hangs up. */
+  /** Commits, leaves the group if configured to, and disconnects. */
   stop(): void {
     if (this.#state === "stopped" || this.#state === "leaving") return;
     const wasStable = this.#state === "stable";
     const positions = this.#fetcher.positionsOf(this.#assigned);
-    this.#giveUpAssignment("leaving");
+    this.#revokeAssignment("leaving");
     if (wasStable) this.#committer.commitLast(this.#committing(), positions, () => this.#leave());
     else this.#leave();
   }
@@ -121,22 +121,22 @@ export class GroupMember implements ClientProcess {
     this.#state = "stopped";
     this.#attempt++;
     this.#fetcher.stop();
-    this.#cluster.life.end();
+    this.#cluster.lifecycle.end();
   }
 
   pause(): void {
-    this.#cluster.life.pause();
+    this.#cluster.lifecycle.pause();
   }
 
   resume(): void {
-    this.#cluster.life.resume();
+    this.#cluster.lifecycle.resume();
   }
 
   #join(): void {
-    const attempt = this.#giveUpAssignment("joining");
+    const attempt = this.#revokeAssignment("joining");
     const { group, topic, rebalanceTimeoutMs } = this.#options;
     const timeoutMs = rebalanceTimeoutMs ?? this.#sessionTimeoutMs;
-    this.#link.ask({
+    this.#link.send({
       api: joinGroup,
       timeoutMs: timeoutMs + JOIN_MARGIN_MS,
       body: (version) => ({
@@ -148,11 +148,11 @@ export class GroupMember implements ClientProcess {
         protocolType: PROTOCOL_TYPE,
         protocols: [{ name: RANGE, metadata: encodeSubscription(topic) }],
       }),
-      done: (answer) => {
+      done: (response) => {
         if (attempt !== this.#attempt) return;
-        if (answer.kind !== "answered") return this.#rejoinLater();
-        const { errorCode, memberId } = answer.body;
-        if (errorCode === errorCodes.NONE) return this.#sync(answer.body, attempt);
+        if (response.kind !== "responded") return this.#rejoinLater();
+        const { errorCode, memberId } = response.body;
+        if (errorCode === errorCodes.NONE) return this.#sync(response.body, attempt);
         if (errorCode === errorCodes.MEMBER_ID_REQUIRED) {
           this.#memberId = memberId;
           return this.#join();
@@ -170,10 +170,10 @@ export class GroupMember implements ClientProcess {
     this.#state = "syncing";
     const leads = joined.leader === joined.memberId && !joined.skipAssignment;
     const partitionCount = this.#cluster.metadata.partitionCount(topic);
-    // Nobody can be given partitions of a topic that is not known yet.
+    // Partitions cannot be assigned until the topic's metadata is known.
     if (leads && partitionCount === 0) return this.#rejoinLater();
     const memberIds = joined.members.map(({ memberId }) => memberId);
-    this.#link.ask({
+    this.#link.send({
       api: syncGroup,
       timeoutMs: this.#sessionTimeoutMs + JOIN_MARGIN_MS,
       body: (version) => ({
@@ -185,10 +185,10 @@ export class GroupMember implements ClientProcess {
         protocolName: RANGE,
         assignments: leads ? rangeAssignments(memberIds, topic, partitionCount) : [],
       }),
-      done: (answer) => {
+      done: (response) => {
         if (attempt !== this.#attempt) return;
-        if (answer.kind !== "answered") return this.#rejoinLater();
-        const { errorCode, assignment } = answer.body;
+        if (response.kind !== "responded") return this.#rejoinLater();
+        const { errorCode, assignment } = response.body;
         if (errorCode === errorCodes.NONE) return this.#begin(decodeAssignment(assignment, topic), attempt);
         this.#noteError(errorCode);
         this.#rejoinLater();
@@ -196,7 +196,7 @@ export class GroupMember implements ClientProcess {
     });
   }
 
-  /** Takes an assignment, and asks where to go on. */
+  /** Accepts an assignment and fetches its committed offsets. */
   #begin(partitions: readonly number[], attempt: number): void {
     const { group, topic, history } = this.#options;
     const generation = this.#generation;
@@ -204,21 +204,21 @@ export class GroupMember implements ClientProcess {
     history.done(this.id, { f: "assigned", group, generation, member, topic, partitions });
     this.#assigned = partitions;
     this.#state = "asking";
-    this.#askCommitted(attempt);
+    this.#fetchCommitted(attempt);
   }
 
-  #askCommitted(attempt: number): void {
+  #fetchCommitted(attempt: number): void {
     const { group, topic, history } = this.#options;
     const [cluster, link, generation, partitions] = [this.#cluster, this.#link, this.#generation, this.#assigned];
     if (partitions.length === 0) {
       this.#state = "stable";
       return;
     }
-    askCommitted({ cluster, link, history, group, topic, partitions, generation }, (offsets) => {
+    fetchCommitted({ cluster, link, history, group, topic, partitions, generation }, (offsets) => {
       if (attempt !== this.#attempt) return;
       if (offsets === null) {
-        cluster.life.after(cluster.retryBackoffMs, () => {
-          if (attempt === this.#attempt) this.#askCommitted(attempt);
+        cluster.lifecycle.after(cluster.retryBackoffMs, () => {
+          if (attempt === this.#attempt) this.#fetchCommitted(attempt);
         });
         return;
       }
@@ -231,7 +231,7 @@ export class GroupMember implements ClientProcess {
 
   #heartbeatLater(): void {
     const intervalMs = this.#options.heartbeatIntervalMs ?? this.#sessionTimeoutMs / 3;
-    this.#cluster.life.after(intervalMs, () => {
+    this.#cluster.lifecycle.after(intervalMs, () => {
       if (this.#state === "stopped" || this.#state === "leaving") return;
       if (this.#state === "stable" || this.#state === "asking") this.#heartbeat();
       this.#heartbeatLater();
@@ -240,7 +240,7 @@ export class GroupMember implements ClientProcess {
 
   #heartbeat(): void {
     const attempt = this.#attempt;
-    this.#link.ask({
+    this.#link.send({
       api: heartbeat,
       body: (version) => ({
         groupId: this.#options.group,
@@ -248,26 +248,26 @@ export class GroupMember implements ClientProcess {
         memberId: this.#memberId,
         ...(version >= 3 && { groupInstanceId: this.#groupInstanceId }),
       }),
-      done: (answer) => {
-        if (attempt !== this.#attempt || answer.kind !== "answered") return;
-        const { errorCode } = answer.body;
-        if (errorCode !== errorCodes.NONE) this.#refused(errorCode);
+      done: (response) => {
+        if (attempt !== this.#attempt || response.kind !== "responded") return;
+        const { errorCode } = response.body;
+        if (errorCode !== errorCodes.NONE) this.#onError(errorCode);
       },
     });
   }
 
   #commitLater(): void {
-    this.#cluster.life.after(this.#options.commitIntervalMs ?? 500, () => {
+    this.#cluster.lifecycle.after(this.#options.commitIntervalMs ?? 500, () => {
       if (this.#state === "stopped" || this.#state === "leaving") return;
-      if (this.#state === "stable") this.#commitAndGoOn();
+      if (this.#state === "stable") this.#commitPositions();
       this.#commitLater();
     });
   }
 
-  #commitAndGoOn(): void {
+  #commitPositions(): void {
     const attempt = this.#attempt;
     this.#committer.commit(this.#committing(), this.#fetcher.positionsOf(this.#assigned), (error) => {
-      if (attempt === this.#attempt && error !== null && error !== errorCodes.NONE) this.#refused(error);
+      if (attempt === this.#attempt && error !== null && error !== errorCodes.NONE) this.#onError(error);
     });
   }
 
@@ -275,13 +275,13 @@ export class GroupMember implements ClientProcess {
     return { memberId: this.#memberId, generation: this.#generation, groupInstanceId: this.#groupInstanceId };
   }
 
-  /** A heartbeat or commit was answered with an error: some of them mean that the assignment is over. */
-  #refused(error: number): void {
+  /** Handles a heartbeat or commit error, which may end the assignment. */
+  #onError(error: number): void {
     this.#noteError(error);
     if (this.#state === "stopped") return;
     if (error === errorCodes.REBALANCE_IN_PROGRESS) {
       const positions = this.#fetcher.positionsOf(this.#assigned);
-      const attempt = this.#giveUpAssignment("joining");
+      const attempt = this.#revokeAssignment("joining");
       this.#committer.commitNext(this.#committing(), positions, () => {
         if (attempt === this.#attempt) this.#join();
       });
@@ -290,8 +290,8 @@ export class GroupMember implements ClientProcess {
     }
   }
 
-  /** Stops reading. Returns the number of the attempt that begins. */
-  #giveUpAssignment(state: "joining" | "leaving"): number {
+  /** Stops reading and returns the number of the new attempt. */
+  #revokeAssignment(state: "joining" | "leaving"): number {
     this.#state = state;
     this.#assigned = [];
     this.#fetcher.revokeAll();
@@ -310,7 +310,7 @@ export class GroupMember implements ClientProcess {
   #rejoinLater(): void {
     if (this.#state === "stopped") return;
     const attempt = this.#attempt;
-    this.#cluster.life.after(this.#cluster.retryBackoffMs, () => {
+    this.#cluster.lifecycle.after(this.#cluster.retryBackoffMs, () => {
       if (attempt === this.#attempt) this.#join();
     });
   }
@@ -319,7 +319,7 @@ export class GroupMember implements ClientProcess {
     const leaves = this.#options.leavesOnStop ?? this.#groupInstanceId === null;
     if (!leaves || this.#memberId === "") return this.#end();
     const memberId = this.#memberId;
-    this.#link.ask({
+    this.#link.send({
       api: leaveGroup,
       body: (version) => {
         const groupId = this.#options.group;

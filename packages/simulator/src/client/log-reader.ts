@@ -9,13 +9,13 @@ export interface LogReaderOptions extends ClientOptions, FetchOptions {
   readonly topic: string;
   readonly partitions: number;
   /**
-   * Called once, with all partitions, each up to the high watermark that its leader had after `start`; up to the last stable offset with
-   * `readCommitted`.
+   * Called once with all partitions, each read up to the high watermark that its leader had after `start` (the last
+   * stable offset with `readCommitted`).
    */
   readonly onDone: (logs: readonly FinalLog[]) => void;
 }
 
-/** Reads a topic from its start to its end, for the checks at the end of a run. */
+/** Reads a whole topic for the checks at the end of a run. */
 export class LogReader implements ClientProcess {
   readonly id: string;
   onIdle: () => void = () => {};
@@ -41,7 +41,7 @@ export class LogReader implements ClientProcess {
       group: null,
       onRecords: (partition, records) => {
         this.#records[partition]!.push(...records);
-        this.#look();
+        this.#checkDone();
       },
     });
   }
@@ -55,8 +55,8 @@ export class LogReader implements ClientProcess {
     this.#running = true;
     this.#cluster.follow(topic);
     for (let partition = 0; partition < partitions; partition++) {
-      this.#askOffset(partition, "end");
-      this.#askOffset(partition, "start");
+      this.#listOffset(partition, "end");
+      this.#listOffset(partition, "start");
     }
   }
 
@@ -69,23 +69,23 @@ export class LogReader implements ClientProcess {
   kill(): void {
     this.#running = false;
     this.#fetcher.stop();
-    this.#cluster.life.end();
+    this.#cluster.lifecycle.end();
   }
 
   pause(): void {
-    this.#cluster.life.pause();
+    this.#cluster.lifecycle.pause();
   }
 
   resume(): void {
-    this.#cluster.life.resume();
+    this.#cluster.lifecycle.resume();
   }
 
-  #askOffset(partition: number, which: "start" | "end"): void {
+  #listOffset(partition: number, which: "start" | "end"): void {
     const { topic, readCommitted } = this.#options;
     const leader = this.#cluster.metadata.leader(topic, partition);
     const again = () => {
       this.#cluster.refresh();
-      this.#cluster.life.after(this.#cluster.retryBackoffMs, () => this.#askOffset(partition, which));
+      this.#cluster.lifecycle.after(this.#cluster.retryBackoffMs, () => this.#listOffset(partition, which));
     };
     if (leader === undefined) return again();
     const timestamp = which === "end" ? -1 : -2;
@@ -98,19 +98,19 @@ export class LogReader implements ClientProcess {
           { name: topic, partitions: [{ partitionIndex: partition, currentLeaderEpoch: leader.epoch, timestamp }] },
         ],
       }),
-      done: (answer) => {
-        const found = answer.kind === "answered" ? answer.body.topics[0]?.partitions[0] : undefined;
+      done: (response) => {
+        const found = response.kind === "responded" ? response.body.topics[0]?.partitions[0] : undefined;
         if (found?.errorCode !== errorCodes.NONE || found.offset < 0) return again();
         const offsets = which === "end" ? this.#endOffsets : this.#startOffsets;
         offsets.set(partition, found.offset);
         if (which === "start") this.#fetcher.assign(partition, found.offset);
-        this.#look();
+        this.#checkDone();
       },
     });
   }
 
-  /** Ends when all that was to be read is there. */
-  #look(): void {
+  /** Finishes once every partition has been read to its end offset. */
+  #checkDone(): void {
     const { topic, onDone } = this.#options;
     const isDone = (partition: number) => {
       const endOffset = this.#endOffsets.get(partition);

@@ -4,7 +4,7 @@ import { MetadataView } from "./metadata-view.ts";
 
 const ID = "000000000000000000000000000000aa";
 
-function told(
+function response(
   leaders: readonly (readonly [nodeId: number, epoch: number])[],
   options: { topicId?: string; errorCode?: number; brokers?: number[] } = {},
 ): ResponseOf<typeof metadata> {
@@ -19,12 +19,12 @@ function told(
   return { ...rest, brokers, topics };
 }
 
-describe("a client's metadata", () => {
-  it("knows the leaders that it was told", () => {
+describe("MetadataView", () => {
+  it("stores the reported leaders", () => {
     const view = new MetadataView();
     expect(view.leader("t", 0)).toBeUndefined();
     view.update(
-      told([
+      response([
         [1, 3],
         [2, 0],
       ]),
@@ -35,43 +35,43 @@ describe("a client's metadata", () => {
     expect(view.brokers.get(2)).toEqual({ host: "h2", port: 1 });
   });
 
-  it("never goes back to a leader of an older epoch, unless the topic is another one", () => {
+  it("never reverts to a leader of an older epoch, unless the topic was recreated", () => {
     const view = new MetadataView();
-    view.update(told([[1, 3]]));
-    view.update(told([[2, 2]]));
+    view.update(response([[1, 3]]));
+    view.update(response([[2, 2]]));
     expect(view.leader("t", 0)).toEqual({ nodeId: 1, epoch: 3 });
     view.hint("t", 0, { nodeId: 2, epoch: 4 });
     view.hint("t", 0, { nodeId: 1, epoch: 3 });
     expect(view.leader("t", 0)).toEqual({ nodeId: 2, epoch: 4 });
-    view.update(told([[1, 0]], { topicId: "000000000000000000000000000000bb" }));
+    view.update(response([[1, 0]], { topicId: "000000000000000000000000000000bb" }));
     expect(view.leader("t", 0)).toEqual({ nodeId: 1, epoch: 0 });
   });
 
-  it("knows of no leader while there is none, or while a newer epoch has been seen than the leader's", () => {
+  it("has no leader if none exists or if a newer epoch than the leader's has been seen", () => {
     const view = new MetadataView();
-    view.update(told([[-1, 3]]));
+    view.update(response([[-1, 3]]));
     expect(view.leader("t", 0)).toBeUndefined();
-    view.update(told([[1, 4]]));
+    view.update(response([[1, 4]]));
     view.epochSeen("t", 0, 5);
     expect(view.leader("t", 0)).toBeUndefined();
-    view.update(told([[2, 5]]));
+    view.update(response([[2, 5]]));
     expect(view.leader("t", 0)).toEqual({ nodeId: 2, epoch: 5 });
   });
 
-  it("keeps what it knew where an answer knows less", () => {
+  it("keeps known data that a response omits", () => {
     const view = new MetadataView();
-    view.update(told([[1, 3]]));
-    view.update(told([], { errorCode: 3, brokers: [] }));
+    view.update(response([[1, 3]]));
+    view.update(response([], { errorCode: 3, brokers: [] }));
     expect(view.leader("t", 0)).toEqual({ nodeId: 1, epoch: 3 });
     expect(view.brokers.size).toBe(2);
   });
 
-  it("takes leaders without epochs as they come, and a topic's id when it is told", () => {
+  it("accepts leaders without epochs, and a topic id once it is reported", () => {
     const view = new MetadataView();
-    view.update(told([[1, -1]], { topicId: ZERO_UUID }));
-    view.update(told([[2, -1]], { topicId: ZERO_UUID }));
+    view.update(response([[1, -1]], { topicId: ZERO_UUID }));
+    view.update(response([[2, -1]], { topicId: ZERO_UUID }));
     expect(view.leader("t", 0)).toEqual({ nodeId: 2, epoch: -1 });
-    view.update(told([[2, 1]]));
+    view.update(response([[2, 1]]));
     expect(view.topicId("t")).toBe(ID);
   });
 });

@@ -3,25 +3,25 @@ import type { Endpoint } from "./ports.ts";
 
 export interface PartitionLeader {
   readonly nodeId: number;
-  /** −1 where the broker's version does not tell. */
+  /** −1 if the API version does not include it. */
   readonly epoch: number;
 }
 
 interface TopicView {
-  /** The zero UUID where the broker's version does not tell. */
+  /** The zero UUID if the API version does not include it. */
   id: string;
   readonly leaders: Map<number, PartitionLeader>;
-  /** The newest leader epoch of each partition that this client has any proof of. */
+  /** The highest leader epoch that this client has seen for each partition. */
   readonly epochs: Map<number, number>;
 }
 
 const NO_NODE = -1;
 
 /**
- * What a client knows of the cluster.
+ * A client's cached cluster metadata.
  *
- * Invariant: a partition's leader is never replaced by one of an older epoch (KIP-320). Nodes lag behind each other, and a client
- * that listens to the one that is behind would go back to a leader that has been deposed.
+ * Invariant: a partition's leader is never replaced by one with an older epoch (KIP-320). Otherwise metadata from a
+ * lagging node would send the client back to a deposed leader.
  */
 export class MetadataView {
   readonly #brokers = new Map<number, Endpoint>();
@@ -32,7 +32,7 @@ export class MetadataView {
   }
 
   update(response: ResponseOf<typeof metadata>): void {
-    // A node that has just started may know of nobody; what was known is better than nothing.
+    // A node that has just started may report no brokers. Keep the known ones in that case.
     if (response.brokers.length > 0) this.#brokers.clear();
     for (const { nodeId, host, port } of response.brokers) this.#brokers.set(nodeId, { host, port });
     for (const { errorCode, name, topicId, partitions } of response.topics) {
@@ -44,7 +44,7 @@ export class MetadataView {
     }
   }
 
-  /** A broker named its successor (KIP-951). */
+  /** Applies a leader hint from a broker (KIP-951). */
   hint(topic: string, partition: number, leader: PartitionLeader): void {
     const known = this.#topics.get(topic);
     if (known === undefined || leader.epoch < 0) return;
@@ -55,7 +55,7 @@ export class MetadataView {
     this.#brokers.set(nodeId, endpoint);
   }
 
-  /** The partition has been in this epoch: a leader of an older one is no leader any more. */
+  /** Records an observed epoch, which invalidates leaders of older epochs. */
   epochSeen(topic: string, partition: number, epoch: number): void {
     const known = this.#topics.get(topic);
     if (known !== undefined && epoch > (known.epochs.get(partition) ?? -1)) known.epochs.set(partition, epoch);
@@ -69,7 +69,7 @@ export class MetadataView {
     return leader;
   }
 
-  /** 0 where the topic is not known. */
+  /** Returns 0 if the topic is unknown. */
   partitionCount(topic: string): number {
     return this.#topics.get(topic)?.leaders.size ?? 0;
   }
@@ -90,7 +90,7 @@ export class MetadataView {
       known.id = id;
       return known;
     }
-    // Another topic of the same name: its epochs begin anew.
+    // A new topic, possibly with a reused name: its epochs start over.
     const topic: TopicView = { id, leaders: new Map(), epochs: new Map() };
     this.#topics.set(name, topic);
     return topic;
@@ -99,7 +99,7 @@ export class MetadataView {
   #lead(topic: TopicView, partition: number, leader: PartitionLeader): void {
     const { epoch } = leader;
     if (epoch >= 0 && epoch < (topic.epochs.get(partition) ?? -1)) {
-      // Known to exist, if nothing better is known of it.
+      // Ignore the stale leader, but record that the partition exists.
       if (!topic.leaders.has(partition)) topic.leaders.set(partition, { nodeId: NO_NODE, epoch });
       return;
     }

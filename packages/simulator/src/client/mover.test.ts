@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { Mover } from "./mover.ts";
 import { ScriptedBrokers } from "./testing/scripted-brokers.ts";
 
-it("a mover wants replicas on other nodes, now and then where they were, until it is stopped", () => {
+it("Mover requests reassignments and occasional cancellations until it is stopped", () => {
   const brokers = new ScriptedBrokers();
   const targets: (readonly number[] | null)[] = [];
   brokers.on(alterPartitionReassignments, ({ body, respond }) => {

@@ -3,20 +3,22 @@ import { ClusterClient } from "./cluster-client.ts";
 import type { ClientOptions, ClientProcess } from "./ports.ts";
 
 export interface MoverOptions extends ClientOptions {
-  /** Between one reassignment and the next, on average; milliseconds of simulated time. */
+  /** Average interval between reassignments, in simulated milliseconds. */
   readonly intervalMs: number;
-  /** What it moves, with the number of partitions. */
+  /** The topics to reassign, with their partition counts. */
   readonly topics: readonly { readonly name: string; readonly partitions: number }[];
-  /** Nodes 1 to this, dead or alive. */
+  /** Targets are drawn from nodes 1 to `nodeCount`, whether they are up or not. */
   readonly nodeCount: number;
-  /** The fewest replicas that it asks for. */
+  /** Minimum number of replicas in a reassignment. */
   readonly replicaCountMin: number;
 }
 
-/** One in so many requests cancels a reassignment, whether there is one or not. */
+/** One in this many requests cancels a reassignment, whether or not one is in progress. */
 const CANCELS_ONE_IN = 5;
 
-/** An operator who never leaves replicas where they are: each time one partition is to be on other nodes, in any order and number. */
+/**
+ * Simulates an operator who keeps reassigning partitions, one at a time, to random nodes in random order and number.
+ */
 export class Mover implements ClientProcess {
   readonly id: string;
   onIdle: () => void = () => {};
@@ -32,7 +34,7 @@ export class Mover implements ClientProcess {
   }
 
   get idle(): boolean {
-    return this.#cluster.life.ended || (!this.#running && this.#open === 0);
+    return this.#cluster.lifecycle.ended || (!this.#running && this.#open === 0);
   }
 
   start(): void {
@@ -49,20 +51,20 @@ export class Mover implements ClientProcess {
 
   kill(): void {
     this.#running = false;
-    this.#cluster.life.end();
+    this.#cluster.lifecycle.end();
   }
 
   pause(): void {
-    this.#cluster.life.pause();
+    this.#cluster.lifecycle.pause();
   }
 
   resume(): void {
-    this.#cluster.life.resume();
+    this.#cluster.lifecycle.resume();
   }
 
   #moveLater(): void {
     const { random, intervalMs } = this.#options;
-    this.#cluster.life.after((intervalMs * (50 + random.below(101))) / 100, () => {
+    this.#cluster.lifecycle.after((intervalMs * (50 + random.below(101))) / 100, () => {
       if (!this.#running) return;
       this.#move();
       this.#moveLater();

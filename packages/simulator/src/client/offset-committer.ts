@@ -1,12 +1,12 @@
 import { errorCodes, errorInfo, offsetCommit, type ResponseOf } from "@chronik/kafka-protocol";
 import type { History } from "../history/history.ts";
 import type { CommitOperation } from "../history/operation.ts";
-import type { Answer } from "./broker-connection.ts";
+import type { RequestOutcome } from "./broker-connection.ts";
 import type { ClusterClient } from "./cluster-client.ts";
 import type { CoordinatorLink } from "./coordinator-link.ts";
 import { errorName } from "./produce-errors.ts";
 
-/** Who commits. */
+/** Identity of the committing member. */
 export interface Committer {
   readonly memberId: string;
   readonly generation: number;
@@ -14,10 +14,10 @@ export interface Committer {
 }
 
 /**
- * The errors after which a commit has certainly not been stored. NOT_COORDINATOR is none of them: a coordinator that is deposed while
- * it stores a commit answers so.
+ * Errors that guarantee that the commit was not stored. NOT_COORDINATOR is not among them, because a coordinator that
+ * is deposed while storing a commit also returns it.
  */
-const REFUSALS: ReadonlySet<number> = new Set([
+const REJECTIONS: ReadonlySet<number> = new Set([
   errorCodes.UNKNOWN_TOPIC_OR_PARTITION,
   errorCodes.UNKNOWN_TOPIC_ID,
   errorCodes.OFFSET_METADATA_TOO_LARGE,
@@ -32,7 +32,7 @@ const REFUSALS: ReadonlySet<number> = new Set([
   errorCodes.STALE_MEMBER_EPOCH,
 ]);
 
-/** With the default back-off a second, or as many requests without an answer. */
+/** About one second with the default backoff, or this many request timeouts. */
 const LAST_COMMIT_ATTEMPTS = 20;
 
 /** Commits a member's offsets, one request at a time. */
@@ -42,10 +42,10 @@ export class OffsetCommitter {
   readonly #history: History;
   readonly #group: string;
   readonly #topic: string;
-  /** What is known to be committed, so that nothing is committed twice in a row. */
+  /** Offsets known to be committed, used to skip redundant commits. */
   readonly #committed = new Map<number, number>();
   #busy = false;
-  /** What waits for the request that is under way. */
+  /** The commit that is waiting for the in-flight request. */
   #next: (() => void) | null = null;
 
   constructor(options: {
@@ -62,43 +62,43 @@ export class OffsetCommitter {
     this.#topic = options.topic;
   }
 
-  /** The assignment is another one. */
+  /** Clears the known offsets after an assignment change. */
   forget(): void {
     this.#committed.clear();
   }
 
-  /** Like {@link commit}, but waits for a request that is under way: for what must not be left out. */
-  commitNext(who: Committer, positions: ReadonlyMap<number, number>, done: (error: number | null) => void): void {
-    const commit = () => this.commit(who, positions, done);
+  /** Like {@link commit}, but waits for an in-flight request instead of skipping the commit. */
+  commitNext(committer: Committer, positions: ReadonlyMap<number, number>, done: (error: number | null) => void): void {
+    const commit = () => this.commit(committer, positions, done);
     if (this.#busy) this.#next = commit;
     else commit();
   }
 
-  /** Commits before its member leaves; tries again where nobody answers, or somebody who is not the coordinator. */
+  /** Commits before the member leaves. Retries if there is no response or the error is retriable. */
   commitLast(
-    who: Committer,
+    committer: Committer,
     positions: ReadonlyMap<number, number>,
     done: () => void,
     attempts = LAST_COMMIT_ATTEMPTS,
   ): void {
-    this.commitNext(who, positions, (error) => {
+    this.commitNext(committer, positions, (error) => {
       this.#link.noteError(error ?? errorCodes.NONE);
-      const goesOn = error === null || errorInfo(error)?.retriable === true;
-      if (!goesOn || attempts <= 1) return done();
-      const { life, retryBackoffMs } = this.#cluster;
-      life.after(retryBackoffMs, () => this.commitLast(who, positions, done, attempts - 1));
+      const canRetry = error === null || errorInfo(error)?.retriable === true;
+      if (!canRetry || attempts <= 1) return done();
+      const { lifecycle, retryBackoffMs } = this.#cluster;
+      lifecycle.after(retryBackoffMs, () => this.commitLast(committer, positions, done, attempts - 1));
     });
   }
 
   /**
-   * Commits the positions that have moved. `done` gets an error code, null where there was no answer; 0 also where there is nothing to
-   * do, or a request under way.
+   * Commits the positions that changed. `done` receives the error code, or null if there was no response. It receives 0
+   * if there is nothing to commit or a request is already in flight.
    */
-  commit(who: Committer, positions: ReadonlyMap<number, number>, done: (error: number | null) => void): void {
+  commit(committer: Committer, positions: ReadonlyMap<number, number>, done: (error: number | null) => void): void {
     const moved = [...positions].filter(([partition, offset]) => this.#committed.get(partition) !== offset);
     if (moved.length === 0 || this.#busy) return done(errorCodes.NONE);
     this.#busy = true;
-    const { memberId, generation, groupInstanceId } = who;
+    const { memberId, generation, groupInstanceId } = committer;
     const [group, topic] = [this.#group, this.#topic];
     const commits: CommitOperation[] = moved.map(([partition, offset]) =>
       this.#history.invoke(this.#cluster.id, {
@@ -111,7 +111,7 @@ export class OffsetCommitter {
         offset,
       }),
     );
-    this.#link.ask({
+    this.#link.send({
       api: offsetCommit,
       body: (version) => ({
         groupId: group,
@@ -130,9 +130,9 @@ export class OffsetCommitter {
           },
         ],
       }),
-      done: (answer) => {
+      done: (response) => {
         this.#busy = false;
-        done(this.#answered(commits, answer));
+        done(this.#onResponse(commits, response));
         const next = this.#next;
         this.#next = null;
         next?.();
@@ -140,22 +140,22 @@ export class OffsetCommitter {
     });
   }
 
-  #answered(commits: readonly CommitOperation[], answer: Answer<typeof offsetCommit>): number | null {
-    if (answer.kind !== "answered") {
-      const { sent, reason } = answer.kind === "failed" ? answer : { sent: true, reason: "no answer" };
+  #onResponse(commits: readonly CommitOperation[], response: RequestOutcome<typeof offsetCommit>): number | null {
+    if (response.kind !== "responded") {
+      const { sent, reason } = response.kind === "failed" ? response : { sent: true, reason: "no response" };
       for (const commit of commits) this.#end(commit, { definite: !sent, reason });
       return null;
     }
     let first: number = errorCodes.NONE;
     for (const commit of commits) {
-      const error = errorOf(answer.body, commit.partition);
+      const error = errorOf(response.body, commit.partition);
       if (error === errorCodes.NONE) {
         this.#history.ok(commit);
         this.#committed.set(commit.partition, commit.offset);
         continue;
       }
       this.#link.noteError(error);
-      this.#end(commit, { definite: REFUSALS.has(error), reason: errorName(error) });
+      this.#end(commit, { definite: REJECTIONS.has(error), reason: errorName(error) });
       if (first === errorCodes.NONE) first = error;
     }
     return first;

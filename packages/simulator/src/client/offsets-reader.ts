@@ -1,5 +1,5 @@
 import { ClusterClient } from "./cluster-client.ts";
-import { askCommitted } from "./committed-offsets.ts";
+import { fetchCommitted } from "./committed-offsets.ts";
 import { CoordinatorLink } from "./coordinator-link.ts";
 import type { ClientOptions, ClientProcess } from "./ports.ts";
 
@@ -7,11 +7,14 @@ export interface OffsetsReaderOptions extends ClientOptions {
   readonly group: string;
   readonly topic: string;
   readonly partitions: number;
-  /** Called once, with what the group has committed, by partition; −1 for nothing. */
+  /** Called once with the committed offsets by partition (−1 if none). */
   readonly onDone: (offsets: ReadonlyMap<number, number>) => void;
 }
 
-/** Asks once what a group has committed, until it is told: for the checks at the end of a run, when the cluster is whole. */
+/**
+ * Fetches a group's committed offsets, retrying until it succeeds. Used for the final checks, once the cluster has
+ * healed.
+ */
 export class OffsetsReader implements ClientProcess {
   readonly id: string;
   onIdle: () => void = () => {};
@@ -33,7 +36,7 @@ export class OffsetsReader implements ClientProcess {
 
   start(): void {
     this.#running = true;
-    this.#cluster.onMetadata(() => this.#ask());
+    this.#cluster.onMetadata(() => this.#fetch());
     this.#cluster.follow(this.#options.topic);
   }
 
@@ -45,24 +48,24 @@ export class OffsetsReader implements ClientProcess {
 
   kill(): void {
     this.#running = false;
-    this.#cluster.life.end();
+    this.#cluster.lifecycle.end();
   }
 
   pause(): void {
-    this.#cluster.life.pause();
+    this.#cluster.lifecycle.pause();
   }
 
   resume(): void {
-    this.#cluster.life.resume();
+    this.#cluster.lifecycle.resume();
   }
 
-  #ask(): void {
+  #fetch(): void {
     const { history, group, topic, onDone } = this.#options;
     if (this.#link.inFlightCount > 0) return;
     const partitions = Array.from({ length: this.#options.partitions }, (_, partition) => partition);
     const [cluster, link] = [this.#cluster, this.#link];
-    askCommitted({ cluster, link, history, group, topic, partitions, generation: null }, (offsets) => {
-      if (offsets === null) return void cluster.life.after(cluster.retryBackoffMs, () => this.#ask());
+    fetchCommitted({ cluster, link, history, group, topic, partitions, generation: null }, (offsets) => {
+      if (offsets === null) return void cluster.lifecycle.after(cluster.retryBackoffMs, () => this.#fetch());
       this.stop();
       onDone(offsets);
     });

@@ -1,14 +1,14 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { History } from "../history/history.ts";
 import type { SendOperation } from "../history/operation.ts";
-import { errorName, isRefusal, isRetriable } from "./produce-errors.ts";
+import { errorName, isRejection, isRetriable } from "./produce-errors.ts";
 import { ProducerBatch } from "./producer-batch.ts";
 import type { ProducerIdentities, ProducerIdentity } from "./producer-identity.ts";
 
 export interface PartitionQueueOptions {
   readonly partition: number;
   readonly history: History;
-  /** Null where the producer is not idempotent. */
+  /** Null if the producer is not idempotent. */
   readonly identities: ProducerIdentities | null;
   readonly inFlightMax: number;
   readonly batchRecords: number;
@@ -18,28 +18,30 @@ export interface PartitionQueueOptions {
   readonly retryBackoffMs: number;
 }
 
-/** What came back for a batch: an error code and where it was written, or null where no answer came. */
+/** The broker's result for a batch: an error code and the base offset. */
 export interface ProduceResult {
   readonly errorCode: number;
   readonly baseOffset: number;
 }
 
 const SEQUENCE_MODULUS = 2 ** 31;
-/** Brokers recognise a batch that was sent again among the last so many of its producer. */
+/** Brokers detect duplicates among this many recent batches of a producer. */
 const BATCHES_REMEMBERED = 5;
 
 /**
- * The batches of one partition, in order, with their sequences.
+ * The ordered queue of one partition's batches, with their sequence numbers.
  *
  * Invariants:
- * - A batch is never overtaken by one behind it that has not been handed out yet.
- * - A batch goes out again only when those before it are answered, or together with them: as Kafka's clients do, and as ADR 12 needs it.
- * - A batch keeps identity and sequence as long as an attempt of it may have been written: so however often it is sent it is in the
- *   log once. Under a new identity go only batches that are certainly not in the log; whatever is uncertain then is
- *   told to be so and not sent again. Kafka's own producer is laxer there, and may write twice.
- * - No more batches follow one whose end is not known than brokers remember, so that they still recognise it.
- * - When sequences cannot go on (a batch was given up between others, or the broker says that one is missing), nothing
- *   is sent until all that is under way is answered; then a new epoch begins at 0 (KIP-360).
+ * - A batch is never overtaken by a later batch that has not been sent yet.
+ * - A batch is resent only after the earlier batches have responses, or together with them. Kafka's clients do the
+ *   same, and ADR 12 requires it.
+ * - A batch keeps its identity and sequence while any attempt may have been written, so it appears in the log at most
+ *   once. Only batches that are certainly not in the log are resent under a new identity; uncertain ones are recorded
+ *   as such and dropped. Kafka's producer is less strict and may write duplicates.
+ * - A batch with an unknown outcome is followed by no more batches than brokers remember, so they can still deduplicate
+ *   it.
+ * - After a sequence gap (a batch was abandoned, or the broker reports a missing one), nothing is sent until all
+ *   in-flight requests complete. A new epoch then starts at sequence 0 (KIP-360).
  */
 export class PartitionQueue {
   readonly partition: number;
@@ -57,7 +59,7 @@ export class PartitionQueue {
     this.#options = options;
   }
 
-  /** Records whose outcome is not told yet. */
+  /** Number of records whose outcome has not been recorded yet. */
   get recordCount(): number {
     return this.#batches.reduce((count, batch) => count + batch.sends.length, 0);
   }
@@ -66,7 +68,7 @@ export class PartitionQueue {
     return this.#batches.length === 0 && this.#inFlightCount === 0;
   }
 
-  /** There is a batch that is not under way. */
+  /** Whether any batch is not in flight. */
   get hasWaiting(): boolean {
     return this.#batches.some((batch) => !batch.inFlight);
   }
@@ -86,7 +88,7 @@ export class PartitionQueue {
     return batch;
   }
 
-  /** The batch to send now, if there is one. */
+  /** Returns the batch to send now, if any. */
   next(nowMs: number): ProducerBatch | null {
     if (this.#gap && !this.#closeGap()) return null;
     if (this.#inFlightCount >= this.#options.inFlightMax) return null;
@@ -94,11 +96,11 @@ export class PartitionQueue {
     if (batch === undefined || batch.retryAtMs > nowMs) return null;
     if (!batch.full && batch.createdAtMs + this.#options.lingerMs > nowMs) return null;
     if (this.#options.identities === null) return batch;
-    if (batch.identity !== null) return this.#hasEarlierUnderWay(batch, nowMs) ? null : batch;
+    if (batch.identity !== null) return this.#hasEarlierInFlight(batch, nowMs) ? null : batch;
     return this.#hasIdentity() && this.#isRemembered() ? batch : null;
   }
 
-  /** The batch that {@link next} gave goes out. */
+  /** Marks the batch returned by {@link next} as in flight. */
   sent(batch: ProducerBatch, nowMs: number): void {
     batch.inFlight = true;
     batch.sentAtMs = nowMs;
@@ -111,37 +113,37 @@ export class PartitionQueue {
     this.#nextSequence = (this.#nextSequence + batch.sends.length) % SEQUENCE_MODULUS;
   }
 
-  /** An attempt did not go out after all, or (`sent`) nothing is known of it. */
+  /** Handles an attempt without a response. If `sent` is true, its outcome is unknown. */
   failed(batch: ProducerBatch, options: { sent: boolean; nowMs: number }): void {
     this.#ended(batch);
     if (options.sent) batch.uncertain = true;
     this.#retry(batch, options.nowMs);
   }
 
-  /** An attempt was answered. */
-  answered(batch: ProducerBatch, { errorCode, baseOffset }: ProduceResult, nowMs: number): void {
+  /** Handles the response to an attempt. */
+  onResponse(batch: ProducerBatch, { errorCode, baseOffset }: ProduceResult, nowMs: number): void {
     this.#ended(batch);
     if (batch.settled) return;
-    // DUPLICATE_SEQUENCE_NUMBER: it is in the log, but the broker does not remember where.
+    // DUPLICATE_SEQUENCE_NUMBER means that the batch is in the log, but the broker no longer knows its offset.
     if (errorCode === errorCodes.NONE || errorCode === errorCodes.DUPLICATE_SEQUENCE_NUMBER) {
       return this.#acked(batch, baseOffset);
     }
-    if (!isRefusal(errorCode)) batch.uncertain = true;
+    if (!isRejection(errorCode)) batch.uncertain = true;
     if (batch.identity !== null && this.#breaksSequence(batch, errorCode)) this.#gap = true;
-    const goesOn = this.#gap || errorCode === errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER || isRetriable(errorCode);
-    if (goesOn) this.#retry(batch, nowMs);
+    const canRetry = this.#gap || errorCode === errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER || isRetriable(errorCode);
+    if (canRetry) this.#retry(batch, nowMs);
     else this.#giveUp(batch, errorName(errorCode));
   }
 
-  /** Gives up what has waited for too long. */
+  /** Abandons batches that exceeded the delivery timeout. */
   expire(nowMs: number): void {
     for (let first = this.#batches[0]; first !== undefined; first = this.#batches[0]) {
       if (first.createdAtMs + this.#options.deliveryTimeoutMs > nowMs) return;
-      this.#giveUp(first, "not delivered in time");
+      this.#giveUp(first, "delivery timed out");
     }
   }
 
-  /** The producer dies: tells what is known. */
+  /** Records the known outcome of all batches when the producer is killed. */
   abandon(): void {
     for (const batch of [...this.#batches]) this.#giveUp(batch, "the producer died");
   }
@@ -184,17 +186,20 @@ export class PartitionQueue {
     this.#batches.splice(this.#batches.indexOf(batch), 1);
   }
 
-  /** OUT_OF_ORDER_SEQUENCE_NUMBER for the very next sequence: nothing that is under way could come before it. */
+  /**
+   * Returns whether the error proves a gap. OUT_OF_ORDER_SEQUENCE_NUMBER does so only for the next expected sequence,
+   * because no in-flight batch can precede that one.
+   */
   #breaksSequence(batch: ProducerBatch, errorCode: number): boolean {
     if (errorCode === errorCodes.INVALID_PRODUCER_EPOCH || errorCode === errorCodes.UNKNOWN_PRODUCER_ID) return true;
     return errorCode === errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER && batch.baseSequence === this.#lastAckedSequence + 1;
   }
 
-  /** Starts over under a new identity, when nothing is under way. */
+  /** Starts over with a new identity once nothing is in flight. */
   #closeGap(): boolean {
     if (this.#inFlightCount > 0) return false;
     for (const batch of [...this.#batches]) {
-      if (batch.uncertain) this.#giveUp(batch, "its sequence cannot follow any more");
+      if (batch.uncertain) this.#giveUp(batch, "its sequence can no longer be continued");
       batch.identity = null;
       batch.baseSequence = -1;
     }
@@ -204,19 +209,19 @@ export class PartitionQueue {
     return true;
   }
 
-  /** Whether one before it is under way still, from an earlier time: maybe to another leader. */
-  #hasEarlierUnderWay(batch: ProducerBatch, nowMs: number): boolean {
+  /** Returns whether a preceding batch is still in flight from an earlier send, possibly to another leader. */
+  #hasEarlierInFlight(batch: ProducerBatch, nowMs: number): boolean {
     const before = this.#batches.slice(0, this.#batches.indexOf(batch));
     return before.some(({ inFlight, sentAtMs }) => inFlight && sentAtMs < nowMs);
   }
 
-  /** Whether one more batch leaves the brokers knowing the oldest that may have to be sent again. */
+  /** Returns whether brokers would still remember the oldest pending batch after one more is sent. */
   #isRemembered(): boolean {
     const oldest = this.#batches[0]!;
     return oldest.identity === null || this.#nextOrdinal - oldest.ordinal < BATCHES_REMEMBERED;
   }
 
-  /** Takes over the producer's identity; not while there are batches of an older one. */
+  /** Adopts the producer's current identity, unless batches with an older identity remain. */
   #hasIdentity(): boolean {
     const current = this.#options.identities!.current();
     if (current === null) return false;

@@ -1,9 +1,9 @@
-/** What a simulated client needs of its surroundings. */
+/** The interfaces through which a simulated client uses its environment. */
 import type { PeerAddress, Sockets } from "@chronik/transport-tcp";
 import type { SeededRandom } from "@chronik/wal/testing";
 import type { History } from "../history/history.ts";
 
-/** Simulated time, as the world's event queue has it. */
+/** Simulated time, as provided by the event queue. */
 export interface ClientTime {
   /** Milliseconds since the start of the run. */
   readonly nowMs: number;
@@ -11,54 +11,54 @@ export interface ClientTime {
   after(delayMs: number, callback: () => void): { cancel(): void };
 }
 
-/** Where a broker is, or is said to be. */
+/** A broker's actual or advertised address. */
 export type Endpoint = PeerAddress;
 
-/** The half of the sockets that dials. */
+/** The connecting side of the sockets port. */
 export type Dialer = Pick<Sockets, "connect">;
 
-/** The newest version that a client uses of an API, by the API's name, where it is not the newest that both sides have. */
+/** Highest version to use, by API name. Other APIs use the newest version that both sides support. */
 export type VersionCaps = Readonly<Record<string, number>>;
 
-/** What every kind of client is made with. Times are milliseconds of simulated time. */
+/** Options common to all clients. Times are in simulated milliseconds. */
 export interface ClientOptions {
-  /** Its name in the history, and its client id. No two clients of a run have the same. */
+  /** The client id and the name in the history. Must be unique within a run. */
   readonly id: string;
   readonly queue: ClientTime;
   readonly random: SeededRandom;
   readonly sockets: Dialer;
   readonly history: History;
-  /** Where to ask first; at least one. */
+  /** Bootstrap servers; at least one. */
   readonly bootstrap: readonly Endpoint[];
-  /** Default: the newest that both sides have. */
+  /** Default: the newest versions that both sides support. */
   readonly versionMax?: VersionCaps;
-  /** From sending a request to giving its connection up. Default 2000. */
+  /** Time to wait for a response before closing the connection. Default 2000. */
   readonly requestTimeoutMs?: number;
-  /** From dialling to a connection that has agreed on versions. Default 1000. */
+  /** Time allowed for connecting and negotiating versions. Default 1000. */
   readonly connectTimeoutMs?: number;
-  /** Before what failed is tried again. Default 50. */
+  /** Delay before a retry. Default 50. */
   readonly retryBackoffMs?: number;
-  /** Before the first and, doubling, any later redial of a node. Default 50 and 1000. */
+  /** Initial and maximum delay of the exponential reconnect backoff. Defaults: 50 and 1000. */
   readonly reconnectBackoffMs?: number;
   readonly reconnectBackoffMsMax?: number;
-  /** Metadata is asked for again after so long, whatever happens. Default 10,000. */
+  /** Metadata is refreshed at least this often. Default 10,000. */
   readonly metadataMaxAgeMs?: number;
   /** Called with the producer id of every successful InitProducerId response. */
   readonly onProducerId?: (producerId: number, transactionalId: string | null) => void;
 }
 
-/** A client of any kind, as its runner drives it. */
+/** The interface through which the runner controls a client. */
 export interface ClientProcess {
   readonly id: string;
   start(): void;
-  /** Begins nothing new, and ends in good order what is under way; `idle` when that is done. */
+  /** Starts no new operations and completes those in flight. The client is then `idle`. */
   stop(): void;
-  /** SIGKILL: what is under way stays indefinite. */
+  /** SIGKILL. The outcome of in-flight operations remains unknown. */
   kill(): void;
   /** SIGSTOP and SIGCONT. */
   pause(): void;
   resume(): void;
-  /** Nothing is under way, and nothing waits. */
+  /** Whether no operation is in flight or queued. */
   readonly idle: boolean;
   /** Called whenever it becomes idle. */
   onIdle: () => void;

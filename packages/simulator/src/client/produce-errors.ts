@@ -1,10 +1,11 @@
 import { errorCodes, errorInfo } from "@chronik/kafka-protocol";
 
 /**
- * The errors after which it is certain that this attempt has written nothing. Any other leaves it open: a leader that is deposed
- * while a batch waits for its followers answers NOT_LEADER_OR_FOLLOWER although it has the batch, which may be committed yet.
+ * Errors that guarantee that the attempt wrote nothing. Any other error leaves the outcome open. For example, a leader
+ * that is deposed while a batch awaits replication returns NOT_LEADER_OR_FOLLOWER, but the batch may still be
+ * committed.
  */
-const REFUSALS: ReadonlySet<number> = new Set([
+const REJECTIONS: ReadonlySet<number> = new Set([
   errorCodes.CORRUPT_MESSAGE,
   errorCodes.MESSAGE_TOO_LARGE,
   errorCodes.INVALID_TOPIC_EXCEPTION,
@@ -23,12 +24,12 @@ const REFUSALS: ReadonlySet<number> = new Set([
   errorCodes.INVALID_RECORD,
 ]);
 
-/** Whether an attempt that was answered so has certainly written nothing. */
-export function isRefusal(error: number): boolean {
-  return REFUSALS.has(error);
+/** Returns whether the error guarantees that the attempt wrote nothing. */
+export function isRejection(error: number): boolean {
+  return REJECTIONS.has(error);
 }
 
-/** Whether a producer tries again after it. */
+/** Returns whether a producer retries after the error. */
 export function isRetriable(error: number): boolean {
   return errorInfo(error)?.retriable === true;
 }

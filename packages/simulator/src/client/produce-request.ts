@@ -4,9 +4,9 @@ import type { Acks } from "../history/operation.ts";
 import type { ClusterClient } from "./cluster-client.ts";
 import type { ProducerBatch } from "./producer-batch.ts";
 
-/** What came back for a batch: an answer, or none. `sent`: it may have been written all the same. */
+/** The outcome of one attempt. If it failed and `sent` is true, the batch may still have been written. */
 export type BatchOutcome =
-  | { readonly kind: "answered"; readonly errorCode: number; readonly baseOffset: number }
+  | { readonly kind: "responded"; readonly errorCode: number; readonly baseOffset: number }
   | { readonly kind: "failed"; readonly sent: boolean };
 
 export interface ProduceRequest {
@@ -14,22 +14,22 @@ export interface ProduceRequest {
   readonly history: History;
   readonly topic: string;
   readonly node: number;
-  /** At most one of each partition. */
+  /** At most one per partition. */
   readonly batches: readonly ProducerBatch[];
   readonly acks: Acks;
   /** How long the broker may wait for the followers. */
   readonly timeoutMs: number;
-  /** Of the records. */
+  /** Timestamp of the records. */
   readonly timestamp: number;
   readonly transactionalId?: string;
 }
 
-/** Sends batches to the leader of their partitions. `done` gets what became of each, in their order. */
+/** Sends batches to their leader. `done` receives one outcome per batch, in order. */
 export function sendBatches(request: ProduceRequest, done: (outcomes: readonly BatchOutcome[]) => void): void {
   const { cluster, topic, node, batches, acks, timeoutMs, timestamp, transactionalId } = request;
   cluster.send(node, {
     api: produce,
-    answered: acks !== 0,
+    expectsResponse: acks !== 0,
     body: () => ({
       ...(transactionalId !== undefined && { transactionalId }),
       acks,
@@ -42,18 +42,18 @@ export function sendBatches(request: ProduceRequest, done: (outcomes: readonly B
         },
       ],
     }),
-    done: (answer) => {
+    done: (reply) => {
       const outcomes = batches.map(({ partition }): BatchOutcome => {
-        if (answer.kind === "posted") return { kind: "answered", errorCode: errorCodes.NONE, baseOffset: -1 };
-        if (answer.kind === "failed") return { kind: "failed", sent: answer.sent };
-        return outcomeIn(answer.body, partition, request);
+        if (reply.kind === "posted") return { kind: "responded", errorCode: errorCodes.NONE, baseOffset: -1 };
+        if (reply.kind === "failed") return { kind: "failed", sent: reply.sent };
+        return outcomeIn(reply.body, partition, request);
       });
       done(outcomes);
     },
   });
 }
 
-/** The partition's part of the response. Takes note of a new leader that it names. */
+/** Extracts the partition's result from the response and applies any leader hint. */
 function outcomeIn(
   response: ResponseOf<typeof produce>,
   partition: number,
@@ -61,11 +61,11 @@ function outcomeIn(
 ): BatchOutcome {
   const result = response.responses[0]?.partitionResponses.find(({ index }) => index === partition);
   if (result === undefined) {
-    history.report(cluster.id, "incomplete-response", `Produce to ${topic}-${partition} was answered without it`);
+    history.report(cluster.id, "incomplete-response", `the Produce response is missing ${topic}-${partition}`);
     return { kind: "failed", sent: true };
   }
   for (const { nodeId, host, port } of response.nodeEndpoints) cluster.metadata.addBroker(nodeId, { host, port });
   const { leaderId: nodeId, leaderEpoch: epoch } = result.currentLeader;
   if (nodeId >= 0) cluster.metadata.hint(topic, partition, { nodeId, epoch });
-  return { kind: "answered", errorCode: result.errorCode, baseOffset: result.baseOffset };
+  return { kind: "responded", errorCode: result.errorCode, baseOffset: result.baseOffset };
 }

@@ -11,18 +11,18 @@ export class ProducerBatch {
   readonly #recordsMax: number;
   readonly #valueBytes: number;
   readonly #transactional: boolean;
-  /** Who sends it, and the sequence of its first record: from its first attempt on, where the producer is idempotent. */
+  /** Producer identity and first sequence number. Set at the first attempt if the producer is idempotent. */
   identity: ProducerIdentity | null = null;
   baseSequence = -1;
-  /** Counts the batches of its partition and identity. */
+  /** Index among the batches with the same partition and identity. */
   ordinal = -1;
-  /** Handed out to be sent; no answer yet. */
+  /** Whether it was sent and has no response yet. */
   inFlight = false;
-  /** When its last attempt was handed out. */
+  /** When the last attempt was sent. */
   sentAtMs = 0;
-  /** An attempt that has ended may have written it, or may still. */
+  /** Whether an earlier attempt may have written it, or may still write it. */
   uncertain = false;
-  /** Its outcome is told; an answer that comes yet changes nothing. */
+  /** Whether its outcome has been recorded. Later responses are ignored. */
   settled = false;
   retryAtMs = 0;
   expiry: { cancel(): void } | null = null;
@@ -46,7 +46,7 @@ export class ProducerBatch {
     return this.sends.length >= this.#recordsMax;
   }
 
-  /** The bytes for one attempt: made anew each time, since the receiver may write into them. */
+  /** Encodes a fresh copy for each attempt, because the receiver may modify the bytes. */
   encode(timestamp: number): Uint8Array {
     const records = this.sends.map(({ key, value }) => ({
       timestamp,

@@ -1,25 +1,28 @@
 import { errorCodes, initProducerId } from "@chronik/kafka-protocol";
 import type { ClusterClient } from "./cluster-client.ts";
 
-/** Who an idempotent producer is to the brokers. Compared by reference. */
+/** The id and epoch of an idempotent producer. Compared by reference. */
 export interface ProducerIdentity {
   readonly producerId: number;
   readonly producerEpoch: number;
 }
 
-/** How a new epoch begins: `local`, the producer counts up itself, as Kafka's own does; `broker`, it asks for one (KIP-360). */
+/**
+ * How the epoch is bumped: by the producer itself, as in Kafka's producer (`local`), or by InitProducerId (`broker`,
+ * KIP-360).
+ */
 export type EpochBump = "local" | "broker";
 
 const EPOCH_MAX = 32_767;
 
-/** The producer's present identity, asked for when it is first needed and whenever it is given up. */
+/** Holds the producer's current identity, and obtains a new one on first use and after it is abandoned. */
 export class ProducerIdentities {
   readonly #cluster: ClusterClient;
   readonly #bump: EpochBump;
   readonly #onIdentity: () => void;
   #current: ProducerIdentity | null = null;
   #last: ProducerIdentity | null = null;
-  #asking = false;
+  #requesting = false;
 
   constructor(options: { cluster: ClusterClient; bump: EpochBump; onIdentity: () => void }) {
     this.#cluster = options.cluster;
@@ -27,24 +30,24 @@ export class ProducerIdentities {
     this.#onIdentity = options.onIdentity;
   }
 
-  /** Null while it is not known: `onIdentity` follows. */
+  /** Returns null while the identity is being fetched. `onIdentity` is called when it arrives. */
   current(): ProducerIdentity | null {
-    if (this.#current === null) this.#ask();
+    if (this.#current === null) this.#requestIdentity();
     return this.#current;
   }
 
-  /** Gives an identity up, where that has not been done already. */
+  /** Abandons the identity if it is still the current one. */
   giveUp(identity: ProducerIdentity): void {
     if (identity !== this.#current) return;
     this.#last = identity;
     const { producerId, producerEpoch } = identity;
-    const countsUp = this.#bump === "local" && producerEpoch < EPOCH_MAX;
-    this.#current = countsUp ? { producerId, producerEpoch: producerEpoch + 1 } : null;
+    const bumpsLocally = this.#bump === "local" && producerEpoch < EPOCH_MAX;
+    this.#current = bumpsLocally ? { producerId, producerEpoch: producerEpoch + 1 } : null;
   }
 
-  #ask(): void {
-    if (this.#asking) return;
-    this.#asking = true;
+  #requestIdentity(): void {
+    if (this.#requesting) return;
+    this.#requesting = true;
     const { producerId, producerEpoch } = this.#last ?? { producerId: -1, producerEpoch: -1 };
     this.#cluster.sendAny({
       api: initProducerId,
@@ -53,14 +56,14 @@ export class ProducerIdentities {
         transactionTimeoutMs: 60_000,
         ...(version >= 3 && { producerId, producerEpoch }),
       }),
-      done: (answer) => {
-        this.#asking = false;
-        if (answer.kind === "answered" && answer.body.errorCode === errorCodes.NONE) {
-          this.#cluster.receivedProducerId(answer.body.producerId, null);
-          this.#current = { producerId: answer.body.producerId, producerEpoch: answer.body.producerEpoch };
+      done: (response) => {
+        this.#requesting = false;
+        if (response.kind === "responded" && response.body.errorCode === errorCodes.NONE) {
+          this.#cluster.receivedProducerId(response.body.producerId, null);
+          this.#current = { producerId: response.body.producerId, producerEpoch: response.body.producerEpoch };
           this.#onIdentity();
         } else {
-          this.#cluster.life.after(this.#cluster.retryBackoffMs, () => this.#ask());
+          this.#cluster.lifecycle.after(this.#cluster.retryBackoffMs, () => this.#requestIdentity());
         }
       },
     });

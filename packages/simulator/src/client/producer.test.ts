@@ -13,7 +13,7 @@ import { type Incoming, ScriptedBrokers } from "./testing/scripted-brokers.ts";
 
 type ProduceIn = Incoming<typeof produce>;
 
-/** What one Produce carries: per partition its records and what its header says of the producer. */
+/** Returns the records and producer header fields of a Produce request, by partition. */
 function batchesOf({ body }: { body: RequestOf<typeof produce> }) {
   return body.topicData[0]!.partitionData.map(({ index, records }) => {
     const result = readBatchHeader(records!);
@@ -24,7 +24,7 @@ function batchesOf({ body }: { body: RequestOf<typeof produce> }) {
   });
 }
 
-function answer(incoming: ProduceIn, errorCode: number, baseOffset = -1): void {
+function respondWith(incoming: ProduceIn, errorCode: number, baseOffset = -1): void {
   const partitionResponses = batchesOf(incoming).map(({ index }) => ({ index, errorCode, baseOffset }));
   incoming.respond({ responses: [{ name: "t", topicId: incoming.body.topicData[0]!.topicId, partitionResponses }] });
 }
@@ -54,23 +54,23 @@ function producing(options: Partial<ProducerOptions> = {}) {
   return { brokers, queue: brokers.queue, producer, produced, outcomes };
 }
 
-describe("a producer", () => {
-  it("gathers records into batches, up to so many or for so long", () => {
+describe("Producer", () => {
+  it("batches records up to the size limit or the linger time", () => {
     const { queue, producer, produced, outcomes } = producing({ batchRecords: 3, lingerMs: 20 });
     for (let i = 0; i < 4; i++) producer.send(0);
     queue.runFor(10);
     expect(produced.map((one) => batchesOf(one)[0]!.values)).toEqual([["p-0", "p-1", "p-2"]]);
     queue.runFor(20);
     expect(produced.map((one) => batchesOf(one)[0]!.values)[1]).toEqual(["p-3"]);
-    answer(produced[0]!, 0, 10);
-    answer(produced[1]!, 0, 13);
+    respondWith(produced[0]!, 0, 10);
+    respondWith(produced[1]!, 0, 13);
     queue.runFor(10);
     expect(outcomes()).toEqual([10, 11, 12, 13]);
   });
 
-  it("sends the batches of several partitions of one leader together", () => {
+  it("combines batches for the same leader into one request", () => {
     const { brokers, queue, producer, produced } = producing({ partitions: 4 });
-    // The first one is sent as soon as it is there, and takes the only place.
+    // The first batch is sent immediately and takes the only in-flight slot.
     const busy = new Producer({ ...brokers.options("q"), topic: "t", partitions: 4, inFlightMax: 1 });
     producer.kill();
     busy.start();
@@ -80,14 +80,14 @@ describe("a producer", () => {
     busy.send(3);
     busy.send(1);
     queue.runFor(10);
-    answer(produced.find(({ node }) => node === 1)!, 0, 0);
+    respondWith(produced.find(({ node }) => node === 1)!, 0, 0);
     queue.runFor(10);
     const first = produced.filter(({ node }) => node === 1).map((one) => batchesOf(one).map(({ index }) => index));
     expect(first).toEqual([[0], [0, 3]]);
     expect(produced.filter(({ node }) => node === 2)).toHaveLength(1);
   });
 
-  it("goes to the new leader that an error names", () => {
+  it("follows the leader hint in an error response", () => {
     const { brokers, queue, producer, produced, outcomes } = producing();
     producer.send(0);
     queue.runFor(10);
@@ -100,34 +100,34 @@ describe("a producer", () => {
     });
     queue.runFor(50);
     expect(produced.map(({ node }) => node)).toEqual([1, 2]);
-    answer(produced[1]!, 0, 5);
+    respondWith(produced[1]!, 0, 5);
     queue.runFor(10);
     expect(outcomes()).toEqual([5]);
     expect(brokers.history.of("send")[0]!.attempts).toBe(2);
   });
 
-  it("tells a record failed that was refused, and indefinite where an attempt may have been written", () => {
+  it("records a rejected record as failed, and as indefinite if an attempt may have been written", () => {
     const { brokers, queue, producer, produced, outcomes } = producing();
     producer.send(0);
     queue.runFor(10);
-    answer(produced.at(-1)!, errorCodes.MESSAGE_TOO_LARGE);
+    respondWith(produced.at(-1)!, errorCodes.MESSAGE_TOO_LARGE);
     queue.runFor(10);
     producer.send(0);
     queue.runFor(10);
-    answer(produced.at(-1)!, errorCodes.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
+    respondWith(produced.at(-1)!, errorCodes.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
     queue.runFor(30);
-    answer(produced.at(-1)!, errorCodes.MESSAGE_TOO_LARGE);
+    respondWith(produced.at(-1)!, errorCodes.MESSAGE_TOO_LARGE);
     queue.runFor(10);
     expect(outcomes()).toEqual(["fail", "info"]);
     expect(brokers.history.of("send").map(({ error }) => error)).toEqual(["MESSAGE_TOO_LARGE", "MESSAGE_TOO_LARGE"]);
   });
 
-  it("gives up in its time: failed where nothing was ever sent, indefinite where something was", () => {
-    const unheard = producing();
-    unheard.producer.send(0);
-    unheard.queue.runFor(1100);
-    expect(unheard.outcomes()).toEqual(["info"]);
-    expect(unheard.produced.length).toBeGreaterThan(1);
+  it("on delivery timeout, records unsent records as failed and sent ones as indefinite", () => {
+    const unacknowledged = producing();
+    unacknowledged.producer.send(0);
+    unacknowledged.queue.runFor(1100);
+    expect(unacknowledged.outcomes()).toEqual(["info"]);
+    expect(unacknowledged.produced.length).toBeGreaterThan(1);
     const unsent = producing();
     for (const node of [1, 2, 3]) unsent.brokers.down.add(node);
     unsent.producer.send(0);
@@ -136,20 +136,20 @@ describe("a producer", () => {
     expect(unsent.produced).toEqual([]);
   });
 
-  it("keeps the order when earlier batches have to be sent again", () => {
+  it("preserves order when earlier batches are retried", () => {
     const { queue, producer, produced } = producing({ inFlightMax: 1 });
     for (let i = 0; i < 3; i++) producer.send(0);
     queue.runFor(10);
-    answer(produced[0]!, errorCodes.NOT_ENOUGH_REPLICAS);
+    respondWith(produced[0]!, errorCodes.NOT_ENOUGH_REPLICAS);
     queue.runFor(50);
-    answer(produced[1]!, 0, 0);
+    respondWith(produced[1]!, 0, 0);
     queue.runFor(50);
-    answer(produced[2]!, 0, 1);
+    respondWith(produced[2]!, 0, 1);
     queue.runFor(50);
     expect(produced.map((one) => batchesOf(one)[0]!.values[0])).toEqual(["p-0", "p-0", "p-1", "p-2"]);
   });
 
-  it("awaits no answer with acks=0", () => {
+  it("expects no response with acks=0", () => {
     const { queue, producer, produced, outcomes } = producing({ acks: 0 });
     producer.send(0);
     queue.runFor(10);
@@ -157,7 +157,7 @@ describe("a producer", () => {
     expect(produced).toHaveLength(1);
   });
 
-  it("is idle when everything is told, and says so once", () => {
+  it("becomes idle once all outcomes are recorded, and reports it once", () => {
     const { queue, producer, produced } = producing();
     let idle = 0;
     producer.onIdle = () => {
@@ -167,12 +167,12 @@ describe("a producer", () => {
     queue.runFor(10);
     producer.stop();
     expect(producer.idle).toBe(false);
-    answer(produced[0]!, 0, 0);
+    respondWith(produced[0]!, 0, 0);
     queue.runFor(500);
     expect([producer.idle, idle, producer.pendingCount]).toEqual([true, 1, 0]);
   });
 
-  it("leaves what it has not been told indefinite when it is killed, and failed what it never sent", () => {
+  it("when killed, records in-flight records as indefinite and unsent ones as failed", () => {
     const { queue, producer, outcomes } = producing({ inFlightMax: 1 });
     producer.send(0);
     queue.runFor(10);
@@ -182,7 +182,7 @@ describe("a producer", () => {
     expect(producer.idle).toBe(true);
   });
 
-  it("makes records by itself, at its rate, unless too many wait", () => {
+  it("generates records at its rate unless too many are pending", () => {
     const { queue, outcomes, producer } = producing({
       ratePerS: 100,
       pendingRecordsMax: 20,
@@ -194,7 +194,7 @@ describe("a producer", () => {
     expect(producer.pendingCount).toBe(20);
   });
 
-  it("reports an answer that lacks a partition, and treats it as none", () => {
+  it("reports a response that lacks a partition and treats it as lost", () => {
     const { brokers, queue, producer, produced } = producing();
     producer.send(0);
     queue.runFor(10);
@@ -211,7 +211,7 @@ describe("an idempotent producer", () => {
       .map((one) => batchesOf(one)[0]!)
       .map((batch) => [batch.producerId, batch.producerEpoch, batch.baseSequence]);
 
-  it("numbers its records, and sends a batch again under the same numbers", () => {
+  it("assigns sequence numbers and reuses them on retry", () => {
     const { queue, producer, produced } = producing({ idempotent: true, batchRecords: 2 });
     for (let i = 0; i < 4; i++) producer.send(0);
     queue.runFor(50);
@@ -219,25 +219,25 @@ describe("an idempotent producer", () => {
       [100, 0, 0],
       [100, 0, 2],
     ]);
-    answer(produced[0]!, errorCodes.NOT_LEADER_OR_FOLLOWER);
+    respondWith(produced[0]!, errorCodes.NOT_LEADER_OR_FOLLOWER);
     queue.runFor(50);
     expect(sequences(produced).at(-1)).toEqual([100, 0, 0]);
   });
 
-  it("sends again what is out of order because of what comes before it", () => {
+  it("retries a batch that is out of order because of an earlier batch", () => {
     const { queue, producer, produced, outcomes } = producing({ idempotent: true });
     producer.send(0);
     producer.send(0);
     queue.runFor(50);
-    answer(produced[0]!, errorCodes.NOT_ENOUGH_REPLICAS);
-    answer(produced[1]!, errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER);
+    respondWith(produced[0]!, errorCodes.NOT_ENOUGH_REPLICAS);
+    respondWith(produced[1]!, errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER);
     queue.runFor(50);
     expect(sequences(produced).slice(2)).toEqual([
       [100, 0, 0],
       [100, 0, 1],
     ]);
-    answer(produced[2]!, 0, 0);
-    answer(produced[3]!, 0, 1);
+    respondWith(produced[2]!, 0, 0);
+    respondWith(produced[3]!, 0, 1);
     queue.runFor(10);
     expect(outcomes()).toEqual([0, 1]);
   });
@@ -246,20 +246,20 @@ describe("an idempotent producer", () => {
     ["local", [100, 1, 0]],
     ["broker", [101, 0, 0]],
   ] as const)(
-    "begins a new epoch (%s) when its next number is refused, with what is certainly not written",
+    "bumps the epoch (%s) when its next sequence is rejected, and resends only unwritten batches",
     (epochBump, identity) => {
       const { queue, producer, produced, outcomes } = producing({ idempotent: true, epochBump });
       producer.send(0);
       queue.runFor(50);
-      answer(produced[0]!, 0, 0);
+      respondWith(produced[0]!, 0, 0);
       queue.runFor(10);
       producer.send(0);
       producer.send(0);
       queue.runFor(10);
-      answer(produced[1]!, errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER);
+      respondWith(produced[1]!, errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER);
       queue.runFor(30);
       expect(produced).toHaveLength(3);
-      answer(produced[2]!, errorCodes.REQUEST_TIMED_OUT);
+      respondWith(produced[2]!, errorCodes.REQUEST_TIMED_OUT);
       queue.runFor(50);
       expect(outcomes()).toEqual([0, "open", "info"]);
       expect(sequences(produced).at(-1)).toEqual(identity);
@@ -267,7 +267,7 @@ describe("an idempotent producer", () => {
     },
   );
 
-  it("begins a new epoch after giving up a batch, and not before all answers are there", () => {
+  it("bumps the epoch after abandoning a batch, but only once all responses have arrived", () => {
     const { queue, producer, produced, outcomes } = producing({
       idempotent: true,
       inFlightMax: 1,
@@ -288,7 +288,7 @@ describe("an idempotent producer", () => {
     ]);
   });
 
-  it("lets no more than four batches overtake one whose answer is missing", () => {
+  it("lets at most four batches overtake one whose response is missing", () => {
     const options = { idempotent: true, requestTimeoutMs: 500, metadataMaxAgeMs: 50, deliveryTimeoutMs: 5000 };
     const { brokers, queue, producer, produced, outcomes } = producing(options);
     producer.send(0);
@@ -298,12 +298,12 @@ describe("an idempotent producer", () => {
     for (let i = 0; i < 6; i++) producer.send(0);
     queue.runFor(20);
     const atNext = () => produced.filter(({ node }) => node === 2);
-    for (const [at, one] of atNext().entries()) answer(one, 0, 1 + at);
+    for (const [at, one] of atNext().entries()) respondWith(one, 0, 1 + at);
     queue.runFor(20);
     expect(sequences(atNext()).map(([, , sequence]) => sequence)).toEqual([1, 2, 3, 4]);
     queue.runFor(600);
     expect(sequences(atNext()).at(-1)).toEqual([100, 0, 0]);
-    answer(atNext().at(-1)!, 0, 0);
+    respondWith(atNext().at(-1)!, 0, 0);
     queue.runFor(20);
     expect(outcomes().slice(0, 5)).toEqual([0, 1, 2, 3, 4]);
     expect(
@@ -313,7 +313,7 @@ describe("an idempotent producer", () => {
     ).toEqual([5, 6]);
   });
 
-  it("sends no batch again while one before it is under way to another leader", () => {
+  it("does not retry a batch while an earlier one is in flight to another leader", () => {
     const options = { idempotent: true, requestTimeoutMs: 500, metadataMaxAgeMs: 50, deliveryTimeoutMs: 5000 };
     const { brokers, queue, producer, produced } = producing(options);
     producer.send(0);
@@ -322,7 +322,7 @@ describe("an idempotent producer", () => {
     queue.runFor(100);
     producer.send(0);
     queue.runFor(20);
-    answer(produced[1]!, errorCodes.LEADER_NOT_AVAILABLE);
+    respondWith(produced[1]!, errorCodes.LEADER_NOT_AVAILABLE);
     queue.runFor(200);
     expect(produced.map(({ node }) => node)).toEqual([1, 2]);
     queue.runFor(300);
@@ -330,16 +330,16 @@ describe("an idempotent producer", () => {
     expect(sequences(produced.slice(2)).map(([, , sequence]) => sequence)).toEqual([0, 1]);
   });
 
-  it("takes DUPLICATE_SEQUENCE_NUMBER for success without an offset", () => {
+  it("treats DUPLICATE_SEQUENCE_NUMBER as success without an offset", () => {
     const { queue, producer, produced, outcomes } = producing({ idempotent: true });
     producer.send(0);
     queue.runFor(50);
-    answer(produced[0]!, errorCodes.DUPLICATE_SEQUENCE_NUMBER);
+    respondWith(produced[0]!, errorCodes.DUPLICATE_SEQUENCE_NUMBER);
     queue.runFor(10);
     expect(outcomes()).toEqual([null]);
   });
 
-  it("is refused without acks=all, or with more in flight than brokers remember", () => {
+  it("throws without acks=all, or with more batches in flight than brokers remember", () => {
     expect(() => producing({ idempotent: true, acks: 1 })).toThrow("acks=all");
     expect(() => producing({ idempotent: true, inFlightMax: 6 })).toThrow("at most 5");
   });

@@ -8,33 +8,33 @@ import { type BatchOutcome, sendBatches } from "./produce-request.ts";
 import type { ProducerBatch } from "./producer-batch.ts";
 import { type EpochBump, ProducerIdentities } from "./producer-identity.ts";
 
-/** Times are milliseconds of simulated time. */
+/** Times are in simulated milliseconds. */
 export interface ProducerOptions extends ClientOptions {
   readonly topic: string;
-  /** How many partitions the topic has. */
+  /** Partition count of the topic. */
   readonly partitions: number;
   /** Default −1. */
   readonly acks?: Acks;
   /** Needs acks −1. Default false. */
   readonly idempotent?: boolean;
-  /** How a new epoch begins. Default `local`. */
+  /** How the epoch is bumped. Default `local`. */
   readonly epochBump?: EpochBump;
-  /** Records per second on average; 0 for only those that {@link Producer.send} gets. Default 0. */
+  /** Average records per second; 0 sends only records requested through {@link Producer.send}. Default 0. */
   readonly ratePerS?: number;
-  /** Records per batch, at most, and how long a batch waits for more. Default 1 and 0. */
+  /** Maximum records per batch, and the linger time. Defaults: 1 and 0. */
   readonly batchRecords?: number;
   readonly lingerMs?: number;
-  /** Batches of a partition, and requests to a node, that may be under way; at most 5 where idempotent. Default 5. */
+  /** Maximum in-flight batches per partition and requests per node. At most 5 if idempotent. Default 5. */
   readonly inFlightMax?: number;
-  /** Of a record's value, at least. Default 0. */
+  /** Minimum size of a record value. Default 0. */
   readonly valueBytes?: number;
-  /** How long a record is tried to be sent. Default 10,000. */
+  /** How long a record is retried. Default 10,000. */
   readonly deliveryTimeoutMs?: number;
   /** How long the broker may wait for the followers. Default half of `requestTimeoutMs`. */
   readonly produceTimeoutMs?: number;
-  /** The timestamp of records that are sent now. Default: the time, as it is. */
+  /** Returns the timestamp for records sent now. Default: the current time. */
   readonly stamp?: (nowMs: number, random: SeededRandom) => number;
-  /** Records that may wait; while there are so many, no more are made. Default 500. */
+  /** No records are generated while this many are pending. Default 500. */
   readonly pendingRecordsMax?: number;
 }
 
@@ -43,8 +43,8 @@ const IDEMPOTENT_IN_FLIGHT_MAX = 5;
 const WALL_CLOCK_START_MS = 1_700_000_000_000;
 
 /**
- * A producer that makes records by itself, `<id>-<n>`, and sends them as a good client does: batched, several requests under way,
- * tried again until their time is over, in order.
+ * A producer that generates records with the values `<id>-<n>`. It batches and pipelines them, retries until the
+ * delivery timeout, and preserves their order.
  */
 export class Producer implements ClientProcess {
   readonly id: string;
@@ -56,7 +56,7 @@ export class Producer implements ClientProcess {
   readonly #deliveryTimeoutMs: number;
   readonly #lingerMs: number;
   readonly #inFlightMax: number;
-  #made = 0;
+  #recordCount = 0;
   #running = false;
   #wasIdle = true;
   #pumpTimerSet = false;
@@ -95,23 +95,23 @@ export class Producer implements ClientProcess {
     this.#cluster.onMetadata(() => this.#pump());
   }
 
-  /** Records whose outcome is open. */
+  /** Number of records without an outcome. */
   get pendingCount(): number {
     return this.#queues.reduce((count, queue) => count + queue.recordCount, 0);
   }
 
   get idle(): boolean {
-    return this.#cluster.life.ended || (!this.#running && this.#queues.every((queue) => queue.idle));
+    return this.#cluster.lifecycle.ended || (!this.#running && this.#queues.every((queue) => queue.idle));
   }
 
   start(): void {
     this.#running = true;
     this.#wasIdle = false;
     this.#cluster.follow(this.#options.topic);
-    if ((this.#options.ratePerS ?? 0) > 0) this.#makeLater();
+    if ((this.#options.ratePerS ?? 0) > 0) this.#scheduleRecord();
   }
 
-  /** Makes no more records; those that wait are sent, or given up in their time. */
+  /** Stops generating records. Pending ones are still sent, or time out. */
   stop(): void {
     this.#running = false;
     this.#pump();
@@ -120,27 +120,27 @@ export class Producer implements ClientProcess {
   kill(): void {
     this.#running = false;
     for (const queue of this.#queues) queue.abandon();
-    this.#cluster.life.end();
+    this.#cluster.lifecycle.end();
   }
 
   pause(): void {
-    this.#cluster.life.pause();
+    this.#cluster.lifecycle.pause();
   }
 
   resume(): void {
-    this.#cluster.life.resume();
+    this.#cluster.lifecycle.resume();
   }
 
-  /** Sends one record; the history tells what became of it. Default: any partition. */
+  /** Sends one record, by default to a random partition. The outcome is recorded in the history. */
   send(partition = this.#options.random.below(this.#queues.length)): SendOperation {
     const { topic, random, history, idempotent } = this.#options;
-    const { nowMs } = this.#cluster.life;
+    const { nowMs } = this.#cluster.lifecycle;
     const send: SendOperation = history.invoke(this.id, {
       f: "send",
       topic,
       partition,
       key: `k${random.below(KEYS)}`,
-      value: `${this.id}-${this.#made++}`,
+      value: `${this.id}-${this.#recordCount++}`,
       acks: this.#acks(this.#options),
       idempotent: idempotent ?? false,
       inFlightMax: this.#inFlightMax,
@@ -150,8 +150,8 @@ export class Producer implements ClientProcess {
     this.#wasIdle = false;
     const batch = queue.add(send, nowMs);
     if (batch !== null) {
-      batch.expiry = this.#cluster.life.after(this.#deliveryTimeoutMs, () => this.#pump());
-      if (this.#lingerMs > 0) this.#cluster.life.after(this.#lingerMs, () => this.#pump());
+      batch.expiry = this.#cluster.lifecycle.after(this.#deliveryTimeoutMs, () => this.#pump());
+      if (this.#lingerMs > 0) this.#cluster.lifecycle.after(this.#lingerMs, () => this.#pump());
     }
     this.#pump();
     return send;
@@ -161,19 +161,19 @@ export class Producer implements ClientProcess {
     return options.acks ?? -1;
   }
 
-  #makeLater(): void {
+  #scheduleRecord(): void {
     const { ratePerS, random, pendingRecordsMax } = this.#options;
     const meanMs = 1000 / ratePerS!;
-    this.#cluster.life.after((meanMs * (50 + random.below(101))) / 100, () => {
+    this.#cluster.lifecycle.after((meanMs * (50 + random.below(101))) / 100, () => {
       if (!this.#running) return;
       if (this.pendingCount < (pendingRecordsMax ?? 500)) this.send();
-      this.#makeLater();
+      this.#scheduleRecord();
     });
   }
 
-  /** Sends all that can be sent, and tells when there is nothing left. */
+  /** Sends every batch that is ready, and calls `onIdle` when nothing is left. */
   #pump(): void {
-    const { nowMs, ended } = this.#cluster.life;
+    const { nowMs, ended } = this.#cluster.lifecycle;
     if (ended) return;
     for (const queue of this.#queues) queue.expire(nowMs);
     while (this.#sendRound(nowMs));
@@ -184,7 +184,7 @@ export class Producer implements ClientProcess {
     }
   }
 
-  /** One request to each node for which there is something, with at most one batch of a partition. */
+  /** Sends one request to each node that has ready batches, with at most one batch per partition. */
   #sendRound(nowMs: number): boolean {
     const batchesByNode = new Map<number, ProducerBatch[]>();
     for (const queue of this.#queues) {
@@ -199,7 +199,7 @@ export class Producer implements ClientProcess {
     return batchesByNode.size > 0;
   }
 
-  /** The leader, if it can take a request now. */
+  /** Returns the leader if a request can be sent to it now. */
   #nodeFor(partition: number): number | undefined {
     const leader = this.#cluster.metadata.leader(this.#options.topic, partition);
     if (leader === undefined || !this.#cluster.isReachable(leader.nodeId)) {
@@ -211,7 +211,7 @@ export class Producer implements ClientProcess {
 
   #send(node: number, batches: readonly ProducerBatch[]): void {
     const { topic, history } = this.#options;
-    const { nowMs } = this.#cluster.life;
+    const { nowMs } = this.#cluster.lifecycle;
     const acks = this.#acks(this.#options);
     const timeoutMs = this.#options.produceTimeoutMs ?? this.#cluster.requestTimeoutMs / 2;
     this.#nodeInFlight.set(node, (this.#nodeInFlight.get(node) ?? 0) + 1);
@@ -221,7 +221,7 @@ export class Producer implements ClientProcess {
     const request = { cluster: this.#cluster, history, topic, node, batches, acks, timeoutMs, timestamp };
     sendBatches(request, (outcomes) => {
       this.#nodeInFlight.set(node, this.#nodeInFlight.get(node)! - 1);
-      for (const [at, outcome] of outcomes.entries()) this.#answered(batches[at]!, outcome);
+      for (const [at, outcome] of outcomes.entries()) this.#onOutcome(batches[at]!, outcome);
       if (outcomes.some((outcome) => outcome.kind === "failed" || outcome.errorCode !== errorCodes.NONE)) {
         this.#cluster.refresh();
       }
@@ -229,18 +229,18 @@ export class Producer implements ClientProcess {
     });
   }
 
-  #answered(batch: ProducerBatch, outcome: BatchOutcome): void {
-    const { nowMs } = this.#cluster.life;
+  #onOutcome(batch: ProducerBatch, outcome: BatchOutcome): void {
+    const { nowMs } = this.#cluster.lifecycle;
     const queue = this.#queues[batch.partition]!;
     if (outcome.kind === "failed") queue.failed(batch, { sent: outcome.sent, nowMs });
-    else queue.answered(batch, outcome, nowMs);
+    else queue.onResponse(batch, outcome, nowMs);
   }
 
-  /** Looks again in a while, as long as something waits: for a leader, for its back-off, for the end of a gap. */
+  /** Schedules another pump while a batch is waiting for a leader, a backoff or the end of a sequence gap. */
   #pumpLater(): void {
     if (this.#pumpTimerSet || !this.#queues.some((queue) => queue.hasWaiting)) return;
     this.#pumpTimerSet = true;
-    this.#cluster.life.after(this.#cluster.retryBackoffMs, () => {
+    this.#cluster.lifecycle.after(this.#cluster.retryBackoffMs, () => {
       this.#pumpTimerSet = false;
       this.#pump();
     });

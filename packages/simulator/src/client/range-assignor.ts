@@ -1,23 +1,23 @@
 import { consumerProtocolAssignment, consumerProtocolSubscription } from "@chronik/kafka-protocol";
 
-/** The name under which consumers know it. */
+/** The assignor's protocol name. */
 export const RANGE = "range";
 
 const VERSION = 1;
 
-/** What a member says when it joins. */
+/** Encodes the subscription that a member sends in JoinGroup. */
 export function encodeSubscription(topic: string): Uint8Array {
   return consumerProtocolSubscription.encode({ topics: [topic] }, VERSION);
 }
 
-/** What a member was assigned of a topic; an empty assignment is none. */
+/** Returns the assigned partitions of a topic. Empty bytes mean no partitions. */
 export function decodeAssignment(bytes: Uint8Array, topic: string): number[] {
   if (bytes.length === 0) return [];
   const { assignedPartitions } = consumerProtocolAssignment.decode(bytes).value;
   return assignedPartitions.find((assigned) => assigned.topic === topic)?.partitions ?? [];
 }
 
-/** Gives each member a range of the partitions, as even as it goes; members in the order of their ids. */
+/** Assigns each member a contiguous range of partitions, as evenly as possible, in member id order. */
 export function rangeAssignments(
   memberIds: readonly string[],
   topic: string,

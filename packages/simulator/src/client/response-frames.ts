@@ -2,22 +2,22 @@ const LENGTH_BYTES = 4;
 const FRAME_BYTES_MAX = 128 * 1024 * 1024;
 const NOTHING = new Uint8Array(0);
 
-/** Puts responses together again from bytes in any fragmentation. */
+/** Reassembles response frames from arbitrarily fragmented bytes. */
 export class ResponseFrames {
   readonly #onFrame: (frame: Uint8Array) => void;
-  /** The start of a frame, `#size` bytes of it; grows by doubling. */
+  /** Holds the first `#size` bytes of an incomplete frame. Grows by doubling. */
   #partial = NOTHING;
   #size = 0;
 
-  /** `onFrame` gets what follows the length; it may keep it. */
+  /** `onFrame` receives the bytes after the length prefix and may retain them. */
   constructor(onFrame: (frame: Uint8Array) => void) {
     this.#onFrame = onFrame;
   }
 
   /**
-   * Takes bytes over, which nobody may write to again.
+   * Takes ownership of `bytes`, which the caller must not modify afterwards.
    *
-   * @throws RangeError where a length is negative or absurd: what follows cannot be understood any more.
+   * @throws RangeError if a length is invalid, after which the stream cannot be parsed.
    */
   push(bytes: Uint8Array): void {
     let rest = bytes;
@@ -32,7 +32,7 @@ export class ResponseFrames {
     }
   }
 
-  /** Adds what the frame that has begun still lacks; returns what is left over. */
+  /** Appends the missing bytes to the incomplete frame and returns the remainder. */
   #complete(bytes: Uint8Array): Uint8Array {
     if (this.#size < LENGTH_BYTES) {
       const lacking = Math.min(LENGTH_BYTES - this.#size, bytes.length);
@@ -67,6 +67,7 @@ export class ResponseFrames {
 
 function lengthAt(bytes: Uint8Array): number {
   const length = (bytes[0]! << 24) | (bytes[1]! << 16) | (bytes[2]! << 8) | bytes[3]!;
-  if (length < LENGTH_BYTES || length > FRAME_BYTES_MAX) throw new RangeError(`a response of ${length} bytes`);
+  if (length < LENGTH_BYTES || length > FRAME_BYTES_MAX)
+    throw new RangeError(`invalid response length: ${length} bytes`);
   return length;
 }

@@ -1,10 +1,10 @@
 /**
- * What a client does one after the other, written as if it could wait: each step begins something, and the generator goes on with what came out of it. Promises
- * would not do: none of them is over before a simulation is.
+ * Sequential client logic, written as a generator. Each step starts an operation, and the generator resumes with its
+ * result. Promises cannot be used, because the simulation runs synchronously and none would settle before it ends.
  */
 export type Steps<Result = void> = Generator<Begin, Result, unknown>;
 
-/** Begins something; `done` is called once, with what came out of it. */
+/** Starts an operation and calls `done` once with its result. */
 type Begin = (done: (result: unknown) => void) => void;
 
 /** One step. */
@@ -12,8 +12,8 @@ export function* step<Result>(begin: (done: (result: Result) => void) => void): 
   return (yield begin as Begin) as Result;
 }
 
-/** Takes the steps. Where one does not end, since its process is dead, no further one begins. */
-export function walk(steps: Steps): void {
+/** Runs the steps. If a step never completes because its process died, the remaining steps do not run. */
+export function runSteps(steps: Steps): void {
   const go = (result?: unknown): void => {
     const next = steps.next(result);
     if (!next.done) next.value(go);

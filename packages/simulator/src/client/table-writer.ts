@@ -9,13 +9,13 @@ export interface TableWriterOptions extends ClientOptions {
   readonly intervalMs: number;
 }
 
-/** So few that each is written and deleted again and again. */
+/** Few enough that each key is written and deleted repeatedly. */
 const KEYS = 8;
 const TIMEOUT_MS = 1000;
 
 /**
- * Keeps a table in a compacted topic: writes values of a few keys, and deletes them. What becomes of its requests does not matter to it, and it
- * leaves no history: that replicas agree on the last values is seen in their logs.
+ * Maintains a table in a compacted topic by writing and deleting a few keys. It ignores the outcomes and records no
+ * history, because the invariants compare the latest values directly in the replicas' logs.
  */
 export class TableWriter implements ClientProcess {
   readonly id: string;
@@ -50,15 +50,15 @@ export class TableWriter implements ClientProcess {
   kill(): void {
     this.#running = false;
     this.#waiting = false;
-    this.#cluster.life.end();
+    this.#cluster.lifecycle.end();
   }
 
   pause(): void {
-    this.#cluster.life.pause();
+    this.#cluster.lifecycle.pause();
   }
 
   resume(): void {
-    this.#cluster.life.resume();
+    this.#cluster.lifecycle.resume();
   }
 
   #create(): void {
@@ -72,8 +72,8 @@ export class TableWriter implements ClientProcess {
         timeoutMs: TIMEOUT_MS,
         validateOnly: false,
       }),
-      done: (answer) => {
-        const error = answer.kind === "answered" ? answer.body.topics[0]?.errorCode : undefined;
+      done: (response) => {
+        const error = response.kind === "responded" ? response.body.topics[0]?.errorCode : undefined;
         const exists = error === errorCodes.NONE || error === errorCodes.TOPIC_ALREADY_EXISTS;
         this.#next(() => (exists ? this.#write() : this.#create()));
       },
@@ -102,9 +102,9 @@ export class TableWriter implements ClientProcess {
           },
         ],
       }),
-      done: (answer) => {
+      done: (response) => {
         const error =
-          answer.kind === "answered" ? answer.body.responses[0]?.partitionResponses[0]?.errorCode : undefined;
+          response.kind === "responded" ? response.body.responses[0]?.partitionResponses[0]?.errorCode : undefined;
         if (error !== errorCodes.NONE) this.#cluster.refresh();
         this.#next(() => this.#write());
       },
@@ -114,7 +114,7 @@ export class TableWriter implements ClientProcess {
   #records() {
     const { random } = this.#options;
     return Array.from({ length: 1 + random.below(3) }, () => ({
-      timestamp: Math.floor(this.#cluster.life.nowMs),
+      timestamp: Math.floor(this.#cluster.lifecycle.nowMs),
       key: Uint8Array.of(random.below(KEYS)),
       value: random.chance(0.4) ? null : Uint8Array.from(Buffer.from(`value ${this.#written++}`)),
     }));
@@ -123,7 +123,7 @@ export class TableWriter implements ClientProcess {
   #next(work: () => void): void {
     this.#waiting = false;
     if (!this.#running) return this.onIdle();
-    this.#cluster.life.after(this.#options.intervalMs, () => {
+    this.#cluster.lifecycle.after(this.#options.intervalMs, () => {
       if (this.#running) work();
       else this.onIdle();
     });

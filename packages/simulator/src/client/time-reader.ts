@@ -1,5 +1,5 @@
 import { errorCodes, listOffsets } from "@chronik/kafka-protocol";
-import type { TimeAnswer, TimeQuestion } from "../history/index.ts";
+import type { TimeQuery, TimeResult } from "../history/index.ts";
 import { ClusterClient } from "./cluster-client.ts";
 import type { ClientOptions } from "./ports.ts";
 
@@ -7,9 +7,11 @@ export interface TimeReaderOptions extends ClientOptions {
   readonly topic: string;
 }
 
-/** Looks up offsets by time, each until it is told: for the checks at the end of a run, when the cluster is whole. */
+/**
+ * Looks up offsets by timestamp, retrying until it succeeds. Used for the final checks, once the cluster has healed.
+ */
 export class TimeReader {
-  readonly answers: TimeAnswer[] = [];
+  readonly results: TimeResult[] = [];
   readonly #topic: string;
   readonly #cluster: ClusterClient;
 
@@ -19,28 +21,28 @@ export class TimeReader {
     this.#cluster.follow(options.topic);
   }
 
-  ask(question: TimeQuestion): void {
-    const { partition: partitionIndex, from: timestamp } = question;
+  ask(query: TimeQuery): void {
+    const { partition: partitionIndex, from: timestamp } = query;
     const cluster = this.#cluster;
     const leader = cluster.metadata.leader(this.#topic, partitionIndex);
     const again = () => {
       cluster.refresh();
-      cluster.life.after(cluster.retryBackoffMs, () => this.ask(question));
+      cluster.lifecycle.after(cluster.retryBackoffMs, () => this.ask(query));
     };
     if (leader === undefined) return again();
     const partitions = [{ partitionIndex, currentLeaderEpoch: leader.epoch, timestamp }];
     cluster.send(leader.nodeId, {
       api: listOffsets,
       body: () => ({ replicaId: -1, topics: [{ name: this.#topic, partitions }] }),
-      done: (answer) => {
-        const found = answer.kind === "answered" ? answer.body.topics[0]?.partitions[0] : undefined;
+      done: (response) => {
+        const found = response.kind === "responded" ? response.body.topics[0]?.partitions[0] : undefined;
         if (found?.errorCode !== errorCodes.NONE) return again();
-        this.answers.push({ ...question, offset: found.offset, timestamp: found.timestamp });
+        this.results.push({ ...query, offset: found.offset, timestamp: found.timestamp });
       },
     });
   }
 
   stop(): void {
-    this.#cluster.life.end();
+    this.#cluster.lifecycle.end();
   }
 }

@@ -1,4 +1,4 @@
-/** Where the nodes of a simulated cluster are to be found. */
+/** Addresses of the nodes in a simulated cluster. */
 import type { PeerAddress } from "@chronik/transport-tcp";
 
 /** The port for other nodes, as in the server. */
@@ -12,7 +12,7 @@ export function hostOf(node: number): string {
   return `node${node}`;
 }
 
-/** Where other nodes reach it. */
+/** Returns the address at which other nodes reach this node. */
 export function peerAddressOf(node: number): PeerAddress {
   return { host: hostOf(node), port: RAFT_PORT };
 }

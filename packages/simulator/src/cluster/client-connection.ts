@@ -4,11 +4,11 @@ import type { SimProcess } from "../machine/sim-process.ts";
 import { LISTENER } from "./addresses.ts";
 
 /** As in the server: how long a client may take to read its last responses once its connection is being closed. */
-const LAST_WORDS_MS_MAX = 1000;
+const CLOSE_LINGER_MS_MAX = 1000;
 
 /**
- * One client's stream, as the broker sees it: what the server's adapter of a socket does. One thing differs: what the session
- * throws is a bug that ends the run, where the server ends the connection and goes on.
+ * The broker's side of a client connection, equivalent to the server's socket adapter. One difference: an exception
+ * from the session fails the run as a bug, whereas the server closes the connection and continues.
  */
 export class SimClientConnection implements ClientConnection {
   readonly listener = LISTENER;
@@ -17,7 +17,7 @@ export class SimClientConnection implements ClientConnection {
   readonly #process: SimProcess;
   readonly #bufferBytesMax: number;
   #waitingBytes = 0;
-  #saidFull = false;
+  #needsDrain = false;
   #closing = false;
   #drained: () => void = () => {};
 
@@ -28,7 +28,7 @@ export class SimClientConnection implements ClientConnection {
     this.clientHost = `/${stream.remoteHost}`;
   }
 
-  /** Begins to hand events to the session; `onClosed` is called once, after it. */
+  /** Starts delivering events to the session. `onClosed` is called once, after the session is closed. */
   attach(session: ClientSession, onClosed: () => void): void {
     this.#drained = () => session.drained();
     this.#stream.attach({
@@ -36,7 +36,7 @@ export class SimClientConnection implements ClientConnection {
       data: (bytes) => {
         if (!this.#closing) session.data(bytes);
       },
-      // A client that says no more is done: what it has not been answered by now, it does not wait for.
+      // A client that half-closes the connection does not wait for outstanding responses.
       ended: () => this.#stream.end(),
       failed: () => {},
       closed: () => {
@@ -53,8 +53,8 @@ export class SimClientConnection implements ClientConnection {
     for (const chunk of chunks) sizeBytes += chunk.length;
     this.#waitingBytes += sizeBytes;
     this.#stream.write(chunks, () => this.#written(sizeBytes));
-    if (this.#waitingBytes >= this.#bufferBytesMax) this.#saidFull = true;
-    return !this.#saidFull;
+    if (this.#waitingBytes >= this.#bufferBytesMax) this.#needsDrain = true;
+    return !this.#needsDrain;
   }
 
   pause(): void {
@@ -70,10 +70,10 @@ export class SimClientConnection implements ClientConnection {
     this.#closing = true;
     this.#stream.end();
     this.#stream.resume();
-    this.#process.timers.set(LAST_WORDS_MS_MAX, () => this.#stream.destroy());
+    this.#process.timers.set(CLOSE_LINGER_MS_MAX, () => this.#stream.destroy());
   }
 
-  /** Ends the connection at once, without a word. */
+  /** Closes the connection immediately, without flushing. */
   destroy(): void {
     this.#closing = true;
     this.#stream.destroy();
@@ -81,8 +81,8 @@ export class SimClientConnection implements ClientConnection {
 
   #written(sizeBytes: number): void {
     this.#waitingBytes -= sizeBytes;
-    if (!this.#saidFull || this.#waitingBytes > 0) return;
-    this.#saidFull = false;
+    if (!this.#needsDrain || this.#waitingBytes > 0) return;
+    this.#needsDrain = false;
     if (!this.#closing) this.#drained();
   }
 }

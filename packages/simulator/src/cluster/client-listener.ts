@@ -13,7 +13,7 @@ export interface ClientListenerInit {
   readonly accept: (connection: ClientConnection) => ClientSession;
 }
 
-/** The listener for clients of one process life. Opens when it is made. */
+/** The client listener of one process incarnation. Starts listening on construction. */
 export class ClientListener {
   readonly #open = new Set<SimClientConnection>();
   readonly #listener: Listener;
@@ -36,19 +36,19 @@ export class ClientListener {
     );
   }
 
-  /** Connections that are open. */
+  /** Number of open connections. */
   get connectionCount(): number {
     return this.#open.size;
   }
 
-  /** Lets nobody else in; those who are in stay. */
+  /** Stops accepting connections but keeps the open ones. */
   stopAccepting(): void {
     if (!this.#accepts) return;
     this.#accepts = false;
     this.#listener.close(() => {});
   }
 
-  /** Ends every connection. */
+  /** Closes all connections. */
   close(): void {
     this.stopAccepting();
     for (const connection of [...this.#open]) connection.destroy();

@@ -14,19 +14,19 @@ import { TestCluster } from "./testing/test-cluster.ts";
 
 const TOPIC = "t";
 const DAY_MS = 86_400_000;
-/** Expired offsets are looked for every ten minutes. */
+/** The check for expired offsets runs every ten minutes. */
 const CHECK_MS = 601_000;
 const { topicDefaults } = defaultOptions(3);
 const KEEP_A_WEEK = { ...topicDefaults, retentionMs: 7 * DAY_MS };
 
-/** Three nodes that stamp records, and keep them for a week. */
+/** Starts three nodes that timestamp records and retain them for a week. */
 function running(seed: number, messageTimestampType: "LogAppendTime" | "CreateTime" = "LogAppendTime") {
   const broker = { topicDefaults: { ...KEEP_A_WEEK, messageTimestampType }, retentionCheckIntervalMs: 500 };
   const world = new TestCluster({ seed, keepTrace: true, knobs: { broker } });
   world.startAll();
   const client = new TestClient(world);
   client.createTopic(TOPIC);
-  /** The machine of a node was off, and starts with its clock set to something else. */
+  /** Reboots a node's machine with its clock set to `clockMs`. */
   const boot = (node: number, clockMs: number) => {
     world.cluster.machine(node).powerCut();
     world.cluster.machine(node).clock.jumpWall(clockMs);
@@ -46,7 +46,7 @@ function running(seed: number, messageTimestampType: "LogAppendTime" | "CreateTi
 }
 
 describe.each(seeds(2))("a node, seed %i,", (seed) => {
-  it("that boots 400 days ahead deletes nothing when it leads again, and says so", () => {
+  it("that boots 400 days ahead deletes nothing when it leads again, and logs an error", () => {
     const { world, client, boot, whole, leadsAgain, errors } = running(seed);
     const leader = client.leader(TOPIC, 0)!;
     client.produceAcked(TOPIC, ["a"]);
@@ -59,7 +59,7 @@ describe.each(seeds(2))("a node, seed %i,", (seed) => {
     expect(errors(leader).map(({ text }) => text)).toEqual([expect.stringContaining("400 days ahead")]);
   });
 
-  it("that boots in the past, and leads, stamps nothing that the next leader deletes", () => {
+  it("that boots in the past and leads assigns no timestamps that the next leader would expire", () => {
     const { world, client, boot, whole, leadsAgain } = running(seed);
     const leader = client.leader(TOPIC, 0)!;
     boot(leader, -400 * DAY_MS);
@@ -72,7 +72,7 @@ describe.each(seeds(2))("a node, seed %i,", (seed) => {
     expect(client.consume(TOPIC)).toEqual(["a"]);
   });
 
-  it("that boots in the past does not take records without a timestamp for as old as its clock", () => {
+  it("that boots in the past does not date records without a timestamp by its own clock", () => {
     const { world, client, boot, whole, leadsAgain } = running(seed, "CreateTime");
     const leader = client.leader(TOPIC, 0)!;
     boot(leader, -400 * DAY_MS);
@@ -80,9 +80,9 @@ describe.each(seeds(2))("a node, seed %i,", (seed) => {
     leadsAgain(leader);
     const records = encodeBatch({ records: [{ timestamp: -1, key: null, value: Uint8Array.of(97) }] });
     const topicData = [{ name: TOPIC, partitionData: [{ index: 0, records }] }];
-    const answer = client.ask(leader, produce, { acks: -1, timeoutMs: 5000, topicData }, { version: 9 });
-    expect(answer?.responses[0]?.partitionResponses[0]).toMatchObject({ errorCode: 0 });
-    // What it writes down when it stops is what it believes afterwards.
+    const response = client.ask(leader, produce, { acks: -1, timeoutMs: 5000, topicData }, { version: 9 });
+    expect(response?.responses[0]?.partitionResponses[0]).toMatchObject({ errorCode: 0 });
+    // After the restart, the node trusts what it persisted at shutdown.
     world.cluster.machine(leader).terminate();
     world.until(() => !world.cluster.machine(leader).isUp);
     boot(leader, 400 * DAY_MS);
@@ -92,7 +92,7 @@ describe.each(seeds(2))("a node, seed %i,", (seed) => {
     expect(client.consume(TOPIC)).toEqual(["a"]);
   });
 
-  it("compares its clock before it leads anything, also where all nodes start together", () => {
+  it("compares its clock with its peers before it leads, even if all nodes start together", () => {
     const { world, client, boot } = running(seed);
     const leader = client.leader(TOPIC, 0)!;
     for (const node of world.cluster.ids) boot(node, node === leader ? -400 * DAY_MS : 0);
@@ -104,7 +104,7 @@ describe.each(seeds(2))("a node, seed %i,", (seed) => {
   });
 });
 
-it("offsets of a dead group expire a week after they were committed, however often their coordinator is restarted", () => {
+it("offsets of a dead group expire a week after the commit, regardless of coordinator restarts", () => {
   const world = new TestCluster({ seed: 5, knobs: { nodeCount: 1 } });
   world.startAll();
   const client = new TestClient(world);
@@ -112,8 +112,11 @@ it("offsets of a dead group expire a week after they were committed, however oft
   const coordinator = () => {
     let nodeId = -1;
     world.eventually(() => {
-      const answer = client.ask(world.cluster.readyNodes[0]!, findCoordinator, { coordinatorKeys: ["g"], keyType: 0 });
-      nodeId = answer?.coordinators[0]?.errorCode === 0 ? answer.coordinators[0].nodeId : -1;
+      const response = client.ask(world.cluster.readyNodes[0]!, findCoordinator, {
+        coordinatorKeys: ["g"],
+        keyType: 0,
+      });
+      nodeId = response?.coordinators[0]?.errorCode === 0 ? response.coordinators[0].nodeId : -1;
       return nodeId > 0;
     });
     return nodeId;
@@ -136,8 +139,8 @@ it("offsets of a dead group expire a week after they were committed, however oft
   };
   const topics = [{ name: TOPIC, partitions: [{ partitionIndex: 0, committedOffset: 7 }] }];
   world.eventually(() => {
-    const answer = client.ask(coordinator(), offsetCommit, { groupId: "g", topics }, { version: 8 });
-    return answer?.topics[0]?.partitions[0]?.errorCode === 0;
+    const response = client.ask(coordinator(), offsetCommit, { groupId: "g", topics }, { version: 8 });
+    return response?.topics[0]?.partitions[0]?.errorCode === 0;
   });
   restartAfter(4 * DAY_MS);
   expect(committed()).toBe(7);

@@ -6,13 +6,13 @@ import { TestCluster } from "./testing/test-cluster.ts";
 const TOPIC = "t";
 const LEADER = 1;
 const FOLLOWER = 2;
-/** Where the follower stands, and nobody else. */
+/** The rack that contains only the follower. */
 const RACK = "rack 2";
 const VERSION = 12;
 
 type ReplicaSelector = "leader" | "rackAware";
 
-/** Three nodes in three racks, the first of which leads a partition with one record. */
+/** Starts three nodes in three racks. The first leads a partition with one record. */
 function setup(replicaSelector: ReplicaSelector = "rackAware") {
   const world = new TestCluster({ seed: 3, knobs: { rackCount: 3, broker: { replicaSelector } } });
   world.startAll();
@@ -29,7 +29,7 @@ function setup(replicaSelector: ReplicaSelector = "rackAware") {
   };
   const send = (node: number, partition: object = {}, options: Partial<FetchRequestInput> = {}, version = VERSION) =>
     client.send(node, fetch, body(partition, options), { version });
-  /** What a node says of the partition. */
+  /** Returns a node's fetch response for the partition. */
   const ask = (...args: Parameters<typeof send>) => {
     const pending = send(...args);
     world.until(() => pending.settled);
@@ -43,13 +43,13 @@ const served = { errorCode: errorCodes.NONE, preferredReadReplica: -1, count: 1 
 const sent = { errorCode: errorCodes.NONE, preferredReadReplica: FOLLOWER, count: 0 };
 
 describe("a leader", () => {
-  it("sends a consumer to the follower in its rack, at once", () => {
+  it("immediately redirects a consumer to the follower in its rack", () => {
     const { ask } = setup();
     expect(ask(LEADER)).toEqual(sent);
     expect(ask(LEADER, { fetchOffset: 1 }, { maxWaitMs: 20_000 })).toEqual(sent);
   });
 
-  it("serves everybody else", () => {
+  it("serves all other consumers itself", () => {
     const { ask } = setup();
     expect(ask(LEADER, {}, { rackId: "" })).toEqual(served);
     expect(ask(LEADER, {}, { rackId: "rack 1" })).toEqual(served);
@@ -71,16 +71,16 @@ describe("a leader", () => {
 });
 
 describe("a follower", () => {
-  it("serves a consumer that says where it is, and refuses others", () => {
+  it("serves a consumer that specifies its rack and rejects others", () => {
     const { ask } = setup();
     expect(ask(FOLLOWER)).toEqual(served);
-    const refused = { ...served, errorCode: errorCodes.NOT_LEADER_OR_FOLLOWER, count: 0 };
-    expect(ask(FOLLOWER, {}, { rackId: "" })).toEqual(refused);
+    const rejected = { ...served, errorCode: errorCodes.NOT_LEADER_OR_FOLLOWER, count: 0 };
+    expect(ask(FOLLOWER, {}, { rackId: "" })).toEqual(rejected);
     expect(ask(FOLLOWER, { fetchOffset: 2 }).errorCode).toBe(errorCodes.OFFSET_OUT_OF_RANGE);
     expect(ask(FOLLOWER, { currentLeaderEpoch: 7 }).errorCode).toBe(errorCodes.UNKNOWN_LEADER_EPOCH);
   });
 
-  it("has a consumer wait until it knows that more is committed", () => {
+  it("holds a fetch until it learns that more records are committed", () => {
     const { world, client, send } = setup();
     const waiting = send(FOLLOWER, { fetchOffset: 1 }, { maxWaitMs: 20_000 });
     world.queue.runFor(1000);
@@ -90,7 +90,7 @@ describe("a follower", () => {
     expect(waiting.response!.responses[0]!.partitions[0]).toMatchObject({ errorCode: 0, highWatermark: 2 });
   });
 
-  it("tells a consumer that waits of a new leader", () => {
+  it("notifies a waiting consumer of a new leader", () => {
     const { world, send } = setup();
     const waiting = send(FOLLOWER, { fetchOffset: 1, currentLeaderEpoch: 0 }, { maxWaitMs: 20_000 });
     world.queue.runFor(100);

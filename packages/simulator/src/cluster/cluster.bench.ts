@@ -1,6 +1,6 @@
 /**
- * How much simulated time three nodes get out of a second of a processor: `npm run bench -- sim`. Prints simulated seconds per
- * processor second, the median and the best of some pieces of a run; not run by the tests.
+ * Measures the simulation speed of a three-node cluster: `npm run bench -- sim`. Prints the median and best simulated
+ * seconds per CPU second over several intervals. Not run by the tests.
  */
 import { encodeRequest, produce } from "@chronik/kafka-protocol";
 import { UNGUARDED } from "../network/index.ts";
@@ -20,8 +20,8 @@ function threeNodes(): { world: TestCluster; leader: number } {
   return { world, leader: client.leader("t", 0)! };
 }
 
-/** Produces with acks=all to a node, on one connection, for as long as the world turns. */
-function produceForEver(world: TestCluster, { node, intervalMs }: { node: number; intervalMs: number }): void {
+/** Produces to a node with acks=all over one connection until the simulation ends. */
+function produceForever(world: TestCluster, { node, intervalMs }: { node: number; intervalMs: number }): void {
   const stream = world.network.sockets("producer", UNGUARDED).connect({ host: hostOf(node), port: KAFKA_PORT });
   stream.attach({ connected: () => {}, data: () => {}, ended: () => {}, failed: () => {}, closed: () => {} });
   let correlationId = 0;
@@ -50,6 +50,6 @@ function measure(name: string, { queue }: TestCluster): void {
 measure("idle", threeNodes().world);
 for (const perS of [5, 50]) {
   const { world, leader } = threeNodes();
-  produceForEver(world, { node: leader, intervalMs: 1000 / perS });
+  produceForever(world, { node: leader, intervalMs: 1000 / perS });
   measure(`${perS} produce requests a second, acks=all`, world);
 }

@@ -22,7 +22,7 @@ function values(from: number, count: number): string[] {
 }
 
 describe.each(seeds(2))("three nodes, seed %i", (seed) => {
-  it("elect one leader of the metadata log, and put a new topic on all three", () => {
+  it("elect one metadata leader and replicate a new topic to all three", () => {
     const { world } = threeNodes(seed);
     const leaders = world.cluster.ids.map((id) => world.cluster.node(id)!.status()!.raft.leader);
     expect(new Set(leaders).size).toBe(1);
@@ -30,7 +30,7 @@ describe.each(seeds(2))("three nodes, seed %i", (seed) => {
     expect(world.fatal).toEqual([]);
   });
 
-  it("lose no acknowledged record when the leader's power is cut, and read each once, in order", () => {
+  it("lose no acknowledged record when the leader loses power, and deliver each once, in order", () => {
     const { world, client } = threeNodes(seed);
     for (let i = 0; i < 10; i++) client.produceAcked(TOPIC, values(i * 5, 5));
     const dead = client.leader(TOPIC, 0)!;
@@ -42,7 +42,7 @@ describe.each(seeds(2))("three nodes, seed %i", (seed) => {
     expect(client.consume(TOPIC)).toEqual(values(0, 100));
   });
 
-  it("take a killed node back into the ISR when it has caught up", () => {
+  it("return a killed node to the ISR once it has caught up", () => {
     const { world, client } = threeNodes(seed);
     const leader = client.leader(TOPIC, 0)!;
     const follower = [1, 2, 3].find((id) => id !== leader)!;
@@ -54,7 +54,7 @@ describe.each(seeds(2))("three nodes, seed %i", (seed) => {
     world.until(() => world.replica(follower, TOPIC)?.highWatermark === 20);
   });
 
-  it("have every acknowledged record after the power failed on all three at once", () => {
+  it("keep every acknowledged record when all three lose power at once", () => {
     const { world, client } = threeNodes(seed);
     for (let i = 0; i < 20; i++) client.produceAcked(TOPIC, values(i, 1));
     const term = () => Math.max(...world.cluster.ids.map((id) => world.cluster.node(id)?.status()?.raft.term ?? 0));
@@ -68,7 +68,7 @@ describe.each(seeds(2))("three nodes, seed %i", (seed) => {
     client.produceAcked(TOPIC, ["after"]);
   });
 
-  it("never let a node with a wiped disk lead, and fill it again", () => {
+  it("never elect a node with a wiped disk, and re-replicate its data", () => {
     const { world, client } = threeNodes(seed);
     for (let i = 0; i < 10; i++) client.produceAcked(TOPIC, values(i, 1));
     const leader = client.leader(TOPIC, 0)!;
@@ -84,24 +84,24 @@ describe.each(seeds(2))("three nodes, seed %i", (seed) => {
     expect(client.consume(TOPIC)).toEqual([...values(0, 10), "after"]);
   });
 
-  it("acknowledge nothing on a leader that the others cannot hear", () => {
+  it("acknowledge nothing on a leader that cannot reach the others", () => {
     const { world, client } = threeNodes(seed);
-    const cutOff = client.leader(TOPIC, 0)!;
-    const others = [1, 2, 3].filter((id) => id !== cutOff);
-    const heal = world.network.block(split([hostOf(cutOff)], others.map(hostOf)));
-    const answer = client.produce(TOPIC, ["lost"], { node: cutOff });
-    expect(answer?.errorCode).not.toBe(errorCodes.NONE);
-    world.eventually(() => client.leader(TOPIC, 0, others[0]!) !== cutOff);
+    const isolated = client.leader(TOPIC, 0)!;
+    const others = [1, 2, 3].filter((id) => id !== isolated);
+    const heal = world.network.block(split([hostOf(isolated)], others.map(hostOf)));
+    const response = client.produce(TOPIC, ["lost"], { node: isolated });
+    expect(response?.errorCode).not.toBe(errorCodes.NONE);
+    world.eventually(() => client.leader(TOPIC, 0, others[0]!) !== isolated);
     const next = client.leader(TOPIC, 0, others[0]!)!;
     world.eventually(() => client.produce(TOPIC, ["kept"], { node: next })?.errorCode === errorCodes.NONE);
     heal();
-    world.until(() => world.isr(TOPIC, next).includes(cutOff));
+    world.until(() => world.isr(TOPIC, next).includes(isolated));
     expect(client.consume(TOPIC, next)).toEqual(["kept"]);
-    const replica = () => world.replica(cutOff, TOPIC);
+    const replica = () => world.replica(isolated, TOPIC);
     world.until(() => replica()?.highWatermark === 1 && replica()?.logEndOffset === 1);
   });
 
-  it("name a node that takes changes of the metadata, also while nobody leads its log", () => {
+  it("report a controller id even while the metadata log has no leader", () => {
     const { world, client } = threeNodes(seed);
     const controllerId = () => client.ask(1, metadata, { topics: [] })!.controllerId;
     const leader = () => world.cluster.node(1)!.status()!.raft.leader;
@@ -111,7 +111,7 @@ describe.each(seeds(2))("three nodes, seed %i", (seed) => {
     expect(controllerId()).toBe(1);
   });
 
-  it("write a batch once that its producer sent to two leaders", () => {
+  it("deduplicate a batch that its producer sent to two leaders", () => {
     const { world, client } = threeNodes(seed);
     const { producerId } = client.ask(1, initProducerId, { transactionalId: null, transactionTimeoutMs: 0 })!;
     const producer = { producerId, producerEpoch: 0, baseSequence: 0 };
@@ -123,7 +123,7 @@ describe.each(seeds(2))("three nodes, seed %i", (seed) => {
     expect(client.consume(TOPIC)).toEqual(["once"]);
   });
 
-  it("stop cleanly when they are asked to, handing over what they lead", () => {
+  it("hand over leadership and shut down cleanly on request", () => {
     const stopped: [id: number, error: Error | null][] = [];
     const { world, client } = threeNodes(seed);
     const leader = client.leader(TOPIC, 0)!;

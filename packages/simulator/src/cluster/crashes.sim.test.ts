@@ -9,7 +9,7 @@ import { TestCluster } from "./testing/test-cluster.ts";
 const TOPIC = "t";
 const SMALL = { fileBytes: 4096, firstFileBytes: 4096, readyFilesMax: 2, reserveBytes: 512 };
 
-/** Segments and journals that roll all the time. */
+/** Small limits, so that segments and journals roll constantly. */
 const KNOBS = {
   storage: {
     journal: SMALL,
@@ -31,7 +31,9 @@ const KNOBS = {
   },
 };
 
-/** A cluster of three; node `id` dies at an effect, comes back dying in its recovery, and comes back for good. */
+/**
+ * In a cluster of three, node `id` crashes at a given side effect, crashes again during recovery, and then restarts.
+ */
 function crashesAndRecovers(seed: number, crash: { id: number; effects: number; power: boolean }) {
   const death = crash.power ? ("powerCut" as const) : ("killed" as const);
   const world = new TestCluster({ seed, knobs: KNOBS });
@@ -51,7 +53,7 @@ function crashesAndRecovers(seed: number, crash: { id: number; effects: number; 
   machine.crashAtEffect(crash.effects, death);
   produce(5);
   world.until(() => !machine.isUp);
-  machine.crashNextLifeAtEffect(1 + (crash.effects % 13), death);
+  machine.crashNextProcessAtEffect(1 + (crash.effects % 13), death);
   machine.start();
   world.eventually(() => !machine.isUp);
   machine.start();
@@ -63,12 +65,12 @@ function crashesAndRecovers(seed: number, crash: { id: number; effects: number; 
   return { world, acked, read: client.consume(TOPIC) };
 }
 
-describe("a node of three that dies at any effect, and again while it recovers", () => {
+describe("one of three nodes that crashes at any side effect, and again during recovery", () => {
   it.each(seeds(2))("keeps every acknowledged record, seed %i", (seed) => {
     for (let effects = 1; effects <= 40; effects += 3) {
       const crash = { id: 1 + (effects % 3), effects, power: effects % 2 === 0 };
       const { world, acked, read } = crashesAndRecovers(seed, crash);
-      // A producer without an id that is not answered sends again, so that a record may be there twice.
+      // A non-idempotent producer retries after a lost response, so a record may be duplicated.
       expect({ crash, read: [...new Set(read)] }).toEqual({ crash, read: acked });
       expect({ crash, fatal: world.fatal }).toEqual({ crash, fatal: [] });
     }
@@ -76,7 +78,7 @@ describe("a node of three that dies at any effect, and again while it recovers",
 });
 
 describe("a run", () => {
-  it("is decided by its seed alone, watched or not", () => {
+  it("depends only on its seed, with or without tracing", () => {
     const hash = (seed: number) => {
       const crash = { id: 2, effects: 25, power: true };
       return deterministically(() => crashesAndRecovers(seed, crash).world.trace.hash());

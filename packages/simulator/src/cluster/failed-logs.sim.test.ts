@@ -1,15 +1,15 @@
 import { STANDARD_TOPIC_CONFIG } from "@chronik/broker";
 import { SeededRandom } from "@chronik/wal/testing";
 import { describe, expect, it } from "vitest";
-import { damageSegment, type SegmentRot } from "../scenario/rot.ts";
+import { corruptSegment, type SegmentRot } from "../scenario/rot.ts";
 import { TestClient } from "./testing/test-client.ts";
 import { TestCluster } from "./testing/test-cluster.ts";
 
 const TOPIC = "t";
-const FOLDER = `/data/${TOPIC}-0`;
-const SEGMENT = `${FOLDER}/00000000000000000000.log`;
+const DIRECTORY = `/data/${TOPIC}-0`;
+const SEGMENT = `${DIRECTORY}/00000000000000000000.log`;
 
-/** Small segments, and checkpoints all the time: there is something that only segments hold. */
+/** Small segments and frequent checkpoints, so that some data exists only in segments. */
 const KNOBS = {
   storage: {
     journal: { fileBytes: 16_384, firstFileBytes: 4096, readyFilesMax: 2, reserveBytes: 512 },
@@ -31,7 +31,7 @@ const KNOBS = {
   },
 };
 
-/** A cluster of three, with thirty records in a topic whose leader is `leader`. */
+/** Starts a cluster of three with thirty records in a topic led by `leader`. */
 function setup(seed: number) {
   const world = new TestCluster({ seed, knobs: KNOBS });
   world.startAll();
@@ -48,7 +48,7 @@ function setup(seed: number) {
   world.queue.runFor(500);
   const leader = client.leader(TOPIC, 0)!;
   const whole = () => {
-    // What is wrong is found soon after the start; before that everything seems to be well.
+    // The corruption is detected shortly after startup. Until then, the node appears healthy.
     world.queue.runFor(1000);
     world.until(() => world.cluster.readyNodes.length === 3);
     world.until(() => world.cluster.ids.every((id) => world.isr(TOPIC, id).length === 3));
@@ -63,26 +63,26 @@ function setup(seed: number) {
 
 describe("the leader's log", () => {
   it.each<[string, SegmentRot]>([
-    ["has a bit that rotted", { path: SEGMENT, position: 100, mask: 4 }],
-    ["has lost its end", { path: SEGMENT, lost: "end" }],
-    ["has lost a file", { path: SEGMENT, lost: "all" }],
-  ])("%s: it is not led any more, nobody gets what is wrong in it, and the others make it whole", (_, rot) => {
+    ["has a flipped bit", { path: SEGMENT, position: 100, mask: 4 }],
+    ["is truncated", { path: SEGMENT, lost: "end" }],
+    ["is missing a file", { path: SEGMENT, lost: "all" }],
+  ])("%s: leadership moves, no corrupt data is served, and the other replicas repair it", (_, rot) => {
     const { world, client, machine, leader, whole } = setup(1);
     machine.kill();
-    damageSegment(machine.disk, rot, new SeededRandom(1));
+    corruptSegment(machine.disk, rot, new SeededRandom(1));
     machine.start();
     world.queue.runFor(1000);
     world.until(() => world.isr(TOPIC, leader).length === 3);
-    // Rot below the producers' snapshot is found by whoever reads it first, and that is told as an error.
+    // Corruption below the producer snapshot is detected by the first read, which returns an error.
     if (client.leader(TOPIC, 0) === leader) expect(() => client.consume(TOPIC)).toThrow("fetch failed with error 56");
     whole();
     expect(world.replica(leader, TOPIC)!.leader).not.toBe(leader);
     expect(world.fatal).toEqual([]);
   });
 
-  it("cannot be written: another node leads at once, and it is filled again when the disk is in order", () => {
+  it("is unwritable: leadership moves immediately, and it catches up once the disk works again", () => {
     const { world, machine, leader, produce, whole } = setup(2);
-    const lift = machine.disk.plant({ on: "write", path: `${FOLDER}/`, code: "EIO" });
+    const lift = machine.disk.plant({ on: "write", path: `${DIRECTORY}/`, code: "EIO" });
     produce(10);
     world.until(() => world.isr(TOPIC, leader).length === 2);
     expect(world.replica(leader, TOPIC)!.failed).toEqual([leader]);
@@ -94,11 +94,11 @@ describe("the leader's log", () => {
 
   it("has no free space at startup: the node starts anyway, and catches up without loss once there is space", () => {
     const { world, machine, produce, whole } = setup(3);
-    // Nothing of this is in a checkpoint.
+    // None of these records is in a checkpoint.
     produce(3);
     machine.kill();
     world.until(() => world.cluster.readyNodes.length === 2);
-    const lift = machine.disk.plant({ on: "write", path: `${FOLDER}/`, code: "ENOSPC" });
+    const lift = machine.disk.plant({ on: "write", path: `${DIRECTORY}/`, code: "ENOSPC" });
     machine.start();
     world.until(() => world.cluster.readyNodes.length === 3);
     produce(5);

@@ -5,10 +5,10 @@ import { TestClient } from "./testing/test-client.ts";
 import { TestCluster } from "./testing/test-cluster.ts";
 
 const TOPIC = "t";
-/** What a producer waits for at most, and consumers do not notice: far less than `replica.lag.time.max.ms`. */
+/** Maximum producer stall, far below `replica.lag.time.max.ms`. */
 const WAIT_MS_MAX = 1000;
 
-/** Three nodes in sync, of which `min.insync.replicas` is two, with ten records. */
+/** Starts three in-sync nodes with `min.insync.replicas=2` and ten records. */
 function setup(seed: number) {
   const world = new TestCluster({ seed });
   world.startAll();
@@ -34,8 +34,8 @@ function setup(seed: number) {
   return { world, client, acked, produce, leader, followers, fill, clear, diskFull };
 }
 
-describe.each(seeds(2))("a full disk of three, seed %i", (seed) => {
-  it("of the leader: another one leads, and the node comes back when it has room", () => {
+describe.each(seeds(2))("one full disk among three, seed %i", (seed) => {
+  it("on the leader: leadership moves, and the node rejoins once it has free space", () => {
     const { world, client, acked, produce, leader, fill, clear, diskFull } = setup(seed);
     fill(leader);
     expect(produce(20)).toBeLessThan(WAIT_MS_MAX);
@@ -47,7 +47,7 @@ describe.each(seeds(2))("a full disk of three, seed %i", (seed) => {
     expect(client.consume(TOPIC)).toEqual(acked);
   });
 
-  it("of a follower: it leaves the ISR, and producers go on", () => {
+  it("on a follower: it leaves the ISR and producers continue", () => {
     const { world, produce, leader, followers, fill, clear } = setup(seed);
     fill(followers[0]!);
     expect(produce(20)).toBeLessThan(WAIT_MS_MAX);
@@ -57,8 +57,8 @@ describe.each(seeds(2))("a full disk of three, seed %i", (seed) => {
   });
 });
 
-describe("where every disk is full", () => {
-  it("writes are refused, reads go on, and so does everything once there is room, on whatever nodes", () => {
+describe("if every disk is full", () => {
+  it("writes are rejected, reads continue, and writes resume once any nodes have free space", () => {
     const { world, client, acked, produce, fill, clear, diskFull } = setup(4);
     const { ids } = world.cluster;
     for (const id of ids) fill(id);
@@ -75,7 +75,7 @@ describe("where every disk is full", () => {
   });
 });
 
-it("a disk that fills again and again costs few changes of leaders", () => {
+it("a disk that fills up repeatedly causes few leader changes", () => {
   const { world, produce, leader, followers, fill, clear } = setup(5);
   const [other] = followers as [number];
   const epoch = () => world.replica(other, TOPIC)!.leaderEpoch;

@@ -3,47 +3,47 @@ import type { StorageTuning } from "@chronik/broker/testing";
 import type { PeerNetworkLimits } from "@chronik/transport-tcp";
 import type { DiskLatency } from "../machine/latency-device.ts";
 
-/** How a simulated cluster is built. Everything has a default that a test can live with. */
+/** Parameters of a simulated cluster. All have defaults that suit most tests. */
 export interface ClusterKnobs {
-  /** All of them are voters where `broker.voters` does not name fewer. Default 3. */
+  /** All nodes are voters unless `broker.voters` lists fewer. Default 3. */
   readonly nodeCount?: number;
-  /** From which number on they are numbered. Default 1. */
+  /** Id of the first node. Default 1. */
   readonly firstId?: number;
-  /** Nodes that join ask for a vote. Default true. */
+  /** Whether joining nodes request to become voters. Default true. */
   readonly joinersVote?: boolean;
-  /** They stand in so many racks, by turns. Default 0: none says where it stands. */
+  /** Number of racks, assigned round-robin. Default 0 (no rack information). */
   readonly rackCount?: number;
-  /** So many nodes share a machine, as far as placement knows. Default 1. */
+  /** Number of nodes per machine, for replica placement only. Default 1. */
   readonly nodesPerMachine?: number;
-  /** What differs from {@link defaultOptions}, on every node. */
+  /** Overrides of {@link defaultOptions} for all nodes. */
   readonly broker?: Partial<BrokerOptions>;
   /** Default {@link SMALL_STORAGE}. */
   readonly storage?: StorageTuning;
   readonly peerLimits?: Partial<PeerNetworkLimits>;
   /** Default: 0.5 to 1.5 ms. */
   readonly diskLatency?: DiskLatency;
-  /** By node, from the first one on; default 0. */
+  /** Per node, in id order. Default 0. */
   readonly clockSkewPpm?: readonly number[];
-  /** A turn of a node's event loop takes up to so long. Default 0.2. */
+  /** Maximum duration of an event loop turn. Default 0.2. */
   readonly turnMsMax?: number;
-  /** Bytes that wait for a client in its connection before the broker is asked to wait. Default 1 MiB, as in the server. */
+  /** Bytes buffered on a client connection before backpressure applies. Default 1 MiB, as in the server. */
   readonly clientBufferBytesMax?: number;
 }
 
 const JOURNAL = { fileBytes: 256 * 1024, firstFileBytes: 16 * 1024, readyFilesMax: 1 };
 
-/** Small files: a simulated disk holds all of them in memory. */
+/** Small files, because a simulated disk keeps them all in memory. */
 export const SMALL_STORAGE: StorageTuning = {
   journal: JOURNAL,
   raftJournal: JOURNAL,
   raftFrameBytesMax: 64 * 1024,
-  // So that much is read from the disk, on turns of its own.
+  // A small cache, so that many reads go to disk in separate event loop turns.
   wal: { recentBytes: 1024 },
 };
 
 export const DEFAULT_DISK_LATENCY: DiskLatency = { syncMs: 0.5, syncJitterMs: 1 };
 
-/** What a node is told that is not its own. */
+/** Returns the broker options that all nodes share. */
 export function defaultOptions(
   nodeCount: number,
   firstId = 1,

@@ -1,7 +1,7 @@
 /**
- * What a large cluster costs, and how long its failovers take: `npm run bench -- sim-large`. Not run by the tests.
+ * Measures the resource use and failover times of a large cluster: `npm run bench -- sim-large`. Not run by the tests.
  *
- * Simulated times are the same on every machine. Processor time is not, and is that of all nodes, their network and their disks together.
+ * Simulated times are the same on every machine. CPU time is not, and covers all nodes, their network and their disks.
  */
 import { parseArgs } from "node:util";
 import { LargeCluster, VOTERS_MAX } from "./testing/large-cluster.ts";
@@ -11,12 +11,12 @@ const MIB = 1024 * 1024;
 
 const HELP = `npm run bench -- sim-large [options]
 
-A simulated cluster with many partitions of three replicas each, in one process and one thread: what it takes to create them and to do
-nothing, and how long it takes until every partition serves again when a node is killed.
+Simulate a cluster with many partitions of three replicas each, in one thread. Measure the cost of creating the
+partitions, the cost of idling, and the time until all partitions are available again after a node is killed.
 
-  --nodes <n>        at least 4; the first ${VOTERS_MAX} vote on the metadata, the others follow it (default 50)
-  --partitions <n>   of all topics together (default 20000)
-  --topics <n>       (default 200)`;
+  --nodes <n>        Number of nodes, at least 4; the first ${VOTERS_MAX} are voters (default 50)
+  --partitions <n>   Total number of partitions (default 20000)
+  --topics <n>       Number of topics (default 200)`;
 
 const { values } = parseArgs({
   options: {
@@ -34,7 +34,7 @@ function run(): void {
   console.log(
     `${size.nodes} nodes, ${size.partitions} partitions of 3 replicas in ${topics} topics, Node ${process.version}`,
   );
-  console.log(lineOf(["", "simulated ms", "processor ms", "log entries", "log bytes", "RSS MiB", "heap MiB"]));
+  console.log(lineOf(["", "simulated ms", "CPU ms", "log entries", "log bytes", "RSS MiB", "heap MiB"]));
   measure(cluster, "start", () => cluster.world.startAll());
   measure(cluster, `idle for ${IDLE_S} s, no topics`, () => cluster.world.queue.runFor(IDLE_S * 1000));
   measure(cluster, "create the topics", () => cluster.createTopics());
@@ -49,12 +49,12 @@ function run(): void {
 function failOver(cluster: LargeCluster, { node, what }: { readonly node: number; readonly what: string }): void {
   const machine = cluster.world.cluster.machine(node);
   const orphans = cluster.ledBy(node);
-  measure(cluster, `${what} dies that leads ${orphans.length}`, () => {
+  measure(cluster, `kill ${what} (leads ${orphans.length})`, () => {
     machine.kill();
     cluster.produceTo(orphans);
   });
   cluster.world.queue.runFor(1000);
-  measure(cluster, "it comes back, until in sync", () => {
+  measure(cluster, "restart it, until in sync", () => {
     machine.start();
     cluster.untilInSync();
   });
@@ -86,7 +86,7 @@ function lineOf([name, ...cells]: readonly string[]): string {
 function countOf(name: "nodes" | "partitions" | "topics", least: number): number {
   const count = Number(values[name]);
   if (Number.isSafeInteger(count) && count >= least) return count;
-  console.error(`--${name} must be a whole number from ${least} on, not "${values[name]}"`);
+  console.error(`--${name} must be a whole number of at least ${least}, not "${values[name]}"`);
   process.exit(1);
 }
 

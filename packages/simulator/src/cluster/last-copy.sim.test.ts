@@ -42,7 +42,7 @@ function setup(brokerIds: number[]) {
       machine(node)
         .disk.list("/data")
         .filter((name) => name.endsWith(suffix)),
-    /** Stops the node and cuts the end off its last segment. */
+    /** Stops the node and truncates its last segment. */
     corrupt(node: number): void {
       machine(node).kill();
       const segments = files(node).filter(([path]) => path.startsWith(`${DIRECTORY}/`) && path.endsWith(".log"));

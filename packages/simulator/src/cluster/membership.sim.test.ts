@@ -15,12 +15,12 @@ function fenced(world: TestCluster, node: NodeId): NodeId[] {
   return nodes.flatMap(({ nodeId, fenced }) => (fenced ? [nodeId] : [])).sort();
 }
 
-/** How many voters the configuration knows by their folders. */
-function folders(world: TestCluster, node: NodeId): number {
+/** Returns the number of voters whose directory id is recorded in the configuration. */
+function knownDirectoryCount(world: TestCluster, node: NodeId): number {
   return world.cluster.inspect(node)?.quorum.configuration.identities?.length ?? 0;
 }
 
-/** Somebody tells the cluster that the node leaves. */
+/** Unregisters a node from the cluster. */
 function unregister(world: TestCluster, nodeId: NodeId): void {
   const [node] = world.cluster.readyNodes.filter((id) => id !== nodeId);
   const { metadata } = world.cluster.inspect(node!)!;
@@ -33,8 +33,8 @@ function unregister(world: TestCluster, nodeId: NodeId): void {
   expect(error).toBe(0);
 }
 
-/** Whoever leads the metadata quorum hands that to the node. */
-function leadsWithHelp(world: TestCluster, node: NodeId): boolean {
+/** Transfers metadata quorum leadership to the node. */
+function transferLeadershipTo(world: TestCluster, node: NodeId): boolean {
   const leader = world.cluster.node(node)?.status()?.raft.leader ?? null;
   if (leader !== null && leader !== node) world.cluster.inspect(leader)?.loop.transferLeadership(node);
   return leader === node;
@@ -45,14 +45,14 @@ function values(from: number, count: number): string[] {
 }
 
 describe.each(seeds(2))("a running cluster of three, seed %i", (seed) => {
-  it("takes in a fourth and a fifth node, which vote and serve", () => {
+  it("adds a fourth and a fifth node, which vote and serve clients", () => {
     const world = new TestCluster({ seed });
     world.startAll();
     for (let joined = 0; joined < 2; joined++) world.cluster.add().start();
     world.until(() => world.cluster.ids.every((id) => voters(world, id).length === 5));
     world.until(() => world.cluster.readyNodes.length === 5);
     expect(world.fatal).toEqual([]);
-    // Three of them are a majority of five, whoever they are.
+    // Any three nodes are a majority of five.
     world.cluster.machine(1).powerCut();
     world.cluster.machine(2).powerCut();
     world.until(() => fenced(world, 5).join() === "1,2");
@@ -62,7 +62,7 @@ describe.each(seeds(2))("a running cluster of three, seed %i", (seed) => {
     expect(client.consume(TOPIC)).toEqual(values(0, 5));
   });
 
-  it("lets nodes leave for good, also the one that leads, and does not let their folders back in", () => {
+  it("removes nodes permanently, including the leader, and does not readmit their directories", () => {
     const world = new TestCluster({ seed });
     world.startAll();
     for (let joined = 0; joined < 2; joined++) world.cluster.add().start();
@@ -83,11 +83,11 @@ describe.each(seeds(2))("a running cluster of three, seed %i", (seed) => {
     expect(world.cluster.readyNodes).toEqual(staying);
   });
 
-  it("gives a voter with a wiped disk no vote, and then lets it join again by itself", () => {
+  it("denies a vote to a voter with a wiped disk, and then lets it rejoin automatically", () => {
     const world = new TestCluster({ seed });
     world.startAll();
-    world.until(() => world.cluster.ids.every((id) => folders(world, id) === 3));
-    // Until that is on every disk.
+    world.until(() => world.cluster.ids.every((id) => knownDirectoryCount(world, id) === 3));
+    // Wait until that is durable on every node.
     world.queue.runFor(100);
     const leader = world.cluster.node(1)!.status()!.raft.leader!;
     const [wiped, behind] = world.cluster.ids.filter((id) => id !== leader) as [NodeId, NodeId];
@@ -97,7 +97,7 @@ describe.each(seeds(2))("a running cluster of three, seed %i", (seed) => {
     world.cluster.machine(leader).kill();
     world.cluster.machine(wiped).wipe();
     for (const id of [wiped, behind]) world.cluster.machine(id).start();
-    // The two are a majority, and neither knows of the topic.
+    // The two form a majority, and neither has the topic.
     world.queue.runFor(20_000);
     expect(world.cluster.readyNodes).toEqual([]);
     world.cluster.machine(leader).start();
@@ -107,11 +107,13 @@ describe.each(seeds(2))("a running cluster of three, seed %i", (seed) => {
     expect(world.cluster.node(wiped)!.status()!.topicCount).toBe(1);
   });
 
-  it("takes back a voter that was away while the one that leads lost its disk", () => {
+  it("readmits a voter that was down while the leader lost its disk", () => {
     const world = new TestCluster({ seed });
     world.startAll();
     for (let joined = 0; joined < 2; joined++) world.cluster.add().start();
-    world.until(() => world.cluster.ids.every((id) => voters(world, id).length === 5 && folders(world, id) === 5));
+    world.until(() =>
+      world.cluster.ids.every((id) => voters(world, id).length === 5 && knownDirectoryCount(world, id) === 5),
+    );
     world.queue.runFor(100);
     world.cluster.machine(1).kill();
     world.cluster.machine(2).kill();
@@ -119,7 +121,7 @@ describe.each(seeds(2))("a running cluster of three, seed %i", (seed) => {
     world.cluster.machine(2).start();
     const knowing = [2, 3, 4, 5];
     world.until(() => world.cluster.readyNodes.length === 4 && knowing.every((id) => voters(world, id).length === 5));
-    world.until(() => leadsWithHelp(world, 2));
+    world.until(() => transferLeadershipTo(world, 2));
     world.cluster.machine(1).start();
     world.until(() => world.cluster.readyNodes.length === 5);
     expect(world.cluster.node(1)!.status()!.raft.leader).toBe(2);

@@ -17,13 +17,13 @@ function setup() {
   const setForAll = (name: string, value: string) => {
     const configs = [{ name, configOperation: SET, value }];
     const resources = [{ resourceType: BROKER, resourceName: "", configs }];
-    const answer = client.ask(5, incrementalAlterConfigs, { resources, validateOnly: false })!;
-    expect(answer.responses[0]!.errorCode).toBe(errorCodes.NONE);
+    const response = client.ask(5, incrementalAlterConfigs, { resources, validateOnly: false })!;
+    expect(response.responses[0]!.errorCode).toBe(errorCodes.NONE);
   };
   return { world, client, setForAll };
 }
 
-it("leaders and elections go by the same defaults when those change: nobody leads without what one replica alone acknowledged", () => {
+it("leaders and elections apply a changed default consistently, so no acknowledged record is lost", () => {
   const { world, client, setForAll } = setup();
   // Every node was started with 2.
   setForAll("min.insync.replicas", "1");

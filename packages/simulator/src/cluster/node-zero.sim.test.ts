@@ -6,22 +6,22 @@ import { TestCluster } from "./testing/test-cluster.ts";
 const TOPIC = "t";
 
 describe.each(seeds(2))("nodes 0, 1 and 2, seed %i", (seed) => {
-  it("are a cluster like any other: node 0 leads, is killed, comes back, loses its disk, and votes again", () => {
+  it("form a normal cluster: node 0 leads, is killed, restarts, loses its disk and votes again", () => {
     const world = new TestCluster({ seed, knobs: { firstId: 0 } });
     const { cluster } = world;
     const metadataLeader = (of: number) => cluster.node(of)?.status()?.raft.leader;
-    const isWhole = () => cluster.ids.every((id) => world.isr(TOPIC, id).length === 3);
+    const isHealthy = () => cluster.ids.every((id) => world.isr(TOPIC, id).length === 3);
     const restart = (id: number) => {
       cluster.machine(id).kill();
       world.until(() => cluster.liveNodes.every((other) => ![id, null, undefined].includes(metadataLeader(other))));
       cluster.machine(id).start();
-      world.until(isWhole);
+      world.until(isHealthy);
     };
     world.startAll();
     expect(cluster.ids).toEqual([0, 1, 2]);
     const client = new TestClient(world);
     client.createTopic(TOPIC);
-    world.until(isWhole);
+    world.until(isHealthy);
     client.produceAcked(TOPIC, ["first"]);
 
     for (let tries = 0; metadataLeader(1) !== 0 && tries < 20; tries++) restart(metadataLeader(1)!);
@@ -31,7 +31,7 @@ describe.each(seeds(2))("nodes 0, 1 and 2, seed %i", (seed) => {
 
     cluster.machine(0).wipe();
     cluster.machine(0).start();
-    world.until(isWhole);
+    world.until(isHealthy);
     world.until(() => cluster.ids.every((id) => cluster.inspect(id)!.quorum.isVoter(0)));
     const other = client.leader(TOPIC, 0) === 1 ? 1 : 2;
     cluster.machine(other).kill();

@@ -8,7 +8,7 @@ const OFFSETS_TOPIC = "__consumer_offsets";
 const FIRST_NODES = [1, 3, 5];
 const PARTITION_COUNT = 6;
 
-/** Three machines with two nodes each, of which the first votes. */
+/** Starts three machines with two nodes each. The first node on each machine is a voter. */
 function setup(seed: number) {
   const broker = { voters: FIRST_NODES, replicationFactorDefault: null };
   const knobs = { nodeCount: 6, nodesPerMachine: 2, joinersVote: false, broker };
@@ -17,7 +17,7 @@ function setup(seed: number) {
 
 const machineOf = (node: number) => Math.ceil(node / 2);
 
-/** On which machines each partition has its replicas, as a node knows it. */
+/** Returns the machines that host each partition's replicas, according to a node's metadata. */
 function machines(world: TestCluster, topic: string, node = 1): string[] {
   const { image } = world.cluster.inspect(node)!.metadata;
   const { partitions = [] } = image.topics.get(image.topicIdByName.get(topic) ?? "") ?? {};
@@ -30,7 +30,7 @@ function start(world: TestCluster, ...nodes: number[]): void {
 }
 
 describe.each([1, 2])("machines with two nodes each, seed %i", (seed) => {
-  it("get one replica of each partition, also when one of them comes later, and one vote", () => {
+  it("get one vote and one replica of each partition, even if one of them starts later", () => {
     const world = setup(seed);
     start(world, 1, 2, 3, 4);
     const client = new TestClient(world);
@@ -43,15 +43,13 @@ describe.each([1, 2])("machines with two nodes each, seed %i", (seed) => {
     start(world, 5, 6);
     world.until(() => [...machines(world, TOPIC), ...machines(world, OFFSETS_TOPIC)].every((on) => on === "1,2,3"));
     world.queue.runFor(10_000);
-    const wish = { clusterId: null, voterId: 2, voterDirectoryId: ZERO_UUID, timeoutMs: 1000, listeners: [] };
-    expect(client.ask(4, addRaftVoter, wish)?.errorMessage).toMatch(
-      /^node 2 is on one machine with node 1, which is a voter/,
-    );
+    const desiredRole = { clusterId: null, voterId: 2, voterDirectoryId: ZERO_UUID, timeoutMs: 1000, listeners: [] };
+    expect(client.ask(4, addRaftVoter, desiredRole)?.errorMessage).toMatch(/^node 2 is on the same host as voter 1;/);
     expect(world.cluster.inspect(1)?.quorum.configuration).toMatchObject({ voters: FIRST_NODES, learners: [2, 4, 6] });
     expect(world.fatal).toEqual([]);
   });
 
-  it("lose nothing that was acknowledged when one of them loses its power for good", () => {
+  it("lose no acknowledged record if one of them loses power permanently", () => {
     const world = setup(seed);
     world.startAll();
     const client = new TestClient(world);

@@ -11,28 +11,30 @@ import { type ClusterKnobs, DEFAULT_DISK_LATENCY } from "./knobs.ts";
 import { SimNode } from "./sim-node.ts";
 import { traceLogger } from "./trace-logger.ts";
 
-/** A node whose folder got another id is up again after so long. */
+/** Restart delay of a node whose directory got a new id. */
 const RESTART_MS = 20;
 
-/** Tells an observer what happens, when it does. Whoever looks must not touch. */
+/** Callbacks that report events synchronously. Observers must not modify any state. */
 export interface ClusterHooks {
-  /** After each callback of a node that it has survived. */
+  /** Called after each callback that a node completes without dying. */
   onStep?(id: number): void;
-  /** A process begins; none of its code has run. */
+  /** Called when a process starts, before any of its code runs. */
   onStart?(id: number): void;
-  /** A node has opened what its disk holds, and has not spoken to anybody yet. */
+  /** Called when a node has recovered its storage, before it contacts any peer. */
   onRecovered?(id: number): void;
-  /** A node serves clients. */
+  /** Called when a node starts serving clients. */
   onReady?(id: number): void;
-  /** A process has ended, however it did. */
+  /** Called when a process has exited, for any reason. */
   onDeath?(id: number, death: Death): void;
-  /** A node cannot go on; its process ends then. See `SimMachine.storageWasFaulty` for when it may. */
+  /**
+   * Called on a fatal error, before the process exits. See `SimMachine.storageWasFaulty` for when that is legitimate.
+   */
   onFatal?(id: number, error: Error): void;
-  /** A node has stopped as it was asked to; with an error where not cleanly. */
+  /** Called after a requested shutdown, with an error if it was not clean. */
   onStopped?(id: number, error: Error | null): void;
-  /** A node tells what happens to the cluster; as `BrokerPorts.onEvent`. */
+  /** Receives cluster events, like `BrokerPorts.onEvent`. */
   onEvent?(id: number, event: ClusterEvent): void;
-  /** Code of a node has thrown, which is always a bug. Default: the run ends with that. */
+  /** Called when a node's code throws, which is always a bug. By default, the run fails. */
   onThrow?(id: number, error: unknown): void;
 }
 
@@ -46,17 +48,17 @@ export interface SimClusterInit {
 }
 
 /**
- * A cluster from a seed: machines, a network, and on each machine the code that production runs, from the sockets of the peer
- * network down to the bytes on the disk.
+ * A deterministic cluster of simulated machines on a simulated network. Each machine runs the production code, from the
+ * peer network's sockets down to the bytes on disk.
  *
- * Machines are started, killed and broken through {@link machine}. Nothing comes back on its own.
+ * Use {@link machine} to start, kill and break machines. They do not restart automatically.
  */
 export class SimCluster {
   readonly #init: SimClusterInit;
-  /** In the order of their ids; those that {@link add} added come last. */
+  /** Sorted by id. Machines from {@link add} come last. */
   readonly #machines: SimMachine[];
   readonly #firstId: number;
-  readonly #founderCount: number;
+  readonly #initialVoterCount: number;
   readonly #retired = new Set<number>();
   readonly #askedToLeave = new Set<number>();
   readonly #nodes = new Map<number, SimNode>();
@@ -64,12 +66,12 @@ export class SimCluster {
   constructor(init: SimClusterInit) {
     this.#init = init;
     const count = init.knobs?.nodeCount ?? 3;
-    this.#founderCount = count;
+    this.#initialVoterCount = count;
     this.#firstId = init.knobs?.firstId ?? 1;
     this.#machines = Array.from({ length: count }, (_, index) => this.#makeMachine(this.#firstId + index));
   }
 
-  /** Of all nodes that belong to the cluster, or are to. */
+  /** The machines of all current and joining members. */
   get machines(): readonly SimMachine[] {
     return this.#machines.filter(({ id }) => !this.#retired.has(id));
   }
@@ -79,7 +81,7 @@ export class SimCluster {
     return this.machines.map(({ id }) => id);
   }
 
-  /** Nodes whose process runs or stands still. */
+  /** Nodes whose process is running or suspended. */
   get liveNodes(): number[] {
     return this.machines.filter(({ isUp }) => isUp).map(({ id }) => id);
   }
@@ -89,7 +91,7 @@ export class SimCluster {
     return this.liveNodes.filter((id) => this.#nodes.get(id)?.step === "ready");
   }
 
-  /** Where clients find the nodes. */
+  /** The bootstrap servers for clients. */
   get bootstrap(): { readonly host: string; readonly port: number }[] {
     return this.ids.map((id) => ({ host: hostOf(id), port: KAFKA_PORT }));
   }
@@ -100,30 +102,30 @@ export class SimCluster {
     return machine;
   }
 
-  /** The process life of a node; null while it is down. */
+  /** Returns the node's current incarnation, or null while it is down. */
   simNode(id: number): SimNode | null {
     return this.#nodes.get(id) ?? null;
   }
 
-  /** Null while it is down. */
+  /** Returns the broker, or null while it is down. */
   node(id: number): BrokerNode | null {
     return this.#nodes.get(id)?.broker ?? null;
   }
 
-  /** What a node consists of, to look at; null while it is down or before its storage is open. */
+  /** Returns a node's components for inspection, or null while it is down or its storage is not open. */
   inspect(id: number): NodeAssembly | null {
     const node = this.node(id);
     return node === null ? null : inspectNode(node);
   }
 
-  /** A new machine, which is down: its node joins the cluster when it is started. */
+  /** Adds a machine without starting it. Its node joins the cluster on start. */
   add(): SimMachine {
     const machine = this.#makeMachine(this.#firstId + this.#machines.length);
     this.#machines.push(machine);
     return machine;
   }
 
-  /** The node has left the cluster for good: it is not started again, and nobody waits for it. */
+  /** Marks a node as permanently removed, so that it is neither restarted nor waited for. */
   retire(id: number): void {
     this.#retired.add(id);
   }
@@ -132,14 +134,17 @@ export class SimCluster {
     return this.#retired.has(id);
   }
 
-  /** An operator has asked to remove the node. */
+  /** Records that an operator has requested the node's removal. */
   askedToLeave(id: number): void {
     this.#askedToLeave.add(id);
   }
 
-  /** A founder that is removed, and loses its disk before it stops, joins anew. Founders do not ask for a vote. */
+  /**
+   * An initial voter that is being removed and loses its disk before it stops rejoins as a learner, because initial
+   * voters do not auto-join.
+   */
   mayRejoinAsLearner(id: number): boolean {
-    return this.#askedToLeave.has(id) && id < this.#firstId + this.#founderCount;
+    return this.#askedToLeave.has(id) && id < this.#firstId + this.#initialVoterCount;
   }
 
   startAll(): void {

@@ -1,6 +1,7 @@
 /**
- * One process life of a node: the broker, with simulated surroundings, started and stopped in the order of the server
- * (`apps/server/src/node/chronik-node.ts`). Each step is a turn of its own, so that a crash can come between any two.
+ * One process incarnation of a node: the broker on simulated ports, started and stopped in the same order as in the
+ * server (`apps/server/src/node/chronik-node.ts`). Each step runs in its own event loop turn, so a crash can occur
+ * between any two steps.
  */
 import {
   BrokerNode,
@@ -14,36 +15,39 @@ import { DEFAULT_LIMITS, type LogRecord, type Sockets, TcpPeerNetwork } from "@c
 import type { ProcessPorts, Program } from "../machine/sim-machine.ts";
 import { hostOf, KAFKA_PORT, LISTENER, peerAddressOf } from "./addresses.ts";
 import { ClientListener } from "./client-listener.ts";
-import { openDataFolder, renewDirectoryId } from "./data-folder.ts";
+import { openDataDir, renewDirectoryId } from "./data-dir.ts";
 import { type ClusterKnobs, defaultOptions, SMALL_STORAGE } from "./knobs.ts";
 
 /** As in the server: how long the broker may take to hand off its leaderships and to flush. */
 const SHUTDOWN_MS_MAX = 10_000;
 const CLIENT_BUFFER_BYTES_MAX = 1024 * 1024;
 
-/** How far a node has come. */
+/** A node's lifecycle phase. */
 export type NodeStep = "recovering" | "waitingForLeader" | "registering" | "ready" | "stopping";
 
 export interface NodeHooks {
-  /** Its storage is open; it has not spoken to anybody yet. */
+  /** Called when storage is open, before the node contacts any peer. */
   onRecovered(node: SimNode): void;
-  /** It serves clients. */
+  /** Called when the node starts serving clients. */
   onReady(node: SimNode): void;
-  /** It cannot go on, and its process ends when this returns. */
+  /** Called on a fatal error. The process exits when this returns. */
   onFatal(node: SimNode, error: Error): void;
-  /** Its data folder has forgotten something, and has another id now. Its process ends when this returns, and is to start again. */
+  /**
+   * Called when the data directory has lost data and has a new id. The process exits when this returns and must be
+   * restarted.
+   */
   onForgotten(node: SimNode, error: ForgottenError): void;
-  /** It has stopped as it was asked to; with an error where not cleanly. Its process ends when this returns. */
+  /** Called after a requested shutdown, with an error if it was not clean. The process exits when this returns. */
   onStopped(node: SimNode, error: Error | null): void;
 }
 
 export interface SimNodeInit {
   readonly id: number;
   readonly ports: ProcessPorts;
-  /** Those of this process life. */
+  /** The sockets of this incarnation. */
   readonly sockets: Sockets;
   readonly logger: Logger;
-  /** Default: nobody listens. */
+  /** Default: no listener. */
   readonly onEvent?: ClusterEventListener | undefined;
   readonly knobs: ClusterKnobs;
   readonly hooks: NodeHooks;
@@ -58,16 +62,16 @@ export class SimNode implements Program {
   #listener: ClientListener | null = null;
   #cancelWait: () => void = () => {};
 
-  /** Opens the data folder; all else is for {@link start}. Throws where the folder cannot be used. */
+  /** Opens the data directory and throws if it is unusable. {@link start} does the rest. */
   constructor(init: SimNodeInit) {
     const { id, ports, sockets, logger, onEvent, knobs } = init;
     const { disk, clock, random, process } = ports;
     this.#init = init;
     this.id = id;
     const options = { ...defaultOptions(knobs.nodeCount ?? 3, knobs.firstId), ...knobs.broker };
-    const founders = new Map(options.voters.map((voter) => [voter, peerAddressOf(voter)]));
-    const joins = !founders.has(id);
-    const { directoryId, earlierDirectoryIds } = this.#folderIds(options.dataFolder);
+    const initialVoters = new Map(options.voters.map((voter) => [voter, peerAddressOf(voter)]));
+    const joins = !initialVoters.has(id);
+    const { directoryId, earlierDirectoryIds } = this.#directoryIds(options.dataFolder);
     const incarnation = random.uuid();
     const { timers } = process;
     this.network = new TcpPeerNetwork({
@@ -77,7 +81,7 @@ export class SimNode implements Program {
       directoryId,
       featureLevel: FEATURE_LEVEL,
       listen: peerAddressOf(id),
-      peers: joins ? new Map() : founders,
+      peers: joins ? new Map() : initialVoters,
       limits: knobs.peerLimits ?? {},
       logger: ({ level, message, attributes }: LogRecord) => logger[level](message, attributes),
       timers: {
@@ -90,11 +94,11 @@ export class SimNode implements Program {
       random,
       sockets,
       handlers: {
-        onRaftMessage: (message, birth) => this.broker.onRaftMessage(message, birth),
+        onRaftMessage: (message, instanceId) => this.broker.onRaftMessage(message, instanceId),
         onReplicationMessage: (node, message) => this.broker.onReplicationMessage(node, message),
         onReplicationWritable: (node) => this.broker.onReplicationWritable(node),
         onConnection: (event) => this.broker.onPeerConnection(event),
-        onQuestion: (question, answer) => this.broker.onQuestion(question, answer),
+        onQuestion: (request, respond) => this.broker.onQuestion(request, respond),
       },
     });
     const { firstId = 1, nodesPerMachine = 1 } = knobs;
@@ -122,8 +126,8 @@ export class SimNode implements Program {
         voters: joins ? [] : options.voters,
         peering: {
           address: peerAddressOf(id),
-          voters: joins ? new Map() : founders,
-          bootstrapServers: joins ? [...founders.values()] : [],
+          voters: joins ? new Map() : initialVoters,
+          bootstrapServers: joins ? [...initialVoters.values()] : [],
           autoJoin: joins && (knobs.joinersVote ?? true),
         },
       },
@@ -133,10 +137,10 @@ export class SimNode implements Program {
     });
   }
 
-  #folderIds(dataFolder: string): ReturnType<typeof openDataFolder> {
+  #directoryIds(dataDir: string): ReturnType<typeof openDataDir> {
     const { disk, random } = this.#init.ports;
     try {
-      return openDataFolder(disk, dataFolder, random);
+      return openDataDir(disk, dataDir, random);
     } catch (error) {
       this.fail(error as Error);
     }
@@ -146,12 +150,12 @@ export class SimNode implements Program {
     return this.#step;
   }
 
-  /** Connections of clients that are open. */
+  /** Number of open client connections. */
   get clientConnections(): number {
     return this.#listener?.connectionCount ?? 0;
   }
 
-  /** Recovers what the disk holds, in this call; the other steps of the start follow in turns of their own. */
+  /** Recovers storage synchronously. The remaining startup steps run in later event loop turns. */
   start(): void {
     void this.network.listen();
     try {
@@ -164,7 +168,7 @@ export class SimNode implements Program {
     this.#inSteps([() => this.broker.startRaft(), () => this.network.start(), () => this.#awaitLeader()]);
   }
 
-  /** Asks the broker for something on a turn of its own, as a client would. */
+  /** Runs an action on the broker in its own event loop turn, like a client request. */
   ask(action: (broker: BrokerNode) => void): void {
     this.#init.ports.process.timers.defer(() => action(this.broker));
   }
@@ -187,10 +191,10 @@ export class SimNode implements Program {
     this.broker.shutdown(end);
   }
 
-  /** The process ends because of an error. Does not return. */
+  /** Exits the process because of an error. Does not return. */
   fail(error: Error): never {
     const { process } = this.#init.ports;
-    // Of a process that has died, this is only what its code makes of its end.
+    // If the process is already dead, the error is only a consequence of its death.
     process.requireAlive();
     this.#init.hooks.onFatal(this, error);
     process.die("exited");
@@ -198,13 +202,13 @@ export class SimNode implements Program {
     throw error;
   }
 
-  /** The server goes on in the same process. */
+  /** Unlike the server, which continues in the same process, the simulated node restarts. */
   #forget(error: ForgottenError): never {
     const { ports, knobs, hooks } = this.#init;
     const { process, disk, random } = ports;
-    const { dataFolder } = { ...defaultOptions(knobs.nodeCount ?? 3, knobs.firstId), ...knobs.broker };
+    const { dataFolder: dataDir } = { ...defaultOptions(knobs.nodeCount ?? 3, knobs.firstId), ...knobs.broker };
     process.requireAlive();
-    renewDirectoryId(disk, dataFolder, random, error);
+    renewDirectoryId(disk, dataDir, random, error);
     hooks.onForgotten(this, error);
     process.die("exited");
     process.requireAlive();
@@ -246,12 +250,15 @@ export class SimNode implements Program {
     hooks.onReady(this);
   }
 
-  /** The server waits until the last bytes are out; here the process stays for as long as that may take. */
+  /**
+   * The server waits until its output is flushed. The simulated process stays alive for the longest time that this may
+   * take.
+   */
   #close(error: Error | null): void {
     const { ports, knobs, hooks } = this.#init;
     this.#listener?.close();
     this.network.close().catch((error) => {
-      // Whatever comes out of a process that dies on the way is no longer its own doing.
+      // Ignore errors from a process that died while closing.
       if (!ports.process.isDead) throw error;
     });
     const closeMs = knobs.peerLimits?.closeTimeoutMs ?? DEFAULT_LIMITS.closeTimeoutMs;

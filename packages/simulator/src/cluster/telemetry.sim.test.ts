@@ -12,7 +12,7 @@ function started(): { world: TestCluster; client: TestClient } {
   return { world, client: new TestClient(world) };
 }
 
-/** What a node says once it has asked the others. */
+/** Returns a node's metrics after it has queried its peers. */
 function metricsOf(world: TestCluster, node: number): ReadonlyMap<string, number> {
   const { metrics } = world.cluster.node(node)!;
   let hasAsked = false;
@@ -23,7 +23,7 @@ function metricsOf(world: TestCluster, node: number): ReadonlyMap<string, number
   return readMetrics(metrics);
 }
 
-it("one node of a cluster speaks for the controller", () => {
+it("exactly one node reports the controller metrics", () => {
   const { world, client } = started();
   client.createTopic("t");
   const all = world.cluster.ids.map((id) => metricsOf(world, id));
@@ -34,7 +34,7 @@ it("one node of a cluster speaks for the controller", () => {
   ]);
 });
 
-it("a leader says how far its followers are behind, also those that have fallen out of sync", () => {
+it("a leader reports the lag of its followers, including out-of-sync ones", () => {
   const { world, client } = started();
   client.createTopic("t");
   const leader = world.replica(1, "t")!.leader;
@@ -48,7 +48,7 @@ it("a leader says how far its followers are behind, also those that have fallen 
   expect(values.get("kafka_server_replicamanager_underreplicatedpartitions")).toBeGreaterThan(0);
 });
 
-it("the lag of a group counts partitions that its coordinator has no replica of", () => {
+it("group lag includes partitions of which the coordinator has no replica", () => {
   const { world, client } = started();
   const assignments = world.cluster.ids.map((id, partitionIndex) => ({ partitionIndex, brokerIds: [id] }));
   const topic = { name: "t", numPartitions: -1, replicationFactor: -1, assignments };
@@ -61,8 +61,8 @@ it("the lag of a group counts partitions that its coordinator has no replica of"
     if (coordinator < 0) return false;
     const partitions = assignments.map(({ partitionIndex }) => ({ partitionIndex, committedOffset: 0 }));
     const body = { groupId: GROUP, topics: [{ name: "t", partitions }] };
-    const answer = client.ask(coordinator, offsetCommit, body, { version: 8 });
-    return answer?.topics[0]?.partitions.every(({ errorCode }) => errorCode === errorCodes.NONE) === true;
+    const response = client.ask(coordinator, offsetCommit, body, { version: 8 });
+    return response?.topics[0]?.partitions.every(({ errorCode }) => errorCode === errorCodes.NONE) === true;
   };
   world.eventually(commit);
   const lags = () => {
@@ -71,7 +71,7 @@ it("the lag of a group counts partitions that its coordinator has no replica of"
       return values.get(`kafka_consumergroup_lag{consumergroup="${GROUP}",topic="t",partition="${partition}"}`);
     });
   };
-  // The first time nobody was known to be asked.
+  // At the first scrape, the node did not yet know which peers to query.
   expect(lags().filter((lag) => lag === undefined)).toHaveLength(2);
   expect(lags()).toEqual([0, 0, 0]);
 });

@@ -1,7 +1,7 @@
 import type { LogFields, Logger } from "@chronik/broker";
 import type { Trace } from "../world/trace.ts";
 
-/** What a node logs becomes part of the trace; words are only made where somebody reads them. */
+/** Returns a logger that writes to the trace. Lines are formatted only if the trace is read. */
 export function traceLogger(trace: Trace, node: number): Logger {
   const at =
     (level: string) =>

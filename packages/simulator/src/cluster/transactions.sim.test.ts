@@ -16,7 +16,7 @@ import { TestCluster } from "./testing/test-cluster.ts";
 const NODES = [1, 2, 3];
 const READ_COMMITTED = 1;
 
-/** Three nodes that lead one partition of `t` each, and a producer with transactions. */
+/** Starts three nodes that each lead one partition of `t`, and a transactional producer. */
 function setup(seed: number) {
   const world = new TestCluster({ seed });
   world.startAll();
@@ -43,12 +43,15 @@ function setup(seed: number) {
       if (node < 0) return false;
       const { transactionalId } = producer;
       const request = { transactionalId, transactionTimeoutMs: 60_000 };
-      const answer = client.ask(node, initProducerId, request, { version: 4, withinMs: 5000 });
-      if (answer?.errorCode !== errorCodes.NONE) return false;
-      Object.assign(producer, { producerId: answer.producerId, producerEpoch: answer.producerEpoch });
+      const response = client.ask(node, initProducerId, request, { version: 4, withinMs: 5000 });
+      if (response?.errorCode !== errorCodes.NONE) return false;
+      Object.assign(producer, { producerId: response.producerId, producerEpoch: response.producerEpoch });
       return true;
     });
-  /** One record to each partition, until it is taken; the leaders add them to the transaction. */
+  /**
+   * Writes one record to each partition, retrying until it is accepted. The leaders add the partitions to the
+   * transaction.
+   */
   const write = () => {
     const { transactionalId, producerId, producerEpoch } = producer;
     const record = { timestamp: 1000, key: null, value: new Uint8Array(3) };
@@ -59,8 +62,8 @@ function setup(seed: number) {
       world.eventually(() => {
         const leader = client.leader("t", index);
         if (leader === undefined) return false;
-        const answer = client.ask(leader, produce, body, { version: 12, withinMs: 5000 });
-        return answer?.responses[0]?.partitionResponses[0]?.errorCode === errorCodes.NONE;
+        const response = client.ask(leader, produce, body, { version: 12, withinMs: 5000 });
+        return response?.responses[0]?.partitionResponses[0]?.errorCode === errorCodes.NONE;
       });
     }
   };
@@ -68,10 +71,10 @@ function setup(seed: number) {
     world.eventually(() => {
       const { transactionalId, producerId, producerEpoch } = producer;
       const request = { transactionalId, producerId, producerEpoch, committed: true };
-      const answer = client.ask(coordinator(), endTxn, request, { version: 5, withinMs: 5000 });
-      return answer?.errorCode === errorCodes.NONE;
+      const response = client.ask(coordinator(), endTxn, request, { version: 5, withinMs: 5000 });
+      return response?.errorCode === errorCodes.NONE;
     });
-  /** How far consumers with read_committed get in each partition. */
+  /** Returns the last stable offset of each partition. */
   const stableOffsets = () =>
     [0, 1, 2].map((partitionIndex) => {
       const leader = client.leader("t", partitionIndex);
@@ -84,7 +87,7 @@ function setup(seed: number) {
 }
 
 it.each(seeds(2))(
-  "leaders on all nodes add their partitions to a transaction, and hear of its end: seed %i",
+  "leaders on all nodes add their partitions to a transaction and receive its markers: seed %i",
   (seed) => {
     const { begin, write, end, stableOffsets, world } = setup(seed);
     begin();
@@ -95,7 +98,7 @@ it.each(seeds(2))(
   },
 );
 
-it.each(NODES)("a transaction ends in each partition, though node %i dies before it can be told", (victim) => {
+it.each(NODES)("a transaction ends in each partition even if node %i dies before it receives the marker", (victim) => {
   const { begin, write, end, stableOffsets, world } = setup(10 + victim);
   begin();
   write();
@@ -104,7 +107,7 @@ it.each(NODES)("a transaction ends in each partition, though node %i dies before
   world.eventually(() => stableOffsets().every((offset) => offset === 2));
 });
 
-it("what a coordinator has decided is told by the next one, where it dies before all have heard", () => {
+it("a new coordinator completes a decision if the old one dies before all markers are written", () => {
   const { begin, write, end, stableOffsets, coordinator, world } = setup(20);
   begin();
   write();

@@ -6,7 +6,10 @@ import { TestCluster } from "./testing/test-cluster.ts";
 
 const TOPIC = "t";
 
-/** Replicas are on nodes 1 to 3 of five. All have a and b, nodes 1 and 2 have c, and only node 1, which led alone and is down now, has d. */
+/**
+ * Replicas are on nodes 1 to 3 of five. All have a and b, and nodes 1 and 2 have c. Only node 1, which was the sole ISR
+ * member and is now down, has d.
+ */
 function setup(configs: { name: string; value: string }[] = []) {
   const world = new TestCluster({ seed: 1, knobs: { nodeCount: 5 } });
   world.startAll();
@@ -34,11 +37,11 @@ function setup(configs: { name: string; value: string }[] = []) {
 
 const elect = (client: TestClient, { electionType = 1, node = 4 } = {}) => {
   const topicPartitions = [{ topic: TOPIC, partitions: [0] }];
-  const answer = client.ask(node, electLeaders, { electionType, topicPartitions, timeoutMs: 5000 })!;
-  return answer.replicaElectionResults[0]!.partitionResult[0]!.errorCode;
+  const response = client.ask(node, electLeaders, { electionType, topicPartitions, timeoutMs: 5000 })!;
+  return response.replicaElectionResults[0]!.partitionResult[0]!.errorCode;
 };
 
-/** Node 1 comes back, and drops what nobody else had. */
+/** Restarts node 1 and expects it to truncate the records that only it had. */
 function expectOneHistory({ world, client }: ReturnType<typeof setup>): void {
   client.produceAcked(TOPIC, ["e"]);
   world.cluster.machine(1).start();
@@ -50,14 +53,14 @@ function expectOneHistory({ world, client }: ReturnType<typeof setup>): void {
   expect(world.fatal).toEqual([]);
 }
 
-/** What monitoring learns, over all nodes. */
+/** Returns the unclean election metric, summed over all nodes. */
 function countedElections(world: TestCluster): number {
   const name = "kafka_controller_controllerstats_uncleanleaderelections_total";
   const counts = world.cluster.readyNodes.map((id) => readMetrics(world.cluster.node(id)!.metrics).get(name)!);
   return counts.reduce((sum, count) => sum + count);
 }
 
-it("without being asked nobody leads who may lack something; asked, the replica does that lacks least", () => {
+it("a replica that may lack records is elected only on request, and the most complete one wins", () => {
   const { world, client } = setup();
   world.queue.runFor(5000);
   expect(client.leader(TOPIC, 0)).toBeUndefined();
@@ -69,13 +72,13 @@ it("without being asked nobody leads who may lack something; asked, the replica 
   expectOneHistory({ world, client });
 });
 
-it("a topic can ask for it beforehand", () => {
+it("a topic can enable unclean elections in advance", () => {
   const { world, client } = setup([{ name: "unclean.leader.election.enable", value: "true" }]);
   world.eventually(() => client.leader(TOPIC, 0) === 2);
   expectOneHistory({ world, client });
 });
 
-it("where no replica is up whoever asks is told so", () => {
+it("an election request fails if no replica is up", () => {
   const world = new TestCluster({ seed: 1 });
   world.startAll();
   const client = new TestClient(world);

@@ -7,7 +7,7 @@ import { TestCluster } from "./testing/test-cluster.ts";
 const TOPIC = "t";
 const OFFSETS_TOPIC = "__consumer_offsets";
 
-/** Two of three founders, with a topic and the offsets topic; the third has never appeared. */
+/** Starts two of three initial voters, with a topic and the offsets topic. The third has never started. */
 function withoutTheThird(seed: number) {
   const world = new TestCluster({ seed });
   for (const id of [1, 2]) world.cluster.machine(id).start();
@@ -23,8 +23,8 @@ function withoutTheThird(seed: number) {
 const inSync = (world: TestCluster, topic: string) =>
   world.cluster.ids.every((id) => world.replica(id, topic)?.isr.length === 3);
 
-describe.each(seeds(3))("a young cluster, seed %i", (seed) => {
-  it("adds the third node to what it has, whoever dies meanwhile, and loses nothing", () => {
+describe.each(seeds(3))("a partially bootstrapped cluster, seed %i", (seed) => {
+  it("adds replicas on the third node without data loss, whichever node dies meanwhile", () => {
     const { world, client } = withoutTheThird(seed);
     expect(world.isr(TOPIC, 1)).toEqual(expect.arrayContaining([1, 2]));
     const acked: string[] = [];
@@ -44,7 +44,7 @@ describe.each(seeds(3))("a young cluster, seed %i", (seed) => {
     produce(10);
     world.cluster.machine(dying).start();
     world.until(() => inSync(world, TOPIC) && inSync(world, OFFSETS_TOPIC));
-    // A producer without an id that is not answered sends again, so that a record may be there twice.
+    // A non-idempotent producer retries after a lost response, so a record may be duplicated.
     expect([...new Set(client.consume(TOPIC))]).toEqual(acked);
     expect(world.fatal).toEqual([]);
   });

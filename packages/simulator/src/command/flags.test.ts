@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { FlagError, parseFlags } from "./flags.ts";
 
 describe("the command line", () => {
-  test("asks for many seeds by default", () => {
+  test("runs many seeds by default", () => {
     expect(parseFlags([])).toMatchObject({ kind: "seeds", work: { from: 1, seeds: 200, twice: false } });
     expect(parseFlags(["--seeds", "7", "--from", "100", "--jobs", "3", "--twice"])).toEqual({
       kind: "seeds",
@@ -13,7 +13,7 @@ describe("the command line", () => {
     });
   });
 
-  test("asks for one plan", () => {
+  test("selects one plan", () => {
     expect(parseFlags(["--seed", "0", "--trace"])).toEqual({
       kind: "one",
       source: { seed: 0 },
@@ -25,14 +25,14 @@ describe("the command line", () => {
     expect(parseFlags(["--plan", "p.json", "--shrink"])).toMatchObject({ source: { file: "p.json" }, shrink: true });
   });
 
-  test("asks for faults of some kinds only", () => {
+  test("restricts the fault kinds", () => {
     const onlyFaults = ["kill", "restoreFolder"];
     const flag = ["--only-faults", "kill, restoreFolder"];
     expect(parseFlags(flag)).toMatchObject({ kind: "seeds", work: { onlyFaults } });
     expect(parseFlags(["--seed", "3", ...flag])).toMatchObject({ kind: "one", source: { seed: 3, onlyFaults } });
   });
 
-  test("asks for planted bugs", () => {
+  test("selects injected bugs", () => {
     expect(parseFlags(["--bugs", "--only", "KIP", "--jobs", "1"])).toEqual({
       kind: "bugs",
       only: "KIP",
@@ -42,21 +42,21 @@ describe("the command line", () => {
   });
 
   test.each([
-    [["--seeds", "many"], '--seeds must be a whole number from 1 on, not "many".'],
-    [["--seeds", "0"], '--seeds must be a whole number from 1 on, not "0".'],
+    [["--seeds", "many"], '--seeds must be a whole number of at least 1, not "many".'],
+    [["--seeds", "0"], '--seeds must be a whole number of at least 1, not "0".'],
     [["--minutes", "-1"], "--help lists the flags."],
     [["--minutes", "x"], '--minutes must be a number above 0, not "x".'],
     [["--sedes", "3"], "Unknown option '--sedes'; --help lists the flags."],
-    [["--seed", "1", "--seeds", "2"], "--seeds does not go with --seed."],
-    [["--seed", "1", "--plan", "p"], "--plan does not go with --seed."],
-    [["--report", "seed.html"], "--report does not go with many seeds; it needs --seed or --plan."],
+    [["--seed", "1", "--seeds", "2"], "--seeds cannot be used with --seed."],
+    [["--seed", "1", "--plan", "p"], "--plan cannot be used with --seed."],
+    [["--report", "seed.html"], "--report cannot be used with many seeds; it needs --seed or --plan."],
     [["--seed", "1", "--report", ""], "--report needs the name of a file, such as report.html."],
-    [["--shrink"], "--shrink does not go with many seeds; it needs --seed or --plan."],
-    [["--bugs", "--seed", "1"], "--seed does not go with planted bugs."],
-    [["--only-faults", "fire"], '--only-faults knows no "fire"; there are clockJump, clockSkew,'],
-    [["--plan", "p", "--only-faults", "kill"], "--only-faults does not go with --plan."],
+    [["--shrink"], "--shrink cannot be used with many seeds; it needs --seed or --plan."],
+    [["--bugs", "--seed", "1"], "--seed cannot be used with --bugs."],
+    [["--only-faults", "fire"], '--only-faults has an unknown kind "fire"; the kinds are clockJump, clockSkew,'],
+    [["--plan", "p", "--only-faults", "kill"], "--only-faults cannot be used with --plan."],
     [["17"], "--help lists the flags."],
-  ])("is refused in one sentence: %j", (args, sentence) => {
+  ])("is rejected with a one-sentence error: %j", (args, sentence) => {
     expect(() => parseFlags(args)).toThrow(FlagError);
     expect(() => parseFlags(args)).toThrow(sentence);
   });

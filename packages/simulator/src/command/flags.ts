@@ -3,8 +3,8 @@ import { parseArgs } from "node:util";
 import type { FaultKind } from "../scenario/fault-plan.ts";
 import { FAULT_KINDS } from "../scenario/generate-faults.ts";
 
-/** What the command line asks for. */
-export type Order =
+/** The parsed command line. */
+export type Command =
   | { readonly kind: "help" }
   | { readonly kind: "seeds"; readonly work: SeedWork }
   | {
@@ -12,23 +12,23 @@ export type Order =
       readonly source: PlanSource;
       readonly trace: boolean;
       readonly shrink: boolean;
-      /** Where a page about the run is written; null: there is to be none. */
+      /** Path of the HTML report, or null for none. */
       readonly report: string | null;
     }
   | { readonly kind: "bugs"; readonly only: string; readonly seeds: number | null; readonly jobs: number };
 
 export interface SeedWork {
   readonly from: number;
-  /** Infinite where only the time counts. */
+  /** Infinite if the run is limited only by time. */
   readonly seeds: number;
-  /** Wall-clock minutes after which no further seed begins; infinite where only the seeds count. */
+  /** Wall-clock minutes after which no new seed starts. Infinite if the run is limited only by the seed count. */
   readonly minutes: number;
   readonly jobs: number;
-  /** Every seed is run twice, and has to do the same both times. */
+  /** Runs each seed twice and requires identical results. */
   readonly twice: boolean;
-  /** The first violation ends it. */
+  /** Stops at the first violation. */
   readonly untilViolation: boolean;
-  /** Faults of these kinds only. */
+  /** Restricts faults to these kinds. */
   readonly onlyFaults?: readonly FaultKind[];
 }
 
@@ -36,27 +36,27 @@ export type PlanSource =
   | { readonly seed: number; readonly onlyFaults?: readonly FaultKind[] }
   | { readonly file: string };
 
-/** The command line cannot be followed; the message is one sentence. */
+/** An invalid command line. The message is one sentence. */
 export class FlagError extends Error {}
 
-export const HELP = `Runs simulated clusters under faults.
+export const HELP = `Run simulated clusters with injected faults.
 
-  npm run sim -- --seeds 200             seeds 1 to 200, on all cores
-      --from <seed>                      begin with this seed
-      --jobs <n>                         so many processes
-      --minutes <m>                      go on from seed to seed for so long, instead of or besides --seeds
-      --twice                            each seed twice: what happens must be the same
-      --until-violation                  end with the first violation
-      --only-faults <kind,kind>          faults of these kinds only, and in every run
-  npm run sim -- --seed 17               one seed, and what went wrong in it (with --only-faults where it was found with that)
-  npm run sim -- --plan plan.json        one plan that was written down
-      --trace                            with a timeline of the last events of every node
-      --report <file.html>               write a page that shows what happened, on one time axis
-      --shrink                           make the plan smaller for as long as it fails in the same way, and print it
-  npm run sim:bugs                       every planted bug has to be caught
-      --only <text>                      those whose name contains the text
-      --seeds <n>                        seeds to try with each (default 400, and more for the few that hide well)
-      --jobs <n>                         so many at one time
+  npm run sim -- --seeds 200             Run seeds 1 to 200 on all cores
+      --from <seed>                      Start at this seed
+      --jobs <n>                         Use this many processes
+      --minutes <m>                      Run seeds for this long, with or without --seeds
+      --twice                            Run each seed twice to check determinism
+      --until-violation                  Stop at the first violation
+      --only-faults <kind,kind>          Inject only these kinds of fault, in every run
+  npm run sim -- --seed 17               Replay one seed (repeat any --only-faults of the original run)
+  npm run sim -- --plan plan.json        Run a saved plan
+      --trace                            Print a timeline of each node's last events
+      --report <file.html>               Write an HTML timeline of the run
+      --shrink                           Minimize the plan while it fails in the same way, and print it
+  npm run sim:bugs                       Check that every injected bug is detected
+      --only <text>                      Check only bugs whose name contains the text
+      --seeds <n>                        Try this many seeds per bug (default 400, more for rare bugs)
+      --jobs <n>                         Check this many bugs in parallel
 `;
 
 const OPTIONS = {
@@ -79,40 +79,42 @@ const OPTIONS = {
 
 type Name = keyof typeof OPTIONS;
 
-/** Which flags go together. */
-const OF_SEEDS: readonly Name[] = ["seeds", "from", "jobs", "minutes", "twice", "until-violation", "only-faults"];
-const OF_ONE: readonly Name[] = ["seed", "plan", "trace", "report", "shrink", "only-faults"];
-const OF_BUGS: readonly Name[] = ["bugs", "only", "seeds", "jobs"];
+/** The flags that each mode allows. */
+const SEEDS_FLAGS: readonly Name[] = ["seeds", "from", "jobs", "minutes", "twice", "until-violation", "only-faults"];
+const SINGLE_RUN_FLAGS: readonly Name[] = ["seed", "plan", "trace", "report", "shrink", "only-faults"];
+const BUGS_FLAGS: readonly Name[] = ["bugs", "only", "seeds", "jobs"];
 
 const SEEDS_DEFAULT = 200;
 
 /** @throws {FlagError} */
-export function parseFlags(args: readonly string[]): Order {
+export function parseFlags(args: readonly string[]): Command {
   const values = read(args);
   const given = Object.keys(values) as Name[];
   const only = (names: readonly Name[], mode: string) => {
     const stray = given.find((name) => !names.includes(name));
-    if (stray !== undefined) throw new FlagError(`--${stray} does not go with ${mode}.`);
+    if (stray !== undefined) throw new FlagError(`--${stray} cannot be used with ${mode}.`);
   };
   if (values.help) return { kind: "help" };
   const jobs = wholeNumber("jobs", values.jobs, 1) ?? availableParallelism();
   if (values.bugs) {
-    only(OF_BUGS, "planted bugs");
+    only(BUGS_FLAGS, "--bugs");
     const seeds = wholeNumber("seeds", values.seeds, 1) ?? null;
     return { kind: "bugs", only: values.only ?? "", seeds, jobs };
   }
   const onlyFaults = faultKinds(values["only-faults"]);
   const faults = onlyFaults === undefined ? {} : { onlyFaults };
   if (values.seed !== undefined || values.plan !== undefined) {
-    only(OF_ONE, values.seed !== undefined ? "--seed" : "--plan");
-    if (values.seed !== undefined && values.plan !== undefined) throw new FlagError("--plan does not go with --seed.");
+    only(SINGLE_RUN_FLAGS, values.seed !== undefined ? "--seed" : "--plan");
+    if (values.seed !== undefined && values.plan !== undefined)
+      throw new FlagError("--plan cannot be used with --seed.");
     const { trace = false, shrink = false, report = null, plan } = values;
     if (report === "") throw new FlagError("--report needs the name of a file, such as report.html.");
-    if (plan !== undefined && onlyFaults !== undefined) throw new FlagError("--only-faults does not go with --plan.");
+    if (plan !== undefined && onlyFaults !== undefined)
+      throw new FlagError("--only-faults cannot be used with --plan.");
     const source = plan === undefined ? { seed: wholeNumber("seed", values.seed, 0)!, ...faults } : { file: plan };
     return { kind: "one", source, trace, shrink, report };
   }
-  only(OF_SEEDS, "many seeds; it needs --seed or --plan");
+  only(SEEDS_FLAGS, "many seeds; it needs --seed or --plan");
   const minutes = positiveNumber("minutes", values.minutes);
   const seeds =
     wholeNumber("seeds", values.seeds, 1) ?? (minutes === undefined ? SEEDS_DEFAULT : Number.POSITIVE_INFINITY);
@@ -144,14 +146,16 @@ function faultKinds(text: string | undefined): readonly FaultKind[] | undefined 
   const names = text.split(",").map((name) => name.trim());
   const unknown = names.find((name) => !(FAULT_KINDS as readonly string[]).includes(name));
   if (unknown === undefined) return names as FaultKind[];
-  throw new FlagError(`--only-faults knows no "${unknown}"; there are ${[...FAULT_KINDS].sort().join(", ")}.`);
+  throw new FlagError(
+    `--only-faults has an unknown kind "${unknown}"; the kinds are ${[...FAULT_KINDS].sort().join(", ")}.`,
+  );
 }
 
 function wholeNumber(name: string, text: string | undefined, least: number): number | undefined {
   if (text === undefined) return undefined;
   const value = Number(text);
   if (/^\d+$/.test(text) && Number.isSafeInteger(value) && value >= least) return value;
-  throw new FlagError(`--${name} must be a whole number from ${least} on, not "${text}".`);
+  throw new FlagError(`--${name} must be a whole number of at least ${least}, not "${text}".`);
 }
 
 function positiveNumber(name: string, text: string | undefined): number | undefined {

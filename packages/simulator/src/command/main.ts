@@ -1,6 +1,4 @@
-/*
- * The simulator's command line; `--help` says what it can do.
- */
+/* The simulator's command-line entry point. See `--help`. */
 import { readFileSync } from "node:fs";
 import { ReportFile } from "@chronik/console/timeline/report-file";
 import { bundle, WorkerPool } from "@chronik/testkit/proofs";
@@ -13,34 +11,34 @@ import { runPlan } from "../scenario/runner.ts";
 import { shrink } from "../scenario/shrink.ts";
 import { UNREACHED_MARKS } from "../scenario/unreached-marks.ts";
 import { KNOWN_MARKS } from "../world/known-marks.ts";
-import { FlagError, HELP, type Order, type PlanSource, parseFlags, type SeedWork } from "./flags.ts";
-import { SEED_MS_MAX, type SeedOrder, type SeedResult, WORKER } from "./seeds.ts";
+import { type Command, FlagError, HELP, type PlanSource, parseFlags, type SeedWork } from "./flags.ts";
+import { SEED_MS_MAX, type SeedResult, type SeedTask, WORKER } from "./seeds.ts";
 import { Summary } from "./summary.ts";
 
-/** How often a log of a long run hears of it. */
+/** Interval between progress lines if stderr is not a terminal. */
 const PROGRESS_MS = 60_000;
 
 process.exitCode = await main(process.argv.slice(2));
 
 async function main(args: readonly string[]): Promise<number> {
-  let order: Order;
+  let command: Command;
   try {
-    order = parseFlags(args);
+    command = parseFlags(args);
   } catch (error) {
     if (!(error instanceof FlagError)) throw error;
     console.error(error.message);
     return 2;
   }
-  switch (order.kind) {
+  switch (command.kind) {
     case "help":
       console.log(HELP);
       return 0;
     case "seeds":
-      return runSeeds(order.work);
+      return runSeeds(command.work);
     case "bugs":
-      return runPlantedBugs(order);
+      return runPlantedBugs(command);
     case "one":
-      return runOne(order);
+      return runOne(command);
   }
 }
 
@@ -60,17 +58,17 @@ async function runSeeds(work: SeedWork): Promise<number> {
     if (work.untilViolation) pool.stop();
   };
   const { file, remove } = await bundle(WORKER, { openFields: true });
-  const orders = seedOrders(work, startedMs + work.minutes * 60_000);
-  const pool = new WorkerPool<SeedOrder, SeedResult>({
+  const tasks = seedTasks(work, startedMs + work.minutes * 60_000);
+  const pool = new WorkerPool<SeedTask, SeedResult>({
     file,
     jobs: Math.min(work.jobs, work.seeds),
-    orderMsMax: SEED_MS_MAX,
-    next: () => orders.next().value,
-    onAnswer: ({ seed }, result) => report(seed, summary.add(result)),
+    taskMsMax: SEED_MS_MAX,
+    next: () => tasks.next().value,
+    onResult: ({ seed }, result) => report(seed, summary.add(result)),
     onLost: ({ seed }, why) => report(seed, summary.lost(seed, why)),
   });
   const interrupted = () => pool.stop();
-  // It may come twice, from the terminal and from who started this.
+  // SIGINT may arrive twice, from the terminal and from the parent process.
   process.on("SIGINT", interrupted);
   try {
     await pool.run();
@@ -83,19 +81,19 @@ async function runSeeds(work: SeedWork): Promise<number> {
   return summary.ok ? 0 : 1;
 }
 
-function* seedOrders({ from, seeds, twice, onlyFaults }: SeedWork, endMs: number): Generator<SeedOrder, undefined> {
+function* seedTasks({ from, seeds, twice, onlyFaults }: SeedWork, endMs: number): Generator<SeedTask, undefined> {
   for (let seed = from; seed < from + seeds && performance.now() < endMs; seed++) {
     yield { seed, times: twice ? 2 : 1, onlyFaults };
   }
 }
 
-async function runOne(order: Extract<Order, { kind: "one" }>): Promise<number> {
-  const { source, trace, shrink: smaller } = order;
+async function runOne(command: Extract<Command, { kind: "one" }>): Promise<number> {
+  const { source, trace, shrink: shouldShrink } = command;
   let plan: Plan;
   let file: ReportFile | null;
   try {
     plan = planOf(source);
-    file = order.report === null ? null : new ReportFile(order.report);
+    file = command.report === null ? null : new ReportFile(command.report);
   } catch (error) {
     console.error((error as Error).message);
     return 2;
@@ -108,14 +106,14 @@ async function runOne(order: Extract<Order, { kind: "one" }>): Promise<number> {
     console.log(`report: ${file.path}`);
   }
   if (outcome.violation === undefined) return 0;
-  if (smaller) {
+  if (shouldShrink) {
     const shrunk = await shrink(plan, {
       run: (candidate) => runPlan(candidate),
       pause: () => new Promise((resolve) => setImmediate(resolve)),
       onProgress: ({ faults, clients, safetyMs }, runs) =>
         console.error(`after ${runs} runs: ${faults.length} faults, ${clients.length} clients, ${safetyMs} ms`),
     });
-    console.log(`\nsmaller, after ${shrunk.runs} runs; save it and run it with --plan:`);
+    console.log(`\nshrunk plan after ${shrunk.runs} runs; save it and run it with --plan:`);
     console.log(JSON.stringify(shrunk.plan, null, 2));
     printOutcome(trace ? runPlan(shrunk.plan, { trace }) : shrunk.outcome);
   }
@@ -130,14 +128,15 @@ function printOutcome({ seed, violation, timeline, stats, simulatedMs, traceHash
   if (timeline !== undefined) console.log(`\n${timeline.join("\n")}`);
   const { events, faultsBegun, faultsSkipped, recordsAcked, recordsConsumed } = stats;
   console.log(
-    `\nseed ${seed}: ${(simulatedMs / 1000).toFixed(1)} simulated seconds, ${events} events (hash ${traceHash}), ` +
-      `${faultsBegun} faults (${faultsSkipped} left out), ${recordsAcked} records acknowledged, ${recordsConsumed} consumed`,
+    `\nseed ${seed}: ${(simulatedMs / 1000).toFixed(1)} simulated seconds, ${events} events (hash ` +
+      `${traceHash}), ${faultsBegun} faults (${faultsSkipped} skipped), ${recordsAcked} records acknowledged, ` +
+      `${recordsConsumed} consumed`,
   );
   if (violation === undefined) console.log("every invariant held");
   else console.log(`violated at ${violation.atMs.toFixed(1)} ms: ${violation.name}\n  ${violation.detail}`);
 }
 
-/** A line that says how far it is: always the same one where somebody looks, else one a minute. */
+/** Shows progress: updated in place on a terminal, otherwise one line per minute. */
 function progressLine(text: () => string): { update(): void; clear(): void } {
   const { stderr } = process;
   if (!stderr.isTTY) {

@@ -1,7 +1,7 @@
 import type { ViolationReport } from "../scenario/outcome.ts";
 import type { SeedResult } from "./seeds.ts";
 
-/** From so many seeds on a mark that none of them reached says that the generator does not go there. */
+/** With at least this many seeds, an unreached coverage mark indicates a gap in the plan generator. */
 export const SEEDS_FOR_MARKS = 10_000;
 
 export interface SummaryOptions {
@@ -9,14 +9,14 @@ export interface SummaryOptions {
   readonly jobs: number;
 }
 
-/** What many seeds amounted to. */
+/** Aggregates the results of many seeds. */
 export class Summary {
   readonly #options: SummaryOptions;
   readonly #marks = new Map<string, number>();
   readonly #violations: { readonly seed: number; readonly violation: ViolationReport }[] = [];
   #seeds = 0;
   #simulatedMs = 0;
-  #processorMs = 0;
+  #cpuMs = 0;
   #recordsAcked = 0;
   #recordsConsumed = 0;
   #faultsBegun = 0;
@@ -33,10 +33,10 @@ export class Summary {
     return this.#violations.length;
   }
 
-  /** Returns what was wrong with the seed; null where nothing was. */
-  add({ outcome, hashes, processorMs }: SeedResult): ViolationReport | null {
+  /** Adds a result and returns its violation, or null if there is none. */
+  add({ outcome, hashes, cpuMs }: SeedResult): ViolationReport | null {
     this.#seeds++;
-    this.#processorMs += processorMs;
+    this.#cpuMs += cpuMs;
     this.#simulatedMs += outcome.simulatedMs * hashes.length;
     this.#recordsAcked += outcome.stats.recordsAcked;
     this.#recordsConsumed += outcome.stats.recordsConsumed;
@@ -45,17 +45,17 @@ export class Summary {
     const differs = hashes.find((hash) => hash !== hashes[0]);
     if (outcome.violation !== undefined) return this.#violated(outcome.seed, outcome.violation);
     if (differs === undefined) return null;
-    const detail = `what happened has the hash ${hashes[0]} the first time and ${differs} another time`;
-    return this.#violated(outcome.seed, { name: "the same seed is not the same run", detail, atMs: 0 });
+    const detail = `the trace hash was ${hashes[0]} in the first run and ${differs} in a later one`;
+    return this.#violated(outcome.seed, { name: "the run is not deterministic", detail, atMs: 0 });
   }
 
-  /** The seed has no outcome. */
+  /** Records a seed whose worker crashed or timed out. */
   lost(seed: number, reason: string): ViolationReport {
     this.#seeds++;
-    return this.#violated(seed, { name: "the run does not end by itself", detail: reason, atMs: 0 });
+    return this.#violated(seed, { name: "the run did not finish", detail: reason, atMs: 0 });
   }
 
-  /** Known marks that were not reached. */
+  /** Known coverage marks that were not reached. */
   get unreached(): string[] {
     return this.#options.knownMarks.filter((mark) => !this.#marks.has(mark));
   }
@@ -82,9 +82,9 @@ export class Summary {
       "",
       `${this.#seeds} seeds, ${this.violations} violations; ${this.#faultsBegun} faults, ` +
         `${this.#recordsAcked} records acknowledged, ${this.#recordsConsumed} consumed`,
-      `${simulatedS.toFixed(0)} simulated seconds in ${wallS.toFixed(1)} s: ${rate.toFixed(0)} a second` +
-        ` (${(rate / jobs).toFixed(0)} for each of ${jobs} processes), ` +
-        `${(this.#simulatedMs / this.#processorMs).toFixed(0)} for a second of processor time`,
+      `${simulatedS.toFixed(0)} simulated seconds in ${wallS.toFixed(1)} s: ${rate.toFixed(0)} per second ` +
+        `(${(rate / jobs).toFixed(0)} for each of ${jobs} processes), ` +
+        `${(this.#simulatedMs / this.#cpuMs).toFixed(0)} per CPU second`,
     );
     for (const [name, seeds] of this.#byName()) lines.push(`violated by seeds ${seeds.join(", ")}: ${name}`);
     if (this.#seeds >= SEEDS_FOR_MARKS && unreached.length > 0) lines.push("failed: known marks were not reached");

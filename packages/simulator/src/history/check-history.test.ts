@@ -1,97 +1,108 @@
 import { describe, expect, it } from "vitest";
-import { parse, Story } from "./testing/story.ts";
+import { HistoryBuilder, parse } from "./testing/history-builder.ts";
 
 const NEVER = { mayLoseUnreplicated: () => false };
 const ALWAYS = { mayLoseUnreplicated: () => true };
 
 describe("writes", () => {
-  it("are fine where each is in the log once, where it was said to be", () => {
-    const story = new Story().send("p-0", 0).send("p-1", 1).send("q-0", 2).log("p-0@0 p-1@1 q-0@2");
+  it("are valid if each is in the log once, at its acknowledged offset", () => {
+    const story = new HistoryBuilder().send("p-0", 0).send("p-1", 1).send("q-0", 2).log("p-0@0 p-1@1 q-0@2");
     expect(story.anomalies()).toEqual([]);
   });
 
-  it("that nobody was told the end of may be there or not", () => {
-    const story = new Story().send("p-0", null, { type: "info" }).send("p-1", null, { type: "open" });
+  it("with an unknown outcome may be present or absent", () => {
+    const story = new HistoryBuilder().send("p-0", null, { type: "info" }).send("p-1", null, { type: "open" });
     expect(story.log("p-1@0").names()).toEqual([]);
     expect(story.log("").names()).toEqual([]);
   });
 
-  it("are lost when they were acknowledged and are not in the log", () => {
-    const story = new Story().send("p-0", 0).send("p-1", 1).log("p-0@0");
+  it("are lost if they were acknowledged and are not in the log", () => {
+    const story = new HistoryBuilder().send("p-0", 0).send("p-1", 1).log("p-0@0");
     expect(story.names()).toEqual(["lost-write"]);
     expect(story.anomalies()[0]!.detail).toBe("t-0: p-1, acknowledged at 1, is not in the log");
   });
 
-  it("are lost without a final log, too, where somebody read beyond them and nobody ever saw them", () => {
-    const lost = new Story().send("p-0", 0).send("p-1", 1).send("p-2", 2).seek("c", 2).poll("c", 2, "p-2@2");
+  it("are lost, even without a final log, if a consumer read past them and no consumer saw them", () => {
+    const lost = new HistoryBuilder().send("p-0", 0).send("p-1", 1).send("p-2", 2).seek("c", 2).poll("c", 2, "p-2@2");
     expect(lost.seek("d", 0).poll("d", 0, "p-0@0").names()).toEqual(["lost-write"]);
-    const unread = new Story().send("p-0", 0).send("p-1", 1).seek("c", 0).poll("c", 0, "p-0@0");
+    const unread = new HistoryBuilder().send("p-0", 0).send("p-1", 1).seek("c", 0).poll("c", 0, "p-0@0");
     expect(unread.names()).toEqual([]);
   });
 
-  it("on a compacted topic may go when a later one has their key, and the last may not", () => {
+  it("on a compacted topic may be removed only if a later record has the same key", () => {
     const compacted = { compacted: true };
-    const story = new Story().send("p-0", 0).send("p-1", 1).seek("c", 0).poll("c", 0, "p-0@0").seek("d", 0);
+    const story = new HistoryBuilder().send("p-0", 0).send("p-1", 1).seek("c", 0).poll("c", 0, "p-0@0").seek("d", 0);
     story.poll("d", 0, "p-1@1").log("p-1@1");
     expect(story.names(compacted)).toEqual([]);
     expect(story.names()).toEqual(expect.arrayContaining(["lost-write", "vanished-read", "poll-skip"]));
-    expect(new Story().send("p-0", 0).send("p-1", 1).log("p-0@0").names(compacted)).toEqual(["lost-write"]);
+    expect(new HistoryBuilder().send("p-0", 0).send("p-1", 1).log("p-0@0").names(compacted)).toEqual(["lost-write"]);
   });
 
-  it.each([0, 1] as const)("with acks=%i are lost only where nothing excuses it", (acks) => {
-    const story = new Story().send("p-0", acks === 0 ? null : 0, { acks, idempotent: false }).log("");
+  it.each([0, 1] as const)("with acks=%i count as lost only if no fault excuses the loss", (acks) => {
+    const story = new HistoryBuilder().send("p-0", acks === 0 ? null : 0, { acks, idempotent: false }).log("");
     expect(story.names(NEVER)).toEqual(["lost-write"]);
     expect(story.names(ALWAYS)).toEqual([]);
     expect(story.names()).toEqual([]);
   });
 
-  it("with acks=1 may find their offset taken by another after a loss", () => {
-    const story = new Story().send("p-0", 0, { acks: 1, idempotent: false }).send("q-0", 0).log("q-0@0");
+  it("with acks=1 may have their offset reused after a loss", () => {
+    const story = new HistoryBuilder().send("p-0", 0, { acks: 1, idempotent: false }).send("q-0", 0).log("q-0@0");
     expect(story.names(ALWAYS)).toEqual([]);
     expect(story.names(NEVER)).toEqual(["inconsistent-offsets", "lost-write"]);
   });
 
-  it("may be gone, and read by somebody before, where an unclean election has given them up, and only there", () => {
-    const story = new Story().send("p-0", 0).send("p-1", 1).seek("c", 0).poll("c", 0, "p-0@0 p-1@1").send("q-0", 1);
+  it("may be lost, even after being read, only at offsets that an unclean election discarded", () => {
+    const story = new HistoryBuilder()
+      .send("p-0", 0)
+      .send("p-1", 1)
+      .seek("c", 0)
+      .poll("c", 0, "p-0@0 p-1@1")
+      .send("q-0", 1);
     story.log("p-0@0 q-0@1");
-    expect(story.names({ isGivenUp: ({ offset }) => offset === 1 })).toEqual([]);
-    expect(story.names({ isGivenUp: ({ offset }) => offset === 0 })).toContain("lost-write");
+    expect(story.names({ isDiscarded: ({ offset }) => offset === 1 })).toEqual([]);
+    expect(story.names({ isDiscarded: ({ offset }) => offset === 0 })).toContain("lost-write");
   });
 
-  it("of an idempotent producer are duplicates when they are there twice, however often they were sent", () => {
-    expect(new Story().send("p-0", 0, { attempts: 3 }).log("p-0@0 p-0@1").names()).toEqual(["duplicate"]);
-    const polled = new Story().send("p-0", 1).seek("c", 0).poll("c", 0, "p-0@0").log("p-0@0");
+  it("from an idempotent producer are duplicates if they appear twice, regardless of retries", () => {
+    expect(new HistoryBuilder().send("p-0", 0, { attempts: 3 }).log("p-0@0 p-0@1").names()).toEqual(["duplicate"]);
+    const polled = new HistoryBuilder().send("p-0", 1).seek("c", 0).poll("c", 0, "p-0@0").log("p-0@0");
     expect(polled.names()).toContain("duplicate");
   });
 
-  it("of an idempotent producer may be there again when they were deleted before the retry came, and the node has forgotten it", () => {
+  it("from an idempotent producer may reappear if they were deleted and the producer state was lost", () => {
     const story = (attempts: number) =>
-      new Story().send("p-0", 3, { attempts }).seek("c", 0).poll("c", 0, "p-0@0").log("p-0@3", { startOffset: 3 });
+      new HistoryBuilder()
+        .send("p-0", 3, { attempts })
+        .seek("c", 0)
+        .poll("c", 0, "p-0@0")
+        .log("p-0@3", { startOffset: 3 });
     const mayForgetProducers = true;
     expect(story(2).names({ mayForgetProducers })).not.toContain("duplicate");
     expect(story(1).names({ mayForgetProducers })).toContain("duplicate");
     expect(story(2).names()).toContain("duplicate");
   });
 
-  it("of another producer are duplicates only when they were sent once", () => {
-    const sent = (attempts: number) => new Story().send("p-0", 0, { attempts, idempotent: false }).log("p-0@0 p-0@1");
+  it("from a non-idempotent producer are duplicates only if they were sent once", () => {
+    const sent = (attempts: number) =>
+      new HistoryBuilder().send("p-0", 0, { attempts, idempotent: false }).log("p-0@0 p-0@1");
     expect(sent(2).names()).toEqual([]);
     expect(sent(1).names()).toEqual(["duplicate"]);
   });
 
-  it("of one producer keep their order, where it promises to", () => {
-    const story = (options: object) => new Story().send("p-0", 1, options).send("p-1", 0, options).log("p-1@0 p-0@1");
+  it("from one producer keep their order if the producer guarantees it", () => {
+    const story = (options: object) =>
+      new HistoryBuilder().send("p-0", 1, options).send("p-1", 0, options).log("p-1@0 p-0@1");
     expect(story({}).names()).toEqual(["nonmonotonic-send"]);
     expect(story({ idempotent: false, inFlightMax: 1 }).names()).toEqual(["nonmonotonic-send"]);
     expect(story({ idempotent: false, inFlightMax: 5 }).names()).toEqual([]);
-    expect(new Story().send("p-0", 1).send("q-0", 0).log("q-0@0 p-0@1").names()).toEqual([]);
+    expect(new HistoryBuilder().send("p-0", 1).send("q-0", 0).log("q-0@0 p-0@1").names()).toEqual([]);
   });
 });
 
 describe("reads", () => {
-  const sent = () => new Story().send("p-0", 0).send("p-1", 1).send("p-2", 2).log("p-0@0 p-1@1 p-2@2");
+  const sent = () => new HistoryBuilder().send("p-0", 0).send("p-1", 1).send("p-2", 2).log("p-0@0 p-1@1 p-2@2");
 
-  it("are fine where they follow the log", () => {
+  it("are valid if they match the log", () => {
     const story = sent()
       .seek("c", 0)
       .poll("c", 0, "p-0@0")
@@ -101,26 +112,26 @@ describe("reads", () => {
     expect(story.anomalies()).toEqual([]);
   });
 
-  it("are inconsistent when an offset has two values", () => {
+  it("are inconsistent if an offset has two values", () => {
     expect(sent().poll("c", 1, "q-7@1").names()).toContain("inconsistent-offsets");
-    const acked = new Story().send("p-0", 0).send("q-0", 0).log("p-0@0");
+    const acked = new HistoryBuilder().send("p-0", 0).send("q-0", 0).log("p-0@0");
     expect(acked.names()).toContain("inconsistent-offsets");
     expect(acked.anomalies().find(({ name }) => name === "inconsistent-offsets")!.detail).toBe(
-      "t-0 at 0: p-0 (the final log) and q-0 (the answer to q)",
+      "t-0 at 0: p-0 (the final log) and q-0 (the response to q)",
     );
   });
 
-  it("have vanished when the log ends without them", () => {
-    const story = new Story().send("p-0", null, { type: "info" }).seek("c", 0).poll("c", 0, "p-0@0").log("");
+  it("have vanished if the final log lacks them", () => {
+    const story = new HistoryBuilder().send("p-0", null, { type: "info" }).seek("c", 0).poll("c", 0, "p-0@0").log("");
     expect(story.names()).toEqual(["vanished-read"]);
   });
 
-  it("are of what was sent there, and did not fail, with its key", () => {
-    expect(new Story().log("p-0@0").names()).toEqual(["unsent-read"]);
-    expect(new Story().send("p-0", 0, { type: "fail" }).log("p-0@0").names()).toEqual(["unsent-read"]);
-    expect(new Story().send("p-0", 0, { key: "k" }).log("p-0@0").names()).toEqual(["unsent-read"]);
-    expect(new Story().send("p-0", 0).log("p-0@0").names()).toEqual([]);
-    const elsewhere = new Story().send("p-0", 0, { partition: 1 }).poll("c", 0, "p-0@0");
+  it("must match a send to that partition that did not fail, including its key", () => {
+    expect(new HistoryBuilder().log("p-0@0").names()).toEqual(["unsent-read"]);
+    expect(new HistoryBuilder().send("p-0", 0, { type: "fail" }).log("p-0@0").names()).toEqual(["unsent-read"]);
+    expect(new HistoryBuilder().send("p-0", 0, { key: "k" }).log("p-0@0").names()).toEqual(["unsent-read"]);
+    expect(new HistoryBuilder().send("p-0", 0).log("p-0@0").names()).toEqual([]);
+    const elsewhere = new HistoryBuilder().send("p-0", 0, { partition: 1 }).poll("c", 0, "p-0@0");
     expect(elsewhere.names()).toContain("unsent-read");
   });
 
@@ -131,15 +142,15 @@ describe("reads", () => {
     expect(within.names()).toEqual(["int-nonmonotonic-poll"]);
   });
 
-  it("never skip a record that is there", () => {
+  it("never skip an existing record", () => {
     expect(sent().seek("c", 0).poll("c", 0, "p-0@0").poll("c", 1, "p-2@2").names()).toEqual(["poll-skip"]);
     expect(sent().seek("c", 0).poll("c", 0, "p-0@0 p-2@2").names()).toEqual(["int-poll-skip"]);
     expect(sent().seek("c", 0).poll("c", 0, "p-1@1").names()).toEqual(["poll-skip"]);
-    const gap = new Story().send("p-0", 0).send("p-1", 2).log("p-0@0 p-1@2");
+    const gap = new HistoryBuilder().send("p-0", 0).send("p-1", 2).log("p-0@0 p-1@2");
     expect(gap.seek("c", 0).poll("c", 0, "p-0@0 p-1@2").names()).toEqual([]);
   });
 
-  it("of two consumers are apart", () => {
+  it("of two consumers are checked independently", () => {
     const story = sent()
       .seek("c", 0)
       .seek("d", 0)
@@ -149,23 +160,24 @@ describe("reads", () => {
     expect(story.names()).toEqual([]);
   });
 
-  it("find the same in every replica", () => {
+  it("are the same in every replica", () => {
     const replicas = (records: string) => ({ replicas: [{ node: 2, records: parse(records) }] });
-    const story = (records: string) => new Story().send("p-0", 0).send("p-1", 1).log("p-0@0 p-1@1", replicas(records));
+    const story = (records: string) =>
+      new HistoryBuilder().send("p-0", 0).send("p-1", 1).log("p-0@0 p-1@1", replicas(records));
     expect(story("p-0@0 p-1@1").names()).toEqual([]);
     expect(story("p-0@0").names()).toEqual(["diverged-replica"]);
     expect(story("p-0@0 q-1@1").names()).toEqual(["diverged-replica"]);
   });
 
-  it("of a topic that was deleted prove nothing", () => {
-    const story = new Story().send("p-0", 0).done("a", { f: "delete-topic", topic: "t" }).log("");
+  it("of a deleted topic are not checked", () => {
+    const story = new HistoryBuilder().send("p-0", 0).done("a", { f: "delete-topic", topic: "t" }).log("");
     expect(story.names()).toEqual([]);
   });
 });
 
 describe("groups", () => {
-  it("are fine where each generation goes on after the one before", () => {
-    const story = new Story()
+  it("are valid if each generation resumes where the previous one stopped", () => {
+    const story = new HistoryBuilder()
       .assigned("m1", 1)
       .committed(1, -1)
       .commit(1, 3)
@@ -176,59 +188,62 @@ describe("groups", () => {
     expect(story.anomalies()).toEqual([]);
   });
 
-  it("have one owner of a partition in a generation", () => {
-    expect(new Story().assigned("m1", 1).assigned("m2", 1).names()).toEqual(["two-owners"]);
-    expect(new Story().assigned("m1", 1, [0]).assigned("m2", 1, [1]).assigned("m2", 2, [0]).names()).toEqual([]);
-    // A static member that came back.
-    expect(new Story().assigned("i", 1).assigned("i", 1).names()).toEqual([]);
+  it("have one owner per partition and generation", () => {
+    expect(new HistoryBuilder().assigned("m1", 1).assigned("m2", 1).names()).toEqual(["two-owners"]);
+    expect(new HistoryBuilder().assigned("m1", 1, [0]).assigned("m2", 1, [1]).assigned("m2", 2, [0]).names()).toEqual(
+      [],
+    );
+    // A static member that restarted.
+    expect(new HistoryBuilder().assigned("i", 1).assigned("i", 1).names()).toEqual([]);
   });
 
-  it("take no commit of a generation that is over", () => {
-    expect(new Story().assigned("m1", 1).assigned("m2", 2).commit(1, 3).names()).toEqual(["fenced-commit"]);
-    expect(new Story().assigned("m1", 1).assigned("m2", 2).commit(1, 3, "fail").names()).toEqual([]);
-    expect(new Story().assigned("m1", 1).commit(1, 3).assigned("m2", 2).names()).toEqual([]);
+  it("reject commits from a past generation", () => {
+    expect(new HistoryBuilder().assigned("m1", 1).assigned("m2", 2).commit(1, 3).names()).toEqual(["fenced-commit"]);
+    expect(new HistoryBuilder().assigned("m1", 1).assigned("m2", 2).commit(1, 3, "fail").names()).toEqual([]);
+    expect(new HistoryBuilder().assigned("m1", 1).commit(1, 3).assigned("m2", 2).names()).toEqual([]);
   });
 
-  it("of the consumer protocol take commits of older epochs, until another member has the partition", () => {
-    const story = () => new Story().moved("m1", 1, [0, 1]).moved("m2", 2, [1]);
+  it("with the consumer protocol accept commits from older epochs until the partition is reassigned", () => {
+    const story = () => new HistoryBuilder().moved("m1", 1, [0, 1]).moved("m2", 2, [1]);
     expect(story().commit(1, 3).names()).toEqual([]);
     expect(story().moved("m1", 2, [0]).commit(1, 3).names()).toEqual([]);
     expect(story().moved("m3", 3, [0]).commit(1, 3).names()).toEqual(["fenced-commit"]);
-    expect(new Story().moved("m1", 1).moved("m2", 1).names()).toEqual(["two-owners"]);
-    const late = (member: string) => new Story().moved("m1", 1).commit(1, 3, "info").commit(2, 5, "ok", member);
+    expect(new HistoryBuilder().moved("m1", 1).moved("m2", 1).names()).toEqual(["two-owners"]);
+    const late = (member: string) =>
+      new HistoryBuilder().moved("m1", 1).commit(1, 3, "info").commit(2, 5, "ok", member);
     expect(late("m1").committed(3, 3).names()).toEqual([]);
     expect(late("m2").committed(3, 3).names()).toEqual(["lost-commit"]);
   });
 
   it("lose no commit", () => {
-    expect(new Story().commit(1, 3).committed(2, -1).names()).toEqual(["lost-commit"]);
-    expect(new Story().commit(1, 3).commit(1, 5).committed(2, 3).names()).toEqual(["lost-commit"]);
-    expect(new Story().commit(1, 3).commit(1, 5).committed(null, 3).names()).toEqual(["lost-commit"]);
-    const old = new Story().commit(1, 3, "info").commit(2, 5).committed(3, 3);
+    expect(new HistoryBuilder().commit(1, 3).committed(2, -1).names()).toEqual(["lost-commit"]);
+    expect(new HistoryBuilder().commit(1, 3).commit(1, 5).committed(2, 3).names()).toEqual(["lost-commit"]);
+    expect(new HistoryBuilder().commit(1, 3).commit(1, 5).committed(null, 3).names()).toEqual(["lost-commit"]);
+    const old = new HistoryBuilder().commit(1, 3, "info").commit(2, 5).committed(3, 3);
     expect(old.names()).toEqual(["lost-commit"]);
   });
 
-  it("may show a commit that nobody was told the end of, or not", () => {
-    const story = () => new Story().commit(1, 3).commit(1, 5, "info");
+  it("may or may not show a commit with an unknown outcome", () => {
+    const story = () => new HistoryBuilder().commit(1, 3).commit(1, 5, "info");
     expect(story().committed(null, 3).names()).toEqual([]);
     expect(story().committed(null, 5).names()).toEqual([]);
-    expect(new Story().commit(1, 5, "open").commit(1, 3).committed(null, 5).names()).toEqual([]);
+    expect(new HistoryBuilder().commit(1, 5, "open").commit(1, 3).committed(null, 5).names()).toEqual([]);
   });
 
-  it("owe a member only what earlier generations have committed", () => {
-    expect(new Story().commit(1, 3).commit(2, 5).committed(2, 3).names()).toEqual([]);
-    expect(new Story().commit(1, 3).commit(3, 5).committed(2, 3).names()).toEqual([]);
+  it("guarantee a member only the commits of earlier generations", () => {
+    expect(new HistoryBuilder().commit(1, 3).commit(2, 5).committed(2, 3).names()).toEqual([]);
+    expect(new HistoryBuilder().commit(1, 3).commit(3, 5).committed(2, 3).names()).toEqual([]);
   });
 
-  it("show nothing that nobody committed, or that was refused", () => {
-    expect(new Story().commit(1, 3).committed(2, 4).names()).toEqual(["phantom-commit"]);
-    expect(new Story().commit(1, 3, "fail").committed(2, 3).names()).toEqual(["phantom-commit"]);
-    expect(new Story().committed(2, 3).commit(2, 3).names()).toEqual(["phantom-commit"]);
+  it("show no offset that was never committed or was rejected", () => {
+    expect(new HistoryBuilder().commit(1, 3).committed(2, 4).names()).toEqual(["phantom-commit"]);
+    expect(new HistoryBuilder().commit(1, 3, "fail").committed(2, 3).names()).toEqual(["phantom-commit"]);
+    expect(new HistoryBuilder().committed(2, 3).commit(2, 3).names()).toEqual(["phantom-commit"]);
   });
 
-  it("have got every record below what they have committed", () => {
+  it("have received every record below their committed offset", () => {
     const story = () =>
-      new Story().send("p-0", 0).send("p-1", 1).log("p-0@0 p-1@1").seek("m1", 0).poll("m1", 0, "p-0@0", "g");
+      new HistoryBuilder().send("p-0", 0).send("p-1", 1).log("p-0@0 p-1@1").seek("m1", 0).poll("m1", 0, "p-0@0", "g");
     expect(story().commit(1, 1).names()).toEqual([]);
     expect(story().commit(1, 2).names()).toEqual(["unseen"]);
     expect(story().commit(1, 2, "fail").names()).toEqual([]);
@@ -236,8 +251,8 @@ describe("groups", () => {
     expect(story().poll("m2", 1, "p-1@1", "g").commit(1, 2).names()).toEqual([]);
   });
 
-  it("need not have got what a later record of its key replaces, though some replica still has it", () => {
-    const story = new Story()
+  it("may miss a record that compaction can remove, even if a replica still has it", () => {
+    const story = new HistoryBuilder()
       .send("p-0", 0)
       .send("p-1", 1)
       .log("p-0@0 p-1@1")
@@ -249,9 +264,9 @@ describe("groups", () => {
 });
 
 describe("topics", () => {
-  const created = () => new Story().done("a", { f: "create-topic", topic: "x" });
+  const created = () => new HistoryBuilder().done("a", { f: "create-topic", topic: "x" });
 
-  it("are there when they were created, and gone when they were deleted", () => {
+  it("exist after creation and are absent after deletion", () => {
     expect(created().names({ topicsAtEnd: new Map([["x", 1]]) })).toEqual([]);
     expect(created().names({ topicsAtEnd: new Map() })).toEqual(["lost-topic"]);
     const deleted = () => created().done("a", { f: "delete-topic", topic: "x" });
@@ -260,7 +275,7 @@ describe("topics", () => {
     expect(deleted().names()).toEqual([]);
   });
 
-  it("have the partitions that they were given, unless they were made anew", () => {
+  it("keep their added partitions unless they were recreated", () => {
     const grown = () => created().done("a", { f: "grow-topic", topic: "x", partitions: 3 });
     expect(grown().names({ topicsAtEnd: new Map([["x", 3]]) })).toEqual([]);
     expect(grown().names({ topicsAtEnd: new Map([["x", 4]]) })).toEqual([]);
@@ -269,29 +284,29 @@ describe("topics", () => {
     expect(again.names({ topicsAtEnd: new Map([["x", 1]]) })).toEqual([]);
   });
 
-  it("finds a configuration that is gone, but for one that may have taken its place", () => {
+  it("detects a lost configuration unless a later change may have replaced it", () => {
     const altered = (value: string, fields = {}) =>
       ({ f: "alter-topic", topic: "x", config: "c", value, ...fields }) as const;
     const atEnd = (value: string) => ({ configsAtEnd: new Map([["x", new Map([["c", value]])]]) });
-    const story = new Story().done("a", altered("1")).done("a", altered("2"));
+    const story = new HistoryBuilder().done("a", altered("1")).done("a", altered("2"));
     expect(story.names(atEnd("2"))).toEqual([]);
     expect(story.names(atEnd("1"))).toEqual(["lost-config"]);
     expect(story.names({ configsAtEnd: new Map([["x", new Map()]]) })).toEqual(["lost-config"]);
     expect(story.names({ configsAtEnd: new Map() })).toEqual([]);
-    const late = new Story().done("a", altered("1", { attempts: 2 })).done("a", altered("2"));
+    const late = new HistoryBuilder().done("a", altered("1", { attempts: 2 })).done("a", altered("2"));
     expect(late.names(atEnd("1"))).toEqual([]);
   });
 
-  it("may be gone where deleting them has no known end", () => {
+  it("may be absent after a deletion with an unknown outcome", () => {
     const story = created();
-    story.history.info(story.history.invoke("a", { f: "delete-topic", topic: "x" }), "no answer");
+    story.history.info(story.history.invoke("a", { f: "delete-topic", topic: "x" }), "no response");
     expect(story.names({ topicsAtEnd: new Map() })).toEqual([]);
     expect(story.names({ topicsAtEnd: new Map([["x", 1]]) })).toEqual([]);
   });
 });
 
-it("what a client reports is an anomaly of that name", () => {
-  const story = new Story();
+it("a client's report becomes an anomaly with the same name", () => {
+  const story = new HistoryBuilder();
   story.history.report("c", "corrupt-batch", "t-0: batch 0–1");
   expect(story.anomalies()).toMatchObject([{ name: "corrupt-batch", detail: "c: t-0: batch 0–1" }]);
 });

@@ -29,7 +29,7 @@ const RUN_CHECKS = [
   topicConfigs,
 ] as const;
 
-/** Everything that must not be and is, in what clients did and in what is left at the end. Looks only. */
+/** Checks the clients' history against the final state and returns all anomalies. Has no side effects. */
 export function checkHistory(evidence: Evidence): Anomaly[] {
   const partitions = partitionFacts(evidence);
   const reports = evidence.history.of("report").map((operation) => ({

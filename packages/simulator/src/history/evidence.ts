@@ -1,45 +1,51 @@
 import type { History } from "./history.ts";
 import type { Operation, PolledRecord } from "./operation.ts";
 
-/** A partition as it is at the end of a run, when the cluster is whole again. */
+/** A partition at the end of a run, after the cluster has healed. */
 export interface FinalLog {
   readonly topic: string;
   readonly partition: number;
-  /** The first offset that there is. */
+  /** The log start offset. */
   readonly startOffset: number;
   /** The high watermark. */
   readonly endOffset: number;
   /** All records below the high watermark, by offset. */
   readonly records: readonly PolledRecord[];
-  /** What each replica has below the high watermark, where somebody looked into it. */
+  /** Each replica's records below the high watermark, if they were inspected. */
   readonly replicas?: readonly { readonly node: number; readonly records: readonly PolledRecord[] }[];
 }
 
-/** All that is known of a run. */
+/** Everything that is known about a run. */
 export interface Evidence {
   readonly history: History;
-  /** Of all partitions that clients wrote to; of one that is missing only what clients saw is checked. */
+  /**
+   * The final logs of the partitions that clients wrote to. For a missing partition, only the clients' observations are
+   * checked.
+   */
   readonly logs: readonly FinalLog[];
-  /** The same partitions as a consumer gets them that reads what is committed. Default: not looked at, and then nothing is known of transactions. */
+  /** The same partitions as a read_committed consumer sees them. If omitted, transactions are not checked. */
   readonly committedLogs?: readonly FinalLog[];
   /**
-   * Whether something happened in a time that lets a partition lose what was acknowledged without replication (acks 0 and 1): it
-   * changed its leader, a node crashed, or, for acks 0, a connection broke. Default: always.
+   * Returns whether an event in the time range excuses the loss of unreplicated writes (acks 0 and 1): a leader change,
+   * a node crash or, for acks 0, a broken connection. Default: always true.
    */
   readonly mayLoseUnreplicated?: (where: { topic: string; partition: number; fromMs: number; toMs: number }) => boolean;
-  /** Whether a partition may be led by a node that knows producers from its log only: it has crashed, or got the log late. Default false. */
+  /**
+   * Whether a leader may have rebuilt its producer state from the log alone, after a crash or a late copy of the log.
+   * Default false.
+   */
   readonly mayForgetProducers?: boolean;
-  /** Whether an unclean election has given up what was committed at this offset. Default: never. */
-  readonly isGivenUp?: (where: { topic: string; partition: number; offset: number }) => boolean;
-  /** The topics that exist at the end, and how many partitions they have. Default: not looked at. */
+  /** Returns whether an unclean election discarded the committed record at this offset. Default: always false. */
+  readonly isDiscarded?: (where: { topic: string; partition: number; offset: number }) => boolean;
+  /** The partition count of each topic that exists at the end. Default: not checked. */
   readonly topicsAtEnd?: ReadonlyMap<string, number>;
-  /** Whether a record may go when a later one has its key. Default false. */
+  /** Whether compaction may remove records. Default false. */
   readonly compacted?: boolean;
-  /** What each of them has set for itself. Default: not looked at. */
+  /** The configuration overrides of each topic at the end. Default: not checked. */
   readonly configsAtEnd?: ReadonlyMap<string, ReadonlyMap<string, string>>;
 }
 
-/** The names are those of Jepsen's Kafka workload where it has one. */
+/** The names follow Jepsen's Kafka workload if it has an equivalent. */
 export type AnomalyName =
   | "lost-write"
   | "vanished-read"
@@ -66,13 +72,13 @@ export type AnomalyName =
   | "undeleted-topic"
   | "lost-partitions"
   | "lost-config"
-  /** Seen by a client itself; see `ReportValue`. */
+  /** Detected by a client; see `ReportValue`. */
   | (string & {});
 
-/** Something that must not be. */
+/** A violated guarantee. */
 export interface Anomaly {
   readonly name: AnomalyName;
   readonly detail: string;
-  /** The operations that show it. */
+  /** The operations that demonstrate it. */
   readonly operations: readonly Operation[];
 }

@@ -1,6 +1,6 @@
 import type { Anomaly, Evidence } from "./evidence.ts";
 import type { AssignedOperation, CommitOperation, CommittedOperation } from "./operation.ts";
-import { isGivenUp, type PartitionFacts, partitionFacts } from "./partition-facts.ts";
+import { isDiscarded, type PartitionFacts, partitionFacts } from "./partition-facts.ts";
 
 /** two-owners: two members of a group have the same partition in one generation. */
 export function twoOwners({ history }: Evidence): Anomaly[] {
@@ -22,8 +22,8 @@ export function twoOwners({ history }: Evidence): Anomaly[] {
 }
 
 /**
- * fenced-commit: a commit of a generation succeeded that began when a later one had been given out. In groups of the consumer protocol: when another member had got
- * the partition in a later one.
+ * fenced-commit: a commit succeeded although it started after a later generation was assigned. With the consumer
+ * protocol, this applies only if another member received the partition in a later epoch.
  */
 export function fencedCommits({ history }: Evidence): Anomaly[] {
   const assignments = history.of("assigned");
@@ -37,7 +37,7 @@ export function fencedCommits({ history }: Evidence): Anomaly[] {
         (assigned.protocol === undefined || takesOver(assigned, commit)),
     );
     if (later === undefined) return [];
-    const detail = `${commit.group}: generation ${commit.generation} committed while ${later.generation} was there`;
+    const detail = `${commit.group}: generation ${commit.generation} committed after ${later.generation} had started`;
     return [{ name: "fenced-commit", detail, operations: [later, commit] }];
   });
 }
@@ -47,12 +47,12 @@ function takesOver({ member, partitions }: AssignedOperation, commit: CommitOper
 }
 
 /**
- * What a group has committed, as those see it who may rely on it: at the end of a run anybody, and at any time a member of a generation
- * as to what earlier generations committed. (The commits of earlier generations are in the log before the assignment of its
- * own, and none of theirs is taken after it. Whoever else asks may have asked a coordinator that has been deposed and does not know.)
+ * Checks the offset reads that must be up to date: any read at the end of a run, and a member's read with respect to
+ * earlier generations. (Commits from earlier generations precede the member's assignment in the log, and none is
+ * accepted after it. Other readers may have reached a deposed coordinator.)
  *
- * - lost-commit: the answer is one that another commit had replaced, or nothing though something was committed.
- * - phantom-commit: nobody committed that, or it was certainly refused.
+ * - lost-commit: the read returned an offset that another commit had replaced, or none although one was committed.
+ * - phantom-commit: the offset was never committed, or its commit was definitely rejected.
  */
 export function committedOffsets({ history }: Evidence): Anomaly[] {
   const commits = new Map<string, CommitOperation[]>();
@@ -62,39 +62,48 @@ export function committedOffsets({ history }: Evidence): Anomaly[] {
     if (known === undefined) commits.set(name, [commit]);
     else known.push(commit);
   }
-  const ofConsumers = new Set(history.of("assigned").flatMap(({ group, protocol }) => (protocol ? [group] : [])));
+  const consumerProtocolGroups = new Set(
+    history.of("assigned").flatMap(({ group, protocol }) => (protocol ? [group] : [])),
+  );
   return history.of("committed").flatMap((read) => {
-    const anomaly = checkRead(read, commits.get(nameOf(read)) ?? [], ofConsumers.has(read.group));
+    const anomaly = checkRead(read, commits.get(nameOf(read)) ?? [], consumerProtocolGroups.has(read.group));
     return anomaly === null ? [] : [anomaly];
   });
 }
 
-function checkRead(read: CommittedOperation, all: readonly CommitOperation[], isOfConsumers: boolean): Anomaly | null {
-  // What a transaction has committed says so: see `transactionOffsets`.
+function checkRead(
+  read: CommittedOperation,
+  all: readonly CommitOperation[],
+  usesConsumerProtocol: boolean,
+): Anomaly | null {
+  // Transactional commits carry metadata and are checked by `transactionOffsets`.
   if (read.type !== "ok" || read.offset === undefined || (read.metadata ?? "") !== "") return null;
   const commits = all.filter(({ type, invoked }) => type !== "fail" && invoked < read.completed);
   const visible = commits.filter((commit) => mustBeSeen(commit, read));
   const what = `${nameOf(read)}: ${read.offset} was read`;
   const candidates = commits.filter(({ offset }) => offset === read.offset);
   if (read.offset >= 0 && candidates.length === 0) {
-    return { name: "phantom-commit", detail: `${what}, which nobody committed`, operations: [read] };
+    return { name: "phantom-commit", detail: `${what}, which was never committed`, operations: [read] };
   }
-  const current = candidates.some((commit) => !visible.some((later) => replaces(later, commit, isOfConsumers)));
+  const current = candidates.some((commit) => !visible.some((later) => replaces(later, commit, usesConsumerProtocol)));
   if (current || (read.offset < 0 && visible.length === 0)) return null;
   const newest = visible.at(-1)!;
   const detail = `${what}, and ${newest.offset} had been committed in generation ${newest.generation}`;
   return { name: "lost-commit", detail, operations: [newest, read] };
 }
 
-/** It was over before the read began, and the reader may rely on seeing it. */
+/** Returns whether the commit completed before the read started and the reader is guaranteed to see it. */
 function mustBeSeen(commit: CommitOperation, read: CommittedOperation): boolean {
   if (commit.type !== "ok" || commit.completed >= read.invoked) return false;
   return read.generation === null || commit.generation < read.generation;
 }
 
-/** `later` took effect after `commit` for certain, however late that did. A member of the consumer protocol may still commit in an epoch that it has left. */
-function replaces(later: CommitOperation, commit: CommitOperation, isOfConsumers: boolean): boolean {
-  const isFenced = commit.generation < later.generation && !(isOfConsumers && commit.member === later.member);
+/**
+ * Returns whether `later` certainly took effect after `commit`, however delayed that was. With the consumer protocol, a
+ * member may still commit with a previous epoch.
+ */
+function replaces(later: CommitOperation, commit: CommitOperation, usesConsumerProtocol: boolean): boolean {
+  const isFenced = commit.generation < later.generation && !(usesConsumerProtocol && commit.member === later.member);
   return commit.completed < later.invoked || isFenced;
 }
 
@@ -103,8 +112,8 @@ function nameOf({ group, topic, partition }: CommitOperation | CommittedOperatio
 }
 
 /**
- * unseen: a group has committed an offset, and below it there is a record that none of its members ever got. Groups begin at the
- * start of the log.
+ * unseen: a group committed an offset above a record that none of its members received. Groups start at the beginning
+ * of the log.
  */
 export function unseenRecords(evidence: Evidence): Anomaly[] {
   const groups = new Set(evidence.history.of("commit").map(({ group }) => group));
@@ -121,7 +130,7 @@ function unseenBy(group: string, facts: PartitionFacts, evidence: Evidence): Ano
   const end = commits.reduce((max, commit) => Math.max(max, commit.offset), 0);
   const polls = facts.polls.filter((poll) => poll.group === group);
   const seen = new Set(polls.flatMap(({ records }) => records.map(({ offset }) => offset)));
-  // Who reads only what is committed gets nothing at all where everything was aborted.
+  // A read_committed group has no polls at all if every record was aborted.
   const readsCommitted = polls.every((poll) => poll.readCommitted === true);
   const missed = log?.records.find(
     (record) =>
@@ -129,9 +138,9 @@ function unseenBy(group: string, facts: PartitionFacts, evidence: Evidence): Ano
       !seen.has(record.offset) &&
       !facts.mayBeGone(record) &&
       !(readsCommitted && facts.isAborted(record.value)) &&
-      !isGivenUp(facts, record.offset, evidence),
+      !isDiscarded(facts, record.offset, evidence),
   );
   if (missed === undefined) return [];
-  const detail = `${facts.name}: ${group} has committed ${end}, and never got ${missed.value} at ${missed.offset}`;
+  const detail = `${facts.name}: ${group} committed ${end} but never received ${missed.value} at ${missed.offset}`;
   return [{ name: "unseen", detail, operations: commits.slice(-1) }];
 }

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { describe as line } from "./operation.ts";
-import { Story } from "./testing/story.ts";
+import { HistoryBuilder } from "./testing/history-builder.ts";
 
-describe("a history", () => {
-  it("numbers beginnings and ends in one order", () => {
-    const { history } = new Story()
+describe("History", () => {
+  it("numbers invocations and completions in a single order", () => {
+    const { history } = new HistoryBuilder()
       .send("p-0", 0)
       .send("p-1", null, { type: "info" })
       .send("p-2", null, { type: "open" });
@@ -14,13 +14,13 @@ describe("a history", () => {
     expect(history.operations).toHaveLength(3);
   });
 
-  it("lets an operation end once", () => {
-    const { history } = new Story().send("p-0", 0);
-    expect(() => history.fail(history.of("send")[0]!, "again")).toThrow("ends twice");
+  it("lets an operation complete only once", () => {
+    const { history } = new HistoryBuilder().send("p-0", 0);
+    expect(() => history.fail(history.of("send")[0]!, "again")).toThrow("completed twice");
   });
 
-  it("puts every kind of operation into a line", () => {
-    const { history } = new Story()
+  it("formats every kind of operation as one line", () => {
+    const { history } = new HistoryBuilder()
       .send("p-0", 0)
       .poll("c", 0, "p-0@0 p-1@1")
       .poll("c", 0, "")

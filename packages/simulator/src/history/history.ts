@@ -1,11 +1,11 @@
 import type { Operation, OperationOf, OperationValue } from "./operation.ts";
 
 /**
- * What all clients did and what they were told, in the order in which it began.
+ * The operations of all clients and their outcomes, in invocation order.
  *
  * Invariants:
- * - An operation is written when it begins and once more when it ends; after that it does not change.
- * - `invoked` and `completed` number all beginnings and ends in one order, which is that of real time.
+ * - An operation is written on invocation and on completion, and never changes afterwards.
+ * - `invoked` and `completed` number all invocations and completions in a single real-time order.
  */
 export class History {
   readonly #time: { readonly nowMs: number };
@@ -20,12 +20,12 @@ export class History {
     return this.#operations;
   }
 
-  /** All operations of some kind. */
+  /** Returns all operations of one kind. */
   of<F extends Operation["f"]>(f: F): Extract<Operation, { f: F }>[] {
     return this.#operations.filter((operation): operation is Extract<Operation, { f: F }> => operation.f === f);
   }
 
-  /** A process begins something. */
+  /** Records the start of an operation. */
   invoke<Value extends OperationValue>(process: string, value: Value): OperationOf<Value> {
     const operation: OperationOf<Value> = {
       process,
@@ -41,35 +41,35 @@ export class History {
     return operation;
   }
 
-  /** It has happened; `result` is what is known only now. */
+  /** Records success. `result` holds the fields that are known only on completion. */
   ok<Value extends OperationValue>(operation: OperationOf<Value>, result?: Partial<Value>): void {
     if (result !== undefined) Object.assign(operation, result);
     this.#complete(operation as Operation, "ok", null);
   }
 
-  /** It has not happened, and never will. */
+  /** Records a definite failure: the operation never takes effect. */
   fail(operation: Operation, error: string): void {
     this.#complete(operation, "fail", error);
   }
 
-  /** It may have happened, or may still. */
+  /** Records an unknown outcome: the operation may have taken effect, or may do so later. */
   info(operation: Operation, error: string): void {
     this.#complete(operation, "info", error);
     operation.completed = Number.POSITIVE_INFINITY;
   }
 
-  /** Something that begins and has happened at once. */
+  /** Records an operation that succeeds instantly. */
   done<Value extends OperationValue>(process: string, value: Value): void {
     this.ok(this.invoke(process, value));
   }
 
-  /** A client saw by itself that the broker broke the protocol: an anomaly of this name. */
+  /** Records a protocol violation that a client detected, as an anomaly with this name. */
   report(process: string, name: string, detail: string): void {
     this.done(process, { f: "report", name, detail });
   }
 
   #complete(operation: Operation, type: "ok" | "fail" | "info", error: string | null): void {
-    if (operation.type !== "open") throw new Error(`${operation.f} of ${operation.process} ends twice`);
+    if (operation.type !== "open") throw new Error(`${operation.f} of ${operation.process} completed twice`);
     operation.type = type;
     operation.error = error;
     operation.completedAtMs = this.#time.nowMs;

@@ -1,4 +1,4 @@
-/** What clients did, and what must not follow from it. */
+/** The history of client operations, and the consistency checks on it. */
 export { checkHistory } from "./check-history.ts";
 export type { Anomaly, AnomalyName, Evidence, FinalLog } from "./evidence.ts";
 export { History } from "./history.ts";
@@ -10,4 +10,4 @@ export {
   type OperationValue,
   type PolledRecord,
 } from "./operation.ts";
-export { type TimeAnswer, type TimeQuestion, timeQuestions, whyTimeIsWrong } from "./time-checks.ts";
+export { type TimeQuery, type TimeResult, timeQueries, whyTimeIsWrong } from "./time-checks.ts";

@@ -1,4 +1,4 @@
-/** What clients did, in the words of Jepsen's Kafka workload as far as it has words for it. */
+/** Client operations, using the terms of Jepsen's Kafka workload where they exist. */
 
 /** As in the Produce protocol: −1 is all. */
 export type Acks = 0 | 1 | -1;
@@ -13,19 +13,21 @@ export interface SendValue {
   readonly value: string;
   readonly acks: Acks;
   readonly idempotent: boolean;
-  /** How many batches of a partition the producer may have under way: without idempotence, more than 1 may change places. */
+  /**
+   * The producer's limit of in-flight batches per partition. Without idempotence, a limit above 1 allows reordering.
+   */
   readonly inFlightMax: number;
-  /** Once it is ok: where the broker says it is; null where it does not say (acks=0). */
+  /** The acknowledged offset, set on success. Null if the broker does not report one (acks=0). */
   offset?: number | null;
-  /** How often it was handed to a connection. */
+  /** Number of send attempts. */
   attempts?: number;
-  /** The name of the transaction that it is part of. */
+  /** Name of the enclosing transaction. */
   readonly transaction?: string;
 }
 
 /**
- * One transaction: ok where it is committed, failed where it certainly is not and never will be. While nobody knows, it is there as a whole or not at
- * all.
+ * One transaction. It is `ok` if committed and `fail` if it can never commit. With an unknown outcome, it must still be
+ * atomic.
  */
 export interface TransactionValue {
   readonly f: "transaction";
@@ -34,15 +36,15 @@ export interface TransactionValue {
   readonly name: string;
   readonly producerId: number;
   readonly producerEpoch: number;
-  /** What it commits for a group of its own, whose metadata is the transaction's name. */
+  /** The offset that it commits for a dedicated group, with the transaction's name as metadata. */
   offsets?: { readonly group: string; readonly topic: string; readonly partition: number; readonly offset: number };
 }
 
-/** InitProducerId with a transactional id: whoever had that id before is fenced. */
+/** InitProducerId with a transactional id, which fences the previous owner of the id. */
 export interface InitProducerValue {
   readonly f: "init-producer";
   readonly transactionalId: string;
-  /** Once it is ok. */
+  /** Set on success. */
   producerId?: number;
   producerEpoch?: number;
 }
@@ -55,15 +57,15 @@ export interface PolledRecord {
   readonly timestamp?: number;
 }
 
-/** Records of one partition that a consumer got; recorded only where there are any. */
+/** Records of one partition that a consumer received. Empty polls are not recorded. */
 export interface PollValue {
   readonly f: "poll";
   readonly topic: string;
   readonly partition: number;
-  /** Where the consumer was before. */
+  /** The consumer's position before the poll. */
   readonly position: number;
   readonly records: readonly PolledRecord[];
-  /** The group it is a member of. */
+  /** The consumer's group, if any. */
   readonly group: string | null;
   readonly node: number;
   /** Read with `isolation.level=read_committed`. Default false. */
@@ -71,9 +73,8 @@ export interface PollValue {
 }
 
 /**
- * Why a consumer goes to another place than after what it read last: it was `assigned` to begin there, it goes on where its group
- * has `committed`, it goes by its `reset` policy since there is nothing better, or what it had read is gone from the log
- * (`truncated`).
+ * Why a consumer's position jumped: an explicit start offset (`assigned`), the group's offset (`committed`), the reset
+ * policy (`reset`), or log truncation (`truncated`).
  */
 export type SeekReason = "assigned" | "committed" | "reset" | "truncated";
 
@@ -86,7 +87,7 @@ export interface SeekValue {
   readonly group: string | null;
 }
 
-/** A group member got partitions for a generation, or for an epoch. */
+/** A group member received partitions for a generation or epoch. */
 export interface AssignedValue {
   readonly f: "assigned";
   readonly group: string;
@@ -94,7 +95,7 @@ export interface AssignedValue {
   readonly member: string;
   readonly topic: string;
   readonly partitions: readonly number[];
-  /** In that, members move from epoch to epoch one by one. Default: classic. */
+  /** With the consumer protocol, members advance their epochs individually. Default: classic. */
   readonly protocol?: "consumer";
 }
 
@@ -115,18 +116,18 @@ export interface CommittedValue {
   readonly group: string;
   readonly topic: string;
   readonly partition: number;
-  /** Of the member that asks; null for one who asks while nothing is wrong with the cluster. */
+  /** Generation of the requesting member; null for a non-member that reads while the cluster is healthy. */
   readonly generation: number | null;
-  /** Once it is ok; −1 where the group has committed nothing. */
+  /** Set on success; −1 if the group has no committed offset. */
   offset?: number;
-  /** Once it is ok: what was committed along with it. */
+  /** The commit's metadata, set on success. */
   metadata?: string;
 }
 
 export interface CreateTopicValue {
   readonly f: "create-topic";
   readonly topic: string;
-  /** How often it was sent. */
+  /** Number of attempts. */
   attempts?: number;
 }
 
@@ -139,7 +140,7 @@ export interface DeleteTopicValue {
 export interface GrowTopicValue {
   readonly f: "grow-topic";
   readonly topic: string;
-  /** How many partitions it is to have. */
+  /** The requested partition count. */
   readonly partitions: number;
   attempts?: number;
 }
@@ -158,12 +159,12 @@ export interface DeleteRecordsValue {
   readonly f: "delete-records";
   readonly topic: string;
   readonly partition: number;
-  /** Records below are to be gone. */
+  /** Records below this offset are deleted. */
   readonly offset: number;
   attempts?: number;
 }
 
-/** A client saw by itself that the broker broke the protocol. */
+/** A protocol violation that a client detected. */
 export interface ReportValue {
   readonly f: "report";
   readonly name: string;
@@ -186,20 +187,23 @@ export type OperationValue =
   | DeleteRecordsValue
   | ReportValue;
 
-/** `fail` is definite: it has not happened and never will. `info` may have happened, or may still; `open` has not come to an end. */
+/**
+ * `fail` means that the operation never takes effect. `info` means that it may have taken effect or may do so later.
+ * `open` means that it has not completed.
+ */
 export type OutcomeType = "open" | "ok" | "fail" | "info";
 
 export interface OperationFrame {
   /** The client. */
   readonly process: string;
   readonly invokedAtMs: number;
-  /** Its place among all beginnings and ends of operations: which of two came first where times are equal. */
+  /** Position in the order of all invocations and completions. Breaks ties between equal times. */
   readonly invoked: number;
   type: OutcomeType;
   completedAtMs: number;
   /** Like {@link invoked}; infinite while open, and for `info`, since that may take effect at any later time. */
   completed: number;
-  /** Why it is not ok. */
+  /** The reason if the outcome is not `ok`. */
   error: string | null;
 }
 
@@ -214,7 +218,7 @@ export type CommitOperation = OperationOf<CommitValue>;
 export type CommittedOperation = OperationOf<CommittedValue>;
 export type AssignedOperation = OperationOf<AssignedValue>;
 
-/** One line about an operation. */
+/** Formats an operation as one line. */
 export function describe(operation: Operation): string {
   const { process, invokedAtMs, type, completedAtMs, error } = operation;
   const end = type === "open" ? "" : `–${completedAtMs.toFixed(1)}`;

@@ -1,7 +1,7 @@
 import type { Evidence, FinalLog } from "./evidence.ts";
 import type { Operation, PolledRecord, PollOperation, SendOperation } from "./operation.ts";
 
-/** Who saw a value at an offset. */
+/** An observation of a value at an offset. */
 export interface Sighting {
   readonly offset: number;
   readonly key: string | null;
@@ -10,7 +10,7 @@ export interface Sighting {
   readonly operation: Operation | null;
 }
 
-/** All that is known of one partition. */
+/** Everything that is known about one partition. */
 export interface PartitionFacts {
   readonly topic: string;
   readonly partition: number;
@@ -19,12 +19,15 @@ export interface PartitionFacts {
   readonly sends: SendOperation[];
   readonly polls: PollOperation[];
   readonly log: FinalLog | null;
-  /** Of the final log. */
+  /** Indexes of the final log. */
   readonly offsetsByValue: ReadonlyMap<string, readonly number[]>;
   readonly valueByOffset: ReadonlyMap<number, string>;
-  /** Whether the record is part of a transaction, and no consumer gets it that reads what is committed. */
+  /** Returns whether the record is transactional and no read_committed consumer received it. */
   readonly isAborted: (value: string) => boolean;
-  /** Whether compaction may have taken a record: the final log has a later one of its key, or its transaction was aborted. */
+  /**
+   * Returns whether compaction may have removed a record: the final log has a later record with its key, or its
+   * transaction was aborted.
+   */
   readonly mayBeGone: (record: Gone) => boolean;
 }
 
@@ -34,7 +37,9 @@ interface Gone {
   readonly offset?: number | null;
 }
 
-/** Sorts the evidence by partition. Topics that somebody has deleted are left out: all that was in them may be gone. */
+/**
+ * Groups the evidence by partition. Topics with a deletion attempt are omitted, because all their records may be gone.
+ */
 export function partitionFacts(evidence: Evidence): PartitionFacts[] {
   const { history, logs, compacted = false } = evidence;
   const deleted = new Set(history.of("delete-topic").map(({ topic }) => topic));
@@ -63,7 +68,7 @@ export function partitionFacts(evidence: Evidence): PartitionFacts[] {
   return [...byName.values()].filter(({ topic }) => !deleted.has(topic));
 }
 
-/** Tells of any value whether it was sent in a transaction and nobody has seen it committed. */
+/** Returns a predicate for values that were sent in a transaction and never observed as committed. */
 function abortedIn({ history, committedLogs }: Evidence): (value: string) => boolean {
   const uncommitted = new Set<string>();
   for (const { transaction, value } of history.of("send")) if (transaction !== undefined) uncommitted.add(value);
@@ -87,26 +92,26 @@ function indexed(records: readonly PolledRecord[]) {
   return { offsetsByValue, valueByOffset };
 }
 
-/** Whether what was committed at an offset of the partition may be gone, because somebody would rather lose it than wait. */
-export function isGivenUp(
+/** Returns whether an unclean election may have discarded the committed record at the offset. */
+export function isDiscarded(
   { topic, partition }: { readonly topic: string; readonly partition: number },
   offset: number | null | undefined,
   evidence: Evidence,
 ): boolean {
-  return typeof offset === "number" && evidence.isGivenUp?.({ topic, partition, offset }) === true;
+  return typeof offset === "number" && evidence.isDiscarded?.({ topic, partition, offset }) === true;
 }
 
-/** Whether the broker's word about this send is binding: replicated, or nothing happened that excuses its loss. */
+/** Returns whether the acknowledgment guarantees durability: the send was replicated, or no fault excuses its loss. */
 export function isBinding(send: SendOperation, evidence: Evidence): boolean {
   const { mayLoseUnreplicated } = evidence;
-  if (send.type !== "ok" || isGivenUp(send, send.offset, evidence)) return false;
+  if (send.type !== "ok" || isDiscarded(send, send.offset, evidence)) return false;
   if (send.acks === -1) return true;
   const { topic, partition, invokedAtMs: fromMs } = send;
   const excused = mayLoseUnreplicated?.({ topic, partition, fromMs, toMs: Number.POSITIVE_INFINITY }) ?? true;
   return !excused;
 }
 
-/** Every value at an offset that somebody saw: in a poll, in a binding answer to a send, in the final log or in a replica's. */
+/** Returns every observed value with its offset, from polls, binding acknowledgments and the final log. */
 export function sightings(facts: PartitionFacts, evidence: Evidence): Sighting[] {
   const seen: Sighting[] = [];
   for (const { offset, key, value } of facts.log?.records ?? []) {
@@ -114,13 +119,13 @@ export function sightings(facts: PartitionFacts, evidence: Evidence): Sighting[]
   }
   for (const operation of facts.polls) {
     for (const record of operation.records) {
-      if (!isGivenUp(facts, record.offset, evidence)) seen.push({ ...record, by: operation.process, operation });
+      if (!isDiscarded(facts, record.offset, evidence)) seen.push({ ...record, by: operation.process, operation });
     }
   }
   for (const operation of facts.sends) {
     const { offset, key, value } = operation;
     if (typeof offset !== "number" || !isBinding(operation, evidence)) continue;
-    seen.push({ offset, key, value, by: `the answer to ${operation.process}`, operation });
+    seen.push({ offset, key, value, by: `the response to ${operation.process}`, operation });
   }
   return seen;
 }

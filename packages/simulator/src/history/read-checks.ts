@@ -1,8 +1,8 @@
 import type { Anomaly, Evidence } from "./evidence.ts";
 import type { Operation, PollOperation, SendOperation } from "./operation.ts";
-import { isGivenUp, type PartitionFacts, type Sighting, sightings } from "./partition-facts.ts";
+import { isDiscarded, type PartitionFacts, type Sighting, sightings } from "./partition-facts.ts";
 
-/** inconsistent-offsets: an offset was seen with two values, by anybody, at any time. */
+/** inconsistent-offsets: two different values were observed at the same offset. */
 export function inconsistentOffsets(facts: PartitionFacts, evidence: Evidence): Anomaly[] {
   const first = new Map<number, Sighting>();
   const reported = new Set<number>();
@@ -19,23 +19,30 @@ export function inconsistentOffsets(facts: PartitionFacts, evidence: Evidence): 
   return anomalies;
 }
 
-/** vanished-read: a consumer got a record, and at the end there is nothing at its offset: what is read has been committed. */
+/**
+ * vanished-read: a consumer received a record, but the final log has nothing at its offset. Only committed records may
+ * be read.
+ */
 export function vanishedReads(facts: PartitionFacts, evidence: Evidence): Anomaly[] {
   const { log } = facts;
   if (log === null) return [];
   for (const poll of facts.polls) {
     const isGone = (offset: number) => offset >= log.startOffset && !facts.valueByOffset.has(offset);
     const gone = poll.records.find(
-      (record) => isGone(record.offset) && !isGivenUp(facts, record.offset, evidence) && !facts.mayBeGone(record),
+      (record) => isGone(record.offset) && !isDiscarded(facts, record.offset, evidence) && !facts.mayBeGone(record),
     );
     if (gone === undefined) continue;
-    const detail = `${facts.name}: ${gone.value} was read at ${gone.offset}, and the log ends at ${log.endOffset} without it`;
+    const detail =
+      `${facts.name}: ${gone.value} was read at ${gone.offset}, and the log ends at ` + `${log.endOffset} without it`;
     return [{ name: "vanished-read", detail, operations: [poll] }];
   }
   return [];
 }
 
-/** unsent-read: a record in the log or in a poll that nobody sent there, or whose sending has certainly failed. */
+/**
+ * unsent-read: the log or a poll contains a record that was never sent to the partition, or whose send definitely
+ * failed.
+ */
 export function unsentReads(facts: PartitionFacts): Anomaly[] {
   const sends = new Map(facts.sends.map((send) => [send.value, send]));
   const anomalies: Anomaly[] = [];
@@ -54,18 +61,18 @@ export function unsentReads(facts: PartitionFacts): Anomaly[] {
 }
 
 function whyUnsent({ key }: { key: string | null }, send: SendOperation | undefined): string | null {
-  if (send === undefined) return "was never sent there";
-  if (send.type === "fail") return "was read although sending it has failed";
+  if (send === undefined) return "was never sent to this partition";
+  if (send.type === "fail") return "was read although its send failed";
   if (send.key !== key) return `was sent with the key ${send.key}, and has ${key}`;
   return null;
 }
 
 /**
- * The order within one consumer's reading of a partition, inside of a poll (`int-`) and from one poll to the next, until it seeks:
+ * Checks the order of one consumer's reads of a partition between seeks, both within a poll (`int-`) and across polls.
  *
- * - nonmonotonic-poll: an offset that is not beyond the one before.
- * - poll-skip: records in between that it was not given. Offsets in which nobody has seen a record prove nothing; nor do those of aborted
- *   transactions to who reads what is committed.
+ * - nonmonotonic-poll: an offset is not greater than the previous one.
+ * - poll-skip: existing records were skipped. Offsets with no observed record do not count, nor do aborted records for
+ *   a read_committed consumer.
  */
 export function pollOrder(facts: PartitionFacts, evidence: Evidence): Anomaly[] {
   const there = sightings(facts, evidence).filter((sighting) => !facts.mayBeGone(sighting));
@@ -102,14 +109,14 @@ function offsetsOf(sightings: readonly Sighting[]): number[] {
 
 function orderProblem(read: { next: number; offset: number; known: readonly number[] }) {
   const { next, offset, known } = read;
-  if (offset < next) return { name: "nonmonotonic-poll", detail: `and had been at ${next}` };
+  if (offset < next) return { name: "nonmonotonic-poll", detail: `but its position was ${next}` };
   if (offset === next) return null;
   const skipped = known[firstAtLeast(known, next)];
   if (skipped === undefined || skipped >= offset) return null;
-  return { name: "poll-skip", detail: `and had been at ${next}: there is a record at ${skipped}` };
+  return { name: "poll-skip", detail: `but its position was ${next} and there is a record at ${skipped}` };
 }
 
-/** Where the first of the sorted numbers is that is not below `value`. */
+/** Returns the index of the first number that is at least `value`. */
 function firstAtLeast(sorted: readonly number[], value: number): number {
   let [low, high] = [0, sorted.length];
   while (low < high) {
@@ -129,7 +136,7 @@ function readingOf({ topic, partition }: PartitionFacts, { history }: Evidence) 
   ) as Extract<Operation, { f: "poll" | "seek" }>[];
 }
 
-/** diverged-replica: a replica has something else below the high watermark than the leader. */
+/** diverged-replica: a replica differs from the leader below the high watermark. */
 export function divergedReplicas(facts: PartitionFacts): Anomaly[] {
   const { log } = facts;
   return (log?.replicas ?? []).flatMap(({ node, records }) => {

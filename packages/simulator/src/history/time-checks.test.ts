@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { timeQuestions, whyTimeIsWrong } from "./time-checks.ts";
+import { timeQueries, whyTimeIsWrong } from "./time-checks.ts";
 
 /** Offset 2 is a marker. */
 const records = [
@@ -10,8 +10,8 @@ const records = [
 ].map((record) => ({ ...record, key: null, value: "" }));
 const log = { topic: "t", partition: 0, startOffset: 0, endOffset: 5, records };
 
-test("times are asked for that records have, and one between them", () => {
-  expect(timeQuestions(log).map(({ from }) => from)).toEqual([10, 30, 31, 20]);
+test("queries timestamps of existing records and one between records", () => {
+  expect(timeQueries(log).map(({ from }) => from)).toEqual([10, 30, 31, 20]);
 });
 
 test.each([

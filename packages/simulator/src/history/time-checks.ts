@@ -1,19 +1,22 @@
 import type { FinalLog } from "./evidence.ts";
 
-/** Which is the first record of a partition with this timestamp, or a later one? */
-export interface TimeQuestion {
+/** A query for the first record of a partition whose timestamp is at least `from`. */
+export interface TimeQuery {
   readonly partition: number;
   readonly from: number;
 }
 
-/** −1 for both where there is none. */
-export interface TimeAnswer extends TimeQuestion {
+/** Both fields are −1 if there is no such record. */
+export interface TimeResult extends TimeQuery {
   readonly offset: number;
   readonly timestamp: number;
 }
 
-/** The times of a log's first, middle and last record, and the millisecond after the middle one. */
-export function timeQuestions({ partition, records }: FinalLog): TimeQuestion[] {
+/**
+ * Returns queries for the timestamps of the first, middle and last record, and for one millisecond after the middle
+ * one.
+ */
+export function timeQueries({ partition, records }: FinalLog): TimeQuery[] {
   const times = records.map(({ timestamp = -1 }) => timestamp).filter((timestamp) => timestamp >= 0);
   if (times.length === 0) return [];
   const middle = times[times.length >> 1]!;
@@ -21,17 +24,18 @@ export function timeQuestions({ partition, records }: FinalLog): TimeQuestion[] 
 }
 
 /**
- * Null where the answer fits what was read of the log. It may name what was not read: a transaction's marker, or a record that only this leader has not deleted.
+ * Returns why the result contradicts the log that was read, or null. The result may name an offset that was not read: a
+ * transaction marker, or a record that only this leader has not deleted.
  *
- * @param compacted Records that were read may be gone by now.
+ * @param compacted Whether records that were read may have been removed since.
  */
-export function whyTimeIsWrong(answer: TimeAnswer, { records }: FinalLog, compacted: boolean): string | null {
-  const { partition, from, offset, timestamp } = answer;
-  const said = `time ${from} in partition ${partition} leads to offset ${offset} with timestamp ${timestamp}`;
-  if (offset >= 0 && timestamp < from) return `${said}, which is earlier`;
+export function whyTimeIsWrong(result: TimeResult, { records }: FinalLog, compacted: boolean): string | null {
+  const { partition, from, offset, timestamp } = result;
+  const summary = `time ${from} in partition ${partition} leads to offset ${offset} with timestamp ${timestamp}`;
+  if (offset >= 0 && timestamp < from) return `${summary}, which is earlier`;
   const named = records.find((record) => record.offset === offset);
-  if (named !== undefined && named.timestamp !== timestamp) return `${said}, whose record has ${named.timestamp}`;
+  if (named !== undefined && named.timestamp !== timestamp) return `${summary}, whose record has ${named.timestamp}`;
   const first = compacted ? undefined : records.find((record) => (record.timestamp ?? -1) >= from);
   const isPassed = first !== undefined && (offset < 0 || offset > first.offset);
-  return isPassed ? `${said}, and not to offset ${first.offset} with ${first.timestamp}` : null;
+  return isPassed ? `${summary}, and not to offset ${first.offset} with ${first.timestamp}` : null;
 }

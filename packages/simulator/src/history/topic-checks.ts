@@ -2,10 +2,12 @@ import type { Anomaly, Evidence } from "./evidence.ts";
 import type { AlterTopicValue, OperationOf } from "./operation.ts";
 
 /**
- * - lost-topic: a topic was created and nobody tried to delete it, and it is not there.
- * - undeleted-topic: it was deleted, was created only once before, and is there. A creation that was sent again may have reached two
- *   nodes, one of which carries it out late.
- * - lost-partitions: it was given more partitions and nobody tried to delete it, and it has fewer.
+ * Checks the final set of topics.
+ *
+ * - lost-topic: a created topic is missing, although there was no attempt to delete it.
+ * - undeleted-topic: a deleted topic still exists, although its creation was not retried. A retried creation may have
+ *   reached two nodes, one of which executes it late.
+ * - lost-partitions: a topic has fewer partitions than it was given, although there was no attempt to delete it.
  */
 export function topics({ history, topicsAtEnd }: Evidence): Anomaly[] {
   if (topicsAtEnd === undefined) return [];
@@ -34,26 +36,28 @@ export function topics({ history, topicsAtEnd }: Evidence): Anomaly[] {
   return [
     ...shrunk.map((operation) => ({
       name: "lost-partitions",
-      detail: `${operation.topic} was given ${operation.partitions} partitions and has ${topicsAtEnd.get(operation.topic)}`,
+      detail:
+        `${operation.topic} was given ${operation.partitions} partitions and has ` +
+        `${topicsAtEnd.get(operation.topic)}`,
       operations: [operation],
     })),
     ...lost.map((operation) => ({
       name: "lost-topic",
-      detail: `${operation.topic} was created and is not there`,
+      detail: `${operation.topic} was created but does not exist`,
       operations: [operation],
     })),
     ...undeleted.map((operation) => ({
       name: "undeleted-topic",
-      detail: `${operation.topic} was deleted and is there`,
+      detail: `${operation.topic} was deleted but still exists`,
       operations: [operation],
     })),
   ];
 }
 
-/** lost-config: a topic was given a configuration, and has neither that one at the end nor any that may have come after it. */
+/** lost-config: a topic ends with neither a value that was set nor any value that may have replaced it. */
 export function topicConfigs({ history, configsAtEnd }: Evidence): Anomaly[] {
   if (configsAtEnd === undefined) return [];
-  // One that was deleted may be there again, made anew by a creation that came late.
+  // A deleted topic may have been recreated by a delayed creation.
   const deleted = new Set(history.of("delete-topic").map(({ topic }) => topic));
   const alterations = history.of("alter-topic").filter(({ topic }) => !deleted.has(topic));
   const anomalies: Anomaly[] = [];
@@ -77,7 +81,7 @@ export function topicConfigs({ history, configsAtEnd }: Evidence): Anomaly[] {
   return anomalies;
 }
 
-/** What was sent again may have reached two nodes, one of which carries it out late. */
+/** A retried request may have reached two nodes, one of which executes it late. */
 function lastEffect({ completed, attempts }: OperationOf<AlterTopicValue>): number {
   return (attempts ?? 1) > 1 ? Number.POSITIVE_INFINITY : completed;
 }

@@ -1,13 +1,14 @@
 import { describe, expect, it } from "vitest";
 import type { OutcomeType } from "./operation.ts";
-import { Story } from "./testing/story.ts";
+import { HistoryBuilder } from "./testing/history-builder.ts";
 
 const IN_A = { transaction: "A" };
 
 describe("a transaction", () => {
-  const ended = (type: OutcomeType) => new Story().transaction("A", type).send("p-0", 0, IN_A).send("p-1", 1, IN_A);
+  const ended = (type: OutcomeType) =>
+    new HistoryBuilder().transaction("A", type).send("p-0", 0, IN_A).send("p-1", 1, IN_A);
 
-  it("is fine where all of it is there, or nothing, as it was answered", () => {
+  it("is valid if it is fully present or fully absent, matching its outcome", () => {
     expect(ended("ok").log("p-0@0 p-1@1").committedLog("p-0@0 p-1@1").names()).toEqual([]);
     expect(ended("fail").log("p-0@0 p-1@1").committedLog("").names()).toEqual([]);
     for (const records of ["p-0@0 p-1@1", ""]) {
@@ -15,18 +16,18 @@ describe("a transaction", () => {
     }
   });
 
-  it("that was committed is there", () => {
+  it("that was committed must be present", () => {
     expect(ended("ok").log("p-0@0 p-1@1").committedLog("").names()).toEqual(["lost-transaction"]);
     expect(ended("ok").log("p-0@0 p-1@1").committedLog("p-0@0").names()).toEqual(["lost-transaction"]);
   });
 
-  it("that was not committed is not read", () => {
+  it("that was not committed must not be read", () => {
     expect(ended("fail").log("p-0@0 p-1@1").committedLog("p-1@1").names()).toEqual(["aborted-read"]);
     const polled = ended("fail").log("p-0@0 p-1@1").committedLog("").seek("c", 0);
     expect(polled.poll("c", 0, "p-0@0", null, true).names()).toEqual(["aborted-read"]);
   });
 
-  it("is read by others as soon as it is written", () => {
+  it("is visible to read_uncommitted consumers as soon as it is written", () => {
     const read = ended("fail").log("p-0@0 p-1@1").committedLog("").seek("c", 0).poll("c", 0, "p-0@0 p-1@1");
     expect(read.names()).toEqual([]);
   });
@@ -37,7 +38,7 @@ describe("a transaction", () => {
     expect(polled.names()).toEqual(["torn-transaction"]);
   });
 
-  it("may lack what was deleted, or replaced in a compacted topic", () => {
+  it("may lack records that were deleted or compacted away", () => {
     expect(ended("ok").log("p-1@1", { startOffset: 1 }).committedLog("p-1@1").names()).toEqual([]);
     const compacted = { compacted: true };
     expect(ended("ok").log("p-1@1").committedLog("p-1@1").names(compacted)).toEqual([]);
@@ -46,9 +47,9 @@ describe("a transaction", () => {
   });
 });
 
-describe("a consumer that reads what is committed", () => {
+describe("a read_committed consumer", () => {
   const story = () =>
-    new Story()
+    new HistoryBuilder()
       .send("p-0", 0)
       .transaction("A", "fail")
       .send("x-0", 1, IN_A)
@@ -59,16 +60,16 @@ describe("a consumer that reads what is committed", () => {
       .committedLog("p-0@0 x-1@2 p-1@3")
       .seek("c", 0);
 
-  it("passes over aborted records only", () => {
+  it("skips only aborted records", () => {
     expect(story().poll("c", 0, "p-0@0 x-1@2 p-1@3", null, true).names()).toEqual([]);
     expect(story().poll("c", 0, "p-0@0 p-1@3", null, true).names()).toEqual(["int-poll-skip"]);
     expect(story().poll("c", 0, "p-0@0 x-1@2").names()).toEqual(["int-poll-skip"]);
   });
 
-  it("may commit the offsets behind them for its group", () => {
+  it("may commit offsets past aborted records", () => {
     expect(story().poll("c", 0, "p-0@0 x-1@2 p-1@3", "g", true).commit(1, 4).names()).toEqual([]);
     expect(story().poll("c", 0, "p-0@0 p-1@3", "g", true).commit(1, 4).names()).toContain("unseen");
-    const aborted = new Story().transaction("A", "fail").send("x-0", 0, IN_A).log("x-0@0").committedLog("");
+    const aborted = new HistoryBuilder().transaction("A", "fail").send("x-0", 0, IN_A).log("x-0@0").committedLog("");
     expect(aborted.commit(1, 1).names()).toEqual([]);
   });
 });
@@ -76,40 +77,40 @@ describe("a consumer that reads what is committed", () => {
 describe("offsets", () => {
   const at = (offset: number) => ({ offsets: { group: "g", topic: "t", partition: 0, offset } });
   const story = (second: OutcomeType) =>
-    new Story()
+    new HistoryBuilder()
       .transaction("A", "ok", at(1))
       .send("p-0", 0, IN_A)
       .transaction("B", second, at(2))
       .send("p-1", 1, { transaction: "B" })
       .log("p-0@0 p-1@1");
-  const read = (from: Story, offset: number, metadata: string) =>
+  const read = (from: HistoryBuilder, offset: number, metadata: string) =>
     from.done("reader", { f: "committed", group: "g", topic: "t", partition: 0, generation: null, offset, metadata });
 
-  it("are those of the last transaction that was committed", () => {
+  it("are those of the last committed transaction", () => {
     expect(read(story("ok").committedLog("p-0@0 p-1@1"), 2, "B").names()).toEqual([]);
     expect(read(story("fail").committedLog("p-0@0"), 1, "A").names()).toEqual([]);
     expect(read(story("info").committedLog("p-0@0 p-1@1"), 2, "B").names()).toEqual([]);
     expect(read(story("info").committedLog("p-0@0"), 1, "A").names()).toEqual([]);
   });
 
-  it("are lost where there are older ones, or none", () => {
+  it("are lost if the group has older ones or none", () => {
     expect(read(story("ok").committedLog("p-0@0 p-1@1"), 1, "A").names()).toEqual(["lost-commit"]);
     expect(read(story("info").committedLog("p-0@0 p-1@1"), 1, "A").names()).toEqual(["lost-commit"]);
     expect(read(story("fail").committedLog("p-0@0"), -1, "").names()).toEqual(["lost-commit"]);
   });
 
-  it("are not there without the records of their transaction", () => {
+  it("must not be visible without the records of their transaction", () => {
     expect(read(story("fail").committedLog("p-0@0"), 2, "B").names()).toEqual(["aborted-commit"]);
     expect(read(story("info").committedLog("p-0@0"), 2, "B").names()).toEqual(["aborted-commit"]);
   });
 });
 
-describe("a producer that was fenced", () => {
+describe("a fenced producer", () => {
   const initialised = (producerEpoch: number) =>
     ({ f: "init-producer", transactionalId: "x", producerId: 1, producerEpoch }) as const;
 
-  it("writes nothing any more", () => {
-    const story = () => new Story().done("x", initialised(0)).transaction("A", "fail").send("p-0", 0, IN_A);
+  it("must not write", () => {
+    const story = () => new HistoryBuilder().done("x", initialised(0)).transaction("A", "fail").send("p-0", 0, IN_A);
     expect(story().done("y", initialised(1)).log("p-0@0").committedLog("").names()).toEqual([]);
     const late = story()
       .done("y", initialised(1))

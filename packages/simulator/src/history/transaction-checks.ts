@@ -1,27 +1,27 @@
 import type { Anomaly, Evidence } from "./evidence.ts";
 import type { CommittedOperation, PollOperation, SendOperation, TransactionOperation } from "./operation.ts";
-import { isGivenUp, type PartitionFacts, partitionFacts } from "./partition-facts.ts";
+import { isDiscarded, type PartitionFacts, partitionFacts } from "./partition-facts.ts";
 
-/** A transaction, and what consumers get of it that read what is committed. */
-interface Ending {
+/** A transaction, and what read_committed consumers observed of it. */
+interface TransactionOutcome {
   readonly transaction: TransactionOperation;
-  /** A record that one of them got. */
+  /** A record that such a consumer received. */
   readonly seen: SendOperation | null;
-  /** Who got it first; null where that was nobody before the end of the run. */
+  /** A poll that returned it; null if it appeared only in the final read. */
   readonly seenBy: PollOperation | null;
-  /** A record that is not there in the end, and has no other reason to be gone. */
+  /** A record that is missing at the end without another explanation. */
   readonly missing: SendOperation | null;
 }
 
 /**
- * A transaction is there as a whole or not at all, in all of its partitions, as it was answered:
+ * Checks that each transaction is atomic across its partitions and matches its reported outcome.
  *
- * - aborted-read: somebody who reads what is committed got a record of a transaction that certainly was not;
- * - lost-transaction: it was answered as committed, and a record of it is not there;
+ * - aborted-read: a read_committed consumer received a record of a transaction that definitely did not commit.
+ * - lost-transaction: the commit was acknowledged, but a record is missing.
  * - torn-transaction: some of its records are committed and others are not.
  */
 export function transactions(evidence: Evidence): Anomaly[] {
-  return endings(evidence).flatMap(({ transaction, seen, seenBy, missing }) => {
+  return outcomes(evidence).flatMap(({ transaction, seen, seenBy, missing }) => {
     const { name, type } = transaction;
     const anomaly = (what: string, detail: string): Anomaly[] => {
       const operations = [transaction, seenBy, seen, missing].filter((operation) => operation !== null);
@@ -32,7 +32,7 @@ export function transactions(evidence: Evidence): Anomaly[] {
       return anomaly("aborted-read", `${where(seen)} was read, and the transaction is not committed`);
     }
     if (type === "ok" && missing !== null) {
-      return anomaly("lost-transaction", `it was committed, and ${where(missing)} is not there`);
+      return anomaly("lost-transaction", `it was committed, but ${where(missing)} is missing`);
     }
     if (seen === null || missing === null) return [];
     return anomaly("torn-transaction", `${where(seen)} is committed, and ${where(missing)} is not`);
@@ -40,14 +40,14 @@ export function transactions(evidence: Evidence): Anomaly[] {
 }
 
 /**
- * Offsets are committed together with the records of their transaction, as the group has them at the end of a run:
+ * Checks that a group's final offsets were committed atomically with the records of their transaction.
  *
- * - aborted-commit: they are those of a transaction that is not committed;
- * - lost-commit: a later transaction was committed that had some, too.
+ * - aborted-commit: the offsets belong to a transaction that did not commit.
+ * - lost-commit: a later committed transaction also had offsets.
  */
 export function transactionOffsets(evidence: Evidence): Anomaly[] {
   if (evidence.committedLogs === undefined) return [];
-  const known = endings(evidence).filter(({ transaction }) => transaction.offsets !== undefined);
+  const known = outcomes(evidence).filter(({ transaction }) => transaction.offsets !== undefined);
   const reads = evidence.history.of("committed").filter(({ type, generation }) => type === "ok" && generation === null);
   return reads.flatMap((read) => {
     const own = known.filter(({ transaction: { offsets } }) => {
@@ -57,9 +57,9 @@ export function transactionOffsets(evidence: Evidence): Anomaly[] {
   });
 }
 
-function whyWrong(read: CommittedOperation, endings: readonly Ending[]): Anomaly[] {
+function whyWrong(read: CommittedOperation, outcomes: readonly TransactionOutcome[]): Anomaly[] {
   const what = `${read.group}: ${read.offset} was read, of ${read.metadata || "no transaction"}`;
-  const found = endings.find(({ transaction }) => transaction.name === read.metadata);
+  const found = outcomes.find(({ transaction }) => transaction.name === read.metadata);
   const isAborted =
     found !== undefined &&
     (found.transaction.type === "fail" || (found.transaction.type !== "ok" && found.missing !== null));
@@ -67,7 +67,7 @@ function whyWrong(read: CommittedOperation, endings: readonly Ending[]): Anomaly
     const detail = `${what}, which is not committed`;
     return [{ name: "aborted-commit", detail, operations: [found.transaction, read] }];
   }
-  const later = endings.find(({ transaction, seen }) => {
+  const later = outcomes.find(({ transaction, seen }) => {
     const isCommitted = transaction.type === "ok" || (transaction.type !== "fail" && seen !== null);
     return isCommitted && (found === undefined || follows(transaction, found.transaction));
   });
@@ -76,13 +76,13 @@ function whyWrong(read: CommittedOperation, endings: readonly Ending[]): Anomaly
   return [{ name: "lost-commit", detail, operations: [later.transaction, read] }];
 }
 
-/** Of one transactional id: the epoch tells, where clients overlap. */
+/** Orders two transactions of one transactional id. If clients overlap, the epoch decides. */
 function follows(later: TransactionOperation, earlier: TransactionOperation): boolean {
   const isSameProducer = later.producerId === earlier.producerId && later.producerEpoch !== earlier.producerEpoch;
   return isSameProducer ? later.producerEpoch > earlier.producerEpoch : later.invoked > earlier.invoked;
 }
 
-/** zombie-write: a record is in the log that a producer began to send when its successor had been initialised. */
+/** zombie-write: the log contains a record that a producer sent after its successor was initialized. */
 export function zombieWrites(evidence: Evidence): Anomaly[] {
   const { history } = evidence;
   const successors = history.of("init-producer").filter(({ type }) => type === "ok");
@@ -100,13 +100,15 @@ export function zombieWrites(evidence: Evidence): Anomaly[] {
           completed < send.invoked,
       );
       if (successor === undefined) return [];
-      const detail = `${name}: ${send.value} was sent in epoch ${owner.producerEpoch} when ${successor.producerEpoch} had begun`;
+      const detail =
+        `${name}: ${send.value} was sent in epoch ${owner.producerEpoch} when ` +
+        `${successor.producerEpoch} had begun`;
       return [{ name: "zombie-write", detail, operations: [successor, send] }];
     }),
   );
 }
 
-function endings(evidence: Evidence): Ending[] {
+function outcomes(evidence: Evidence): TransactionOutcome[] {
   const { history, committedLogs } = evidence;
   const all = history.of("transaction");
   if (committedLogs === undefined || all.length === 0) return [];
@@ -132,10 +134,10 @@ function endings(evidence: Evidence): Ending[] {
   });
 }
 
-/** It was deleted or compacted away, or an unclean election has given it up. */
+/** Returns whether the record was deleted, compacted away or discarded by an unclean election. */
 function mayBeMissing(facts: PartitionFacts, send: SendOperation, evidence: Evidence): boolean {
   const { log } = facts;
-  if (log === null || isGivenUp(facts, send.offset, evidence)) return true;
+  if (log === null || isDiscarded(facts, send.offset, evidence)) return true;
   const { key, offset } = send;
   const isDeleted = log.startOffset > 0 && (typeof offset !== "number" || offset < log.startOffset);
   return isDeleted || (evidence.compacted === true && replaced(facts, { key, offset: offset ?? null }));

@@ -1,10 +1,10 @@
 import type { Anomaly, Evidence } from "./evidence.ts";
 import type { SendOperation } from "./operation.ts";
-import { isBinding, isGivenUp, type PartitionFacts, sightings } from "./partition-facts.ts";
+import { isBinding, isDiscarded, type PartitionFacts, sightings } from "./partition-facts.ts";
 
 /**
- * lost-write: a record was acknowledged, and it is not in the log. Without a final log: somebody read beyond its offset, and
- * nobody has ever seen it.
+ * lost-write: an acknowledged record is not in the log. Without a final log, a record is lost if a consumer read past
+ * its offset and no consumer saw it.
  */
 export function lostWrites(facts: PartitionFacts, evidence: Evidence): Anomaly[] {
   const polled = new Set(facts.polls.flatMap(({ records }) => records.map(({ value }) => value)));
@@ -25,9 +25,8 @@ export function lostWrites(facts: PartitionFacts, evidence: Evidence): Anomaly[]
 }
 
 /**
- * duplicate: a record is in the log twice. What a producer without idempotence sent more than once may be; so may what was sent
- * without waiting for an answer, only that is sent once. A retry that comes when the record is deleted may meet a node that
- * knows its producer from the log only.
+ * duplicate: a record is in the log twice. This is allowed if a non-idempotent producer retried it. It is also allowed
+ * if the first copy was deleted before the retry reached a node that rebuilt its producer state from the log.
  */
 export function duplicates(facts: PartitionFacts, evidence: Evidence): Anomaly[] {
   const offsets = new Map<string, Set<number>>();
@@ -47,18 +46,19 @@ export function duplicates(facts: PartitionFacts, evidence: Evidence): Anomaly[]
   });
 }
 
-/** nonmonotonic-send: a producer that keeps the order sent one record after another, and it came before it in the log. */
+/** nonmonotonic-send: the log reorders two records of a producer that guarantees ordering. */
 export function nonmonotonicSends(facts: PartitionFacts, evidence: Evidence): Anomaly[] {
   const last = new Map<string, SendOperation>();
   const anomalies: Anomaly[] = [];
   for (const send of facts.sends) {
     const keepsOrder = send.idempotent || send.inFlightMax === 1;
     if (!keepsOrder || send.type !== "ok" || typeof send.offset !== "number") continue;
-    // Without replication the log may have been cut in between, and grown again.
-    if (send.acks !== -1 || isGivenUp(facts, send.offset, evidence)) continue;
+    // Without replication, the log may have been truncated and rewritten in between.
+    if (send.acks !== -1 || isDiscarded(facts, send.offset, evidence)) continue;
     const before = last.get(send.process);
     if (before !== undefined && before.offset! >= send.offset) {
-      const detail = `${facts.name}: ${send.value} at ${send.offset} was sent after ${before.value} at ${before.offset}`;
+      const detail =
+        `${facts.name}: ${send.value} at ${send.offset} was sent after ` + `${before.value} at ${before.offset}`;
       anomalies.push({ name: "nonmonotonic-send", detail, operations: [before, send] });
     }
     last.set(send.process, send);

@@ -3,19 +3,19 @@ import type { ObservedNode } from "./observed.ts";
 import { demand } from "./violation.ts";
 
 export interface Bounds {
-  /** What may wait for the journal of the partitions, and the largest append, which is let in where nothing waits. */
+  /** Limit of the partition journal's queue, and the largest append, which is admitted if the queue is empty. */
   readonly journalPendingBytesMax: number;
   readonly requestBytesMax: number;
 }
 
-/** The largest message of replication: a follower takes it in whole where nothing waits. */
+/** The largest replication message. A follower admits it whole if the queue is empty. */
 const REPLICATION_BYTES_MAX = defaultSourceLimits.messageBytesMax;
-/** What is accepted however much waits: truncations, creations, marks of the journal itself. */
+/** Allowance for entries that bypass the limit: truncations, creations and the journal's own markers. */
 const ESSENTIAL_BYTES = 64 * 1024;
 /** The limit of `PendingProposals`. */
 const PROPOSALS_MAX = 4096;
 
-/** Queues keep to their limits. */
+/** Checks that queues stay within their limits. */
 export class BoundInvariants {
   readonly #journalBytesMax: number;
 
@@ -28,12 +28,12 @@ export class BoundInvariants {
     const { journalPendingBytes } = wal.stats();
     demand(
       journalPendingBytes <= this.#journalBytesMax,
-      "the journal takes in more than it may",
-      () => `node ${node}: ${journalPendingBytes} bytes wait, of ${this.#journalBytesMax}`,
+      "the journal queue exceeds its limit",
+      () => `node ${node}: ${journalPendingBytes} bytes pending, limit ${this.#journalBytesMax}`,
     );
     demand(
       metadata.pendingProposalCount <= PROPOSALS_MAX,
-      "more proposals wait than may",
+      "pending proposals exceed their limit",
       () => `node ${node}: ${metadata.pendingProposalCount}`,
     );
   }

@@ -1,8 +1,8 @@
 import { type LogShadow, type ShadowBatch, sameBatch, textOfBatch } from "./log-shadow.ts";
 
 /**
- * What a partition's high watermark has ever covered on any node: consumers may have seen it, so it never changes and every
- * leader has it.
+ * The batches that a partition's high watermark has ever covered on any node. Consumers may have seen them, so they
+ * must never change and every leader must have them.
  */
 export class CommittedLog {
   readonly #batches: ShadowBatch[] = [];
@@ -13,8 +13,8 @@ export class CommittedLog {
   }
 
   /**
-   * A replica's high watermark covers its log up to `endOffset` now. Returns how that differs from what was committed before,
-   * or null; what goes further than that is committed from now on.
+   * Records that a replica's high watermark has reached `endOffset`. Returns a description of any conflict with the
+   * committed batches, or null. New batches become committed.
    */
   covers(shadow: LogShadow, fromOffset: number, endOffset: number): string | null {
     for (let index = shadow.indexAt(fromOffset); index < shadow.batches.length; index++) {
@@ -29,7 +29,7 @@ export class CommittedLog {
     return null;
   }
 
-  /** What of the committed records the log lacks, or has otherwise; null where it has them all. */
+  /** Describes the first committed batch that the log lacks or contradicts, or returns null. */
   lackedBy(shadow: LogShadow): string | null {
     for (const batch of this.#batches) {
       if (batch.lastOffset < shadow.startOffset) continue;
@@ -40,7 +40,7 @@ export class CommittedLog {
     return null;
   }
 
-  /** A leader was elected without regard to what is committed: only what it has of it is committed still. Returns up to where that is. */
+  /** Handles an unclean election: only the prefix that the new leader has remains committed. Returns its end offset. */
   giveUp(leader: LogShadow): number {
     const index = this.#batches.findIndex((batch) => {
       if (batch.lastOffset < leader.startOffset) return false;

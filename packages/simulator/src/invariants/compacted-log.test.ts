@@ -5,7 +5,7 @@ import { CompactedLog } from "./compacted-log.ts";
 import { LogShadow } from "./log-shadow.ts";
 import { FakeLog } from "./testing/fake-log.ts";
 
-/** A log of records `key=value`, a batch for each; without a value it is a tombstone. */
+/** A log with one batch per `key=value` record. A record without a value is a tombstone. */
 class KeyedLog extends FakeLog {
   #replaced: Uint8Array[] = [];
 
@@ -50,7 +50,7 @@ beforeEach(() => {
 });
 
 describe("CompactedLog", () => {
-  test("takes a log for whole that has the last value of every key, and no tombstone that is not needed", () => {
+  test("accepts a log that has the last value of every key, even without unneeded tombstones", () => {
     for (const second of [batch(2, "a=2", "b="), batch(2, "a=2", "")]) {
       const { shadow } = shadowOf(batch(0, "", ""), second);
       expect(committed.covers(shadow, 0, 4)).toBeNull();
@@ -58,7 +58,7 @@ describe("CompactedLog", () => {
     }
   });
 
-  test("says which key has another last value, below any offset", () => {
+  test("reports a key whose last value below a given offset differs", () => {
     expect(committed.lackedBy(shadowOf(batch(0, "a=1", ""), batch(2, "", "")).shadow)).toContain('key "a" at 2');
     expect(committed.lackedBy(shadowOf(batch(0, "", "b=1"), batch(2, "a=2", "")).shadow)).toContain("a tombstone");
     committed.covers(shadowOf(batch(0, "a=1", "b=1"), batch(2, "a=2", "b="), batch(4, "c=1", "d=1")).shadow, 4, 6);
@@ -66,18 +66,18 @@ describe("CompactedLog", () => {
     expect(committed.lackedBy(shadowOf(batch(0, "a=1", "b=1")).shadow)).toBe("ends at 2");
   });
 
-  test("does not miss what a record replaces that is committed, and that the log has not got yet", () => {
+  test("allows a missing record if the log has not yet received the committed record that replaces it", () => {
     const { shadow } = shadowOf(batch(0, "", "b=1"));
     expect(committed.lackedBy(shadow, 2)).toBeNull();
     expect(committed.lackedBy(shadowOf(batch(0, "a=1", "")).shadow, 2)).toBeNull();
     expect(committed.lackedBy(shadow)).toBe("ends at 2");
   });
 
-  test("sees a record that is not the one that was committed", () => {
+  test("detects a record that differs from the committed one", () => {
     expect(committed.covers(shadowOf(batch(0, "a=1", "b=7")).shadow, 0, 2)).toContain('value "1:7"');
   });
 
-  test("wants back no record of an aborted transaction, and one that it did not replace", () => {
+  test("does not require aborted records, but requires the records that they would have replaced", () => {
     const producer = { producerId: 7, producerEpoch: 0, partitionLeaderEpoch: 0 };
     const inTransaction = (baseOffset: number, value: string) =>
       encodeBatch({
@@ -99,7 +99,7 @@ describe("CompactedLog", () => {
     }
   });
 
-  test("learns of replaced segments when they are in their place", () => {
+  test("picks up replacement segments once they are installed", () => {
     const { log, shadow } = shadowOf(batch(0, "a=1", "b=1"), batch(2, "a=2", "b="));
     const replacement = log.replaceable.begin({ baseOffset: 0, endOffset: 2 });
     replacement.append(batch(0, "", ""));

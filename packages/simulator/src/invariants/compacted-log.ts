@@ -1,22 +1,23 @@
 import type { LogShadow, ShadowBatch, ShadowRecord } from "./log-shadow.ts";
 
 /**
- * What a partition's high watermark has ever covered, of a topic that is compacted: each replica may lack what a later record of the same key
- * replaces, and nothing else. Records of aborted transactions may be missing, and replace nothing.
+ * The records that a compacted partition's high watermark has ever covered. A replica may lack only records that a
+ * later record with the same key replaces. Aborted records may also be missing, and replace nothing.
  */
 export class CompactedLog {
-  /** By offset: every record that any replica has shown. */
+  /** Every record seen on any replica, by offset. */
   readonly #records = new Map<number, ShadowRecord>();
-  /** By key: the offset of its last record. */
+  /** Offset of the last record of each key. */
   readonly #newest = new Map<string, number>();
-  /** By producer: the offsets of its records in the transaction that is open. */
+  /** Offsets of the records in each producer's open transaction. */
   readonly #open = new Map<number, number[]>();
   /** The offsets of records whose transactions were aborted. */
   readonly #aborted = new Set<number>();
   #endOffset = 0;
 
   /**
-   * A replica's high watermark covers its log up to `endOffset` now. Returns which of its records was another one before, or null.
+   * Records that a replica's high watermark has reached `endOffset`. Returns a description of any conflicting record,
+   * or null.
    */
   covers(shadow: LogShadow, fromOffset: number, endOffset: number): string | null {
     for (let index = shadow.indexAt(fromOffset); index < shadow.batches.length; index++) {
@@ -52,9 +53,9 @@ export class CompactedLog {
   }
 
   /**
-   * Which key has another last value for a reader of this log than it should have, up to an offset; null where none has. A key that was
-   * deleted has none, with its tombstone or without. One that has a later committed record may have any: a follower is sent a log that has been
-   * compacted already, and is on its way to that record.
+   * Describes a key whose last value below `endOffset` is wrong in this log, or returns null. A deleted key has no
+   * value, with or without its tombstone. A key with a later committed record may have any value, because a follower
+   * may be copying an already compacted log and not have reached that record yet.
    */
   lackedBy(shadow: LogShadow, endOffset = this.#endOffset): string | null {
     if (shadow.endOffset < Math.min(endOffset, this.#endOffset)) return `ends at ${shadow.endOffset}`;
@@ -89,5 +90,8 @@ function lastOfKeys(
 }
 
 function textOf({ offset, key, value }: ShadowRecord): string {
-  return `${value === null ? "a tombstone" : `value ${JSON.stringify(value)}`} of key ${JSON.stringify(key)} at ${offset}`;
+  return (
+    `${value === null ? "a tombstone" : `value ${JSON.stringify(value)}`} of key ` +
+    `${JSON.stringify(key)} at ${offset}`
+  );
 }

@@ -4,24 +4,24 @@ import { LogShadow } from "./log-shadow.ts";
 import { FakeReplica, TOPIC_ID } from "./testing/fake-log.ts";
 
 const KEY = { topicId: TOPIC_ID, partition: 0 };
-const FOR_EVER = { ageMs: Number.POSITIVE_INFINITY, sizeBytes: Number.POSITIVE_INFINITY };
+const FOREVER = { ageMs: Number.POSITIVE_INFINITY, sizeBytes: Number.POSITIVE_INFINITY };
 
 let invariants: DeletionInvariants;
 let leader: FakeReplica;
 let follower: FakeReplica;
 let wallMs: number;
 
-const look = () => {
+const check = () => {
   for (const [index, replica] of [leader, follower].entries()) {
     invariants.afterStep(index + 1, [replica], () => wallMs);
   }
 };
 const deleteBefore = (replica: FakeReplica, offset: number) => {
   replica.fake.deleteBefore(offset, () => {});
-  look();
+  check();
 };
 
-/** Both have four records of the time 0, three of them committed. */
+/** Both replicas have four records with timestamp 0, three of which are committed. */
 beforeEach(() => {
   const shadows = new Map<unknown, LogShadow>();
   invariants = new DeletionInvariants((log) => shadows.get(log));
@@ -31,76 +31,76 @@ beforeEach(() => {
     shadows.set(replica.fake, LogShadow.of(replica.fake.asLog));
     replica.fake.append(1, "a", "b", "c", "d");
     replica.highWatermark = 3;
-    replica.config.retention = { ...FOR_EVER, ageMs: 1000 };
+    replica.config.retention = { ...FOREVER, ageMs: 1000 };
   }
   leader.leadingEpoch = 1;
-  look();
+  check();
 });
 
-describe("deletions raise no alarm", () => {
-  test("of what is too old, with a follower behind the leader", () => {
+describe("deletions are allowed", () => {
+  test("by time retention, with a lagging follower", () => {
     wallMs = 1001;
     deleteBefore(leader, 2);
     deleteBefore(follower, 2);
     expect(invariants.startOffset(KEY)).toBe(2);
   });
 
-  test("of what is too much", () => {
+  test("by size retention", () => {
     const [batch] = leader.fake.batches;
-    leader.config.retention = { ...FOR_EVER, sizeBytes: 2 * batch!.length };
+    leader.config.retention = { ...FOREVER, sizeBytes: 2 * batch!.length };
     deleteBefore(leader, 2);
   });
 
-  test("that a client has asked for, and of which the next leader knows", () => {
+  test("on a client's request, if the next leader knows about them", () => {
     invariants.asked(KEY, 3);
     deleteBefore(leader, 3);
     deleteBefore(follower, 3);
     invariants.promised(KEY, 3);
     follower.leadingEpoch = 2;
-    look();
+    check();
   });
 
-  test("that a node does not know of which hears late that it leads, when others have since", () => {
+  test("even if a deposed leader that learns of its election late does not know about them", () => {
     leader.leadingEpoch = 3;
     invariants.asked(KEY, 3);
     deleteBefore(leader, 3);
     invariants.promised(KEY, 3);
     follower.leadingEpoch = 2;
-    look();
+    check();
   });
 });
 
-describe("an alarm is raised where", () => {
-  test("what is not committed is deleted", () => {
+describe("a violation is reported if", () => {
+  test("uncommitted records are deleted", () => {
     invariants.asked(KEY, 4);
-    expect(() => deleteBefore(leader, 4)).toThrow("records are deleted that are not committed");
+    expect(() => deleteBefore(leader, 4)).toThrow("uncommitted records are deleted");
   });
 
   test.each([
-    ["it is young", { ...FOR_EVER, ageMs: 1000 }],
-    ["there is little", { ...FOR_EVER, sizeBytes: 1000 }],
-    ["the topic keeps all", null],
-  ])("records are deleted though %s", (_, retention) => {
+    ["they are within the retention time", { ...FOREVER, ageMs: 1000 }],
+    ["they are within the retention size", { ...FOREVER, sizeBytes: 1000 }],
+    ["the topic has unlimited retention", null],
+  ])("records are deleted although %s", (_, retention) => {
     wallMs = 500;
     leader.config.retention = retention;
-    expect(() => deleteBefore(leader, 1)).toThrow("records are deleted that are to be kept");
+    expect(() => deleteBefore(leader, 1)).toThrow("retained records are deleted");
   });
 
-  test("more is deleted than was asked for", () => {
+  test("more records are deleted than requested", () => {
     invariants.asked(KEY, 1);
-    expect(() => deleteBefore(leader, 2)).toThrow("records are deleted that are to be kept");
+    expect(() => deleteBefore(leader, 2)).toThrow("retained records are deleted");
   });
 
-  test("a follower deletes what its leader has", () => {
+  test("a follower deletes records that its leader still has", () => {
     wallMs = 2000;
-    expect(() => deleteBefore(follower, 1)).toThrow("a follower deletes by itself");
+    expect(() => deleteBefore(follower, 1)).toThrow("a follower deletes records before its leader");
   });
 
-  test("a leader has records again that a client was told are gone", () => {
+  test("a leader has records whose deletion was acknowledged", () => {
     invariants.asked(KEY, 3);
     deleteBefore(leader, 3);
     invariants.promised(KEY, 3);
     follower.leadingEpoch = 2;
-    expect(look).toThrow("deleted records are back");
+    expect(check).toThrow("deleted records reappear");
   });
 });

@@ -3,32 +3,33 @@ import type { LogShadow, ShadowBatch } from "./log-shadow.ts";
 import { keyOf, type ObservedReplica } from "./observed.ts";
 import { demand } from "./violation.ts";
 
-/** What is known of one partition's deletions. */
+/** Deletion state of one partition. */
 interface Deletions {
-  /** The highest offset that any replica's log has started at by a deletion. */
+  /** Highest log start offset that a deletion has produced on any replica. */
   startOffset: number;
-  /** The highest that a client has asked for. */
-  askedOffset: number;
-  /** The highest that a client was told is done. */
+  /** Highest offset that a client has requested. */
+  requestedOffset: number;
+  /** Highest offset whose deletion was acknowledged to a client. */
   promisedOffset: number;
-  /** The newest that any replica has led in. */
+  /** Highest epoch in which any replica has led. */
   leaderEpoch: number;
 }
 
-/** A clock may be set a little at any time. */
+/** Tolerance for small clock adjustments, which can happen at any time. */
 const CLOCK_STEP_MS = 100;
 
 /**
- * Records that are deleted on purpose:
+ * Invariants of intentional record deletion:
  *
- * - only what the replica's high watermark covers is ever deleted;
- * - only the leader decides, and only what a client has asked for, or what retention does not keep; what internal topics hold is kept;
- * - a clock that is set, or that only its own node believes, makes no record old;
- * - what a client was told is deleted does not come back: whoever leads later has deleted it too.
+ * - Only records below the replica's high watermark are deleted.
+ * - Only the leader initiates a deletion, and only on a client's request or because of retention. Internal topics are
+ *   never deleted from.
+ * - A clock jump, or a clock that disagrees with the other nodes, does not expire records.
+ * - An acknowledged deletion is permanent: every later leader has applied it too.
  */
 export class DeletionInvariants {
   readonly #partitions = new Map<string, Deletions>();
-  /** By replica: where its log started, and the epoch that it led in. */
+  /** Each replica's last observed deletion offset and leader epoch. */
   readonly #seen = new Map<ObservedReplica, { deletedOffset: number; leadingEpoch: number | undefined }>();
   readonly #shadowOf: (log: PartitionLog) => LogShadow | undefined;
 
@@ -36,29 +37,29 @@ export class DeletionInvariants {
     this.#shadowOf = shadowOf;
   }
 
-  /** Before which offset records of the partition may be gone. */
+  /** Returns the offset below which records may have been deleted. */
   startOffset(key: { topicId: string; partition: number }): number {
     return this.#partition(keyOf(key)).startOffset;
   }
 
-  /** A client asks for a deletion. */
+  /** Records a client's deletion request. */
   asked(key: { topicId: string; partition: number }, offset: number): void {
     const deletions = this.#partition(keyOf(key));
-    deletions.askedOffset = Math.max(deletions.askedOffset, offset);
+    deletions.requestedOffset = Math.max(deletions.requestedOffset, offset);
   }
 
-  /** A client is told that it is done. */
+  /** Records that a deletion was acknowledged to a client. */
   promised(key: { topicId: string; partition: number }, offset: number): void {
     const deletions = this.#partition(keyOf(key));
     deletions.promisedOffset = Math.max(deletions.promisedOffset, offset);
   }
 
-  /** The process has ended. */
+  /** Forgets the replicas of a process that has exited. */
   stopped(replicas: Iterable<ObservedReplica>): void {
     for (const replica of replicas) this.#seen.delete(replica);
   }
 
-  /** @param wallMs The latest time by which the node may hold records to be old. */
+  /** @param wallMs Returns the latest time that the node may use to compute the age of records. */
   afterStep(node: number, replicas: Iterable<ObservedReplica>, wallMs: () => number): void {
     for (const replica of replicas) {
       const deletedOffset = this.#shadowOf(replica.replica.log)?.deletedOffset ?? 0;
@@ -72,13 +73,13 @@ export class DeletionInvariants {
       }
       if (leadingEpoch !== undefined && leadingEpoch !== before?.leadingEpoch) {
         const { logStartOffset } = replica.replica.log;
-        // Who hears late that it leads, when others have since, deletes and commits nothing any more.
+        // A deposed leader that learns of its election late cannot delete or commit anything.
         const isDeposed = leadingEpoch < partition.leaderEpoch;
         partition.leaderEpoch = Math.max(partition.leaderEpoch, leadingEpoch);
         demand(
           isDeposed || logStartOffset >= partition.promisedOffset,
-          "deleted records are back",
-          () => `${at(node, replica)} leads from ${logStartOffset} on, and was to begin at ${partition.promisedOffset}`,
+          "deleted records reappear",
+          () => `${at(node, replica)} leads with start offset ${logStartOffset}, expected ${partition.promisedOffset}`,
         );
       }
       this.#seen.set(replica, { deletedOffset, leadingEpoch });
@@ -93,47 +94,57 @@ export class DeletionInvariants {
     const { highWatermark, leadingEpoch, topic } = replica;
     demand(
       deletedOffset <= highWatermark,
-      "records are deleted that are not committed",
+      "uncommitted records are deleted",
       () => `${at(node, replica)} starts at ${deletedOffset}, and ${highWatermark} are committed`,
     );
     if (deletedOffset <= partition.startOffset) return;
-    demand(leadingEpoch !== undefined, "a follower deletes by itself", () => `${at(node, replica)}: ${deletedOffset}`);
-    const keptFrom = Math.max(partition.startOffset, partition.askedOffset);
+    demand(
+      leadingEpoch !== undefined,
+      "a follower deletes records before its leader",
+      () => `${at(node, replica)}: ${deletedOffset}`,
+    );
+    const keptFrom = Math.max(partition.startOffset, partition.requestedOffset);
     const wrong =
       deletedOffset > keptFrom ? this.#keptBatch(replica, { from: keptFrom, to: deletedOffset, wallMs }) : null;
     demand(
       wrong === null && !topic.startsWith("__"),
-      "records are deleted that are to be kept",
-      () => `${at(node, replica)} starts at ${deletedOffset}; ${wrong ?? "nothing of an internal topic may go"}`,
+      "retained records are deleted",
+      () => `${at(node, replica)} starts at ${deletedOffset}; ${wrong ?? "internal topics must be retained"}`,
     );
     partition.startOffset = deletedOffset;
   }
 
-  /** The first batch of a range that retention keeps; null where it keeps none, or where not all of the log is known. */
+  /**
+   * Describes the first batch in the range that retention should have kept. Returns null if there is none, or if the
+   * log is not fully known.
+   */
   #keptBatch(
     { replica, config: { retention } }: ObservedReplica,
     { from, to, wallMs }: { from: number; to: number; wallMs: number },
   ): string | null {
     const shadow = this.#shadowOf(replica.log);
     if (shadow?.endOffset !== replica.logEndOffset) return null;
-    let bytesBehind = 0;
+    let bytesAfter = 0;
     let kept: ShadowBatch | null = null;
     for (const batch of shadow.batches.toReversed()) {
       if (batch.lastOffset < from) break;
       const isDeleted = batch.lastOffset < to;
-      const isSurplus = retention !== null && bytesBehind >= retention.sizeBytes;
+      const isSurplus = retention !== null && bytesAfter >= retention.sizeBytes;
       const isOld = retention !== null && wallMs - batch.maxTimestamp > retention.ageMs - CLOCK_STEP_MS;
       if (isDeleted && !isSurplus && !isOld) kept = batch;
-      bytesBehind += batch.sizeBytes;
+      bytesAfter += batch.sizeBytes;
     }
     if (kept === null) return null;
-    return `offset ${kept.baseOffset} is ${wallMs - kept.maxTimestamp} ms old, with retention ${JSON.stringify(retention)}`;
+    return (
+      `offset ${kept.baseOffset} is ${wallMs - kept.maxTimestamp} ms old, with retention ` +
+      `${JSON.stringify(retention)}`
+    );
   }
 
   #partition(key: string): Deletions {
     let partition = this.#partitions.get(key);
     if (partition === undefined) {
-      partition = { startOffset: 0, askedOffset: 0, promisedOffset: 0, leaderEpoch: -1 };
+      partition = { startOffset: 0, requestedOffset: 0, promisedOffset: 0, leaderEpoch: -1 };
       this.#partitions.set(key, partition);
     }
     return partition;

@@ -11,8 +11,8 @@ beforeEach(() => {
   replica.fake.batches = [1, 2, 3].map((fill) => Uint8Array.of(fill));
 });
 
-describe("a topic whose records are acknowledged before they are on disk", () => {
-  test("has acknowledged what it once could, and what it leads with, as far as its log goes", () => {
+describe("a topic with early acknowledgments", () => {
+  test("keeps earlier acknowledgments and the leader's high watermark, up to the log end", () => {
     replica.durableEndOffset = 1;
     expect(acks.acknowledged(replica, 2)).toBe(2);
     replica.highWatermark = 3;
@@ -22,7 +22,7 @@ describe("a topic whose records are acknowledged before they are on disk", () =>
     expect(acks.acknowledged(replica, 9)).toBe(3);
   });
 
-  test("counts on nobody any more who is registered as before its crash", () => {
+  test("does not rely on a node that is still registered from before its crash", () => {
     const registered = (nodeEpoch: number) => new Map([[1, { nodeEpoch, fenced: false, directoryId: "d" }]]);
     expect(acks.isOutdated("t", 1, registered(5))).toBe(false);
     acks.ended(1, 5);
@@ -35,9 +35,13 @@ describe("a topic whose records are acknowledged before they are on disk", () =>
     ["in the ISR", { isr: [1, 2] }, true],
     ["eligible", { isr: [2], elr: [1] }, true],
     ["neither", { isr: [2], elr: [3] }, false],
-    ["the last one, which nobody was told of", { isr: [1] }, true],
-    ["the last one", { isr: [1], unclean: { requested: false, last: { leaderEpoch: 1 } } }, false],
-  ])("is not trusted with a log that lacks something: %s", (_name, image, isTrusted) => {
+    ["the last replica, with the loss unrecorded", { isr: [1] }, true],
+    [
+      "the last replica, with the loss recorded",
+      { isr: [1], unclean: { requested: false, last: { leaderEpoch: 1 } } },
+      false,
+    ],
+  ])("must not trust a log that lost records: %s", (_name, image, isTrusted) => {
     const log = Object.assign(replica.fake, { topic: "t" }).asLog;
     expect(acks.excuses(log, { acknowledged: 4, highWatermark: 4 })).toBe(true);
     Object.assign(replica, { elr: undefined }, image);
@@ -46,7 +50,7 @@ describe("a topic whose records are acknowledged before they are on disk", () =>
   });
 });
 
-test("other topics lose nothing", () => {
+test("other topics must not lose records", () => {
   const log = Object.assign(replica.fake, { topic: "other" }).asLog;
   expect(acks.excuses(log, { acknowledged: 4, highWatermark: 4 })).toBe(false);
 });

@@ -2,14 +2,14 @@ import type { PartitionLog } from "@chronik/wal";
 import type { ObservedImage, ObservedPartition, ObservedReplica } from "./observed.ts";
 
 /**
- * Topics whose records are acknowledged before they are on disk: what a process has acknowledged of them counts for as long as it lives. The
- * metadata must not count on it any longer when the next one begins.
+ * Rules for topics that acknowledge records before they are on disk. A process's acknowledgments count only while it
+ * lives. The metadata must stop relying on them before the next incarnation starts.
  */
 export class EarlyAcks {
   readonly #isRelaxed: (topic: string) => boolean;
-  /** By node: the registration of its last life that has ended. */
+  /** Node epoch of each node's last terminated incarnation. */
   readonly #endedIn = new Map<number, number>();
-  /** Logs that lack something that is committed, and whose replicas were not seen yet. */
+  /** Recovered logs that lack committed records and whose replicas have not been observed yet. */
   readonly #shortened = new Set<PartitionLog>();
 
   constructor(isRelaxed: (topic: string) => boolean) {
@@ -20,16 +20,19 @@ export class EarlyAcks {
     this.#endedIn.set(node, nodeEpoch);
   }
 
-  /** Up to where the replica may have acknowledged its log. What it has said holds, also when more waits for the disk than may. */
+  /**
+   * Returns the offset up to which the replica may have acknowledged. Earlier acknowledgments stand even if the
+   * unflushed backlog now exceeds its limit.
+   */
   acknowledged({ topic, replica, leadingEpoch, highWatermark }: ObservedReplica, before: number): number {
     const { ackableEndOffset, logEndOffset } = replica;
     if (!this.#isRelaxed(topic)) return ackableEndOffset;
-    // A leader may take in more in the step in which it acknowledges.
-    const said = leadingEpoch === undefined ? before : Math.max(before, highWatermark);
-    return Math.max(ackableEndOffset, Math.min(said, logEndOffset));
+    // A leader may append more in the same step in which it acknowledges.
+    const reported = leadingEpoch === undefined ? before : Math.max(before, highWatermark);
+    return Math.max(ackableEndOffset, Math.min(reported, logEndOffset));
   }
 
-  /** Whether a recovered log may end before `acknowledged`. */
+  /** Returns whether a recovered log may end before `acknowledged`. */
   excuses(
     log: PartitionLog,
     { acknowledged, highWatermark }: { acknowledged: number; highWatermark: number },
@@ -39,12 +42,12 @@ export class EarlyAcks {
     return true;
   }
 
-  /** Whether who looks at these registrations still goes by what an earlier life of the node has acknowledged. */
+  /** Returns whether these registrations still rely on the acknowledgments of an earlier incarnation of the node. */
   isOutdated(topic: string, node: number, nodes: ObservedImage["nodes"]): boolean {
     return this.#isRelaxed(topic) && (nodes.get(node)?.nodeEpoch ?? 0) <= (this.#endedIn.get(node) ?? -1);
   }
 
-  /** Whether the metadata takes a log for whole that is not. To be asked once, when its replica is first seen. */
+  /** Returns whether the metadata treats a shortened log as complete. Call once, when its replica is first observed. */
   isTrusted(log: PartitionLog, node: number, { isr, elr, unclean }: ObservedPartition): boolean {
     if (!this.#shortened.delete(log)) return false;
     if (elr?.includes(node)) return true;

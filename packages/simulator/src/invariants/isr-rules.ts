@@ -1,21 +1,21 @@
-import type { Partition, Watched } from "./judged.ts";
 import { hasLeft } from "./moved-logs.ts";
 import type { ObservedReplica } from "./observed.ts";
+import type { Partition, Watched } from "./tracked-state.ts";
 import { demand } from "./violation.ts";
 
-/** What a replica is judged by that has just taken a step. */
-export interface Case {
+/** The context for checking a replica after a step. */
+export interface CheckContext {
   readonly partition: Partition;
-  /** As it was before. */
+  /** The replica's state before the step. */
   readonly watched: Watched;
-  /** Whether what is known of the member's disk is of another one than it has now. */
+  /** Returns whether the known state of the member refers to a disk that it no longer has. */
   readonly isOutdated: (member: number) => boolean;
 }
 
-/** Whoever is in the ISR now and was not before, in the same epoch, has what is committed. */
+/** Requires a replica that joined the ISR within the same epoch to have all committed records. */
 export function demandJoined(
   { topic, key, isr, highWatermark, leadingEpoch }: ObservedReplica,
-  { partition, watched, isOutdated }: Case,
+  { partition, watched, isOutdated }: CheckContext,
 ): void {
   if (isr === watched.isr) return;
   const { durableEndOffsets, removedIn } = partition;
@@ -25,13 +25,16 @@ export function demandJoined(
     .find((member) => (durableEndOffsets.get(member) ?? 0) < watched.highWatermark);
   demand(
     lacking === undefined,
-    "a replica joins the ISR without what is committed",
+    "a replica joins the ISR without all committed records",
     () => `${topic}-${key.partition}: ${lackOf(lacking!, partition)}, and ${highWatermark} are committed`,
   );
 }
 
-/** Whoever may lead without being in the ISR has it too, unless that is to be proved. As the newest metadata says: an older image may be of a time before more was committed. */
-export function demandEligible({ topic, key, image }: ObservedReplica, { partition, isOutdated }: Case): void {
+/**
+ * Requires eligible leader replicas to have all committed records, unless they are marked as unproven. Only the newest
+ * metadata is checked, because an older image may predate later commits.
+ */
+export function demandEligible({ topic, key, image }: ObservedReplica, { partition, isOutdated }: CheckContext): void {
   if (image.partitionEpoch <= partition.partitionEpoch) return;
   partition.partitionEpoch = image.partitionEpoch;
   partition.failed = image.failed ?? [];
@@ -41,29 +44,34 @@ export function demandEligible({ topic, key, image }: ObservedReplica, { partiti
     .find((member) => (durableEndOffsets.get(member) ?? 0) < highWatermark);
   demand(
     lacking === undefined,
-    "a replica is eligible to lead without what is committed",
+    "an eligible leader replica lacks committed records",
     () => `${topic}-${key.partition}: ${lackOf(lacking!, partition)}, and ${highWatermark} are committed`,
   );
 }
 
-/** Only over what all of the ISR has on disk, and only while that is large enough, does a leader raise the high watermark. */
-export function demandRaised(replica: ObservedReplica, { partition, watched, isOutdated }: Case): void {
+/**
+ * Requires a leader to advance the high watermark only over records that the whole ISR has on disk, and only while the
+ * ISR is large enough.
+ */
+export function demandRaised(replica: ObservedReplica, { partition, watched, isOutdated }: CheckContext): void {
   const { highWatermark, isr, config, image, leadingEpoch } = replica;
   const { isr: isrBefore, node } = watched;
   const { durableEndOffsets, lostEndOffsets, removedIn } = partition;
   const at = () => `${replica.topic}-${replica.key.partition} on node ${node}, high watermark ${highWatermark}`;
   const least = Math.min(config.minInsyncReplicas, image.replicas.length - (image.reassignment?.adding.length ?? 0));
-  // The ISR may have shrunk later in the same step. Who begins to lead takes what was deleted for committed, and moves nothing.
+  // The ISR may have shrunk later in the same step. A new leader treats deleted records as committed, which does not
+  // count as advancing.
   const sufficed =
     Math.max(isr.length, isrBefore?.length ?? 0) >= least || highWatermark <= replica.replica.log.logStartOffset;
-  demand(sufficed, "the high watermark moves under min.insync.replicas", () => `${at()}: ISR ${isr}`);
-  // The word of a member whose log has failed since may be on its way still. What it had on disk counts until the leader knows.
+  demand(sufficed, "the high watermark advances below min.insync.replicas", () => `${at()}: ISR ${isr}`);
+  // An acknowledgment from a member whose log has since failed may still be in flight. It counts until the leader
+  // learns of the failure.
   const failed = image.partitionEpoch < partition.partitionEpoch ? partition.failed : [];
-  const saidBy = (member: number) =>
+  const acknowledgedBy = (member: number) =>
     Math.max(durableEndOffsets.get(member) ?? 0, failed.includes(member) ? (lostEndOffsets.get(member) ?? 0) : 0);
   const behind = isr
     .filter((member) => !isOutdated(member) && !hasLeft(removedIn, member, leadingEpoch))
-    .find((member) => saidBy(member) < highWatermark);
+    .find((member) => acknowledgedBy(member) < highWatermark);
   demand(
     behind === undefined,
     "the high watermark is beyond what the ISR has on disk",

@@ -18,24 +18,24 @@ function knownFrom(startOffset: number, ...batches: Uint8Array[]): string {
   return producersOf(shadow, startOffset);
 }
 
-test("a marker of a new epoch is all that is known of its producer until that writes again", () => {
+test("a marker with a new epoch is the producer's only state until it writes again", () => {
   expect(known(written(0, 0, 0), marker(1, 1))).toBe("producer 7 epoch 1 up to -1 at offsets 1 to 1");
   expect(known(written(0, 0, 0), marker(1, 1), marker(2, 2))).toBe("producer 7 epoch 2 up to -1 at offsets 2 to 2");
   expect(known(marker(0, 1), written(1, 1, 0))).toBe("producer 7 epoch 1 up to 0 at offsets 1 to 1");
 });
 
-test("a marker of the same epoch leaves what was known", () => {
+test("a marker with the same epoch preserves the state", () => {
   expect(known(written(0, 0, 0), marker(1, 0))).toBe("producer 7 epoch 0 up to 0 at offsets 0 to 0");
 });
 
-test("a marker tells nothing where the batches before it may be deleted", () => {
+test("a marker is ignored if the batches before it may have been deleted", () => {
   expect(knownFrom(1, written(0, 0, 0), marker(1, 0), written(2, 0, 1))).toBe(
     "producer 7 epoch 0 up to 1 at offsets 2 to 2",
   );
   expect(knownFrom(1, marker(0, 0), marker(1, 0))).toBe("");
 });
 
-test("what a snapshot says of transactions behind its producers does not matter", () => {
+test("the transaction section of a snapshot is ignored", () => {
   const entry = { producerId: 7, producerEpoch: 0, lastSequence: 0, lastOffset: 0, offsetDelta: 0, timestamp: 0 };
   const producers = encodeProducerSnapshot([entry], 1);
   const transactions = encodeTransactionSnapshot({ aborted: new Float64Array(4), ended: new Float64Array(0) });

@@ -1,15 +1,16 @@
 import { decodeProducerSnapshot, ProtocolError, producerSnapshotSize } from "@chronik/kafka-protocol";
 import type { PartitionLog } from "@chronik/wal";
 import type { LogShadow, ShadowBatch } from "./log-shadow.ts";
-import { folderOf, type ObservedDisk } from "./observed.ts";
+import { directoryOf, type ObservedDisk } from "./observed.ts";
 
-/** How many batches of a producer a replica remembers. */
+/** Number of batches that a replica remembers per producer. */
 const REMEMBERED = 5;
 const NO_PRODUCER = -1;
 
 /**
- * The producers of a log as its batches have it, all of them read: by producer its epoch and last batches, as text, or the last marker where nothing else is
- * of its epoch. Those of batches before `startOffset` do not count: a replica may know them still, or not.
+ * Derives the expected producer state from a log, as text: each producer's epoch and last batches, or its last marker
+ * if the epoch has no batches. Batches before `startOffset` are ignored, because a replica may or may not remember
+ * them.
  */
 export function producersOf(shadow: LogShadow, startOffset: number, endOffset = shadow.endOffset): string {
   const producers = new Map<number, ShadowBatch[]>();
@@ -24,9 +25,9 @@ export function producersOf(shadow: LogShadow, startOffset: number, endOffset = 
   return textOfAll([...producers.values()].flat(), startOffset);
 }
 
-/** The same, as a replica would write it into a snapshot. */
+/** Formats the producer state in a snapshot like {@link producersOf}. */
 export function producersIn(snapshot: Uint8Array, startOffset: number): string {
-  // Behind them is what is known of transactions.
+  // The transaction state follows the producers.
   const producers = snapshot.subarray(0, producerSnapshotSize(snapshot));
   const entries = decodeProducerSnapshot(producers).map(({ lastOffset, offsetDelta, ...producer }) => {
     return { ...producer, lastOffset, baseOffset: lastOffset - offsetDelta };
@@ -34,29 +35,30 @@ export function producersIn(snapshot: Uint8Array, startOffset: number): string {
   return textOfAll(entries, startOffset);
 }
 
-/** A snapshot up to the log's end at most that knows other producers than the log has there; null where there is none. */
+/** Describes a snapshot at or below the log end whose producers differ from the log's, or returns null. */
 export function wrongSnapshot(disk: ObservedDisk, log: PartitionLog, shadow: LogShadow): string | null {
-  for (const name of disk.list(folderOf(log))) {
+  for (const name of disk.list(directoryOf(log))) {
     const endOffset = name.endsWith(".snapshot") ? Number.parseInt(name, 10) : Number.POSITIVE_INFINITY;
     if (endOffset > shadow.endOffset) continue;
-    const path = `${folderOf(log)}/${name}`;
+    const path = `${directoryOf(log)}/${name}`;
     let known: string;
     try {
       known = producersIn(disk.contents(path), log.logStartOffset);
     } catch (error) {
-      // Torn or rotten: its owner sees that too.
+      // The snapshot is torn or corrupt, which the node also detects.
       if (error instanceof ProtocolError) continue;
       throw error;
     }
     const expected = producersOf(shadow, log.logStartOffset, endOffset);
-    if (known !== expected) return `${path} knows ${known || "nobody"}, and the log has ${expected || "nobody"}`;
+    if (known !== expected)
+      return `${path} has ${known || "no producers"}, but the log has ` + `${expected || "no producers"}`;
   }
   return null;
 }
 
 type Produced = Pick<ShadowBatch, "producerId" | "producerEpoch" | "lastSequence" | "baseOffset" | "lastOffset">;
 
-/** Where something was deleted, a marker tells nothing: what was written in its epoch before may be known still. */
+/** After a deletion, a marker proves nothing, because the replica may still remember earlier batches of its epoch. */
 function textOfAll(known: readonly Produced[], startOffset: number): string {
   const counting = known.filter(
     ({ baseOffset, lastSequence }) => baseOffset >= startOffset && (lastSequence >= 0 || startOffset === 0),
@@ -66,5 +68,7 @@ function textOfAll(known: readonly Produced[], startOffset: number): string {
 
 function textOf(batch: Produced): string {
   const { producerId, producerEpoch, lastSequence, baseOffset, lastOffset } = batch;
-  return `producer ${producerId} epoch ${producerEpoch} up to ${lastSequence} at offsets ${baseOffset} to ${lastOffset}`;
+  return (
+    `producer ${producerId} epoch ${producerEpoch} up to ${lastSequence} at offsets ` + `${baseOffset} to ${lastOffset}`
+  );
 }

@@ -10,52 +10,56 @@ import {
   verifyBatchCrc,
 } from "@chronik/kafka-protocol";
 import type { EpochStart, PartitionLog, SegmentRange } from "@chronik/wal";
-import { folderOf, type ObservedDisk, UNSEEN_DISK } from "./observed.ts";
+import { directoryOf, type ObservedDisk, UNSEEN_DISK } from "./observed.ts";
 
-/** One batch, by what makes it this batch and no other. */
+/** The fields that identify a batch. */
 export interface ShadowBatch {
   readonly baseOffset: number;
   readonly lastOffset: number;
   readonly leaderEpoch: number;
-  /** Covers the records, not offset and epoch. */
+  /** Covers the records, but not the offset or epoch. */
   readonly crc: number;
-  /** −1 without. */
+  /** −1 if there is none. */
   readonly producerId: number;
   readonly producerEpoch: number;
   readonly lastSequence: number;
   readonly maxTimestamp: number;
   readonly sizeBytes: number;
   readonly isTransactional: boolean;
-  /** How a transaction ended, where the batch is its marker; else null. */
+  /** The transaction result if the batch is a marker; otherwise null. */
   readonly marker: TransactionResult | null;
-  /** Of a log that may be compacted; else none are looked at. Markers have none. */
+  /** Filled only for logs that may be compacted. Markers have no records. */
   readonly records: readonly ShadowRecord[];
 }
 
 export interface ShadowRecord {
   readonly offset: number;
   readonly key: string | null;
-  /** How long the value is, and how it begins; null for a tombstone. */
+  /** The value's length and prefix; null for a tombstone. */
   readonly value: string | null;
 }
 
 /**
- * What a replica's log holds, known without reading it: reading would be an effect, and might fail as the plan wants.
+ * A copy of what a replica's log holds. The invariants cannot read the log itself, because a read is a side effect and
+ * may hit an injected fault.
  *
- * The log's own methods are watched. After a start it is read past the process, from where its disk has it; what is damaged
- * there, and all behind it, only when the process reads it.
+ * The shadow intercepts the log's methods. After a start, it loads the segments directly from the simulated disk. A
+ * corrupt batch and everything after it become known only when the process reads them.
  *
- * Invariant: `batches` is what the log holds from its start up to `endOffset`; all of it where `endOffset` is the log's. What was deleted
- * from its start in this process life is there still.
+ * Invariant: `batches` equals the log from its start up to `endOffset`. It also retains batches that were deleted from
+ * the start of the log in this incarnation.
  */
 export class LogShadow {
-  /** How often segments were replaced by cleaned ones. */
+  /** Number of times that segments were replaced by compacted ones. */
   replacements = 0;
   readonly #batches: ShadowBatch[] = [];
   readonly #compacted: boolean;
   #startOffset: number;
   #deletedOffset = 0;
-  /** A read that did not return what was appended: told after the step, since production code may catch what is thrown in it. */
+  /**
+   * Describes a read that differed from what was appended. Reported after the step, because production code might catch
+   * an exception.
+   */
   #problem: string | null = null;
 
   private constructor(startOffset: number, compacted: boolean) {
@@ -63,7 +67,7 @@ export class LogShadow {
     this.#compacted = compacted;
   }
 
-  /** Watches the log from now on. `compacted`: it may be, so its records count one by one. */
+  /** Starts shadowing the log. If `compacted` is true, individual records are tracked too. */
   static of(log: PartitionLog, { disk = UNSEEN_DISK, compacted = false }: ShadowOptions = {}): LogShadow {
     const firstOffset = log.state === "online" ? log.segments()[0]?.baseOffset : undefined;
     const shadow = new LogShadow(firstOffset ?? log.logStartOffset, compacted);
@@ -81,7 +85,7 @@ export class LogShadow {
     return this.#startOffset;
   }
 
-  /** Where the log starts by a deletion in this process life; 0 where there was none. */
+  /** The log start offset after the last deletion in this incarnation, or 0. */
   get deletedOffset(): number {
     return this.#deletedOffset;
   }
@@ -108,20 +112,20 @@ export class LogShadow {
   }
 
   #peek(log: PartitionLog, disk: ObservedDisk): void {
-    const folder = folderOf(log);
-    const names = disk.list(folder);
+    const directory = directoryOf(log);
+    const names = disk.list(directory);
     const epochs = log.epochs();
     for (const { baseOffset, sizeBytes } of log.segments()) {
       const name = `${String(baseOffset).padStart(20, "0")}.log`;
       if (!names.includes(name)) return;
-      const bytes = disk.contents(`${folder}/${name}`).subarray(0, sizeBytes);
+      const bytes = disk.contents(`${directory}/${name}`).subarray(0, sizeBytes);
       for (let position = 0; position < bytes.length; ) {
         if (!verifyBatchCrc(bytes, position)) return;
         const read = readBatchHeader(bytes, position);
         if (!read.ok) return;
         const { baseOffset, lastOffsetDelta, partitionLeaderEpoch, sizeBytes } = read.header;
         const lastOffset = baseOffset + lastOffsetDelta;
-        // No checksum covers offset and epoch. The log knows them, from its start on.
+        // No checksum covers the offset and epoch, so check them against the log's own state.
         if (baseOffset !== this.endOffset) return;
         if (lastOffset < log.logStartOffset) this.#startOffset = lastOffset + 1;
         else if (partitionLeaderEpoch !== epochAt(epochs, lastOffset)) return;
@@ -149,7 +153,7 @@ export class LogShadow {
     };
     log.truncateTo = (offset, done) => {
       truncateTo.call(log, offset, done);
-      this.#cutAt(log.logEndOffset);
+      this.#truncateTo(log.logEndOffset);
     };
     log.resetTo = (offset, done) => {
       resetTo.call(log, offset, done);
@@ -168,7 +172,7 @@ export class LogShadow {
     };
   }
 
-  /** Whether a replacement of segments comes to something is known when its commit is over. */
+  /** A segment replacement takes effect only if its commit succeeds. */
   #watchReplacements({ replaceable }: PartitionLog): void {
     const begin = replaceable.begin.bind(replaceable);
     replaceable.begin = (range) => {
@@ -190,7 +194,7 @@ export class LogShadow {
 
   #replace({ baseOffset, endOffset }: SegmentRange, batches: readonly ShadowBatch[]): void {
     this.replacements++;
-    // It was cut, or began anew, while the journal had the replacement on its way.
+    // The log was truncated or reset while the replacement was being journaled.
     if (this.endOffset < endOffset || this.#startOffset >= endOffset) return;
     const from = this.indexAt(baseOffset);
     this.#batches.splice(from, this.indexAt(endOffset) - from, ...batches);
@@ -200,7 +204,7 @@ export class LogShadow {
     for (const batch of this.#batchesIn(bytes)) if (batch.baseOffset === this.endOffset) this.#batches.push(batch);
   }
 
-  #cutAt(offset: number): void {
+  #truncateTo(offset: number): void {
     while (this.endOffset > offset && this.#batches.length > 0) this.#batches.pop();
   }
 
@@ -243,7 +247,7 @@ function markerAt(bytes: Uint8Array, position: number, { attributes }: BatchHead
   return record === undefined ? null : (decodeEndTxnMarker(record)?.result ?? null);
 }
 
-/** Clients' values begin with what makes them unique. */
+/** Client values start with their unique part. */
 const VALUE_BYTES_SHOWN = 60;
 
 function textOfBytes(bytes: Uint8Array): string {

@@ -23,7 +23,7 @@ function imageOf(appliedIndex: number, change: Partial<ObservedPartition> = {}):
 }
 
 describe("metadata images", () => {
-  test("raise no alarm while they keep the rules", () => {
+  test("pass while the invariants hold", () => {
     const invariants = new MetadataInvariants();
     invariants.afterStep(1, imageOf(1));
     invariants.afterStep(2, imageOf(1));
@@ -39,7 +39,7 @@ describe("metadata images", () => {
     invariants.afterStep(1, imageOf(1));
   });
 
-  test("let the last replica lead after a crash where records are acknowledged before they are on disk, and no other", () => {
+  test("allow only the last replica to lead after a crash on a topic with early acknowledgments", () => {
     const relaxed = (appliedIndex: number, change: Partial<ObservedPartition>): ObservedImage => {
       const image = imageOf(appliedIndex, change);
       for (const topic of image.topics.values()) (topic.configs as Map<string, string>).set("flush.messages", "10");
@@ -57,33 +57,33 @@ describe("metadata images", () => {
       invariants.afterStep(1, relaxed(2, loss));
     };
     expect(after({ isr: [1] })).not.toThrow();
-    expect(after({ isr: [1, 2] })).toThrow("an unclean election that nobody asked for");
-    expect(after({ isr: [1], elr: [2] })).toThrow("an unclean election that nobody asked for");
+    expect(after({ isr: [1, 2] })).toThrow("an unclean election was not requested");
+    expect(after({ isr: [1], elr: [2] })).toThrow("an unclean election was not requested");
     expect(after({ isr: [1, 2], partitionEpoch: 6 })).not.toThrow();
   });
 
   test.each<[string, number, Partial<ObservedPartition>]>([
     ["metadata images differ", 5, { isr: [1] }],
-    ["an ISR is no part of the replicas", 6, { isr: [], leader: -1 }],
-    ["an ISR is no part of the replicas", 6, { isr: [1, 4] }],
-    ["an ISR is no part of the replicas", 6, { isr: [1, 1] }],
-    ["a fenced node is in an ISR of several", 6, { replicas: [1, 2, 4], isr: [1, 4], partitionEpoch: 8 }],
-    ["a full disk is in an ISR of several", 6, { replicas: [1, 2, 5], isr: [1, 5], partitionEpoch: 8 }],
+    ["an ISR is not a valid subset of the replicas", 6, { isr: [], leader: -1 }],
+    ["an ISR is not a valid subset of the replicas", 6, { isr: [1, 4] }],
+    ["an ISR is not a valid subset of the replicas", 6, { isr: [1, 1] }],
+    ["a fenced node shares an ISR", 6, { replicas: [1, 2, 4], isr: [1, 4], partitionEpoch: 8 }],
+    ["a node with a full disk shares an ISR", 6, { replicas: [1, 2, 5], isr: [1, 5], partitionEpoch: 8 }],
     ["a failed replica leads", 6, { failed: [1], isr: [1], partitionEpoch: 8 }],
-    ["a failed replica is in an ISR of several", 6, { failed: [2], partitionEpoch: 8 }],
+    ["a failed replica shares an ISR", 6, { failed: [2], partitionEpoch: 8 }],
     ["a leader is not in the ISR", 6, { leader: 3, leaderEpoch: 5 }],
-    ["an epoch goes back", 6, { leaderEpoch: 3 }],
-    ["an epoch goes back", 6, { partitionEpoch: 6 }],
+    ["an epoch decreases", 6, { leaderEpoch: 3 }],
+    ["an epoch decreases", 6, { partitionEpoch: 6 }],
     ["the leader changes within its epoch", 6, { leader: 2, partitionEpoch: 8 }],
     ["the ISR changes within its partition epoch", 6, { isr: [1, 2, 3] }],
     [
-      "an unclean election that nobody asked for",
+      "an unclean election was not requested",
       6,
       { leaderEpoch: 5, partitionEpoch: 8, unclean: { requested: false, last: { leaderEpoch: 5 } } },
     ],
     ["a replica leaves within a leader epoch", 6, { replicas: [1, 2], partitionEpoch: 8 }],
-    ["the metadata image goes back", 4, {}],
-  ])("raise an alarm: %s", (rule, appliedIndex, change) => {
+    ["the metadata image regresses", 4, {}],
+  ])("report a violation: %s", (rule, appliedIndex, change) => {
     const invariants = new MetadataInvariants();
     invariants.afterStep(2, imageOf(5));
     invariants.afterStep(1, imageOf(5));

@@ -2,24 +2,25 @@ import type { ObservedImage, ObservedPartition } from "./observed.ts";
 import { demand } from "./violation.ts";
 
 /**
- * The metadata image:
+ * Invariants of the metadata image:
  *
- * - it is the same on every node that has applied up to the same index, and never goes back in a process life;
- * - an ISR is a non-empty part of the replicas, without repetition, and whoever leads is in it;
- * - a node that is fenced is in no ISR of more than one (KIP-841), nor is one whose disk is full beside one that has room;
- * - nor is a replica whose log has failed, and it does not lead;
- * - there is an unclean election only where the topic asks for it, or somebody did, or the last replica comes back after a crash and its topic lets
- *   records be acknowledged before they are on disk;
- * - leader epoch and partition epoch only grow: the one with every change of leader, the other with every change at all. With
- *   sameness it follows that a leader epoch has one leader at most;
- * - a replica leaves with the end of a leader epoch: what it has said in it does not count any more.
+ * - It is identical on all nodes with the same applied index, and never regresses within an incarnation.
+ * - An ISR is a non-empty subset of the replicas, has no duplicates and contains the leader.
+ * - An ISR with several members contains no fenced node (KIP-841) and no replica whose log has failed. It contains a
+ *   node with a full disk only if all members' disks are full.
+ * - A replica whose log has failed does not lead.
+ * - An unclean election happens only if the topic enables it, an operator requests it, or the last replica of a topic
+ *   with early acknowledgments returns after a crash.
+ * - The leader epoch increases with every leader change, and the partition epoch with every change. Since images are
+ *   identical, a leader epoch has at most one leader.
+ * - Removing a replica ends the leader epoch, so that its acknowledgments from that epoch no longer count.
  */
 export class MetadataInvariants {
   readonly #shown = new Map<number, ObservedImage>();
   /** By applied index. */
   readonly #images = new Map<number, { readonly node: number; readonly text: string }>();
 
-  /** The process of the node has begun, with an empty image. */
+  /** Records that the node's process has started with an empty image. */
   started(node: number): void {
     this.#shown.delete(node);
   }
@@ -30,7 +31,7 @@ export class MetadataInvariants {
     this.#shown.set(node, image);
     demand(
       before === undefined || image.appliedIndex >= before.appliedIndex,
-      "the metadata image goes back",
+      "the metadata image regresses",
       () => `node ${node}, from index ${before?.appliedIndex} to ${image.appliedIndex}`,
     );
     this.#compare(node, image);
@@ -41,7 +42,7 @@ export class MetadataInvariants {
         const name = `${topic.name}-${partition.partition}`;
         checkPartition(name, partition);
         checkFenced(name, partition, image);
-        checkRoom(name, partition, image);
+        checkFreeSpace(name, partition, image);
         checkFailed(name, partition);
         const earlier = topicBefore?.partitions[partition.partition];
         if (earlier === undefined || earlier === partition) continue;
@@ -65,7 +66,7 @@ export class MetadataInvariants {
 
 function checkPartition(name: string, { isr, replicas, leader }: ObservedPartition): void {
   const sound = isr.length > 0 && new Set(isr).size === isr.length && isr.every((member) => replicas.includes(member));
-  demand(sound, "an ISR is no part of the replicas", () => `${name}: ISR ${isr}, replicas ${replicas}`);
+  demand(sound, "an ISR is not a valid subset of the replicas", () => `${name}: ISR ${isr}, replicas ${replicas}`);
   demand(
     leader === -1 || isr.includes(leader),
     "a leader is not in the ISR",
@@ -75,24 +76,20 @@ function checkPartition(name: string, { isr, replicas, leader }: ObservedPartiti
 
 function checkFenced(name: string, { isr }: ObservedPartition, { nodes }: ObservedImage): void {
   const fenced = isr.length === 1 ? undefined : isr.find((member) => nodes.get(member)?.fenced !== false);
-  demand(fenced === undefined, "a fenced node is in an ISR of several", () => `${name}: node ${fenced} of ISR ${isr}`);
+  demand(fenced === undefined, "a fenced node shares an ISR", () => `${name}: node ${fenced} of ISR ${isr}`);
 }
 
-function checkRoom(name: string, { isr }: ObservedPartition, { nodes }: ObservedImage): void {
+function checkFreeSpace(name: string, { isr }: ObservedPartition, { nodes }: ObservedImage): void {
   const isFull = (member: number) => nodes.get(member)?.diskFull === true;
-  // Where nobody has room, somebody has to serve reads.
+  // If all disks are full, some replica must still serve reads.
   const full = isr.every(isFull) ? undefined : isr.find(isFull);
-  demand(full === undefined, "a full disk is in an ISR of several", () => `${name}: node ${full} of ISR ${isr}`);
+  demand(full === undefined, "a node with a full disk shares an ISR", () => `${name}: node ${full} of ISR ${isr}`);
 }
 
 function checkFailed(name: string, { isr, leader, failed = [] }: ObservedPartition): void {
   demand(!failed.includes(leader), "a failed replica leads", () => `${name}: node ${leader}`);
   const member = isr.length === 1 ? undefined : isr.find((node) => failed.includes(node));
-  demand(
-    member === undefined,
-    "a failed replica is in an ISR of several",
-    () => `${name}: node ${member} of ISR ${isr}`,
-  );
+  demand(member === undefined, "a failed replica shares an ISR", () => `${name}: node ${member} of ISR ${isr}`);
 }
 
 function checkUnclean(
@@ -101,10 +98,10 @@ function checkUnclean(
 ): void {
   const { earlier, partition, configs } = change;
   const isNew = partition.unclean?.last?.leaderEpoch !== earlier.unclean?.last?.leaderEpoch;
-  const isAsked = configs.get("unclean.leader.election.enable") === "true" || earlier.unclean?.requested === true;
+  const isRequested = configs.get("unclean.leader.election.enable") === "true" || earlier.unclean?.requested === true;
   demand(
-    !isNew || isAsked || isLastAfterCrash(change),
-    "an unclean election that nobody asked for",
+    !isNew || isRequested || isLastAfterCrash(change),
+    "an unclean election was not requested",
     () => `${name}: node ${partition.leader}`,
   );
 }
@@ -116,7 +113,7 @@ function isLastAfterCrash(change: {
 }): boolean {
   const { earlier, partition, configs } = change;
   if (!configs.has("flush.messages") && !configs.has("acknowledged.early")) return false;
-  // What was in between is known to who has seen it.
+  // Intermediate states were skipped. A node that observed them checks them.
   if (partition.partitionEpoch > earlier.partitionEpoch + 1) return true;
   return earlier.elr === undefined && String(earlier.isr) === String([partition.leader]);
 }
@@ -124,7 +121,7 @@ function isLastAfterCrash(change: {
 function checkChange(name: string, before: ObservedPartition, after: ObservedPartition): void {
   demand(
     after.leaderEpoch >= before.leaderEpoch && after.partitionEpoch >= before.partitionEpoch,
-    "an epoch goes back",
+    "an epoch decreases",
     () => `${name}: from ${JSON.stringify(before)} to ${JSON.stringify(after)}`,
   );
   demand(
@@ -146,7 +143,7 @@ function checkChange(name: string, before: ObservedPartition, after: ObservedPar
   );
 }
 
-/** Everything that nodes have to agree on, in an order that does not depend on how they came to know it. */
+/** Serializes everything that nodes must agree on, in a canonical order. */
 function textOf(image: ObservedImage): string {
   const topics = sorted(image.topics).map(([, topic]) => [topic, sorted(topic.configs)]);
   return JSON.stringify([sorted(image.nodes), topics, image.nextProducerId]);

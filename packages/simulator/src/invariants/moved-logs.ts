@@ -1,7 +1,7 @@
 import type { ObservedPartition, ObservedReplica } from "./observed.ts";
 import { demand } from "./violation.ts";
 
-/** Who has how much of a partition. */
+/** The copies of a partition and their durable end offsets. */
 interface Copies {
   readonly highWatermark: number;
   readonly durableEndOffsets: ReadonlyMap<number, number>;
@@ -9,12 +9,12 @@ interface Copies {
   readonly copiesWereLost: boolean;
 }
 
-/** How many replicas a partition is sure to have: those it had before a reassignment, or will have after it. */
+/** Returns the guaranteed replica count: the smaller of the counts before and after a reassignment. */
 export function replicaCountOf({ replicas, reassignment }: ObservedPartition): number {
   return replicas.length - Math.max(reassignment?.adding.length ?? 0, reassignment?.removing.length ?? 0);
 }
 
-/** The leader does not know yet that the member is no replica any more; its epoch is over. */
+/** Returns whether the member was removed in a later epoch, which this stale leader does not know yet. */
 export function hasLeft(
   removedIn: ReadonlyMap<number, number>,
   member: number,
@@ -23,14 +23,14 @@ export function hasLeft(
   return (leadingEpoch ?? 0) < (removedIn.get(member) ?? 0);
 }
 
-/** The log of a replica that has moved away is gone from its node: enough others have to have what it held. */
+/** Requires enough other replicas to have the committed records when a reassigned replica's log is removed. */
 export function demandCopies(node: number, { topic, key, config }: ObservedReplica, partition: Copies): void {
   const { durableEndOffsets, highWatermark, replicaCountMin, copiesWereLost } = partition;
   const holders = [...durableEndOffsets].filter(([, endOffset]) => endOffset >= highWatermark);
   const promised = Math.min(config.minInsyncReplicas, replicaCountMin);
   demand(
     copiesWereLost || highWatermark === 0 || holders.length >= promised,
-    "a log is removed before others have what it holds",
+    "a log is removed before enough replicas have its records",
     () =>
       `${topic}-${key.partition} on node ${node}: ${highWatermark} are committed, and nodes ` +
       `${[...durableEndOffsets].map((each) => each.join(" up to ")).join(", ")} are durable`,

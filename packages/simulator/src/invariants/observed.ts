@@ -2,8 +2,8 @@ import type { Entry, HardState, Role } from "@chronik/raft-core";
 import type { PartitionLog } from "@chronik/wal";
 
 /**
- * What invariants see of a node: live objects, not copies, since they are looked at after every step. Everything here only
- * looks; a real node's parts have these shapes, and tests make their own.
+ * The invariants' read-only view of a node. These are live objects rather than copies, because they are inspected after
+ * every step. A real node's components satisfy these types, and tests supply fakes.
  */
 export interface ObservedNode {
   readonly loop: { basicStatus(): ObservedRaft };
@@ -21,7 +21,7 @@ export interface ObservedRaft {
   readonly durableIndex: number;
 }
 
-/** A part of raft-core's `LogReader`. */
+/** A subset of raft-core's `LogReader`. */
 export interface ObservedRaftLog {
   hardState(): HardState;
   firstIndex(): number;
@@ -51,39 +51,39 @@ export interface ObservedTopic {
   readonly configs: ReadonlyMap<string, string>;
 }
 
-/** What the metadata says of a partition. */
+/** A partition's metadata. */
 export interface ObservedPartition {
   readonly partition: number;
   readonly replicas: readonly number[];
   readonly isr: readonly number[];
-  /** −1 for nobody. */
+  /** −1 if there is no leader. */
   readonly leader: number;
   readonly leaderEpoch: number;
   readonly partitionEpoch: number;
   /** Replicas whose logs cannot be used. */
   readonly failed?: readonly number[];
-  /** While replicas are being reassigned. */
+  /** Set during a reassignment. */
   readonly reassignment?: { readonly adding: readonly number[]; readonly removing: readonly number[] };
   /** Eligible leader replicas. */
   readonly elr?: readonly number[];
-  /** Of the ISR and the ELR, those that may have forgotten something: they lead only after a comparison. */
+  /** ISR and ELR members that may have lost data. They can lead only after their logs are compared. */
   readonly unproven?: readonly number[];
-  /** Unclean elections: whether somebody has asked for one, and the leader epoch that the last one began. */
+  /** Whether an unclean election was requested, and the leader epoch of the last one. */
   readonly unclean?: { readonly requested: boolean; readonly last: { readonly leaderEpoch: number } | null };
 }
 
-/** A node's disk, looked at past the node's process. */
+/** Direct access to a node's disk, bypassing its process. */
 export interface ObservedDisk {
-  /** Names in a folder; none where it is not there. */
-  list(folder: string): string[];
+  /** Lists a directory. Returns no names if it does not exist. */
+  list(directory: string): string[];
   contents(path: string): Uint8Array;
 }
 
-/** A disk of which nothing is known. */
+/** A disk that appears empty. */
 export const UNSEEN_DISK: ObservedDisk = { list: () => [], contents: () => new Uint8Array(0) };
 
-/** Where a node has the files of a log. */
-export function folderOf({ topic, partition }: { readonly topic: string; readonly partition: number }): string {
+/** Returns the directory of a log. */
+export function directoryOf({ topic, partition }: { readonly topic: string; readonly partition: number }): string {
   return `/data/${topic}-${partition}`;
 }
 
@@ -92,21 +92,21 @@ export interface ObservedReplica {
   readonly key: { readonly topicId: string; readonly partition: number };
   readonly topic: string;
   readonly highWatermark: number;
-  /** Undefined where it does not lead. */
+  /** Undefined if the replica is not the leader. */
   readonly leadingEpoch: number | undefined;
   readonly isr: readonly number[];
   readonly image: ObservedPartition;
   readonly config: {
     readonly minInsyncReplicas: number;
-    /** What it has to keep; null for all. */
+    /** Retention limits; null for unlimited retention. */
     readonly retention: { readonly ageMs: number; readonly sizeBytes: number } | null;
   };
   readonly replica: {
     readonly logEndOffset: number;
-    /** What is durable, and more where the topic lets records be acknowledged before. */
+    /** The durable end offset, or a higher one if the topic allows early acknowledgments. */
     readonly ackableEndOffset: number;
     readonly log: PartitionLog;
-    /** The producers it knows, as Kafka's snapshots have them; null while it does not know them. */
+    /** Returns the producer state in Kafka's snapshot format, or null while it is not loaded. */
     capture(): { readonly bytes: Uint8Array } | null;
   };
 }

@@ -23,7 +23,7 @@ beforeEach(() => {
 });
 
 describe("Raft", () => {
-  test("raises no alarm while it keeps its promises", () => {
+  test("passes while Raft's guarantees hold", () => {
     invariants.afterStep(2, { ...follower, commit: 2 }, two);
     invariants.afterStep(2, { ...follower, role: "leader", term: 2, commit: 2 }, two);
     invariants.started(1, { ...follower, commit: 0 }, two);
@@ -32,37 +32,37 @@ describe("Raft", () => {
 
   test.each<[string, ObservedRaft, LogMirror?]>([
     ["two leaders in a term", { ...follower, role: "leader", commit: 1 }],
-    ["the term goes back", { ...follower, term: 0, commit: 1 }],
-    ["the commit index goes back", { ...follower, commit: 0 }],
+    ["the term decreases", { ...follower, term: 0, commit: 1 }],
+    ["the commit index decreases", { ...follower, commit: 0 }],
     ["the commit index is beyond the log", { ...follower, commit: 3 }],
     ["committed entries differ", { ...follower, commit: 2 }, log(1, entry(1, 1), entry(2, 2))],
     ["committed entries differ", { ...follower, commit: 2 }, log(1, entry(1, 1), entry(2, 1, 9))],
-  ])("raises an alarm: %s", (rule, raft, other = two) => {
+  ])("reports a violation: %s", (rule, raft, other = two) => {
     expect(() => invariants.afterStep(2, raft, other)).toThrow(rule);
   });
 
-  test("raises an alarm where somebody leads without what is committed", () => {
+  test("reports a leader that lacks committed entries", () => {
     const leader: ObservedRaft = { ...follower, role: "leader", commit: 0, lastIndex: 0, durableIndex: 0 };
     const rule = "a metadata leader lacks committed entries";
     expect(() => invariants.afterStep(2, { ...leader, term: 2, commit: 1 }, log(2, entry(1, 1)))).toThrow(rule);
-    // In a term that is over: nobody hears it any more.
+    // A leader of a past term is harmless, because no node follows it.
     invariants.afterStep(1, { ...follower, role: "leader", term: 4, commit: 2 }, two);
     invariants.afterStep(2, { ...leader, term: 3, commit: 1 }, log(3, entry(1, 1)));
   });
 
-  test("raises an alarm where a node that lost its disk begins a cluster of its own", () => {
+  test("reports a node that lost its disk and bootstraps its own cluster", () => {
     const begin = () => {
       invariants.emptied(2);
       invariants.started(2, { ...follower, term: 0, lastIndex: 0, durableIndex: 0 }, log(0));
     };
     begin();
     const alone = () => invariants.afterStep(2, { ...follower, role: "leader", lastIndex: 1 }, log(1, entry(1, 1)));
-    expect(alone).toThrow("a second cluster is founded");
+    expect(alone).toThrow("a second cluster is bootstrapped");
     begin();
     invariants.afterStep(2, { ...follower, role: "leader", term: 5, commit: 2 }, two);
   });
 
-  test("raises an alarm where a restart forgets a term, or entries", () => {
+  test("reports a restart that loses the term or entries", () => {
     expect(() => invariants.started(1, { ...follower, term: 0 }, log(0))).toThrow("a node forgets its term");
     expect(() => invariants.started(2, follower, log(1, entry(1, 1)))).toThrow("the Raft log loses durable entries");
     invariants.forget(1);

@@ -5,30 +5,31 @@ interface Member {
   commit: number;
   term: number;
   durableIndex: number;
-  /** Terms in which it led: it must have had them on disk before, to be voted for. */
+  /** The last term in which it led. That term must have been durable before it could win the election. */
   termLed: number;
 }
 
 /**
- * Raft's promises (figure 3 of the paper), from what nodes show of themselves:
+ * Checks Raft's safety properties (figure 3 of the paper) against the nodes' observable state:
  *
- * - at most one leader in a term;
- * - who begins to lead, in a later term than anybody, has all that is committed;
- * - a node whose disk was replaced does not lead before it has what was committed by then: else it has founded a second cluster;
- * - the term never goes back in a process life, and after a restart it is not below a term in which the node led;
- * - the commit index never goes back in a process life, and is covered by the log;
- * - what is committed at an index is the same entry on every node, for ever;
- * - what was durable is there after a restart.
+ * - A term has at most one leader.
+ * - A leader of a new highest term has all committed entries.
+ * - A node whose disk was replaced does not lead until it has the entries committed before the replacement. Otherwise
+ *   it has bootstrapped a second cluster.
+ * - The term never decreases within an incarnation, and after a restart it is at least the last term that the node led.
+ * - The commit index never decreases within an incarnation and never exceeds the log.
+ * - The committed entry at an index is the same on all nodes, forever.
+ * - Durable entries survive a restart.
  */
 export class RaftInvariants {
   readonly #members = new Map<number, Member>();
   readonly #leaderOf = new Map<number, number>();
-  /** By index: what every node has there that has committed it. Index 0 is unused. */
+  /** Hash of the committed entry at each index. Index 0 is unused. */
   readonly #committed: (number | undefined)[] = [];
-  /** By node that came back with an empty disk: up to where entries were committed by then. */
+  /** For nodes that restarted with an empty disk, the committed index at that time. */
   readonly #emptiedAt = new Map<number, number>();
   #lastTermLed = 0;
-  /** The process of the node has begun: what of it survived is judged. */
+  /** Checks the state that survived a restart. */
   started(node: number, raft: ObservedRaft, log: ObservedRaftLog): void {
     const before = this.#members.get(node);
     if (before !== undefined) {
@@ -48,18 +49,18 @@ export class RaftInvariants {
     this.#members.set(node, { commit: 0, term: raft.term, durableIndex: raft.durableIndex, termLed });
   }
 
-  /** The node's disk is an empty one now. */
+  /** Records that the node's disk was replaced with an empty one. */
   emptied(node: number): void {
     this.forget(node);
     this.#emptiedAt.set(node, this.committedIndex);
   }
 
-  /** What the node's disk holds is not what it held. */
+  /** Discards the expectations about the node's disk. */
   forget(node: number): void {
     this.#members.delete(node);
   }
 
-  /** Up to where any node has shown entries to be committed. */
+  /** The highest index that any node has committed. */
   get committedIndex(): number {
     return Math.max(0, this.#committed.length - 1);
   }
@@ -69,7 +70,7 @@ export class RaftInvariants {
     if (member === undefined) return;
     demand(
       raft.term >= member.term,
-      "the term goes back",
+      "the term decreases",
       () => `node ${node}, from term ${member.term} to ${raft.term}`,
     );
     member.term = raft.term;
@@ -89,7 +90,7 @@ export class RaftInvariants {
     const emptiedAt = this.#emptiedAt.get(node) ?? 0;
     demand(
       lastIndex >= emptiedAt,
-      "a second cluster is founded",
+      "a second cluster is bootstrapped",
       () => `node ${node}, whose disk was lost, leads in term ${term} with ${lastIndex} of ${emptiedAt} entries`,
     );
     demand(
@@ -103,7 +104,7 @@ export class RaftInvariants {
   #committedMore(node: number, { raft, log, member }: { raft: ObservedRaft; log: ObservedRaftLog; member: Member }) {
     demand(
       raft.commit >= member.commit,
-      "the commit index goes back",
+      "the commit index decreases",
       () => `node ${node}, from ${member.commit} to ${raft.commit}`,
     );
     demand(
@@ -120,7 +121,9 @@ export class RaftInvariants {
       demand(
         known === undefined || known === hash,
         "committed entries differ",
-        () => `index ${entry.index}: node ${node} has committed another entry (of term ${entry.term}) than others`,
+        () =>
+          `index ${entry.index}: node ${node} committed an entry (term ${entry.term}) ` +
+          "that differs from other nodes",
       );
       this.#committed[entry.index] = hash;
     }

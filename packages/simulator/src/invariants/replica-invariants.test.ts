@@ -9,80 +9,80 @@ let replicas: Map<number, FakeReplica>;
 const nodes = new Map([1, 2, 3].map((node) => [node, { nodeEpoch: node, fenced: false, directoryId: `d${node}` }]));
 const topics = new Map([[TOPIC_ID, { topicId: TOPIC_ID, name: "t", partitions: [], configs: new Map() }]]);
 const replica = (node: number) => replicas.get(node)!;
-const look = (...ids: number[]) => {
+const check = (...ids: number[]) => {
   for (const node of ids) invariants.afterStep(node, [replica(node)], { nodes, topics });
 };
 
-/** Node 1 leads in epoch 1, everybody has a, b and c on disk, and b is committed everywhere. */
+/** Node 1 leads in epoch 1. All nodes have a, b and c on disk, and b is committed everywhere. */
 beforeEach(() => {
   invariants = new ReplicaInvariants();
   replicas = new Map([1, 2, 3].map((node) => [node, new FakeReplica()]));
-  look(1, 2, 3);
+  check(1, 2, 3);
   for (const node of [3, 2, 1]) {
     const one = replica(node);
     if (node === 1) one.leadingEpoch = 1;
     one.fake.append(1, "a", "b", "c");
     one.durableEndOffset = 3;
     one.highWatermark = 2;
-    look(node);
+    check(node);
   }
 });
 
-/** The node has no replica any more, as it sees the metadata in this leader epoch. */
+/** Removes the node's replica, as of this leader epoch in its metadata. */
 const moveAway = (node: number, leaderEpoch = 2) => {
   const partition = { partition: 0, replicas: [1], isr: [1], leader: 1, leaderEpoch, partitionEpoch: 5 };
   const topic = { topicId: TOPIC_ID, name: "t", partitions: [partition], configs: new Map() };
   invariants.afterStep(node, [], { nodes, topics: new Map([[TOPIC_ID, topic]]) });
 };
 
-/** The node's log has failed and begins anew, which the leader does not know yet. */
+/** Fails and resets the node's log without the leader's knowledge. */
 const failLog = (node: number) => {
   const isr = [1, 2, 3].filter((member) => member !== node);
   replicas.set(node, Object.assign(new FakeReplica(), { isr, failed: [node], partitionEpoch: 2 }));
-  look(node);
+  check(node);
 };
 
-describe("replicas that keep the rules", () => {
-  test("may go where enough others have what is committed, though the leader does not know it yet", () => {
+describe("correct replicas", () => {
+  test("may be removed if enough others have the committed records, even before the leader knows", () => {
     moveAway(3);
     replica(1).highWatermark = 3;
-    look(1);
+    check(1);
   });
 
-  test("may go, all but one, where nothing is committed yet", () => {
+  test("may all be removed but one if nothing is committed yet", () => {
     invariants = new ReplicaInvariants();
     replicas = new Map([1, 2, 3].map((node) => [node, new FakeReplica()]));
-    look(1, 2, 3);
+    check(1, 2, 3);
     moveAway(3);
     moveAway(2);
   });
 
-  test("may count on the word of a member whose log has failed since, as the leader does not know yet", () => {
+  test("may count an acknowledgment from a member whose log failure the leader does not know about", () => {
     failLog(3);
     replica(1).highWatermark = 3;
-    look(1);
+    check(1);
   });
 
-  test("raise no alarm: more is committed, the leader fails, the rest is truncated and written anew", () => {
+  test("pass through commits, a leader failure, truncation and new writes", () => {
     replica(1).highWatermark = 3;
-    look(1);
+    check(1);
     expect(invariants.committedEndOffset({ topicId: TOPIC_ID, partition: 0 })).toBe(3);
     replica(2).leadingEpoch = 2;
     replica(2).fake.append(2, "d");
-    look(2);
+    check(2);
     replica(3).fake.append(1, "lost");
-    look(3);
+    check(3);
     replica(3).fake.truncateTo(3, () => {});
-    look(3);
+    check(3);
   });
 
-  test("may begin to lead with too few in sync, and take what is deleted for committed", () => {
+  test("may start leading with too small an ISR and treat deleted records as committed", () => {
     Object.assign(replica(1), { isr: [1], highWatermark: 3 });
     replica(1).fake.logStartOffset = 3;
-    look(1);
+    check(1);
   });
 
-  test("may come back with more than was durable, and read what they had", () => {
+  test("may recover more than was durable and read their earlier records", () => {
     const [before] = [replica(3)];
     invariants.stopped([before]);
     const after = new FakeReplica();
@@ -90,9 +90,9 @@ describe("replicas that keep the rules", () => {
     replicas.set(3, after);
     invariants.recovered(3, [after.fake.asLog]);
     after.fake.asLog.read({ offset: 0, bytesMax: 1e6 });
-    look(3);
+    check(3);
     after.highWatermark = 3;
-    look(3);
+    check(3);
   });
 });
 
@@ -114,24 +114,24 @@ describe("an unclean election", () => {
     return after;
   };
 
-  test("excuses that its leader lacks what was committed, and nothing else", () => {
+  test("allows its leader to lack committed records, but nothing else", () => {
     elect().unclean = { requested: false, last: { leaderEpoch: 2 } };
-    look(3);
-    expect([0, 1, 2].map((offset) => invariants.isGivenUp(key, offset))).toEqual([false, true, false]);
+    check(3);
+    expect([0, 1, 2].map((offset) => invariants.isDiscarded(key, offset))).toEqual([false, true, false]);
     expect([invariants.committedEndOffset(key), invariants.everCommittedEndOffset(key)]).toEqual([0, 2]);
-    // An earlier leader does not know yet.
+    // An earlier leader does not know about the election yet.
     replica(1).highWatermark = 3;
-    look(1);
-    expect(invariants.isGivenUp(key, 2)).toBe(true);
+    check(1);
+    expect(invariants.isDiscarded(key, 2)).toBe(true);
   });
 
-  test("excuses no leader that was elected otherwise", () => {
+  test("does not excuse a leader that was elected cleanly", () => {
     elect();
-    expect(() => look(3)).toThrow("a leader lacks committed records");
+    expect(() => check(3)).toThrow("a leader lacks committed records");
   });
 });
 
-/** A replica that comes back with the log that node 3 had, as its disk shows it. */
+/** Restarts a replica from a disk that holds node 3's log. */
 function restarted(producers: ProducerSnapshotEntryInput[], others: Record<string, Uint8Array> = {}): FakeReplica {
   const before = replica(3);
   const after = new FakeReplica();
@@ -147,9 +147,9 @@ function restarted(producers: ProducerSnapshotEntryInput[], others: Record<strin
   return after;
 }
 
-test("rot in what was deleted from the start of a log changes nothing that is committed", () => {
+test("corruption in the deleted prefix of a log does not affect committed records", () => {
   replica(1).highWatermark = 3;
-  look(1);
+  check(1);
   const before = replica(3);
   const after = new FakeReplica();
   after.fake.batches = [...before.fake.batches];
@@ -161,71 +161,75 @@ test("rot in what was deleted from the start of a log changes nothing that is co
   invariants.recovered(3, [after.fake.asLog], { list: () => ["00000000000000000000.log"], contents: () => bytes });
   replicas.set(3, after);
   after.highWatermark = 3;
-  look(3);
+  check(3);
   expect(invariants.shadowOf(after.fake.asLog)).toMatchObject({ startOffset: 1, endOffset: 3 });
 });
 
-test("snapshots that a recovered log may believe are compared with it", () => {
+test("snapshots that recovery may load are compared with the log", () => {
   const known = { producerId: 7, producerEpoch: 0, lastSequence: 4, lastOffset: 3, offsetDelta: 0, timestamp: 0 };
   const [right, wrong] = [
     encodeProducerSnapshot([known], 1),
     encodeProducerSnapshot([{ ...known, lastSequence: 5 }], 1),
   ];
-  const damaged = right.subarray(1);
+  const corrupt = right.subarray(1);
   const beyond = "00000000000000000005.snapshot";
-  restarted([], { "00000000000000000004.snapshot": right, "00000000000000000003.snapshot": damaged, [beyond]: wrong });
-  expect(() => restarted([], { "00000000000000000004.snapshot": wrong })).toThrow("a snapshot is not of its log");
-  expect(() => restarted([], { "00000000000000000003.snapshot": right })).toThrow("a snapshot is not of its log");
+  restarted([], { "00000000000000000004.snapshot": right, "00000000000000000003.snapshot": corrupt, [beyond]: wrong });
+  expect(() => restarted([], { "00000000000000000004.snapshot": wrong })).toThrow(
+    "a producer snapshot does not match its log",
+  );
+  expect(() => restarted([], { "00000000000000000003.snapshot": right })).toThrow(
+    "a producer snapshot does not match its log",
+  );
 });
 
-test("what a replica knows of its producers after a start is compared with its log", () => {
+test("a replica's producer state after a start is compared with its log", () => {
   const known = { producerId: 7, producerEpoch: 0, lastSequence: 4, lastOffset: 3, offsetDelta: 0, timestamp: 0 };
   replicas.set(3, restarted([known]));
-  look(3);
+  check(3);
   replicas.set(3, restarted([]));
-  expect(() => look(3)).toThrow("a replica knows other producers than its log has");
+  expect(() => check(3)).toThrow("producer state does not match the log");
 });
 
-test.each([true, false])("after a truncation as well, where it says that it knows: %s", (knows) => {
+test.each([true, false])("and after a truncation, if the state is loaded: %s", (knows) => {
   const known = { producerId: 7, producerEpoch: 0, lastSequence: 4, lastOffset: 3, offsetDelta: 0, timestamp: 0 };
   replicas.set(3, restarted([known]));
-  look(3);
+  check(3);
   replica(3).fake.truncateTo(3, () => {});
   if (!knows) replica(3).producers = null;
-  const looked = expect(() => look(3));
-  if (knows) looked.toThrow("a replica knows other producers than its log has");
-  else looked.not.toThrow();
+  const checked = expect(() => check(3));
+  if (knows) checked.toThrow("producer state does not match the log");
+  else checked.not.toThrow();
 });
 
-describe("an alarm is raised where", () => {
-  const raises = (rule: string, ...nodes: number[]) => expect(() => look(...nodes)).toThrow(rule);
+describe("a violation is reported if", () => {
+  const raises = (rule: string, ...nodes: number[]) => expect(() => check(...nodes)).toThrow(rule);
 
-  test("a log that has failed is led", () => {
+  test("a replica with a failed log leads", () => {
     replica(2).fake.state = "offline";
     replica(2).leadingEpoch = 2;
-    raises("a log that has failed is led", 2);
+    raises("a replica with a failed log leads", 2);
   });
 
-  test("the metadata counts on a log that could not be recovered, and not where it knows", () => {
+  test("the metadata relies on an unrecoverable log without marking it as failed", () => {
     for (const failed of [[], [2]]) {
       invariants.stopped([replica(2)]);
       replicas.set(2, new FakeReplica());
       replica(2).fake.state = "quarantined";
       replica(2).failed = failed;
       invariants.recovered(2, [replica(2).fake.asLog]);
-      if (failed.length === 0) raises("the metadata counts on a log that could not be recovered", 2);
-      else look(2);
+      if (failed.length === 0) raises("the metadata relies on an unrecoverable log", 2);
+      else check(2);
     }
   });
 
-  test("the high watermark falls", () => {
+  test("the high watermark decreases", () => {
     replica(2).highWatermark = 1;
-    raises("the high watermark falls", 2);
+    raises("the high watermark decreases", 2);
   });
 
-  test("the last log but one is removed where two are promised", () => {
+  test("the second-to-last log is removed although two copies are required", () => {
     moveAway(3);
-    expect(() => moveAway(2)).toThrow("a log is removed before others have what it holds");
+    expect(() => moveAway(2)).toThrow("a log is removed before enough replicas have its records");
   });
 
   test("a leader counts a replica that was removed before its epoch began", () => {
@@ -239,58 +243,58 @@ describe("an alarm is raised where", () => {
     raises("the log ends below its high watermark", 2);
   });
 
-  test("a log that has failed may end anywhere: recovery may have kept all that follows its start aside", () => {
+  test("the log is online; a failed log may end anywhere, because recovery may have set its records aside", () => {
     replica(2).fake.truncateTo(1, () => {});
     replica(2).fake.state = "quarantined";
-    expect(() => look(2)).not.toThrow();
+    expect(() => check(2)).not.toThrow();
   });
 
-  test("the high watermark covers what a member of the ISR does not have on disk", () => {
+  test("the high watermark covers records that an ISR member does not have on disk", () => {
     for (const node of [1, 3]) {
       replica(node).fake.append(1, "d");
       replica(node).durableEndOffset = 4;
-      look(node);
+      check(node);
     }
     replica(1).highWatermark = 4;
     raises("the high watermark is beyond what the ISR has on disk", 1);
   });
 
-  test("the high watermark covers what a member never had, whose log has failed since", () => {
+  test("the high watermark covers records that a member with a failed log never had", () => {
     for (const node of [1, 2]) {
       replica(node).fake.append(1, "d");
       replica(node).durableEndOffset = 4;
-      look(node);
+      check(node);
     }
     failLog(3);
     replica(1).highWatermark = 4;
     raises("the high watermark is beyond what the ISR has on disk", 1);
   });
 
-  test("the high watermark moves under min.insync.replicas", () => {
+  test("the high watermark advances below min.insync.replicas", () => {
     replica(1).isr = [1];
-    look(1);
+    check(1);
     replica(1).highWatermark = 3;
-    raises("the high watermark moves under min.insync.replicas", 1);
+    raises("the high watermark advances below min.insync.replicas", 1);
   });
 
-  test("a replica is eligible to lead without what is committed", () => {
+  test("an eligible leader replica lacks committed records", () => {
     const shrink = (partitionEpoch: number) => Object.assign(replica(1), { isr: [1], elr: [3], partitionEpoch });
     shrink(2);
-    look(1);
+    check(1);
     for (const node of [1, 2]) {
       replica(node).fake.append(1, "d");
       replica(node).durableEndOffset = 4;
-      look(node);
+      check(node);
     }
     Object.assign(replica(1), { isr: [1, 2], elr: [], partitionEpoch: 3 });
-    look(1);
+    check(1);
     replica(1).highWatermark = 4;
-    look(1);
+    check(1);
     shrink(4);
-    raises("a replica is eligible to lead without what is committed", 1);
+    raises("an eligible leader replica lacks committed records", 1);
   });
 
-  test("a changed folder counts for what was recovered of it, before its replicas are seen", () => {
+  test("a modified directory is checked by its recovered contents before its replicas are observed", () => {
     const comeBackWith = (recordCount: number) => {
       const after = new FakeReplica();
       after.fake.batches = replica(3).fake.batches.slice(0, recordCount);
@@ -300,52 +304,52 @@ describe("an alarm is raised where", () => {
     };
     comeBackWith(2);
     Object.assign(replica(1), { isr: [1], elr: [3], partitionEpoch: 2 });
-    look(1);
+    check(1);
     comeBackWith(1);
     Object.assign(replica(1), { isr: [1, 2], partitionEpoch: 3 });
-    raises("a replica is eligible to lead without what is committed", 1);
+    raises("an eligible leader replica lacks committed records", 1);
   });
 
-  test("a replica joins the ISR without what is committed", () => {
+  test("a replica joins the ISR without all committed records", () => {
     replica(1).isr = [1, 2];
-    look(1);
+    check(1);
     for (const node of [1, 2]) {
       replica(node).fake.append(1, "d");
       replica(node).durableEndOffset = 4;
-      look(node);
+      check(node);
     }
     replica(1).highWatermark = 4;
-    look(1);
+    check(1);
     replica(1).isr = [1, 2, 3];
-    raises("a replica joins the ISR without what is committed", 1);
+    raises("a replica joins the ISR without all committed records", 1);
   });
 
-  test("what a lost disk had still counts while it is on its way to the leader", () => {
+  test("the disk is intact; acknowledgments from a lost disk still count while they are in flight", () => {
     replica(1).isr = [1, 2, 3];
-    look(1);
+    check(1);
     for (const node of [1, 2]) {
       replica(node).fake.append(1, "d");
       replica(node).durableEndOffset = 4;
-      look(node);
+      check(node);
     }
     invariants.forget(3, "d3");
     replica(1).highWatermark = 4;
-    look(1);
+    check(1);
     expect(invariants.committedEndOffset({ topicId: TOPIC_ID, partition: 0 })).toBe(4);
   });
 
-  test("that had been on a disk that is gone is none: until it is registered anew it cannot lead", () => {
+  test("the member is re-registered; until then its lost disk is ignored because it cannot lead", () => {
     replica(1).isr = [1, 2];
-    look(1);
+    check(1);
     invariants.forget(3, "d3");
     replica(1).isr = [1, 2, 3];
-    look(1);
+    check(1);
     replica(1).isr = [1, 2];
-    look(1);
+    check(1);
     invariants.forget(3, "of another life");
     nodes.set(3, { nodeEpoch: 4, fenced: false, directoryId: "another" });
     replica(1).isr = [1, 2, 3];
-    raises("a replica joins the ISR without what is committed", 1);
+    raises("a replica joins the ISR without all committed records", 1);
     nodes.set(3, { nodeEpoch: 3, fenced: false, directoryId: "d3" });
   });
 
@@ -354,18 +358,18 @@ describe("an alarm is raised where", () => {
     raises("two leaders in a leader epoch", 2);
   });
 
-  test("but not who hears late that it leads, when a later epoch has begun", () => {
+  test("a current leader lacks records, but not a deposed one that learns of its election late", () => {
     replica(1).highWatermark = 3;
     replica(1).leadingEpoch = 3;
-    look(1);
+    check(1);
     replica(2).fake.truncateTo(2, () => {});
     replica(2).leadingEpoch = 2;
-    expect(() => look(2)).not.toThrow();
+    expect(() => check(2)).not.toThrow();
   });
 
-  test("a new leader lacks committed records, or has others", () => {
+  test("a new leader lacks committed records or has different ones", () => {
     replica(1).highWatermark = 3;
-    look(1);
+    check(1);
     replica(2).fake.truncateTo(2, () => {});
     replica(2).leadingEpoch = 2;
     raises("a leader lacks committed records", 2);
@@ -375,17 +379,17 @@ describe("an alarm is raised where", () => {
     raises("a leader lacks committed records", 3);
   });
 
-  test("a replica shows other records as committed than others did", () => {
+  test("a replica commits different records than other replicas did", () => {
     replica(1).highWatermark = 3;
-    look(1);
+    check(1);
     replica(2).fake.truncateTo(2, () => {});
     replica(2).fake.append(1, "other");
-    look(2);
+    check(2);
     replica(2).highWatermark = 3;
     raises("committed records change", 2);
   });
 
-  test("durable records are gone after a restart", () => {
+  test("durable records are missing after a restart", () => {
     invariants.stopped([replica(2)]);
     const after = new FakeReplica();
     after.fake.batches = replica(2).fake.batches.slice(0, 2);

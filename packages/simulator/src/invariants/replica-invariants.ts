@@ -1,8 +1,7 @@
 import type { PartitionLog } from "@chronik/wal";
 import { CommittedLog } from "./committed-log.ts";
 import { EarlyAcks } from "./early-acks.ts";
-import { type Case, demandEligible, demandJoined, demandRaised } from "./isr-rules.ts";
-import { type Partition, unseenPartition, type Watched } from "./judged.ts";
+import { type CheckContext, demandEligible, demandJoined, demandRaised } from "./isr-rules.ts";
 import { producersIn, producersOf, wrongSnapshot } from "./known-producers.ts";
 import { LogShadow } from "./log-shadow.ts";
 import { demandCopies, replicaCountOf } from "./moved-logs.ts";
@@ -14,6 +13,7 @@ import {
   type ObservedTopic,
   UNSEEN_DISK,
 } from "./observed.ts";
+import { type Partition, unseenPartition, type Watched } from "./tracked-state.ts";
 import { demand } from "./violation.ts";
 
 interface PartitionKey {
@@ -22,41 +22,43 @@ interface PartitionKey {
 }
 
 /**
- * Replication of partitions:
+ * Invariants of partition replication:
  *
- * - in a process life the high watermark never falls, and the log always covers it, truncations included;
- * - the leader raises it only over what every member of its ISR has on disk, and only while the ISR has
- *   `min.insync.replicas` members (KIP-966);
- * - whoever joins the ISR has on disk what the high watermark covers, and so has whoever is eligible to lead without being in it;
- * - what any high watermark has covered is the same on every replica whose high watermark covers it, for ever;
- * - a leader epoch has one leader, and who begins to lead has all that was ever committed;
- * - what was durable is there after a restart, and a read returns what was appended;
- * - a log that cannot be used is not led, and the metadata knows of those that could not be recovered before anything is led;
- * - after a start or a truncation, and when it begins to lead, a replica knows the producers of all batches of its log, and no others;
- * - so does every snapshot of them that a recovered log may believe;
- * - where records are acknowledged before they are on disk, all of this holds for what was acknowledged instead, and whoever has lost some of it is
- *   neither in the ISR nor eligible when it comes back, unless it is the last one;
- * - the log of a replica that has moved away is removed only when as many others have all that is committed as were promised.
- * - of a compacted topic, no replica lacks the last value of a key below its high watermark, nor has one that was deleted. Its producers are not
- *   looked at: compaction leaves as much of them as is remembered.
+ * - Within an incarnation, the high watermark never decreases and the log always covers it, even after a truncation.
+ * - The leader advances it only over records that every ISR member has on disk, and only while the ISR has
+ *   `min.insync.replicas` members (KIP-966).
+ * - A replica that joins the ISR, or is an eligible leader replica, has everything below the high watermark on disk.
+ * - Records below any high watermark are identical on every replica whose high watermark covers them, forever.
+ * - A leader epoch has one leader, and a new leader has all records that were ever committed.
+ * - Durable records survive a restart, and a read returns what was appended.
+ * - A replica with a failed log does not lead, and the metadata marks unrecoverable logs as failed before the node
+ *   leads anything.
+ * - After a start, a truncation or an election, a replica's producer state matches its log exactly. So does every
+ *   producer snapshot that recovery may load.
+ * - With early acknowledgments, these rules apply to acknowledged instead of durable records. A replica that lost some
+ *   is neither in the ISR nor eligible when it returns, unless it is the last one.
+ * - A reassigned replica's log is removed only once the required number of other replicas have all committed records.
+ * - In a compacted topic, every replica has the last value of each key below its high watermark, and no deleted value.
+ *   Producer state is not checked there, because compaction retains only as much as replicas remember.
  *
- * After an unclean election what its leader lacks is committed no more, and replicas that do not know of it yet are not judged.
+ * After an unclean election, the records that the new leader lacks are no longer committed, and replicas that do not
+ * know about the election yet are not checked.
  *
- * Where a log that cannot be used ends means nothing. A replica that begins anew with an emptied log is another one.
+ * The end offset of a failed log is meaningless. A replica that restarts with an emptied log counts as a new replica.
  */
 export class ReplicaInvariants {
   readonly #partitions = new Map<string, Partition>();
   readonly #shadows = new Map<PartitionLog, LogShadow>();
   readonly #watched = new Map<ObservedReplica, Watched>();
-  /** The directory ids of disks that are gone. */
+  /** Directory ids of lost disks. */
   readonly #goneDirectories = new Set<string>();
-  /** By node whose folder was changed by hand: the registration before. */
+  /** For nodes whose directory was modified externally, the node epoch before the change. */
   readonly #changedIn = new Map<number, number>();
-  /** Could not be recovered, and the replica was not seen yet. */
+  /** Unrecoverable logs whose replicas have not been observed yet. */
   readonly #unrecovered = new Set<PartitionLog>();
   readonly #isCompacted: (topic: string) => boolean;
   #newestLeader: number | null = null;
-  /** By node, how many replicas are watched. */
+  /** Number of tracked replicas per node. */
   readonly #counts = new Map<number, number>();
   #step = 0;
 
@@ -74,12 +76,12 @@ export class ReplicaInvariants {
     this.#earlyAcks = new EarlyAcks(isRelaxed);
   }
 
-  /** The node that began to lead a partition last. */
+  /** The node that most recently became a partition leader. */
   get newestLeader(): number | null {
     return this.#newestLeader;
   }
 
-  /** The storage of a node is recovered, and nothing was appended in this process life. */
+  /** Checks a node's logs after recovery, before anything is appended. */
   recovered(node: number, logs: Iterable<PartitionLog>, disk: ObservedDisk = UNSEEN_DISK): void {
     for (const log of logs) {
       const compacted = this.#isCompacted(log.topic);
@@ -87,7 +89,7 @@ export class ReplicaInvariants {
       this.#shadows.set(log, shadow);
       if (shadow.endOffset === log.logEndOffset && !compacted) {
         const wrong = wrongSnapshot(disk, log, shadow);
-        demand(wrong === null, "a snapshot is not of its log", () => `${wrong} on node ${node}`);
+        demand(wrong === null, "a producer snapshot does not match its log", () => `${wrong} on node ${node}`);
       }
       if (log.state !== "online") this.#unrecovered.add(log);
       const { durableEndOffsets, highWatermark } = this.#partition(keyOf(log), log.topic);
@@ -99,12 +101,14 @@ export class ReplicaInvariants {
         () =>
           `${log.topic}-${log.partition} on node ${node} was durable up to ${durable}, and ends at ${log.logEndOffset}`,
       );
-      // A folder that was changed: others may count on it before the node has heard which replicas it has.
+      // Other nodes may rely on a modified directory before this node has learned which replicas it hosts.
       if (log.state === "online" && !durableEndOffsets.has(node)) durableEndOffsets.set(node, log.logEndOffset);
     }
   }
 
-  /** The node's disk is another one now. `directoryId`: that of the one before, where the node was registered with it. */
+  /**
+   * Records that the node's disk was replaced. `directoryId` is the old disk's id, if the node was registered with it.
+   */
   forget(node: number, directoryId?: string): void {
     if (directoryId !== undefined) this.#goneDirectories.add(directoryId);
     for (const partition of this.#partitions.values()) {
@@ -112,23 +116,23 @@ export class ReplicaInvariants {
     }
   }
 
-  /** The node's folder holds something else than it did when the node was registered in this epoch. */
+  /** Records that the node's directory was modified after its registration in `nodeEpoch`. */
   changed(node: number, nodeEpoch: number): void {
     this.#changedIn.set(node, nodeEpoch);
     this.forget(node);
   }
 
-  /** The process that the node was registered with in this epoch has ended. */
+  /** Records that the process registered in `nodeEpoch` has exited. */
   ended(node: number, nodeEpoch: number): void {
     this.#earlyAcks.ended(node, nodeEpoch);
   }
 
-  /** What is known of a log that belongs to a node that runs. */
+  /** Returns the shadow of a running node's log. */
   shadowOf(log: PartitionLog): LogShadow | undefined {
     return this.#shadows.get(log);
   }
 
-  /** The process has ended. */
+  /** Forgets the replicas of a process that has exited. */
   stopped(replicas: Iterable<ObservedReplica>): void {
     for (const replica of replicas) {
       this.#unwatch(replica);
@@ -168,7 +172,7 @@ export class ReplicaInvariants {
       const partition = this.#partition(watched.key, replica.topic);
       const isPast = this.#noteUnclean(partition, replica);
       if (!isPast) this.#check(node, replica, { watched, nodes });
-      partition.givenUp.committed(highWatermark, isPast);
+      partition.discarded.committed(highWatermark, isPast);
       if (!isPast) partition.highWatermark = Math.max(partition.highWatermark, highWatermark);
       watched.highWatermark = highWatermark;
       watched.logEndOffset = logEndOffset;
@@ -180,22 +184,22 @@ export class ReplicaInvariants {
     if (count !== this.#counts.get(node)) this.#sweep(node, image.topics);
   }
 
-  /** Up to where records of the partition are committed. */
+  /** Returns the end offset of the partition's committed records. */
   committedEndOffset(key: PartitionKey): number {
     return this.#partitions.get(keyOf(key))?.highWatermark ?? 0;
   }
 
-  /** Up to where they ever were, whether or not an unclean election has given some up since. */
+  /** Returns the highest offset ever committed, including records discarded by unclean elections. */
   everCommittedEndOffset(key: PartitionKey): number {
-    return this.#partitions.get(keyOf(key))?.givenUp.everEndOffset ?? 0;
+    return this.#partitions.get(keyOf(key))?.discarded.everEndOffset ?? 0;
   }
 
-  /** Whether a record that was committed at this offset may be gone. */
-  isGivenUp(key: PartitionKey, offset: number): boolean {
-    return this.#partitions.get(keyOf(key))?.givenUp.has(offset) ?? false;
+  /** Returns whether an unclean election may have discarded the committed record at this offset. */
+  isDiscarded(key: PartitionKey, offset: number): boolean {
+    return this.#partitions.get(keyOf(key))?.discarded.has(offset) ?? false;
   }
 
-  /** What of these topics is committed and in none of the logs; null where all of it is in one or another. */
+  /** Describes a partition of these topics for which no log has all committed records, or returns null. */
   lackedByAll(topics: readonly ObservedTopic[], logs: readonly PartitionLog[]): string | null {
     for (const { topicId, name, partitions } of topics) {
       for (const { partition } of partitions) {
@@ -212,15 +216,15 @@ export class ReplicaInvariants {
     return null;
   }
 
-  /** Returns whether the replica is of the time before the last unclean election. */
+  /** Records any new unclean election, and returns whether the replica's state predates the last one. */
   #noteUnclean(partition: Partition, { image, leadingEpoch }: ObservedReplica): boolean {
-    const { givenUp } = partition;
+    const { discarded } = partition;
     const epoch = image.unclean?.last?.leaderEpoch ?? -1;
-    if (epoch > givenUp.epoch) {
-      givenUp.begin(epoch);
+    if (epoch > discarded.epoch) {
+      discarded.begin(epoch);
       partition.highWatermark = 0;
     }
-    return (leadingEpoch ?? image.leaderEpoch) < givenUp.epoch;
+    return (leadingEpoch ?? image.leaderEpoch) < discarded.epoch;
   }
 
   #check(
@@ -233,14 +237,14 @@ export class ReplicaInvariants {
     const at = () => `${replica.topic}-${replica.key.partition} on node ${node}`;
     demand(
       leadingEpoch === undefined || replica.replica.log.state === "online",
-      "a log that has failed is led",
+      "a replica with a failed log leads",
       () => `${at()}, epoch ${leadingEpoch}: ${replica.replica.log.fault?.message}`,
     );
     const { problem } = watched.shadow;
     demand(problem === null, "a read returns what was not appended", () => `${at()}: ${problem}`);
     demand(
       highWatermark >= watched.highWatermark,
-      "the high watermark falls",
+      "the high watermark decreases",
       () => `${at()}, from ${watched.highWatermark} to ${highWatermark}`,
     );
     demand(
@@ -250,14 +254,14 @@ export class ReplicaInvariants {
     );
     if (leadingEpoch !== undefined && leadingEpoch !== watched.leadingEpoch) this.#becameLeader(node, replica, watched);
     const { topic } = replica;
-    const judged: Case = {
+    const context: CheckContext = {
       partition: this.#partition(watched.key, topic),
       watched,
       isOutdated: (member) => this.#isOutdated(topic, member, nodes),
     };
-    if (highWatermark > watched.highWatermark && leadingEpoch !== undefined) demandRaised(replica, judged);
-    if (leadingEpoch !== undefined && leadingEpoch === watched.leadingEpoch) demandJoined(replica, judged);
-    demandEligible(replica, judged);
+    if (highWatermark > watched.highWatermark && leadingEpoch !== undefined) demandRaised(replica, context);
+    if (leadingEpoch !== undefined && leadingEpoch === watched.leadingEpoch) demandJoined(replica, context);
+    demandEligible(replica, context);
     if (logEndOffset < watched.logEndOffset) this.#knowsProducers(node, replica, watched.shadow);
     if (watched.shadow.endOffset === logEndOffset) this.#compare(node, replica, watched);
   }
@@ -276,22 +280,25 @@ export class ReplicaInvariants {
     );
   }
 
-  /** What it said of the disk before may be on its way still; until it is registered again it cannot lead (KIP-903). */
+  /**
+   * Acknowledgments from the member's previous disk may still be in flight. It cannot lead until it registers again
+   * (KIP-903).
+   */
   #isOutdated(topic: string, member: number, nodes: ObservedImage["nodes"]): boolean {
     if (this.#earlyAcks.isOutdated(topic, member, nodes)) return true;
     if ((nodes.get(member)?.nodeEpoch ?? 0) <= (this.#changedIn.get(member) ?? -1)) return true;
     return this.#goneDirectories.has(nodes.get(member)?.directoryId ?? "");
   }
 
-  /** With all of the log known: what is not is compared later. */
+  /** Compares the log with the committed records. Runs only when the whole log is known. */
   #compare(node: number, replica: ObservedReplica, watched: Watched): void {
-    const { committed, givenUp, leaders } = this.#partition(watched.key, replica.topic);
+    const { committed, discarded, leaders } = this.#partition(watched.key, replica.topic);
     const { highWatermark, leadingEpoch } = replica;
     const at = () => `${replica.topic}-${replica.key.partition}: node ${node}`;
     if (leadingEpoch !== undefined && leadingEpoch !== watched.provedEpoch) {
       watched.provedEpoch = leadingEpoch;
-      if (givenUp.isOpen && committed instanceof CommittedLog) givenUp.settle(committed.giveUp(watched.shadow));
-      // Who hears late that it leads, when others have for long, commits nothing any more.
+      if (discarded.isOpen && committed instanceof CommittedLog) discarded.settle(committed.giveUp(watched.shadow));
+      // A deposed leader that learns of its election late cannot commit anything.
       const isDeposed = Math.max(...leaders.keys()) > leadingEpoch;
       const lacking = isDeposed ? null : committed.lackedBy(watched.shadow);
       demand(lacking === null, "a leader lacks committed records", () => `${at()}, epoch ${leadingEpoch}, ${lacking}`);
@@ -302,9 +309,9 @@ export class ReplicaInvariants {
       demand(difference === null, "committed records change", () => `${at()} ${difference}`);
     }
     if (committed instanceof CommittedLog) return;
-    const isCompactedAnew = watched.shadow.replacements !== watched.replacements;
+    const wasRecompacted = watched.shadow.replacements !== watched.replacements;
     const hasJoined = watched.isr?.includes(node) === false && replica.isr.includes(node);
-    if (!isCompactedAnew && !hasJoined) return;
+    if (!wasRecompacted && !hasJoined) return;
     const lacking = committed.lackedBy(watched.shadow, highWatermark);
     demand(lacking === null, "compaction changes the last value of a key", () => `${at()} ${lacking}`);
   }
@@ -317,8 +324,8 @@ export class ReplicaInvariants {
     const [known, expected] = [producersIn(captured.bytes, logStartOffset), producersOf(shadow, logStartOffset)];
     demand(
       known === expected,
-      "a replica knows other producers than its log has",
-      () => `${topic}-${key.partition} on node ${node} knows ${known}, and its log has ${expected}`,
+      "producer state does not match the log",
+      () => `${topic}-${key.partition} on node ${node} has the state ${known}, but its log has ${expected}`,
     );
   }
 
@@ -326,17 +333,17 @@ export class ReplicaInvariants {
     const { log } = replica.replica;
     demand(
       !this.#unrecovered.delete(log) || replica.image.failed?.includes(node) === true,
-      "the metadata counts on a log that could not be recovered",
+      "the metadata relies on an unrecoverable log",
       () => `${replica.topic}-${replica.key.partition} on node ${node}: ${log.fault?.message}`,
     );
     demand(
       !this.#earlyAcks.isTrusted(log, node, replica.image),
-      "the metadata counts on a log that lost what it had acknowledged",
+      "the metadata relies on a log that lost acknowledged records",
       () => `${replica.topic}-${replica.key.partition} on node ${node} ends at ${log.logEndOffset}`,
     );
     let shadow = this.#shadows.get(log);
     if (shadow === undefined) {
-      // Made in this process life, and empty until now.
+      // The log was created in this incarnation and is still empty.
       shadow = LogShadow.of(log, { compacted: this.#isCompacted(replica.topic) });
       this.#shadows.set(log, shadow);
     }
@@ -367,7 +374,7 @@ export class ReplicaInvariants {
     this.#counts.set(node, this.#counts.get(node)! - 1);
   }
 
-  /** Some replicas of the node are gone: begun anew, deleted with their topics, or moved away. */
+  /** Handles replicas that disappeared from the node because they were reset, deleted or reassigned. */
   #sweep(node: number, topics: ObservedImage["topics"]): void {
     const here = [...this.#watched].filter(([, watched]) => watched.node === node);
     const present = new Set(here.filter(([, { seenAt }]) => seenAt === this.#step).map(([, { key }]) => key));

@@ -1,6 +1,6 @@
-/** A rule that is always to hold does not. Ends the run. */
+/** An invariant violation. Ends the run. */
 export class Violation extends Error {
-  /** The same for every breach of the rule: by this the shrinker tells whether a smaller run fails in the same way. */
+  /** Identifies the invariant. The shrinker uses it to decide whether a smaller run fails in the same way. */
   readonly rule: string;
   readonly detail: string;
 
@@ -12,7 +12,7 @@ export class Violation extends Error {
   }
 }
 
-/** The words are put together only where it fails. */
+/** Throws a {@link Violation} unless `holds` is true. The detail is computed only on failure. */
 export function demand(holds: boolean, rule: string, detail: () => string): asserts holds {
   if (!holds) throw new Violation(rule, detail());
 }

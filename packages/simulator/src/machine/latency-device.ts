@@ -1,19 +1,19 @@
 import type { DiskDevice, SeededRandom } from "@chronik/wal/testing";
 import type { EventQueue } from "../world/event-queue.ts";
 
-/** How long a disk takes for a sync. */
+/** The duration of a disk sync. */
 export interface DiskLatency {
   readonly syncMs: number;
-  /** And up to so much more. */
+  /** Maximum random addition to `syncMs`. */
   readonly syncJitterMs: number;
 }
 
 /**
- * Decides when a simulated disk answers: syncs that were asked for together may end in any order. It can be made slow, and it can
- * stall.
+ * Decides when a simulated disk completes its syncs. Concurrent syncs may complete in any order. The device can be
+ * slowed down or stalled.
  */
 export class LatencyDevice implements DiskDevice {
-  /** Every sync that begins takes so much longer. Default 0. */
+  /** Extra latency for each new sync. Default 0. */
   extraMs = 0;
   readonly #queue: EventQueue;
   readonly #random: SeededRandom;
@@ -21,7 +21,7 @@ export class LatencyDevice implements DiskDevice {
   readonly #run: (callback: () => void) => void;
   #stalled: (() => void)[] | null = null;
 
-  /** `run` is called with what is to be done in the process that asked. */
+  /** `run` executes a completion callback in the process that requested the sync. */
   constructor(init: {
     readonly queue: EventQueue;
     readonly random: SeededRandom;
@@ -37,22 +37,22 @@ export class LatencyDevice implements DiskDevice {
   complete(callback: () => void): void {
     const { syncMs, syncJitterMs } = this.#latency;
     const jitterMs = (this.#random.below(1024) / 1024) * syncJitterMs;
-    this.#queue.after(syncMs + jitterMs + this.extraMs, () => this.#answer(callback));
+    this.#queue.after(syncMs + jitterMs + this.extraMs, () => this.#deliver(callback));
   }
 
-  /** No sync ends until {@link unstall}. */
+  /** Blocks all syncs until {@link unstall}. */
   stall(): void {
     this.#stalled ??= [];
   }
 
-  /** What waits ends now. */
+  /** Completes the blocked syncs. */
   unstall(): void {
     const waiting = this.#stalled ?? [];
     this.#stalled = null;
-    for (const callback of waiting) this.#answer(callback);
+    for (const callback of waiting) this.#deliver(callback);
   }
 
-  #answer(callback: () => void): void {
+  #deliver(callback: () => void): void {
     if (this.#stalled === null) this.#run(callback);
     else this.#stalled.push(callback);
   }

@@ -2,8 +2,8 @@ import type { Disk, DiskFile } from "@chronik/wal";
 import type { SimProcess } from "./sim-process.ts";
 
 /**
- * A machine's disk as one life of a process sees it: of no use to it after its end. Files that are open need no guard, because the
- * disk itself refuses those of an earlier life.
+ * One process incarnation's view of the machine's disk. It throws once the process has died. Open files need no guard,
+ * because the disk rejects the handles of earlier incarnations.
  */
 export class ProcessDisk implements Disk {
   readonly #disk: Disk;
@@ -22,8 +22,8 @@ export class ProcessDisk implements Disk {
     return this.#alive().exists(path);
   }
 
-  list(folder: string): string[] {
-    return this.#alive().list(folder);
+  list(directory: string): string[] {
+    return this.#alive().list(directory);
   }
 
   makeFolder(path: string): void {

@@ -1,10 +1,11 @@
 import { AGREEMENT_MS, type SimClock } from "./sim-clock.ts";
 
 /**
- * The latest time by which a node may hold records to be old: what its clock says, had nobody set it since the process began. Where that was ahead of the
- * right time already, the right time, but for a clock that is alone, or that half of the cluster has ever agreed with.
+ * Returns the latest time that a node may use for retention: its wall clock, ignoring jumps since the process started.
+ * If the clock was already ahead at startup, the correct time applies instead, unless the node is alone or half of the
+ * cluster has agreed with its clock at some point.
  *
- * @param members The clocks of all nodes that the node knows to belong to the cluster.
+ * @param members The clocks of all cluster members that the node knows about.
  */
 export function retentionTimeMax(own: SimClock, members: readonly SimClock[]): number {
   const { processErrorMs: errorMs, steadyWallMs } = own;

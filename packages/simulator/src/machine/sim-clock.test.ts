@@ -3,7 +3,7 @@ import { retentionTimeMax } from "./retention-time-max.ts";
 import { SimClock, WALL_START_MS } from "./sim-clock.ts";
 
 describe("SimClock", () => {
-  it("runs too fast or too slow by its skew, and so do the timers that go by it", () => {
+  it("runs fast or slow according to its skew, as do its timers", () => {
     const world = { nowMs: 0 };
     const clocks = [0, 200_000, -200_000].map((skewPpm) => new SimClock(world, skewPpm));
     const processes = clocks.map((clock) => clock.ofProcess());
@@ -13,7 +13,7 @@ describe("SimClock", () => {
     expect(clocks.map((clock) => clock.worldMs(120))).toEqual([120, 100, 150]);
   });
 
-  it("begins the monotonic clock of each process at 0, and goes on with the wall clock", () => {
+  it("starts each process's monotonic clock at 0 and preserves the wall clock", () => {
     const world = { nowMs: 0 };
     const machine = new SimClock(world);
     const first = machine.ofProcess();
@@ -24,7 +24,7 @@ describe("SimClock", () => {
     expect(second.nowMs()).toBe(WALL_START_MS + 501);
   });
 
-  it("can be wrong for several processes, and knows by how much", () => {
+  it("can stay wrong across processes and reports the error", () => {
     const world = { nowMs: 0 };
     const machine = new SimClock(world);
     machine.setWrong(1_000_000);
@@ -36,7 +36,7 @@ describe("SimClock", () => {
     expect([clock.nowMs(), machine.processErrorMs]).toEqual([WALL_START_MS + 10, 0]);
   });
 
-  it("lets only the wall clock jump, and never turns the monotonic one back", () => {
+  it("lets only the wall clock jump and never moves the monotonic clock back", () => {
     const world = { nowMs: 100 };
     const machine = new SimClock(world);
     const clock = machine.ofProcess();
@@ -50,7 +50,7 @@ describe("SimClock", () => {
   });
 });
 
-it("retentionTimeMax believes a clock that was wrong before its process began only where it is alone, or half agree", () => {
+it("retentionTimeMax trusts a clock that was wrong at startup only if it is alone or half the nodes agree", () => {
   const HOUR_MS = 3_600_000;
   const [own, ...others] = [0, 0, 0].map(() => new SimClock({ nowMs: 0 })) as [SimClock, SimClock, SimClock];
   const errorMs = (...members: SimClock[]) => retentionTimeMax(own, members) - WALL_START_MS;

@@ -1,32 +1,32 @@
 import type { Clock } from "@chronik/broker";
 
-/** When every simulated wall clock says that the run began: a whole number of milliseconds since the Unix epoch. */
+/** The wall clock time at the start of every run, in milliseconds since the Unix epoch. */
 export const WALL_START_MS = 1_700_000_000_000;
 
 const PPM = 1_000_000;
-/** Nodes whose clocks differ by no more agree. */
+/** Two clocks agree if they differ by at most this much. */
 export const AGREEMENT_MS = 60_000;
 
 /**
- * The clocks of one machine, which are not those of the world: they run a little too fast or too slow, and the wall clock jumps.
+ * The clocks of one machine. They drift relative to simulated time, and the wall clock can jump.
  *
- * Invariant: the monotonic clock never goes back, whatever happens to its rate or to the wall clock.
+ * Invariant: the monotonic clock never goes back, regardless of rate changes and wall clock jumps.
  */
 export class SimClock {
   readonly #world: { readonly nowMs: number };
-  /** Local milliseconds per millisecond of the world, since `#baseWorldMs`. */
+  /** Local milliseconds per simulated millisecond since `#baseWorldMs`. */
   #rate: number;
   #baseWorldMs: number;
   #baseLocalMs = 0;
   #wallOffsetMs = WALL_START_MS;
-  /** As it was when the last process started. */
+  /** The offset when the last process started. */
   #processWallOffsetMs = WALL_START_MS;
-  /** By how much the wall clock is wrong, where it is so for longer than a process lives. */
+  /** The wall clock error that persists across processes. */
   #wrongMs = 0;
-  /** By how much the wall clock was ahead of the right time, now and before. */
+  /** Every offset from the correct time that the wall clock has had. */
   readonly #errorsMs = new Set([0]);
 
-  /** `skewPpm`: by how many parts per million it runs too fast; negative for too slow. */
+  /** `skewPpm` is the drift in parts per million. It is negative for a slow clock. */
   constructor(world: { readonly nowMs: number }, skewPpm = 0) {
     this.#world = world;
     this.#baseWorldMs = world.nowMs;
@@ -37,46 +37,46 @@ export class SimClock {
     return (this.#rate - 1) * PPM;
   }
 
-  /** From now on the clock runs at another rate. Timers that are set already keep to the old one. */
+  /** Changes the clock rate. Existing timers keep the old rate. */
   set skewPpm(value: number) {
     this.#baseLocalMs = this.#localMs();
     this.#baseWorldMs = this.#world.nowMs;
     this.#rate = 1 + value / PPM;
   }
 
-  /** Somebody sets the wall clock. */
+  /** Steps the wall clock. */
   jumpWall(byMs: number): void {
     this.#wallOffsetMs += byMs;
     this.#errorsMs.add(this.#wallOffsetMs - WALL_START_MS);
   }
 
-  /** By how much the wall clock was ahead of the right time when the last process started. */
+  /** How far the wall clock was ahead when the last process started. */
   get processErrorMs(): number {
     return this.#processWallOffsetMs - WALL_START_MS;
   }
 
-  /** Whether the wall clock has ever been ahead by about so much. */
+  /** Returns whether the wall clock has ever been ahead by approximately `errorMs`. */
   wasAheadBy(errorMs: number): boolean {
     return [...this.#errorsMs].some((each) => Math.abs(each - errorMs) <= AGREEMENT_MS);
   }
 
-  /** The machine's wall clock is wrong by so much, until somebody puts it right: 0. */
+  /** Sets a persistent wall clock error. 0 corrects the clock. */
   setWrong(byMs: number): void {
     this.jumpWall(byMs - this.#wrongMs);
     this.#wrongMs = byMs;
   }
 
-  /** What the wall clock would say, had nobody set it since the last process started. */
+  /** The wall clock time, ignoring jumps since the last process started. */
   get steadyWallMs(): number {
     return this.#processWallOffsetMs + this.#localMs();
   }
 
-  /** How long the world takes for what this machine believes to be `localMs`. */
+  /** Converts a local duration to simulated time. */
   worldMs(localMs: number): number {
     return localMs / this.#rate;
   }
 
-  /** The clocks as a process sees them that starts now: its monotonic clock begins at 0. */
+  /** Returns the clock for a new process. Its monotonic time starts at 0. */
   ofProcess(): Clock {
     const startMs = this.#localMs();
     this.#processWallOffsetMs = this.#wallOffsetMs;

@@ -5,7 +5,7 @@ import { RandomStreams } from "../world/random-streams.ts";
 import { Trace } from "../world/trace.ts";
 import { type ProcessPorts, SimMachine, type SimMachineInit } from "./sim-machine.ts";
 
-/** Counts in a file, one byte a millisecond, and says which counts are synced. */
+/** A program that appends one byte per millisecond to a file and logs each synced size. */
 function counter(log: string[]): SimMachineInit["boot"] {
   return ({ disk, process }: ProcessPorts) => {
     disk.makeFolder("/data");
@@ -49,8 +49,8 @@ function makeMachine(seed = 1, overrides: Partial<SimMachineInit> = {}) {
 
 const last = (log: readonly string[]) => log.at(-1);
 
-describe("a machine", () => {
-  it("keeps what was written, when its process is killed, and starts another one on it", () => {
+describe("SimMachine", () => {
+  it("keeps written data when its process is killed, and starts a new process", () => {
     const { machine, queue, log, size, thrown } = makeMachine();
     machine.start();
     machine.start();
@@ -60,11 +60,11 @@ describe("a machine", () => {
     queue.runFor(10);
     expect([size(), last(log)]).toEqual([5, "killed"]);
     machine.start();
-    expect([machine.isUp, machine.lives, last(log)]).toEqual([true, 2, "start at 5"]);
+    expect([machine.isUp, machine.incarnationCount, last(log)]).toEqual([true, 2, "start at 5"]);
     expect(thrown).toEqual([]);
   });
 
-  it("keeps what was synced, and perhaps more, when its power is cut", () => {
+  it("keeps synced data, and possibly more, after a power loss", () => {
     const sizes = new Set<number>();
     for (let seed = 0; seed < 50; seed++) {
       const { machine, queue, log, size } = makeMachine(seed);
@@ -77,7 +77,7 @@ describe("a machine", () => {
     expect([...sizes].sort()).toEqual([4, 5]);
   });
 
-  it("can lose power after its process has ended", () => {
+  it("can lose power after its process has exited", () => {
     const sizes = new Set<number>();
     for (let seed = 0; seed < 50; seed++) {
       const { machine, queue, size } = makeMachine(seed);
@@ -90,7 +90,7 @@ describe("a machine", () => {
     expect([...sizes].sort()).toEqual([4, 5]);
   });
 
-  it("stands still during a pause, and catches up", () => {
+  it("runs nothing while paused and then catches up", () => {
     const { machine, queue, log, size } = makeMachine();
     machine.start();
     queue.runFor(2.8);
@@ -103,7 +103,7 @@ describe("a machine", () => {
     expect([size(), last(log)]).toEqual([4, "synced 4"]);
   });
 
-  it("dies before the n-th effect, of this life or while the next one starts", () => {
+  it("crashes before the n-th side effect of the current or the next incarnation", () => {
     const { machine, queue, log, size } = makeMachine();
     machine.start();
     queue.runFor(2.8);
@@ -117,13 +117,13 @@ describe("a machine", () => {
     expect([machine.isUp, last(log)]).toEqual([true, "start at 3"]);
   });
 
-  it("is started again, over and over", () => {
+  it("restarts repeatedly", () => {
     const { machine, queue, log } = makeMachine();
     machine.start();
     machine.restartLoop({ times: 3, downMs: 2, upMs: 2.5 });
     expect(machine.isUp).toBe(false);
     queue.runFor(100);
-    expect(machine.lives).toBe(4);
+    expect(machine.incarnationCount).toBe(4);
     expect(log.filter((line) => line.startsWith("start"))).toEqual([
       "start at 0",
       "start at 0",
@@ -132,7 +132,7 @@ describe("a machine", () => {
     ]);
   });
 
-  it("lets its program leave on its own", () => {
+  it("lets its program exit", () => {
     const { machine, log } = makeMachine();
     machine.start();
     machine.terminate();
@@ -140,7 +140,7 @@ describe("a machine", () => {
     machine.terminate();
   });
 
-  it("reports what its program throws", () => {
+  it("reports exceptions from its program", () => {
     const { machine, thrown, queue } = makeMachine();
     machine.plant({ on: "write", code: "EIO" });
     machine.start();
@@ -148,7 +148,7 @@ describe("a machine", () => {
     expect(thrown).toMatchObject([{ code: "EIO" }]);
   });
 
-  it("goes back to a snapshot, and can lose its disk", () => {
+  it("rolls back to a snapshot and can lose its disk", () => {
     const { machine, queue, log } = makeMachine();
     machine.start();
     queue.runFor(2.5);
@@ -162,7 +162,7 @@ describe("a machine", () => {
     expect(last(log)).toBe("start at 0");
   });
 
-  it("has a disk that can be slow, or stall", () => {
+  it("has a disk that can be slow or stall", () => {
     const { machine, queue, log } = makeMachine();
     machine.device.extraMs = 10;
     machine.start();
@@ -188,7 +188,7 @@ describe("a machine", () => {
     expect(thrown).toMatchObject([{ code: "ENOSPC" }]);
   });
 
-  it("knows in which lives its storage may fail", () => {
+  it("tracks the incarnations in which its storage may fail", () => {
     const { machine, queue } = makeMachine();
     machine.start();
     expect(machine.storageWasFaulty).toBe(false);
@@ -212,7 +212,7 @@ describe("a machine", () => {
     expect(machine.storageWasFaulty).toBe(true);
   });
 
-  it("does the same from the same seed", () => {
+  it("behaves identically for the same seed", () => {
     const hash = (seed: number) => {
       const { machine, queue, trace } = makeMachine(seed);
       machine.start();

@@ -1,7 +1,7 @@
 /**
- * One machine: its disk and clocks, which outlive processes, and the process that runs on it, if one does.
+ * A simulated machine: a disk and clocks that outlive processes, and at most one running process.
  *
- * Whatever happens to it, happens at once and is over when the call returns; what takes time is decided by the caller.
+ * Every operation takes effect synchronously. The caller schedules any delays.
  */
 import type { Clock, Random } from "@chronik/broker";
 import type { Disk } from "@chronik/wal";
@@ -14,7 +14,7 @@ import { ProcessDisk } from "./process-disk.ts";
 import { SimClock } from "./sim-clock.ts";
 import { type Death, SimProcess } from "./sim-process.ts";
 
-/** What a process finds when it starts. */
+/** The ports that a process receives at startup. */
 export interface ProcessPorts {
   readonly process: SimProcess;
   readonly clock: Clock;
@@ -22,25 +22,25 @@ export interface ProcessPorts {
   readonly disk: Disk;
 }
 
-/** The running program, as the machine can reach it from outside. */
+/** The machine's handle on the running program. */
 export interface Program {
   /** SIGTERM. The program calls `SimProcess.die("exited")` when it is done. */
   terminate(): void;
 }
 
 export interface MachineHooks {
-  /** After each callback of its process. */
+  /** Called after each callback of the process. */
   onStep?(machine: SimMachine): void;
-  /** A process begins; none of its code has run yet. */
+  /** Called when a process starts, before any of its code runs. */
   onStart?(machine: SimMachine): void;
-  /** Its process has ended. */
+  /** Called when the process has exited. */
   onDeath?(machine: SimMachine, death: Death): void;
-  /** Code of its process has thrown. */
+  /** Called when the process's code throws. */
   onThrow(machine: SimMachine, error: unknown): void;
 }
 
 export interface SimMachineInit {
-  /** In `[1, …)`; names the node, too. */
+  /** The id of the machine and its node. */
   readonly id: number;
   readonly queue: EventQueue;
   readonly trace: Trace;
@@ -48,20 +48,20 @@ export interface SimMachineInit {
   readonly diskLatency: DiskLatency;
   /** Default 0. */
   readonly clockSkewPpm?: number;
-  /** A turn of a process's event loop takes up to so long. Default 0.2. */
+  /** Maximum duration of an event loop turn. Default 0.2. */
   readonly turnMsMax?: number;
   /** Starts the program; runs as a callback of the process. */
   readonly boot: (ports: ProcessPorts) => Program;
   readonly hooks: MachineHooks;
 }
 
-/** The n-th effect, counted from 1, of a process. */
+/** A crash scheduled for the n-th side effect of a process, counted from 1. */
 interface ArmedCrash {
   readonly effects: number;
   readonly death: Death;
 }
 
-/** A disk at one moment, to go back to. */
+/** A point-in-time copy of a disk, for rollbacks. */
 export interface DiskSnapshot {
   readonly disk: SimDisk;
 }
@@ -72,14 +72,14 @@ export class SimMachine {
   readonly id: number;
   readonly clock: SimClock;
   readonly device: LatencyDevice;
-  /** To plant faults in; see also {@link plant}. */
+  /** Exposed for fault injection; see also {@link plant}. */
   readonly disk: SimDisk;
   readonly #init: SimMachineInit;
   readonly #random: SeededRandom;
   #process: SimProcess | null = null;
   #program: Program | null = null;
   #nextCrash: ArmedCrash | null = null;
-  #lives = 0;
+  #incarnationCount = 0;
   #faultsActive = 0;
   #storageWasFaulty = false;
   #isHeld = false;
@@ -100,7 +100,7 @@ export class SimMachine {
     this.disk.onBoundary = () => this.#process?.effect();
   }
 
-  /** Paused counts as up: it has not ended. */
+  /** A paused process counts as up. */
   get isUp(): boolean {
     return this.#process !== null;
   }
@@ -109,32 +109,32 @@ export class SimMachine {
     return this.#process?.isPaused ?? false;
   }
 
-  /** Processes that were started so far; of the one that runs, its number. */
-  get lives(): number {
-    return this.#lives;
+  /** Number of processes started so far, which is also the current incarnation's number. */
+  get incarnationCount(): number {
+    return this.#incarnationCount;
   }
 
-  /** The process that runs. */
+  /** The running process, if any. */
   get process(): SimProcess | null {
     return this.#process;
   }
 
-  /** Whether its disk failed, or lied, in this life or so that it may show in this life: only then may the node give up. */
+  /** Whether a disk fault may affect this incarnation. Only then may the node exit with a fatal error. */
   get storageWasFaulty(): boolean {
     return this.#storageWasFaulty;
   }
 
-  /** Whether it has only so much room left: see {@link limitFreeBytes}. */
+  /** Whether free space is limited; see {@link limitFreeBytes}. */
   get diskIsLimited(): boolean {
     return this.disk.capacityBytes !== Number.POSITIVE_INFINITY;
   }
 
-  /** Starts a process. No-op where one runs, or while the machine is held. */
+  /** Starts a process. No-op if one is running or the machine is held. */
   start(): void {
     if (this.#process !== null || this.#isHeld) return;
     const { id, queue, trace, streams, hooks, boot } = this.#init;
-    this.#lives++;
-    trace.event(id, "start", this.#lives);
+    this.#incarnationCount++;
+    trace.event(id, "start", this.#incarnationCount);
     const crash = this.#nextCrash;
     this.#nextCrash = null;
     const process = new SimProcess({
@@ -158,7 +158,7 @@ export class SimMachine {
     });
   }
 
-  /** Somebody is at work on it: whoever would start a process does not, until {@link release}. */
+  /** Prevents process starts until {@link release}, as during maintenance. */
   hold(): void {
     this.#isHeld = true;
   }
@@ -167,12 +167,12 @@ export class SimMachine {
     this.#isHeld = false;
   }
 
-  /** SIGKILL: what was written is there, synced or not. No-op where nothing runs. */
+  /** SIGKILL. Written data survives, whether synced or not. No-op if no process is running. */
   kill(): void {
     this.#process?.die("killed");
   }
 
-  /** The power is cut: of what was not synced, chance decides what is there. It counts too where nothing runs. */
+  /** Cuts the power, which loses a random part of the unsynced data. Applies even if no process is running. */
   powerCut(): void {
     if (this.#process !== null) this.#process.die("powerCut");
     else this.disk.restart(this.#random.seed());
@@ -183,31 +183,31 @@ export class SimMachine {
     this.#process?.run(() => this.#program?.terminate());
   }
 
-  /** SIGSTOP: time goes on, and everything waits. */
+  /** SIGSTOP. Time advances while all callbacks are deferred. */
   pause(): void {
     this.#process?.pause();
   }
 
-  /** SIGCONT: all that waited comes at once, in order. */
+  /** SIGCONT. Deferred callbacks run immediately, in order. */
   resume(): void {
     this.#process?.resume();
   }
 
   /**
-   * The process dies before its n-th effect from now on: a change of the disk, a sync that takes effect, or bytes that are sent.
-   * Where none runs, that holds of the next one: a crash while it recovers.
+   * Crashes the process before its n-th side effect from now: a disk write, a completed sync or a network send. If no
+   * process is running, the next one crashes, typically during recovery.
    */
   crashAtEffect(effects: number, death: Death): void {
-    if (this.#process === null) this.crashNextLifeAtEffect(effects, death);
+    if (this.#process === null) this.crashNextProcessAtEffect(effects, death);
     else this.#process.crashAtEffect(effects, death);
   }
 
-  /** The next process that starts dies before its n-th effect. */
-  crashNextLifeAtEffect(effects: number, death: Death): void {
+  /** Crashes the next process before its n-th side effect. */
+  crashNextProcessAtEffect(effects: number, death: Death): void {
     this.#nextCrash = { effects, death };
   }
 
-  /** Kills what runs, and lets it start again after `downMs`, `times` times, `upMs` apart. */
+  /** Kills and restarts the process `times` times, with `downMs` of downtime and `upMs` of uptime. */
   restartLoop(options: { readonly times: number; readonly downMs: number; readonly upMs: number }): void {
     const { times, downMs, upMs } = options;
     if (times <= 0) return;
@@ -219,8 +219,8 @@ export class SimMachine {
   }
 
   /**
-   * Plants a fault in the disk; the result lifts it. Until then, and for the rest of this life, the node may give up; where the
-   * fault leaves wrong bytes behind, for as long as it has this disk.
+   * Injects a disk fault and returns a function that removes it. The node may fail fatally while the fault is active
+   * and for the rest of that incarnation. If the fault leaves corrupt bytes, this applies until the disk is replaced.
    */
   plant(fault: DiskFault): () => void {
     const lift = this.disk.plant(fault);
@@ -236,20 +236,20 @@ export class SimMachine {
     };
   }
 
-  /** Inverts bits of a byte on the device, for good. */
+  /** Permanently flips bits of one byte on the device. */
   rot(path: string, position: number, mask?: number): void {
     this.disk.rot(path, position, mask);
     this.#faultsActive++;
     this.#storageWasFaulty = true;
   }
 
-  /** All files together can grow by so much more; `Infinity` lifts the limit. A node that runs survives that. */
+  /** Limits the free space; `Infinity` removes the limit. A running node must survive a full disk. */
   limitFreeBytes(freeBytes: number, { copiesOnWrite = false }: { readonly copiesOnWrite?: boolean } = {}): void {
     this.disk.copiesOnWrite = copiesOnWrite;
     this.disk.capacityBytes = this.disk.usedBytes + freeBytes;
   }
 
-  /** Ends what runs, and puts an empty disk in the place of the one that was there. */
+  /** Kills the process and replaces the disk with an empty one. */
   wipe(): void {
     this.kill();
     this.#init.trace.event(this.id, "wipe");
@@ -259,7 +259,7 @@ export class SimMachine {
     this.#storageWasFaulty = false;
   }
 
-  /** Ends what runs, and lets somebody change files by hand: the node may give up for as long as it has this disk. */
+  /** Kills the process and modifies its files. The node may fail fatally until the disk is replaced. */
   tamper(change: (disk: SimDisk) => void): void {
     this.kill();
     this.#init.trace.event(this.id, "tamper");
@@ -272,7 +272,7 @@ export class SimMachine {
     return { disk: this.disk.fork(this.device) };
   }
 
-  /** Ends what runs, and puts the disk back to what it was. */
+  /** Kills the process and restores the disk from a snapshot. */
   rollBackTo({ disk }: DiskSnapshot): void {
     this.kill();
     this.#init.trace.event(this.id, "roll back");

@@ -24,8 +24,8 @@ function makeProcess(overrides: Partial<SimProcessInit> = {}) {
   return { queue, process, log, errors };
 }
 
-describe("a process", () => {
-  it("runs callbacks, and says so after each", () => {
+describe("SimProcess", () => {
+  it("runs callbacks and calls onStep after each", () => {
     const { process, log } = makeProcess();
     process.run(() => log.push("a"));
     process.run(() => {
@@ -35,7 +35,7 @@ describe("a process", () => {
     expect(log).toEqual(["a", "step", "b", "inner", "step"]);
   });
 
-  it("reports what its code throws", () => {
+  it("reports exceptions from its code", () => {
     const { process, errors } = makeProcess();
     const error = new Error("broken");
     process.run(() => {
@@ -45,7 +45,7 @@ describe("a process", () => {
     expect(process.isDead).toBe(false);
   });
 
-  it("dies before its n-th effect, and has none after it, though its code goes on", () => {
+  it("dies before its n-th side effect and has no later ones, even if its code continues", () => {
     const { process, log, errors } = makeProcess();
     let effects = 0;
     const effect = () => {
@@ -71,7 +71,7 @@ describe("a process", () => {
     expect(log).toEqual(["powerCut", "caught"]);
   });
 
-  it("dies once, and drops what was to come", () => {
+  it("dies once and drops pending callbacks", () => {
     const { process, queue, log } = makeProcess();
     process.run(() => {
       process.timers.set(1, () => log.push("timer"));
@@ -84,7 +84,7 @@ describe("a process", () => {
     expect(() => process.requireAlive()).toThrow();
   });
 
-  it("parks everything during a pause, and runs it afterwards in order", () => {
+  it("defers all callbacks during a pause and then runs them in order", () => {
     const { process, queue, log } = makeProcess({ onStep: () => {} });
     process.run(() => {
       process.timers.set(2, () => log.push("timer"));
@@ -100,7 +100,7 @@ describe("a process", () => {
     expect(queue.nowMs).toBe(10);
   });
 
-  it("does not run a timer that fell due in a pause and was cancelled before it came up", () => {
+  it("does not run a timer that expired during a pause and was canceled before it ran", () => {
     const { process, queue, log } = makeProcess({ onStep: () => {} });
     const timer = process.timers.set(2, () => log.push("timer"));
     process.pause();
@@ -111,7 +111,7 @@ describe("a process", () => {
     expect(log).toEqual([]);
   });
 
-  it("keeps the order when it is paused again while it catches up", () => {
+  it("preserves order if it is paused again while catching up", () => {
     const { process, log } = makeProcess({ onStep: () => {} });
     process.pause();
     process.run(() => {
@@ -127,7 +127,7 @@ describe("a process", () => {
     expect(log).toEqual(["a", "b", "c", "d"]);
   });
 
-  it("runs what was deferred before any timer, together with what came in meanwhile", () => {
+  it("runs deferred callbacks, including those added in the same turn, before any timer", () => {
     const { process, queue, log } = makeProcess({ onStep: () => {}, turnMsMax: 100 });
     process.run(() => {
       process.timers.defer(() => {
@@ -143,7 +143,7 @@ describe("a process", () => {
     expect(log).toEqual(["first", "second", "timer", "next turn"]);
   });
 
-  it("waits whole milliseconds, at least one: code that asks for less again and again gets on", () => {
+  it("rounds delays to whole milliseconds, at least one, so that tiny delays still advance time", () => {
     const { process, queue, log } = makeProcess({ onStep: () => {} });
     process.timers.set(1e-12, () => log.push(`least ${queue.nowMs}`));
     process.timers.set(2.9, () => log.push(`two ${queue.nowMs}`));
@@ -151,7 +151,7 @@ describe("a process", () => {
     expect(log).toEqual(["least 1", "two 2"]);
   });
 
-  it("waits by its own clock, and not for timers that are cancelled", () => {
+  it("uses its own clock for timers and skips canceled ones", () => {
     const { process, queue, log } = makeProcess({ onStep: () => {} });
     const slow = makeProcess({ onStep: () => {}, queue, clock: new SimClock(queue, -500_000) });
     process.timers.set(100, () => log.push(`own ${queue.nowMs}`));

@@ -1,13 +1,11 @@
 /**
- * One life of a process. Everything that its code does goes through here, so that nothing of a process that has ended, or that
- * stands still, has an effect.
+ * One incarnation of a process. All of its code runs through this class, so a dead or paused process has no effects.
  *
  * Invariants:
- * - Code of the process runs only from inside `run`, `runTimer` or a turn of `defer`, and only while the process is neither paused
- *   nor dead.
- * - What would have run during a pause runs when it is over, in the order in which it would have.
- * - A process that dies at an effect dies before the effect: neither that one nor any later one takes place. Its code is left by
- *   an exception; where the code catches it and goes on, its ports refuse whatever it tries.
+ * - Code runs only inside `run`, `runTimer` or a deferred turn, and only while the process is neither paused nor dead.
+ * - Callbacks that become due during a pause run on resume, in their original order.
+ * - A process that crashes at a side effect dies before that effect, and has no later ones. An exception unwinds its
+ *   stack. If its code catches the exception and continues, the ports reject every call.
  */
 import type { Timers } from "@chronik/broker";
 import type { TimerHandle } from "@chronik/wal";
@@ -16,10 +14,10 @@ import type { EventHandle, EventQueue } from "../world/event-queue.ts";
 import type { Trace } from "../world/trace.ts";
 import type { SimClock } from "./sim-clock.ts";
 
-/** How a life ends: by SIGKILL, with the power of its machine, or by leaving on its own. */
+/** How an incarnation ends: SIGKILL, power loss or a voluntary exit. */
 export type Death = "killed" | "powerCut" | "exited";
 
-/** Thrown through the code of a process that has just ended, to leave it. */
+/** Unwinds the stack of a process that has just died. */
 class ProcessDied extends Error {
   override readonly name = "ProcessDied";
 }
@@ -29,17 +27,17 @@ export interface SimProcessInit {
   readonly queue: EventQueue;
   readonly trace: Trace;
   readonly clock: SimClock;
-  /** For how long a turn of the event loop takes. */
+  /** Draws the duration of event loop turns. */
   readonly random: SeededRandom;
-  /** A turn takes up to so long, and what comes in meanwhile belongs to it. */
+  /** Maximum duration of a turn. Events that arrive during a turn belong to it. */
   readonly turnMsMax: number;
-  /** It dies at this effect, counted from 1. */
+  /** Crashes the process at this side effect, counted from 1. */
   readonly crash?: { readonly atEffect: number; readonly death: Death } | undefined;
-  /** Called once; no code of the process runs any more. */
+  /** Called once, after which no code of the process runs. */
   readonly onDeath: (death: Death) => void;
-  /** After each callback that it has survived. */
+  /** Called after each callback that the process survives. */
   readonly onStep: () => void;
-  /** Its code has thrown. */
+  /** Called when its code throws. */
   readonly onThrow: (error: unknown) => void;
 }
 
@@ -71,12 +69,15 @@ export class SimProcess {
     return this.#state === "paused";
   }
 
-  /** Effects so far. */
+  /** Number of side effects so far. */
   get effects(): number {
     return this.#effects;
   }
 
-  /** To be called before every effect that outlives the process or is seen outside of it. Throws where there is none any more. */
+  /**
+   * Must be called before every durable or externally visible side effect. Throws if the process is dead or crashes
+   * here.
+   */
   effect(): void {
     this.requireAlive();
     this.#effects++;
@@ -85,17 +86,17 @@ export class SimProcess {
     throw new ProcessDied();
   }
 
-  /** Leaves the code of a process that has ended. */
+  /** Throws if the process is dead, to unwind its stack. */
   requireAlive(): void {
     if (this.#state === "dead") throw new ProcessDied();
   }
 
-  /** It dies at the n-th effect from now on. */
+  /** Schedules a crash at the n-th side effect from now. */
   crashAtEffect(effects: number, death: Death): void {
     this.#crash = { atEffect: this.#effects + effects, death };
   }
 
-  /** Lets code of the process run. */
+  /** Runs a callback in the process. */
   run(callback: () => void): void {
     if (this.#state === "paused") this.#parked.push(() => this.run(callback));
     if (this.#state !== "running") return;
@@ -105,7 +106,7 @@ export class SimProcess {
     try {
       callback();
     } catch (error) {
-      // Whatever comes out of a process that ends on the way is no longer its own doing.
+      // Ignore exceptions from a process that died during the callback.
       if (!this.isDead) onThrow(error);
     } finally {
       this.#depth--;
@@ -113,7 +114,7 @@ export class SimProcess {
     if (this.#depth === 0 && !this.isDead) onStep();
   }
 
-  /** SIGSTOP: nothing runs, and what would have waits. */
+  /** SIGSTOP. Callbacks are deferred until {@link resume}. */
   pause(): void {
     if (this.#state === "running") this.#state = "paused";
   }
@@ -125,7 +126,7 @@ export class SimProcess {
     for (const entry of this.#parked.splice(0)) entry();
   }
 
-  /** The end. No-op where it has come already. */
+  /** Terminates the process. No-op if it is already dead. */
   die(death: Death): void {
     if (this.#state === "dead") return;
     this.#state = "dead";
@@ -138,13 +139,14 @@ export class SimProcess {
   #setTimer(delayMs: number, callback: () => void): TimerHandle {
     const { queue, clock } = this.#init;
     const timer = new ProcessTimer(callback);
-    // As Node's: whole milliseconds, at least one. So a timer may come a fraction before its time, and none comes at once.
+    // As in Node.js, delays are whole milliseconds and at least 1. A timer may therefore fire a fraction early, but
+    // never immediately.
     const wholeMs = Math.max(1, Math.trunc(delayMs));
     timer.event = queue.after(clock.worldMs(wholeMs), () => this.#runTimer(timer));
     return timer;
   }
 
-  /** What was deferred comes before any timer. */
+  /** Deferred callbacks run before any timer. */
   #runTimer(timer: ProcessTimer): void {
     if (this.#state === "paused") this.#parked.push(() => this.#runTimer(timer));
     if (this.#state !== "running") return;
@@ -169,7 +171,7 @@ export class SimProcess {
     this.#endTurn();
   }
 
-  /** Runs what was deferred up to now; what that defers waits for the next turn. */
+  /** Runs the callbacks deferred so far. Callbacks that they defer run in the next turn. */
   #endTurn(): void {
     const deferred = this.#deferred;
     this.#deferred = [];
@@ -177,7 +179,7 @@ export class SimProcess {
   }
 }
 
-/** Can be cancelled until its callback runs, which after a pause is later than its event. */
+/** Cancelable until its callback runs, which after a pause is later than its event. */
 class ProcessTimer implements TimerHandle {
   callback: (() => void) | null;
   event: EventHandle | null = null;

@@ -1,40 +1,44 @@
-/** What can be held back: nothing else takes a time of its own. */
+/** The components that can be delayed. Everything else is instantaneous. */
 export type SlowThing = "links" | "disks" | "metadata" | "quorum" | "controller";
 
 /**
- * What one exploration may do, and how often: every run within these bounds is explored, and none beyond them.
+ * The limits of an exploration. Every run within these bounds is explored, and no other.
  *
- * Whatever is not held back happens at once, in a fixed order. What is held back happens step by step, between any two other things. With
- * `slow: "everything"` that is every interleaving there is; with a few things at one time it reaches much further.
+ * Components that are not delayed act immediately, in a fixed order. Delayed components act one step at a time,
+ * interleaved with all other steps. `slow: "everything"` covers every interleaving. Delaying only a few components at a
+ * time allows much deeper runs.
  */
 export interface Bounds {
   /** Records that producers send, all with acks=all. */
   readonly records: number;
-  /** Processes that are killed, and started again. What they had written stays in the page cache. */
+  /** Processes that are killed and later restarted. Their writes survive in the page cache. */
   readonly kills: number;
-  /** Processes that are killed and back at once, before the controller notices. */
+  /** Processes that are killed and restart before the controller notices. */
   readonly restarts: number;
-  /** Nodes that lose their power, and with it all that was not synced. */
+  /** Power losses of single nodes, which lose all unsynced data. */
   readonly powerCuts: number;
   /** Power cuts that hit all nodes at once. */
   readonly blackouts: number;
-  /** Nodes that come back with an empty disk. */
+  /** Nodes that restart with an empty disk. */
   readonly wipes: number;
-  /** Live nodes that the controller takes for dead. */
+  /** Live nodes that the controller wrongly considers dead. */
   readonly suspicions: number;
-  /** Times that `replica.lag.time.max.ms` passes. */
+  /** Number of times that `replica.lag.time.max.ms` elapses. */
   readonly lags: number;
-  /** So many of these things at one time. `first` are slow from the beginning on, each by its own name, as in "the link 1→2". */
+  /**
+   * At most `count` components are slow at a time. `first` names those that are slow from the start, as in "the link
+   * 1→2".
+   */
   readonly slow:
     | "everything"
     | { readonly count: number; readonly of: readonly SlowThing[]; readonly first?: readonly string[] };
   readonly minInsyncReplicas: number;
 }
 
-/** What there is a limited number of in one run. */
+/** The events that are limited per run. */
 export type Budget = "records" | "kills" | "restarts" | "powerCuts" | "blackouts" | "wipes" | "suspicions" | "lags";
 
-/** A cluster in which nothing goes wrong, and nobody produces. */
+/** Bounds with no faults and no records. */
 export const QUIET: Bounds = {
   records: 0,
   kills: 0,

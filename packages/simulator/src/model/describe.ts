@@ -3,42 +3,48 @@ import { readBatches } from "@chronik/kafka-protocol";
 import type { ReplicationMessage } from "@chronik/wal";
 import { nameOf } from "./record-name.ts";
 
-/** A message between leader and follower, in a few words. */
+/** Summarizes a replication message. */
 export function describeMessage(message: ReplicationMessage): string {
   const epoch = `epoch ${message.leaderEpoch}`;
   switch (message.kind) {
     case "subscribe": {
       const { logEndOffset, lastEpoch, durableEndOffset } = message;
-      return `subscribe in ${epoch}, log ends at ${logEndOffset} with epoch ${lastEpoch}, durable to ${durableEndOffset}`;
+      return (
+        `subscribe in ${epoch}, log ends at ${logEndOffset} with epoch ${lastEpoch}, ` +
+        `durable to ${durableEndOffset}`
+      );
     }
     case "batches": {
       const records = Array.from(readBatches(message.payload), ({ header }) => nameOf(header)).join("");
-      return `${records === "" ? "no records" : records} at ${message.baseOffset}, high watermark ${message.highWatermark}, in ${epoch}`;
+      return (
+        `${records === "" ? "no records" : records} at ${message.baseOffset}, high watermark ` +
+        `${message.highWatermark}, in ${epoch}`
+      );
     }
     case "acknowledge":
       return `durable to ${message.durableEndOffset}, in ${epoch}`;
     case "diverged":
-      return `our logs part: epoch ${message.epoch} ends at ${message.endOffset}, in ${epoch}`;
+      return `logs diverge: epoch ${message.epoch} ends at ${message.endOffset}, in ${epoch}`;
     case "refused":
-      return `refused: ${message.reason}, in ${epoch}`;
+      return `rejected: ${message.reason}, in ${epoch}`;
     case "unsubscribe":
       return `unsubscribe, in ${epoch}`;
   }
 }
 
-/** A proposal to the metadata log. */
+/** Summarizes a metadata proposal. */
 export function describeCommand(command: MetadataCommand): string {
   if (command.kind !== "changeIsr") return command.kind;
   const isr = command.isr.map(({ nodeId }) => nodeId);
-  return `an ISR of ${isr} wished by node ${command.leader} in epoch ${command.leaderEpoch}`;
+  return `ISR ${isr} proposed by node ${command.leader} in epoch ${command.leaderEpoch}`;
 }
 
-/** The only one that there is. */
+/** Returns the model's only partition. */
 export function partitionOf(image: MetadataImage): PartitionImage {
   return image.topics.get(TOPIC_ID)!.partitions[0]!;
 }
 
-/** What the metadata says of the partition. */
+/** Summarizes the partition's metadata. */
 export function describePartition(image: MetadataImage): string {
   const { leader, leaderEpoch, isr } = partitionOf(image);
   return `${leader === -1 ? "no leader" : `leader ${leader}`} in epoch ${leaderEpoch}, ISR ${isr}`;

@@ -3,22 +3,22 @@ import { QUIET } from "./bounds.ts";
 import { MODEL_BUGS } from "./model-bugs.ts";
 import { exploreWith } from "./run.ts";
 
-/** Far beyond what any of these takes. */
+/** Far longer than any of these tests needs. */
 const MINUTES = 5;
 
-test("every rule holds in every state that lost disks lead to, and each of them heals", async () => {
+test("all invariants hold in every state reachable through disk loss, and every state heals", async () => {
   const found = await exploreWith(undefined, { ...QUIET, records: 1, kills: 2, wipes: 1 }, MINUTES);
   expect(found).toMatchObject({ complete: true, violation: null });
   expect(found.states).toBeGreaterThan(100);
 });
 
-test("every rule holds in every order in which one record can be replicated", async () => {
+test("all invariants hold in every interleaving of replicating one record", async () => {
   const found = await exploreWith(undefined, { ...QUIET, records: 1, slow: "everything" }, MINUTES);
   expect(found).toMatchObject({ complete: true, violation: null });
   expect(found.states).toBeGreaterThan(30);
 });
 
-test("a violation comes with the shortest way that leads to it", async () => {
+test("a violation is reported with the shortest trace that leads to it", async () => {
   const bug = MODEL_BUGS.find(({ name }) => name.includes("KIP-101"))!;
   const bounds = { ...QUIET, records: 1, kills: 1, slow: { count: 1, of: ["links"] } } as const;
   const { violation, complete } = await exploreWith(bug, bounds, MINUTES);

@@ -5,9 +5,9 @@ import { World } from "./world.ts";
 export interface Exploration {
   readonly states: number;
   readonly transitions: number;
-  /** Choices in the longest run that was needed to reach a state. */
+  /** Number of choices in the longest of the shortest paths to a state. */
   readonly depth: number;
-  /** False where a limit ended it before everything within the bounds was seen. */
+  /** False if a limit stopped the exploration before it covered the bounds. */
   readonly complete: boolean;
   readonly elapsedMs: number;
   readonly violation: Counterexample | null;
@@ -15,7 +15,7 @@ export interface Exploration {
 
 export interface Counterexample {
   readonly rule: string;
-  /** The shortest run that leads there: what happened, in words. */
+  /** The steps of the shortest run that leads to the violation. */
   readonly trace: readonly string[];
 }
 
@@ -24,21 +24,21 @@ export interface Limits {
   readonly elapsedMsMax: number;
 }
 
-/** How a state was reached first, which is the shortest way. */
+/** The first path on which a state was reached, which is a shortest one. */
 interface Reached {
   readonly from: Reached | null;
-  /** Which of the choices that its predecessor offers. */
+  /** Index among the predecessor's choices. */
   readonly choice: number;
 }
 
-/** So often a state is reached again from the very beginning, to see that putting a world back leaves nothing out. */
+/** One in this many states is replayed from scratch, to verify that restoring a snapshot is complete. */
 const CHECK_EVERY = 100;
 
 /**
- * Every state that choices within the bounds lead to, the nearest first. Two worlds with the same fingerprint are one state.
+ * Explores all states within the bounds, breadth first. Worlds with the same fingerprint count as one state.
  *
- * A state is stored as the choices that led there. The next one to be looked at is mostly a brother or cousin of the last: the world is put
- * back to where their ways part, and goes on from there.
+ * A state is stored as the sequence of choices that leads to it. Consecutive states usually share a long prefix, so the
+ * world is restored to their common ancestor and replayed from there.
  */
 export function explore(bounds: Bounds, limits: Limits, nowMs: () => number): Exploration {
   const startedMs = nowMs();
@@ -83,7 +83,7 @@ export function explore(bounds: Bounds, limits: Limits, nowMs: () => number): Ex
   return report(true, null);
 }
 
-/** Null where a rule is broken before the first choice. */
+/** Returns null if an invariant is violated before the first choice. */
 function begin(bounds: Bounds): Walk | null {
   try {
     return new Walk(bounds);
@@ -107,5 +107,5 @@ function counterexample(bounds: Bounds, path: readonly number[]): Counterexample
   } catch (error) {
     return { rule: (error as Error).message, trace };
   }
-  throw new Error("a violation does not happen again from the beginning: the world was not put back wholly");
+  throw new Error("a violation did not reproduce from scratch: the snapshot restore is incomplete");
 }

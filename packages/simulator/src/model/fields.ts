@@ -1,9 +1,9 @@
-/** What `openFields` of the bundle puts before the name of a private field. */
+/** The prefix that the bundler's `openFields` option gives to private fields. */
 const PRIVATE = "private_";
 
 const byClass = new Map<unknown, readonly string[]>();
 
-/** The names of an object's fields, without its functions. All objects of one class have the same: they are looked up once. */
+/** Returns the names of an object's non-function fields. The result is cached per class. */
 export function fieldsOf(object: object): readonly string[] {
   const kind = object.constructor;
   if (kind === Object) return namesOf(object);
@@ -15,7 +15,7 @@ export function fieldsOf(object: object): readonly string[] {
   return known;
 }
 
-/** As it stands in the source, without the `#`. */
+/** Returns the field's name in the source, without the `#`. */
 export function nameInSource(field: string): string {
   return field.startsWith(PRIVATE) ? field.slice(PRIVATE.length) : field;
 }

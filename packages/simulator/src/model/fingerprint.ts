@@ -1,15 +1,16 @@
 /**
- * A text that two worlds share only where the same can happen from now on: a walk over everything that is reachable, private fields
- * included (see `openFields` of the bundle).
+ * Computes a string that two worlds share only if they have the same possible futures. It traverses everything
+ * reachable, including private fields (see the bundler's `openFields` option).
  *
- * What makes no difference is left out or renamed, or hardly two states would ever be the same:
- * - Epochs are only ever compared with each other, and new ones are always larger than all that exist. So only their order counts: the
- *   smallest is called 0, the next one 1. It is the same with the sessions of one process.
- * - Registrations and process lives are the same or not: they are numbered as they are met.
- * - Moments count as "within `replica.lag.time.max.ms`" or "before"; the model's time passes in no smaller steps.
- * - How long a timer waits, and what only decides that, counts for nothing: in the model any time may pass between two steps.
- * - The order in a map decides only in which order messages go to different nodes, which is for the links to decide.
- * - A function is what holds it: those that wait for a disk or a decision stand next to what they wait for.
+ * Irrelevant differences are dropped or normalized, or almost no two states would be equal:
+ * - Epochs are only compared with each other, and a new one exceeds all existing ones. They are therefore replaced by
+ *   their rank. The same applies to the sessions of one process.
+ * - Registrations and incarnations are only compared for equality, so they are numbered in traversal order.
+ * - A timestamp is either within `replica.lag.time.max.ms` or older, because model time advances in no smaller steps.
+ * - Timer delays are ignored, because any amount of time may pass between two steps.
+ * - Map order is ignored. It affects only the order of messages to different nodes, which the links decide.
+ * - Functions are ignored. A callback that waits for a disk or a decision is identified by the operation stored with
+ *   it.
  */
 
 import { MemoryPartitionLog } from "@chronik/broker/testing";
@@ -18,7 +19,7 @@ import { LAG_MS_MAX } from "./model-node.ts";
 
 type Kind = "leader epoch" | "partition epoch" | "session" | "registration" | "process";
 
-/** Numbers that only name something, by the fields that hold them. */
+/** Fields that hold identifiers, and the kind of each. */
 const KINDS: Readonly<Record<string, Kind>> = {
   leaderEpoch: "leader epoch",
   epoch: "leader epoch",
@@ -30,10 +31,10 @@ const KINDS: Readonly<Record<string, Kind>> = {
   incarnation: "process",
 };
 
-/** So many sessions apart begin those of two processes; see the replica manager. */
+/** Distance between the session ranges of two processes; see the replica manager. */
 const SESSIONS_PER_PROCESS = 2 ** 22;
 
-/** Ports, constants, statistics, and what only decides about delays. */
+/** Ports, constants, statistics and fields that affect only delays. */
 const IGNORED = new Set([
   "options",
   "host",
@@ -56,7 +57,7 @@ const IGNORED = new Set([
   "traffic",
 ]);
 
-/** What to do with a field, found out once for each name. */
+/** How a field is treated. Cached per field name. */
 type Handling = "visit" | "ignore" | "moment" | "connections" | { readonly kind: Kind };
 
 const handlings = new Map<string, Handling>();
@@ -79,11 +80,11 @@ export function fingerprintOf(root: unknown, nowMs: number): string {
   return new Walk(nowMs).of(root);
 }
 
-const images = new WeakMap<object, readonly (string | Nameless)[]>();
-const imagesByText = new Map<string, readonly (string | Nameless)[]>();
+const images = new WeakMap<object, readonly (string | RawId)[]>();
+const imagesByText = new Map<string, readonly (string | RawId)[]>();
 
-/** An image never changes, so it is walked once. Those that say the same have the same parts. */
-function partsOf(image: object): readonly (string | Nameless)[] {
+/** Images are immutable, so each is traversed once. Equal images share the same array. */
+function partsOf(image: object): readonly (string | RawId)[] {
   let parts = images.get(image);
   if (parts !== undefined) return parts;
   const walked = Walk.partsOf(image);
@@ -103,14 +104,14 @@ class Walk {
   readonly #nowMs: number;
   readonly #seen = new Map<object, number>();
   readonly #numbers = new Map<string, Set<number>>();
-  /** Text, and numbers that have no name yet. */
-  readonly #parts: (string | Nameless)[] = [];
+  /** Literal text, and identifiers that have not been normalized yet. */
+  readonly #parts: (string | RawId)[] = [];
 
   constructor(nowMs: number) {
     this.#nowMs = nowMs;
   }
 
-  static partsOf(object: object): readonly (string | Nameless)[] {
+  static partsOf(object: object): readonly (string | RawId)[] {
     const walk = new Walk(0);
     walk.#fields(object);
     return walk.#parts;
@@ -118,15 +119,15 @@ class Walk {
 
   of(root: unknown): string {
     this.#visit(root);
-    const places = new Map<string, Map<number, number>>();
+    const ranks = new Map<string, Map<number, number>>();
     for (const [group, values] of this.#numbers) {
       const inOrder = [...values];
       if (group !== "registration" && group !== "process") inOrder.sort((one, other) => one - other);
-      places.set(group, new Map(inOrder.map((value, place) => [value, place])));
+      ranks.set(group, new Map(inOrder.map((value, rank) => [value, rank])));
     }
     let text = "";
     for (const part of this.#parts) {
-      text += typeof part === "string" ? part : places.get(part.group)!.get(part.value);
+      text += typeof part === "string" ? part : ranks.get(part.group)!.get(part.value);
       text += ",";
     }
     return text;
@@ -183,7 +184,7 @@ class Walk {
     this.#parts.push("}");
   }
 
-  /** Of the metadata, or of one partition in it. */
+  /** Visits a metadata image or one of its partitions. */
   #image(image: object): void {
     const parts = partsOf(image);
     const known = this.#seen.get(parts);
@@ -198,7 +199,7 @@ class Walk {
     }
   }
 
-  /** Process lives by node. */
+  /** Visits a map from node to incarnation. */
   #connections(connected: Map<unknown, unknown>): void {
     for (const node of [...connected.keys()].sort()) {
       this.#parts.push(String(node));
@@ -218,7 +219,7 @@ class Walk {
     this.#parts.push(...log.pending);
   }
 
-  /** The headers say it all: offset, epoch, and a checksum over the rest. */
+  /** The batch headers suffice: offset, epoch and a checksum of the rest. */
   #batches(bytes: Uint8Array): void {
     const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
     for (let at = 0; at < bytes.byteLength; at += 12 + view.getInt32(at + 8)) {
@@ -244,10 +245,10 @@ class Walk {
   }
 }
 
-/** A number that has no name yet. */
-interface Nameless {
+/** An identifier that has not been normalized yet. */
+interface RawId {
   readonly kind: Kind;
-  /** Those that are compared with each other. */
+  /** Identifiers in the same group are compared with each other. */
   readonly group: string;
   readonly value: number;
 }

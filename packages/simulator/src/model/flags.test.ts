@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { FlagError, parseModelFlags } from "./flags.ts";
 
-test("without flags every scope is explored as it is", () => {
+test("explores every scope with its own bounds by default", () => {
   expect(parseModelFlags([])).toMatchObject({ mode: "scopes", only: "", budgets: {}, minutes: 10 });
 });
 
-test("what may happen how often replaces what the scopes say", () => {
+test("budget flags override the bounds of the scopes", () => {
   const flags = parseModelFlags([
     "--only",
     "power",
@@ -21,7 +21,7 @@ test("what may happen how often replaces what the scopes say", () => {
   expect(flags).toMatchObject({ only: "power", budgets: { records: 3, powerCuts: 0 }, minutes: 0.5, jobs: 1 });
 });
 
-test("planted bugs, and help", () => {
+test("parses --planted and --help", () => {
   expect(parseModelFlags(["--planted", "--only", "KIP"])).toMatchObject({ mode: "planted", only: "KIP" });
   expect(parseModelFlags(["--help"]).mode).toBe("help");
 });
@@ -31,9 +31,9 @@ test.each([
   [["--kills", "one"], "--kills takes"],
   [["--minutes", "0"], "--minutes takes a number above 0"],
   [["--jobs", "0"], "--jobs takes"],
-  [["--planted", "--kills", "2"], "planted bugs have bounds of their own"],
+  [["--planted", "--kills", "2"], "--planted cannot be used with budget flags"],
   [["--what"], "Unknown option"],
-])("%j is refused", (args, message) => {
+])("%j is rejected", (args, message) => {
   expect(() => parseModelFlags(args)).toThrow(FlagError);
   expect(() => parseModelFlags(args)).toThrow(message);
 });

@@ -3,14 +3,14 @@ import { parseArgs } from "node:util";
 import type { Budget } from "./bounds.ts";
 import { SCOPES } from "./scopes.ts";
 
-/** The command line cannot be followed; the message is one sentence. */
+/** An invalid command line. The message is one sentence. */
 export class FlagError extends Error {}
 
 export interface ModelFlags {
   readonly mode: "help" | "scopes" | "planted";
-  /** Part of the names of the scopes, or with planted bugs of theirs. */
+  /** Substring filter for scope names, or for bug names in `planted` mode. */
   readonly only: string;
-  /** Replace what the scopes say. */
+  /** Overrides of the scopes' budgets. */
   readonly budgets: Partial<Record<Budget, number>>;
   readonly minutes: number;
   readonly jobs: number;
@@ -30,21 +30,21 @@ const BUDGETS = {
 const MINUTES_DEFAULT = 10;
 const BUDGET_MAX = 9;
 
-export const MODEL_HELP = `Explores every run of a small cluster within bounds: three nodes, one partition, the broker's own code.
+export const MODEL_HELP = `Model-check replication: explore every bounded run of three nodes with one partition.
 
   npm run model -- [options]
 
-  --only TEXT    scopes whose name contains the text:
+  --only TEXT    Explore only scopes whose name contains the text:
 ${SCOPES.map(({ name, what }) => `                   ${name.padEnd(15)}${what}`).join("\n")}
   --records N, --kills N, --restarts N, --power-cuts N, --blackouts N, --wipes N, --suspicions N, --lags N
-                 at most so many of these in one run, instead of what the scope says
-  --planted      plant one bug after the other into the source: each has to be caught
-                 (with --only: those whose name contains the text)
-  --minutes M    for each scope at most (default ${MINUTES_DEFAULT})
-  --jobs J       scopes, or bugs, at one time (default: one per core)
-  --help         this
+                 Override the scope's limit for this kind of event
+  --planted      Inject each known bug in turn and check that it is detected
+                 (--only then filters by bug name)
+  --minutes M    Limit the time per scope (default ${MINUTES_DEFAULT})
+  --jobs J       Run this many scopes or bugs in parallel (default: one per core)
+  --help         Show this help
 
-Ends with 0: every rule held in all states, or every bug was caught; 1: not so; 2: wrong arguments; 3: a scope was not explored to its end.`;
+Exit codes: 0 success, 1 violation or undetected bug, 2 invalid arguments, 3 incomplete exploration.`;
 
 /** @throws {FlagError} */
 export function parseModelFlags(args: readonly string[]): ModelFlags {
@@ -55,7 +55,7 @@ export function parseModelFlags(args: readonly string[]): ModelFlags {
     if (text !== undefined) budgets[budget] = whole(flag, text, { least: 0, most: BUDGET_MAX });
   }
   const planted = values.planted === true;
-  if (planted && Object.keys(budgets).length > 0) throw new FlagError("planted bugs have bounds of their own");
+  if (planted && Object.keys(budgets).length > 0) throw new FlagError("--planted cannot be used with budget flags");
   const minutes = Number(values.minutes ?? MINUTES_DEFAULT);
   if (!(minutes > 0)) throw new FlagError(`--minutes takes a number above 0, not "${values.minutes}"`);
   return {
@@ -84,7 +84,7 @@ function parse(args: readonly string[]) {
   try {
     return parseArgs({ args: [...args], options }).values;
   } catch (error) {
-    // Its first sentence says what; the rest is about escaping.
+    // Only the first sentence describes the problem. The rest is about escaping.
     throw new FlagError((error as Error).message.split(/\. |\n/)[0]!);
   }
 }

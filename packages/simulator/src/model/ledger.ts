@@ -3,14 +3,14 @@ import { partitionOf } from "./describe.ts";
 import type { ModelDisk, ModelNode } from "./model-node.ts";
 import { nameOf } from "./record-name.ts";
 
-/** A rule does not hold. */
+/** An invariant violation. */
 export class Violation extends Error {
   override readonly name = "Violation";
 }
 
-/** What replicas have shown to anybody, and what was acknowledged: both stand for ever. */
+/** Tracks the records that replicas have exposed and those that were acknowledged. Neither may ever be lost. */
 export class Ledger {
-  /** Records in the order of their offsets: all that was ever below a high watermark. */
+  /** Every record that was ever below a high watermark, by offset. */
   readonly #committed: MemoryBatch[] = [];
   readonly #acknowledged = new Set<number>();
   readonly #minInsyncReplicas: number;
@@ -23,17 +23,17 @@ export class Ledger {
     return `${this.#committed.map(nameOf).join("")} ${[...this.#acknowledged].sort()}`;
   }
 
-  /** A producer was told that its record is safe. */
+  /** Records that a producer received an acknowledgment. */
   acknowledge(record: number): void {
     this.#acknowledged.add(record);
     const isCommitted = this.#committed.some(({ maxTimestamp }) => maxTimestamp === record);
     if (!isCommitted) this.#missing.add(record);
   }
 
-  /** Acknowledged before the high watermark was looked at; it has to cover them by the end of the step. */
+  /** Records acknowledged before the high watermark was checked. It must cover them by the end of the step. */
   readonly #missing = new Set<number>();
 
-  /** Looks at every node, alive or dead, after each step. */
+  /** Checks every node, alive or dead, after each step. */
   check(nodes: ReadonlyMap<number, ModelNode>, disks: ReadonlyMap<number, ModelDisk>, image: MetadataImage): void {
     for (const node of nodes.values()) this.#checkHighWatermark(node, disks);
     for (const record of this.#missing) {
@@ -47,7 +47,7 @@ export class Ledger {
     this.#checkInSync(disks, image);
   }
 
-  /** What consumers have read never changes, is not taken back, and every replica that shows it shows the same. */
+  /** Exposed records never change or disappear, and are the same on every replica. */
   #checkHighWatermark(node: ModelNode, disks: ReadonlyMap<number, ModelDisk>): void {
     const { partition, disk } = node;
     const batches = disk.log?.batches;
@@ -55,7 +55,7 @@ export class Ledger {
     const { highWatermark } = partition;
     const shownBefore = node.shown.get(partition) ?? 0;
     if (highWatermark < shownBefore) {
-      throw new Violation(`the high watermark of node ${node.id} falls from ${shownBefore} to ${highWatermark}`);
+      throw new Violation(`the high watermark of node ${node.id} decreases from ${shownBefore} to ${highWatermark}`);
     }
     node.shown.set(partition, highWatermark);
     for (let offset = 0; offset < highWatermark; offset++) {
@@ -78,16 +78,16 @@ export class Ledger {
     const copies = [...disks.values()].filter(({ log }) => holds(log?.durableBatches, batch)).length;
     if (copies < this.#minInsyncReplicas) {
       const needed = this.#minInsyncReplicas;
-      throw new Violation(`record ${nameOf(batch)} is shown with ${copies} copies on disk; it takes ${needed}`);
+      throw new Violation(`record ${nameOf(batch)} is exposed with ${copies} copies on disk; ${needed} are required`);
     }
   }
 
-  /** Whoever may be elected has everything that was ever shown or acknowledged, on disk. */
+  /** Every electable replica has all exposed and acknowledged records on disk. */
   #checkInSync(disks: ReadonlyMap<number, ModelDisk>, image: MetadataImage): void {
     const { isr, elr = [], awaitsDirectoryId } = partitionOf(image);
     for (const nodeId of [...isr, ...elr]) {
       const disk = disks.get(nodeId)!;
-      // The metadata does not count on this disk, or does not know yet that the node has another one.
+      // The metadata does not rely on this disk, or does not know yet that the disk was replaced.
       const awaited = isr.includes(nodeId) ? awaitsDirectoryId : undefined;
       if (disk.directoryId !== (awaited ?? image.nodes.get(nodeId)!.directoryId)) continue;
       const lacking = this.#committed.find((batch) => !holds(disk.log?.durableBatches, batch));

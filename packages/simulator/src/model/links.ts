@@ -1,16 +1,16 @@
 import type { ReplicationMessage } from "@chronik/wal";
 
-/** A message that has not arrived, and the link that it is on. */
-export interface UnderWay {
+/** An in-flight message and its link. */
+export interface InFlightMessage {
   readonly link: string;
   readonly from: number;
   readonly to: number;
   readonly message: ReplicationMessage;
 }
 
-/** What is under way between nodes: first in, first out from each to each other. */
+/** The in-flight messages between nodes, with one FIFO queue per ordered pair. */
 export class Links {
-  readonly #messages = new Map<string, readonly UnderWay[]>();
+  readonly #messages = new Map<string, readonly InFlightMessage[]>();
 
   constructor(nodes: readonly number[]) {
     for (const from of nodes) for (const to of nodes) if (from !== to) this.#messages.set(linkOf(from, to), []);
@@ -21,7 +21,7 @@ export class Links {
   }
 
   /** The next message of each link that has one. */
-  *next(): Iterable<UnderWay> {
+  *next(): Iterable<InFlightMessage> {
     for (const [first] of this.#messages.values()) if (first !== undefined) yield first;
   }
 
@@ -30,12 +30,12 @@ export class Links {
     this.#messages.set(link, [...this.#messages.get(link)!, { link, from, to, message }]);
   }
 
-  /** It has arrived. */
-  take({ link }: UnderWay): void {
+  /** Removes a delivered message. */
+  take({ link }: InFlightMessage): void {
     this.#messages.set(link, this.#messages.get(link)!.slice(1));
   }
 
-  /** The node is gone, and with it all that was on its way to it or from it. */
+  /** Drops all messages to and from a node that has died. */
   cut(node: number): void {
     for (const [link, messages] of this.#messages) {
       const kept = messages.filter(({ from, to }) => from !== node && to !== node);

@@ -1,6 +1,4 @@
-/*
- * The explorer's command line; `--help` says what it can do.
- */
+/* The model checker's command-line entry point. See `--help`. */
 import { FlagError, MODEL_HELP, parseModelFlags } from "./flags.ts";
 import { runPlanted, runScopes } from "./run.ts";
 
@@ -15,7 +13,7 @@ async function main(args: readonly string[]): Promise<number> {
     return 0;
   } catch (error) {
     if (!(error instanceof FlagError)) throw error;
-    console.error(`${error.message}; --help tells more`);
+    console.error(`${error.message}; see --help`);
     return 2;
   }
 }

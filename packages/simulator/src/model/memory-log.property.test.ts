@@ -9,7 +9,7 @@ const KEY = { topicId: "00000000000000000000000000000001", topic: "orders", part
 const RUNS = 40;
 const STEPS = 25;
 
-/** The same calls to a log of the write-ahead log and to a log of the model. */
+/** Applies the same calls to a real WAL partition log and to the model's log. */
 class Pair {
   readonly model = new MemoryPartitionLog(KEY);
   readonly done: string[] = [];
@@ -49,14 +49,14 @@ class Pair {
     while (this.model.pending.length > 0) this.model.syncNext();
   }
 
-  /** All that was not synced is lost. */
+  /** Loses all unsynced data. */
   cutPower(): void {
     this.#scheduler.clear();
     this.#disk.restart(1, "nothing");
     this.#restart({ keeps: "synced" });
   }
 
-  /** The process is killed when the journal has written what it was given, and the disk has synced none of it. */
+  /** Kills the process after the journal has written its entries but before any of them is synced. */
   kill(): void {
     this.sync();
     this.append();
@@ -70,7 +70,7 @@ class Pair {
     this.#wal = this.#open();
     this.#real = this.#wal.partition(KEY)!;
     this.model.restart(what);
-    // What did not end was never told.
+    // Callbacks of incomplete operations never run.
     this.done.length = 0;
   }
 
@@ -110,7 +110,7 @@ function viewOf(log: PartitionLog) {
   return { logStartOffset, logEndOffset, durableEndOffset, readableEndOffset, lastEpoch, ends, bytes };
 }
 
-test("a log of the model does what a log of the write-ahead log does, through syncs, kills and power cuts", () => {
+test("the model's log behaves like the real log through syncs, kills and power losses", () => {
   for (let seed = 1; seed <= RUNS; seed++) {
     const random = new SeededRandom(seed);
     const pair = new Pair(random);

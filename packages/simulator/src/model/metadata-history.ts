@@ -9,29 +9,29 @@ import {
 export type CommandDone = (result: CommandResult) => void;
 
 export interface Proposal {
-  /** The process that waits for it. */
+  /** The process that waits for the result. */
   readonly by: { readonly id: number };
   readonly command: MetadataCommand;
   readonly done: CommandDone;
 }
 
-/** What one entry of the metadata log has made of the image. */
+/** The image after one metadata log entry. */
 export interface Entry {
   readonly image: MetadataImage;
-  /** Who waits for it, and what it came to. */
+  /** The proposal that the entry completes, and its result. */
   readonly settles?: { readonly proposal: Proposal; readonly result: CommandResult };
 }
 
 /**
- * The metadata log: what is decided, in order, and what is proposed. Commands are applied by the broker's own functions, and the invariants of
- * the image are looked at after each.
+ * The model's metadata log: committed entries and pending proposals. Commands are applied by the broker's own code, and
+ * the image invariants are checked after each one.
  */
 export class MetadataHistory {
   readonly #cluster = new TestCluster();
   #decided: readonly Entry[] = [];
   #proposed: readonly Proposal[] = [];
 
-  /** What has been decided so far comes to. */
+  /** The image after all committed entries. */
   get image(): MetadataImage {
     return this.#cluster.image;
   }
@@ -44,12 +44,12 @@ export class MetadataHistory {
     return this.#proposed;
   }
 
-  /** The entries that whoever has applied so many has not seen. */
+  /** Returns the entries after the first `applied` ones. */
   after(applied: number): readonly Entry[] {
     return this.#decided.slice(applied);
   }
 
-  /** A topic with a partition on all of these nodes. */
+  /** Creates a topic with one partition that has a replica on each of these nodes. */
   createTopic(nodes: readonly number[]): void {
     this.#change(() => this.#cluster.topicOn(...nodes));
   }

@@ -1,6 +1,6 @@
 import type { PlantedBug } from "@chronik/testkit/proofs";
 
-/** A bug that the exploration of one scope has to find. */
+/** A bug that exploring a given scope must find. */
 export interface ModelBug extends PlantedBug {
   /** The name of the scope. */
   readonly scope: string;
@@ -25,7 +25,7 @@ export const MODEL_BUGS: readonly ModelBug[] = [
     scope: "interleavings",
   },
   {
-    name: "an ISR change counts before the metadata has decided (KIP-497)",
+    name: "an ISR change takes effect before it is committed (KIP-497)",
     package: "broker",
     find: "    if (this.#pending === null) return this.#committed;",
     replace:
@@ -33,21 +33,21 @@ export const MODEL_BUGS: readonly ModelBug[] = [
     scope: "isr",
   },
   {
-    name: "a node that was fenced meanwhile is let into the ISR (KIP-841)",
+    name: "a node that was fenced in the meantime joins the ISR (KIP-841)",
     package: "broker",
     find: "node?.fenced === false && node.nodeEpoch === nodeEpoch",
     replace: "nodeEpoch <= (node?.nodeEpoch ?? 0)",
     scope: "quorum",
   },
   {
-    name: "a follower joins the ISR below what the epoch began with",
+    name: "a follower joins the ISR below the start offset of the leader epoch",
     package: "broker",
     find: "    const floor = Math.max(highWatermark, leadership.startOffset);",
     replace: "    const floor = 0 * leadership.startOffset;",
     scope: "failovers",
   },
   {
-    name: "min.insync.replicas is not waited for (KIP-966)",
+    name: "min.insync.replicas is not enforced (KIP-966)",
     package: "broker",
     find: "    return this.isr.length < neededInSync(",
     replace: "    return this.isr.length < 0 * neededInSync(",
@@ -56,12 +56,12 @@ export const MODEL_BUGS: readonly ModelBug[] = [
   {
     name: "the ELR stays when the ISR is large enough again (KIP-966)",
     package: "broker",
-    find: "    if (least === undefined || (isr.length >= least && !standsStill)) return undefined;",
+    find: "    if (least === undefined || (isr.length >= least && !holdsHighWatermark)) return undefined;",
     replace: "    if (least === undefined) return undefined;",
     scope: "min-isr",
   },
   {
-    name: "the high watermark goes beyond the follower's log",
+    name: "the high watermark passes the end of the follower's log",
     package: "broker",
     find: "    this.#raiseHighWatermark(Math.min(highWatermark, this.replica.logEndOffset));",
     replace: "    this.#raiseHighWatermark(highWatermark + 1);",
@@ -70,8 +70,8 @@ export const MODEL_BUGS: readonly ModelBug[] = [
   {
     name: "a node that has lost its disk stays in the ISR (KIP-966)",
     package: "broker",
-    find: "const sameFolder = before.directoryId === after.directoryId || ",
-    replace: "const sameFolder = before.directoryId.length === after.directoryId.length || ",
+    find: "const sameDirectory = before.directoryId === after.directoryId || ",
+    replace: "const sameDirectory = before.directoryId.length === after.directoryId.length || ",
     scope: "wipes",
   },
   {
@@ -91,16 +91,16 @@ export const MODEL_BUGS: readonly ModelBug[] = [
   {
     name: "a follower that diverges is served as if it did not",
     package: "wal",
-    find: "    if (answer === null) this.#takeUp(stream, message, leading);",
-    replace: "    if (answer !== undefined) this.#takeUp(stream, message, leading);",
+    find: "    if (response === null) this.#accept(stream, message, leading);",
+    replace: "    if (response !== undefined) this.#accept(stream, message, leading);",
     scope: "failovers",
   },
   {
     name: "a leader counts a follower that diverges (KAFKA-13141)",
     package: "wal",
-    find: "    else stream.reply(answer);",
+    find: "    else stream.reply(response);",
     replace:
-      "    else {\n      stream.reply(answer);\n      this.#host.followerDurable(node, message, message.durableEndOffset);\n    }",
+      "    else {\n      stream.reply(response);\n      this.#host.followerDurable(node, message, message.durableEndOffset);\n    }",
     scope: "failovers",
   },
   {
@@ -112,14 +112,14 @@ export const MODEL_BUGS: readonly ModelBug[] = [
     scope: "failovers",
   },
   {
-    name: "a follower acknowledges what it has, not what is on its disk",
+    name: "a follower acknowledges records that are not on its disk",
     package: "wal",
     find: "const durableEndOffset = Math.min(log.ackableEndOffset, log.logEndOffset);",
     replace: "const durableEndOffset = log.logEndOffset;",
     scope: "disks",
   },
   {
-    name: "a leader does not hear of what it appended as a follower",
+    name: "a leader misses the completion of appends that it made as a follower",
     package: "wal",
     find: "    if (follow === undefined) return this.#host.durableAdvanced(appended);",
     replace: "    if (follow === undefined) return;",
@@ -133,7 +133,7 @@ export const MODEL_BUGS: readonly ModelBug[] = [
     scope: "disks",
   },
   {
-    name: "the high watermark follows the followers down",
+    name: "the high watermark decreases with the followers' offsets",
     package: "broker",
     find: "    if (to <= this.#highWatermark) return false;",
     replace: "    if (to === this.#highWatermark || to < 0) return false;",

@@ -12,10 +12,10 @@ import type { CommandDone, Entry } from "./metadata-history.ts";
 
 export const LAG_MS_MAX = 30_000;
 
-/** What a process reaches of the world around it. */
-export interface Surroundings {
+/** The environment of a modeled process. */
+export interface ModelEnvironment {
   nowMs(): number;
-  /** False where the other node is not there. */
+  /** Returns false if the recipient is down. */
   send(from: ModelNode, to: number, message: ReplicationMessage): boolean;
   propose(by: ModelNode, command: MetadataCommand, done: CommandDone): void;
 }
@@ -25,7 +25,7 @@ interface Timer {
   readonly callback: () => void;
 }
 
-/** Where a node has its replica of the model's only partition. It outlives the node's processes. */
+/** Stores a node's replica of the model's only partition. Outlives the node's processes. */
 export class ModelDisk {
   readonly directoryId: string;
 
@@ -53,20 +53,20 @@ export class ModelDisk {
   }
 
   setAside(): void {
-    throw new Error("every log of a modelled node is known");
+    throw new Error("a modeled node never has an unknown log");
   }
 }
 
-/** One life of one node: the broker's own replica manager, from its registration on. */
+/** One incarnation of a node: the broker's real replica manager, starting from registration. */
 export class ModelNode {
   readonly id: number;
   readonly disk: ModelDisk;
   readonly incarnation: string;
   readonly replicas: ReplicaManager;
   image: MetadataImage;
-  /** How much of the metadata log it has applied. */
+  /** Number of metadata log entries applied. */
   applied: number;
-  /** The high watermarks that it has shown. */
+  /** The high watermarks that it has exposed. */
   readonly shown = new Map<Partition, number>();
   #timers: Timer[] = [];
   #deferred: (() => void)[] = [];
@@ -78,14 +78,14 @@ export class ModelNode {
     image: MetadataImage;
     applied: number;
     minInsyncReplicas: number;
-    around: Surroundings;
+    environment: ModelEnvironment;
   }) {
     this.id = options.id;
     this.incarnation = options.incarnation;
     this.disk = options.disk;
     this.image = options.image;
     this.applied = options.applied;
-    this.replicas = this.#makeReplicas(options.around, options.minInsyncReplicas);
+    this.replicas = this.#makeReplicas(options.environment, options.minInsyncReplicas);
   }
 
   get connection(): number {
@@ -106,7 +106,7 @@ export class ModelNode {
     }
   }
 
-  /** Acts on the next entry of the metadata log. */
+  /** Applies the next metadata log entry. */
   apply({ image, settles }: Entry): void {
     this.applied++;
     this.image = image;
@@ -117,21 +117,21 @@ export class ModelNode {
   }
 
   /**
-   * Everything that waits for a time has its turn, once. In which order makes no difference: a follower waits to ask again, a leader to look at
-   * its followers, and no node is both.
+   * Fires every pending timer once. The order is irrelevant, because followers have only retry timers, leaders have
+   * only follower checks, and no node is both.
    */
   wait(): void {
     this.#cancelled.clear();
     const timers = this.#timers.splice(0).sort((one, other) => one.delayMs - other.delayMs);
     for (const timer of timers) {
-      // One that fell due before it may have cancelled it.
+      // An earlier timer may have canceled it.
       if (!this.#cancelled.has(timer)) this.turn(timer.callback);
     }
   }
 
   readonly #cancelled = new Set<Timer>();
 
-  #makeReplicas(around: Surroundings, minInsyncReplicas: number): ReplicaManager {
+  #makeReplicas(environment: ModelEnvironment, minInsyncReplicas: number): ReplicaManager {
     const config = {
       minInsyncReplicas,
       maxMessageBytes: 1e6,
@@ -155,13 +155,14 @@ export class ModelNode {
       proposeIsr: ({ key, leaderEpoch, partitionEpoch, isr }, done) => {
         const members = isr.map((nodeId) => ({ nodeId, nodeEpoch: this.image.nodes.get(nodeId)?.nodeEpoch ?? 0 }));
         const change = { ...key, leader: this.id, leaderEpoch, partitionEpoch, isr: members };
-        around.propose(this, { kind: "changeIsr", ...change }, done);
+        environment.propose(this, { kind: "changeIsr", ...change }, done);
       },
       proposeOffers: (offers, done) =>
-        around.propose(this, { kind: "offerReplicas", nodeId: this.id, ...offers }, done),
-      proposeFailed: (failed, done) => around.propose(this, { kind: "failReplicas", nodeId: this.id, ...failed }, done),
+        environment.propose(this, { kind: "offerReplicas", nodeId: this.id, ...offers }, done),
+      proposeFailed: (failed, done) =>
+        environment.propose(this, { kind: "failReplicas", nodeId: this.id, ...failed }, done),
       ports: {
-        clock: { monotonicMs: () => around.nowMs(), nowMs: () => around.nowMs() },
+        clock: { monotonicMs: () => environment.nowMs(), nowMs: () => environment.nowMs() },
         timers: {
           set: (delayMs, callback) => {
             const timer = { delayMs, callback };
@@ -178,7 +179,7 @@ export class ModelNode {
         network: {
           raft: { send: unused },
           replication: {
-            send: (to, message) => around.send(this, to, message),
+            send: (to, message) => environment.send(this, to, message),
           },
           setPeers: unused,
           ask: unused,

@@ -1,25 +1,25 @@
 import type { Bounds, SlowThing } from "./bounds.ts";
 
-/** What carries things that are under way, by its name. */
-export type Places = Readonly<Record<SlowThing, readonly string[]>>;
+/** The names of the components that can be slow, by kind. */
+export type Components = Readonly<Record<SlowThing, readonly string[]>>;
 
-/** What is slow at present: it moves one step at a time, when that is chosen. */
+/** Tracks which components are currently slow. A slow component advances only when one of its steps is chosen. */
 export class Pace {
   readonly #bounds: Bounds["slow"];
-  readonly #places: readonly string[];
+  readonly #components: readonly string[];
   readonly #slow = new Set<string>();
-  /** Nothing is slow before the first choice, nor when all faults have ended. */
+  /** Nothing is slow before the first choice or after all faults have ended. */
   #quick = true;
 
-  constructor(bounds: Bounds["slow"], places: Places) {
+  constructor(bounds: Bounds["slow"], components: Components) {
     this.#bounds = bounds;
-    this.#places = bounds === "everything" ? [] : bounds.of.flatMap((thing) => places[thing]);
+    this.#components = bounds === "everything" ? [] : bounds.of.flatMap((thing) => components[thing]);
   }
 
   begin(): void {
     this.#quick = false;
     if (this.#bounds === "everything") return;
-    for (const place of this.#bounds.first ?? []) this.#slow.add(place);
+    for (const component of this.#bounds.first ?? []) this.#slow.add(component);
   }
 
   end(): void {
@@ -27,17 +27,19 @@ export class Pace {
     this.#slow.clear();
   }
 
-  isSlow(place: string): boolean {
-    return !this.#quick && (this.#bounds === "everything" || this.#slow.has(place));
+  isSlow(component: string): boolean {
+    return !this.#quick && (this.#bounds === "everything" || this.#slow.has(component));
   }
 
-  /** Things may become slow, and quick again. */
+  /** Yields the choices that make a component slow or fast again. */
   *choices(): Iterable<{ readonly name: string; readonly happen: () => void }> {
     if (this.#bounds === "everything") return;
-    for (const place of this.#slow) yield { name: `${place} is quick again`, happen: () => this.#slow.delete(place) };
+    for (const component of this.#slow)
+      yield { name: `${component} is fast again`, happen: () => this.#slow.delete(component) };
     if (this.#slow.size >= this.#bounds.count) return;
-    for (const place of this.#places) {
-      if (!this.#slow.has(place)) yield { name: `${place} becomes slow`, happen: () => this.#slow.add(place) };
+    for (const component of this.#components) {
+      if (!this.#slow.has(component))
+        yield { name: `${component} becomes slow`, happen: () => this.#slow.add(component) };
     }
   }
 }

@@ -1,4 +1,4 @@
-/** Each record of the model has a timestamp of its own, and goes by it: a, b, c, … */
+/** Names a record by its unique timestamp: a, b, c and so on. */
 export function nameOf({ maxTimestamp }: { readonly maxTimestamp: number }): string {
   return String.fromCharCode(97 + maxTimestamp);
 }

@@ -5,19 +5,19 @@ import type { Exploration } from "./explore.ts";
 import type { ModelFlags } from "./flags.ts";
 import { MODEL_BUGS } from "./model-bugs.ts";
 import { SCOPES, scopeNamed } from "./scopes.ts";
-import type { ModelOrder } from "./worker.ts";
+import type { ModelTask } from "./worker.ts";
 
 const WORKER = fileURLToPath(new URL("worker.ts", import.meta.url));
-/** Names of states, in the memory of one process. */
+/** Limited by the fingerprints that fit in the memory of one process. */
 const STATES_MAX = 10_000_000;
-/** Past its time an exploration ends by itself; one that does not goes in circles. */
+/** An exploration stops itself at its time limit. One that overruns by this much is stuck in a loop. */
 const GRACE_MS = 60_000;
 
-interface ScopeOrder extends ModelOrder {
+interface ScopeTask extends ModelTask {
   readonly scope: string;
 }
 
-/** Explores scopes and prints what was found. The exit code. */
+/** Explores the scopes, prints the results and returns the exit code. */
 export async function runScopes({ only, budgets, minutes, jobs }: ModelFlags): Promise<number> {
   const scopes = SCOPES.filter(({ name }) => name.includes(only));
   if (scopes.length === 0) {
@@ -25,17 +25,17 @@ export async function runScopes({ only, budgets, minutes, jobs }: ModelFlags): P
     return 2;
   }
   const { file, remove } = await bundle(WORKER, { openFields: true });
-  const waiting: ScopeOrder[] = scopes.map((scope) => ({
-    ...orderOf({ ...scope.bounds, ...budgets }, minutes),
+  const waiting: ScopeTask[] = scopes.map((scope) => ({
+    ...taskOf({ ...scope.bounds, ...budgets }, minutes),
     scope: scope.name,
   }));
   let code = 0;
-  const pool = new WorkerPool<ScopeOrder, Exploration>({
+  const pool = new WorkerPool<ScopeTask, Exploration>({
     file,
     jobs: Math.min(jobs, scopes.length),
-    orderMsMax: minutes * 60_000 + GRACE_MS,
+    taskMsMax: minutes * 60_000 + GRACE_MS,
     next: () => waiting.shift(),
-    onAnswer({ scope }, exploration) {
+    onResult({ scope }, exploration) {
       console.log(report(scope, exploration));
       if (exploration.violation !== null) code = 1;
       else if (!exploration.complete && code === 0) code = 3;
@@ -53,26 +53,27 @@ export async function runScopes({ only, budgets, minutes, jobs }: ModelFlags): P
   return code;
 }
 
-/** Plants bugs, and says what became of each. The exit code: 0 where every one was caught. */
+/** Injects each bug and prints the result. Returns exit code 0 if all were detected. */
 export function runPlanted({ minutes, ...order }: ModelFlags): Promise<number> {
   return plantAll(MODEL_BUGS, order, async ({ scope, ...bug }) => {
     const found = await exploreWith(bug, scopeNamed(scope).bounds, minutes);
-    const end = found.violation?.rule ?? (found.complete ? "not in any state" : "not in that time");
+    const end =
+      found.violation?.rule ?? (found.complete ? "not found in any state" : "not found within the time limit");
     return { isCaught: found.violation !== null, end: `${scope}, ${sizeOf(found)}: ${end}` };
   });
 }
 
-/** What a process finds that explores the sources, with a bug in them if one is given. */
+/** Runs an exploration in a worker process, optionally with an injected bug. */
 export async function exploreWith(bug: PlantedBug | undefined, bounds: Bounds, minutes: number): Promise<Exploration> {
   const { file, remove } = await bundle(WORKER, { openFields: true, bug });
-  const waiting = [orderOf(bounds, minutes)];
-  const answers: Exploration[] = [];
-  const pool = new WorkerPool<ModelOrder, Exploration>({
+  const waiting = [taskOf(bounds, minutes)];
+  const results: Exploration[] = [];
+  const pool = new WorkerPool<ModelTask, Exploration>({
     file,
     jobs: 1,
-    orderMsMax: minutes * 60_000 + GRACE_MS,
+    taskMsMax: minutes * 60_000 + GRACE_MS,
     next: () => waiting.shift(),
-    onAnswer: (_, exploration) => answers.push(exploration),
+    onResult: (_, exploration) => results.push(exploration),
     onLost(_, why) {
       throw new Error(why);
     },
@@ -82,16 +83,16 @@ export async function exploreWith(bug: PlantedBug | undefined, bounds: Bounds, m
   } finally {
     remove();
   }
-  return answers[0]!;
+  return results[0]!;
 }
 
-function orderOf(bounds: Bounds, minutes: number): ModelOrder {
+function taskOf(bounds: Bounds, minutes: number): ModelTask {
   return { bounds, limits: { statesMax: STATES_MAX, elapsedMsMax: minutes * 60_000 } };
 }
 
 function report(scope: string, exploration: Exploration): string {
   const { violation, complete } = exploration;
-  const end = violation !== null ? "VIOLATED" : complete ? "every rule held in all of them" : "no violation so far";
+  const end = violation !== null ? "VIOLATED" : complete ? "all invariants held" : "no violation so far";
   const lines = [`${scope}: ${sizeOf(exploration)}: ${end}`];
   if (violation !== null) lines.push(`  ${violation.rule}`, ...violation.trace.map((line) => `    ${line}`));
   return lines.join("\n");

@@ -1,15 +1,15 @@
 /**
- * What a world was like, to be put back in place.
+ * A snapshot of a world that can be restored in place.
  *
- * It notes the fields of every object that can be reached, private ones included (see `openFields` of the bundle), and writes them back
- * into the very same objects: so functions that hold on to an object go on holding the right one. What only a function holds on to, and
- * nothing else, is not seen; the explorer makes worlds anew now and then to see that this loses nothing.
+ * It records the fields of every reachable object, including private ones (see the bundler's `openFields` option), and
+ * writes them back into the same objects, so closures keep valid references. State that only a closure references is
+ * not captured. The explorer periodically replays from scratch to verify that this loses nothing.
  */
 
 import { MemoryPartitionLog } from "@chronik/broker/testing";
 import { fieldsOf, nameInSource } from "./fields.ts";
 
-/** What these fields hold is never written to once it is made; at most something else is put in its place. */
+/** Fields whose values are immutable. The field itself may be reassigned. */
 const CONSTANTS = new Set([
   "options",
   "host",
@@ -44,9 +44,9 @@ export class Snapshot {
       const object = this.#objects[at]!;
       const keys = this.#keys[at]!;
       const values = this.#values[at]!;
-      for (let place = 0; place < keys.length; place++) {
-        const key = keys[place]!;
-        if (object[key] !== values[place]) object[key] = values[place];
+      for (let index = 0; index < keys.length; index++) {
+        const key = keys[index]!;
+        if (object[key] !== values[index]) object[key] = values[index];
       }
     }
     for (let at = 0; at < this.#collections.length; at++) refill(this.#collections[at]!, this.#contents[at]!);
@@ -54,7 +54,7 @@ export class Snapshot {
 
   #visit(value: unknown): void {
     if (typeof value !== "object" || value === null || this.#seen.has(value)) return;
-    // A metadata image, or bytes: never changed.
+    // Metadata images and byte arrays are immutable.
     if ("appliedIndex" in value || value instanceof Uint8Array) return;
     this.#seen.add(value);
     if (Array.isArray(value) || value instanceof Set || value instanceof Map) this.#note(value);
@@ -76,7 +76,7 @@ export class Snapshot {
     this.#objects.push(object);
     this.#keys.push(keys);
     this.#values.push(values);
-    // Its contents are never changed, only exchanged.
+    // Its fields are replaced, never mutated.
     if (object instanceof MemoryPartitionLog) return;
     for (let at = 0; at < keys.length; at++) if (!isConstant(keys[at]!)) this.#visit(values[at]);
   }

@@ -3,51 +3,51 @@ import type { Bounds } from "./bounds.ts";
 import { Snapshot } from "./snapshot.ts";
 import { type Choice, World } from "./world.ts";
 
-interface Place {
-  /** The choice that led here from the place before. */
+interface Frame {
+  /** The choice that led here from the previous frame. */
   readonly choice: number;
   readonly snapshot: Snapshot;
   readonly choices: readonly Choice[];
 }
 
-/** One world that is led from state to state, back and forth. */
+/** Moves a single world forward and backward between states. */
 export class Walk {
   readonly #world: World;
-  /** From the beginning to where the world is. */
-  readonly #places: Place[] = [];
+  /** The path from the initial state to the current one. */
+  readonly #frames: Frame[] = [];
 
   constructor(bounds: Bounds) {
     this.#world = new World(bounds);
     this.#arrive(-1);
   }
 
-  /** Names the state that the world is in. */
+  /** Identifies the current state. */
   get key(): string {
     return keyOf(this.#world);
   }
 
   get choiceCount(): number {
-    return this.#places.at(-1)!.choices.length;
+    return this.#frames.at(-1)!.choices.length;
   }
 
-  /** Leads the world to where these choices lead from the beginning. */
+  /** Moves to the state that this sequence of choices reaches from the initial state. */
   goTo(path: readonly number[]): void {
     let shared = 0;
-    while (shared < path.length && this.#places[shared + 1]?.choice === path[shared]) shared++;
-    this.#places.length = shared + 1;
-    this.#places[shared]!.snapshot.restore();
+    while (shared < path.length && this.#frames[shared + 1]?.choice === path[shared]) shared++;
+    this.#frames.length = shared + 1;
+    this.#frames[shared]!.snapshot.restore();
     for (const choice of path.slice(shared)) {
-      this.#world.take(this.#places.at(-1)!.choices[choice]!);
+      this.#world.take(this.#frames.at(-1)!.choices[choice]!);
       this.#arrive(choice);
     }
   }
 
   /**
-   * Where a choice would lead: the key of that state, or what is thrown on the way, or when the world is to heal from there, which is
-   * only tried where `isNew` says so. The world stays where it is.
+   * Tries a choice and then restores the current state. Returns the key of the resulting state, or the error thrown. If
+   * `isNew` accepts the key, also checks that the world heals from there.
    */
   try(choice: number, isNew: (key: string) => boolean): string | Error {
-    const { choices, snapshot } = this.#places.at(-1)!;
+    const { choices, snapshot } = this.#frames.at(-1)!;
     try {
       this.#world.take(choices[choice]!);
       const { key } = this;
@@ -61,15 +61,15 @@ export class Walk {
   }
 
   #arrive(choice: number): void {
-    this.#places.push({ choice, snapshot: new Snapshot(this.#world), choices: this.#world.choices() });
+    this.#frames.push({ choice, snapshot: new Snapshot(this.#world), choices: this.#world.choices() });
   }
 }
 
-/** @throws {Error} where the choices do not lead to that state in a new world */
+/** @throws {Error} if replaying the choices in a new world reaches a different state. */
 export function verify(bounds: Bounds, path: readonly number[], key: string): void {
   const world = new World(bounds);
   for (const choice of path) world.take(world.choices()[choice]!);
-  if (keyOf(world) !== key) throw new Error("a state is another one when it is reached from the beginning");
+  if (keyOf(world) !== key) throw new Error("replaying from scratch reached a different state");
 }
 
 function keyOf(world: World): string {

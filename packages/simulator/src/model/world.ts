@@ -1,7 +1,7 @@
 /**
- * Three nodes with one partition between them: the broker's own replica managers, partitions and replication, the metadata's own apply
- * functions; logs, links, timers and the metadata log are the model's. Nothing happens by itself: whoever explores takes one choice after
- * the other, and the same choices always lead to the same state.
+ * The model: three nodes that replicate one partition. The replica managers, partitions, replication and metadata state
+ * machine are the broker's real code. Logs, links, timers and the metadata log are modeled. The explorer drives the
+ * world one choice at a time, and the same choices always lead to the same state.
  */
 import { NO_LEADER } from "@chronik/broker/testing";
 import { encodeBatch, errorCodes } from "@chronik/kafka-protocol";
@@ -9,7 +9,7 @@ import type { Bounds, Budget } from "./bounds.ts";
 import { describeCommand, describeMessage, describePartition, partitionOf } from "./describe.ts";
 import { fingerprintOf } from "./fingerprint.ts";
 import { Ledger, Violation } from "./ledger.ts";
-import { Links, type UnderWay } from "./links.ts";
+import { type InFlightMessage, Links } from "./links.ts";
 import { MetadataHistory } from "./metadata-history.ts";
 import { LAG_MS_MAX, ModelDisk, ModelNode } from "./model-node.ts";
 import { Pace } from "./pace.ts";
@@ -18,20 +18,20 @@ import { nameOf } from "./record-name.ts";
 const NODES = [1, 2, 3] as const;
 const QUORUM = "the quorum";
 const CONTROLLER = "the controller";
-/** As many as connections tell apart. */
+/** The number of digits that connections use to distinguish incarnations. */
 const INCARNATION_DIGITS = 13;
-/** A retry, its answer, and a wish for the ISR, each with something in between. */
+/** Enough for a retry, its response and an ISR proposal, with other steps in between. */
 const MOMENTS_TO_HEAL_MAX = 10;
-/** What happens at once ends, or goes round in circles. */
+/** More instantaneous events than this indicate an infinite loop. */
 const QUICK_EVENTS_MAX = 10_000;
 
-/** Something that can happen. It stays possible in a world that was put back to where it was offered. */
+/** A possible event. It remains valid after the world is restored to the state that offered it. */
 export interface Choice {
   readonly name: string;
   readonly happen: () => void;
 }
 
-/** Something that is under way, and what carries it. */
+/** A pending event and the component that carries it. */
 interface Due {
   readonly on: string;
   readonly name: () => string;
@@ -49,9 +49,9 @@ export class World {
   readonly #ledger: Ledger;
   #trace: ((line: string) => void) | undefined;
   #nowMs = 0;
-  #lives = 0;
+  #incarnationCount = 0;
 
-  /** @param trace Is told everything that happens, in words. */
+  /** @param trace Receives a description of every event. */
   constructor(bounds: Bounds, trace?: (line: string) => void) {
     const { records, kills, restarts, powerCuts, blackouts, wipes, suspicions, lags, minInsyncReplicas } = bounds;
     this.#bounds = bounds;
@@ -64,7 +64,7 @@ export class World {
       quorum: [QUORUM],
       controller: [CONTROLLER],
     });
-    // What happens before the first choice is told only where it goes wrong.
+    // Events before the first choice are reported only if they fail.
     const beginning: string[] = [];
     this.#trace = (line) => beginning.push(line);
     try {
@@ -76,17 +76,17 @@ export class World {
     this.#trace = trace;
   }
 
-  /** @throws {Violation} where a rule does not hold any more; whatever the code under test throws */
+  /** @throws {Violation} if an invariant fails. Exceptions from the code under test propagate. */
   take({ name, happen }: Choice): void {
     this.#trace?.(name);
     this.#do(happen);
-    this.#rest();
+    this.#settle();
   }
 
   /**
-   * All faults end, and nothing is slow any more: then every replica comes to have everything, and to be in sync.
+   * Ends all faults and delays, and checks that every replica catches up and joins the ISR.
    *
-   * @throws {Violation} where that does not happen
+   * @throws {Violation} if the cluster does not converge.
    */
   heal(): void {
     this.#pace.end();
@@ -94,17 +94,17 @@ export class World {
     this.#do(() => {
       for (const id of NODES) if (!this.#nodes.has(id)) this.#register(id);
     });
-    this.#rest();
+    this.#settle();
     let lacking = this.#lacking();
     for (let count = 0; lacking !== null && count < MOMENTS_TO_HEAL_MAX; count++) {
       this.#do(() => this.#wait());
-      this.#rest();
+      this.#settle();
       lacking = this.#lacking();
     }
     if (lacking !== null) throw new Violation(`when all faults have ended, ${lacking}`);
   }
 
-  /** Equal for two worlds only where the same can happen from now on. */
+  /** Equal for two worlds only if they have the same possible futures. */
   fingerprint(): string {
     const nodes = NODES.map((id) => {
       const node = this.#nodes.get(id);
@@ -120,11 +120,11 @@ export class World {
       alive: this.#nodes.get(by.id) === by,
       command,
     }));
-    const around = { head: this.#metadata.image, proposals, links: this.#links, pace: this.#pace };
-    return fingerprintOf({ nodes, around, left: this.#left, ledger: this.#ledger.fingerprint }, this.#nowMs);
+    const environment = { head: this.#metadata.image, proposals, links: this.#links, pace: this.#pace };
+    return fingerprintOf({ nodes, environment, left: this.#left, ledger: this.#ledger.fingerprint }, this.#nowMs);
   }
 
-  /** Everything that can happen now. */
+  /** Returns all events that are possible now. */
   choices(): Choice[] {
     const choices: Choice[] = [];
     for (const due of this.#due())
@@ -135,7 +135,7 @@ export class World {
       if (node === undefined) this.#addStarts(choices, id);
       else this.#addFaults(choices, node);
     }
-    this.#offer(choices, "blackouts", "all nodes lose their power", () => {
+    this.#offer(choices, "blackouts", "all nodes lose power", () => {
       for (const id of [...this.#nodes.keys()]) this.#stop(id, { keeps: "synced" });
     });
     this.#offer(choices, "lags", "replica.lag.time.max.ms passes", () => {
@@ -161,9 +161,9 @@ export class World {
       this.#stop(id, { keeps: "written" });
       this.#register(id);
     });
-    this.#offer(choices, "powerCuts", `node ${id} loses its power`, () => this.#stop(id, { keeps: "synced" }));
+    this.#offer(choices, "powerCuts", `node ${id} loses power`, () => this.#stop(id, { keeps: "synced" }));
     if (this.#metadata.image.nodes.get(id)?.fenced === false) {
-      this.#offer(choices, "suspicions", `node ${id} is taken for dead`, () => this.#metadata.fence(id));
+      this.#offer(choices, "suspicions", `node ${id} is wrongly considered dead`, () => this.#metadata.fence(id));
     }
     if (node.partition?.leadingEpoch === undefined) return;
     const record = this.#bounds.records - this.#left.records;
@@ -181,7 +181,7 @@ export class World {
     choices.push({ name, happen: spend });
   }
 
-  /** Everything that is under way. */
+  /** Yields all pending events. */
   *#due(): Iterable<Due> {
     for (const [at, proposal] of this.#metadata.proposals.entries()) {
       const name = () => `the quorum commits proposal ${at + 1}, ${describeCommand(proposal.command)}`;
@@ -196,7 +196,7 @@ export class World {
     }
     for (const first of this.#links.next()) {
       const { link, from, to, message } = first;
-      const name = () => `node ${to} hears from node ${from}: ${describeMessage(message)}`;
+      const name = () => `node ${to} receives from node ${from}: ${describeMessage(message)}`;
       yield { on: link, name, happen: () => this.#deliver(first) };
     }
     for (const [id, { log }] of this.#disks) {
@@ -207,7 +207,7 @@ export class World {
     }
   }
 
-  /** The controller fences who is gone, and who lives has that taken back. */
+  /** The controller fences dead nodes and unfences live ones. */
   *#control(): Iterable<Due> {
     for (const { nodeId, fenced } of this.#metadata.image.nodes.values()) {
       const node = this.#nodes.get(nodeId);
@@ -221,22 +221,22 @@ export class World {
     }
   }
 
-  /** Always in the same order, whoever started first. */
+  /** Returns the live nodes in id order, regardless of start order. */
   #living(): ModelNode[] {
     return NODES.flatMap((id) => this.#nodes.get(id) ?? []);
   }
 
-  /** Whoever waits for a time to pass has waited long enough. */
+  /** Fires all pending timers. */
   #wait(): void {
     for (const node of this.#living()) node.wait();
   }
 
-  /** What is not as it has to be in a cluster without faults; null where nothing is. */
+  /** Describes how the cluster differs from a converged one, or returns null. */
   #lacking(): string | null {
     const { leader, isr, awaitsDirectoryId } = partitionOf(this.#metadata.image);
-    // The disk that it waits for is gone.
+    // The partition is waiting for a disk that no longer exists.
     if (awaitsDirectoryId !== undefined) return null;
-    if (leader === NO_LEADER) return "nobody leads";
+    if (leader === NO_LEADER) return "there is no leader";
     if (isr.length < NODES.length) return `only ${isr} are in sync`;
     const led = namesOf(this.#disks.get(leader)!);
     for (const [id, { partition, disk }] of this.#nodes) {
@@ -246,29 +246,29 @@ export class World {
     return null;
   }
 
-  /** What happens next by itself; null where nothing does. */
+  /** Returns the next event that is not delayed, or null. */
   #next(): Due | null {
     for (const due of this.#due()) if (!this.#pace.isSlow(due.on)) return due;
     return null;
   }
 
-  /** All that is not slow happens. */
-  #rest(): void {
+  /** Runs all events that are not delayed. */
+  #settle(): void {
     for (let count = 0; count < QUICK_EVENTS_MAX; count++) {
       const next = this.#next();
       if (next === null) return;
       this.#trace?.(`  ${next.name()}`);
       this.#do(next.happen);
     }
-    throw new Error("the world does not come to rest");
+    throw new Error("the model does not become quiescent");
   }
 
-  /** Three nodes that are registered, and a topic with a partition that all of them have. */
+  /** Registers three nodes and creates a partition with a replica on each. */
   #begin(): void {
-    const incarnations = NODES.map((id) => this.#enrol(id, this.#newDisk(id)));
+    const incarnations = NODES.map((id) => this.#enroll(id, this.#newDisk(id)));
     this.#metadata.createTopic(NODES);
     for (const [at, incarnation] of incarnations.entries()) this.#start(NODES[at]!, incarnation);
-    this.#rest();
+    this.#settle();
     this.#pace.begin();
   }
 
@@ -290,7 +290,7 @@ export class World {
     });
   }
 
-  #deliver(first: UnderWay): void {
+  #deliver(first: InFlightMessage): void {
     const { from, to, message } = first;
     this.#links.take(first);
     const node = this.#nodes.get(to)!;
@@ -304,13 +304,13 @@ export class World {
     for (const node of this.#living()) this.#connect(node, { id, connection: 0, state: "down" });
   }
 
-  /** A new process: it is registered, and has seen that, before it does anything. */
+  /** Starts a new process, which has already applied its own registration. */
   #register(id: number): void {
-    this.#start(id, this.#enrol(id, this.#disks.get(id)!));
+    this.#start(id, this.#enroll(id, this.#disks.get(id)!));
   }
 
-  #enrol(id: number, { directoryId }: ModelDisk): string {
-    const incarnation = (++this.#lives).toString(16).padStart(INCARNATION_DIGITS, "0");
+  #enroll(id: number, { directoryId }: ModelDisk): string {
+    const incarnation = (++this.#incarnationCount).toString(16).padStart(INCARNATION_DIGITS, "0");
     const { minInsyncReplicas } = this.#bounds;
     this.#metadata.register(id, { incarnation, directoryId, minInsyncReplicas });
     return incarnation;
@@ -324,7 +324,7 @@ export class World {
       image: this.#metadata.image,
       applied: this.#metadata.length,
       minInsyncReplicas: this.#bounds.minInsyncReplicas,
-      around: {
+      environment: {
         nowMs: () => this.#nowMs,
         send: (from, to, message) => {
           if (!this.#nodes.has(to)) return false;

@@ -1,23 +1,20 @@
 /**
- * A connection and how it comes about.
+ * A TCP connection and its handshake.
  *
- * ```
- *  dialler ──SYN──► listener: accepted, or nobody there: refused
- *          ◄──────  connected, or ECONNREFUSED
- * ```
- * What does not arrive is sent again after 1, 3, 7, … s, as Linux does, and given up after {@link CONNECT_TIMEOUT_MS}.
+ * The client sends a SYN. If a listener accepts it, the client is connected; otherwise it gets ECONNREFUSED. As on
+ * Linux, a lost SYN is retransmitted after 1, 3, 7, … seconds, until {@link CONNECT_TIMEOUT_MS}.
  */
 import type { PeerAddress } from "@chronik/transport-tcp";
+import type { NetworkEnvironment } from "./environment.ts";
 import type { Host } from "./host.ts";
 import type { Link } from "./link.ts";
 import type { Pipe } from "./pipe.ts";
 import type { SimListener } from "./sim-listener.ts";
 import type { SimStream } from "./sim-stream.ts";
-import type { NetworkSurroundings } from "./surroundings.ts";
 
-/** The network, as a connection needs it. */
+/** The part of the network that a connection uses. */
 export interface ConnectionNetwork {
-  readonly surroundings: NetworkSurroundings;
+  readonly environment: NetworkEnvironment;
   link(from: string, to: string): Link;
   findHost(name: string): Host | undefined;
   pipe(writer: SimStream, link: Link, back: Link): Pipe;
@@ -27,7 +24,7 @@ export interface ConnectionNetwork {
 export const CONNECT_TIMEOUT_MS = 127_000;
 const SYN_RETRY_MS = 1000;
 
-/** Who is told that a connection was reset; the other side finds out when it next sends something. */
+/** The sides that are notified of a reset. The other side finds out when it next sends. */
 export type ResetSides = "both" | "dialler" | "acceptor";
 
 export class Connection {
@@ -35,7 +32,7 @@ export class Connection {
   acceptor: SimStream | null = null;
   readonly #network: ConnectionNetwork;
   readonly #address: PeerAddress;
-  readonly #there: Link;
+  readonly #forward: Link;
   readonly #back: Link;
   readonly #startMs: number;
   #retryMs = SYN_RETRY_MS;
@@ -44,48 +41,48 @@ export class Connection {
     this.#network = network;
     this.#address = address;
     this.dialler = dialler;
-    this.#there = network.link(dialler.host.name, address.host);
+    this.#forward = network.link(dialler.host.name, address.host);
     this.#back = network.link(address.host, dialler.host.name);
-    const outbound = network.pipe(dialler, this.#there, this.#back);
-    // The way back has no writer before the connection is accepted; until then nothing comes on it.
-    dialler.joins({ inbound: network.pipe(dialler, this.#back, this.#there), outbound });
-    this.#startMs = network.surroundings.queue.nowMs;
-    network.surroundings.queue.at(this.#there.arrivalMs(0), this.#synArrives);
+    const outbound = network.pipe(dialler, this.#forward, this.#back);
+    // The return pipe is a placeholder that carries nothing until the connection is accepted.
+    dialler.joins({ inbound: network.pipe(dialler, this.#back, this.#forward), outbound });
+    this.#startMs = network.environment.queue.nowMs;
+    network.environment.queue.at(this.#forward.arrivalMs(0), this.#synArrives);
   }
 
   get isEstablished(): boolean {
     return this.acceptor !== null;
   }
 
-  /** Whether there is nobody on it any more. */
+  /** Whether both ends are closed. */
   get isOver(): boolean {
     return this.dialler.isClosed && (this.acceptor === null || this.acceptor.isClosed);
   }
 
-  /** Whether it is one between these hosts, whoever dialled. */
+  /** Returns whether it connects these hosts, in either direction. */
   isBetween(one: string, other: string): boolean {
-    const [from, to] = [this.#there.from, this.#there.to];
+    const [from, to] = [this.#forward.from, this.#forward.to];
     return (from === one && to === other) || (from === other && to === one);
   }
 
   /**
-   * Breaks: in each direction some of what is under way arrives, up to any byte, then the reset, which the two sides see at
-   * different times up to `skewMsMax` apart.
+   * Resets the connection. Each direction delivers a random prefix of its in-flight bytes and then the reset. The two
+   * sides see it up to `skewMsMax` apart.
    */
   reset(sides: ResetSides, skewMsMax: number): void {
     const { acceptor, dialler } = this;
     if (acceptor === null) return;
-    const { random } = this.#network.surroundings;
+    const { random } = this.#network.environment;
     for (const [stream, side] of [
       [dialler, "dialler"],
       [acceptor, "acceptor"],
     ] as const) {
-      stream.inbound.cutAnywhere();
+      stream.inbound.truncateRandomly();
       if (sides === "both" || sides === side) stream.inbound.endWith("reset", (skewMsMax * random.below(1024)) / 1024);
     }
   }
 
-  /** Is dead from now on, and neither side is told: nothing arrives, in either direction. */
+  /** Silently drops all further traffic in both directions. */
   sever(): void {
     this.dialler.inbound.sever();
     this.dialler.outbound.sever();
@@ -96,24 +93,24 @@ export class Connection {
     const host = this.#network.findHost(this.#address.host);
     if (host === undefined) {
       this.dialler.fail("ENOTFOUND");
-    } else if (!host.isOn || this.#there.isBlocked || this.#back.isBlocked || this.#dialling === "ignored") {
+    } else if (!host.isOn || this.#forward.isBlocked || this.#back.isBlocked || this.#dialling === "ignored") {
       this.#retry();
     } else {
       const listener = this.#dialling === "refused" ? undefined : host.listeners.get(this.#address.port);
-      if (listener === undefined) this.#answer(() => this.dialler.fail("ECONNREFUSED"));
+      if (listener === undefined) this.#reply(() => this.dialler.fail("ECONNREFUSED"));
       else this.#accept(host, listener);
     }
   };
 
   get #dialling(): "open" | "refused" | "ignored" {
-    return this.#there.conditions.dialling;
+    return this.#forward.conditions.dialling;
   }
 
   #accept(host: Host, listener: SimListener): void {
     const { dialler } = this;
     const acceptor = listener.openStream();
     const inbound = dialler.outbound;
-    const outbound = this.#network.pipe(acceptor, this.#back, this.#there);
+    const outbound = this.#network.pipe(acceptor, this.#back, this.#forward);
     this.acceptor = acceptor;
     acceptor.joins({ inbound, outbound });
     dialler.joins({ inbound: outbound, outbound: inbound });
@@ -123,7 +120,7 @@ export class Connection {
     inbound.leadsTo(acceptor);
     outbound.leadsTo(dialler, connectedMs);
     outbound.open();
-    this.#network.surroundings.queue.at(connectedMs, () => {
+    this.#network.environment.queue.at(connectedMs, () => {
       dialler.remoteHost = host.name;
       dialler.remotePort = listener.port;
       dialler.connected();
@@ -131,12 +128,12 @@ export class Connection {
     listener.accept(acceptor);
   }
 
-  #answer(answer: () => void): void {
-    this.#network.surroundings.queue.at(this.#back.arrivalMs(0), answer);
+  #reply(callback: () => void): void {
+    this.#network.environment.queue.at(this.#back.arrivalMs(0), callback);
   }
 
   #retry(): void {
-    const { queue } = this.#network.surroundings;
+    const { queue } = this.#network.environment;
     const elapsedMs = queue.nowMs - this.#startMs;
     if (elapsedMs >= CONNECT_TIMEOUT_MS) {
       this.dialler.fail("ETIMEDOUT");

@@ -1,43 +1,43 @@
 import type { SeededRandom } from "@chronik/wal/testing";
 
-/** The most that one read of a socket brings, as in Node. */
+/** Maximum size of one socket read, as in Node.js. */
 const READ_BYTES_MAX = 64 * 1024;
 /**
- * So many pieces, and what has piled up behind them comes as large as a read brings it. Every piece is an event: without an end to
- * them, one large response byte by byte costs more than the rest of the run, and shows nothing that its first pieces have not shown.
+ * After this many consecutive fragments, the backlog is delivered in full-size reads. Each fragment is an event, so
+ * delivering a large response byte by byte would cost more than the rest of the run without testing anything new.
  */
 const PIECES_MAX = 128;
 
-type Manner = "writes" | "merged" | "pieces" | "crumbs";
+type Mode = "writes" | "merged" | "pieces" | "crumbs";
 
-/** In which pieces a stream's bytes are handed to its reader. TCP keeps their order, and nothing else of how they were written. */
+/** Decides how a stream's bytes are split into reads. TCP preserves their order but not the write boundaries. */
 export class Fragmentation {
-  readonly #manner: Manner;
+  readonly #mode: Mode;
   readonly #random: SeededRandom;
   readonly #bytesMax: number;
-  /** Handed over since the reader had last read all there was. */
+  /** Fragments delivered since the reader last drained the stream. */
   #pieces = 0;
 
   /**
-   * Draws a manner for one direction of a connection. No piece is larger than `bytesMax`, up to {@link PIECES_MAX} of them in a row:
-   * 1 for one byte after the other, 0 where nothing is cut but at what one read brings.
+   * Picks a fragmentation mode for one direction of a connection. Up to {@link PIECES_MAX} consecutive fragments are
+   * limited to `bytesMax`: 1 delivers single bytes, and 0 disables fragmentation below the read size.
    */
   constructor(random: SeededRandom, bytesMax: number) {
     this.#random = random;
     this.#bytesMax = bytesMax === 0 ? READ_BYTES_MAX : Math.min(bytesMax, READ_BYTES_MAX);
-    this.#manner = drawn(random.below(16), bytesMax > 0);
+    this.#mode = drawn(random.below(16), bytesMax > 0);
   }
 
-  /** Bytes of the next piece, of so many that are there; `firstBytes` of them were written at one time. */
+  /** Returns the size of the next fragment. The first `firstBytes` of the available bytes come from a single write. */
   next(firstBytes: number, availableBytes: number): number {
     const byteCount =
-      this.#pieces < PIECES_MAX ? this.#cut(firstBytes, availableBytes) : Math.min(availableBytes, READ_BYTES_MAX);
+      this.#pieces < PIECES_MAX ? this.#split(firstBytes, availableBytes) : Math.min(availableBytes, READ_BYTES_MAX);
     this.#pieces = byteCount === availableBytes ? 0 : this.#pieces + 1;
     return byteCount;
   }
 
-  #cut(firstBytes: number, availableBytes: number): number {
-    switch (this.#manner) {
+  #split(firstBytes: number, availableBytes: number): number {
+    switch (this.#mode) {
       case "writes":
         return Math.min(firstBytes, this.#bytesMax);
       case "merged":
@@ -49,15 +49,15 @@ export class Fragmentation {
     }
   }
 
-  /** Small and large ones alike: as many of 1 to 2 bytes as of 512 to 1024. */
+  /** Sizes are spread logarithmically: 1 to 2 bytes is as likely as 512 to 1024. */
   #piece(availableBytes: number): number {
     const bytesMax = Math.min(availableBytes, this.#bytesMax, 2 ** this.#random.below(17));
     return 1 + this.#random.below(bytesMax);
   }
 }
 
-function drawn(draw: number, mayCut: boolean): Manner {
-  if (mayCut && draw === 0) return "crumbs";
-  if (mayCut && draw < 4) return "pieces";
+function drawn(draw: number, maySplit: boolean): Mode {
+  if (maySplit && draw === 0) return "crumbs";
+  if (maySplit && draw < 4) return "pieces";
   return draw < 10 ? "writes" : "merged";
 }

@@ -1,10 +1,10 @@
-/** Something on its way to a host that is off. */
+/** Traffic that is waiting for a powered-off host. */
 export interface PowerWaiter {
-  /** The host is on again, and knows nothing of what was before. `delayMs` passes until TCP, which knows nothing of this, tries again. */
+  /** Called when the host is back on, without its earlier state. TCP retransmits after `delayMs`. */
   hostCameBack(delayMs: number): void;
 }
 
-/** Whether a host is there. Off, it answers nothing: neither yes nor no. */
+/** The power state of a host. A host that is off sends no replies, not even resets. */
 export class HostPower {
   readonly name: string;
   #isOn = true;
@@ -22,7 +22,7 @@ export class HostPower {
     this.#isOn = false;
   }
 
-  /** @param retryDelayMs Draws a delay for each who waits. */
+  /** @param retryDelayMs Draws a delay for each waiter. */
   switchOn(retryDelayMs: () => number): void {
     if (this.#isOn) return;
     this.#isOn = true;
@@ -31,7 +31,7 @@ export class HostPower {
     for (const waiter of waiters) waiter.hostCameBack(retryDelayMs());
   }
 
-  /** Tells the waiter, once, when the host is on again. */
+  /** Notifies the waiter once, when the host is back on. */
   wait(waiter: PowerWaiter): void {
     this.#waiters.add(waiter);
   }

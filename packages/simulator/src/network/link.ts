@@ -1,43 +1,43 @@
 /**
- * The way from one host to another. Each direction is a link of its own.
+ * One direction of the path between two hosts.
  *
- * A link does not lose bytes for good: what it loses, TCP sends again. So loss is delay, and bytes that are under way while the
- * link is blocked wait, arrive when it opens, or are given up by whoever waits for them.
+ * A link never loses bytes permanently, because TCP retransmits them. Loss is therefore modeled as delay. Bytes on a
+ * blocked link wait until it opens or their connection is closed.
  */
 import type { SeededRandom } from "@chronik/wal/testing";
 import type { EventQueue } from "../world/event-queue.ts";
 
 export interface LinkConditions {
-  /** Every chunk of bytes takes so long. */
+  /** Base latency of each chunk. */
   readonly latencyMs: number;
-  /** And up to so much more. Chunks of one connection stay in order. */
+  /** Maximum random extra latency. Chunks of one connection stay in order. */
   readonly jitterMs: number;
-  /** What the link carries, for all connections together; 0 for no limit. */
+  /** Bandwidth, shared by all connections; 0 for no limit. */
   readonly bytesPerMs: number;
-  /** Of a chunk. It is sent again after 200 ms, 600 ms, … */
+  /** Probability of losing a chunk, which is retransmitted after 200 ms, 600 ms and so on. */
   readonly lossProbability: number;
-  /** Nothing arrives. */
+  /** Whether the link delivers nothing. */
   readonly isBlocked: boolean;
-  /** What becomes of whoever dials: it comes through, is turned away, or hears nothing. */
+  /** How connection attempts are treated: accepted, refused or silently dropped. */
   readonly dialling: "open" | "refused" | "ignored";
 }
 
-/** Something that waits for the link to open. */
+/** Traffic that is waiting for the link to open. */
 export interface LinkWaiter {
-  /** The link is open again. `delayMs` passes until TCP tries again what was not acknowledged. */
+  /** Called when the link is open again. TCP retransmits after `delayMs`. */
   linkOpened(delayMs: number): void;
 }
 
-/** Something that has bytes under way on a narrow link. */
+/** A sender with bytes in flight on a bandwidth-limited link. */
 export interface LinkUser {
-  /** The link carries more now. */
+  /** Called when the bandwidth has increased. */
   linkWidened(): void;
 }
 
-/** Linux's least retransmission time-out; it doubles with every loss. */
+/** Linux's minimum retransmission timeout. It doubles with every loss. */
 const RETRANSMIT_MS = 200;
 const RETRANSMITS_MAX = 6;
-/** TCP's next try after a block comes late when the block was long, as its time-out has doubled meanwhile. */
+/** Caps the delay of the first retransmission after a block, which grows with the block's duration. */
 const RETRY_MS_MAX = 1000;
 
 export class Link {
@@ -49,7 +49,7 @@ export class Link {
   #imposed: Partial<LinkConditions>[] = [];
   #conditions: LinkConditions;
   #blockedSinceMs = Number.POSITIVE_INFINITY;
-  /** When what has been sent so far will have left, at the link's bandwidth. */
+  /** When all bytes sent so far will have been transmitted at the link's bandwidth. */
   #busyUntilMs = 0;
   #waiters = new Set<LinkWaiter>();
   #users = new Set<LinkUser>();
@@ -74,14 +74,14 @@ export class Link {
     return this.#conditions.isBlocked;
   }
 
-  /** What was due up to this time has arrived: now, or where the link is blocked, when that began. */
+  /** Bytes due by this time have arrived. It is the current time, or the start of the block if the link is blocked. */
   get openUntilMs(): number {
     return Math.min(this.#queue.nowMs, this.#blockedSinceMs);
   }
 
   /**
-   * Sets some conditions until what is returned is called. Of those that are imposed at one time the latest wins, but a link is
-   * blocked for as long as anything blocks it.
+   * Applies conditions until the returned function is called. The latest of overlapping conditions wins, except that
+   * the link stays blocked while any of them blocks it.
    */
   impose(conditions: Partial<LinkConditions>): () => void {
     const imposed = { ...conditions };
@@ -95,20 +95,20 @@ export class Link {
     };
   }
 
-  /** Takes back all that is imposed. */
+  /** Removes all imposed conditions. */
   heal(): void {
     if (this.#imposed.length === 0) return;
     this.#imposed = [];
     this.#changed();
   }
 
-  /** The most that is sent as one chunk, so that over a slow link a large write arrives bit by bit. */
+  /** Maximum chunk size, so that a large write arrives gradually over a slow link. */
   get chunkBytesMax(): number {
     const { bytesPerMs } = this.#conditions;
     return bytesPerMs === 0 ? Number.POSITIVE_INFINITY : Math.max(1, Math.floor(bytesPerMs * 20));
   }
 
-  /** When a chunk that is sent now is due. */
+  /** Returns the arrival time of a chunk that is sent now. */
   arrivalMs(byteCount: number): number {
     const { latencyMs, jitterMs, bytesPerMs, lossProbability } = this.#conditions;
     let dueMs = this.#queue.nowMs;
@@ -125,17 +125,17 @@ export class Link {
     return dueMs;
   }
 
-  /** Whether bytes queue up for it. */
+  /** Whether the bandwidth is limited. */
   get isNarrow(): boolean {
     return this.#conditions.bytesPerMs > 0;
   }
 
-  /** Tells the user, once, when the link carries more. */
+  /** Notifies the user once, when the bandwidth increases. */
   onWider(user: LinkUser): void {
     this.#users.add(user);
   }
 
-  /** Tells the waiter, once, when the link is open again. */
+  /** Notifies the waiter once, when the link is open again. */
   wait(waiter: LinkWaiter): void {
     this.#waiters.add(waiter);
   }

@@ -9,23 +9,23 @@ function reachedBy(host: string, hosts: readonly string[], blocked: readonly Way
   return hosts.filter(isOpen).join("");
 }
 
-test("a split blocks both ways between its sides, and nothing within them", () => {
+test("a split blocks both directions between its sides, and nothing within a side", () => {
   const blocked = split(["a", "b"], ["c", "d", "e"]);
   expect(FIVE.map((host) => reachedBy(host, FIVE, blocked))).toEqual(["b", "a", "de", "ce", "cd"]);
 });
 
-test("a one-way partition leaves the way back", () => {
+test("a one-way partition leaves the reverse direction open", () => {
   const blocked = oneWay(["a"], ["b", "c"]);
   expect(FIVE.map((host) => reachedBy(host, FIVE, blocked))).toEqual(["de", "acde", "abde", "abce", "abcd"]);
 });
 
-test("in a ring of five everybody reaches another majority", () => {
+test("in a ring of five, every host reaches a different majority", () => {
   const blocked = ring(FIVE);
   expect(FIVE.map((host) => reachedBy(host, FIVE, blocked))).toEqual(["be", "ac", "bd", "ce", "ad"]);
   expect(ring(["a", "b", "c"])).toEqual([]);
 });
 
-test("in a one-way ring everybody reaches the next one only", () => {
+test("in a one-way ring, every host reaches only the next one", () => {
   const three = ["a", "b", "c"];
   expect(three.map((host) => reachedBy(host, three, oneWayRing(three)))).toEqual(["b", "c", "a"]);
 });

@@ -1,7 +1,7 @@
-/** Partitions of a network, as the ways that they block. */
+/** Network partitions, expressed as the directed links that they block. */
 import type { Way } from "./sim-network.ts";
 
-/** Both ways between every host of the one side and every host of the other. */
+/** Blocks both directions between the two sides. */
 export function split(side: readonly string[], others: readonly string[]): Way[] {
   return side.flatMap((one) =>
     others.flatMap((other): Way[] => [
@@ -11,14 +11,14 @@ export function split(side: readonly string[], others: readonly string[]): Way[]
   );
 }
 
-/** Nothing gets from the one side to the other; the way back is open. */
+/** Blocks traffic from one side to the other and leaves the reverse direction open. */
 export function oneWay(from: readonly string[], to: readonly string[]): Way[] {
   return from.flatMap((one) => to.map((other): Way => [one, other]));
 }
 
 /**
- * Every host reaches its two neighbours in the circle only. Of four or more, so that somebody does not reach somebody; with five,
- * everybody sees a majority and nobody the same one.
+ * Lets each host reach only its two neighbors. Blocks links only with four or more hosts. With five, every host sees a
+ * different majority.
  */
 export function ring(hosts: readonly string[]): Way[] {
   return hosts.flatMap((one, at) =>
@@ -29,7 +29,7 @@ export function ring(hosts: readonly string[]): Way[] {
   );
 }
 
-/** Every host reaches only the next one in the circle, and is reached only by the one before it. */
+/** Lets each host reach only the next one in the ring. */
 export function oneWayRing(hosts: readonly string[]): Way[] {
   return hosts.flatMap((one, at) =>
     hosts.flatMap((other, otherAt): Way[] =>

@@ -10,12 +10,12 @@ const SEEDS = [1, 2];
 
 interface Fault {
   readonly name: string;
-  /** What happens to the two, and is over when it returns. */
+  /** Applies the fault to the two nodes. The fault is over when this returns. */
   readonly happens: (rig: PeerRig, seed: number) => void;
-  /** With what a connection goes down, in at least one run; none: all of them stay. */
+  /** Error codes with which a connection must go down in at least one run. If empty, all connections must stay up. */
   readonly downWith: readonly TransportErrorCode[];
-  /** Both are at one again so long after it, at the latest. */
-  readonly wholeWithinMs: number;
+  /** Maximum time to reconnect after the fault. */
+  readonly recoversWithinMs: number;
 }
 
 const FAULTS: readonly Fault[] = [
@@ -23,47 +23,47 @@ const FAULTS: readonly Fault[] = [
     name: "a partition that is shorter than the ping timeout",
     happens: (rig) => during(rig, 1000, rig.network.block(split([ONE], [TWO]))),
     downWith: [],
-    wholeWithinMs: 1500,
+    recoversWithinMs: 1500,
   },
   {
     name: "a partition that is longer than the ping timeout",
     happens: (rig) => during(rig, 10_000, rig.network.block(split([ONE], [TWO]))),
     downWith: ["silent"],
-    wholeWithinMs: 5000,
+    recoversWithinMs: 5000,
   },
   {
     name: "a one-way partition",
     happens: (rig) => during(rig, 10_000, rig.network.block(oneWay([ONE], [TWO]))),
     downWith: ["silent"],
-    wholeWithinMs: 5000,
+    recoversWithinMs: 5000,
   },
   {
     name: "a reset, seen by both at different times",
     happens: (rig) => void rig.network.reset(ONE, TWO, { skewMsMax: 50 }),
     downWith: ["connectionLost"],
-    wholeWithinMs: 1000,
+    recoversWithinMs: 1000,
   },
   {
     name: "a reset that only one side sees",
     happens: (rig, seed) => void rig.network.reset(ONE, TWO, { sides: seed % 2 === 0 ? "dialler" : "acceptor" }),
     downWith: ["connectionLost"],
-    wholeWithinMs: 1000,
+    recoversWithinMs: 1000,
   },
   {
-    name: "connections that are dead and nobody is told",
+    name: "silently severed connections",
     happens: (rig) => void rig.network.sever(ONE, TWO),
     downWith: ["silent"],
-    wholeWithinMs: 5000,
+    recoversWithinMs: 5000,
   },
   {
-    name: "a process that is killed and comes back",
+    name: "a process that is killed and restarted",
     happens: (rig) => {
       rig.end(2, "killed");
       rig.talk(3000);
       rig.start(2);
     },
     downWith: ["connectionLost"],
-    wholeWithinMs: 2000,
+    recoversWithinMs: 2000,
   },
   {
     name: "a power cut",
@@ -73,17 +73,17 @@ const FAULTS: readonly Fault[] = [
       rig.start(2);
     },
     downWith: ["silent"],
-    wholeWithinMs: 2000,
+    recoversWithinMs: 2000,
   },
   {
-    name: "a power cut that is over before anybody noticed",
+    name: "a power cut that ends before it is detected",
     happens: (rig) => {
       rig.end(2, "powerCut");
       rig.talk(100);
       rig.start(2);
     },
     downWith: ["connectionLost"],
-    wholeWithinMs: 500,
+    recoversWithinMs: 500,
   },
   {
     name: "a power cut that ends shortly before the ping timeout",
@@ -94,47 +94,47 @@ const FAULTS: readonly Fault[] = [
     },
     // The restarted process is rejected until the half-open connections have timed out.
     downWith: ["silent"],
-    wholeWithinMs: 1000,
+    recoversWithinMs: 1000,
   },
   {
-    name: "a process that stands still",
+    name: "a suspended process",
     happens: (rig) => {
       rig.peer(2).process.pause();
       rig.talk(20_000);
       rig.peer(2).process.resume();
     },
     downWith: ["silent"],
-    wholeWithinMs: 3000,
+    recoversWithinMs: 3000,
   },
   {
-    name: "a link that turns away who dials, after a reset",
+    name: "a link that refuses connections after a reset",
     happens: (rig) => {
       rig.network.reset(ONE, TWO);
       during(rig, 5000, rig.network.impose(split([ONE], [TWO]), { dialling: "refused" }));
     },
     downWith: ["connectionLost"],
-    wholeWithinMs: 2000,
+    recoversWithinMs: 2000,
   },
   {
-    name: "a link on which dialling is not answered, after a reset",
+    name: "a link that drops connection attempts after a reset",
     happens: (rig) => {
       rig.network.reset(ONE, TWO);
       during(rig, 10_000, rig.network.impose(split([ONE], [TWO]), { dialling: "ignored" }));
     },
     downWith: ["connectionLost"],
-    wholeWithinMs: 4000,
+    recoversWithinMs: 4000,
   },
   {
     name: "a slow link",
     happens: (rig) => during(rig, 10_000, rig.network.impose(split([ONE], [TWO]), { latencyMs: 300, bytesPerMs: 50 })),
     downWith: [],
-    wholeWithinMs: 10_000,
+    recoversWithinMs: 10_000,
   },
   {
     name: "losses",
     happens: (rig) => during(rig, 5000, rig.network.impose(split([ONE], [TWO]), { lossProbability: 0.05 })),
     downWith: [],
-    wholeWithinMs: 3000,
+    recoversWithinMs: 3000,
   },
 ];
 
@@ -150,28 +150,33 @@ interface Run {
   readonly wholeMs: number;
 }
 
-/** The two connect, talk, live through the fault, find each other again, and talk. */
+/** The two nodes connect, exchange messages, suffer the fault, reconnect and exchange messages again. */
 function run(fault: Fault, seed: number): Run {
   return deterministically(() => {
     const rig = new PeerRig(seed);
-    rig.untilWhole(1000);
+    rig.untilConnected(1000);
     rig.talk(100);
     fault.happens(rig, seed);
-    const wholeMs = rig.untilWhole(60_000);
+    const recoveryMs = rig.untilConnected(60_000);
     rig.talk(3000);
     const events = [1, 2].flatMap((node) => rig.peer(node).events);
     const downCodes = events.filter(({ state }) => state === "down").map(({ error }) => error?.code);
-    return { violations: rig.violations, downCodes, connections: rig.network.counters.established, wholeMs };
+    return {
+      violations: rig.violations,
+      downCodes,
+      connections: rig.network.counters.established,
+      wholeMs: recoveryMs,
+    };
   });
 }
 
 describe.each(FAULTS)("two nodes and $name", (fault) => {
-  test("find each other again, and nothing arrives out of order or damaged", () => {
+  test("reconnect, and no message is reordered or corrupted", () => {
     const seen = new Set<TransportErrorCode | undefined>();
     for (const seed of SEEDS) {
-      const { violations, downCodes, wholeMs } = run(fault, seed);
+      const { violations, downCodes, wholeMs: recoveryMs } = run(fault, seed);
       expect(violations, `seed ${seed}`).toEqual([]);
-      expect(wholeMs, `seed ${seed}`).toBeLessThanOrEqual(fault.wholeWithinMs);
+      expect(recoveryMs, `seed ${seed}`).toBeLessThanOrEqual(fault.recoversWithinMs);
       for (const code of downCodes) seen.add(code);
     }
     if (fault.downWith.length === 0) expect([...seen]).toEqual([]);
@@ -179,18 +184,18 @@ describe.each(FAULTS)("two nodes and $name", (fault) => {
   });
 });
 
-test("two nodes run the same way again from the same seed", () => {
+test("two nodes behave identically for the same seed", () => {
   for (const fault of FAULTS.slice(-runs(FAULTS.length))) expect(run(fault, 9)).toEqual(run(fault, 9));
 });
 
-test("a reset lets messages arrive of which the sender hears that the connection was lost", () => {
+test("messages can still arrive after a reset has been reported to their sender", () => {
   let arrivedLate = 0;
   for (const seed of SEEDS) {
     const rig = new PeerRig(seed);
-    rig.untilWhole(1000);
+    rig.untilConnected(1000);
     rig.talk(50);
     const [one, two] = [rig.peer(1), rig.peer(2)];
-    // The dialler knows at once; the acceptor reads on what was under way.
+    // The client side sees the reset immediately. The acceptor still reads the in-flight bytes.
     for (let count = 0; count < 20; count++) one.speakTo(2);
     rig.runTurn();
     rig.network.reset(ONE, TWO, { sides: "dialler" });
@@ -203,20 +208,20 @@ test("a reset lets messages arrive of which the sender hears that the connection
   expect(arrivedLate).toBeGreaterThan(0);
 });
 
-test("three nodes of which one is cut off go on without it, and take it back", () => {
+test("two of three nodes continue while the third is isolated, and reconnect to it afterwards", () => {
   const rig = new PeerRig(1, { nodes: 3 });
-  rig.untilWhole(1000);
+  rig.untilConnected(1000);
   const open = rig.network.block(split([hostOf(3)], [ONE, TWO]));
   rig.talk(10_000);
   expect([rig.peer(1).canReach(2), rig.peer(1).canReach(3), rig.peer(3).canReach(1)]).toEqual([true, false, false]);
   open();
-  rig.untilWhole(5000);
+  rig.untilConnected(5000);
   expect(rig.violations).toEqual([]);
 });
 
-test("closing in a simulation takes effect at once", () => {
+test("closing takes effect immediately in a simulation", () => {
   const rig = new PeerRig(1);
-  rig.untilWhole(1000);
+  rig.untilConnected(1000);
   const { network, process } = rig.peer(2);
   void network.close();
   rig.queue.runFor(1000);

@@ -1,9 +1,9 @@
-/** A write of which some bytes have not been taken yet. */
+/** A write whose bytes have not all been copied to the send buffer yet. */
 export class PendingWrite {
   readonly written: () => void;
   remainingBytes: number;
   readonly #buffers: readonly Uint8Array[];
-  /** The first buffer that has not been taken whole, and how much of it has been. */
+  /** Index of the first buffer that is not fully copied, and the offset within it. */
   #at = 0;
   #offset = 0;
 
@@ -14,7 +14,7 @@ export class PendingWrite {
     for (const buffer of buffers) this.remainingBytes += buffer.byteLength;
   }
 
-  /** Copies the next bytes out of the buffers, as they are now. */
+  /** Copies the next bytes from the buffers' current contents. */
   take(byteCount: number): Uint8Array {
     const taken = Buffer.allocUnsafe(byteCount);
     for (let filled = 0; filled < byteCount; ) {

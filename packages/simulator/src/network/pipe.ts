@@ -1,42 +1,42 @@
 /**
- * One direction of a connection: from a write on one side to the pieces that the other side reads.
- *
- * ```
- *  write ──► waiting ──taken──► under way ──due, link open──► piece by piece to the reader ──► acknowledged
- * ```
+ * One direction of a connection. Written bytes wait for buffer space, are then in flight until they are due and the
+ * link is open, are delivered to the reader in fragments, and are finally acknowledged.
  *
  * Invariants:
- * - Bytes are read in the order in which they were written, each once. What is not read any more is a tail of them.
- * - At most `bufferBytes` are taken and not acknowledged: a reader that does not read, a link that is blocked in either direction,
- *   or a paused process, holds up the writer.
- * - Bytes are copied when they are taken, which is before `written`: who changes them earlier sends something else than it wrote.
- * - There is at most one event for taking and one for arriving at any time, and none while there is nothing to do.
+ * - Bytes are read in write order, exactly once. Only a suffix of the stream can be lost.
+ * - At most `bufferBytes` are unacknowledged. A stalled reader, a paused process or a link that is blocked in either
+ *   direction applies backpressure to the writer.
+ * - Bytes are copied when they enter the send buffer, before `written` is called. A caller that modifies them earlier
+ *   sends the modified bytes.
+ * - At most one send event and one arrival event are scheduled at a time, and none while the pipe is idle.
  */
 import type { EventHandle } from "../world/event-queue.ts";
+import type { NetworkEnvironment } from "./environment.ts";
 import type { Fragmentation } from "./fragmentation.ts";
 import type { HostPower, PowerWaiter } from "./host-power.ts";
+import { InFlightBytes } from "./in-flight-bytes.ts";
 import type { Link, LinkWaiter } from "./link.ts";
 import { PendingWrite } from "./pending-write.ts";
 import type { ProcessGuard } from "./process-guard.ts";
-import type { NetworkSurroundings } from "./surroundings.ts";
-import { UnderWay } from "./under-way.ts";
 
-/** The end of a connection that writes. */
+/** The writing end of a pipe. */
 export interface PipeWriter {
   readonly guard: ProcessGuard;
-  /** Its process has nothing to do with it any more. */
+  /** Whether its process has closed it or died. */
   readonly isClosed: boolean;
-  /** All that it had to say is under way. */
+  /** Called when all its bytes and the FIN are in flight. */
   finished(): void;
-  /** What it said came to nobody: a reset is sent back. `hadBytes`: it was more than the end. */
-  turnedAway(hadBytes: boolean): void;
+  /**
+   * Called when its data reached a closed reader, which triggers a reset. `hadBytes` is false if it sent only a FIN.
+   */
+  rejected(hadBytes: boolean): void;
 }
 
-/** The end of a connection that reads. All but the properties are called by its guard. */
+/** The reading end of a pipe. Its methods are called through its guard. */
 export interface PipeReader {
   readonly guard: ProcessGuard;
   readonly host: HostPower;
-  /** Whatever arrives is for nobody. */
+  /** Whether arriving bytes are discarded. */
   readonly isClosed: boolean;
   readonly isReading: boolean;
   received(piece: Uint8Array): void;
@@ -45,64 +45,64 @@ export interface PipeReader {
 }
 
 export class Pipe implements LinkWaiter, PowerWaiter {
-  readonly #around: NetworkSurroundings;
+  readonly #environment: NetworkEnvironment;
   readonly #writer: PipeWriter;
   readonly #link: Link;
-  /** The other direction, on which acknowledgements come back. */
+  /** The reverse link, which carries the acknowledgments. */
   readonly #back: Link;
   readonly #fragmentation: Fragmentation;
   #reader: PipeReader | null = null;
   #isOpen = false;
   #waiting: PendingWrite[] = [];
   #written: (() => void)[] = [];
-  readonly #underWay = new UnderWay();
+  readonly #inFlight = new InFlightBytes();
   #unacknowledgedBytes = 0;
-  /** Read, but the acknowledgement is held up on its way back. */
+  /** Bytes that were read but whose acknowledgment is blocked on the reverse link. */
   #heldBytes = 0;
-  /** What comes behind the last byte. */
+  /** The FIN or reset that follows the last byte. */
   #ending: { readonly kind: "end" | "reset"; readonly dueMs: number } | null = null;
   #hasSentEnd = false;
-  /** Bytes are missing: none that comes behind them may arrive. */
-  #isCut = false;
-  /** The writer does not know yet that the connection is broken, and has gone on. */
-  #wroteBehindCut = false;
+  /** Whether bytes were dropped, so that no later bytes may arrive. */
+  #isTruncated = false;
+  /** Whether the writer kept writing because it does not know yet that the connection is broken. */
+  #wroteAfterTruncation = false;
   #endsAfterWrites = false;
   #takes = false;
   #arrives = false;
-  /** The event by which the next bytes arrive, where that is what is waited for. */
+  /** The scheduled arrival of the next bytes, if any. */
   #arrival: EventHandle | null = null;
-  /** The next piece is with the reader's process, which may be paused. */
-  #isHanding = false;
+  /** Whether the next fragment was passed to the reader's process, which may be paused. */
+  #isDelivering = false;
   #isSevered = false;
 
   constructor(
-    around: NetworkSurroundings,
+    environment: NetworkEnvironment,
     way: { writer: PipeWriter; link: Link; back: Link; fragmentation: Fragmentation },
   ) {
-    this.#around = around;
+    this.#environment = environment;
     this.#writer = way.writer;
     this.#link = way.link;
     this.#back = way.back;
     this.#fragmentation = way.fragmentation;
   }
 
-  /** Bytes that were taken and not read yet. */
-  get underWayBytes(): number {
-    return this.#underWay.byteCount;
+  /** Bytes that were sent but not read yet. */
+  get inFlightBytes(): number {
+    return this.#inFlight.byteCount;
   }
 
-  /** All that was written is under way, and the end behind it. */
+  /** Whether all written bytes and the FIN have been sent. */
   get isFinished(): boolean {
     return this.#hasSentEnd;
   }
 
-  /** Where the bytes go to. Nothing is due before `dueMsMin`. */
+  /** Sets the reader. Nothing arrives before `dueMsMin`. */
   leadsTo(reader: PipeReader, dueMsMin = 0): void {
     this.#reader = reader;
-    this.#underWay.notBefore(dueMsMin);
+    this.#inFlight.notBefore(dueMsMin);
   }
 
-  /** The writer's side is connected: what was written is taken from now on. */
+  /** Starts sending, once the writer's side is connected. */
   open(): void {
     this.#isOpen = true;
     this.#takeSoon();
@@ -113,80 +113,80 @@ export class Pipe implements LinkWaiter, PowerWaiter {
     this.#takeSoon();
   }
 
-  /** Puts the end behind what was written. */
+  /** Sends a FIN after the pending writes. */
   finish(): void {
     this.#endsAfterWrites = true;
     this.#takeSoon();
   }
 
-  /** Whether bytes have come to the reader's host that were not read. */
+  /** Whether unread bytes have reached the reader's host. */
   get hasArrived(): boolean {
-    const { firstDueMs } = this.#underWay;
+    const { firstDueMs } = this.#inFlight;
     return firstDueMs !== undefined && firstDueMs <= this.#link.openUntilMs;
   }
 
-  /** The reader reads on. */
+  /** Resumes delivery to the reader. */
   readOn(): void {
     this.#arriveWhenDue();
   }
 
-  /** The reader has died: what was with its process comes to nobody. */
+  /** Cancels a delivery that was pending in the reader's dead process. */
   readerDied(): void {
-    if (this.#isHanding) this.#isHanding = this.#arrives = false;
+    if (this.#isDelivering) this.#isDelivering = this.#arrives = false;
     this.#arriveWhenDue();
   }
 
-  /** The writer is gone: drops what has not been taken. */
+  /** Drops the unsent writes of a closed writer. */
   dropWaiting(): void {
     this.#waiting = [];
     this.#written = [];
   }
 
-  /** The writer has died. What it wrote last may or may not have been taken in time. */
+  /** Called when the writer dies. Its last writes are randomly either sent or dropped. */
   takeAllOrDrop(): void {
-    if (this.#isOpen && this.#around.random.chance(0.5)) this.#transmitWaiting();
+    if (this.#isOpen && this.#environment.random.chance(0.5)) this.#transmitWaiting();
     this.dropWaiting();
   }
 
-  /** Some of what is under way arrives, up to any byte, and nothing behind it. */
-  cutAnywhere(): void {
-    this.#isCut = true;
-    const underWayBytes = this.underWayBytes;
-    const arrivingBytes = this.#around.random.below(underWayBytes + 1);
-    this.#unacknowledgedBytes -= underWayBytes - arrivingBytes;
-    this.#underWay.keep(arrivingBytes);
+  /** Keeps a random prefix of the in-flight bytes and drops everything after it. */
+  truncateRandomly(): void {
+    this.#isTruncated = true;
+    const inFlightBytes = this.inFlightBytes;
+    const arrivingBytes = this.#environment.random.below(inFlightBytes + 1);
+    this.#unacknowledgedBytes -= inFlightBytes - arrivingBytes;
+    this.#inFlight.keep(arrivingBytes);
     this.#ending = null;
     if (this.#waiting.length > 0) this.#takeSoon();
   }
 
-  /** Puts an end behind what is under way. A reset also comes behind an end that has been read. */
+  /** Sends a FIN or reset after the in-flight bytes. A reset can also follow a FIN that was already read. */
   endWith(kind: "end" | "reset", delayMs = 0): void {
     if (this.#reader === null || (kind === "end" && this.#hasSentEnd)) return;
     this.#hasSentEnd = true;
-    // It would tell the reader that nothing is missing.
-    if (kind === "end" && this.#isCut && !this.#reader.isClosed) return;
-    this.#ending = { kind, dueMs: this.#underWay.notBefore(this.#link.arrivalMs(0) + delayMs) };
+    // A FIN would wrongly tell the reader that no bytes are missing.
+    if (kind === "end" && this.#isTruncated && !this.#reader.isClosed) return;
+    this.#ending = { kind, dueMs: this.#inFlight.notBefore(this.#link.arrivalMs(0) + delayMs) };
     this.#arriveWhenDue();
   }
 
-  /** Nothing arrives any more, and nobody is told. */
+  /** Silently stops all delivery. */
   sever(): void {
     this.#isSevered = true;
   }
 
   linkOpened(delayMs: number): void {
     if (this.#heldBytes > 0 && !this.#back.isBlocked) this.#releaseHeld();
-    if (this.#arrives && !this.#link.isBlocked) this.#around.queue.after(delayMs, this.#arrive);
+    if (this.#arrives && !this.#link.isBlocked) this.#environment.queue.after(delayMs, this.#arrive);
   }
 
-  /** What would have come bit by bit comes sooner. */
+  /** Reschedules the in-flight bytes for the higher bandwidth. */
   linkWidened(): void {
-    const { queue } = this.#around;
-    if (this.#link.isNarrow && !this.#underWay.isEmpty) this.#link.onWider(this);
-    this.#underWay.hurry(queue.nowMs, (byteCount) => this.#link.arrivalMs(byteCount));
+    const { queue } = this.#environment;
+    if (this.#link.isNarrow && !this.#inFlight.isEmpty) this.#link.onWider(this);
+    this.#inFlight.hurry(queue.nowMs, (byteCount) => this.#link.arrivalMs(byteCount));
     if (this.#ending !== null) {
       const { kind, dueMs } = this.#ending;
-      this.#ending = { kind, dueMs: this.#underWay.notBefore(Math.min(dueMs, this.#link.arrivalMs(0))) };
+      this.#ending = { kind, dueMs: this.#inFlight.notBefore(Math.min(dueMs, this.#link.arrivalMs(0))) };
     }
     if (this.#arrival === null) return;
     this.#arrival.cancel();
@@ -196,13 +196,13 @@ export class Pipe implements LinkWaiter, PowerWaiter {
   }
 
   hostCameBack(delayMs: number): void {
-    this.#around.queue.after(delayMs, this.#arrive);
+    this.#environment.queue.after(delayMs, this.#arrive);
   }
 
   #takeSoon(): void {
-    if (this.#takes || !this.#isOpen || this.#unacknowledgedBytes >= this.#around.bufferBytes) return;
+    if (this.#takes || !this.#isOpen || this.#unacknowledgedBytes >= this.#environment.bufferBytes) return;
     this.#takes = true;
-    this.#around.queue.after(0, this.#take);
+    this.#environment.queue.after(0, this.#take);
   }
 
   readonly #take = (): void => {
@@ -222,9 +222,9 @@ export class Pipe implements LinkWaiter, PowerWaiter {
   #transmitWaiting(): void {
     while (this.#waiting.length > 0) {
       const write = this.#waiting[0]!;
-      const room = this.#around.bufferBytes - this.#unacknowledgedBytes;
-      if (room <= 0) return;
-      const byteCount = Math.min(room, write.remainingBytes);
+      const freeBytes = this.#environment.bufferBytes - this.#unacknowledgedBytes;
+      if (freeBytes <= 0) return;
+      const byteCount = Math.min(freeBytes, write.remainingBytes);
       if (byteCount > 0) this.#transmit(write.take(byteCount));
       if (write.remainingBytes > 0) return;
       this.#waiting.shift();
@@ -233,9 +233,9 @@ export class Pipe implements LinkWaiter, PowerWaiter {
   }
 
   #transmit(bytes: Uint8Array): void {
-    // For a reader that has gone it takes its way, and is turned away.
-    if ((this.#isCut || this.#ending !== null) && this.#reader?.isClosed === false) {
-      this.#wroteBehindCut = true;
+    // Bytes for a closed reader are still transmitted, so that they trigger a reset.
+    if ((this.#isTruncated || this.#ending !== null) && this.#reader?.isClosed === false) {
+      this.#wroteAfterTruncation = true;
       return;
     }
     this.#unacknowledgedBytes += bytes.byteLength;
@@ -243,10 +243,10 @@ export class Pipe implements LinkWaiter, PowerWaiter {
     for (let offset = 0; offset < bytes.byteLength; ) {
       const end = Math.min(bytes.byteLength, offset + chunkBytesMax);
       const chunk = offset === 0 && end === bytes.byteLength ? bytes : bytes.subarray(offset, end);
-      this.#underWay.add(chunk, this.#link.arrivalMs(end - offset));
+      this.#inFlight.add(chunk, this.#link.arrivalMs(end - offset));
       offset = end;
     }
-    // Also while the link is blocked, and nothing is planned that would come sooner.
+    // Register even if the link is blocked and no arrival is scheduled.
     if (this.#link.isNarrow) this.#link.onWider(this);
     this.#arriveWhenDue();
   }
@@ -255,46 +255,49 @@ export class Pipe implements LinkWaiter, PowerWaiter {
     const dueMs = this.#nextDueMs;
     if (this.#arrives || dueMs === undefined || this.#reader === null) return;
     this.#arrives = true;
-    this.#arrival = this.#around.queue.at(dueMs, this.#arrive);
+    this.#arrival = this.#environment.queue.at(dueMs, this.#arrive);
   }
 
   get #nextDueMs(): number | undefined {
-    return this.#underWay.firstDueMs ?? this.#ending?.dueMs;
+    return this.#inFlight.firstDueMs ?? this.#ending?.dueMs;
   }
 
   readonly #arrive = (): void => {
     this.#arrival = null;
     const reader = this.#reader!;
-    // It stays marked as arriving, so that nothing makes it arrive any more.
+    // `#arrives` stays set, which prevents further arrivals.
     if (this.#isSevered) return;
     const dueMs = this.#nextDueMs;
     if (dueMs !== undefined && dueMs > this.#link.openUntilMs && this.#link.isBlocked) {
       this.#link.wait(this);
     } else if (reader.isClosed) {
-      this.#turnAway(reader);
+      this.#reject(reader);
     } else if (reader.isReading) {
-      this.#isHanding = true;
-      reader.guard.run(this.#hand);
+      this.#isDelivering = true;
+      reader.guard.run(this.#deliver);
     } else {
       this.#arrives = false;
     }
   };
 
-  /** Gives the reader its next piece, or the end. Last thing done: the reader may do anything, or die. */
-  readonly #hand = (): void => {
-    this.#isHanding = false;
+  /**
+   * Delivers the next fragment or the end of the stream. The reader is called last, because it may do anything,
+   * including die.
+   */
+  readonly #deliver = (): void => {
+    this.#isDelivering = false;
     this.#arrives = false;
     const reader = this.#reader!;
     if (!reader.isReading && !reader.isClosed) return;
     const { openUntilMs } = this.#link;
-    const piece = reader.isClosed ? null : this.#underWay.nextPiece(openUntilMs, this.#fragmentation);
+    const piece = reader.isClosed ? null : this.#inFlight.nextPiece(openUntilMs, this.#fragmentation);
     if (piece !== null) {
       this.#acknowledge(piece.byteLength);
       this.#arriveWhenDue();
-      this.#around.delivered(reader.host.name, piece.byteLength);
+      this.#environment.delivered(reader.host.name, piece.byteLength);
       reader.received(piece);
-    } else if (!reader.isClosed && this.#underWay.isEmpty && this.#endIsDue) {
-      this.#handEnd(reader);
+    } else if (!reader.isClosed && this.#inFlight.isEmpty && this.#endIsDue) {
+      this.#deliverEnd(reader);
     } else {
       this.#arriveWhenDue();
     }
@@ -304,10 +307,10 @@ export class Pipe implements LinkWaiter, PowerWaiter {
     return this.#ending !== null && this.#ending.dueMs <= this.#link.openUntilMs;
   }
 
-  #handEnd(reader: PipeReader): void {
+  #deliverEnd(reader: PipeReader): void {
     const { kind } = this.#ending!;
     this.#ending = null;
-    if (this.#wroteBehindCut) this.#resetWriter(true);
+    if (this.#wroteAfterTruncation) this.#resetWriter(true);
     if (kind === "end") reader.sawEnd();
     else reader.fail("ECONNRESET");
   }
@@ -324,21 +327,21 @@ export class Pipe implements LinkWaiter, PowerWaiter {
     if (this.#waiting.length > 0) this.#takeSoon();
   }
 
-  /** For a reader that is gone: its host, if it is on, says so to the writer. */
-  #turnAway(reader: PipeReader): void {
+  /** Sends a reset to the writer on behalf of a closed reader, once its host is on. */
+  #reject(reader: PipeReader): void {
     if (!reader.host.isOn) {
       reader.host.wait(this);
       return;
     }
-    const hadBytes = !this.#underWay.isEmpty;
+    const hadBytes = !this.#inFlight.isEmpty;
     const hadEnd = this.#ending?.kind === "end";
-    this.#underWay.clear();
+    this.#inFlight.clear();
     this.#ending = null;
     this.#arrives = false;
     if (hadBytes || hadEnd) this.#resetWriter(hadBytes);
   }
 
   #resetWriter(hadBytes: boolean): void {
-    if (!this.#writer.isClosed) this.#writer.turnedAway(hadBytes);
+    if (!this.#writer.isClosed) this.#writer.rejected(hadBytes);
   }
 }

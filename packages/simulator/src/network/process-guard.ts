@@ -1,8 +1,8 @@
-/** What stands between the network and one process life: nothing of a dead or paused process has an effect. */
+/** Mediates between the network and a process incarnation, so that a dead or paused process has no effects. */
 export interface ProcessGuard {
-  /** Called before every effect of the process: a connection dialled, bytes written, a direction ended. May throw: the process dies right there. */
+  /** Called before each side effect: connect, write or half-close. Throws if the process crashes at this point. */
   effect(): void;
-  /** Runs a callback of the process: now, later and in order where it is paused, or never where it is dead. */
+  /** Runs a callback in the process. It is deferred in order if the process is paused, and dropped if it is dead. */
   run(callback: () => void): void;
 }
 

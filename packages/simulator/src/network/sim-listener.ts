@@ -2,17 +2,17 @@ import type { Listener, ListenerHandlers } from "@chronik/transport-tcp";
 import type { ProcessGuard } from "./process-guard.ts";
 import type { SimStream } from "./sim-stream.ts";
 
-/** The process life that a listener belongs to. */
+/** The process incarnation that owns a listener. */
 export interface ListenerOwner {
   readonly guard: ProcessGuard;
   openStream(localPort: number): SimStream;
-  /** The port is free. */
+  /** Releases the listener's port. */
   unlisten(listener: SimListener): void;
-  /** Calls the process back on an event of its own. */
+  /** Runs a callback in the process, in a separate event. */
   soon(callback: () => void): void;
 }
 
-/** A port of a host that a process listens on. */
+/** A listening port on a host. */
 export class SimListener implements Listener {
   readonly port: number;
   readonly #owner: ListenerOwner;
@@ -34,14 +34,14 @@ export class SimListener implements Listener {
     this.#closeWhenEmpty();
   }
 
-  /** The stream of a connection that comes in; to be handed to {@link accept} when its pipes are there. */
+  /** Creates the stream for an incoming connection. Pass it to {@link accept} once its pipes are attached. */
   openStream(): SimStream {
     const stream = this.#owner.openStream(this.port);
     this.#streams.add(stream);
     return stream;
   }
 
-  /** The system has accepted; when the process gets to know of it, its guard knows. */
+  /** The kernel has accepted the connection. The guard decides when the process is notified. */
   accept(stream: SimStream): void {
     this.#owner.guard.run(() => {
       if (this.#onClosed === null) this.#handlers.accepted(stream);

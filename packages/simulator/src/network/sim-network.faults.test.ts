@@ -6,7 +6,7 @@ const SENT = sequence(50_000);
 const SEEDS = Array.from({ length: 60 }, (_, at) => at + 1);
 
 describe("a reset", () => {
-  test("lets some of what is under way arrive, cut anywhere, and tells both sides", () => {
+  test("delivers a random prefix of the in-flight bytes and notifies both sides", () => {
     const arrived: number[] = [];
     for (const seed of SEEDS) {
       const rig = new NetworkRig(seed);
@@ -15,7 +15,7 @@ describe("a reset", () => {
       there.write([SENT]);
       rig.until(() => written.count === 1);
       expect(rig.network.reset("server", "client")).toBe(1);
-      // Whoever does not know yet goes on, and nothing of that may arrive behind a gap.
+      // A side that has not seen the reset keeps writing, and none of that may arrive after a gap.
       here.write([sequence(1000, 5)]);
       rig.until(() => here.isClosed && there.isClosed);
       expect([here.error?.code, there.error?.code]).toEqual(["ECONNRESET", "ECONNRESET"]);
@@ -38,27 +38,30 @@ describe("a reset", () => {
     expect(rig.queue.nowMs - firstMs).toBeGreaterThan(100);
   });
 
-  test.each(["dialler", "acceptor"] as const)("may tell the %s only; the other finds out when it speaks", (side) => {
-    for (const seed of SEEDS) {
-      const rig = new NetworkRig(seed);
-      const { here, there } = rig.pair();
-      const [told, other] = side === "dialler" ? [here, there] : [there, here];
-      here.write([SENT]);
-      there.write([SENT]);
-      rig.network.reset("client", "server", { sides: side, skewMsMax: 5 });
-      here.write([sequence(100)]);
-      there.write([sequence(100)]);
-      rig.until(() => told.isClosed);
-      rig.runFor(5000);
-      if (!other.isClosed) other.write([sequence(1)]);
-      rig.until(() => other.isClosed);
-      expect([told.error?.code, other.error?.code]).toEqual(["ECONNRESET", "ECONNRESET"]);
-      expect(isPrefix(there.bytes, SENT) && isPrefix(here.bytes, SENT)).toBe(true);
-      expect(rig.calls.violations).toEqual([]);
-    }
-  });
+  test.each(["dialler", "acceptor"] as const)(
+    "may notify only the %s, and the other side finds out when it writes",
+    (side) => {
+      for (const seed of SEEDS) {
+        const rig = new NetworkRig(seed);
+        const { here, there } = rig.pair();
+        const [notified, other] = side === "dialler" ? [here, there] : [there, here];
+        here.write([SENT]);
+        there.write([SENT]);
+        rig.network.reset("client", "server", { sides: side, skewMsMax: 5 });
+        here.write([sequence(100)]);
+        there.write([sequence(100)]);
+        rig.until(() => notified.isClosed);
+        rig.runFor(5000);
+        if (!other.isClosed) other.write([sequence(1)]);
+        rig.until(() => other.isClosed);
+        expect([notified.error?.code, other.error?.code]).toEqual(["ECONNRESET", "ECONNRESET"]);
+        expect(isPrefix(there.bytes, SENT) && isPrefix(here.bytes, SENT)).toBe(true);
+        expect(rig.calls.violations).toEqual([]);
+      }
+    },
+  );
 
-  test("is found out by who was not told even where its buffers were full, or it speaks long after", () => {
+  test("is detected by the other side even if its buffers were full or it writes much later", () => {
     for (const seed of SEEDS.slice(0, 20)) {
       const rig = new NetworkRig(seed, { bufferBytes: seed % 2 === 0 ? 1000 : 1 });
       const [full, quiet] = [rig.pair(), rig.pair()];
@@ -78,7 +81,7 @@ describe("a reset", () => {
     }
   });
 
-  test("breaks the connections of these two hosts, and no others", () => {
+  test("breaks only the connections between the two hosts", () => {
     const rig = new NetworkRig(4);
     const { here } = rig.pair();
     expect(rig.network.reset("client", "elsewhere")).toBe(0);
@@ -86,7 +89,7 @@ describe("a reset", () => {
     expect(here.isClosed).toBe(false);
   });
 
-  test("waits like everything else while the link is blocked", () => {
+  test("is delayed while the link is blocked", () => {
     const rig = new NetworkRig(5);
     const { here, there } = rig.pair();
     const open = rig.network.block([["client", "server"]]);
@@ -98,8 +101,8 @@ describe("a reset", () => {
   });
 });
 
-describe("a connection that is severed", () => {
-  test("brings nothing any more, and nobody is told", () => {
+describe("a severed connection", () => {
+  test("delivers nothing and notifies neither side", () => {
     const rig = new NetworkRig(6);
     const { here, there } = rig.pair();
     here.write([sequence(100)]);
@@ -117,8 +120,8 @@ describe("a connection that is severed", () => {
   });
 });
 
-describe("a process that is killed", () => {
-  test("tells the others, by an end or a reset, behind some of what it said; and hears nothing any more", () => {
+describe("a killed process", () => {
+  test("sends a FIN or reset after some of its bytes, and receives nothing more", () => {
     const outcomes = new Set<string>();
     for (const seed of SEEDS) {
       const rig = new NetworkRig(seed);
@@ -126,24 +129,24 @@ describe("a process that is killed", () => {
       there.write([SENT]);
       if (seed % 2 === 0) rig.runFor(0.1);
       here.write([SENT]);
-      const heard = there.byteCount;
+      const received = there.byteCount;
       rig.server.end("killed");
       rig.until(() => here.isEnded || here.isClosed);
       expect(isPrefix(here.bytes, SENT)).toBe(true);
-      outcomes.add(`${here.isEnded ? "end" : here.error?.code} behind ${here.byteCount === 0 ? "nothing" : "bytes"}`);
+      outcomes.add(`${here.isEnded ? "end" : here.error?.code} after ${here.byteCount === 0 ? "nothing" : "bytes"}`);
       rig.runFor(1000);
-      expect([there.byteCount, there.isClosed]).toEqual([heard, false]);
+      expect([there.byteCount, there.isClosed]).toEqual([received, false]);
       expect(rig.calls.violations).toEqual([]);
     }
     expect([...outcomes].sort()).toEqual([
-      "ECONNRESET behind bytes",
-      "ECONNRESET behind nothing",
-      "end behind bytes",
-      "end behind nothing",
+      "ECONNRESET after bytes",
+      "ECONNRESET after nothing",
+      "end after bytes",
+      "end after nothing",
     ]);
   });
 
-  test("says no second time that it has ended", () => {
+  test("does not send a second FIN", () => {
     for (const seed of SEEDS) {
       const rig = new NetworkRig(seed);
       const { here, there } = rig.pair();
@@ -155,7 +158,7 @@ describe("a process that is killed", () => {
     }
   });
 
-  test("resets who goes on speaking to it", () => {
+  test("resets a peer that keeps writing to it", () => {
     const rig = new NetworkRig(7);
     const { here } = rig.pair();
     rig.server.end("killed");
@@ -165,7 +168,7 @@ describe("a process that is killed", () => {
     expect(here.error?.code).toBe("ECONNRESET");
   });
 
-  test("frees its ports for the next life at once, which does not get the connections of the one before", () => {
+  test("immediately frees its ports for the next incarnation, which does not inherit its connections", () => {
     const rig = new NetworkRig(8);
     const { here } = rig.pair();
     rig.server.end("exited");
@@ -179,12 +182,12 @@ describe("a process that is killed", () => {
     expect(there.byteCount).toBe(0);
   });
 
-  test("cannot be two on one host", () => {
+  test("must exit before another process starts on its host", () => {
     const rig = new NetworkRig(9);
-    expect(() => rig.restartServer()).toThrow("a process runs on server already");
+    expect(() => rig.restartServer()).toThrow("a process is already running on server");
   });
 
-  test("does nothing with its sockets any more", () => {
+  test("can no longer use its sockets", () => {
     const rig = new NetworkRig(10);
     const { there } = rig.pair();
     const { sockets } = rig.server;
@@ -204,7 +207,7 @@ describe("a process that is killed", () => {
 });
 
 describe("a host without power", () => {
-  test("tells nobody, and answers nobody", () => {
+  test("notifies no peer and does not respond", () => {
     for (const seed of SEEDS.slice(0, 20)) {
       const rig = new NetworkRig(seed);
       const { here, there } = rig.pair();
@@ -227,7 +230,7 @@ describe("a host without power", () => {
     }
   });
 
-  test("has forgotten all connections when it is on again, and says so to who speaks", () => {
+  test("forgets all connections when it is back on, and resets peers that write", () => {
     const rig = new NetworkRig(11);
     const [speaks, ends, spoke, silent] = Array.from({ length: 4 }, () => rig.pair().here) as [
       Probe,
@@ -255,7 +258,7 @@ describe("a host without power", () => {
     expect(silent.isClosed).toBe(false);
   });
 
-  test("in which a process stood still, with bytes for it, forgets them too", () => {
+  test("also forgets the connections of a suspended process with unread bytes", () => {
     const rig = new NetworkRig(12);
     const { here, there } = rig.pair();
     rig.server.pause();
@@ -271,8 +274,8 @@ describe("a host without power", () => {
   });
 });
 
-describe("a stream that is destroyed", () => {
-  test("over bytes that were not read resets the connection, and over none ends it", () => {
+describe("a destroyed stream", () => {
+  test("sends a reset if it has unread bytes, and a FIN otherwise", () => {
     const rig = new NetworkRig(20);
     const [unread, read] = [rig.pair(), rig.pair()];
     unread.there.pause();
@@ -286,7 +289,7 @@ describe("a stream that is destroyed", () => {
     expect([read.here.isEnded, read.here.error]).toEqual([true, null]);
   });
 
-  test("does not reset who has ended meanwhile", () => {
+  test("does not reset a peer that has closed in the meantime", () => {
     const rig = new NetworkRig(22);
     const { here, there } = rig.pair();
     rig.network.link("client", "server").impose({ latencyMs: 50 });
@@ -296,7 +299,7 @@ describe("a stream that is destroyed", () => {
     expect([there.isEnded, there.error]).toEqual([true, null]);
   });
 
-  test("hears of nothing more that had come while its process stood still", () => {
+  test("receives none of the bytes that arrived while its process was suspended", () => {
     const rig = new NetworkRig(23);
     const { here, there } = rig.pair();
     rig.server.pause();
@@ -308,7 +311,7 @@ describe("a stream that is destroyed", () => {
     expect(rig.calls.violations).toEqual([]);
   });
 
-  test("turns away what was under way to it, even if it was not reading", () => {
+  test("rejects in-flight bytes, even if it was not reading", () => {
     const rig = new NetworkRig(21, { latencyMs: 10 });
     const { here, there } = rig.pair();
     there.pause();
@@ -320,8 +323,8 @@ describe("a stream that is destroyed", () => {
   });
 });
 
-describe("a process that stands still", () => {
-  test("takes what the buffers hold, and goes on where it stopped", () => {
+describe("a suspended process", () => {
+  test("buffers what fits and resumes where it stopped", () => {
     const rig = new NetworkRig(13, { bufferBytes: 10_000 });
     const { here, there } = rig.pair();
     rig.server.pause();
@@ -337,7 +340,7 @@ describe("a process that stands still", () => {
     expect(rig.calls.violations).toEqual([]);
   });
 
-  test("finds a reset behind what came before it", () => {
+  test("sees a reset after the bytes that preceded it", () => {
     const rig = new NetworkRig(14);
     const { here, there } = rig.pair();
     here.write([sequence(100)]);
@@ -353,7 +356,7 @@ describe("a process that stands still", () => {
   });
 });
 
-test("an effect is counted for dialling, writing and ending", () => {
+test("connecting, writing and ending each count as a side effect", () => {
   const rig = new NetworkRig(15);
   const before = rig.client.effects;
   const { here } = rig.pair();

@@ -4,7 +4,7 @@ import { NetworkRig, PORT, sequence } from "./testing/network-rig.ts";
 const EXACT = { latencyMs: 5, jitterMs: 0, fragmentBytesMax: 0 };
 
 describe("a link", () => {
-  test("takes its latency, each way its own", () => {
+  test("has its own latency in each direction", () => {
     const rig = new NetworkRig(1, EXACT);
     rig.network.link("server", "client").impose({ latencyMs: 40 });
     const { here, there } = rig.pair();
@@ -18,7 +18,7 @@ describe("a link", () => {
     expect(rig.queue.nowMs - startMs).toBe(45);
   });
 
-  test("takes up to its jitter more, and keeps what one connection says in order", () => {
+  test("adds up to its jitter and keeps each connection in order", () => {
     const rig = new NetworkRig(2, { latencyMs: 1, jitterMs: 10, fragmentBytesMax: 0 });
     const { here, there } = rig.pair();
     const delays: number[] = [];
@@ -59,7 +59,7 @@ describe("a link", () => {
     expect(overtakings).toBeLessThan(20);
   });
 
-  test("brings what waits for a narrow link as soon as it is wide again, in order, and the end behind it", () => {
+  test("delivers queued bytes in order, and then the FIN, as soon as its bandwidth is restored", () => {
     for (const chunks of [1, 3]) {
       const rig = new NetworkRig(7, EXACT);
       const { here, there } = rig.pair();
@@ -79,7 +79,7 @@ describe("a link", () => {
     }
   });
 
-  test("brings it soon after a block as well that was there before the link was narrow, and stayed longer", () => {
+  test("also delivers them soon after a block that outlasted the bandwidth limit", () => {
     const rig = new NetworkRig(7, EXACT);
     const { here, there } = rig.pair();
     const unblock = rig.network.impose([["client", "server"]], { isBlocked: true });
@@ -95,7 +95,7 @@ describe("a link", () => {
     expect(there.byteCount).toBe(9010);
   });
 
-  test("that is slow lets a large write arrive bit by bit, and all connections share it", () => {
+  test("that is slow delivers a large write gradually and is shared by all connections", () => {
     const rig = new NetworkRig(4, EXACT);
     const [first, second] = [rig.pair(), rig.pair()];
     rig.network.impose([["client", "server"]], { bytesPerMs: 10 });
@@ -108,7 +108,7 @@ describe("a link", () => {
     expect(first.there.bytes).toEqual(sequence(10_000));
   });
 
-  test("that loses delays what it loses, and all behind it", () => {
+  test("that is lossy delays the lost chunks and everything after them", () => {
     const rig = new NetworkRig(5, EXACT);
     const { here, there } = rig.pair();
     const recover = rig.network.impose([["client", "server"]], { lossProbability: 1 });
@@ -123,8 +123,8 @@ describe("a link", () => {
   });
 });
 
-describe("a link that is blocked", () => {
-  test("holds back what is under way, and refuses nothing", () => {
+describe("a blocked link", () => {
+  test("holds in-flight bytes and rejects nothing", () => {
     const rig = new NetworkRig(6, EXACT);
     const { here, there } = rig.pair();
     here.write([sequence(100)]);
@@ -142,7 +142,7 @@ describe("a link that is blocked", () => {
     expect(there.bytes).toEqual(sequence(200));
   });
 
-  test("is blocked for as long as anything blocks it", () => {
+  test("stays blocked while any fault blocks it", () => {
     const rig = new NetworkRig(7, EXACT);
     const { here, there } = rig.pair();
     const [first, second] = [rig.network.block([["client", "server"]]), rig.network.block([["client", "server"]])];
@@ -155,7 +155,7 @@ describe("a link that is blocked", () => {
     rig.until(() => there.byteCount === 1);
   });
 
-  test("on the way back holds up acknowledgements, so the writer is stuck when the buffers are full", () => {
+  test("in reverse holds acknowledgments, so the writer stalls when the buffers are full", () => {
     const rig = new NetworkRig(8, { ...EXACT, bufferBytes: 1000 });
     const { here, there } = rig.pair();
     const open = rig.network.block([["server", "client"]]);
@@ -169,7 +169,7 @@ describe("a link that is blocked", () => {
     expect(there.bytes).toEqual(sequence(2000));
   });
 
-  test("lets nobody in, who comes in when it opens, and otherwise gives up after two minutes", () => {
+  test("delays a connection attempt until it opens, or times it out after two minutes", () => {
     const rig = new NetworkRig(9, EXACT);
     const open = rig.network.block([["server", "client"]]);
     const here = rig.dial();
@@ -184,7 +184,7 @@ describe("a link that is blocked", () => {
     expect(rig.queue.nowMs - startMs).toBeGreaterThan(120_000);
   });
 
-  test("is open again when all is healed", () => {
+  test("opens when the network heals", () => {
     const rig = new NetworkRig(10, EXACT);
     const { here, there } = rig.pair();
     const open = rig.network.block([["client", "server"]]);
@@ -201,8 +201,8 @@ describe("a link that is blocked", () => {
 
 describe("dialling", () => {
   test.each([
-    ["where nobody listens is refused", (rig: NetworkRig) => rig.dial("server", PORT + 1), "ECONNREFUSED"],
-    ["a host that there is not fails", (rig: NetworkRig) => rig.dial("nowhere"), "ENOTFOUND"],
+    ["a port without a listener is refused", (rig: NetworkRig) => rig.dial("server", PORT + 1), "ECONNREFUSED"],
+    ["an unknown host fails", (rig: NetworkRig) => rig.dial("nowhere"), "ENOTFOUND"],
     [
       "over a link that refuses is refused",
       (rig: NetworkRig) => {
@@ -212,7 +212,7 @@ describe("dialling", () => {
       "ECONNREFUSED",
     ],
     [
-      "over a link that ignores it hears nothing, and gives up",
+      "over a link that drops it times out",
       (rig: NetworkRig) => {
         rig.network.impose([["client", "server"]], { dialling: "ignored" });
         return rig.dial();
@@ -230,7 +230,7 @@ describe("dialling", () => {
     expect(rig.calls.violations).toEqual([]);
   });
 
-  test("that was called off is heard of by the listener, or not at all", () => {
+  test("that was canceled may or may not reach the listener", () => {
     for (const afterMs of [0, 3, 7, 12]) {
       const rig = new NetworkRig(12, EXACT);
       const here = rig.dial();
@@ -244,8 +244,8 @@ describe("dialling", () => {
   });
 });
 
-describe("how bytes come", () => {
-  test("differs between connections: as written, merged, in pieces, mostly one by one", () => {
+describe("fragmentation", () => {
+  test("varies by connection: as written, merged, split, or mostly single bytes", () => {
     const rig = new NetworkRig(13);
     const manners = new Set<string>();
     for (let count = 0; count < 60; count++) {
@@ -260,7 +260,7 @@ describe("how bytes come", () => {
     expect([...manners].sort()).toEqual(["20,20,20", "60", "crumbs", "pieces"]);
   });
 
-  test("is bounded by the largest piece, where there is one", () => {
+  test("respects the maximum fragment size", () => {
     for (const fragmentBytesMax of [1, 7]) {
       const rig = new NetworkRig(14, { fragmentBytesMax });
       for (let count = 0; count < 20; count++) {
@@ -272,7 +272,7 @@ describe("how bytes come", () => {
     }
   });
 
-  test("is not cut for ever where much waits to be read", () => {
+  test("stops splitting if there is a large backlog", () => {
     const rig = new NetworkRig(14, { fragmentBytesMax: 1 });
     const { here, there } = rig.pair();
     for (const byteCount of [10_000, 20_000]) {
@@ -282,11 +282,11 @@ describe("how bytes come", () => {
     }
     const sizes = there.chunks.map(({ byteLength }) => byteLength);
     expect(sizes.length).toBeLessThan(300);
-    // Of the second write too: what comes after a pause is cut as before.
+    // This includes the second write, because splitting resumes after the backlog is drained.
     expect(sizes.filter((byteCount) => byteCount === 1)).toHaveLength(256);
   });
 
-  test("is decided by the seed", () => {
+  test("is determined by the seed", () => {
     const run = (seed: number): string => {
       const pieces: string[] = [];
       const onDelivered = (host: string, byteCount: number) => pieces.push(`${rig.queue.nowMs} ${host} ${byteCount}`);
@@ -304,7 +304,7 @@ describe("how bytes come", () => {
     expect(run(15)).not.toBe(run(16));
   });
 
-  test("takes no event while nobody says anything", () => {
+  test("schedules no events while idle", () => {
     const rig = new NetworkRig(17);
     const { here, there } = rig.pair();
     here.write([sequence(100_000)]);
@@ -313,7 +313,7 @@ describe("how bytes come", () => {
     expect(rig.queue.size).toBe(0);
   });
 
-  test("shows who changes a buffer before it is written", () => {
+  test("exposes a caller that modifies a buffer before it is written", () => {
     const rig = new NetworkRig(18, EXACT);
     const { here, there } = rig.pair();
     const buffer = Uint8Array.of(1, 2, 3);

@@ -1,14 +1,15 @@
 /**
- * A network of hosts, in simulated time: connections that behave as TCP's do, over links that do what a seed and a plan say.
+ * A simulated network with TCP-like connections over links that a seed and a fault plan control.
  *
- * Every process life gets {@link SimSockets} of its own. Between two hosts there is a {@link Link} each way, whose conditions
- * faults impose and take back; connections can be reset or severed. All of it takes one event for what is written at a time and
- * one for each piece that is read, and none while nobody says anything.
+ * Each process incarnation gets its own {@link SimSockets}. Each pair of hosts has one {@link Link} per direction, on
+ * which faults impose conditions. Connections can be reset or severed. The network uses one event per group of writes
+ * and one per fragment read, and none while idle.
  */
 import type { PeerAddress } from "@chronik/transport-tcp";
 import type { SeededRandom } from "@chronik/wal/testing";
 import type { EventQueue } from "../world/event-queue.ts";
 import { Connection, type ResetSides } from "./connection.ts";
+import type { NetworkEnvironment } from "./environment.ts";
 import { Fragmentation } from "./fragmentation.ts";
 import { Host } from "./host.ts";
 import { Link, type LinkConditions } from "./link.ts";
@@ -16,24 +17,23 @@ import { Pipe } from "./pipe.ts";
 import type { ProcessGuard } from "./process-guard.ts";
 import { SimSockets } from "./sim-sockets.ts";
 import type { SimStream } from "./sim-stream.ts";
-import type { NetworkSurroundings } from "./surroundings.ts";
 
-/** A way from one host to another, by their names. */
+/** A directed pair of host names. */
 export type Way = readonly [from: string, to: string];
 
 export interface SimNetworkOptions {
   readonly queue: EventQueue;
-  /** Where the network's chance comes from; `RandomStreams` has it. */
+  /** The source of the network's randomness, such as `RandomStreams`. */
   readonly streams: { stream(name: string): SeededRandom };
-  /** Of every link between two hosts. Default 0.2. */
+  /** Latency of every link between two hosts. Default 0.2. */
   readonly latencyMs?: number;
   /** Default 0.3. */
   readonly jitterMs?: number;
-  /** The most that is read in one piece, in at least some connections; 0: nothing is cut. Default 64 KiB. */
+  /** Maximum fragment size; 0 disables fragmentation. Default 64 KiB. */
   readonly fragmentBytesMax?: number;
-  /** What a connection holds in one direction, written and not read. Default 256 KiB. */
+  /** Capacity of each direction of a connection, in unread bytes. Default 256 KiB. */
   readonly bufferBytes?: number;
-  /** A piece is about to be handed to a host; for a trace. */
+  /** Called before a fragment is delivered to a host, for tracing. */
   readonly onDelivered?: (host: string, byteCount: number) => void;
 }
 
@@ -54,26 +54,26 @@ const OPEN: Pick<LinkConditions, "bytesPerMs" | "lossProbability" | "isBlocked" 
 };
 /** From a host to itself. */
 const LOOPBACK = { latencyMs: 0.02, jitterMs: 0.02 };
-/** Until TCP sends again what a host did not answer while it was off. */
+/** Maximum delay until TCP retransmits to a host that was off. */
 const RETRY_MS_MAX = 1000;
-/** Connections that are over are forgotten when there are so many. */
+/** Closed connections are pruned when the list reaches this length. */
 const CONNECTIONS_SWEEP = 64;
 
 export class SimNetwork {
-  readonly surroundings: NetworkSurroundings;
+  readonly environment: NetworkEnvironment;
   readonly counters: NetworkCounters = { dialled: 0, established: 0, resets: 0, severed: 0, pieces: 0, bytes: 0 };
   readonly #options: SimNetworkOptions;
   readonly #hosts = new Map<string, Host>();
-  /** Of every host the process that runs there. */
-  readonly #lives = new Map<string, SimSockets>();
-  /** By the hosts from and to. */
+  /** The sockets of the process that is running on each host. */
+  readonly #processes = new Map<string, SimSockets>();
+  /** By source and destination host. */
   readonly #links = new Map<string, Map<string, Link>>();
   #connections: Connection[] = [];
   #sweepAt = CONNECTIONS_SWEEP;
 
   constructor(options: SimNetworkOptions) {
     this.#options = options;
-    this.surroundings = {
+    this.environment = {
       queue: options.queue,
       random: options.streams.stream("network faults"),
       bufferBytes: options.bufferBytes ?? 256 * 1024,
@@ -85,32 +85,35 @@ export class SimNetwork {
     };
   }
 
-  /** The sockets of a new process life on this host, which is on from now on. The life before must have ended; see {@link processEnded}. */
+  /**
+   * Powers the host on and returns the sockets for a new process incarnation. The previous one must have exited; see
+   * {@link processEnded}.
+   */
   sockets(hostName: string, guard: ProcessGuard): SimSockets {
     let host = this.#hosts.get(hostName);
     if (host === undefined) {
       host = new Host(hostName);
       this.#hosts.set(hostName, host);
     }
-    if (this.#lives.has(hostName)) throw new Error(`a process runs on ${hostName} already`);
-    host.switchOn(() => this.surroundings.random.below(RETRY_MS_MAX));
+    if (this.#processes.has(hostName)) throw new Error(`a process is already running on ${hostName}`);
+    host.switchOn(() => this.environment.random.below(RETRY_MS_MAX));
     const sockets = new SimSockets(this, host, guard);
-    this.#lives.set(hostName, sockets);
+    this.#processes.set(hostName, sockets);
     return sockets;
   }
 
   /**
-   * The process on this host has ended, and its sockets with it: see {@link SimSockets.kill} for one that was killed or has
-   * exited, {@link SimSockets.cutPower} for a power cut.
+   * Closes the sockets of the host's process. See {@link SimSockets.kill} for a kill or exit, and
+   * {@link SimSockets.cutPower} for a power loss.
    */
   processEnded(hostName: string, how: "killed" | "exited" | "powerCut"): void {
-    const sockets = this.#lives.get(hostName);
-    this.#lives.delete(hostName);
+    const sockets = this.#processes.get(hostName);
+    this.#processes.delete(hostName);
     if (how === "powerCut") sockets?.cutPower();
     else sockets?.kill();
   }
 
-  /** The way from one host to another; of hosts that do not exist yet, too. */
+  /** Returns the link from one host to another. The hosts need not exist yet. */
   link(from: string, to: string): Link {
     let links = this.#links.get(from);
     if (links === undefined) {
@@ -128,7 +131,7 @@ export class SimNetwork {
     return link;
   }
 
-  /** Sets conditions on these ways until what is returned is called. */
+  /** Applies conditions to these links until the returned function is called. */
   impose(ways: readonly Way[], conditions: Partial<LinkConditions>): () => void {
     const undo = ways.map(([from, to]) => this.link(from, to).impose(conditions));
     return () => {
@@ -136,17 +139,17 @@ export class SimNetwork {
     };
   }
 
-  /** Nothing arrives on these ways until what is returned is called. */
+  /** Blocks these links until the returned function is called. */
   block(ways: readonly Way[]): () => void {
     return this.impose(ways, { isBlocked: true });
   }
 
-  /** Takes back all that is imposed on any link. */
+  /** Removes all imposed conditions from all links. */
   heal(): void {
     for (const links of this.#links.values()) for (const link of links.values()) link.heal();
   }
 
-  /** Breaks every connection between these two hosts, in the middle of what is under way. Returns how many. */
+  /** Resets every connection between two hosts in mid-stream. Returns the number of connections. */
   reset(one: string, other: string, options: { sides?: ResetSides; skewMsMax?: number } = {}): number {
     const connections = this.#between(one, other);
     for (const connection of connections) connection.reset(options.sides ?? "both", options.skewMsMax ?? 0);
@@ -154,7 +157,7 @@ export class SimNetwork {
     return connections.length;
   }
 
-  /** Every connection between these two hosts is dead from now on, and nobody is told. Returns how many. */
+  /** Silently severs every connection between two hosts. Returns the number of connections. */
   sever(one: string, other: string): number {
     const connections = this.#between(one, other);
     for (const connection of connections) connection.sever();
@@ -180,7 +183,7 @@ export class SimNetwork {
   pipe(writer: SimStream, link: Link, back: Link): Pipe {
     const random = this.#options.streams.stream(`network pieces ${link.from} > ${link.to}`);
     const fragmentation = new Fragmentation(random, this.#options.fragmentBytesMax ?? 64 * 1024);
-    return new Pipe(this.surroundings, { writer, link, back, fragmentation });
+    return new Pipe(this.environment, { writer, link, back, fragmentation });
   }
 
   #between(one: string, other: string): Connection[] {

@@ -1,16 +1,14 @@
-/**
- * The sockets of one process life on one host. When the life ends, all of them end with it.
- */
+/** The sockets of one process incarnation on one host. They all close when the process exits. */
 import type { ByteStream, Listener, ListenerHandlers, PeerAddress, Sockets } from "@chronik/transport-tcp";
+import { type NetworkEnvironment, systemError } from "./environment.ts";
 import type { Host } from "./host.ts";
 import type { ProcessGuard } from "./process-guard.ts";
 import { SimListener } from "./sim-listener.ts";
 import { SimStream } from "./sim-stream.ts";
-import { type NetworkSurroundings, systemError } from "./surroundings.ts";
 
-/** The network, as the sockets on it need it. */
+/** The part of the network that sockets use. */
 export interface SocketsNetwork {
-  readonly surroundings: NetworkSurroundings;
+  readonly environment: NetworkEnvironment;
   dial(stream: SimStream, address: PeerAddress): void;
 }
 
@@ -29,7 +27,7 @@ export class SimSockets implements Sockets {
     this.guard = guard;
   }
 
-  /** Streams that are not closed, accepted ones and those that are still being dialled included. */
+  /** Number of open streams, including accepted and still connecting ones. */
   get openCount(): number {
     return this.#streams.size;
   }
@@ -41,7 +39,7 @@ export class SimSockets implements Sockets {
     return stream;
   }
 
-  /** The address's host is not looked at: a host has one address. */
+  /** Ignores the host part of the address, because a host has only one address. */
   listen(address: PeerAddress, handlers: ListenerHandlers): Listener {
     const port = address.port === 0 ? this.host.freePort() : address.port;
     const listener = new SimListener(this, port, handlers);
@@ -57,25 +55,28 @@ export class SimSockets implements Sockets {
     return listener;
   }
 
-  /** SIGKILL: the system closes what the process had open. The others read what was under way, or some of it, then the end. */
+  /**
+   * SIGKILL: the kernel closes the process's sockets. Peers read all or some of the in-flight bytes, and then a FIN or
+   * reset.
+   */
   kill(): void {
     this.#end((stream) => {
-      if (this.#network.surroundings.random.chance(0.5)) {
+      if (this.#network.environment.random.chance(0.5)) {
         stream.outbound.endWith("end");
       } else {
-        stream.outbound.cutAnywhere();
+        stream.outbound.truncateRandomly();
         stream.outbound.endWith("reset");
       }
     });
   }
 
   /**
-   * The host's power is cut: nobody is told. The host is on again when `SimNetwork.sockets` is next called for it; then
-   * it turns away what still comes for this life.
+   * Cuts the host's power without notifying peers. The next call of `SimNetwork.sockets` powers it on, after which it
+   * resets this incarnation's connections.
    */
   cutPower(): void {
     this.host.switchOff();
-    this.#end((stream) => stream.outbound.cutAnywhere());
+    this.#end((stream) => stream.outbound.truncateRandomly());
   }
 
   /** @internal */
@@ -85,11 +86,11 @@ export class SimSockets implements Sockets {
     return stream;
   }
 
-  /** @internal The process is told on a later event. */
-  left(stream: SimStream, tell: () => void): void {
+  /** @internal The process is notified in a later event. */
+  left(stream: SimStream, notify: () => void): void {
     this.#streams.delete(stream);
     this.soon(() => {
-      tell();
+      notify();
       for (const listener of this.#listeners) listener.left(stream);
     });
   }
@@ -99,9 +100,9 @@ export class SimSockets implements Sockets {
     if (this.host.listeners.get(listener.port) === listener) this.host.listeners.delete(listener.port);
   }
 
-  /** @internal Calls the process back on an event of its own. */
+  /** @internal Runs a callback in the process, in a separate event. */
   soon(callback: () => void): void {
-    this.#network.surroundings.queue.after(0, () => this.guard.run(callback));
+    this.#network.environment.queue.after(0, () => this.guard.run(callback));
   }
 
   #end(leave: (stream: SimStream) => void): void {

@@ -1,23 +1,24 @@
 import type { ByteStream, StreamHandlers } from "@chronik/transport-tcp";
+import { systemError } from "./environment.ts";
 import type { HostPower } from "./host-power.ts";
 import type { Pipe, PipeReader, PipeWriter } from "./pipe.ts";
 import type { ProcessGuard } from "./process-guard.ts";
-import { systemError } from "./surroundings.ts";
 
-/** The process life that a stream belongs to. */
+/** The process incarnation that owns a stream. */
 export interface StreamOwner {
   readonly host: HostPower;
   readonly guard: ProcessGuard;
-  /** The stream is closed. `tell` tells the process, on an event of its own. */
-  left(stream: SimStream, tell: () => void): void;
+  /** Called when the stream is closed. `notify` informs the process, in a separate event. */
+  left(stream: SimStream, notify: () => void): void;
 }
 
 /**
  * One end of a connection, as the process sees it.
  *
  * Invariants:
- * - Every handler is called by the process's guard, from an event of its own or from another handler's; never from inside a call.
- * - Of a stream that is destroyed, or whose process is dead, no handler is called but `closed`, and of a dead process none.
+ * - Handlers are called through the process's guard, from their own event or another handler's, and never from inside a
+ *   method call.
+ * - A destroyed stream calls only `closed`. A dead process's stream calls no handler.
  */
 export class SimStream implements ByteStream, PipeReader, PipeWriter {
   readonly guard: ProcessGuard;
@@ -58,7 +59,7 @@ export class SimStream implements ByteStream, PipeReader, PipeWriter {
     return this.#outbound!;
   }
 
-  /** To be called before the process gets hold of the stream. */
+  /** Must be called before the process receives the stream. */
   joins(pipes: { inbound: Pipe; outbound: Pipe }): void {
     this.#inbound = pipes.inbound;
     this.#outbound = pipes.outbound;
@@ -83,7 +84,7 @@ export class SimStream implements ByteStream, PipeReader, PipeWriter {
 
   destroy(): void {
     if (this.#isClosed) return;
-    // RFC 1122, section 4.2.2.13: who closes over bytes that it has not read resets the connection.
+    // RFC 1122, section 4.2.2.13: closing with unread bytes resets the connection.
     const ending = this.inbound.hasArrived ? "reset" : "end";
     this.#leave();
     this.outbound.endWith(ending);
@@ -99,7 +100,7 @@ export class SimStream implements ByteStream, PipeReader, PipeWriter {
     this.inbound.readOn();
   }
 
-  /** The network has a connection for what this side dialled. */
+  /** Called when an outgoing connection is established. */
   connected(): void {
     if (this.#isClosed) return;
     this.outbound.open();
@@ -122,18 +123,18 @@ export class SimStream implements ByteStream, PipeReader, PipeWriter {
     this.#closeWhenDone();
   }
 
-  turnedAway(hadBytes: boolean): void {
-    // Two sides that end at the same time do not reset each other.
+  rejected(hadBytes: boolean): void {
+    // Two sides that close simultaneously do not reset each other.
     if (hadBytes || !this.inbound.isFinished) this.inbound.endWith("reset");
   }
 
-  /** There is no connection, or none any more. */
+  /** Fails a connection attempt or an established connection. */
   fail(code: string): void {
     if (this.#isClosed) return;
     this.#leave(systemError(code, this.remoteHost === "?" ? "connect" : "read"));
   }
 
-  /** The process is dead: nothing is called any more. What it wrote last may or may not be under way. */
+  /** Called when the process dies. No handler runs afterwards, and its last writes may or may not be sent. */
   die(): void {
     if (this.#isClosed) return;
     this.outbound.takeAllOrDrop();
@@ -145,7 +146,7 @@ export class SimStream implements ByteStream, PipeReader, PipeWriter {
     if (!this.#isClosed && this.#hasSeenEnd && this.outbound.isFinished) this.#leave();
   }
 
-  /** Ends the stream for its process: from here on only `closed` is called, behind `failed` where there is an error. */
+  /** Closes the stream. Afterwards only `failed` (if there is an error) and `closed` are called. */
   #leave(error: Error | null = null): void {
     this.#isClosed = true;
     this.outbound.dropWaiting();

@@ -8,12 +8,12 @@ const WRITTEN_BYTES_MAX = 400_000;
 const WORDS = sequence(WRITTEN_BYTES_MAX);
 const BOTH_WAYS = split(["client"], ["server"]);
 
-/** One direction: the writer says {@link WORDS} from the beginning, a random number of bytes at a time. */
+/** One direction of a connection. The writer sends {@link WORDS} in writes of random size. */
 class Direction {
   readonly writer: StreamProbe;
   readonly reader: StreamProbe;
   writtenBytes = 0;
-  /** The writer ended, and neither destroyed its stream nor died afterwards. */
+  /** Whether the writer ended the stream and did not destroy it or die afterwards. */
   isWhole = false;
   #isDestroyed = false;
 
@@ -40,12 +40,12 @@ class Direction {
   }
 }
 
-/** Streams that say and do anything, on a network where anything happens. */
+/** Performs random stream operations under random network faults. */
 class Walk {
   readonly rig: NetworkRig;
   readonly directions: Direction[] = [];
   readonly #random: SeededRandom;
-  /** Of the connections of the server's present life. */
+  /** The directions of the connections to the server's current incarnation. */
   #living: Direction[] = [];
   #undo: (() => void)[] = [];
   #isServerDown = false;
@@ -121,7 +121,7 @@ class Walk {
   }
 
   #recover(): void {
-    for (const takeBack of this.#undo.splice(0)) takeBack();
+    for (const undo of this.#undo.splice(0)) undo();
     this.rig.client.resume();
     if (this.#isServerDown) this.rig.restartServer();
     else this.rig.server.resume();
@@ -129,16 +129,16 @@ class Walk {
   }
 }
 
-test("whatever happens, what is read is what was written, up to some byte, and all of it before an end", () => {
+test("under any fault, the bytes read are a prefix of those written, and complete before a FIN", () => {
   let [ended, cut, refused] = [0, 0, 0];
   for (let seed = 1; seed <= 150; seed++) {
     const walk = new Walk(seed);
     walk.run(120);
-    for (const { writer, reader, writtenBytes, isWhole } of walk.directions) {
+    for (const { writer, reader, writtenBytes, isWhole: isComplete } of walk.directions) {
       const where = `seed ${seed}`;
       expect(isPrefix(reader.bytes, WORDS.subarray(0, writtenBytes)), where).toBe(true);
-      if (reader.isEnded && isWhole) expect(reader.byteCount, where).toBe(writtenBytes);
-      if (reader.isEnded && isWhole) ended += 1;
+      if (reader.isEnded && isComplete) expect(reader.byteCount, where).toBe(writtenBytes);
+      if (reader.isEnded && isComplete) ended += 1;
       if (reader.error !== null && reader.byteCount < writtenBytes) cut += 1;
       if (writer.error !== null) refused += 1;
     }

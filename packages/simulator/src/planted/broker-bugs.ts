@@ -1,55 +1,55 @@
 import type { PlantedBug } from "./planted-bug.ts";
 
-/** In partitions, metadata, sessions and groups. */
+/** Injected bugs in partitions, metadata, sessions and groups. */
 export const BROKER_BUGS: readonly PlantedBug[] = [
   {
-    name: "a voter that lost its disk is never let in again (KIP-853)",
+    name: "a voter that lost its disk can never rejoin (KIP-853)",
     package: "broker",
     find: "  return removal(view, node, why);\n}\n\nfunction removal",
     replace: "  return null;\n}\n\nfunction removal",
   },
   {
-    name: "a replica that has crashed is believed to have all that it acknowledged",
+    name: "a crashed replica is assumed to have everything that it acknowledged",
     package: "broker",
     find: "stoppedIncarnation !== undefined && stoppedIncarnation !== before.incarnation;",
     replace: "stoppedIncarnation === before.incarnation && before.fenced && !before.fenced;",
     fault: "damageFolder",
   },
   {
-    name: "an older copy of a data folder is taken for the newest",
+    name: "a stale copy of a data directory is accepted as current",
     package: "broker",
     find: "known?.directoryStarts === undefined ||",
     replace: "known?.directoryStarts === undefined || known.nodeId > 0 ||",
     fault: "restoreFolder",
   },
   {
-    name: "a metadata log that has lost its end is taken for whole",
+    name: "a metadata log that lost its tail is accepted as complete",
     package: "broker",
     find: "  const { term, vote } = log.hardState();",
     replace: "  const { term, vote } = log.hardState();\n  if (term >= 0) return false;",
     fault: "damageFolder",
   },
   {
-    name: "after a crash a node votes as if it remembered everything",
+    name: "a crashed node votes without checking that its state is current",
     package: "broker",
     find: "if (!hasCrashed || others.length === 0) return;",
     replace: "if (hasCrashed || others.length === 0) return;",
     fault: "restoreFolder",
   },
   {
-    name: "a node whose disk is full stays in the ISRs, and producers wait for it",
+    name: "a node with a full disk stays in the ISRs and blocks producers",
     package: "broker",
-    find: "  return nodeIds.every(hasRoom) ||",
-    replace: "  return nodeIds.length > 1 || nodeIds.every(hasRoom) ||",
+    find: "  return nodeIds.every(hasFreeSpace) ||",
+    replace: "  return nodeIds.length > 1 || nodeIds.every(hasFreeSpace) ||",
   },
   {
-    name: "who waits when leadership ends is told that it worked",
+    name: "pending produce requests succeed when leadership ends",
     package: "broker",
-    find: "    this.#leadership = null;\n    this.#answerAll(errorCodes.NOT_LEADER_OR_FOLLOWER);\n  }\n\n  #answerAll",
-    replace: "    this.#leadership = null;\n    this.#answerAll(errorCodes.NONE);\n  }\n\n  #answerAll",
+    find: "    this.#leadership = null;\n    this.#failWaiters(errorCodes.NOT_LEADER_OR_FOLLOWER);\n  }\n\n  #failWaiters",
+    replace: "    this.#leadership = null;\n    this.#failWaiters(errorCodes.NONE);\n  }\n\n  #failWaiters",
   },
   {
-    name: "a retry is not told from a new batch",
+    name: "a retry is not distinguished from a new batch",
     package: "broker",
     find: '    if (batch.producerId === NO_PRODUCER_ID) return { kind: "append" };',
     replace: '    if (batch.producerId >= NO_PRODUCER_ID) return { kind: "append" };',
@@ -66,13 +66,13 @@ export const BROKER_BUGS: readonly PlantedBug[] = [
       "    return { ...updatePartition(partition, { endsLeadership: true, isr }, surroundings), leader };",
   },
   {
-    name: "a new leader does not know its producers (KAFKA-14920)",
+    name: "a new leader has no producer state (KAFKA-14920)",
     package: "broker",
     find: "    if (taken && !this.#producersStale) this.#noteProducers(payload);",
     replace: "",
   },
   {
-    name: "a snapshot of the producers is taken for newer than it is",
+    name: "a producer snapshot is assumed to be newer than it is",
     package: "broker",
     find: "    let offset = this.log.restoreState((snapshot) => this.#producers.restore(snapshot));",
     replace:
@@ -80,13 +80,13 @@ export const BROKER_BUGS: readonly PlantedBug[] = [
       "    if (offset > this.log.logStartOffset) offset = this.log.logEndOffset;",
   },
   {
-    name: "the producers, and snapshots of them, stay ahead of a log that was truncated",
+    name: "producer state and snapshots stay ahead of a truncated log",
     package: "broker",
     find: "    if (offset < this.log.logEndOffset) this.#producersStale = true;",
     replace: "",
   },
   {
-    name: "a storage error is answered with error code 0",
+    name: "a storage error is reported with error code 0",
     package: "broker",
     find: "      fail(response, outcome.error);",
     replace: "      if (outcome.error !== errorCodes.KAFKA_STORAGE_ERROR) fail(response, outcome.error);",
@@ -98,20 +98,20 @@ export const BROKER_BUGS: readonly PlantedBug[] = [
     replace: "    const { replica } = partition;\n    const highWatermark = replica.logEndOffset;",
   },
   {
-    name: "responses leave in the order in which they are ready",
+    name: "responses are sent in completion order",
     package: "broker",
     find: "    slot.chunks = chunks;",
     replace:
       "    slot.chunks = chunks;\n    this.#slots.splice(this.#slots.indexOf(slot), 1);\n    this.#slots.unshift(slot);",
   },
   {
-    name: "a restarted leader goes on in its epoch (KAFKA-10527)",
+    name: "a restarted leader continues in its old epoch (KAFKA-10527)",
     package: "broker",
     find: "  const endsLeadership = partition.leader === nodeId;",
     replace: "  const endsLeadership = false;",
   },
   {
-    name: "unclean elections are held where nobody asked for them",
+    name: "unclean elections run although they are not enabled",
     package: "broker",
     find: "  return unclean?.requested === true || ",
     replace: "  return unclean?.requested !== true || ",
@@ -123,28 +123,28 @@ export const BROKER_BUGS: readonly PlantedBug[] = [
     replace: 'filter(({ state }) => state === "closed")',
   },
   {
-    name: "anyone may be elected, in sync or not (unclean election)",
+    name: "any replica may be elected, in sync or not (unclean election)",
     package: "broker",
-    find: "    return updatePartition(partition, { isr, endsLeadership: partition.leader === nodeId }, surroundings);",
+    find: "    return updatePartition(partition, { isr, endsLeadership: partition.leader === nodeId }, context);",
     replace:
       "    const live = partition.replicas.filter((member) => nodes.get(member)?.fenced === false);\n" +
       "    const last = partition.isr.length === 1 && live.length > 0 ? live : isr;\n" +
-      "    return updatePartition(partition, { isr: last, endsLeadership: partition.leader === nodeId }, surroundings);",
+      "    return updatePartition(partition, { isr: last, endsLeadership: partition.leader === nodeId }, context);",
   },
   {
-    name: "a reassignment is over before all of its target is in sync",
+    name: "a reassignment completes before all target replicas are in sync",
     package: "broker",
     find: "  return replicas.every((nodeId) => partition.isr.includes(nodeId)) ? { replicas } : partition;",
     replace: "  return replicas.some((nodeId) => partition.isr.includes(nodeId)) ? { replicas } : partition;",
   },
   {
-    name: "what a replica has said counts after it was removed",
+    name: "a replica's reported progress counts after it was removed",
     package: "broker",
     find: "update.endsEpoch === true || isLeft;",
     replace: "update.endsEpoch === true || (isLeft && false);",
   },
   {
-    name: "a replica that is to go drops its log before the reassignment is over",
+    name: "a leaving replica deletes its log before the reassignment completes",
     package: "broker",
     find: "    if (!image.replicas.includes(this.#options.self)) return this.#removeStray(topic.name, key);",
     replace:
@@ -152,7 +152,7 @@ export const BROKER_BUGS: readonly PlantedBug[] = [
       "    if (isToGo || !image.replicas.includes(this.#options.self)) return this.#removeStray(topic.name, key);",
   },
   {
-    name: "producer ids are given out twice",
+    name: "producer ids are issued twice",
     package: "broker",
     find: "  return { image: { ...image, nextProducerId },",
     replace: "  return { image: { ...image, nextProducerId: firstProducerId },",
@@ -170,19 +170,19 @@ export const BROKER_BUGS: readonly PlantedBug[] = [
     ],
   },
   {
-    name: "a follower's log start goes beyond what it has committed: it decides by itself",
+    name: "a follower advances its log start offset beyond its committed offset",
     package: "broker",
     find: "    if (leadingEpoch === undefined || config.retention === null) return null;",
     replace: "    if (leadingEpoch !== undefined || config.retention === null) return null;",
   },
   {
-    name: "committed offsets grow old like other records",
+    name: "committed offsets expire like ordinary records",
     package: "broker",
     find: '      isInternalTopic(topic) || !config.cleanupPolicy.has("delete")\n',
     replace: '      isInternalTopic({ name: "!" })\n',
   },
   {
-    name: "a deletion is answered though no follower has made it",
+    name: "a record deletion is acknowledged before any follower has applied it",
     package: "broker",
     find: "      if (counts) lowWatermark =",
     replace: "      if (counts && lowWatermark < 0) lowWatermark =",
@@ -202,16 +202,16 @@ export const BROKER_BUGS: readonly PlantedBug[] = [
     name: "commits are acknowledged before they are replicated (KAFKA-15784)",
     package: "broker",
     find: "    this.#armTimeout(APPEND_TIMEOUT_MS);",
-    replace: "    this.#armTimeout(APPEND_TIMEOUT_MS);\n    answer(append, { done: 0, settled: 0 });",
+    replace: "    this.#armTimeout(APPEND_TIMEOUT_MS);\n    complete(append, { done: 0, settled: 0 });",
   },
   {
     name: "a fenced producer writes to the transaction of its successor",
     package: "broker",
-    find: "  if (current.producerEpoch !== request.producerEpoch) return refuse(errorCodes.PRODUCER_FENCED);\n  const isOpen",
+    find: "  if (current.producerEpoch !== request.producerEpoch) return reject(errorCodes.PRODUCER_FENCED);\n  const isOpen",
     replace: "  const isOpen",
   },
   {
-    name: "the end of a transaction that comes late ends the next one (KAFKA-17754)",
+    name: "a delayed EndTxn ends the next transaction (KAFKA-17754)",
     package: "broker",
     find: "  if (current.producerEpoch !== request.producerEpoch && !isRepeated) return",
     replace: "  if (current.producerEpoch < request.producerEpoch && !isRepeated) return",
@@ -223,12 +223,12 @@ export const BROKER_BUGS: readonly PlantedBug[] = [
     replace: "",
   },
   {
-    name: "members that were thrown out may commit",
+    name: "evicted members may commit offsets",
     package: "broker",
     find:
       "    if (error !== errorCodes.NONE) return error;\n" +
-      "    if (from.generationId !== this.generationId) return errorCodes.ILLEGAL_GENERATION;\n    // It knows the new",
-    replace: "    if (error === errorCodes.UNKNOWN_MEMBER_ID) return errorCodes.NONE;\n    // It knows the new",
+      "    if (from.generationId !== this.generationId) return errorCodes.ILLEGAL_GENERATION;\n    // The member knows the new",
+    replace: "    if (error === errorCodes.UNKNOWN_MEMBER_ID) return errorCodes.NONE;\n    // The member knows the new",
   },
   {
     name: "two members own a partition in one generation",
@@ -237,13 +237,13 @@ export const BROKER_BUGS: readonly PlantedBug[] = [
     replace: "      member.assignment = [...assignments.values()][0] ?? NO_BYTES;",
   },
   {
-    name: "a partition is given away before its owner has given it up (KIP-848)",
+    name: "a partition is reassigned before its owner has revoked it (KIP-848)",
     package: "broker",
     find: "      if (!target.isFree(topicId, partition)) {",
     replace: "      if (!target.isFree(topicId, partition) && partition < 0) {",
   },
   {
-    name: "a replica whose records were acknowledged before they were on disk stays in the ISR after a crash",
+    name: "a replica that acknowledged unsynced records stays in the ISR after a crash",
     package: "broker",
     find: "    return unsyncedReplicas();",
     replace: "    return unsyncedReplicas().slice(0, 0);",
@@ -256,13 +256,13 @@ export const BROKER_BUGS: readonly PlantedBug[] = [
     replace: "  const endOffsetMax = replaceableEndOffset;",
   },
   {
-    name: "compaction takes the last record of a key, too",
+    name: "compaction also removes the last record of a key",
     package: "broker",
     find: "rules.keys.get(key) > offset",
     replace: "rules.keys.get(key) >= offset",
   },
   {
-    name: "a follower within what was compacted away is sent the whole of it",
+    name: "a follower inside a compacted range is sent the whole range",
     package: "wal",
     find: "    const payload = this.#from(range.offset, read);",
     replace: "    const payload = range.offset < 0 ? this.#from(range.offset, read) : read;",

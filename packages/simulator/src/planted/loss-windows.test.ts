@@ -8,21 +8,21 @@ import { PLANTED_BUGS } from "./planted-bugs.ts";
 const ROOT = new URL("../../../../", import.meta.url);
 const RAFT_BUGS = new URL("packages/raft-core/fuzz/planted/", ROOT);
 
-const WINDOWS = lossWindows(readFileSync(new URL("docs/loss-windows.md", ROOT), "utf8"));
+const WINDOWS = lossWindows(readFileSync(new URL("docs/internals/loss-windows.md", ROOT), "utf8"));
 
-/** The names of the bugs that each tool plants. */
+/** The names of the bugs that each tool injects. */
 const BUGS: Readonly<Record<string, readonly string[]>> = {
   sim: PLANTED_BUGS.map(({ name }) => name),
   model: MODEL_BUGS.map(({ name }) => name),
   crash: CRASH_BUGS.map(({ name }) => name),
-  // Raft's own tool, in a package that this one cannot look into.
+  // Raft's own tool is in a package that this one cannot import.
   raft: readdirSync(RAFT_BUGS).flatMap((file) =>
     Array.from(readFileSync(new URL(file, RAFT_BUGS), "utf8").matchAll(/name: "(.+)",/g), ([, name]) => name!),
   ),
 };
 
-describe("docs/loss-windows.md", () => {
-  test("has all windows that are known", () => {
+describe("docs/internals/loss-windows.md", () => {
+  test("lists all known windows", () => {
     expect(WINDOWS.length).toBeGreaterThanOrEqual(60);
     expect(new Set(WINDOWS.map(({ window }) => window)).size).toBe(WINDOWS.length);
   });
@@ -34,14 +34,14 @@ describe("docs/loss-windows.md", () => {
 
   test.each([
     ["| a window | a source | `a.test.ts` | sim: a bug |", "no test is named"],
-    ["| a window | a source | `a.test.ts`: a test | a bug |", "no planted bug is named"],
-    ["| a window | a source | `a.test.ts`: a test |", "a row with gaps"],
-  ])("does not take %s", (row, message) => {
+    ["| a window | a source | `a.test.ts`: a test | a bug |", "no injected bug is named"],
+    ["| a window | a source | `a.test.ts`: a test |", "incomplete row"],
+  ])("rejects %s", (row, message) => {
     expect(() => lossWindows(row)).toThrow(message);
   });
 });
 
-/** What tests, and groups of tests, are called in a file. */
+/** Returns the names of the tests and suites in a file. */
 function namesIn(file: string): string[] {
   const source = readFileSync(new URL(file, ROOT), "utf8");
   return Array.from(source.matchAll(/\b(?:test|it|describe)\(\s*"((?:[^"\\]|\\.)+)"/g), ([, name]) => name!);

@@ -1,11 +1,11 @@
-/** A row of `docs/loss-windows.md`. */
+/** A row of `docs/internals/loss-windows.md`. */
 export interface LossWindow {
   readonly window: string;
   readonly knownFrom: string;
   readonly tests: readonly { readonly file: string; readonly name: string }[];
-  /** `tool` is where the bug is planted: sim, model, crash or raft. */
+  /** `tool` injects the bug: sim, model, crash or raft. */
   readonly bugs: readonly { readonly tool: string; readonly name: string }[];
-  /** Why there is neither; null where there is. */
+  /** Why the row has neither tests nor bugs; otherwise null. */
   readonly reason: string | null;
 }
 
@@ -13,9 +13,9 @@ const COLUMNS = 4;
 const REASON = /^not (applicable|yet): /;
 
 /**
- * The rows of all tables on the page.
+ * Parses the rows of all tables on the page.
  *
- * @throws {Error} where a row is not made like the others
+ * @throws {Error} if a row is malformed.
  */
 export function lossWindows(page: string): LossWindow[] {
   const rows = page.split("\n").filter((line) => line.startsWith("| ") && !line.startsWith("| window |"));
@@ -25,7 +25,7 @@ export function lossWindows(page: string): LossWindow[] {
       .slice(1, -1)
       .map((cell) => cell.trim());
     const [window = "", knownFrom = "", tests = "", bugs = ""] = cells;
-    if (cells.length !== COLUMNS || window === "" || knownFrom === "") throw new Error(`a row with gaps: ${row}`);
+    if (cells.length !== COLUMNS || window === "" || knownFrom === "") throw new Error(`incomplete row: ${row}`);
     if (REASON.test(tests)) return { window, knownFrom, tests: [], bugs: [], reason: tests };
     return {
       window,
@@ -45,6 +45,6 @@ function testOf(text: string): { file: string; name: string } {
 
 function bugOf(text: string): { tool: string; name: string } {
   const [, tool, name] = /^(\w+): (.+)$/.exec(text) ?? [];
-  if (tool === undefined || name === undefined) throw new Error(`no planted bug is named by "${text}"`);
+  if (tool === undefined || name === undefined) throw new Error(`no injected bug is named by "${text}"`);
   return { tool, name };
 }

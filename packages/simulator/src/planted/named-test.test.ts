@@ -5,12 +5,12 @@ import { TESTED_BUGS } from "./tested-bugs.ts";
 const BUG = TESTED_BUGS.find(({ name }) => name.includes("KIP-903"))!;
 const NAMED = BUG.test!;
 
-test("the test that a bug names fails with it, and others in its file do not", { tags: "long" }, () => {
+test("an injected bug fails the test that it names, but not other tests in that file", { tags: "long" }, () => {
   expect(failureOf({ ...BUG, test: NAMED })).toContain("AssertionError");
   expect(failureOf({ ...BUG, test: { ...NAMED, name: "refuses a fenced member (KIP-841)" } })).toBeNull();
 });
 
-test("a test that is not there is an error", { tags: "long" }, () => {
+test("a missing test is an error", { tags: "long" }, () => {
   expect(() => failureOf({ ...BUG, test: { ...NAMED, name: "of another name" } })).toThrow(
     'has no test "of another name"',
   );

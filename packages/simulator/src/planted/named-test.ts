@@ -7,9 +7,9 @@ const CONFIG = fileURLToPath(new URL("vitest.planted.ts", import.meta.url));
 const VITEST = fileURLToPath(new URL("../../../../node_modules/vitest/vitest.mjs", import.meta.url));
 
 /**
- * Runs the test that a bug names, with the bug in the sources that it reads. What the test says went wrong; null where it passes.
+ * Injects a bug and runs the test that it names. Returns the failure message, or null if the test passes.
  *
- * @throws {Error} where there is no such test, or it does not run
+ * @throws {Error} if the test does not exist or cannot run.
  */
 export function failureOf(bug: PlantedBug & Required<Pick<PlantedBug, "test">>): string | null {
   const { file, name } = bug.test;
@@ -22,7 +22,7 @@ export function failureOf(bug: PlantedBug & Required<Pick<PlantedBug, "test">>):
     maxBuffer: 64 * 1024 * 1024,
   });
   const report = readReport(stdout);
-  if (report === null) throw new Error(`the test of "${bug.name}" does not run: ${stderr.slice(-2000)}`);
+  if (report === null) throw new Error(`the test for "${bug.name}" could not run: ${stderr.slice(-2000)}`);
   if (report.numPassedTests + report.numFailedTests === 0) throw new Error(`${file} has no test "${name}"`);
   const failed = report.testResults.flatMap(({ assertionResults }) => assertionResults).find(isFailed);
   return failed === undefined ? null : (failed.failureMessages[0]?.split("\n")[0] ?? "it failed");

@@ -1,12 +1,18 @@
 import type { PlantedBug as Planted } from "@chronik/testkit/proofs";
 import type { FaultKind } from "../scenario/fault-plan.ts";
 
-/** A change to the source that undoes one protection, and what it takes to notice. */
+/** A source mutation that removes one safeguard, and how to detect it. */
 export interface PlantedBug extends Planted {
-  /** Only accidents of this kind show it: the seeds have no others. */
+  /** The only fault kind that exposes the bug. The seeds then use only this kind. */
   readonly fault?: FaultKind;
-  /** It takes a meeting of several rare things: so many seeds are tried where the command names no number. Default: `SEEDS_MAX`. */
+  /**
+   * Number of seeds to try for a bug that needs several rare events, unless the command line overrides it. Default:
+   * `SEEDS_MAX`.
+   */
   readonly seedsMax?: number;
-  /** The test that has to fail with it, where no seed can be expected to meet what it takes. `file` from the root of the repository. */
+  /**
+   * The test that must fail, for a bug that random seeds are unlikely to trigger. `file` is relative to the repository
+   * root.
+   */
   readonly test?: { readonly file: string; readonly name: string };
 }

@@ -3,12 +3,12 @@ import { plant } from "@chronik/testkit/proofs";
 import { describe, expect, test } from "vitest";
 import { PLANTED_BUGS } from "./planted-bugs.ts";
 
-describe("planted bugs", () => {
+describe("injected bugs", () => {
   test.each(PLANTED_BUGS)("$name", (bug) => {
     expect(plant(bug).size).toBe(1);
   });
 
-  test("have names of their own", () => {
+  test("have unique names", () => {
     expect(new Set(PLANTED_BUGS.map(({ name }) => name)).size).toBe(PLANTED_BUGS.length);
     expect(PLANTED_BUGS.length).toBeGreaterThanOrEqual(20);
   });

@@ -4,7 +4,8 @@ import { STORAGE_BUGS } from "./storage-bugs.ts";
 import { TESTED_BUGS } from "./tested-bugs.ts";
 
 /**
- * One row per way to lose, double or mix up records that the simulator must find from some seed, or it proves nothing about the
- * code without it. They exist only as text that is put into a copy of the source: the packages themselves have no switches.
+ * One entry for each way to lose, duplicate or reorder records. The simulator must detect each of them; otherwise a
+ * passing run says nothing about that safeguard. The bugs are text replacements in a copy of the source, so the
+ * packages contain no switches for them.
  */
 export const PLANTED_BUGS: readonly PlantedBug[] = [...STORAGE_BUGS, ...BROKER_BUGS, ...TESTED_BUGS];

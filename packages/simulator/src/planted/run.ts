@@ -1,22 +1,25 @@
 import { hunt, type Outcome, type PlantingOrder, plantAll } from "@chronik/testkit/proofs";
-import { SEED_MS_MAX, type SeedOrder, type SeedResult, WORKER } from "../command/seeds.ts";
+import { SEED_MS_MAX, type SeedResult, type SeedTask, WORKER } from "../command/seeds.ts";
 import { failureOf } from "./named-test.ts";
 import type { PlantedBug } from "./planted-bug.ts";
 import { PLANTED_BUGS } from "./planted-bugs.ts";
 
-/** Seeds to try with a bug whose row names no number. */
+/** Default number of seeds per bug. */
 export const SEEDS_MAX = 400;
 
-/** Plants the bugs, and runs seeds, or the test that is named, until each is caught. `seeds`: null for what the row says. The exit code. */
+/**
+ * Injects each bug and runs seeds, or its named test, until it is detected. If `seeds` is null, each bug's own limit
+ * applies. Returns the exit code.
+ */
 export function runPlantedBugs(order: PlantingOrder & { readonly seeds: number | null }): Promise<number> {
   const { only, jobs, seeds } = order;
   const count = PLANTED_BUGS.filter(({ name }) => name.toLowerCase().includes(only.toLowerCase())).length;
-  // Few bugs leave processors to each other's seeds.
+  // With few bugs, the spare cores run the seeds of each bug in parallel.
   const jobsEach = Math.max(1, Math.floor(jobs / count));
   return plantAll(PLANTED_BUGS, order, (bug) => tryBug(bug, seeds ?? bug.seedsMax ?? SEEDS_MAX, jobsEach));
 }
 
-/** By the test that it names, or else by seeds. */
+/** Tries to detect a bug with its named test, or else with seeds. */
 async function tryBug(bug: PlantedBug, seeds: number, jobs: number): Promise<Outcome> {
   const { test, fault } = bug;
   if (test !== undefined) {
@@ -24,12 +27,12 @@ async function tryBug(bug: PlantedBug, seeds: number, jobs: number): Promise<Out
     return { isCaught: failure !== null, end: `${test.name}: ${failure ?? "passes"}` };
   }
   const onlyFaults = fault === undefined ? undefined : [fault];
-  return hunt<SeedOrder, SeedResult>(bug, {
+  return hunt<SeedTask, SeedResult>(bug, {
     worker: WORKER,
     openFields: true,
-    orders: Array.from({ length: seeds }, (_, at) => ({ seed: at + 1, times: 1, onlyFaults })),
+    tasks: Array.from({ length: seeds }, (_, at) => ({ seed: at + 1, times: 1, onlyFaults })),
     jobs,
-    orderMsMax: SEED_MS_MAX,
+    taskMsMax: SEED_MS_MAX,
     failureOf: ({ outcome: { seed, violation } }) => violation && `seed ${seed}: ${violation.name}`,
   });
 }

@@ -1,9 +1,9 @@
-import { checkDamage, type FlipOutcome } from "./bitflip-check.ts";
-import { FOLDER_BYTES, type SampleFolder, sampleFolder } from "./bitflip-folder.ts";
+import { checkCorruption, type FlipOutcome } from "./bitflip-check.ts";
+import { SAMPLE_BYTES, type SampleDirectory, sampleDirectory } from "./bitflip-sample.ts";
 
-export const FOLDER_BITS = FOLDER_BYTES * 8;
+export const SAMPLE_BITS = SAMPLE_BYTES * 8;
 
-/** Some bits of the folder, counted through all files in the order of their paths. */
+/** A range of bits in the sample directory, numbered across all files in path order. */
 export interface BitRange {
   readonly from: number;
   /** Exclusive. */
@@ -11,7 +11,7 @@ export interface BitRange {
   readonly step: number;
 }
 
-/** A bit that nobody was told of. */
+/** A bit flip that went unreported. */
 export interface SilentBit {
   readonly bit: number;
   readonly path: string;
@@ -20,16 +20,16 @@ export interface SilentBit {
 }
 
 export interface BitRangeResult {
-  /** By `kind of file/outcome`. */
+  /** Keyed by `<file kind>/<outcome>`. */
   readonly counts: ReadonlyMap<string, number>;
   readonly silent: readonly SilentBit[];
 }
 
-let sample: SampleFolder | null = null;
+let sample: SampleDirectory | null = null;
 
 /** Flips bits one at a time. */
 export function runBits({ from, to, step }: BitRange): BitRangeResult {
-  sample ??= sampleFolder();
+  sample ??= sampleDirectory();
   const counts = new Map<string, number>();
   const silent: SilentBit[] = [];
   let start = 0;
@@ -48,9 +48,9 @@ export function runBits({ from, to, step }: BitRange): BitRangeResult {
   return { counts, silent };
 }
 
-function flip(folder: SampleFolder, at: { path: string; position: number; mask: number }): FlipOutcome | Error {
+function flip(directory: SampleDirectory, at: { path: string; position: number; mask: number }): FlipOutcome | Error {
   try {
-    return checkDamage(folder, at.path, (disk) => disk.rot(at.path, at.position, at.mask));
+    return checkCorruption(directory, at.path, (disk) => disk.rot(at.path, at.position, at.mask));
   } catch (error) {
     return error as Error;
   }

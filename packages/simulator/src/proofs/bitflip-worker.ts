@@ -1,6 +1,4 @@
-/*
- * A process that flips the bits that its parent names.
- */
+/* Worker process that flips the bits that its parent requests. */
 import { serve } from "@chronik/testkit/worker";
 import { runBits } from "./bitflip-run.ts";
 

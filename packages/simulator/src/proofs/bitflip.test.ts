@@ -3,18 +3,18 @@ import { expect, test } from "vitest";
 import { runs } from "../../../../test-size.ts";
 import { makeBatch } from "../../../wal/test/kafka-batch.ts";
 import { segmentFile } from "../../../wal/test/wal-fixture.ts";
-import { checkDamage, SilentDamage } from "./bitflip-check.ts";
-import { FOLDER_BYTES, sampleFolder } from "./bitflip-folder.ts";
-import { FOLDER_BITS, runBits } from "./bitflip-run.ts";
+import { checkCorruption, SilentCorruption } from "./bitflip-check.ts";
+import { runBits, SAMPLE_BITS } from "./bitflip-run.ts";
+import { SAMPLE_BYTES, sampleDirectory } from "./bitflip-sample.ts";
 
-/** The command flips every bit. */
+/** The tests flip only every n-th bit. The command flips all of them. */
 const STEP = 6007;
 const SEGMENT = `/data/wal/t-0/${segmentFile(0)}`;
 
-test("the folder is whole, as large as it says, and has a file of every kind", () => {
-  const sample = sampleFolder();
+test("the sample directory is intact, has the declared size and contains every kind of file", () => {
+  const sample = sampleDirectory();
   const paths = [...sample.disk.files()].map(([path]) => path);
-  expect(sample.disk.usedBytes).toBe(FOLDER_BYTES);
+  expect(sample.disk.usedBytes).toBe(SAMPLE_BYTES);
   for (const end of [
     ".log",
     ".index",
@@ -29,30 +29,30 @@ test("the folder is whole, as large as it says, and has a file of every kind", (
       end,
     ).toBe(true);
   }
-  expect(checkDamage(sample, SEGMENT, () => {})).toBe("same");
-  expect(checkDamage(sample, "/data/raft/1", () => {})).toBe("same");
+  expect(checkCorruption(sample, SEGMENT, () => {})).toBe("same");
+  expect(checkCorruption(sample, "/data/raft/1", () => {})).toBe("same");
 });
 
-test("a few hundred bits: each outcome, and none that is silent", () => {
-  const { counts, silent } = runBits({ from: 11, to: FOLDER_BITS, step: STEP });
+test("a few hundred bit flips produce every outcome and no silent corruption", () => {
+  const { counts, silent } = runBits({ from: 11, to: SAMPLE_BITS, step: STEP });
   expect(silent).toEqual([]);
   const outcomes = new Set([...counts.keys()].map((key) => key.slice(key.indexOf("/") + 1)));
   expect([...outcomes].sort()).toEqual(["quarantined", "refused", "same"]);
-  expect([...counts.values()].reduce((sum, count) => sum + count)).toBe(Math.ceil((FOLDER_BITS - 11) / STEP));
+  expect([...counts.values()].reduce((sum, count) => sum + count)).toBe(Math.ceil((SAMPLE_BITS - 11) / STEP));
 });
 
-test("the offset of the first batch of each segment, which no checksum covers", () => {
-  const sample = sampleFolder();
+test("a flip in the base offset of each segment's first batch, which no checksum covers, is not silent", () => {
+  const sample = sampleDirectory();
   const segments = [...sample.disk.files()].filter(
     ([path]) => path.startsWith("/data/wal/t-") && path.endsWith(".log"),
   );
   const outcomes = segments.flatMap(([path]) =>
-    Array.from({ length: runs(8) }, (_, bit) => checkDamage(sample, path, (disk) => disk.rot(path, 7, 1 << bit))),
+    Array.from({ length: runs(8) }, (_, bit) => checkCorruption(sample, path, (disk) => disk.rot(path, 7, 1 << bit))),
   );
   expect(outcomes).toContain("quarantined");
 });
 
-test("what passes every checksum and is not what was written is seen", () => {
+test("wrong data that passes every checksum is detected", () => {
   const forged = makeBatch({ baseOffset: 0, payloadBytes: 30, fill: 99, maxTimestamp: 10 });
   const forge = (disk: SimDisk) => {
     const bytes = disk.contents(SEGMENT);
@@ -60,11 +60,13 @@ test("what passes every checksum and is not what was written is seen", () => {
     disk.remove(SEGMENT);
     disk.place(SEGMENT, bytes);
   };
-  expect(() => checkDamage(sampleFolder(), SEGMENT, forge)).toThrow(SilentDamage);
+  expect(() => checkCorruption(sampleDirectory(), SEGMENT, forge)).toThrow(SilentCorruption);
 });
 
-test("damage that is reported in another file is seen", () => {
+test("corruption that is reported for the wrong file is detected", () => {
   const rot = (disk: SimDisk) => disk.rot(SEGMENT, 100);
-  expect(checkDamage(sampleFolder(), SEGMENT, rot)).toBe("quarantined");
-  expect(() => checkDamage(sampleFolder(), "/data/wal/checkpoint", rot)).toThrow("not reported as damage of this file");
+  expect(checkCorruption(sampleDirectory(), SEGMENT, rot)).toBe("quarantined");
+  expect(() => checkCorruption(sampleDirectory(), "/data/wal/checkpoint", rot)).toThrow(
+    "does not report corruption of this file",
+  );
 });

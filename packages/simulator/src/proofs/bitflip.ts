@@ -1,13 +1,13 @@
 import { fileURLToPath } from "node:url";
 import { bundle, WorkerPool } from "@chronik/testkit/proofs";
-import { type BitRange, type BitRangeResult, FOLDER_BITS, type SilentBit } from "./bitflip-run.ts";
+import { type BitRange, type BitRangeResult, SAMPLE_BITS, type SilentBit } from "./bitflip-run.ts";
 import type { BitflipFlags } from "./flags.ts";
 import { reportProgress } from "./progress.ts";
 
 const WORKER = fileURLToPath(new URL("bitflip-worker.ts", import.meta.url));
-/** So many flips to a process at a time. */
-const BITS_PER_ORDER = 1000;
-const ORDER_MS_MAX = 300_000;
+/** Number of bit flips per worker task. */
+const BITS_PER_TASK = 1000;
+const TASK_MS_MAX = 300_000;
 const SILENT_SHOWN_MAX = 20;
 const OUTCOMES = ["same", "refused", "quarantined", "SILENT"] as const;
 
@@ -24,14 +24,14 @@ export async function runBitflip({ slice, slices, jobs }: BitflipFlags): Promise
   const pool = new WorkerPool<BitRange, BitRangeResult>({
     file,
     jobs,
-    orderMsMax: ORDER_MS_MAX,
+    taskMsMax: TASK_MS_MAX,
     next() {
-      if (next >= FOLDER_BITS) return undefined;
-      const range = { from: next, to: Math.min(next + BITS_PER_ORDER * slices, FOLDER_BITS), step: slices };
-      next += BITS_PER_ORDER * slices;
+      if (next >= SAMPLE_BITS) return undefined;
+      const range = { from: next, to: Math.min(next + BITS_PER_TASK * slices, SAMPLE_BITS), step: slices };
+      next += BITS_PER_TASK * slices;
       return range;
     },
-    onAnswer(_, result) {
+    onResult(_, result) {
       silent.push(...result.silent);
       for (const [key, count] of result.counts) {
         counts.set(key, (counts.get(key) ?? 0) + count);
@@ -46,11 +46,11 @@ export async function runBitflip({ slice, slices, jobs }: BitflipFlags): Promise
   };
   process.on("SIGINT", interrupt);
   const seconds = () => (performance.now() - startedMs) / 1000;
-  const quiet = reportProgress(() => `${flipped} bits, ${silent.length} silent, ${seconds().toFixed(0)} s`);
+  const stopProgress = reportProgress(() => `${flipped} bits, ${silent.length} silent, ${seconds().toFixed(0)} s`);
   try {
     await pool.run();
   } finally {
-    quiet();
+    stopProgress();
     process.off("SIGINT", interrupt);
     remove();
   }
@@ -60,12 +60,12 @@ export async function runBitflip({ slice, slices, jobs }: BitflipFlags): Promise
   }
   console.log(tableOf(counts).join("\n"));
   const verdict = silent.length + lost.length === 0 ? "none was silent" : `${silent.length} were silent`;
-  console.log(`\n${flipped} bits of ${FOLDER_BITS} flipped in ${seconds().toFixed(1)} s: ${verdict}`);
+  console.log(`\n${flipped} bits of ${SAMPLE_BITS} flipped in ${seconds().toFixed(1)} s: ${verdict}`);
   if (silent.length + lost.length > 0) return 1;
   return interrupted ? 130 : 0;
 }
 
-/** What became of the bits of each kind of file. */
+/** Formats the outcome counts per file kind. */
 function tableOf(counts: ReadonlyMap<string, number>): string[] {
   const kinds = [...new Set([...counts.keys()].map((key) => key.slice(0, key.lastIndexOf("/"))))].sort();
   const row = (name: string, cells: readonly string[]) =>

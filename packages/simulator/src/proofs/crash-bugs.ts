@@ -1,24 +1,24 @@
 import type { PlantedBug } from "@chronik/testkit/proofs";
 
 /**
- * One row per way to lose, double or make up what was written when a crash comes. `wal:crash` must find each of them from some
- * seed, or it proves nothing about the code without it.
+ * One entry for each way in which a crash could lose, duplicate or invent data. `wal:crash` must detect each of them;
+ * otherwise a passing run says nothing about that safeguard.
  */
 export const CRASH_BUGS: readonly PlantedBug[] = [
   {
-    name: "what was appended is acknowledged before it is on disk",
+    name: "an append is acknowledged before it is on disk",
     package: "wal",
     find: "return file.datasync((error) => this.#synced(error, position));",
     replace: "return this.#init.defer(() => this.#synced(null, position));",
   },
   {
-    name: "what a disk that copies on write had no room for is acknowledged",
+    name: "a write that did not fit on a copy-on-write disk is acknowledged",
     package: "wal",
-    find: "      if (lacksRoom(error)) this.#postpone(position);",
-    replace: "      if (lacksRoom(error)) this.#init.defer(() => this.#synced(null, position));",
+    find: "      if (isOutOfSpace(error)) this.#postpone(position);",
+    replace: "      if (isOutOfSpace(error)) this.#init.defer(() => this.#synced(null, position));",
   },
   {
-    name: "a torn group at the end of the journal is taken for whole",
+    name: "a torn group at the end of the journal is accepted as complete",
     package: "wal",
     find: "    if (crc32c(group.subarray(at + FRAME_CHECKED_FROM, end), seed) !== frame.checksum) return false;",
     replace: "",
@@ -26,23 +26,23 @@ export const CRASH_BUGS: readonly PlantedBug[] = [
   {
     name: "a new journal file is written to before its name is on disk",
     package: "wal",
-    find: "      syncFolder(this.#init, this.#folder, (syncError) => {\n        if (syncError === null) this.#scarce = false;\n        this.#made(syncError, [made]);\n      });",
-    replace: "      this.#init.defer(() => this.#made(null, [made]));",
+    find: "      syncDirectory(this.#init, this.#directory, (syncError) => {\n        if (syncError === null) this.#scarce = false;\n        this.#onCreated(syncError, [made]);\n      });",
+    replace: "      this.#init.defer(() => this.#onCreated(null, [made]));",
   },
   {
     name: "a recycled journal file is written to before its new name is on disk",
     package: "wal",
-    find: "    syncFolder(this.#init, this.#folder, (error) => this.#made(error, recycled));",
-    replace: "    this.#init.defer(() => this.#made(null, recycled));",
+    find: "    syncDirectory(this.#init, this.#directory, (error) => this.#onCreated(error, recycled));",
+    replace: "    this.#init.defer(() => this.#onCreated(null, recycled));",
   },
   {
-    name: "files of the journal are used again before it is on disk that they were released",
+    name: "journal files are reused before their release is durable",
     package: "wal",
     find: "    const payload = new Uint8Array(8);\n",
     replace: "    this.#files.release(sequence);\n    const payload = new Uint8Array(8);\n",
   },
   {
-    name: "what a recycled file held in its earlier life is believed",
+    name: "stale contents of a recycled file are replayed",
     package: "wal",
     find: "      if (!header || !this.#continues(header)) return position;",
     replace: "      if (!header) return position;",
@@ -56,21 +56,21 @@ export const CRASH_BUGS: readonly PlantedBug[] = [
   {
     name: "after a kill the last group counts as durable, though only the page cache has it",
     package: "wal",
-    find: "    this.#files.activeFile.datasyncNow();\n    if (this.#files.roomBytes",
-    replace: "    if (this.#files.roomBytes",
+    find: "    this.#files.activeFile.datasyncNow();\n    if (this.#files.spaceBytes",
+    replace: "    if (this.#files.spaceBytes",
   },
   {
-    name: "a checkpoint does not wait for the segments to be on disk (KAFKA-9892)",
+    name: "a checkpoint does not wait for the segments to be synced (KAFKA-9892)",
     package: "wal",
     find: "          if (file.dirty) file.datasync(ended(step));\n          else step();",
     replace: "          void file;\n          step();",
   },
   {
-    name: "a checkpoint holds what the journal could still lose",
+    name: "a checkpoint includes appends that the journal could still lose",
     package: "wal",
     find:
       "      journal.flushed((error) => {\n        if (error) return done(error);\n" +
-      "        // What waited for a truncation to become durable happens now, or has its turn to come still.\n" +
+      "        // Work that waited for a truncation to become durable runs now, or is still queued in the pacer.\n" +
       "        afterPaced(() =>\n          this.#note(entries, () =>\n            journal.flushed((lateError) => {",
     replace:
       "      ((work: Done) => work(null))((error) => {\n        if (error) return done(error);\n" +
@@ -78,28 +78,28 @@ export const CRASH_BUGS: readonly PlantedBug[] = [
       "            ((work: Done) => work(null))((lateError) => {",
   },
   {
-    name: "the journal names batches whose segment is not on disk",
+    name: "the journal refers to batches in an unsynced segment",
     package: "wal",
     find: "    for (const file of files) file.datasync(ended);",
     replace: "    for (const _ of files) ended(null);",
   },
   {
-    name: "the journal names batches in a segment whose own name is not on disk",
+    name: "the journal refers to batches in a segment whose directory entry is not synced",
     package: "wal",
-    find: "    this.#syncNames(store, ended);",
+    find: "    this.#syncDirectories(store, ended);",
     replace: "    ended(null);",
   },
   {
-    name: "recovery cuts segments before copies of what only they have are on disk",
+    name: "recovery truncates segments before the copies of their batches are durable",
     package: "wal",
     find: "        file.datasyncNow();\n      } finally {\n        file.close();\n      }\n    }\n  }\n\n  #partOf",
     replace: "      } finally {\n        file.close();\n      }\n    }\n  }\n\n  #partOf",
   },
   {
-    name: "recovery relies on copies whose names are not on disk",
+    name: "recovery relies on copies whose directory entries are not synced",
     package: "wal",
-    find: ", folder]) disk.syncFolderNow(each);\n    if (isWhole)",
-    replace: ", folder]) void each;\n    if (isWhole)",
+    find: ", directory]) disk.syncFolderNow(each);\n    if (isWhole)",
+    replace: ", directory]) void each;\n    if (isWhole)",
   },
   {
     name: "a checkpoint is renamed into place before its bytes are on disk (KAFKA-16541)",
@@ -111,30 +111,30 @@ export const CRASH_BUGS: readonly PlantedBug[] = [
   {
     name: "the journal is released before the name of the new checkpoint is on disk",
     package: "wal",
-    find: "      syncFolder(this.#init, folder, (syncError) => {\n        if (syncError) return done(syncError);\n        this.#prepareNext(bytes.length);\n        done(null);\n      });",
+    find: "      syncDirectory(this.#init, directory, (syncError) => {\n        if (syncError) return done(syncError);\n        this.#prepareNext(bytes.length);\n        done(null);\n      });",
     replace: "      this.#prepareNext(bytes.length);\n      done(null);",
   },
   {
-    name: "the journal is released beyond what a log that waits still needs",
+    name: "the journal is released although a waiting log still needs it",
     package: "wal",
     find: "      replayFrom = Math.min(replayFrom, fresh?.sequence ?? record.neededFrom);",
     replace: "",
   },
   {
-    name: "a checkpoint names a log whose folder's own name is not on disk",
+    name: "a checkpoint refers to a log whose directory is not durable",
     package: "wal",
-    find: "    syncFolder(this.#init, folder, (error) => {\n      if (error) return done(error);\n      runSlices(",
+    find: "    syncDirectory(this.#init, directory, (error) => {\n      if (error) return done(error);\n      runSlices(",
     replace:
       "    const skip = (work: Done) => work(null);\n    skip((error) => {\n      if (error) return done(error);\n      runSlices(",
   },
   {
-    name: "a checkpoint names segments whose names are not on disk",
+    name: "a checkpoint refers to segments whose directory entries are not synced",
     package: "wal",
-    find: "    if (!store?.folderDirty) return done(null);",
+    find: "    if (!store?.directoryDirty) return done(null);",
     replace: "    if (store !== undefined) return done(null);",
   },
   {
-    name: "what destroys happens to the files before the journal has it on disk",
+    name: "a destructive operation changes files before its journal frame is durable",
     package: "wal",
     find: "        if (!effect.durable) return;",
     replace: "",
@@ -146,7 +146,7 @@ export const CRASH_BUGS: readonly PlantedBug[] = [
     replace: "",
   },
   {
-    name: "recovery believes a segment beyond where a later truncation cut it",
+    name: "recovery trusts a segment beyond a later truncation point",
     package: "wal",
     find: "      plan.stableOffset = Math.min(plan.stableOffset, offset);",
     replace: "",
@@ -158,19 +158,19 @@ export const CRASH_BUGS: readonly PlantedBug[] = [
     replace: "    target.append(frames, payload);\n    target.append(frames, payload);",
   },
   {
-    name: "recovery repeats what came before a reset",
+    name: "recovery replays frames from before a reset",
     package: "wal",
     find: "  plan.applyFrom = sequence;",
     replace: "",
   },
   {
-    name: "recovery forgets that the start of a log has moved",
+    name: "recovery forgets that the log start offset has advanced",
     package: "wal",
     find: "      plan.logStartOffset = Math.max(plan.logStartOffset, readOffsetPayload(frame.payload));",
     replace: "",
   },
   {
-    name: "segments are replaced before the journal has it on disk",
+    name: "segments are replaced before the journal frame is durable",
     package: "wal",
     find: "    this.#log.journal(FRAME_REPLACE, replacePayload(replacement), (error) => {",
     replace:
@@ -186,11 +186,11 @@ export const CRASH_BUGS: readonly PlantedBug[] = [
   {
     name: "segments replace others before their names are on disk",
     package: "wal",
-    find: "        context.disk.syncFolder(folder, (error) => (error === null ? this.#journalIt(done, fail) : fail(error)));",
-    replace: "        void folder;\n        this.#journalIt(done, fail);",
+    find: "        context.disk.syncFolder(directory, (error) => (error === null ? this.#journalIt(done, fail) : fail(error)));",
+    replace: "        void directory;\n        this.#journalIt(done, fail);",
   },
   {
-    name: "segments are replaced that no checkpoint covers",
+    name: "segments are replaced although no checkpoint covers them",
     package: "wal",
     file: "log/checkpoint-coverage.ts",
     find: "    return this.#endOffset;",
@@ -204,33 +204,33 @@ export const CRASH_BUGS: readonly PlantedBug[] = [
     replace: "          void [finishReplacement, replacement];",
   },
   {
-    name: "a deleted log is there again after a crash",
+    name: "a deleted log reappears after a crash",
     package: "wal",
     find: "      this.logs.delete(frame.stream);\n      this.deleted",
     replace: "      this.deleted",
   },
   {
-    name: "leader epochs that came after the checkpoint are forgotten",
+    name: "leader epochs after the checkpoint are lost",
     package: "wal",
     file: "recovery/recovering-log.ts",
     find: "    for (const frame of frames) this.#epochs.assign(frame.leaderEpoch, frame.baseOffset);",
     replace: "",
   },
   {
-    name: "what Raft wrote counts when its first piece is on disk",
+    name: "a Raft write counts as durable once its first frame is on disk",
     package: "wal",
     find: "          last ? done : () => undefined,",
     replace: "          number === 0 ? done : () => undefined,",
   },
   {
-    name: "what comes before a snapshot of Raft is given up before the snapshot is on disk",
+    name: "Raft entries are discarded before the snapshot is on disk",
     package: "wal",
     find: "    const first = this.#write(FRAME.checkpoint,",
     replace:
       "    this.#journal.release(this.#journal.durableSequence + 1, () => undefined);\n    const first = this.#write(FRAME.checkpoint,",
   },
   {
-    name: "the term and vote are not in what replaces the log of Raft",
+    name: "the term and vote are missing from the rewritten Raft log",
     package: "wal",
     find: "    mirror.write({ compaction: { snapshot }, entries, hardState });",
     replace: "    mirror.write({ compaction: { snapshot }, entries });\n    void hardState;",

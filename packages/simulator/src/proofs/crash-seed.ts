@@ -3,32 +3,32 @@ import { WAL_SCRIPTS } from "../../../wal/test/wal-scripts.ts";
 import { nothingReached as noWal, WalWorld } from "../../../wal/test/wal-world.ts";
 
 const POLICY = { draws: 2, kills: 0.1, nested: [0.01, 0.01, 0.01], goOn: 0.1, full: 0.05 };
-/** The Raft log's journals hold less, and its recovery is shorter. */
+/** The Raft log's journals are smaller and its recovery is shorter, so nested crashes get a higher probability. */
 const RAFT_POLICY = { ...POLICY, nested: [0.05, 0.05, 0.05] };
-/** Every so many seeds the log of Raft is looked at, in the others all partitions' logs. */
+/** One seed in this many tests the Raft log. The others test the partition logs. */
 const RAFT_EVERY = 5;
-const STEPS_BY_CHANCE = 80;
+const RANDOM_STEPS = 80;
 const RAFT_WRITES = 100;
 
-/** What one seed came to. */
+/** The result of one seed. */
 export interface CrashSeedResult {
   readonly seed: number;
   readonly what: string;
-  /** Undefined where every crash was survived. */
+  /** Undefined if every crash was survived. */
   readonly failure?: { readonly message: string; readonly stack: string };
   readonly boundaries: number;
-  /** Hashes of the disks that were recovered from. */
+  /** Hashes of the disk states that were recovered. */
   readonly states: Float64Array;
   readonly kills: number;
   readonly nested: readonly number[];
   readonly wentOn: number;
   /** Recoveries on a full disk. */
   readonly full: number;
-  /** How often things were come by. */
+  /** How often each coverage point was reached. */
   readonly reached: Readonly<Record<string, number>>;
 }
 
-/** Explores one history: a script and then chance, or the log of Raft. */
+/** Explores one history: a WAL script followed by random steps, or random writes to the Raft log. */
 export function runCrashSeed(seed: number): CrashSeedResult {
   return seed % RAFT_EVERY === 0 ? runRaftLog(seed) : runWal(seed);
 }
@@ -41,7 +41,7 @@ function runWal(seed: number): CrashSeedResult {
   const counts: Record<string, number> = { [`script: ${script}`]: 1 };
   const run = () => {
     for (const step of WAL_SCRIPTS[script]!) world.take(step);
-    world.run(STEPS_BY_CHANCE);
+    world.run(RANDOM_STEPS);
   };
   return resultOf(seed, `the write-ahead log, script "${script}"`, world, counts, { reached, prefix: "wal", run });
 }
@@ -49,7 +49,7 @@ function runWal(seed: number): CrashSeedResult {
 function runRaftLog(seed: number): CrashSeedResult {
   const reached = noRaft();
   const world = new RaftLogWorld(seed, RAFT_POLICY, reached);
-  return resultOf(seed, "the log of Raft", world, {}, { reached, prefix: "raft", run: () => world.run(RAFT_WRITES) });
+  return resultOf(seed, "the Raft log", world, {}, { reached, prefix: "raft", run: () => world.run(RAFT_WRITES) });
 }
 
 function resultOf(

@@ -4,7 +4,7 @@ import { CrashSummary } from "./crash-summary.ts";
 
 const RESULT = {
   seed: 7,
-  what: "the log of Raft",
+  what: "the Raft log",
   boundaries: 2,
   states: Float64Array.of(1, 2, 3),
   kills: 1,
@@ -14,7 +14,7 @@ const RESULT = {
   reached: { "raft: install": 1, "raft: recycle": 0 },
 };
 
-test("states count once, whichever seed finds them", () => {
+test("each state counts once, whichever seeds reach it", () => {
   const summary = new CrashSummary();
   summary.add(RESULT);
   summary.add({ ...RESULT, seed: 8, states: Float64Array.of(3, 4) });
@@ -22,21 +22,21 @@ test("states count once, whichever seed finds them", () => {
   const text = summary.lines(2).join("\n");
   expect(text).toContain("4 boundaries, 2 kills, 14 recoveries on a full disk");
   expect(text).toContain("8 crashes 1 deep, 10 crashes 2 deep");
-  expect(text).toContain("4 different crash states of 2 seeds in 2.0 s: all were survived");
+  expect(text).toContain("4 distinct crash states from 2 seeds in 2.0 s: all recovered");
 });
 
-test("a failure, or a seed that does not end, is told with the command that runs it again", () => {
+test("a failed or hung seed is reported with the command that reproduces it", () => {
   const summary = new CrashSummary();
   summary.add({ ...RESULT, failure: { message: "lost", stack: "at somewhere" } });
-  summary.lost(9, "goes in circles");
+  summary.lost(9, "timed out");
   expect(summary.failed).toBe(true);
   const text = summary.lines(1).join("\n");
-  expect(text).toContain("seed 7, the log of Raft: lost\nat somewhere\n  npm run wal:crash -- --seed 7");
+  expect(text).toContain("seed 7, the Raft log: lost\nat somewhere\n  npm run wal:crash -- --seed 7");
   expect(text).toContain("npm run wal:crash -- --seed 9");
   expect(text).toContain("2 seeds failed");
 });
 
-test("what no seed came by is a failure only where many states were tried", () => {
+test("an unreached coverage point is a failure only if many states were tried", () => {
   const summary = new CrashSummary();
   summary.add(RESULT);
   expect(summary.unreached).toEqual([]);
@@ -44,7 +44,7 @@ test("what no seed came by is a failure only where many states were tried", () =
   expect(summary.unreached).toEqual(["raft: recycle"]);
 });
 
-test("a seed is the same run every time", () => {
+test("a seed is deterministic", () => {
   const [first, again] = [runCrashSeed(5), runCrashSeed(5)];
   expect(first.failure).toBeUndefined();
   expect(first.states.length).toBeGreaterThan(100);

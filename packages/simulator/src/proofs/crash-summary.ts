@@ -1,9 +1,9 @@
 import type { CrashSeedResult } from "./crash-seed.ts";
 
-/** From so many states on, what no seed came by says that the histories do not go there any more. */
-const STATES_FOR_EVERYTHING = 50_000;
+/** With at least this many states, an unreached coverage point indicates a gap in the generated histories. */
+const STATES_FOR_COVERAGE = 50_000;
 
-/** What many seeds amounted to. */
+/** Aggregates the results of many seeds. */
 export class CrashSummary {
   readonly #states = new Set<number>();
   readonly #reached = new Map<string, number>();
@@ -12,14 +12,14 @@ export class CrashSummary {
   #seeds = 0;
   #boundaries = 0;
   #kills = 0;
-  #wentOn = 0;
+  #continued = 0;
   #full = 0;
 
   get seeds(): number {
     return this.#seeds;
   }
 
-  /** Different disks that were recovered from. */
+  /** Number of distinct disk states that were recovered. */
   get states(): number {
     return this.#states.size;
   }
@@ -33,7 +33,7 @@ export class CrashSummary {
     this.#seeds++;
     this.#boundaries += result.boundaries;
     this.#kills += result.kills;
-    this.#wentOn += result.wentOn;
+    this.#continued += result.wentOn;
     this.#full += result.full;
     for (const state of result.states) this.#states.add(state);
     for (const [depth, count] of result.nested.entries()) this.#nested[depth] = (this.#nested[depth] ?? 0) + count;
@@ -43,15 +43,15 @@ export class CrashSummary {
     if (failure !== undefined) this.#failures.push({ seed, what, text: `${failure.message}\n${failure.stack}` });
   }
 
-  /** The seed has no result. */
+  /** Records a seed whose worker crashed or timed out. */
   lost(seed: number, why: string): void {
     this.#seeds++;
-    this.#failures.push({ seed, what: "the run does not end by itself", text: why });
+    this.#failures.push({ seed, what: "the run did not finish", text: why });
   }
 
-  /** What should have been come by, and was not. */
+  /** The coverage points that should have been reached but were not. */
   get unreached(): string[] {
-    if (this.states < STATES_FOR_EVERYTHING) return [];
+    if (this.states < STATES_FOR_COVERAGE) return [];
     return [...this.#reached].filter(([, count]) => count === 0).map(([name]) => name);
   }
 
@@ -64,10 +64,10 @@ export class CrashSummary {
       ...[...this.#reached].sort().map(([name, count]) => `${String(count).padStart(9)}  ${name}`),
       "",
       `${this.#boundaries} boundaries, ${this.#kills} kills, ${this.#full} recoveries on a full disk,`,
-      `${this.#wentOn} times it went on to work; in a recovery were`,
+      `${this.#continued} runs continued after recovery; crashes during recovery:`,
       `  ${this.#nested.map((count, depth) => `${count} crashes ${depth + 1} deep`).join(", ") || "no crashes"}`,
-      `${this.states} different crash states of ${this.#seeds} seeds in ${seconds.toFixed(1)} s: ` +
-        (failures.length === 0 ? "all were survived" : `${failures.length} seeds failed`),
+      `${this.states} distinct crash states from ${this.#seeds} seeds in ${seconds.toFixed(1)} s: ` +
+        (failures.length === 0 ? "all recovered" : `${failures.length} seeds failed`),
     ];
   }
 }

@@ -1,6 +1,4 @@
-/*
- * A process that explores one seed after the other, as its parent says.
- */
+/* Worker process that explores the seeds that its parent sends. */
 import { serve } from "@chronik/testkit/worker";
 import { runCrashSeed } from "./crash-seed.ts";
 

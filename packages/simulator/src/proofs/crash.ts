@@ -7,10 +7,10 @@ import type { CrashFlags } from "./flags.ts";
 import { reportProgress } from "./progress.ts";
 
 const WORKER = fileURLToPath(new URL("crash-worker.ts", import.meta.url));
-/** A seed takes some seconds. */
+/** A seed normally takes a few seconds. */
 const SEED_MS_MAX = 120_000;
 
-/** Explores seed after seed until there are states enough, or one seed. Returns the exit code. */
+/** Explores seeds until enough states have been tested, or a single given seed. Returns the exit code. */
 export async function runCrash(flags: CrashFlags): Promise<number> {
   const one = flags.mode === "seed";
   const summary = new CrashSummary();
@@ -22,12 +22,12 @@ export async function runCrash(flags: CrashFlags): Promise<number> {
   const pool = new WorkerPool<{ seed: number }, CrashSeedResult>({
     file,
     jobs: one ? 1 : flags.jobs,
-    orderMsMax: SEED_MS_MAX,
+    taskMsMax: SEED_MS_MAX,
     next() {
       const over = one ? next > flags.seed : summary.states >= flags.states || summary.failed;
       return over ? undefined : { seed: next++ };
     },
-    onAnswer: (_, result) => summary.add(result),
+    onResult: (_, result) => summary.add(result),
     onLost: ({ seed }, why) => summary.lost(seed, why),
   });
   const interrupt = () => {
@@ -35,14 +35,14 @@ export async function runCrash(flags: CrashFlags): Promise<number> {
     pool.stop();
   };
   process.on("SIGINT", interrupt);
-  const quiet = reportProgress(() => {
+  const stopProgress = reportProgress(() => {
     const rate = (summary.states / seconds()).toFixed(0);
-    return `${summary.states} crash states of ${summary.seeds} seeds, ${rate}/s, ${seconds().toFixed(0)} s`;
+    return `${summary.states} crash states from ${summary.seeds} seeds, ${rate}/s, ${seconds().toFixed(0)} s`;
   });
   try {
     await pool.run();
   } finally {
-    quiet();
+    stopProgress();
     process.off("SIGINT", interrupt);
     remove();
   }
@@ -54,13 +54,13 @@ export async function runCrash(flags: CrashFlags): Promise<number> {
   return unreached.length > 0 ? 1 : 0;
 }
 
-/** Plants the bugs, and says what became of each. The exit code: 0 where every one was caught. */
+/** Injects each bug and prints the result. Returns exit code 0 if all were detected. */
 export function runPlantedCrashes({ from, seeds, ...order }: CrashFlags): Promise<number> {
   return plantAll(CRASH_BUGS, order, (bug) =>
     hunt<{ seed: number }, CrashSeedResult>(bug, {
       worker: WORKER,
-      orders: Array.from({ length: seeds }, (_, at) => ({ seed: from + at })),
-      orderMsMax: SEED_MS_MAX,
+      tasks: Array.from({ length: seeds }, (_, at) => ({ seed: from + at })),
+      taskMsMax: SEED_MS_MAX,
       failureOf: ({ seed, failure }) => failure && `seed ${seed}: ${failure.message}`,
     }),
   );

@@ -1,14 +1,14 @@
 import { availableParallelism } from "node:os";
 import { type ParseArgsConfig, parseArgs } from "node:util";
 
-/** The command line cannot be followed; the message is one sentence. */
+/** An invalid command line. The message is one sentence. */
 export class FlagError extends Error {}
 
 export interface CrashFlags {
   readonly mode: "help" | "states" | "seed" | "planted";
   readonly from: number;
   readonly seed: number;
-  /** Crash states to try, or with planted bugs seeds for each. */
+  /** Number of crash states to test. In `planted` mode, `seeds` limits the seeds per bug instead. */
   readonly states: number;
   readonly seeds: number;
   readonly jobs: number;
@@ -17,38 +17,38 @@ export interface CrashFlags {
 
 export interface BitflipFlags {
   readonly mode: "help" | "slice";
-  /** This one of `slices`, from 1 on. */
+  /** The 1-based index among `slices`. */
   readonly slice: number;
   readonly slices: number;
   readonly jobs: number;
 }
 
-export const CRASH_HELP = `Crashes the write-ahead log, and the log of Raft, at every boundary of a simulated disk, and recovers.
+export const CRASH_HELP = `Crash the WAL and the Raft log at every simulated I/O boundary and verify recovery.
 
   npm run wal:crash -- [options]
 
-  --states N     go on until so many different disks were recovered from (default 100000)
-  --from S       begin with this seed (default 1)
-  --seed S       this seed alone
-  --jobs J       processes that share the seeds (default: one per core)
-  --planted      plant one bug after the other into the source: each has to be caught
-  --only TEXT    with --planted: those whose name contains the text
-  --seeds N      with --planted: so many seeds for each at most (default 60)
-  --help         this
+  --states N     Continue until this many distinct disk states have been recovered (default 100000)
+  --from S       Start at this seed (default 1)
+  --seed S       Run only this seed
+  --jobs J       Use this many processes (default: one per core)
+  --planted      Inject each known bug in turn and check that it is detected
+  --only TEXT    Check only bugs whose name contains the text (with --planted)
+  --seeds N      Try at most this many seeds per bug (with --planted; default 60)
+  --help         Show this help
 
-A seed is one history: a script that goes to a certain place, and then chance. Each of its boundaries (before each write, creation,
-rename, removal, truncation, and before each sync takes effect) is crashed in several ways.
-Ends with 0: everything held; 1: something did not; 2: wrong arguments; 130: interrupted.`;
+A seed is one history: a scripted prefix followed by random operations. The history is crashed in several ways
+before each write, creation, rename, removal, truncation and sync.
+Exit codes: 0 success, 1 failure, 2 invalid arguments, 130 interrupted.`;
 
-export const BITFLIP_HELP = `Flips every bit of a data folder of 64 KiB, one at a time, opens it and reads everything.
+export const BITFLIP_HELP = `Flip each bit of a 64 KiB data directory and check for unreported corruption.
 
   npm run wal:bitflip -- [options]
 
-  --slice I/N    every N-th bit only, from the I-th on (default 1/1: all of them)
-  --jobs J       processes that share the bits (default: one per core)
-  --help         this
+  --slice I/N    Flip only every N-th bit, starting at the I-th (default 1/1: all bits)
+  --jobs J       Use this many processes (default: one per core)
+  --help         Show this help
 
-Ends with 0: no silent wrong read; 1: there was one; 2: wrong arguments; 130: interrupted.`;
+Exit codes: 0 success, 1 silent corruption, 2 invalid arguments, 130 interrupted.`;
 
 const STATES_DEFAULT = 100_000;
 const PLANTED_SEEDS_DEFAULT = 60;
@@ -67,13 +67,13 @@ export function parseCrashFlags(args: readonly string[]): CrashFlags {
     help: { type: "boolean", short: "h" },
   });
   const planted = values.planted === true;
-  const refuse = (names: readonly (keyof typeof values)[], why: string) => {
+  const reject = (names: readonly (keyof typeof values)[], why: string) => {
     const stray = names.find((name) => values[name] !== undefined);
     if (stray !== undefined) throw new FlagError(`--${stray} ${why}`);
   };
-  if (planted) refuse(["states", "seed"], "does not go with --planted");
-  else refuse(["only", "seeds"], "goes with --planted only");
-  if (values.seed !== undefined) refuse(["states", "from"], "does not go with --seed, which is one alone");
+  if (planted) reject(["states", "seed"], "cannot be used with --planted");
+  else reject(["only", "seeds"], "requires --planted");
+  if (values.seed !== undefined) reject(["states", "from"], "cannot be used with --seed");
   return {
     mode: values.help ? "help" : planted ? "planted" : values.seed === undefined ? "states" : "seed",
     from: whole("from", values.from ?? "1", 0),
@@ -96,7 +96,7 @@ export function parseBitflipFlags(args: readonly string[]): BitflipFlags {
   const slice = Number(part);
   const slices = Number(parts);
   if (!(slice >= 1 && slice <= slices && slices <= NUMBER_MAX)) {
-    throw new FlagError(`--slice takes one of several, as in 1/16, not "${values.slice}"`);
+    throw new FlagError(`--slice must be I/N with I from 1 to N, such as 1/16, not "${values.slice}"`);
   }
   return { mode: values.help ? "help" : "slice", slice, slices, jobs: jobsOf(values.jobs) };
 }
@@ -105,7 +105,7 @@ function parse<Options extends NonNullable<ParseArgsConfig["options"]>>(args: re
   try {
     return parseArgs({ args: [...args], options }).values;
   } catch (error) {
-    // Its first sentence says what; the rest is about escaping.
+    // Only the first sentence describes the problem. The rest is about escaping.
     throw new FlagError((error as Error).message.split(/\. |\n/)[0]!);
   }
 }

@@ -1,5 +1,5 @@
 /*
- * The proofs of the storage that need no real disk: crashes, and bits that flip. `--help` of each tells how.
+ * Entry point of the storage verification tools, which test crashes and bit flips on a simulated disk. See `--help`.
  */
 import { runBitflip } from "./bitflip.ts";
 import { runCrash, runPlantedCrashes } from "./crash.ts";
@@ -7,12 +7,12 @@ import { BITFLIP_HELP, CRASH_HELP, FlagError, parseBitflipFlags, parseCrashFlags
 
 process.exitCode = await main(process.argv.slice(2));
 
-async function main([proof, ...args]: readonly string[]): Promise<number> {
+async function main([tool, ...args]: readonly string[]): Promise<number> {
   try {
-    return proof === "bitflip" ? await bitflip(args) : await crash(args);
+    return tool === "bitflip" ? await bitflip(args) : await crash(args);
   } catch (error) {
     if (!(error instanceof FlagError)) throw error;
-    console.error(`${error.message}; --help tells more`);
+    console.error(`${error.message}; see --help`);
     return 2;
   }
 }

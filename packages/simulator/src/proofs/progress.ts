@@ -1,6 +1,6 @@
 const PROGRESS_MS = 5_000;
 
-/** Says on standard error, now and then, how far it is. The result ends it. */
+/** Prints progress to stderr periodically. Returns a function that stops it. */
 export function reportProgress(text: () => string): () => void {
   const timer = setInterval(() => process.stderr.write(`${text()}\n`), PROGRESS_MS);
   return () => clearInterval(timer);

@@ -4,7 +4,7 @@ import { generate } from "./generate.ts";
 import type { Plan } from "./plan.ts";
 import { runPlan } from "./runner.ts";
 
-/** Three nodes with three replicas of everything, and one accident. */
+/** Returns a plan with three nodes, replication factor 3 and one accident. */
 function planWith(fault: FaultPlan, seed = 5): Plan {
   const drawn = generate(seed, [fault.kind]);
   const knobs = { ...drawn.knobs, nodeCount: 3, replicationFactor: 3, minInsyncReplicas: 2, clockSkewPpm: [0, 0, 0] };
@@ -32,18 +32,18 @@ test.each<FaultPlan>([
   { atMs: 300, kind: "damageFolder", part: "index", how: "missing", ...outage },
   { atMs: 300, kind: "damageFolder", part: "meta", how: "empty", ...outage },
   { atMs: 300, kind: "oddTimestamps", timestamp: "seconds", durationMs: 1000 },
-])("everything that was acknowledged outlives $kind", (fault) => {
+])("all acknowledged records survive $kind", (fault) => {
   const { violation, stats } = runPlan(planWith(fault));
   expect(violation).toBeUndefined();
   expect(stats.faultsBegun).toBe(1);
   expect(stats.recordsAcked).toBeGreaterThan(10);
 });
 
-test("a folder that is older than the leader's tombstones brings no deleted key back", () => {
+test("a directory that is older than the leader's tombstones does not resurrect deleted keys", () => {
   const fault = { atMs: 1000, kind: "restoreFolder", copied: "stopped", ...outage, all: false, ageMs: 5000 } as const;
   const plan = planWith(fault, 8);
   const small = { segmentBytes: 4096, checkpointIntervalMs: 700, offsetsTopicPartitionCount: 1 };
-  // Members come and go: each one's keys are written, and deleted for good.
+  // Members join and leave, so each member's keys are written and then permanently deleted.
   const members = { members: 2, sessionTimeoutMs: 6000, commitIntervalMs: 100, churnMs: 1000, staticMembers: false };
   const clients: Plan["clients"] = [...plan.clients, { kind: "group", protocol: "consumer", ...members }];
   const knobs = { ...plan.knobs, ...small, compacted: true };

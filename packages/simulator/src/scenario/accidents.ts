@@ -1,35 +1,38 @@
 import type { DiskSnapshot, SimMachine } from "../machine/sim-machine.ts";
 import type { ClusterView } from "./cluster-view.ts";
+import { corruptDirectory } from "./directory-corruption.ts";
 import type { Accident, Outage, Target } from "./fault-plan.ts";
-import { damageFolder } from "./folder-damage.ts";
 import { fullLeader } from "./full-leader.ts";
+import { mayWaitForOperator } from "./guarantees.ts";
 import { movedWhilePaused } from "./moved-while-paused.ts";
 import type { Knobs } from "./plan.ts";
-import { mayWaitForOperator } from "./promises.ts";
 import { play, type Script, until } from "./script.ts";
 import type { SimWorld } from "./sim-world.ts";
 import type { Workload } from "./workload.ts";
 
-/** As long as a node may take to stop in order, and more. */
+/** Longer than a clean shutdown can take. */
 const STOP_MS_MAX = 20_000;
-/** How long may be waited for a moment at which nobody asks for another ISR. */
+/** Maximum wait for a moment with no pending ISR change. */
 const CALM_MS_MAX = 1000;
-/** Until somebody has read why a node refuses to start, and has given it an empty folder. */
+/** Time for an operator to notice that a node does not start and to give it an empty directory. */
 const OPERATOR_MS = 1000;
 
-type Damage = Extract<Accident, { kind: "damageFolder" }>;
+type Corruption = Extract<Accident, { kind: "damageFolder" }>;
 type Restoration = Extract<Accident, { kind: "restoreFolder" }>;
 type Losses = Extract<Accident, { kind: "loseDisks" }>;
 
-/** What people do to data folders, one accident at a time. What only one node holds is spared. */
+/**
+ * Simulates operational accidents, such as lost disks and restored or corrupted data directories, one at a time. An
+ * accident is skipped if it would destroy the only copy of committed data.
+ */
 export class Accidents {
   readonly #world: SimWorld;
   readonly #view: ClusterView;
   readonly #workload: Workload;
   readonly #knobs: Knobs;
-  /** Nodes that have lost something, and were not seen whole since. */
+  /** Nodes that lost data and have not been seen fully recovered since. */
   readonly #hit = new Set<number>();
-  #isUnderWay = false;
+  #isInProgress = false;
   #awaitsOperator = false;
 
   constructor(options: { world: SimWorld; view: ClusterView; workload: Workload; knobs: Knobs }) {
@@ -41,38 +44,40 @@ export class Accidents {
     world.onGaveUp = (node) => this.#gaveUp(node);
   }
 
-  /** An accident takes its course. It is not cut short. */
-  get isUnderWay(): boolean {
-    return this.#isUnderWay;
+  /** Whether an accident is in progress. Accidents are never interrupted. */
+  get isInProgress(): boolean {
+    return this.#isInProgress;
   }
 
-  /** Whether all is as if nothing had happened. */
-  isMended(): boolean {
-    if (this.#isUnderWay) return false;
-    if (this.#hit.size > 0 && this.#view.whyNotWhole() === null) {
+  /** Returns whether the cluster has fully recovered from all accidents. */
+  isRecovered(): boolean {
+    if (this.#isInProgress) return false;
+    if (this.#hit.size > 0 && this.#view.whyUnhealthy() === null) {
       this.#hit.clear();
       this.#awaitsOperator = false;
     }
     return this.#hit.size === 0;
   }
 
-  /** Most voters have lost their disks: the others are right to wait until somebody says what counts. */
+  /**
+   * Whether a majority of voters lost their disks, so that the others must wait for an operator to recover the quorum.
+   */
   get awaitsOperator(): boolean {
     return this.#awaitsOperator;
   }
 
-  /** Nodes that hold all that they ever held. */
+  /** Nodes that have lost no data. */
   get intactNodes(): number[] {
     return this.#world.cluster.ids.filter((id) => !this.#hit.has(id));
   }
 
-  /** Returns whether it happens: where nobody fits, it does not. */
+  /** Starts an accident. Returns false if no node matches its target. */
   begin(accident: Accident): boolean {
     const script = this.#scriptOf(accident);
     if (script === null) return false;
-    this.#isUnderWay = true;
+    this.#isInProgress = true;
     play(this.#world.queue, script, () => {
-      this.#isUnderWay = false;
+      this.#isInProgress = false;
     });
     return true;
   }
@@ -89,7 +94,7 @@ export class Accidents {
     if (node === null) return null;
     const machine = this.#world.cluster.machine(node);
     if (accident.kind === "restoreFolder") return this.#restore(machine, accident);
-    if (accident.kind === "damageFolder") return this.#damage(machine, accident);
+    if (accident.kind === "damageFolder") return this.#corrupt(machine, accident);
     return fullLeader({ machine, workload: this.#workload, knobs: this.#knobs }, accident);
   }
 
@@ -99,7 +104,7 @@ export class Accidents {
       if (yield* until(() => this.#maySpare(node), CALM_MS_MAX)) {
         machine.hold();
         this.#replaceDisk(machine);
-        this.#world.queue.after(downMs, () => letRun([machine]));
+        this.#world.queue.after(downMs, () => releaseAndStart([machine]));
       }
       yield everyMs;
     }
@@ -111,21 +116,21 @@ export class Accidents {
     if (isStopped) yield* this.#stop([machine], "terminate");
     const copy = machine.takeSnapshot();
     if (isStopped) {
-      letRun([machine]);
-      // Who has not heard of the node since cannot know that its copy is old.
+      releaseAndStart([machine]);
+      // A node that has not seen this one since the copy was made cannot tell that the copy is stale.
       yield* until(() => this.#isKnown(machine.id), STOP_MS_MAX);
     }
     yield* this.#outage(machine, accident, (random) => {
       machine.tamper((disk) => {
         disk.rollBackTo(copy.disk);
-        // Of what was written and not synced, a snapshot of a volume has what a power cut would have left.
+        // A volume snapshot contains the same unsynced data that would survive a power loss.
         disk.restart(random.seed(), isStopped ? "everything" : undefined);
       });
-      return "the folder is put back";
+      return "the directory is restored";
     });
   }
 
-  /** Whether all nodes know the present process of this one. */
+  /** Returns whether all nodes know this node's current incarnation. */
   #isKnown(node: number): boolean {
     const { cluster } = this.#world;
     if (!cluster.readyNodes.includes(node)) return false;
@@ -133,18 +138,18 @@ export class Accidents {
     return new Set(epochs).size === 1;
   }
 
-  *#damage(machine: SimMachine, accident: Damage): Script {
+  *#corrupt(machine: SimMachine, accident: Corruption): Script {
     const before: DiskSnapshot = machine.takeSnapshot();
     yield* this.#outage(machine, accident, (random) => {
       let done: string | null = null;
       machine.tamper((disk) => {
-        done = damageFolder(disk, { ...accident, before: before.disk, random });
+        done = corruptDirectory(disk, { ...accident, before: before.disk, random });
       });
       return done;
     });
   }
 
-  /** Nodes stop, something happens to the folder of one of them, and they come back. */
+  /** Stops nodes, modifies the data directory of one of them and restarts them. */
   *#outage(
     machine: SimMachine,
     { away, ageMs, end, all, aheadMs }: Outage,
@@ -154,20 +159,23 @@ export class Accidents {
     const absent = this.#leave(away, machine);
     yield ageMs;
     const others = all ? cluster.machines.filter((other) => other !== machine) : [];
-    // With one in-sync replica enough, the last one that stops is the only one that may lead.
+    // With min.insync.replicas=1, the last replica to stop is the only one that may lead.
     const isOneEnough = this.#knobs.minInsyncReplicas === 1;
     if (isOneEnough) yield* this.#stop([machine], end);
     const wasCalm = yield* this.#stop([machine, ...others], end);
     const spared = (isOneEnough && !wasCalm) || !this.#hasCopies([machine.id]);
     const done = spared ? null : accident(streams.stream("accidents"));
-    this.#tell(machine.id, done ?? (spared ? "spared, as the only one that is in sync" : "nothing to damage"));
+    this.#record(
+      machine.id,
+      done ?? (spared ? "skipped because it is the only in-sync replica" : "nothing to corrupt"),
+    );
     if (done !== null) {
       this.#hit.add(machine.id);
-      invariants.folderChanged(machine.id);
+      invariants.directoryChanged(machine.id);
     }
-    letRun([machine, ...absent]);
+    releaseAndStart([machine, ...absent]);
     if (all) yield aheadMs;
-    letRun(cluster.machines);
+    releaseAndStart(cluster.machines);
   }
 
   #leave(away: Target | null, machine: SimMachine): SimMachine[] {
@@ -179,9 +187,12 @@ export class Accidents {
     return [absent];
   }
 
-  /** Nobody starts them until they are let run. Returns whether nobody was asking for another ISR, which would be decided later. */
+  /**
+   * Stops the machines and holds them down. Returns whether no ISR change was pending, since that would be committed
+   * later.
+   */
   *#stop(machines: readonly SimMachine[], end: Outage["end"]): Script<boolean> {
-    const isCalm = yield* until(() => !this.#view.isAsking, CALM_MS_MAX);
+    const isCalm = yield* until(() => !this.#view.hasPendingProposals, CALM_MS_MAX);
     for (const machine of machines) machine.hold();
     for (const machine of machines) {
       if (end === "terminate") machine.terminate();
@@ -199,10 +210,10 @@ export class Accidents {
     const committed = (id: number) => cluster.inspect(id)?.loop.basicStatus().commit ?? -1;
     const all = Math.max(...cluster.ids.map(committed));
     const hasMetadata = cluster.ids.some((id) => !lost.includes(id) && committed(id) === all);
-    return hasMetadata && !this.#view.isAsking && this.#hasCopies(lost);
+    return hasMetadata && !this.#view.hasPendingProposals && this.#hasCopies(lost);
   }
 
-  /** Whether every partition has a replica elsewhere that holds all that is committed, and may lead. */
+  /** Returns whether every partition has an electable replica with all committed records on another node. */
   #hasCopies(lost: readonly number[]): boolean {
     const image = this.#world.invariants.newestImage;
     const partitions = [...(image?.topics.values() ?? [])].flatMap((topic) => topic.partitions);
@@ -219,27 +230,27 @@ export class Accidents {
     if (mayWaitForOperator({ voters: voters.length, intact: intact.length })) this.#awaitsOperator = true;
     invariants.diskReplaced(machine.id);
     machine.wipe();
-    this.#tell(machine.id, "an empty disk");
+    this.#record(machine.id, "an empty disk");
   }
 
-  /** A node that does not start with what is left of its folder says so, and somebody gives it an empty one. */
+  /** Simulates an operator who gives an empty directory to a node that rejects its corrupt one. */
   #gaveUp(node: number): void {
     if (!this.#hit.has(node)) return;
     const machine = this.#world.cluster.machine(node);
     machine.hold();
     this.#world.queue.after(OPERATOR_MS, () => {
       this.#replaceDisk(machine);
-      letRun([machine]);
+      releaseAndStart([machine]);
     });
   }
 
-  #tell(node: number, what: string): void {
+  #record(node: number, what: string): void {
     this.#world.trace.event(node, "accident", 0, 0, () => what);
     this.#world.recorder?.accident(node, what);
   }
 }
 
-function letRun(machines: readonly SimMachine[]): void {
+function releaseAndStart(machines: readonly SimMachine[]): void {
   for (const machine of machines) {
     machine.release();
     machine.start();

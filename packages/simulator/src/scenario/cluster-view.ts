@@ -4,12 +4,12 @@ import type { SimWorld } from "./sim-world.ts";
 
 export const OFFSETS_TOPIC = "__consumer_offsets";
 
-/** Answers about the cluster as a whole, by looking into its nodes. */
+/** Queries the state of the whole cluster by inspecting its nodes. */
 export class ClusterView {
   readonly #world: SimWorld;
   readonly #topic: string;
   readonly #groupId: string;
-  /** After the metadata quorum was recovered: the nodes that still had their disks. */
+  /** After a quorum recovery, the nodes that still had their disks. */
   #survivors: readonly number[] | null = null;
 
   /** `topic` is the clients' topic, `groupId` the first group's. */
@@ -19,7 +19,7 @@ export class ClusterView {
     this.#groupId = names.groupId;
   }
 
-  /** The node that is meant; null where nobody fits. */
+  /** Resolves a target to a node, or null if none matches. */
   find(target: Target): number | null {
     const { cluster, invariants } = this.#world;
     if (typeof target === "number") return cluster.ids.includes(target) ? target : null;
@@ -47,13 +47,16 @@ export class ClusterView {
     return cluster.readyNodes.length === cluster.machines.length && cluster.machines.every(({ isPaused }) => !isPaused);
   }
 
-  /** An operator goes on with what these nodes have. A topic that was just being made may have replicas on the others alone: it has no leader from now on. */
-  goesOnWith(survivors: readonly number[]): void {
+  /**
+   * Records a quorum recovery from these nodes. A topic that was being created may have replicas only on the lost
+   * nodes, and then stays leaderless.
+   */
+  recoveredFrom(survivors: readonly number[]): void {
     this.#survivors = survivors;
   }
 
-  /** What is missing to a cluster that is whole: null, or a sentence. */
-  whyNotWhole(): string | null {
+  /** Describes why the cluster is not fully healthy, or returns null. */
+  whyUnhealthy(): string | null {
     const { cluster } = this.#world;
     const down = cluster.machines.filter(({ id }) => !cluster.readyNodes.includes(id));
     if (down.length > 0) {
@@ -61,7 +64,7 @@ export class ClusterView {
     }
     let lastIndex = 0;
     for (const { id } of cluster.machines) {
-      const missing = this.#whyNodeNotWhole(id);
+      const missing = this.#whyNodeUnhealthy(id);
       if (missing !== null) return `node ${id}: ${missing}`;
       lastIndex = Math.max(lastIndex, cluster.inspect(id)!.loop.basicStatus().lastIndex);
     }
@@ -69,7 +72,7 @@ export class ClusterView {
     return behind === undefined ? null : `node ${behind} is behind in the metadata log`;
   }
 
-  /** A partition in which a transaction is open, or its end not committed; null where there is none. */
+  /** Describes a partition with an open transaction or an uncommitted marker, or returns null. */
   openTransaction(): string | null {
     const { cluster } = this.#world;
     for (const id of cluster.liveNodes) {
@@ -82,18 +85,21 @@ export class ClusterView {
     return null;
   }
 
-  /** It is whole, and nobody has asked for anything else: a leader's wish for a smaller ISR may be on its way, and outlive the leader. */
-  get staysWhole(): boolean {
-    return !this.isAsking && this.whyNotWhole() === null;
+  /**
+   * Whether the cluster is healthy and has no pending proposals. A leader's proposal to shrink the ISR can outlive the
+   * leader.
+   */
+  get isStablyHealthy(): boolean {
+    return !this.hasPendingProposals && this.whyUnhealthy() === null;
   }
 
-  /** A node waits for a change of the metadata. */
-  get isAsking(): boolean {
+  /** Whether any node is waiting for a metadata change. */
+  get hasPendingProposals(): boolean {
     const { cluster } = this.#world;
     return cluster.ids.some((id) => (cluster.inspect(id)?.metadata.pendingProposalCount ?? 0) > 0);
   }
 
-  /** The newest image that any node shows. */
+  /** The newest metadata image on any live node. */
   get image(): MetadataImage | null {
     let newest: MetadataImage | null = null;
     for (const id of this.#world.cluster.liveNodes) {
@@ -103,18 +109,18 @@ export class ClusterView {
     return newest;
   }
 
-  #whyNodeNotWhole(id: number): string | null {
+  #whyNodeUnhealthy(id: number): string | null {
     const { metadata, replicas, quorum, wal } = this.#world.cluster.inspect(id)!;
     const voters = quorum.configuration.voters;
     const { cluster } = this.#world;
     const { nodes, seats } = metadata.image;
     const hasRejoined = (node: number) => cluster.mayRejoinAsLearner(node) && nodes.has(node) && !seats.has(node);
-    // All others found the cluster, or ask for a vote.
+    // All other nodes are initial voters or request to become voters.
     const expected = cluster.ids.filter((node) => voters.includes(node) || !hasRejoined(node));
     if (voters.join() !== expected.join()) return `the voters are ${voters}`;
     for (const { topicId, topic, partition } of wal.partitions()) {
       if (replicas.partition(topicId, partition) === undefined)
-        return `it has a log of ${topic}-${partition} for nothing`;
+        return `it has an unassigned log of ${topic}-${partition}`;
     }
     for (const topic of metadata.image.topics.values()) {
       for (const { partition, leader, isr, replicas: wanted, reassignment } of topic.partitions) {
@@ -161,7 +167,7 @@ export class ClusterView {
   }
 }
 
-/** Java's `String.hashCode`, positive, as Kafka finds a group's partition. */
+/** Computes a group's partition as Kafka does, from the absolute value of Java's `String.hashCode`. */
 function partitionOfGroup(groupId: string, count: number): number {
   let hash = 0;
   for (let at = 0; at < groupId.length; at++) hash = (Math.imul(hash, 31) + groupId.charCodeAt(at)) | 0;

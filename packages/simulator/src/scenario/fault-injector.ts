@@ -6,34 +6,37 @@ import { oneWay, ring, split, type Way } from "../network/index.ts";
 import { Accidents } from "./accidents.ts";
 import type { ClusterView } from "./cluster-view.ts";
 import { type Accident, durationOf, type FaultPlan, isAccident, type Target } from "./fault-plan.ts";
+import { mayBegin } from "./guarantees.ts";
 import type { Knobs } from "./plan.ts";
-import { mayBegin } from "./promises.ts";
-import { damageSegment, rotInJournal, rotInSegment } from "./rot.ts";
+import { corruptSegment, rotInJournal, rotInSegment } from "./rot.ts";
 import type { SimWorld } from "./sim-world.ts";
 import type { Workload } from "./workload.ts";
 
-/** A process that ended by itself, or by the way of another fault, is started again after so long: somebody watches over it. */
+/** Delay after which a supervisor restarts a process that exited on its own or as a side effect of another fault. */
 const RESTART_MS = 700;
-/** As many as five founders, and two that join. */
+/** Up to five initial voters and two joining nodes. */
 const NODES_MAX = 7;
-/** A crash in recovery that has not come by then comes no more. */
+/** A scheduled crash in recovery is canceled if it has not happened within this time. */
 const RECOVERY_MS = 1000;
 
-/** Begins the faults of a plan, and ends them. */
+/** Starts and ends the faults of a plan. */
 export class FaultInjector {
   readonly accidents: Accidents;
   readonly #world: SimWorld;
   readonly #view: ClusterView;
   readonly #workload: Workload;
-  /** What ends each fault that goes on. */
+  /** The function that ends each active fault. */
   readonly #undo = new Map<FaultPlan, () => void>();
-  /** How long the process of a node stays away when it next ends. */
+  /** Downtime of each node after its process next exits. */
   readonly #downMs = new Map<number, number>();
-  /** Nodes whose disk failed in this process life: a log that nobody else could replace is out of service until the next one. */
+  /**
+   * Nodes whose disk failed in this incarnation. A log that no other replica could replace stays offline until a
+   * restart.
+   */
   readonly #impaired = new Set<number>();
   #replacing: number | null = null;
-  /** Whether a damaged segment lies there still: while nobody has read it, nobody replaces it. */
-  #isRotten = () => false;
+  /** Whether a corrupt segment is still in place. It is not replaced until a read detects it. */
+  #isCorrupt = () => false;
   #healing = false;
   begun = 0;
   skipped = 0;
@@ -55,9 +58,9 @@ export class FaultInjector {
     if (this.#healing) return;
     if (this.#isReplaced()) this.#replacing = null;
     const allowed = mayBegin(fault, {
-      isrWhole: this.#view.staysWhole,
-      faultsUnderWay: this.#undo.size > 0,
-      diskBeingReplaced: this.#replacing !== null || !this.accidents.isMended(),
+      isrComplete: this.#view.isStablyHealthy,
+      faultsInProgress: this.#undo.size > 0,
+      diskBeingReplaced: this.#replacing !== null || !this.accidents.isRecovered(),
     });
     const target = "target" in fault ? this.#view.find(fault.target) : null;
     const undo = allowed ? this.#apply(fault) : null;
@@ -66,7 +69,7 @@ export class FaultInjector {
       "fault",
       this.begun,
       0,
-      () => `${undo === null ? "left out: " : ""}${JSON.stringify(fault)}`,
+      () => `${undo === null ? "skipped: " : ""}${JSON.stringify(fault)}`,
     );
     if (undo === null) {
       this.skipped++;
@@ -80,7 +83,7 @@ export class FaultInjector {
     this.#world.queue.after(durationMs, () => this.#end(fault));
   }
 
-  /** Everything is mended, and every process runs; those that may be impaired are started anew. */
+  /** Ends all faults and starts all processes. Processes that may be impaired are restarted. */
   heal(): void {
     this.#healing = true;
     for (const fault of [...this.#undo.keys()]) this.#end(fault);
@@ -94,10 +97,13 @@ export class FaultInjector {
     this.#impaired.clear();
   }
 
-  /** Before a rotten disk is taken away, its node may be in service with what it can read. */
+  /**
+   * Returns whether the replacement is complete. A node with a corrupt disk may appear healthy before the disk is
+   * replaced.
+   */
   #isReplaced(): boolean {
     const isThere = [...this.#undo.keys()].every(({ kind }) => kind !== "rot" && kind !== "wipe");
-    return this.#replacing !== null && isThere && !this.#isRotten() && this.#view.whyNotWhole() === null;
+    return this.#replacing !== null && isThere && !this.#isCorrupt() && this.#view.whyUnhealthy() === null;
   }
 
   #end(fault: FaultPlan): void {
@@ -108,7 +114,7 @@ export class FaultInjector {
     undo?.();
   }
 
-  /** Returns what undoes the fault when its time is over; null where it cannot happen. */
+  /** Applies a fault and returns the function that ends it, or null if the fault is not applicable. */
   #apply(fault: FaultPlan): (() => void) | null {
     if (isAccident(fault)) return this.accidents.begin(fault) ? () => {} : null;
     switch (fault.kind) {
@@ -134,7 +140,7 @@ export class FaultInjector {
     }
   }
 
-  /** A fault of one node. */
+  /** Applies a fault to one node. */
   #hit(
     machine: SimMachine,
     fault: Exclude<FaultPlan, { kind: "oneWay" | "split" | "ring" | "powerCut" | "join" | "oddTimestamps" } | Accident>,
@@ -154,7 +160,7 @@ export class FaultInjector {
         return () => disarm(machine);
       case "crashInRecovery":
         this.#down(machine, fault.durationMs, () => machine.kill());
-        machine.crashNextLifeAtEffect(fault.effects, fault.power ? "powerCut" : "killed");
+        machine.crashNextProcessAtEffect(fault.effects, fault.power ? "powerCut" : "killed");
         return () => {
           disarm(machine);
           machine.start();
@@ -261,7 +267,7 @@ export class FaultInjector {
     return () => {};
   }
 
-  /** Any node that serves clients takes the request; what it says is its own affair. */
+  /** Sends the unregister request to any other ready node and ignores the response. */
   #leave(brokerId: number): (() => void) | null {
     const { cluster } = this.#world;
     const via = cluster.readyNodes.find((node) => node !== brokerId);
@@ -296,7 +302,7 @@ export class FaultInjector {
     const rot = rotInSegment(machine.disk, random);
     if (rot === null) return null;
     machine.kill();
-    this.#isRotten = damageSegment(machine.disk, rot, random);
+    this.#isCorrupt = corruptSegment(machine.disk, rot, random);
     this.#replacing = machine.id;
     return () => machine.start();
   }
@@ -311,7 +317,7 @@ export class FaultInjector {
     };
   }
 
-  /** The process ends and comes back in time. */
+  /** Stops the process and restarts it after `durationMs`. */
   #down(machine: SimMachine, durationMs: number, end: () => void): () => void {
     if (machine.isUp) this.#downMs.set(machine.id, durationMs);
     end();
@@ -366,8 +372,8 @@ export class FaultInjector {
   }
 }
 
-/** It dies at no effect any more, neither in this life nor in the next. */
+/** Cancels the scheduled crashes of the current and the next incarnation. */
 function disarm(machine: SimMachine): void {
-  machine.crashNextLifeAtEffect(Number.POSITIVE_INFINITY, "killed");
+  machine.crashNextProcessAtEffect(Number.POSITIVE_INFINITY, "killed");
   machine.crashAtEffect(Number.POSITIVE_INFINITY, "killed");
 }

@@ -1,33 +1,35 @@
-/** A fault of a plan. It begins `atMs` after the cluster has come to serve clients; negative: while it starts. */
+/** A fault in a plan. It starts `atMs` after the cluster is ready, or during startup if `atMs` is negative. */
 export type FaultPlan = { readonly atMs: number } & Fault;
 
-/** Which node a fault hits. Everything but a number is looked up when the fault begins; where nobody fits, it does not happen. */
+/**
+ * The node that a fault hits. Roles are resolved when the fault starts, and the fault is skipped if no node matches.
+ */
 export type Target =
   | number
-  /** Leads the metadata log. */
+  /** The leader of the metadata log. */
   | "raftLeader"
-  /** Leads the partition with this number of the clients' topic. */
+  /** The leader of this partition of the clients' topic. */
   | `leaderOf${number}`
-  /** Has another replica of it. */
+  /** A follower of this partition. */
   | `followerOf${number}`
-  /** Coordinates the first group. */
+  /** The coordinator of the first group. */
   | "coordinator"
-  /** Started last and does not serve clients yet. */
+  /** The last node that is running but not ready. */
   | "recovering"
-  /** Became leader of a partition last. */
+  /** The node that most recently became a partition leader. */
   | "newLeader";
 
 export type Fault = ProcessFault | NetworkFault | DiskFault | ClockFault | MemberFault | ClientFault | Accident;
 
 export type FaultKind = Fault["kind"];
 
-/** Those that end a process bring it back after `durationMs`. */
+/** Faults that stop a process restart it after `durationMs`. */
 export type ProcessFault =
-  /** SIGKILL. What was written is there, synced or not. */
+  /** SIGKILL. Written data survives, whether synced or not. */
   | { readonly kind: "kill"; readonly target: Target; readonly durationMs: number }
-  /** The power of some nodes, or of all, is cut at one moment. */
+  /** Some or all nodes lose power simultaneously. */
   | { readonly kind: "powerCut"; readonly targets: readonly Target[] | "all"; readonly durationMs: number }
-  /** Dies at its n-th effect (change of the disk, sync, bytes sent) from now on. */
+  /** The process crashes at its n-th side effect (disk write, sync or network send) from now. */
   | {
       readonly kind: "crashAtEffect";
       readonly target: Target;
@@ -35,7 +37,7 @@ export type ProcessFault =
       readonly power: boolean;
       readonly durationMs: number;
     }
-  /** Is killed, and dies again at the n-th effect of its next start. */
+  /** The process is killed, and crashes again at the n-th side effect of its next start. */
   | {
       readonly kind: "crashInRecovery";
       readonly target: Target;
@@ -45,21 +47,21 @@ export type ProcessFault =
     }
   /** SIGSTOP. */
   | { readonly kind: "pause"; readonly target: Target; readonly durationMs: number }
-  /** Killed and started again, every so often. */
+  /** The process is killed and restarted repeatedly. */
   | { readonly kind: "restartLoop"; readonly target: Target; readonly times: number; readonly durationMs: number }
   /** SIGTERM. */
   | { readonly kind: "terminate"; readonly target: Target; readonly durationMs: number };
 
 export type NetworkFault =
-  /** Nothing gets from the one to the other; the way back is open. */
+  /** Blocks traffic in one direction only. */
   | { readonly kind: "oneWay"; readonly from: Target; readonly to: Target; readonly durationMs: number }
-  /** Nothing gets from or to the node. */
+  /** Blocks all traffic to and from the node. */
   | { readonly kind: "isolate"; readonly target: Target; readonly clients: boolean; readonly durationMs: number }
-  /** The two sides do not reach each other. */
+  /** Blocks traffic between the two sides. */
   | { readonly kind: "split"; readonly side: readonly Target[]; readonly durationMs: number }
-  /** Every node reaches its two neighbours only. */
+  /** Every node reaches only its two neighbors. */
   | { readonly kind: "ring"; readonly durationMs: number }
-  /** Bytes from and to the node take longer. */
+  /** Delays traffic to and from the node. */
   | {
       readonly kind: "slowLink";
       readonly target: Target;
@@ -68,55 +70,57 @@ export type NetworkFault =
       readonly bytesPerMs: number;
       readonly durationMs: number;
     }
-  /** All connections between the node and the others break, in the middle of what is under way. */
+  /** Resets all connections between the node and the others in mid-stream. */
   | { readonly kind: "reset"; readonly target: Target; readonly clients: boolean }
-  /** The node's connections are dead, and neither side is told. */
+  /** Severs the node's connections without notifying either side. */
   | { readonly kind: "halfOpen"; readonly target: Target };
 
 export type DiskFault =
-  /** Operations fail. A failed write or sync of the journal ends the process; it comes back when the fault is over. */
+  /** Disk operations fail. A failed journal write or sync stops the process, which restarts when the fault ends. */
   | {
       readonly kind: "diskError";
       readonly target: Target;
       readonly on: "read" | "write" | "datasync";
       readonly durationMs: number;
     }
-  /** So many bytes more can be written, and no more until there is room again. */
+  /** Only `freeBytes` more bytes can be written until the fault ends. */
   | ({
       readonly kind: "diskFull";
       readonly target: Target;
       readonly freeBytes: number;
       readonly durationMs: number;
     } & FullDisk)
-  /** Syncs take so much longer. */
+  /** Syncs take `syncMs` longer. */
   | { readonly kind: "slowDisk"; readonly target: Target; readonly syncMs: number; readonly durationMs: number }
-  /** Syncs do not end before the fault does. */
+  /** Syncs block until the fault ends. */
   | { readonly kind: "stalledDisk"; readonly target: Target; readonly durationMs: number }
-  /** The process is killed, and comes back with an empty disk. */
+  /** The process is killed and restarts with an empty disk. */
   | { readonly kind: "wipe"; readonly target: Target; readonly durationMs: number }
   /**
-   * The process is killed, bits rot in the middle of its journal, and it starts again: it must notice, or not need them. Then the disk
-   * is replaced.
+   * The process is killed, bits flip in the middle of its journal, and it restarts. It must detect the corruption or
+   * not need the data. The disk is then replaced.
    */
   | { readonly kind: "rot"; readonly target: Target; readonly durationMs: number }
   /**
-   * The process is killed, a segment of one of its logs is damaged, and it starts again. It must not serve what is wrong there; the other
-   * replicas make it whole, as soon as it notices.
+   * The process is killed, a log segment is corrupted, and it restarts. It must not serve corrupt data, and the other
+   * replicas repair the log once it detects the corruption.
    */
   | { readonly kind: "segmentRot"; readonly target: Target };
 
-/** No faults, but they make a cluster vulnerable: its quorum changes while something else goes wrong. */
+/** Membership changes. They are not faults, but a cluster is more vulnerable if its quorum changes during one. */
 export type MemberFault =
-  /** A new node is started, and joins. */
+  /** A new node starts and joins. */
   | { readonly kind: "join" }
-  /** An operator asks for the node to leave for good; refused where it has replicas, or is needed. */
+  /**
+   * An operator requests the node's permanent removal. This is rejected if the node has replicas or is still needed.
+   */
   | { readonly kind: "leave"; readonly target: Target };
 
 export type ClockFault =
   | { readonly kind: "clockSkew"; readonly target: Target; readonly ppm: number; readonly durationMs: number }
   /** The wall clock jumps; the monotonic one does not. */
   | { readonly kind: "clockJump"; readonly target: Target; readonly byMs: number }
-  /** The process is killed, and starts with a wall clock that is wrong: until the fault is over, or for good. */
+  /** The process is killed and restarts with a wrong wall clock, either until the fault ends or permanently. */
   | {
       readonly kind: "wrongClock";
       readonly target: Target;
@@ -125,29 +129,34 @@ export type ClockFault =
       readonly durationMs: number;
     };
 
-/** What producers may take for the time of a record in milliseconds. */
+/** Values that producers may mistakenly use in place of a millisecond timestamp. */
 export type OddTimestamp = "seconds" | "microseconds" | "nanoseconds" | "none" | "zero";
 
 export type ClientFault =
-  /** Producers stamp every other request so. Each is refused, or its records are kept as any others are. */
+  /**
+   * Producers use such timestamps in every other request. Each request is either rejected, or its records are retained
+   * like any others.
+   */
   { readonly kind: "oddTimestamps"; readonly timestamp: OddTimestamp; readonly durationMs: number };
 
-/** How nodes stop around what happens to the folder of one of them, and how they come back. */
+/** How nodes stop before, and restart after, an accident that affects one data directory. */
 export interface Outage {
   readonly target: Target;
-  /** Another node, which is killed at the beginning, misses what comes, and starts again with the target; null for none. */
+  /**
+   * Another node that is killed at the start, misses the following writes, and restarts with the target. Null for none.
+   */
   readonly away: Target | null;
-  /** From the beginning to the accident. */
+  /** Time from the start until the accident. */
   readonly ageMs: number;
   readonly end: "terminate" | "kill" | "powerCut";
-  /** Every node stops, or only the target. */
+  /** Whether all nodes stop, or only the target. */
   readonly all: boolean;
-  /** The target, and who was away, start so long before the others. */
+  /** The target and the `away` node start this long before the others. */
   readonly aheadMs: number;
 }
 
-/** What a data folder consists of. */
-export type FolderPart =
+/** The kinds of file in a data directory. */
+export type DirectoryPart =
   | "journal"
   | "raftJournal"
   | "checkpoint"
@@ -160,23 +169,23 @@ export type FolderPart =
   | "memory";
 
 /**
- * What happens to disks and data folders, by people's doing mostly. Each takes its time, in which no other fault begins. A node that refuses
- * to start with its folder is given an empty one.
+ * Accidents that affect disks and data directories, mostly through operator error. No other fault starts during one. A
+ * node that rejects its directory at startup is given an empty one.
  */
 export type Accident =
-  /** Disks are lost, so long after one another, and their nodes start with empty ones and the configuration that they had. */
+  /** Disks are lost `everyMs` apart, and their nodes restart with empty disks and unchanged configuration. */
   | {
       readonly kind: "loseDisks";
       readonly targets: readonly Target[];
       readonly everyMs: number;
       readonly downMs: number;
     }
-  /** The folder is copied at the beginning, of a node that was stopped for it or as a snapshot of the volume, and is put back later. */
+  /** The directory is copied at the start, either from a stopped node or as a volume snapshot, and restored later. */
   | ({ readonly kind: "restoreFolder"; readonly copied: "stopped" | "running" } & Outage)
-  /** One file is not there any more, is empty, lacks its second half, or is what it was at the beginning. */
+  /** One file is deleted, emptied, truncated to half its size, or reverted to its version at the start. */
   | ({
       readonly kind: "damageFolder";
-      readonly part: FolderPart;
+      readonly part: DirectoryPart;
       readonly how: "missing" | "empty" | "half" | "old";
     } & Outage)
   /** A suspended follower's replica of a compacted topic is reassigned away, and back after `awayMs`. */
@@ -186,7 +195,10 @@ export type Accident =
       /** Metadata entries written first. More than 256 fill Raft's in-flight window, so later ones are not queued. */
       readonly priorChanges: number;
     }
-  /** The disk of who leads the partition is full for so long, while the other replicas are in order: somebody has to serve it. */
+  /**
+   * The partition leader's disk is full for `fullMs` while the other replicas are healthy. The partition must remain
+   * available.
+   */
   | ({ readonly kind: "fullLeader"; readonly partition: number; readonly fullMs: number } & FullDisk);
 
 const ACCIDENTS: readonly FaultKind[] = [
@@ -201,12 +213,12 @@ export function isAccident<Some extends Fault>(fault: Some): fault is Some & Acc
   return ACCIDENTS.includes(fault.kind);
 }
 
-/** How long a fault goes on, in ms; 0 for one that is over at once. */
+/** Returns a fault's duration in milliseconds, or 0 if it is instantaneous. */
 export function durationOf(fault: Fault): number {
   return "durationMs" in fault ? fault.durationMs : 0;
 }
 
 interface FullDisk {
-  /** What is written over needs room, too, as with btrfs and ZFS. Default false. */
+  /** Whether overwrites also need free space, as on btrfs and ZFS. Default false. */
   readonly copiesOnWrite?: boolean;
 }

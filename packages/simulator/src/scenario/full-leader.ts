@@ -6,16 +6,16 @@ import type { Knobs } from "./plan.ts";
 import { type Script, until } from "./script.ts";
 import { TOPIC, type Workload } from "./workload.ts";
 
-/** What a cluster may take to see that a disk stays full, and to let another replica lead. */
+/** Time allowed for the cluster to detect that a disk stays full and to move leadership. */
 const NOTICE_MS = 8000;
-/** So much that what a journal has in reserve is soon used up. */
+/** Large enough to use up the journal's reserve quickly. */
 const VALUE_BYTES = 5000;
 const PAUSE_MS = 100;
 const BATCH_OVERHEAD_BYTES = 150;
 
 /**
- * The disk of a partition's leader is full. With enough other replicas in sync the partition has to take records again after a while: once
- * another one leads, and the full one has left the ISR.
+ * Fills the disk of a partition's leader. If enough other replicas are in sync, the partition must accept records again
+ * once leadership has moved and the full node has left the ISR.
  */
 export function* fullLeader(
   { machine, workload, knobs }: { machine: SimMachine; workload: Workload; knobs: Knobs },
@@ -27,7 +27,7 @@ export function* fullLeader(
     ...workload.clientOptions(`writer-${workload.hosts.length}`),
     topic: TOPIC,
     partitions: knobs.partitionCount,
-    // A batch has to fit a segment.
+    // A batch must fit in a segment.
     valueBytes: Math.min(VALUE_BYTES, knobs.segmentBytes - BATCH_OVERHEAD_BYTES),
     deliveryTimeoutMs: boundMs,
   });
@@ -38,8 +38,10 @@ export function* fullLeader(
     yield* until(() => send.type !== "open", boundMs + PAUSE_MS);
     demand(
       send.type === "ok",
-      "nobody serves a partition though healthy replicas are in sync",
-      () => `the disk of node ${machine.id} is full, and ${TOPIC}-${partition} has taken no record for ${boundMs} ms`,
+      "a partition is unavailable although healthy replicas are in sync",
+      () =>
+        `the disk of node ${machine.id} is full, and ${TOPIC}-${partition} has accepted ` +
+        `no record for ${boundMs} ms`,
     );
     yield PAUSE_MS;
   }

@@ -1,40 +1,40 @@
 import type { SeededRandom } from "@chronik/wal/testing";
-import type { Aim } from "./aim.ts";
 import { between } from "./between.ts";
+import { DIRECTORY_PARTS } from "./directory-corruption.ts";
 import type { Accident, Outage } from "./fault-plan.ts";
-import { FOLDER_PARTS } from "./folder-damage.ts";
 import type { Makers } from "./makers.ts";
+import type { TargetPicker } from "./target-picker.ts";
 
-/** How accidents are drawn. */
+/** Random generators for accidents. */
 export const ACCIDENT_MAKERS: Makers<Accident["kind"]> = {
-  loseDisks: (random, aim) => ({
+  loseDisks: (random, picker) => ({
     kind: "loseDisks",
-    targets: aim.some(),
+    targets: picker.some(),
     everyMs: random.pick([0, 0, 200, 3000]),
     downMs: between(random, 50, 2000),
   }),
-  restoreFolder: (random, aim) => ({
+  restoreFolder: (random, picker) => ({
     kind: "restoreFolder",
     copied: random.pick(["stopped", "running"]),
-    ...outage(random, aim),
+    ...outage(random, picker),
   }),
-  damageFolder: (random, aim) => ({
+  damageFolder: (random, picker) => ({
     kind: "damageFolder",
-    part: random.chance(0.6) ? random.pick(["raftJournal", "journal", "checkpoint"]) : random.pick(FOLDER_PARTS),
+    part: random.chance(0.6) ? random.pick(["raftJournal", "journal", "checkpoint"]) : random.pick(DIRECTORY_PARTS),
     how: random.pick(["missing", "missing", "empty", "half", "old"]),
-    ...outage(random, aim),
+    ...outage(random, picker),
   }),
   movedWhilePaused: (random) => ({ kind: "movedWhilePaused", awayMs: between(random, 2000, 6000), priorChanges: 0 }),
-  fullLeader: (_, aim) => ({ kind: "fullLeader", partition: aim.partition(), fullMs: FULL_MS }),
+  fullLeader: (_, picker) => ({ kind: "fullLeader", partition: picker.partition(), fullMs: FULL_MS }),
 };
 
-/** As long as it takes to see that it is served, and that it goes on. */
+/** Long enough to verify that the partition becomes and stays available. */
 const FULL_MS = 3000;
 
-function outage(random: SeededRandom, aim: Aim): Outage {
+function outage(random: SeededRandom, picker: TargetPicker): Outage {
   return {
-    target: aim.one(),
-    away: aim.another(),
+    target: picker.one(),
+    away: picker.another(),
     ageMs: between(random, 200, 4000),
     end: random.pick(["terminate", "kill", "powerCut"]),
     all: random.chance(0.7),

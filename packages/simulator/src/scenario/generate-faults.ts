@@ -1,14 +1,14 @@
 import type { SeededRandom } from "@chronik/wal/testing";
-import { Aim, duration } from "./aim.ts";
 import { between } from "./between.ts";
 import type { Fault, FaultKind, FaultPlan } from "./fault-plan.ts";
 import { ACCIDENT_MAKERS } from "./generate-accidents.ts";
 import type { Makers } from "./makers.ts";
 import type { Knobs } from "./plan.ts";
+import { duration, TargetPicker } from "./target-picker.ts";
 
 export const DAY_MS = 86_400_000;
 
-/** The kinds that suit one another well enough to be worth runs of their own. */
+/** Groups of fault kinds that interact enough to deserve their own runs. */
 const FAMILIES: Readonly<Record<string, readonly FaultKind[]>> = {
   crashes: ["kill", "powerCut", "crashAtEffect", "crashInRecovery", "restartLoop"],
   stops: ["terminate", "pause", "kill"],
@@ -25,7 +25,7 @@ const FAMILIES: Readonly<Record<string, readonly FaultKind[]>> = {
 const MIXED = Object.values(FAMILIES);
 const KINDS: readonly FaultKind[] = [...new Set(MIXED.flat())];
 
-/** Where a crash loses records there are many, while something else gets in the way. */
+/** For plans in which a crash loses records: many crashes, mixed with other interference. */
 const CRASHES: readonly FaultKind[] = [
   "powerCut",
   "powerCut",
@@ -37,7 +37,7 @@ const CRASHES: readonly FaultKind[] = [
   "reset",
 ];
 
-/** The faults of one plan, by time: of any kind that ordinary runs have, or of these kinds only. */
+/** Generates a plan's faults, sorted by time. If `only` is given, only those kinds are used. */
 export function generateFaults(
   random: SeededRandom,
   plan: { knobs: Knobs; safetyMs: number },
@@ -46,16 +46,17 @@ export function generateFaults(
   if (plan.knobs.uncleanElections && only === undefined) return successions(random, plan);
   const kinds = only ?? (plan.knobs.flushMessages > 1 ? CRASHES : chooseKinds(random));
   if (kinds.length === 0) return [];
-  const aim = new Aim(random, plan.knobs);
+  const picker = new TargetPicker(random, plan.knobs);
   const count = random.pick([1, 2, 4, 8, 16]);
   const earliestMs = random.chance(0.2) ? -1000 : 0;
   const faults: FaultPlan[] = [];
   for (let index = 0; index < count; index++) {
     const atMs = between(random, earliestMs, Math.floor(plan.safetyMs * 0.85));
-    const fault = makeFault(random.pick(kinds), random, aim);
+    const fault = makeFault(random.pick(kinds), random, picker);
     faults.push({ atMs, ...fault });
     if (fault.kind !== "diskError" || fault.on !== "datasync" || random.chance(0.3)) continue;
-    // What a failed sync did not write is in the page cache still, and taken for clean: only this shows that it is on no disk.
+    // After a failed sync, the data is still in the page cache and marked clean. Only a power loss reveals that it
+    // never reached the disk.
     const cutMs = Math.min(atMs + between(random, 20, 1000), plan.safetyMs - 1);
     faults.push({ atMs: cutMs, kind: "powerCut", targets: [fault.target], durationMs: duration(random) });
   }
@@ -63,11 +64,11 @@ export function generateFaults(
 }
 
 /**
- * A follower is away while its leader goes on alone, and the leader goes as the follower comes back: nobody is left who has everything. Now and
- * then something else gets in the way.
+ * Generates faults that force unclean elections: a follower is down while its leader continues alone, and the leader
+ * dies as the follower returns. Other faults are occasionally mixed in.
  */
 function successions(random: SeededRandom, { knobs, safetyMs }: { knobs: Knobs; safetyMs: number }): FaultPlan[] {
-  const aim = new Aim(random, knobs);
+  const picker = new TargetPicker(random, knobs);
   const faults: FaultPlan[] = [];
   for (let atMs = between(random, 0, 500); atMs < safetyMs * 0.7; atMs += between(random, 2500, 6000)) {
     const partition = random.below(knobs.partitionCount);
@@ -75,7 +76,7 @@ function successions(random: SeededRandom, { knobs, safetyMs }: { knobs: Knobs; 
     faults.push({ atMs, kind: "kill", target: `followerOf${partition}`, durationMs: awayMs });
     const lastMs = atMs + awayMs - between(random, 0, 200);
     faults.push({ atMs: lastMs, kind: "kill", target: `leaderOf${partition}`, durationMs: duration(random) + 500 });
-    if (random.chance(0.3)) faults.push({ atMs, ...makeFault(random.pick(KINDS), random, aim) });
+    if (random.chance(0.3)) faults.push({ atMs, ...makeFault(random.pick(KINDS), random, picker) });
   }
   return faults.filter(({ atMs }) => atMs < safetyMs * 0.85).sort((one, other) => one.atMs - other.atMs);
 }
@@ -91,74 +92,74 @@ function chooseKinds(random: SeededRandom): readonly FaultKind[] {
 
 const MAKERS: Makers<FaultKind> = {
   ...ACCIDENT_MAKERS,
-  kill: (random, aim) => ({ kind: "kill", target: aim.one(), durationMs: duration(random) }),
-  powerCut: (random, aim) => ({
+  kill: (random, picker) => ({ kind: "kill", target: picker.one(), durationMs: duration(random) }),
+  powerCut: (random, picker) => ({
     kind: "powerCut",
-    targets: random.chance(0.4) ? "all" : aim.some(),
+    targets: random.chance(0.4) ? "all" : picker.some(),
     durationMs: duration(random),
   }),
-  crashAtEffect: (random, aim) => ({ kind: "crashAtEffect", ...crash(random, aim) }),
-  crashInRecovery: (random, aim) => ({ kind: "crashInRecovery", ...crash(random, aim) }),
-  pause: (random, aim) => ({ kind: "pause", target: aim.one(), durationMs: duration(random) }),
-  restartLoop: (random, aim) => ({
+  crashAtEffect: (random, picker) => ({ kind: "crashAtEffect", ...crash(random, picker) }),
+  crashInRecovery: (random, picker) => ({ kind: "crashInRecovery", ...crash(random, picker) }),
+  pause: (random, picker) => ({ kind: "pause", target: picker.one(), durationMs: duration(random) }),
+  restartLoop: (random, picker) => ({
     kind: "restartLoop",
-    target: aim.one(),
+    target: picker.one(),
     times: between(random, 2, 6),
     durationMs: between(random, 500, 4000),
   }),
-  terminate: (random, aim) => ({ kind: "terminate", target: aim.one(), durationMs: duration(random) }),
-  oneWay: (random, aim) => ({ kind: "oneWay", from: aim.one(), to: aim.one(), durationMs: duration(random) }),
-  isolate: (random, aim) => ({
+  terminate: (random, picker) => ({ kind: "terminate", target: picker.one(), durationMs: duration(random) }),
+  oneWay: (random, picker) => ({ kind: "oneWay", from: picker.one(), to: picker.one(), durationMs: duration(random) }),
+  isolate: (random, picker) => ({
     kind: "isolate",
-    target: aim.one(),
+    target: picker.one(),
     clients: random.chance(0.5),
     durationMs: duration(random),
   }),
-  split: (random, aim) => ({ kind: "split", side: aim.some(), durationMs: duration(random) }),
+  split: (random, picker) => ({ kind: "split", side: picker.some(), durationMs: duration(random) }),
   ring: (random) => ({ kind: "ring", durationMs: duration(random) }),
-  slowLink: (random, aim) => ({
+  slowLink: (random, picker) => ({
     kind: "slowLink",
-    target: aim.one(),
+    target: picker.one(),
     latencyMs: random.pick([20, 150, 800]),
     bytesPerMs: random.pick([0, 1, 50]),
     durationMs: duration(random),
   }),
-  reset: (random, aim) => ({ kind: "reset", target: aim.one(), clients: random.chance(0.5) }),
-  halfOpen: (_, aim) => ({ kind: "halfOpen", target: aim.one() }),
-  diskError: (random, aim) => ({
+  reset: (random, picker) => ({ kind: "reset", target: picker.one(), clients: random.chance(0.5) }),
+  halfOpen: (_, picker) => ({ kind: "halfOpen", target: picker.one() }),
+  diskError: (random, picker) => ({
     kind: "diskError",
-    target: aim.one(),
+    target: picker.one(),
     on: random.pick(["read", "write", "datasync"] as const),
     durationMs: duration(random),
   }),
-  diskFull: (random, aim) => ({
+  diskFull: (random, picker) => ({
     kind: "diskFull",
-    target: aim.one(),
+    target: picker.one(),
     freeBytes: random.pick([0, 2000, 50_000]),
     durationMs: duration(random),
   }),
-  slowDisk: (random, aim) => ({
+  slowDisk: (random, picker) => ({
     kind: "slowDisk",
-    target: aim.one(),
+    target: picker.one(),
     syncMs: random.pick([20, 200]),
     durationMs: duration(random),
   }),
-  stalledDisk: (random, aim) => ({ kind: "stalledDisk", target: aim.one(), durationMs: duration(random) }),
-  wipe: (random, aim) => ({ kind: "wipe", target: aim.one(), durationMs: duration(random) }),
-  rot: (random, aim) => ({ kind: "rot", target: aim.one(), durationMs: duration(random) }),
-  segmentRot: (_, aim) => ({ kind: "segmentRot", target: aim.one() }),
-  clockSkew: (random, aim) => ({
+  stalledDisk: (random, picker) => ({ kind: "stalledDisk", target: picker.one(), durationMs: duration(random) }),
+  wipe: (random, picker) => ({ kind: "wipe", target: picker.one(), durationMs: duration(random) }),
+  rot: (random, picker) => ({ kind: "rot", target: picker.one(), durationMs: duration(random) }),
+  segmentRot: (_, picker) => ({ kind: "segmentRot", target: picker.one() }),
+  clockSkew: (random, picker) => ({
     kind: "clockSkew",
-    target: aim.one(),
+    target: picker.one(),
     ppm: random.pick([-50_000, -1000, 1000, 50_000]),
     durationMs: duration(random),
   }),
   join: () => ({ kind: "join" }),
-  // Mostly one that has joined: founders have replicas.
-  leave: (random, aim) => ({ kind: "leave", target: random.chance(0.7) ? aim.joined() : aim.one() }),
-  wrongClock: (random, aim) => ({
+  // Prefer a node that joined later, because initial voters have replicas.
+  leave: (random, picker) => ({ kind: "leave", target: random.chance(0.7) ? picker.joined() : picker.one() }),
+  wrongClock: (random, picker) => ({
     kind: "wrongClock",
-    target: aim.one(),
+    target: picker.one(),
     byMs: random.pick([-365, -3, 3, 30, 365]) * DAY_MS,
     isPutRight: random.chance(0.7),
     durationMs: between(random, 1000, 6000),
@@ -168,23 +169,23 @@ const MAKERS: Makers<FaultKind> = {
     timestamp: random.pick(["seconds", "microseconds", "nanoseconds", "none", "zero"]),
     durationMs: duration(random),
   }),
-  clockJump: (random, aim) => ({
+  clockJump: (random, picker) => ({
     kind: "clockJump",
-    target: aim.one(),
+    target: picker.one(),
     byMs: random.pick([-30 * DAY_MS, -3_600_000, -5, 5, 3_600_000, 30 * DAY_MS]),
   }),
 };
 
-/** Every kind that there is. */
+/** All fault kinds. */
 export const FAULT_KINDS = Object.keys(MAKERS) as readonly FaultKind[];
 
-function makeFault(kind: FaultKind, random: SeededRandom, aim: Aim): Fault {
-  return MAKERS[kind](random, aim);
+function makeFault(kind: FaultKind, random: SeededRandom, picker: TargetPicker): Fault {
+  return MAKERS[kind](random, picker);
 }
 
-function crash(random: SeededRandom, aim: Aim) {
+function crash(random: SeededRandom, picker: TargetPicker) {
   return {
-    target: aim.one(),
+    target: picker.one(),
     effects: 1 + random.below(random.pick([3, 30, 300])),
     power: random.chance(0.7),
     durationMs: duration(random),

@@ -1,19 +1,19 @@
 import { describe, expect, test } from "vitest";
 import { durationOf, type FaultPlan } from "./fault-plan.ts";
 import { generate } from "./generate.ts";
+import { GUARANTEE_LIMITS, mayBegin, mayWaitForOperator, withinGuarantees } from "./guarantees.ts";
 import { planFromJson } from "./plan-json.ts";
-import { mayBegin, mayWaitForOperator, UNPROMISED, withinPromises } from "./promises.ts";
 
 const plans = Array.from({ length: 2000 }, (_, index) => generate(index + 1));
 const kindsOf = (faults: readonly FaultPlan[]) => new Set(faults.map(({ kind }) => kind));
 
 describe("generated plans", () => {
-  test("are the same for the same seed, and differ between seeds", () => {
+  test("are the same for the same seed and differ between seeds", () => {
     expect(generate(17)).toEqual(generate(17));
     expect(new Set(plans.map((plan) => JSON.stringify({ ...plan, seed: 0 }))).size).toBe(plans.length);
   });
 
-  test("are plain data, and can be read back", () => {
+  test("are plain data that survives a JSON round trip", () => {
     for (const plan of plans.slice(0, 200)) expect(planFromJson(JSON.stringify(plan))).toEqual(plan);
   });
 
@@ -32,12 +32,12 @@ describe("generated plans", () => {
     }
   });
 
-  test("come in every sort: without faults, of one kind, of one family, of many kinds", () => {
+  test("include plans with no faults, one kind, one family and many kinds", () => {
     const counts = plans.map(({ faults }) => kindsOf(faults).size);
     for (const count of [0, 1, 2, 4, 6]) expect(counts.filter((other) => other === count).length).toBeGreaterThan(20);
   });
 
-  test("use every kind of fault and every sort of aim", () => {
+  test("use every kind of fault and target", () => {
     const faults = plans.flatMap((plan) => plan.faults);
     expect([...kindsOf(faults)].sort()).toEqual(
       [
@@ -87,25 +87,25 @@ describe("generated plans", () => {
 
   test("have groups of both protocols", () => {
     const groups = plans.flatMap(({ clients }) => clients.filter((client) => client.kind === "group"));
-    const ofConsumers = groups.filter(({ protocol }) => protocol === "consumer").length / groups.length;
-    expect(ofConsumers).toBeGreaterThan(0.3);
-    expect(ofConsumers).toBeLessThan(0.5);
+    const consumerProtocolGroups = groups.filter(({ protocol }) => protocol === "consumer").length / groups.length;
+    expect(consumerProtocolGroups).toBeGreaterThan(0.3);
+    expect(consumerProtocolGroups).toBeLessThan(0.5);
   });
 
-  test("demand nothing that is not promised", () => {
+  test("require only documented guarantees", () => {
     for (const plan of plans) {
-      expect(withinPromises(plan)).toEqual(plan);
+      expect(withinGuarantees(plan)).toEqual(plan);
       if (plan.knobs.replicationFactor > 1) continue;
       for (const kind of ["wipe", "rot", "segmentRot"] as const) expect(kindsOf(plan.faults)).not.toContain(kind);
     }
   });
 });
 
-describe("plans with faults of some kinds only", () => {
+describe("plans restricted to some fault kinds", () => {
   const accidents = ["loseDisks", "restoreFolder", "damageFolder"] as const;
   const chosen = Array.from({ length: 100 }, (_, index) => generate(index + 1, accidents));
 
-  test("have them all, on clusters that can bear them", () => {
+  test("contain all of those kinds, on clusters that can tolerate them", () => {
     expect([...kindsOf(chosen.flatMap(({ faults }) => faults))].sort()).toEqual([...accidents].sort());
     expect(chosen.filter(({ faults }) => faults.length > 0).length).toBeGreaterThan(80);
     for (const { knobs } of chosen) {
@@ -114,7 +114,7 @@ describe("plans with faults of some kinds only", () => {
     }
   });
 
-  test("keep records for days where a clock is wrong", () => {
+  test("retain records for days if a clock is wrong", () => {
     for (let seed = 1; seed <= 50; seed++) {
       const { retention, compacted } = generate(seed, ["wrongClock"]).knobs;
       expect(retention.ageMs === -1 || retention.ageMs >= 86_400_000).toBe(true);
@@ -123,8 +123,8 @@ describe("plans with faults of some kinds only", () => {
   });
 });
 
-describe("what is not promised", () => {
-  const calm = { isrWhole: true, faultsUnderWay: false, diskBeingReplaced: false };
+describe("the limits of the guarantees", () => {
+  const calm = { isrComplete: true, faultsInProgress: false, diskBeingReplaced: false };
   const lost = (["wipe", "rot", "segmentRot"] as const).map(
     (kind) => ({ atMs: 0, kind, target: 1, durationMs: 100 }) as const,
   );
@@ -133,35 +133,35 @@ describe("what is not promised", () => {
   test("a disk is lost only while all replicas are in sync", () => {
     for (const fault of lost) {
       expect(mayBegin(fault, calm)).toBe(true);
-      expect(mayBegin(fault, { ...calm, isrWhole: false })).toBe(false);
-      expect(mayBegin(fault, { ...calm, faultsUnderWay: true })).toBe(false);
+      expect(mayBegin(fault, { ...calm, isrComplete: false })).toBe(false);
+      expect(mayBegin(fault, { ...calm, faultsInProgress: true })).toBe(false);
     }
-    expect(mayBegin(kill, { ...calm, isrWhole: false })).toBe(true);
+    expect(mayBegin(kill, { ...calm, isrComplete: false })).toBe(true);
   });
 
-  test("a folder is changed only where nothing is acknowledged before it is on disk", () => {
+  test("a directory is modified only if no records are acknowledged before they are on disk", () => {
     const plan = generate(1, ["damageFolder"]);
     expect(plan.faults.length).toBeGreaterThan(0);
-    expect(withinPromises({ ...plan, knobs: { ...plan.knobs, flushMessages: 10 } }).faults).toEqual([]);
-    for (const fault of plan.faults) expect(mayBegin(fault, { ...calm, isrWhole: false })).toBe(false);
+    expect(withinGuarantees({ ...plan, knobs: { ...plan.knobs, flushMessages: 10 } }).faults).toEqual([]);
+    for (const fault of plan.faults) expect(mayBegin(fault, { ...calm, isrComplete: false })).toBe(false);
   });
 
-  test("a cluster may wait for an operator once no majority has kept its disks", () => {
+  test("a cluster may wait for an operator if no majority has kept its disks", () => {
     expect(mayWaitForOperator({ voters: 3, intact: 2 })).toBe(false);
     expect(mayWaitForOperator({ voters: 3, intact: 1 })).toBe(true);
     expect(mayWaitForOperator({ voters: 4, intact: 2 })).toBe(true);
   });
 
-  test("nothing happens while a disk is replaced", () => {
+  test("no fault starts while a disk is being replaced", () => {
     expect(mayBegin(kill, { ...calm, diskBeingReplaced: true })).toBe(false);
   });
 
-  test("before there is a topic only so many nodes leave that enough are left for its replicas", () => {
+  test("before a topic exists, enough nodes stay to host its replicas", () => {
     const leave = { atMs: -400, kind: "leave", target: 1 } as const;
     const plan = generate(1);
     const left = (replicationFactor: number, faults: readonly FaultPlan[]) => {
       const knobs = { ...plan.knobs, nodeCount: 3, replicationFactor };
-      return withinPromises({ ...plan, knobs, faults }).faults;
+      return withinGuarantees({ ...plan, knobs, faults }).faults;
     };
     expect(left(3, [leave])).toEqual([]);
     expect(left(2, [leave])).toEqual([leave]);
@@ -169,8 +169,8 @@ describe("what is not promised", () => {
     expect(left(3, [{ ...leave, atMs: 0 }])).toHaveLength(1);
   });
 
-  test("every row gives its reason and does something", () => {
-    for (const { limit, reason, keeps, allows, mayWait } of UNPROMISED) {
+  test("every limit has a reason and an effect", () => {
+    for (const { limit, reason, keeps, allows, mayWait } of GUARANTEE_LIMITS) {
       expect(limit.length).toBeGreaterThan(20);
       expect(reason.length).toBeGreaterThan(20);
       expect(keeps ?? allows ?? mayWait).toBeDefined();
@@ -185,9 +185,9 @@ describe("a plan from JSON", () => {
     ["3", "the plan is not an object"],
     [JSON.stringify({ ...plan, seed: "x" }), 'the plan has no number "seed"'],
     [JSON.stringify({ ...plan, faults: {} }), 'the plan has no list "faults"'],
-    [JSON.stringify({ ...plan, faults: [{}] }), 'not all of "faults" have a "kind"'],
+    [JSON.stringify({ ...plan, faults: [{}] }), 'every entry of "faults" needs a "kind"'],
     [JSON.stringify({ ...plan, knobs: { ...plan.knobs, disk: {} } }), 'the plan has no "knobs.disk.syncMs"'],
-  ])("is refused with the reason: %.30s", (text, reason) => {
+  ])("is rejected with the reason: %.30s", (text, reason) => {
     expect(() => planFromJson(text)).toThrow(reason);
   });
 });

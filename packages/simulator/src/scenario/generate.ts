@@ -2,32 +2,33 @@ import { SeededRandom } from "@chronik/wal/testing";
 import { between } from "./between.ts";
 import type { FaultKind, FaultPlan } from "./fault-plan.ts";
 import { DAY_MS, generateFaults } from "./generate-faults.ts";
+import { withinGuarantees } from "./guarantees.ts";
 import { type AdminPlan, type ClientPlan, type Knobs, mayLoseRecords, type Plan } from "./plan.ts";
-import { withinPromises } from "./promises.ts";
 
 const KIB = 1024;
 const MIB = 1024 * KIB;
 
 /**
- * A plan from a seed, swarm fashion (Groce et al., "Swarm Testing", 2012): each seed leaves out most kinds of faults, clients and
- * unusual sizes, so that what is left can happen often enough to meet itself. Some seeds have no fault at all.
+ * Generates a plan from a seed using swarm testing (Groce et al., "Swarm Testing", 2012). Each seed omits most kinds of
+ * faults, clients and unusual sizes, so that the remaining ones occur often enough to interact. Some seeds have no
+ * faults.
  *
- * @param only Faults of these kinds, in every plan, and on clusters that can bear them.
+ * @param only Restricts faults to these kinds. Every plan then has faults and a cluster that can tolerate them.
  */
 export function generate(seed: number, only?: readonly FaultKind[]): Plan {
   const random = new SeededRandom(Math.imul(seed, 0x9e3779b1) ^ 0x5eed);
   const drawn = only === undefined ? generateKnobs(random) : withCopies(generateKnobs(random));
-  // Short runs: what only a long one reaches, it reaches in a few seeds as well.
+  // Runs are short, because a few seeds reach whatever one long run would.
   const drawnMs = random.pick([2500, 4000, 5000, 10_000]);
   const plain = generateClients(random, drawn);
-  // Where markers may be lost, transactions may stay open for ever.
+  // If markers can be lost, transactions could stay open forever.
   const clients = withConsumerProtocol(mayLoseRecords(drawn) ? plain : withTransactions(plain, seed), seed);
   const safetyMs = Math.max(
     SAFETY_MS_MIN,
     Math.min(drawnMs, Math.round((REQUESTS_MAX * 1000) / requestsPerS(clients))),
   );
-  const journalFileBytes = Math.max(drawn.journalFileBytes, ...clients.map(roomFor));
-  // What is given up is known by its place in the log, and not by its key.
+  const journalFileBytes = Math.max(drawn.journalFileBytes, ...clients.map(journalBytesFor));
+  // Discarded records are tracked by offset rather than by key, which rules out compaction.
   const compacted = !mayLoseRecords(drawn) && new SeededRandom(seed).chance(0.3);
   const segmentBytes = Math.max(
     drawn.segmentBytes,
@@ -38,10 +39,10 @@ export function generate(seed: number, only?: readonly FaultKind[]): Plan {
   const faults = withCopyOnWrite(generateFaults(random, { knobs, safetyMs }, only), seed);
   const hasWrongClock = faults.some(({ kind }) => kind === "wrongClock") && !mayLoseRecords(knobs);
   const dated = hasWrongClock ? { ...knobs, compacted: false, retention: keepDays(random, knobs.retention) } : knobs;
-  return withinPromises({ seed, knobs: dated, clients, faults, safetyMs, healMs: HEAL_MS });
+  return withinGuarantees({ seed, knobs: dated, clients, faults, safetyMs, healMs: HEAL_MS });
 }
 
-/** In a third of all runs disks that become full copy on write. */
+/** In one third of all runs, disks that fill up use copy-on-write. */
 function withCopyOnWrite(faults: readonly FaultPlan[], seed: number): readonly FaultPlan[] {
   if (!new SeededRandom(Math.imul(seed, 0x27d4eb2f)).chance(1 / 3)) return faults;
   return faults.map((fault) =>
@@ -49,12 +50,12 @@ function withCopyOnWrite(faults: readonly FaultPlan[], seed: number): readonly F
   );
 }
 
-/** Much longer than any run: what is deleted by age is deleted by a wrong clock. */
+/** Retention is far longer than any run, so only a wrong clock can expire records. */
 function keepDays(random: SeededRandom, { checkIntervalMs }: Knobs["retention"]): Knobs["retention"] {
   return { ageMs: random.pick([1, 7, 7, 30]) * DAY_MS, sizeBytes: -1, checkIntervalMs };
 }
 
-/** A cluster in which a node can lose what it holds. */
+/** Adjusts the cluster so that it can tolerate the loss of one node's data. */
 function withCopies<Some extends Omit<Knobs, "compacted">>(knobs: Some): Some {
   const nodeCount = Math.max(3, knobs.nodeCount);
   const replicationFactor = knobs.replicationFactor === 1 ? 3 : knobs.replicationFactor;
@@ -62,28 +63,31 @@ function withCopies<Some extends Omit<Knobs, "compacted">>(knobs: Some): Some {
   return { ...knobs, nodeCount, replicationFactor, clockSkewPpm, uncleanElections: false, flushMessages: 1 };
 }
 
-/** Of all producers of a run, with and without transactions, which ends sooner where they are quick: else a few busy runs take much of the time of all. */
+/**
+ * Limit on the requests of all producers in a run. Runs with fast producers are shortened, or a few busy runs would
+ * dominate the total time.
+ */
 const REQUESTS_MAX = 200;
 const SAFETY_MS_MIN = 2500;
-/** What a request of a transaction takes, about; the next one waits for it. */
-const ANSWER_MS = 10;
+/** Approximate latency of a transactional request. The next request waits for it. */
+const REQUEST_MS = 10;
 
 function requestsPerS(clients: readonly ClientPlan[]): number {
   let perS = 0;
   for (const client of clients) {
     if (client.kind === "producer") perS += client.recordsPerS / client.batchRecords;
-    if (client.kind === "transactions") perS += 1000 / (client.pauseMs + ANSWER_MS);
+    if (client.kind === "transactions") perS += 1000 / (client.pauseMs + REQUEST_MS);
   }
   return perS;
 }
 
-/** Many times what recovery takes: elections, sessions, back-off and a full ISR again. */
+/** Many times the duration of a recovery: elections, session timeouts, backoff and ISR expansion. */
 const HEAL_MS = 60_000;
 
 function generateKnobs(random: SeededRandom): Omit<Knobs, "compacted"> {
   const nodeCount = random.pick([1, 3, 3, 3, 3, 5]);
   const uncleanElections = nodeCount > 1 && random.chance(0.1);
-  // With two replicas one of them is alone as soon as the other one is away.
+  // With two replicas, one is the sole ISR member as soon as the other is down.
   const flushMessages = !uncleanElections && random.chance(0.1) ? random.pick([2, 10, 1000, 1000]) : 1;
   const replicationFactor = nodeCount === 1 ? 1 : uncleanElections ? 2 : random.pick([1, 2, 3, 3, 3, 3]);
   const small = random.chance(0.5);
@@ -115,8 +119,11 @@ function generateKnobs(random: SeededRandom): Omit<Knobs, "compacted"> {
   };
 }
 
-/** What the largest batch of a client takes of a journal file: followers are sent more in one message only where it is a fourth of the file. */
-function roomFor(client: ClientPlan): number {
+/**
+ * Returns the journal file size that a client's largest batch needs. A replication message is larger than one batch
+ * only up to a quarter of the file size.
+ */
+function journalBytesFor(client: ClientPlan): number {
   return Math.ceil((BATCHES_PER_FILE * largestBatch(client)) / KIB) * KIB;
 }
 
@@ -125,22 +132,25 @@ function largestBatch(client: ClientPlan): number {
   return client.kind === "transactions" ? client.recordsMax * (client.valueBytes + RECORD_OVERHEAD_BYTES) : 0;
 }
 
-/** A log begins one segment for each sync at most: a replica that is behind has to take more than producers bring meanwhile, or it stays behind. */
+/**
+ * A log rolls at most one segment per sync. A lagging replica must absorb more per sync than producers write, or it
+ * never catches up.
+ */
 function batchesPerSegment(clients: readonly ClientPlan[], { syncMs, syncJitterMs }: Knobs["disk"]): number {
   return Math.ceil((2 * requestsPerS(clients) * (syncMs + syncJitterMs / 2)) / 1000);
 }
 
-/** A batch that does not fit a segment is refused; one record of a table does. */
+/** A batch that exceeds the segment size is rejected. One table record fits in this size. */
 const SEGMENT_BYTES_MIN = 256;
 
 const BATCHES_PER_FILE = 2;
-/** Of a batch of one record. */
+/** Overhead of a batch with one record. */
 const RECORD_OVERHEAD_BYTES = 100;
 
-/** What is lost by an unclean election, or in a crash, is not to be mistaken for what was deleted. */
+/** Disables retention, so that records lost in an unclean election or a crash are not mistaken for deleted ones. */
 const KEEP_ALL: Knobs["retention"] = { ageMs: -1, sizeBytes: -1, checkIntervalMs: 700 };
 
-/** Most runs keep all records, unless a clock that jumps makes them old: there is more to compare at their ends. */
+/** Most runs retain all records, unless a clock jump expires them, which leaves more to compare at the end. */
 function generateRetention(random: SeededRandom): Knobs["retention"] {
   const checkIntervalMs = random.pick([100, 700]);
   if (random.chance(0.7)) return { ageMs: random.pick([-1, DAY_MS]), sizeBytes: -1, checkIntervalMs };
@@ -152,7 +162,7 @@ function generateNetwork(random: SeededRandom): Knobs["network"] {
   return {
     latencyMs,
     jitterMs: latencyMs * random.pick([0.1, 1, 5]),
-    // Every piece is an event: small ones show what they can show in a few runs as well.
+    // Each fragment is an event, so only a few runs use tiny fragments.
     fragmentBytesMax: random.chance(0.03) ? random.pick([1, 20]) : random.pick([0, 0, 0, 300, 1400]),
   };
 }
@@ -198,7 +208,7 @@ function generateClients(
   return clients;
 }
 
-/** Half of all runs have producers that run transactions, and consumers that read only what is committed. */
+/** Half of all runs have transactional producers and read_committed consumers. */
 function withTransactions(clients: readonly ClientPlan[], seed: number): ClientPlan[] {
   const random = new SeededRandom(Math.imul(seed, 0x85ebca6b));
   if (random.chance(0.5)) return [...clients];
@@ -209,7 +219,7 @@ function withTransactions(clients: readonly ClientPlan[], seed: number): ClientP
   return [...readers, ...Array.from({ length: random.pick([1, 1, 2]) }, () => generateTransactions(random))];
 }
 
-/** Almost half of all groups are of the consumer protocol. */
+/** 40% of all groups use the consumer protocol. */
 function withConsumerProtocol(clients: readonly ClientPlan[], seed: number): ClientPlan[] {
   const random = new SeededRandom(Math.imul(seed, 0xc2b2ae35));
   return clients.map((client) =>

@@ -1,8 +1,8 @@
 import type { SeededRandom } from "@chronik/wal/testing";
-import type { Aim } from "./aim.ts";
 import type { Fault, FaultKind } from "./fault-plan.ts";
+import type { TargetPicker } from "./target-picker.ts";
 
-/** How a fault of each kind is drawn. */
+/** The random generator for each kind of fault. */
 export type Makers<Kinds extends FaultKind> = {
-  readonly [Kind in Kinds]: (random: SeededRandom, aim: Aim) => Extract<Fault, { kind: Kind }>;
+  readonly [Kind in Kinds]: (random: SeededRandom, aim: TargetPicker) => Extract<Fault, { kind: Kind }>;
 };

@@ -16,7 +16,7 @@ const FENCING_MS_MAX = 10_000;
 
 type Fault = Extract<Accident, { kind: "movedWhilePaused" }>;
 
-interface Surroundings {
+interface Context {
   readonly world: SimWorld;
   readonly view: ClusterView;
   readonly workload: Workload;
@@ -28,15 +28,15 @@ interface Surroundings {
  *
  * @returns Null if the run has no such follower.
  */
-export function movedWhilePaused(surroundings: Surroundings, fault: Fault): Script | null {
-  const partition = tablePartition(surroundings.view);
+export function movedWhilePaused(context: Context, fault: Fault): Script | null {
+  const partition = tablePartition(context.view);
   const node = partition?.replicas.findLast((replica) => replica !== partition.leader);
   if (partition === undefined || node === undefined) return null;
-  return moveAwayAndBack(surroundings, { node, replicas: partition.replicas }, fault);
+  return moveAwayAndBack(context, { node, replicas: partition.replicas }, fault);
 }
 
 function* moveAwayAndBack(
-  { world, view, workload }: Surroundings,
+  { world, view, workload }: Context,
   { node, replicas }: { readonly node: number; readonly replicas: readonly number[] },
   { awayMs, priorChanges }: Fault,
 ): Script {
@@ -47,7 +47,7 @@ function* moveAwayAndBack(
   client.follow(TABLE_TOPIC);
   yield* write(client, Uint8Array.of(1));
   cluster.machine(node).pause();
-  // Its connections end, because entries that wait in socket buffers would show it the removal when it resumes.
+  // Reset its connections, because entries in the socket buffers would reveal the removal when it resumes.
   for (const other of others) network.reset(hostOf(node), hostOf(other), { skewMsMax: 0 });
   yield* until(() => view.image?.nodes.get(node)?.fenced === true, FENCING_MS_MAX);
   for (let count = 0; count < priorChanges; count++) yield* reassign(client, replicas);
@@ -62,7 +62,7 @@ function* moveAwayAndBack(
   const isInLog = (id: number) => (cluster.inspect(id)?.raftLog.firstIndex() ?? 0) <= index;
   for (let count = 0; count < ATTEMPTS_MAX && others.some(isInLog); count++) yield* reassign(client, replicas);
   cluster.machine(node).resume();
-  client.life.end();
+  client.lifecycle.end();
 }
 
 function tablePartition({ image }: ClusterView) {
@@ -74,7 +74,7 @@ function write(client: ClusterClient, value: Uint8Array | null): Script {
   return retry(client, (done) => {
     const leader = client.metadata.leader(TABLE_TOPIC, 0);
     if (leader === undefined) return done(false);
-    const records = encodeBatch({ records: [{ timestamp: Math.floor(client.life.nowMs), key: KEY, value }] });
+    const records = encodeBatch({ records: [{ timestamp: Math.floor(client.lifecycle.nowMs), key: KEY, value }] });
     const topic = { name: TABLE_TOPIC, topicId: client.metadata.topicId(TABLE_TOPIC) };
     client.send(leader.nodeId, {
       api: produce,
@@ -83,8 +83,8 @@ function write(client: ClusterClient, value: Uint8Array | null): Script {
         timeoutMs: TIMEOUT_MS / 2,
         topicData: [{ ...topic, partitionData: [{ index: 0, records }] }],
       }),
-      done: (answer) => {
-        const partition = answer.kind === "answered" ? answer.body.responses[0]?.partitionResponses[0] : undefined;
+      done: (response) => {
+        const partition = response.kind === "responded" ? response.body.responses[0]?.partitionResponses[0] : undefined;
         done(partition?.errorCode === errorCodes.NONE);
       },
     });
@@ -97,8 +97,8 @@ function reassign(client: ClusterClient, replicas: readonly number[]): Script {
     client.sendAny({
       api: alterPartitionReassignments,
       body: () => ({ timeoutMs: TIMEOUT_MS / 2, topics }),
-      done: (answer) => {
-        const partition = answer.kind === "answered" ? answer.body.responses[0]?.partitions[0] : undefined;
+      done: (response) => {
+        const partition = response.kind === "responded" ? response.body.responses[0]?.partitions[0] : undefined;
         done(partition?.errorCode === errorCodes.NONE);
       },
     });

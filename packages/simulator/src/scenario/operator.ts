@@ -4,19 +4,19 @@ import { type SeededRandom, SimScheduler } from "@chronik/wal/testing";
 import { Violation } from "../invariants/index.ts";
 import type { SimMachine } from "../machine/sim-machine.ts";
 
-const DATA_FOLDER = "/data";
+const DATA_DIR = "/data";
 const RULE = "a metadata quorum cannot be recovered";
 
 /**
- * What the manual says to do where most disks are lost: the nodes that are left are stopped, the one that knows most decides alone from now on
- * (`chronik member recover`), and all are started again.
+ * Performs the documented recovery from the loss of most disks: stops the surviving nodes, runs `chronik member
+ * recover` on the most up-to-date one, and restarts them all.
  *
- * @throws {Violation} where that is refused
+ * @throws {Violation} if the recovery is rejected.
  */
 export function recoverFrom(survivors: readonly SimMachine[], random: SeededRandom): void {
   for (const machine of survivors) machine.kill();
   const plans = survivors.map(({ id: nodeId, disk }) => {
-    const plan = planRecovery({ disk, dataFolder: DATA_FOLDER, nodeId });
+    const plan = planRecovery({ disk, dataFolder: DATA_DIR, nodeId });
     if ("refusal" in plan) throw new Violation(RULE, `node ${nodeId}: ${plan.refusal}`);
     return plan.survivor;
   });
@@ -27,16 +27,17 @@ export function recoverFrom(survivors: readonly SimMachine[], random: SeededRand
   for (const each of survivors) each.start();
 }
 
-/** As a process of its own does it, which ends when all is on disk. */
+/** Runs the recovery like a separate process that exits once everything is on disk. */
 function recover(machine: SimMachine, random: SeededRandom): void {
   const scheduler = new SimScheduler(random);
   const disk = machine.disk.fork(scheduler);
   const { defer, timers } = scheduler;
   const incarnation = Array.from({ length: 32 }, () => random.below(16).toString(16)).join("");
   const outcomes: (Error | null)[] = [];
-  const options = { disk, dataFolder: DATA_FOLDER, nodeId: machine.id, incarnation, defer, timers };
+  const options = { disk, dataFolder: DATA_DIR, nodeId: machine.id, incarnation, defer, timers };
   recoverQuorum(options, (error) => outcomes.push(error));
   scheduler.drain();
-  if (outcomes[0] !== null) throw new Violation(RULE, `node ${machine.id}: ${outcomes[0]?.message ?? "no end"}`);
+  if (outcomes[0] !== null)
+    throw new Violation(RULE, `node ${machine.id}: ${outcomes[0]?.message ?? "it did not finish"}`);
   machine.rollBackTo({ disk });
 }

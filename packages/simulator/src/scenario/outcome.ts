@@ -1,19 +1,19 @@
 import type { Timeline } from "@chronik/console/timeline";
 
-/** Something that must not happen has happened. */
+/** Describes a violation. */
 export interface ViolationReport {
-  /** Always the same for the same rule: what the shrinker compares. */
+  /** Identifies the invariant. The shrinker compares this field. */
   readonly name: string;
   readonly detail: string;
   readonly atMs: number;
 }
 
-/** What a run did, in numbers. */
+/** Statistics of a run. */
 export interface RunStats {
-  /** Callbacks of nodes and clients. */
+  /** Number of node and client callbacks. */
   readonly events: number;
   readonly faultsBegun: number;
-  /** Planned, but nobody fitted, or it was not to be demanded then. */
+  /** Planned faults that had no matching target or were not allowed at their time. */
   readonly faultsSkipped: number;
   readonly recordsAcked: number;
   readonly recordsConsumed: number;
@@ -23,14 +23,14 @@ export interface Outcome {
   readonly seed: number;
   readonly ok: boolean;
   readonly violation?: ViolationReport;
-  /** Of everything that happened, in order: equal for two runs of one plan. */
+  /** Hash of all events in order. Equal for any two runs of one plan. */
   readonly traceHash: string;
   readonly simulatedMs: number;
-  /** How often each state was reached that the marks in the source name. */
+  /** How often each coverage mark in the source was reached. */
   readonly marks: ReadonlyMap<string, number>;
   readonly stats: RunStats;
-  /** The last events of each node, by time; only where the trace was kept. */
+  /** The last events of each node, in time order. Set only if the trace was kept. */
   readonly timeline?: readonly string[];
-  /** All that happened, to be drawn; only where it was asked for. */
+  /** The full timeline for the HTML report. Set only on request. */
   readonly report?: Timeline;
 }

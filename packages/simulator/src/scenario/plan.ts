@@ -1,19 +1,19 @@
 import type { FaultPlan } from "./fault-plan.ts";
 
 /**
- * All that a run is made of, as plain data: what is not in here is drawn from `seed`. A plan can be written down, made smaller
- * by hand or by the shrinker, and run again.
+ * The complete description of a run, as plain data. Everything else is derived from `seed`. A plan can be saved,
+ * reduced manually or by the shrinker, and replayed.
  */
 export interface Plan {
-  /** Of every random stream of the run. */
+  /** Seeds all random streams of the run. */
   readonly seed: number;
   readonly knobs: Knobs;
   readonly clients: readonly ClientPlan[];
-  /** By time. */
+  /** Sorted by time. */
   readonly faults: readonly FaultPlan[];
-  /** How long clients work under faults, from the moment at which the cluster serves clients. */
+  /** How long clients run under faults, measured from when the cluster is ready. */
   readonly safetyMs: number;
-  /** How long the cluster may then take to be whole again. */
+  /** Time that the cluster then has to become healthy again. */
   readonly healMs: number;
   /** A final phase that rolls the metadata back (`rollback.ts`). Only written plans have one. */
   readonly rollback?: Rollback;
@@ -25,16 +25,16 @@ export interface Plan {
  */
 export type Rollback = "restoreAll" | "recoverStale";
 
-/** How the cluster is built. */
+/** Cluster parameters. */
 export interface Knobs {
   readonly nodeCount: number;
-  /** Of the one topic that clients use. */
+  /** Partition count of the clients' topic. */
   readonly partitionCount: number;
   readonly replicationFactor: number;
   readonly minInsyncReplicas: number;
-  /** The clients' topic would rather lose records than wait for a leader that has them. */
+  /** Whether the clients' topic enables unclean leader elections. */
   readonly uncleanElections: boolean;
-  /** Fewer records of the clients' topic than this are acknowledged before they are on disk; 1 for none. */
+  /** `flush.messages` of the clients' topic. With 1, records are always on disk before they are acknowledged. */
   readonly flushMessages: number;
   readonly segmentBytes: number;
   /** A multiple of 512. */
@@ -43,62 +43,65 @@ export interface Knobs {
   readonly raftJournalFileBytes: number;
   /** Entries between two snapshots of the metadata log. Default 10,000, which no run reaches. */
   readonly raftSnapshotEntries?: number;
-  /** Empty files that a journal keeps ready. */
+  /** Number of empty files that a journal preallocates. */
   readonly journalReadyFilesMax: number;
-  /** What may wait for a journal's disk before appends are refused. */
+  /** Size of the journal's queue at which appends are rejected. */
   readonly journalPendingBytesMax: number;
   readonly checkpointBytes: number;
   readonly checkpointIntervalMs: number;
   readonly requestBytesMax: number;
-  /** What may wait for a client that does not read before its requests have to wait. */
+  /** Unread response bytes at which a client's requests are paused. */
   readonly clientBufferBytesMax: number;
   readonly replicaLagTimeMsMax: number;
   readonly brokerSessionTimeoutMs: number;
-  /** How often leadership goes back to preferred leaders; 0 for never. */
+  /** Interval between preferred leader elections; 0 disables them. */
   readonly leaderImbalanceCheckIntervalMs: number;
   readonly offsetsTopicPartitionCount: number;
-  /** The clients' topic is compacted; that of committed offsets always is. */
+  /** Whether the clients' topic is compacted. The offsets topic always is. */
   readonly compacted: boolean;
-  /** The nodes stand in so many racks, by turns; 0 where none says where it stands. */
+  /** Number of racks, assigned round-robin; 0 for no rack information. */
   readonly rackCount: number;
   readonly retention: RetentionKnobs;
   readonly network: NetworkKnobs;
   readonly disk: DiskKnobs;
-  /** How much faster or slower each node's clock runs, in parts per million, by node. */
+  /** Each node's clock drift in parts per million. */
   readonly clockSkewPpm: readonly number[];
 }
 
-/** Whether the clients' topic may lose what was acknowledged: that is known then by its place in the log, so everything has to keep its own. */
+/**
+ * Returns whether the clients' topic may lose acknowledged records. Losses are tracked by offset, so such plans must
+ * not delete or compact records.
+ */
 export function mayLoseRecords({ uncleanElections, flushMessages }: Pick<Knobs, "uncleanElections" | "flushMessages">) {
   return uncleanElections || flushMessages > 1;
 }
 
-/** What topics keep, unless they say otherwise. */
+/** Default retention of topics. */
 export interface RetentionKnobs {
-  /** −1 for ever. */
+  /** −1 for no time limit. */
   readonly ageMs: number;
-  /** −1 for all. */
+  /** −1 for no size limit. */
   readonly sizeBytes: number;
   readonly checkIntervalMs: number;
 }
 
 export interface NetworkKnobs {
-  /** Every chunk of bytes takes so long, one way. */
+  /** Base one-way latency of each chunk. */
   readonly latencyMs: number;
-  /** And up to so much more. */
+  /** Maximum random extra latency. */
   readonly jitterMs: number;
-  /** The most that is delivered in one piece; 0 for whole writes. */
+  /** Maximum fragment size; 0 for whole writes. */
   readonly fragmentBytesMax: number;
 }
 
 export interface DiskKnobs {
-  /** A sync takes at least so long. */
+  /** Minimum duration of a sync. */
   readonly syncMs: number;
-  /** And up to so much more. */
+  /** Maximum random addition to `syncMs`. */
   readonly syncJitterMs: number;
 }
 
-/** What one client process does. */
+/** The behavior of one client process. */
 export type ClientPlan = ProducerPlan | ConsumerPlan | GroupPlan | AdminPlan | MoverPlan | TransactionsPlan;
 
 export interface ProducerPlan {
@@ -106,14 +109,14 @@ export interface ProducerPlan {
   /** As in the protocol: 0, 1, or −1 for all. */
   readonly acks: 0 | 1 | -1;
   readonly idempotent: boolean;
-  /** Records per batch, at most. */
+  /** Maximum records per batch. */
   readonly batchRecords: number;
   readonly recordsPerS: number;
-  /** Requests that may be under way at one time. */
+  /** Maximum number of in-flight requests. */
   readonly inFlightMax: number;
-  /** Of a record's value, at least; it is filled up. */
+  /** Minimum size of a record value, reached by padding. */
   readonly valueBytes: number;
-  /** After so long, on average, another process takes its place; 0 for never. */
+  /** Average time until a new process replaces it; 0 for never. */
   readonly lifeMs: number;
 }
 
@@ -121,9 +124,9 @@ export interface ConsumerPlan {
   readonly kind: "consumer";
   readonly maxWaitMs: number;
   readonly fetchBytesMax: number;
-  /** Where it begins to read, which may be beyond the end; null for the first record. */
+  /** Start offset, which may be beyond the log end; null for the first record. */
   readonly from: number | null;
-  /** Reads what is committed only. Default false. */
+  /** Whether it uses read_committed. Default false. */
   readonly readCommitted?: boolean;
 }
 
@@ -132,48 +135,48 @@ export interface GroupPlan {
   /** Default: classic. */
   readonly protocol?: "classic" | "consumer";
   readonly members: number;
-  /** With the consumer protocol, how long members may take to give partitions up. */
+  /** With the consumer protocol, this is the rebalance timeout. */
   readonly sessionTimeoutMs: number;
   readonly commitIntervalMs: number;
-  /** Every so often a member leaves, dies or comes back; 0 for never. */
+  /** Interval at which a member leaves, dies or rejoins; 0 for never. */
   readonly churnMs: number;
   /** Members have a `group.instance.id`. */
   readonly staticMembers: boolean;
-  /** They read what is committed only. Default false. */
+  /** Whether members use read_committed. Default false. */
   readonly readCommitted?: boolean;
 }
 
 export interface AdminPlan {
   readonly kind: "admin";
-  /** Every so often a topic is created, or one of those deleted again. */
+  /** Interval at which it creates or deletes a topic. */
   readonly intervalMs: number;
-  /** Records of the clients' topic are deleted too, and what it keeps is changed. */
+  /** Whether it also deletes records of the clients' topic and changes its retention. */
   readonly deletesRecords: boolean;
 }
 
 export interface MoverPlan {
   readonly kind: "mover";
-  /** Every so often a partition is to have other replicas. */
+  /** Interval between partition reassignments. */
   readonly intervalMs: number;
 }
 
-/** Producers that share a transactional id, mostly one after the other. */
+/** Producers that share a transactional id and mostly run one at a time. */
 export interface TransactionsPlan {
   readonly kind: "transactions";
-  /** As Kafka's `transaction.version`: with 1 producers enter partitions into their transactions, with 2 brokers do. */
+  /** Kafka's `transaction.version`. With 1, producers add partitions to their transactions; with 2, brokers do. */
   readonly transactionVersion: 1 | 2;
-  /** After so long an open transaction is aborted. */
+  /** Time after which an open transaction is aborted. */
   readonly timeoutMs: number;
-  /** How long a producer waits for an answer; records are given up after the same time. */
+  /** The producer's request timeout, which is also its delivery timeout. */
   readonly requestTimeoutMs: number;
-  /** Of a partition and a step. */
+  /** Maximum records per partition and step. */
   readonly recordsMax: number;
-  /** Between two steps, on average. */
+  /** Average pause between steps. */
   readonly pauseMs: number;
   readonly abortPercent: number;
   readonly valueBytes: number;
-  /** Most transactions commit an offset of a group, too. */
+  /** Whether most transactions also commit a group offset. */
   readonly commitsOffsets: boolean;
-  /** How often, between two steps, a producer dies, stands still or gets a rival. */
+  /** Probability, between two steps, that the producer dies, stalls or gets a rival. */
   readonly troublePercent: number;
 }

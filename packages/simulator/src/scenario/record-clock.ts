@@ -1,9 +1,9 @@
 import type { SeededRandom } from "@chronik/wal/testing";
 import type { OddTimestamp } from "./fault-plan.ts";
 
-/** Where producers have the timestamps of their records from. */
+/** The source of the producers' record timestamps. */
 export class RecordClock {
-  /** Every other request is stamped so; null for none. */
+  /** The wrong timestamp to use in about half of the requests; null for none. */
   odd: OddTimestamp | null = null;
 
   stamp(nowMs: number, random: SeededRandom): number {

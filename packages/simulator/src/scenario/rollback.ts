@@ -63,7 +63,7 @@ function recoverStale(context: RollbackContext): void {
   recoverFrom([survivor], streams.stream("operator"));
   start(cluster.machines, context);
   initProducers("after", context);
-  context.until("the cluster does not become whole again", () => context.view.whyNotWhole());
+  context.until("the cluster does not become healthy again", () => context.view.whyUnhealthy());
   for (const [name, epoch] of epochsOf(context)) {
     const earlier = before.get(name) ?? -1;
     demand(epoch > earlier, "an epoch is reused after a recovery", () => `${name}: ${earlier}, then ${epoch}`);

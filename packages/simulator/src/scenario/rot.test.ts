@@ -1,10 +1,10 @@
 import { encodeBatch, stampBaseOffset } from "@chronik/kafka-protocol";
-import { DamageError, Journal } from "@chronik/wal";
+import { CorruptionError, Journal } from "@chronik/wal";
 import { SeededRandom, SimDisk, SimScheduler } from "@chronik/wal/testing";
 import { describe, expect, test } from "vitest";
-import { damageSegment, rotInJournal, rotInSegment } from "./rot.ts";
+import { corruptSegment, rotInJournal, rotInSegment } from "./rot.ts";
 
-/** A node's journal, after so many syncs. */
+/** Returns a node's journal after the given number of syncs. */
 function journalOf(groups: number) {
   const scheduler = new SimScheduler(new SeededRandom(1));
   const disk = new SimDisk(scheduler);
@@ -33,11 +33,11 @@ function journalOf(groups: number) {
   return { disk, open };
 }
 
-test("a journal that has hardly begun has no middle", () => {
+test("a nearly empty journal has no middle to corrupt", () => {
   expect(rotInJournal(journalOf(1).disk, new SeededRandom(1))).toBeNull();
 });
 
-test("what rots is noticed, or not needed: it is never taken for a torn tail", () => {
+test("corruption is detected or harmless, and never mistaken for a torn tail", () => {
   let noticed = 0;
   for (let seed = 0; seed < 60; seed++) {
     const { disk, open } = journalOf(12);
@@ -47,7 +47,7 @@ test("what rots is noticed, or not needed: it is never taken for a torn tail", (
       // One group for each append, and one for the first opening.
       expect(open().lastSequence).toBeGreaterThan(12);
     } catch (error) {
-      expect(error).toBeInstanceOf(DamageError);
+      expect(error).toBeInstanceOf(CorruptionError);
       noticed++;
     }
   }
@@ -58,7 +58,7 @@ describe("a segment", () => {
   const path = "/data/topic-0/00000000000000000000.log";
   const diskWith = (bytes: Uint8Array) => {
     const disk = new SimDisk(new SimScheduler(new SeededRandom(1)));
-    for (const folder of ["/data/journal", "/data/topic-0"]) disk.makeFolder(folder);
+    for (const directory of ["/data/journal", "/data/topic-0"]) disk.makeFolder(directory);
     disk.place(path, bytes);
     return disk;
   };
@@ -68,11 +68,11 @@ describe("a segment", () => {
     return bytes;
   };
 
-  test("that holds nothing cannot rot", () => {
+  test("that is empty cannot be corrupted", () => {
     expect(rotInSegment(diskWith(new Uint8Array(0)), new SeededRandom(1))).toBeNull();
   });
 
-  test("rots where batches are whole, while the next one is being written, whose header comes last", () => {
+  test("is corrupted only in complete batches, not in one whose header is not written yet", () => {
     const whole = batch();
     const disk = diskWith(Uint8Array.of(...whole, ...new Uint8Array(61), ...new Uint8Array(200).fill(7)));
     const random = new SeededRandom(2);
@@ -81,13 +81,13 @@ describe("a segment", () => {
     expect(found.some((rot) => "position" in rot)).toBe(true);
   });
 
-  test("rots at its size, its header or behind it, and tells when it was mended", () => {
+  test("is corrupted in its size, a header or a payload, and reports when it was repaired", () => {
     const seen = new Set<string>();
     for (let seed = 0; seed < 60; seed++) {
       const random = new SeededRandom(seed);
       const disk = diskWith(batch());
       const rot = rotInSegment(disk, random)!;
-      const isThere = damageSegment(disk, rot, random);
+      const isThere = corruptSegment(disk, rot, random);
       if ("lost" in rot) {
         seen.add(rot.lost);
         expect([isThere(), disk.exists(path)]).toEqual([false, rot.lost === "end"]);

@@ -1,30 +1,30 @@
 import { type LocatedBatch, ProtocolError, readBatches } from "@chronik/kafka-protocol";
 import type { SeededRandom, SimDisk } from "@chronik/wal/testing";
 
-const DATA_FOLDER = "/data";
-const JOURNAL_FOLDER = `${DATA_FOLDER}/journal`;
-/** Groups of a journal begin at multiples of this, with a magic number, a checksum, and the number of the file. */
+const DATA_DIR = "/data";
+const JOURNAL_DIR = `${DATA_DIR}/journal`;
+/** Journal groups start at multiples of this size, with a magic number, a checksum and the file number. */
 const SECTOR_BYTES = 512;
 const FILE_NUMBER_AT = 8;
-/** Behind what rots so many groups must follow, or nobody can tell damage from a torn tail. */
-const GROUPS_BEHIND = 2;
+/** At least this many groups must follow the corruption, or it is indistinguishable from a torn tail. */
+const GROUPS_AFTER = 2;
 
-/** Bits that are inverted in a file. */
+/** Flipped bits in a file. */
 export interface Rot {
   readonly path: string;
   readonly position: number;
   readonly mask: number;
 }
 
-/** Damage to a segment, which is noticed when it is read, or when the node starts. */
+/** Corruption of a segment, which is detected on a read or at startup. */
 export type SegmentRot = Rot | { readonly path: string; readonly lost: "end" | "all" };
 
-/** Something to go wrong with a segment of one of the node's logs; null where nothing is in them yet. */
+/** Picks a corruption for a segment of one of the node's logs. Returns null if they are all empty. */
 export function rotInSegment(disk: SimDisk, random: SeededRandom): SegmentRot | null {
   const paths = disk
-    .list(DATA_FOLDER)
+    .list(DATA_DIR)
     .filter((name) => /-\d+$/.test(name))
-    .flatMap((folder) => disk.list(`${DATA_FOLDER}/${folder}`).map((name) => `${DATA_FOLDER}/${folder}/${name}`))
+    .flatMap((directory) => disk.list(`${DATA_DIR}/${directory}`).map((name) => `${DATA_DIR}/${directory}/${name}`))
     .filter((path) => path.endsWith(".log") && disk.contents(path).length > 0);
   if (paths.length === 0) return null;
   const path = random.pick(paths);
@@ -35,7 +35,7 @@ export function rotInSegment(disk: SimDisk, random: SeededRandom): SegmentRot | 
   return { path, position: position + random.below(header.sizeBytes), mask: 1 << random.below(8) };
 }
 
-/** Up to a large batch that is being written: its header comes last. */
+/** Stops at a large batch that is still being written, because its header is written last. */
 function wholeBatches(bytes: Uint8Array): LocatedBatch[] {
   const batches: LocatedBatch[] = [];
   try {
@@ -46,14 +46,14 @@ function wholeBatches(bytes: Uint8Array): LocatedBatch[] {
   return batches;
 }
 
-/** Does it. The returned function tells whether it may be there still, and not noticed. */
-export function damageSegment(disk: SimDisk, rot: SegmentRot, random: SeededRandom): () => boolean {
+/** Applies the corruption. The returned function reports whether it may still be present and undetected. */
+export function corruptSegment(disk: SimDisk, rot: SegmentRot, random: SeededRandom): () => boolean {
   const { path } = rot;
   if ("lost" in rot) {
     const bytes = disk.contents(path);
     if (rot.lost === "all") disk.remove(path);
     else disk.place(path, bytes.subarray(0, random.below(bytes.length)));
-    // A start finds that out.
+    // Startup detects this.
     return () => false;
   }
   disk.rot(path, rot.position, rot.mask);
@@ -61,22 +61,22 @@ export function damageSegment(disk: SimDisk, rot: SegmentRot, random: SeededRand
   return () => disk.exists(path) && disk.contents(path)[rot.position] === rotten;
 }
 
-/** A place in the middle of a node's journal that was durable for sure; null where there is none yet. */
+/** Picks a durable position in the middle of a node's journal. Returns null if there is none yet. */
 export function rotInJournal(disk: SimDisk, random: SeededRandom): Rot | null {
-  const places = disk
-    .list(JOURNAL_FOLDER)
+  const candidates = disk
+    .list(JOURNAL_DIR)
     .filter((name) => /^\d+\.journal$/.test(name))
     .flatMap((name) => {
-      const path = `${JOURNAL_FOLDER}/${name}`;
+      const path = `${JOURNAL_DIR}/${name}`;
       const groups = groupPositions(disk.contents(path), Number.parseInt(name, 10));
-      return groups.slice(0, -GROUPS_BEHIND).map((position) => ({ path, position }));
+      return groups.slice(0, -GROUPS_AFTER).map((position) => ({ path, position }));
     });
-  if (places.length === 0) return null;
-  const { path, position } = random.pick(places);
+  if (candidates.length === 0) return null;
+  const { path, position } = random.pick(candidates);
   return { path, position: position + random.below(SECTOR_BYTES), mask: 1 << random.below(8) };
 }
 
-/** Where groups begin that were written to the file under its present number. */
+/** Returns the positions of the groups that were written under the file's current number. */
 function groupPositions(bytes: Uint8Array, fileNumber: number): number[] {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   if (bytes.length < SECTOR_BYTES) return [];

@@ -1,7 +1,7 @@
 import type { ClusterEvent } from "@chronik/broker";
 import type { Timeline, TimelineEvent, TimelineSeries } from "@chronik/console/timeline";
 import { highestOf, ratesOf, type Sample, stepsOf } from "@chronik/console/timeline/measure";
-import { byTime, eventText, mergeTellings, type ToldEvent, withEnds } from "@chronik/console/timeline/told";
+import { byTime, eventText, mergeReports, type ReportedEvent, withEnds } from "@chronik/console/timeline/told";
 import type { ClusterHooks } from "../cluster/sim-cluster.ts";
 import type { History } from "../history/index.ts";
 import type { Death } from "../machine/sim-process.ts";
@@ -10,22 +10,22 @@ import type { ViolationReport } from "./outcome.ts";
 
 const DEATHS: Readonly<Record<Death, string>> = { killed: "killed", powerCut: "power cut", exited: "process ended" };
 
-/** Records a run for a page about it. It only listens: a run that is recorded is the same run. */
+/** Records a run for the HTML report. It only observes, so recording does not change the run. */
 export class RunRecorder {
   readonly #time: { readonly nowMs: number };
-  /** One for each process life of a node: all of them tell of the same cluster. */
-  readonly #tellings: ToldEvent[][] = [];
+  /** One event list per node incarnation. They all describe the same cluster. */
+  readonly #eventLists: ReportedEvent[][] = [];
   /** By node. */
-  readonly #newest = new Map<number, ToldEvent[]>();
-  readonly #own: ToldEvent[] = [];
+  readonly #newest = new Map<number, ReportedEvent[]>();
+  readonly #own: ReportedEvent[] = [];
   readonly #faults = new Map<FaultPlan, { -readonly [Name in keyof TimelineEvent]: TimelineEvent[Name] }>();
   readonly hooks: ClusterHooks = {
     onStart: (node) => {
       this.#newest.delete(node);
-      this.#tell(node, "process", "process starts");
+      this.#record(node, "process", "process starts");
     },
-    onReady: (node) => this.#tell(node, "process", "serves clients", "ends"),
-    onEvent: (teller, event) => this.#heard(teller, event),
+    onReady: (node) => this.#record(node, "process", "serves clients", "ends"),
+    onEvent: (reporter, event) => this.#onEvent(reporter, event),
   };
 
   constructor(time: { readonly nowMs: number }) {
@@ -33,14 +33,14 @@ export class RunRecorder {
   }
 
   died(node: number, death: Death): void {
-    this.#tell(node, "process", DEATHS[death], "begins");
+    this.#record(node, "process", DEATHS[death], "begins");
   }
 
   accident(node: number, what: string): void {
-    this.#tell(node, "fault", `accident: ${what}`);
+    this.#record(node, "fault", `accident: ${what}`);
   }
 
-  /** @param node Whom it hits; null where that is not one. */
+  /** @param node The node that the fault hits, or null if it has no single target. */
   faultBegan(fault: FaultPlan, node: number | null): void {
     const { kind, atMs: _, ...fields } = fault;
     const text = eventText(`fault ${kind}`, fields);
@@ -55,8 +55,8 @@ export class RunRecorder {
   timeline(run: { seed: number; nodes: readonly number[]; history: History; violation?: ViolationReport }): Timeline {
     const { seed, nodes, history, violation } = run;
     const toMs = this.#time.nowMs;
-    const told = [...mergeTellings(this.#tellings), ...this.#own].sort(byTime);
-    const events: TimelineEvent[] = [...withEnds(told, toMs), ...this.#faults.values()];
+    const reported = [...mergeReports(this.#eventLists), ...this.#own].sort(byTime);
+    const events: TimelineEvent[] = [...withEnds(reported, toMs), ...this.#faults.values()];
     if (violation !== undefined) {
       const { name, detail, atMs } = violation;
       events.push({ atMs, node: null, kind: "violation", text: `${name}: ${detail}` });
@@ -66,22 +66,22 @@ export class RunRecorder {
     return { title, fromMs: 0, toMs, isWallClock: false, nodes, events: events.sort(byTime), series };
   }
 
-  #heard(teller: number, { kind, node, phase, message, fields }: ClusterEvent): void {
-    let events = this.#newest.get(teller);
+  #onEvent(reporter: number, { kind, node, phase, message, fields }: ClusterEvent): void {
+    let events = this.#newest.get(reporter);
     if (events === undefined) {
       events = [];
-      this.#newest.set(teller, events);
-      this.#tellings.push(events);
+      this.#newest.set(reporter, events);
+      this.#eventLists.push(events);
     }
     events.push({ atMs: this.#time.nowMs, node, kind, phase, text: eventText(message, fields()) });
   }
 
-  #tell(node: number, kind: "process" | "fault", text: string, phase?: ToldEvent["phase"]): void {
+  #record(node: number, kind: "process" | "fault", text: string, phase?: ReportedEvent["phase"]): void {
     this.#own.push({ atMs: this.#time.nowMs, node, kind, text, phase });
   }
 }
 
-/** What clients got, and how long they waited for it. */
+/** Computes the clients' throughput and latency series. */
 function clientSeries(history: History, toMs: number): TimelineSeries[] {
   const steps = stepsOf(0, toMs);
   const acked = history.of("send").filter(({ type, acks }) => type === "ok" && acks !== 0);
@@ -91,6 +91,6 @@ function clientSeries(history: History, toMs: number): TimelineSeries[] {
   return [
     { name: "Acknowledged", unit: "records/s", node: null, points: ratesOf(count, steps) },
     { name: "Read", unit: "records/s", node: null, points: ratesOf(read, steps) },
-    { name: "Slowest acknowledgement", unit: "ms", node: null, points: highestOf(waits, steps) },
+    { name: "Slowest acknowledgment", unit: "ms", node: null, points: highestOf(waits, steps) },
   ];
 }

@@ -1,5 +1,5 @@
 import { Admin, LogReader, OffsetsReader, TimeReader } from "../client/index.ts";
-import { checkHistory, type FinalLog, timeQuestions, whyTimeIsWrong } from "../history/index.ts";
+import { checkHistory, type FinalLog, timeQueries, whyTimeIsWrong } from "../history/index.ts";
 import { demand, Violation } from "../invariants/index.ts";
 import { ClusterView } from "./cluster-view.ts";
 import { FaultInjector } from "./fault-injector.ts";
@@ -12,21 +12,25 @@ import { SimWorld } from "./sim-world.ts";
 import { WatchedHistory } from "./watched-history.ts";
 import { groupName, TOPIC, Workload } from "./workload.ts";
 
-/** A fault before the cluster serves clients happens so long after the start, less what its time is below 0. */
+/** A fault with a negative time starts at `START_MS + atMs` after the start of the run. */
 const START_MS = 1000;
-/** How often a condition is looked at that takes time to look at. */
-const LOOK_INTERVAL_MS = 25;
-/** What a client that has given up had sent may be under way for so long still, where TCP sends it again. */
+/** Polling interval for conditions that are expensive to evaluate. */
+const POLL_INTERVAL_MS = 25;
+/** TCP may still retransmit the bytes of an abandoned request for this long. */
 const LATE_BYTES_MS = 3000;
-/** So long a cluster that has lost most disks is watched: whether it decides anything, and whether what is left of it stays. */
+/**
+ * How long a cluster that has lost most disks is observed, to check that it commits nothing and keeps its remaining
+ * data.
+ */
 const WAIT_MS = 15_000;
 const SETS_CLOCKS: ReadonlySet<FaultKind> = new Set(["clockJump", "wrongClock"]);
-/** Without a simulated millisecond in between: the run goes in circles. */
+/** More events than this in one simulated millisecond indicate a livelock. */
 const EVENTS_PER_MS_MAX = 200_000;
 
 /**
- * One run of a plan: the cluster starts; clients work under faults for a while, and nothing they see may contradict anything else; then
- * all faults end, and within a bound everything has to be well again: leaders, replicas, clients and what they read.
+ * One run of a plan. The cluster starts, and clients work under faults while the safety invariants are checked. Then
+ * all faults end, and leaders, replicas and clients must recover within a time limit. Finally, the clients' history is
+ * checked against the logs.
  */
 export class Run {
   readonly world: SimWorld;
@@ -35,9 +39,9 @@ export class Run {
   readonly #view: ClusterView;
   readonly #workload: Workload;
   readonly #injector: FaultInjector;
-  /** Of the clients' topic; null until it is there. */
+  /** Id of the clients' topic; null until it exists. */
   #topicId: string | null = null;
-  #lookedAtMs = -1;
+  #checkedAtMs = -1;
   #eventsAtMs = 0;
 
   constructor(plan: Plan, options: { trace: boolean; report?: boolean }) {
@@ -47,7 +51,7 @@ export class Run {
     const { deletions } = this.world.invariants;
     this.history = new WatchedHistory(queue, {
       committedEndOffset: (partition) => this.#everCommittedEndOffset(partition),
-      deletionAsked: (partition, offset) => deletions.asked({ topicId: this.#topicId!, partition }, offset),
+      deletionRequested: (partition, offset) => deletions.asked({ topicId: this.#topicId!, partition }, offset),
       deletionPromised: (partition, offset) => deletions.promised({ topicId: this.#topicId!, partition }, offset),
     });
     this.#view = new ClusterView(this.world, { topic: TOPIC, groupId: groupName(0) });
@@ -89,10 +93,10 @@ export class Run {
       if (fault.atMs < 0) queue.at(START_MS + fault.atMs, () => this.#injector.begin(fault));
     }
     cluster.startAll();
-    this.#untilStarted("the cluster does not start", () => (this.#view.allServing ? null : this.#view.whyNotWhole()));
+    this.#untilStarted("the cluster does not start", () => (this.#view.allServing ? null : this.#view.whyUnhealthy()));
     this.#createTopic();
-    this.#untilStarted("the cluster does not start", () => this.#view.whyNotWhole());
-    // While a client is answered nobody may be up who could say.
+    this.#untilStarted("the cluster does not start", () => this.#view.whyUnhealthy());
+    // Cache the id, because no node may be up later when a client receives a response.
     this.#topicId = this.#view.image!.topicIdByName.get(TOPIC)!;
   }
 
@@ -109,15 +113,15 @@ export class Run {
     const create = () =>
       admin.createTopic({ name: TOPIC, partitions, replicationFactor, configs }, (is) => {
         created = is;
-        // While nobody leads the metadata log nothing is created.
+        // Creation fails while the metadata log has no leader.
         if (is) admin.stop();
-        else this.world.queue.after(LOOK_INTERVAL_MS, create);
+        else this.world.queue.after(POLL_INTERVAL_MS, create);
       });
     create();
-    this.#untilStarted("no topic can be created", () => (created ? null : "the topic is not there"));
+    this.#untilStarted("no topic can be created", () => (created ? null : "the topic does not exist"));
   }
 
-  /** Most disks may be lost while the cluster starts. Then it waits for an operator, too. */
+  /** Most disks may be lost during startup, in which case the cluster needs an operator there too. */
   #untilStarted(otherwise: string, missing: () => string | null): void {
     const waitMs = Math.min(WAIT_MS, this.#plan.healMs);
     if (this.#missingAfter(waitMs, missing) !== null && this.#waitsForOperator()) this.#recoverQuorum();
@@ -131,41 +135,41 @@ export class Run {
       if (fault.atMs >= 0) queue.at(startMs + fault.atMs, () => this.#injector.begin(fault));
     }
     this.#workload.start();
-    queue.runUntil(() => this.#circling(), this.#plan.safetyMs);
-    this.#until("an accident does not end", () => (this.#injector.accidents.isUnderWay ? "nodes are down" : null));
+    queue.runUntil(() => this.#checkProgress(), this.#plan.safetyMs);
+    this.#until("an accident does not end", () => (this.#injector.accidents.isInProgress ? "nodes are down" : null));
   }
 
-  /** A majority of disks was lost, and nobody decides without them. */
+  /** Returns whether the cluster is stuck because a majority of disks was lost. */
   #waitsForOperator(): boolean {
     const { accidents } = this.#injector;
     if (!accidents.awaitsOperator) return false;
-    return this.#missingAfter(WAIT_MS, () => (accidents.isMended() ? null : "most disks")) !== null;
+    return this.#missingAfter(WAIT_MS, () => (accidents.isRecovered() ? null : "most disks")) !== null;
   }
 
-  /** An operator can have it all back. */
+  /** Checks that the surviving nodes have all committed data, and recovers the quorum from them. */
   #recoverQuorum(): void {
     const { cluster, invariants, streams } = this.world;
     const { intactNodes } = this.#injector.accidents;
     const lost = invariants.whatIsLost(intactNodes);
-    demand(lost === null, "the nodes that are left do not have everything", () => lost!);
+    demand(lost === null, "the surviving nodes lack committed data", () => lost!);
     recoverFrom(
       intactNodes.map((id) => cluster.machine(id)),
       streams.stream("operator"),
     );
-    this.#view.goesOnWith(intactNodes);
+    this.#view.recoveredFrom(intactNodes);
   }
 
   #heal(): void {
-    this.#until("the cluster does not become whole again", () => this.#view.whyNotWhole());
+    this.#until("the cluster does not become healthy again", () => this.#view.whyUnhealthy());
     this.#workload.calm();
     const { producers, admins, movers, groups, consumers } = this.#workload;
-    this.#until("a client waits for an answer for ever", () => {
+    this.#until("a client never receives a response", () => {
       const waiting = [...producers, ...admins, ...movers].find((client) => !client.idle);
       return waiting === undefined ? null : `${waiting.id} waits`;
     });
     this.#until("a transaction stays open", () => this.#view.openTransaction());
     this.#keepAll();
-    this.world.queue.runUntil(() => this.#circling(), LATE_BYTES_MS);
+    this.world.queue.runUntil(() => this.#checkProgress(), LATE_BYTES_MS);
     const { partitionCount } = this.#plan.knobs;
     this.#until("a group does not become stable", () => {
       const unstable = groups.find((group) => !group.isStable(partitionCount));
@@ -181,10 +185,10 @@ export class Run {
       }
       return null;
     });
-    this.#until("replicas stay different", () => this.#whyReplicasDiffer());
+    this.#until("replicas do not converge", () => this.#whyReplicasDiffer());
   }
 
-  /** From now on nothing is deleted: what is left can be compared. */
+  /** Disables retention, so that the remaining records can be compared. */
   #keepAll(): void {
     const admin = new Admin({ ...this.#workload.clientOptions("keeper"), timeoutMs: this.#plan.healMs });
     admin.start();
@@ -194,26 +198,27 @@ export class Run {
         if (altered) count++;
       });
     }
-    this.#until("a topic cannot be configured", () => (count === 2 ? null : "records are deleted still"));
+    this.#until("a topic cannot be configured", () => (count === 2 ? null : "retention is still enabled"));
     admin.stop();
   }
 
-  /** What clients saw must fit together, and fit what is in the logs now. */
+  /** Checks that the clients' observations are consistent with each other and with the final logs. */
   #check(): void {
     const logs = this.#readLogs("reader");
     const committedLogs = this.#readLogs("committed reader", true);
     this.#readCommitted();
     const topics = [...this.#view.image!.topics.values()];
     const topicsAtEnd = new Map(topics.map(({ name, partitions }) => [name, partitions.length]));
-    const isGivenUp = ({ topic, partition, offset }: { topic: string; partition: number; offset: number }) =>
-      topic === TOPIC && this.world.invariants.replicas.isGivenUp({ topicId: this.#topicId!, partition }, offset);
+    const isDiscarded = ({ topic, partition, offset }: { topic: string; partition: number; offset: number }) =>
+      topic === TOPIC && this.world.invariants.replicas.isDiscarded({ topicId: this.#topicId!, partition }, offset);
     const { clients, knobs } = this.#plan;
     const { compacted } = knobs;
     const mayForgetProducers =
-      this.world.cluster.machines.some(({ lives }) => lives > 1) || clients.some(({ kind }) => kind === "mover");
+      this.world.cluster.machines.some(({ incarnationCount }) => incarnationCount > 1) ||
+      clients.some(({ kind }) => kind === "mover");
     const configsAtEnd = new Map(topics.map(({ name, configs }) => [name, configs]));
     const atEnd = { logs, committedLogs, topicsAtEnd, configsAtEnd };
-    const anomalies = checkHistory({ history: this.history, ...atEnd, isGivenUp, compacted, mayForgetProducers });
+    const anomalies = checkHistory({ history: this.history, ...atEnd, isDiscarded, compacted, mayForgetProducers });
     const [first] = anomalies;
     if (first === undefined) return this.#lookUpTimes(logs);
     const { operations } = first;
@@ -221,18 +226,18 @@ export class Run {
     throw new Violation(first.name, [first.detail, ...shown].join("\n    "));
   }
 
-  /** Indexes have been through all that happened, too. */
+  /** Checks the time indexes, which have been through the same faults. */
   #lookUpTimes(logs: readonly FinalLog[]): void {
     const reader = new TimeReader({ ...this.#workload.clientOptions("time reader"), topic: TOPIC });
-    const questions = logs.flatMap(timeQuestions);
-    for (const question of questions) reader.ask(question);
+    const queries = logs.flatMap(timeQueries);
+    for (const query of queries) reader.ask(query);
     this.#until("offsets cannot be looked up by time", () =>
-      reader.answers.length === questions.length ? null : "the reader is not done",
+      reader.results.length === queries.length ? null : "the reader is not done",
     );
     reader.stop();
-    for (const answer of reader.answers) {
-      const why = whyTimeIsWrong(answer, logs[answer.partition]!, this.#plan.knobs.compacted);
-      demand(why === null, "a look-up by time finds the wrong record", () => why!);
+    for (const result of reader.results) {
+      const why = whyTimeIsWrong(result, logs[result.partition]!, this.#plan.knobs.compacted);
+      demand(why === null, "a lookup by time returns the wrong record", () => why!);
     }
   }
 
@@ -252,7 +257,10 @@ export class Run {
     return logs!.map((log) => this.#withoutDeleted(log));
   }
 
-  /** A leader may have what an earlier one had deleted by itself, and told nobody: consumers may have passed over it. */
+  /**
+   * A leader may still have records that an earlier leader deleted without notifying it. Consumers may have skipped
+   * those.
+   */
   #withoutDeleted(log: FinalLog): FinalLog {
     const { partition, records } = log;
     const deleted = this.world.invariants.deletions.startOffset({ topicId: this.#topicId!, partition });
@@ -277,7 +285,7 @@ export class Run {
     }
   }
 
-  /** Every replica holds the same, all of it committed. */
+  /** Describes how the replicas differ, or returns null if all are identical and fully committed. */
   #whyReplicasDiffer(): string | null {
     const { cluster } = this.world;
     const ends = new Map<string, number>();
@@ -297,7 +305,7 @@ export class Run {
 
   #everCommittedEndOffset(partition: number): number {
     const { replicas } = this.world.invariants;
-    // The writer of a fault may be answered while the cluster still starts.
+    // A fault's own producer may get a response while the cluster is still starting.
     const topicId = this.#topicId ?? this.#view.image?.topicIdByName.get(TOPIC);
     return topicId === undefined ? 0 : replicas.everCommittedEndOffset({ topicId, partition });
   }
@@ -307,37 +315,37 @@ export class Run {
     return this.#topicId === null ? 0 : replicas.committedEndOffset({ topicId: this.#topicId, partition });
   }
 
-  /** Lets time pass until nothing is missing any more. */
+  /** Advances time until `missing` returns null, and reports a violation of `rule` if it never does. */
   #until(rule: string, missing: () => string | null): void {
     const { healMs } = this.#plan;
     const why = this.#missingAfter(healMs, missing);
     demand(why === null, rule, () => `after ${healMs} ms: ${why}`);
   }
 
-  /** The same for so long at most; returns what is missing then. */
+  /** Advances time until `missing` returns null or `limitMs` has passed, and returns its last result. */
   #missingAfter(limitMs: number, missing: () => string | null): string | null {
     const { queue } = this.world;
     let why: string | null = "";
-    let lookAtMs = 0;
-    const isSo = () => {
-      this.#circling();
-      if (queue.nowMs < lookAtMs) return false;
-      lookAtMs = queue.nowMs + LOOK_INTERVAL_MS;
+    let pollAtMs = 0;
+    const isDone = () => {
+      this.#checkProgress();
+      if (queue.nowMs < pollAtMs) return false;
+      pollAtMs = queue.nowMs + POLL_INTERVAL_MS;
       why = missing();
       return why === null;
     };
-    return queue.runUntil(isSo, limitMs) ? null : why;
+    return queue.runUntil(isDone, limitMs) ? null : why;
   }
 
-  /** Never true. */
-  #circling(): boolean {
+  /** Throws on a livelock. Always returns false, so that it can serve as a `runUntil` condition. */
+  #checkProgress(): boolean {
     const { nowMs, executed } = this.world.queue;
-    if (nowMs >= this.#lookedAtMs + 1) {
-      this.#lookedAtMs = nowMs;
+    if (nowMs >= this.#checkedAtMs + 1) {
+      this.#checkedAtMs = nowMs;
       this.#eventsAtMs = executed;
     }
     const events = executed - this.#eventsAtMs;
-    demand(events < EVENTS_PER_MS_MAX, "the run goes in circles", () => `${events} events in a millisecond`);
+    demand(events < EVENTS_PER_MS_MAX, "the run is livelocked", () => `${events} events in a millisecond`);
     return false;
   }
 }

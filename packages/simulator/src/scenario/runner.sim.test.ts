@@ -4,7 +4,9 @@ import { generate } from "./generate.ts";
 import type { Plan } from "./plan.ts";
 import { runPlan } from "./runner.ts";
 
-/** A few of the seeds that the command runs by the thousand. A failure names its seed: `npm run sim -- --seed <seed> --trace`. */
+/**
+ * A few of the thousands of seeds that the command runs. Replay a failure with `npm run sim -- --seed <seed> --trace`.
+ */
 const SEEDS = seeds(5);
 
 describe("a slice of seeds", () => {
@@ -14,7 +16,7 @@ describe("a slice of seeds", () => {
 });
 
 describe("a run", () => {
-  /** Small, and with something of everything. */
+  /** A small plan that uses every feature. */
   const plan: Plan = {
     ...generate(5),
     safetyMs: 1500,
@@ -34,7 +36,7 @@ describe("a run", () => {
     faults: [{ atMs: 300, kind: "powerCut", targets: "all", durationMs: 200 }],
   };
 
-  test("is the same run every time, watched or not", () => {
+  test("is deterministic, with or without tracing", () => {
     const [first, second, watched] = [runPlan(plan), runPlan(plan), runPlan(plan, { trace: true })];
     expect(first.violation).toBeUndefined();
     expect(first.stats.faultsBegun).toBe(1);
@@ -44,7 +46,7 @@ describe("a run", () => {
     expect(watched.timeline?.some((line) => line.includes("powerCut"))).toBe(true);
   });
 
-  test("is the same run where it is recorded, and the report has what happened", () => {
+  test("is unchanged by recording, and the report contains its events", () => {
     const { report, traceHash } = runPlan(plan, { report: true });
     expect(traceHash).toBe(runPlan(plan).traceHash);
     const texts = (kind: string) => report!.events.filter((event) => event.kind === kind).map(({ text }) => text);
@@ -57,11 +59,11 @@ describe("a run", () => {
     expect(acknowledged!.points.some(([, value]) => value > 0)).toBe(true);
   });
 
-  test("is another one for another seed", () => {
+  test("differs for another seed", () => {
     expect(runPlan({ ...plan, seed: 6 }).traceHash).not.toBe(runPlan(plan).traceHash);
   });
 
-  test("ends with a violation where the cluster is not given the time to be whole again", () => {
+  test("reports a violation if the cluster has too little time to become healthy", () => {
     const stuck = runPlan({ ...plan, healMs: 5 }, { report: true });
     expect(stuck.ok).toBe(false);
     expect(stuck.violation?.name).toBe("the cluster does not start");

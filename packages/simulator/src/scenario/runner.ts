@@ -6,13 +6,13 @@ import { Run } from "./run.ts";
 import { timelineOf } from "./timeline.ts";
 
 export interface RunOptions {
-  /** Keeps the last events of every node. Makes no difference to what happens. Default false. */
+  /** Keeps the last events of every node, without affecting the run. Default false. */
   readonly trace?: boolean;
-  /** Records all that happens, for a page about the run. Makes no difference to it either. Default false. */
+  /** Records all events for the HTML report, without affecting the run. Default false. */
   readonly report?: boolean;
 }
 
-/** Runs a plan. The same plan has the same outcome, always and everywhere. */
+/** Runs a plan. The same plan always has the same outcome, on every machine. */
 export function runPlan(plan: Plan, { trace = false, report = false }: RunOptions = {}): Outcome {
   const marks = new Marks();
   const run = new Run(plan, { trace, report });

@@ -1,12 +1,12 @@
 import type { EventQueue } from "../world/event-queue.ts";
 
-/** What happens over some time: each number that it yields is so many milliseconds to wait. */
+/** A sequence of actions over time. Each yielded number is a delay in milliseconds. */
 export type Script<Result = void> = Generator<number, Result, void>;
 
-/** How often a condition is looked at. */
-const LOOK_INTERVAL_MS = 10;
+/** Polling interval for conditions. */
+const POLL_INTERVAL_MS = 10;
 
-/** Plays a script; `done` is called at its end. */
+/** Runs a script and calls `done` when it ends. */
 export function play(queue: EventQueue, script: Script, done: () => void): void {
   const step = () => {
     const next = script.next();
@@ -16,11 +16,11 @@ export function play(queue: EventQueue, script: Script, done: () => void): void 
   step();
 }
 
-/** Waits until the condition holds, for so long at most; returns whether it does. */
+/** Waits up to `withinMs` for the condition and returns whether it holds. */
 export function* until(holds: () => boolean, withinMs: number): Script<boolean> {
-  for (let waitedMs = 0; waitedMs < withinMs; waitedMs += LOOK_INTERVAL_MS) {
+  for (let waitedMs = 0; waitedMs < withinMs; waitedMs += POLL_INTERVAL_MS) {
     if (holds()) return true;
-    yield LOOK_INTERVAL_MS;
+    yield POLL_INTERVAL_MS;
   }
   return holds();
 }

@@ -4,7 +4,7 @@ import type { Outcome } from "./outcome.ts";
 import type { Plan } from "./plan.ts";
 import { shrink } from "./shrink.ts";
 
-/** As if only this mattered: two pauses of node 1 while an idempotent producer runs for at least a second. */
+/** A fake run that fails only if node 1 pauses twice while an idempotent producer runs for at least a second. */
 function fails(plan: Plan): Outcome {
   const pauses = plan.faults.filter((fault) => fault.kind === "pause" && fault.target === 1 && fault.durationMs >= 40);
   const producer = plan.clients.some((client) => client.kind === "producer" && client.idempotent);
@@ -20,7 +20,7 @@ function fails(plan: Plan): Outcome {
   };
 }
 
-/** A large plan, with the two faults that matter among many. */
+/** A large plan that contains the two relevant faults among many. */
 function failingPlan(): Plan {
   const plan = generate(3);
   const noise = Array.from({ length: 30 }, (_, index) => {
@@ -42,7 +42,7 @@ function failingPlan(): Plan {
 }
 
 describe("the shrinker", () => {
-  test("leaves only what the failure needs", async () => {
+  test("keeps only what the failure needs", async () => {
     const { plan, outcome } = await shrink(failingPlan(), { run: fails });
     expect(plan.faults.map(({ kind }) => kind)).toEqual(["pause", "pause"]);
     expect(plan.clients).toEqual([expect.objectContaining({ kind: "producer", idempotent: true, batchRecords: 1 })]);
@@ -51,7 +51,7 @@ describe("the shrinker", () => {
     expect(outcome.violation?.name).toBe("artificial");
   });
 
-  test("does not take another failure for the same", async () => {
+  test("does not accept a different failure", async () => {
     const run = (plan: Plan): Outcome => {
       const outcome = fails(plan);
       if (outcome.violation !== undefined || plan.faults.length === 30) return outcome;
@@ -60,7 +60,7 @@ describe("the shrinker", () => {
     expect((await shrink(failingPlan(), { run })).outcome.violation?.name).toBe("artificial");
   });
 
-  test("spends no more runs than it may, and pauses after each", async () => {
+  test("respects the run limit and pauses after each run", async () => {
     let runs = 0;
     let pauses = 0;
     const counting = (plan: Plan) => {
@@ -74,7 +74,7 @@ describe("the shrinker", () => {
     expect([runs, pauses]).toEqual([10, 9]);
   });
 
-  test("refuses a plan that does not fail", async () => {
+  test("rejects a plan that does not fail", async () => {
     await expect(shrink({ ...failingPlan(), faults: [] }, { run: fails })).rejects.toThrow("does not fail");
   });
 });

@@ -4,11 +4,14 @@ import type { ClientPlan, Knobs, Plan } from "./plan.ts";
 
 export interface ShrinkOptions {
   readonly run: (plan: Plan) => Outcome;
-  /** Awaited after every run: what a run has left to the event loop, which holds its memory, can end then. Default: nothing. */
+  /**
+   * Awaited after every run, so that the event loop can finish pending work and release the run's memory. Default: no
+   * pause.
+   */
   readonly pause?: () => Promise<void>;
-  /** Runs that may be spent. Default 300. */
+  /** Maximum number of runs. Default 300. */
   readonly runsMax?: number;
-  /** Told of every plan that is smaller and still fails. */
+  /** Called with every smaller plan that still fails. */
   readonly onProgress?: (plan: Plan, runs: number) => void;
 }
 
@@ -18,16 +21,16 @@ export interface Shrunk {
   readonly runs: number;
 }
 
-/** Shorter than this no time is made. */
+/** Lower limits for shortened durations. */
 const SAFETY_MS_MIN = 200;
 const DURATION_MS_MIN = 10;
 
 /**
- * Makes a failing plan smaller for as long as it fails with a violation of the same name: fewer faults and clients by delta
- * debugging (Zeller and Hildebrandt, 2002), then shorter times, then plainer numbers; and once more from the start, until
- * nothing helps any more.
+ * Minimizes a failing plan while it keeps violating the same invariant. It removes faults and clients by delta
+ * debugging (Zeller and Hildebrandt, 2002), shortens durations and simplifies parameters, and repeats until nothing
+ * changes.
  *
- * @throws {Error} where the plan does not fail
+ * @throws {Error} if the plan does not fail.
  */
 export async function shrink(plan: Plan, options: ShrinkOptions): Promise<Shrunk> {
   return new Shrinker(plan, options).shrink();
@@ -56,9 +59,9 @@ class Shrinker {
       await this.#fewer("faults");
       await this.#fewer("clients");
       await this.#shorter();
-      await this.#plainerFaults();
-      await this.#plainerKnobs();
-      await this.#plainerClients();
+      await this.#simplifyFaults();
+      await this.#simplifyKnobs();
+      await this.#simplifyClients();
     }
     return { plan: this.#plan, outcome: this.#outcome, runs: this.#runs };
   }
@@ -67,7 +70,7 @@ class Shrinker {
     return this.#runs >= this.#runsMax;
   }
 
-  /** Takes the candidate where it fails as the plan does. */
+  /** Adopts the candidate if it fails in the same way. */
   async #try(candidate: Plan): Promise<boolean> {
     if (this.#spent) return false;
     this.#runs++;
@@ -80,7 +83,7 @@ class Shrinker {
     return true;
   }
 
-  /** ddmin: leaves out pieces, halves first, then ever smaller ones. */
+  /** ddmin: removes halves first, then ever smaller chunks. */
   async #fewer(list: "faults" | "clients"): Promise<void> {
     let size = Math.ceil(this.#plan[list].length / 2);
     while (size >= 1 && !this.#spent) {
@@ -104,25 +107,25 @@ class Shrinker {
     }
   }
 
-  async #plainerFaults(): Promise<void> {
+  async #simplifyFaults(): Promise<void> {
     for (let index = 0; index < this.#plan.faults.length; index++) {
-      for (const plainer of plainerFaults(this.#plan.faults[index]!)) {
-        const faults = this.#plan.faults.with(index, plainer).sort((one, other) => one.atMs - other.atMs);
+      for (const simpler of simplerFaults(this.#plan.faults[index]!)) {
+        const faults = this.#plan.faults.with(index, simpler).sort((one, other) => one.atMs - other.atMs);
         await this.#try({ ...this.#plan, faults });
       }
     }
   }
 
-  async #plainerKnobs(): Promise<void> {
-    for (const change of plainerKnobs(this.#plan.knobs)) {
+  async #simplifyKnobs(): Promise<void> {
+    for (const change of simplerKnobs(this.#plan.knobs)) {
       await this.#try({ ...this.#plan, knobs: { ...this.#plan.knobs, ...change } });
     }
   }
 
-  async #plainerClients(): Promise<void> {
+  async #simplifyClients(): Promise<void> {
     for (let index = 0; index < this.#plan.clients.length; index++) {
       const before = this.#plan.clients[index]!;
-      for (const change of plainerClient(before)) {
+      for (const change of simplerClient(before)) {
         const client = { ...this.#plan.clients[index]!, ...change } as ClientPlan;
         await this.#try({ ...this.#plan, clients: this.#plan.clients.with(index, client) });
       }
@@ -130,7 +133,7 @@ class Shrinker {
   }
 }
 
-function* plainerFaults(fault: FaultPlan): Iterable<FaultPlan> {
+function* simplerFaults(fault: FaultPlan): Iterable<FaultPlan> {
   if ("durationMs" in fault && fault.durationMs > DURATION_MS_MIN) {
     yield { ...fault, durationMs: Math.floor(fault.durationMs / 2) };
   }
@@ -139,8 +142,8 @@ function* plainerFaults(fault: FaultPlan): Iterable<FaultPlan> {
   if (fault.kind === "restartLoop" && fault.times > 1) yield { ...fault, times: fault.times - 1 };
 }
 
-/** Each where it makes a difference. */
-function plainerKnobs(knobs: Knobs): Partial<Knobs>[] {
+/** Returns the simplifications that would change the knobs. */
+function simplerKnobs(knobs: Knobs): Partial<Knobs>[] {
   const { nodeCount } = knobs;
   const plain: Partial<Knobs>[] = [
     { partitionCount: 1 },
@@ -163,7 +166,7 @@ function plainerKnobs(knobs: Knobs): Partial<Knobs>[] {
   return plain.filter((change) => JSON.stringify({ ...knobs, ...change }) !== JSON.stringify(knobs));
 }
 
-function plainerClient(client: ClientPlan): Partial<ClientPlan>[] {
+function simplerClient(client: ClientPlan): Partial<ClientPlan>[] {
   const plain = (): Partial<ClientPlan>[] => {
     switch (client.kind) {
       case "producer":

@@ -12,34 +12,37 @@ import type { Knobs, Plan } from "./plan.ts";
 import { RunRecorder } from "./run-recorder.ts";
 
 const TRACE_LINES_PER_NODE_MAX = 400;
-/** Every callback, every piece of data. */
+/** Events that occur for every callback and every fragment. */
 const TRACE_NOISE: ReadonlySet<string> = new Set(["run", "data"]);
 const MIB = 1024 * 1024;
-/** Of coordinators. */
+/** The coordinators' topics. */
 const INTERNAL_TOPICS: readonly string[] = ["__consumer_offsets", "__transaction_state"];
-/** So short that transactions are aborted within a run whose producers have died. */
+/** Short enough that the transactions of dead producers are aborted within a run. */
 const ABORT_INTERVAL_MS = 300;
-/** Whatever is worth anything is compacted, and tombstones go while the run lasts. */
+/** Aggressive settings, so that compaction and tombstone removal happen within a run. */
 const COMPACTION = { dirtyRatioMin: 0.5, lagMsMin: 0, lagMsMax: Number.MAX_SAFE_INTEGER, deleteRetentionMs: 300 };
-/** Room for the keys of a few segments, so that some passes do not get to the end. */
+/** The key map fits only a few segments, so that some passes do not reach the end of the log. */
 const LOG_CLEANER = { keyBytesMax: 8 * 1024, backoffMs: 100 };
-/** Kafka's default; records are only as old as the run. */
+/** Kafka's default, which no record reaches within a run. */
 const SEGMENT_MS = 604_800_000;
-/** So little that most checkpoints keep the producers of most logs. */
+/** Small enough that most checkpoints include the producer state of most logs. */
 const STATE_SNAPSHOT_BYTES = 256;
-/** So little that consumers often read what has to come from the disk, and things happen meanwhile. */
+/** Small enough that consumers often read from disk, concurrently with other events. */
 const RECENT_BYTES = 4096;
-/** So little that many batches are taken in over several turns. */
+/** Small enough that many batches are processed over several event loop turns. */
 const SLICE_BYTES = 256;
-/** So little that many appends go to their segments alone. */
+/** Small enough that many appends are written only to their segments. */
 const IN_PLACE_BYTES_MIN = 400;
-/** So little that the journal writes many groups over several turns. */
+/** Small enough that the journal writes many groups over several event loop turns. */
 const JOURNAL_WRITE_BYTES_MAX = 4096;
 
-/** Who wants to know when a node's process ends. */
+/** Called when a node's process exits. */
 export type DeathListener = (node: number, death: Death) => void;
 
-/** Everything that a run consists of but for its faults and clients: time, chance, a network, a cluster, and who watches it. */
+/**
+ * The environment of a run, without its faults and clients: time, randomness, the network, the cluster and the
+ * invariants.
+ */
 export class SimWorld {
   readonly queue = new EventQueue();
   readonly streams: RandomStreams;
@@ -47,14 +50,14 @@ export class SimWorld {
   readonly network: SimNetwork;
   readonly cluster: SimCluster;
   readonly invariants: Invariants;
-  /** Null where nobody wants a report. */
+  /** Null unless a report was requested. */
   readonly recorder: RunRecorder | null;
   onDeath: DeathListener = () => {};
-  /** A node whose storage may be at fault does not go on, and its process ends. */
+  /** Called when a node exits with a fatal error that a storage fault excuses. */
   onGaveUp: (node: number) => void = () => {};
-  /** Nodes that some node has seen removed from the cluster. */
+  /** Nodes whose removal from the cluster has been observed on any node. */
   readonly #removed = new Set<number>();
-  /** By node, the last that was looked at. */
+  /** The last inspected image of each node. */
   readonly #images = new Map<number, MetadataImage>();
   #observesNodes = true;
 
@@ -113,7 +116,7 @@ export class SimWorld {
     try {
       this.invariants.afterStep(node, observed, retentionMs);
     } catch (error) {
-      // A node is asked what it knows, too.
+      // The invariants call into the node's code, which may throw.
       throwAsViolation(node, error);
     }
     this.#noteRemoved(node, observed.metadata.image);
@@ -125,7 +128,9 @@ export class SimWorld {
     for (const { nodeId, role } of image.seats.values()) if (role === "removed") this.#removed.add(nodeId);
   }
 
-  /** Only a disk that fails, another process in its place, or having been removed are reasons to give up. */
+  /**
+   * A fatal error is legitimate only after a disk fault, replacement by another process, or removal from the cluster.
+   */
   #judgeFatal(node: number, error: BrokerError): void {
     const machine = this.cluster.machine(node);
     if (error.code === "removed" && this.#removed.has(node)) {
@@ -134,7 +139,7 @@ export class SimWorld {
     }
     const excused = machine.storageWasFaulty || machine.diskIsLimited || error.code === "replaced";
     if (excused) return this.onGaveUp(node);
-    throw new Violation("a node gives up without a reason", `node ${node}: ${error.stack ?? error.message}`);
+    throw new Violation("a node exits with an unexpected fatal error", `node ${node}: ${error.stack ?? error.message}`);
   }
 }
 
@@ -143,7 +148,7 @@ function throwAsViolation(node: number, error: unknown): never {
   throw new Violation("a node's code throws", `node ${node}: ${String((error as Error).stack ?? error)}`);
 }
 
-/** 0 for a client's. */
+/** Returns 0 for a client's host. */
 function nodeOf(host: string): number {
   return host.startsWith("node") ? Number(host.slice(4)) : 0;
 }
@@ -207,7 +212,7 @@ function clusterKnobs(knobs: Knobs) {
         recentBytes: RECENT_BYTES,
         sliceBytes: SLICE_BYTES,
         inPlaceBytesMin: IN_PLACE_BYTES_MIN,
-        // Fewer than there are partitions on most nodes.
+        // Fewer than the number of partitions on most nodes.
         filesOpenMax: 4,
       },
       replication: { messageBytesMax: Math.floor(journalFileBytes / 4) },

@@ -1,11 +1,11 @@
 import { describe, type History } from "../history/index.ts";
 import type { Trace } from "../world/index.ts";
 
-/** Of each: clients that go on for long would leave nothing of what the nodes did. */
+/** Separate limits, so that long-running clients cannot crowd out the nodes' events. */
 const EVENTS_MAX = 400;
 const OPERATIONS_MAX = 150;
 
-/** The last events of the nodes, and of the clients between them, by time. */
+/** Returns the last node events and client operations, in time order. */
 export function timelineOf(trace: Trace, history: History): string[] {
   const events = trace.lines().map(({ timeMs, node, kind, text }) => {
     const who = node === 0 ? "    " : `n${node}  `;

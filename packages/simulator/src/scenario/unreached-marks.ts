@@ -1,9 +1,9 @@
-/** Known marks that no plan leads to, each with the reason. When a plan can, the row goes. */
+/** Coverage marks that no generated plan reaches, with the reasons. Remove an entry once a plan can reach it. */
 export const UNREACHED_MARKS: ReadonlyMap<string, string> = new Map([
   [
     "a process is replaced by a later one of its node",
-    "a machine runs one process at a time; two with the same id are an operator's mistake (docs/LIMITS.md)",
+    "a machine runs one process at a time; two with the same id are an operator's mistake (docs/reference/limits.md)",
   ],
   ["a node restores a snapshot of the metadata log", "only written plans set `raftSnapshotEntries`"],
-  ["a transaction ends whose topic is deleted", "admins delete only topics that nobody produces to"],
+  ["a transaction ends whose topic is deleted", "admins delete only topics that have no producers"],
 ]);

@@ -1,19 +1,19 @@
 import { History, type OperationOf, type OperationValue } from "../history/index.ts";
 import { demand } from "../invariants/index.ts";
 
-/** The cluster as it is, by partition of the clients' topic. */
+/** The actual state of the cluster, by partition of the clients' topic. */
 export interface Watched {
-  /** Up to where records were ever committed. */
+  /** Returns the highest offset that was ever committed. */
   committedEndOffset(partition: number): number;
-  /** A client wants the records before an offset to be deleted … */
-  deletionAsked(partition: number, offset: number): void;
-  /** … and was told that they are. */
+  /** Called when a client requests the deletion of records before an offset. */
+  deletionRequested(partition: number, offset: number): void;
+  /** Called when that deletion is acknowledged. */
   deletionPromised(partition: number, offset: number): void;
 }
 
 /**
- * A history that does not wait for the end of the run where a client is told something that is wrong already: that a record is
- * committed, or there to be read, which no high watermark has covered.
+ * A history that checks results immediately instead of at the end of the run. A client must never be told that a record
+ * is committed, or be given a record, unless a high watermark has covered it.
  */
 export class WatchedHistory extends History {
   recordsAcked = 0;
@@ -26,16 +26,16 @@ export class WatchedHistory extends History {
   }
 
   override invoke<Value extends OperationValue>(process: string, value: Value): OperationOf<Value> {
-    if (value.f === "delete-records") this.#watched.deletionAsked(value.partition, value.offset);
+    if (value.f === "delete-records") this.#watched.deletionRequested(value.partition, value.offset);
     return super.invoke(process, value);
   }
 
   override ok<Value extends OperationValue>(operation: OperationOf<Value>, result?: Partial<Value>): void {
     super.ok(operation, result);
-    this.#look(operation);
+    this.#check(operation);
   }
 
-  #look(operation: OperationValue): void {
+  #check(operation: OperationValue): void {
     if (operation.f === "send") {
       this.recordsAcked++;
       const { acks, partition, value } = operation;
@@ -44,7 +44,7 @@ export class WatchedHistory extends History {
       const endOffset = this.#watched.committedEndOffset(partition);
       demand(
         offset >= 0 && offset < endOffset,
-        "a record is acknowledged and not committed",
+        "an uncommitted record is acknowledged",
         () => `${value} at offset ${offset} of partition ${partition}, of which ${endOffset} are committed`,
       );
     } else if (operation.f === "delete-records") {
@@ -56,7 +56,7 @@ export class WatchedHistory extends History {
       const endOffset = this.#watched.committedEndOffset(partition);
       demand(
         offset < endOffset,
-        "a record is read and not committed",
+        "an uncommitted record is read",
         () => `offset ${offset} of partition ${partition}, of which ${endOffset} are committed`,
       );
     }

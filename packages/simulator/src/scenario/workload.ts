@@ -14,27 +14,27 @@ import type { History } from "../history/index.ts";
 import { UNGUARDED } from "../network/index.ts";
 import { OFFSETS_TOPIC } from "./cluster-view.ts";
 import type { ClientPlan, GroupPlan, Knobs } from "./plan.ts";
-import { ProducerSeat } from "./producer-seat.ts";
+import { ProducerSlot } from "./producer-slot.ts";
 import { RecordClock } from "./record-clock.ts";
 import type { SimWorld } from "./sim-world.ts";
-import { TransactionSeat } from "./transaction-seat.ts";
+import { TransactionSlot } from "./transaction-slot.ts";
 
 /** The topic that producers and consumers use. */
 export const TOPIC = "orders";
-/** Of a table in a compacted topic: some hundred writes in a run. */
+/** Interval between writes to the compacted table, which gives a few hundred writes per run. */
 const TABLE_INTERVAL_MS = 20;
 /** The compacted topic in which keys are written and deleted. */
 export const TABLE_TOPIC = "table";
-/** The group of the first group of members; the others count on. */
+/** Returns the id of the n-th group. */
 export const groupName = (index: number) => `group${index}`;
 
 /** All clients of a run. */
 export class Workload {
-  readonly #seats: ProducerSeat[] = [];
+  readonly #producerSlots: ProducerSlot[] = [];
   readonly consumers: Consumer[] = [];
   readonly admins: Admin[] = [];
   readonly movers: Mover[] = [];
-  readonly #transactions: TransactionSeat[] = [];
+  readonly #transactions: TransactionSlot[] = [];
   readonly groups: Group[] = [];
   readonly recordClock = new RecordClock();
   readonly #tables: TableWriter[] = [];
@@ -50,7 +50,7 @@ export class Workload {
     history: History;
     knobs: Knobs;
     clients: readonly ClientPlan[];
-    /** Of the nodes. Default false. */
+    /** Whether the nodes' clocks may be wrong. Default false. */
     clocksMayBeWrong?: boolean;
   }) {
     this.#clocksMayBeWrong = options.clocksMayBeWrong ?? false;
@@ -70,9 +70,9 @@ export class Workload {
     );
   }
 
-  /** All that produce, or have done. */
+  /** All current and past producers. */
   get producers(): readonly (Producer | TransactionalProducer)[] {
-    const plain = this.#seats.flatMap(({ producers }) => producers);
+    const plain = this.#producerSlots.flatMap(({ producers }) => producers);
     return [...plain, ...this.#transactions.flatMap(({ producers }) => producers)];
   }
 
@@ -81,31 +81,31 @@ export class Workload {
     return this.#hosts;
   }
 
-  /** Those that may have committed offsets. */
+  /** The groups that may have committed offsets. */
   get groupIds(): string[] {
     const ofTransactions = this.#transactions.flatMap(({ groupId }) => groupId ?? []);
     return [...this.groups.map(({ groupId }) => groupId), ...ofTransactions];
   }
 
   start(): void {
-    const clients = [...this.#seats, ...this.consumers, ...this.admins, ...this.movers, ...this.#tables];
+    const clients = [...this.#producerSlots, ...this.consumers, ...this.admins, ...this.movers, ...this.#tables];
     for (const client of clients) client.start();
     for (const later of [...this.groups, ...this.#transactions]) later.start();
   }
 
-  /** From now on replicas stay where they are to be. */
+  /** Stops partition reassignments. */
   settle(): void {
     for (const mover of this.movers) mover.stop();
   }
 
-  /** From now on nothing new is produced or created, and members stay what they are. */
+  /** Stops producing, topic creation and membership churn. */
   calm(): void {
-    for (const seat of [...this.#seats, ...this.#transactions]) seat.calm();
+    for (const slot of [...this.#producerSlots, ...this.#transactions]) slot.calm();
     for (const client of [...this.admins, ...this.#tables]) client.stop();
     for (const group of this.groups) group.calm();
   }
 
-  /** What a client on a host of its own is made with. */
+  /** Returns the options for a client on its own host. */
   clientOptions(id: string): ClientOptions {
     const { network, queue, streams, cluster, invariants } = this.#world;
     const host = `client-${id}`;
@@ -128,7 +128,7 @@ export class Workload {
         const clientOptions = (id: string) => this.clientOptions(id);
         const topic = { topic: TOPIC, partitions };
         const common = { plan, world: this.#world, clientOptions, topic, clock: this.recordClock };
-        this.#seats.push(new ProducerSeat(`p${index}`, common));
+        this.#producerSlots.push(new ProducerSlot(`p${index}`, common));
         return;
       }
       case "consumer": {
@@ -158,7 +158,7 @@ export class Workload {
         const random = streams.stream(`trouble x${index}`);
         const clocksMayBeWrong = this.#clocksMayBeWrong;
         const own = { plan, queue, random, clientOptions, topic, clocksMayBeWrong };
-        this.#transactions.push(new TransactionSeat(`x${index}`, own));
+        this.#transactions.push(new TransactionSlot(`x${index}`, own));
         return;
       }
       case "mover": {
@@ -175,10 +175,10 @@ export class Workload {
   }
 }
 
-/** Of either protocol. */
+/** A group member that uses either protocol. */
 type Member = ClientProcess & Pick<GroupMember, "stable" | "assigned">;
 
-/** The members of one group: they leave, die, stand still and come back. */
+/** The members of one group, which randomly leave, die, stall and rejoin. */
 export class Group {
   readonly groupId: string;
   readonly #index: number;
@@ -186,7 +186,7 @@ export class Group {
   readonly #world: SimWorld;
   readonly #workload: Workload;
   readonly #members: Member[] = [];
-  #made = 0;
+  #memberCount = 0;
   #calm = false;
 
   constructor(index: number, options: { plan: GroupPlan; world: SimWorld; workload: Workload }) {
@@ -202,46 +202,46 @@ export class Group {
   }
 
   start(): void {
-    for (let seat = 0; seat < this.#plan.members; seat++) this.#seat(seat);
+    for (let slot = 0; slot < this.#plan.members; slot++) this.#startMember(slot);
     if (this.#plan.churnMs > 0) this.#churnLater();
   }
 
-  /** From now on all members are there, and stay. */
+  /** Ends the churn and brings all members back. */
   calm(): void {
     this.#calm = true;
-    for (const [seat, member] of this.#members.entries()) {
+    for (const [slot, member] of this.#members.entries()) {
       member.resume();
-      if (member.idle && this.#members[seat] === member) this.#seat(seat);
+      if (member.idle && this.#members[slot] === member) this.#startMember(slot);
     }
   }
 
-  /** Whether all members have what they are to have: every partition is somebody's. */
+  /** Returns whether all members are stable and every partition is assigned. */
   isStable(partitionCount: number): boolean {
     if (!this.#members.every((member) => member.stable)) return false;
     const owned = this.#members.reduce((sum, member) => sum + member.assigned.length, 0);
     return owned === partitionCount;
   }
 
-  /** Puts a new process in the place of a member. */
-  #seat(seat: number): void {
+  /** Starts a new process for a member slot. */
+  #startMember(slot: number): void {
     const { protocol, sessionTimeoutMs, commitIntervalMs, staticMembers, readCommitted = false } = this.#plan;
     const { groupId } = this;
     const options = {
-      ...this.#workload.clientOptions(`g${this.#index}-${seat}-${this.#made++}`),
+      ...this.#workload.clientOptions(`g${this.#index}-${slot}-${this.#memberCount++}`),
       group: groupId,
       topic: TOPIC,
       commitIntervalMs,
       readCommitted,
-      groupInstanceId: staticMembers ? `${groupId}-${seat}` : null,
+      groupInstanceId: staticMembers ? `${groupId}-${slot}` : null,
     };
     const member: Member =
       protocol === "consumer"
         ? new ConsumerGroupMember({ ...options, rebalanceTimeoutMs: sessionTimeoutMs })
         : new GroupMember({ ...options, sessionTimeoutMs });
-    this.#members[seat] = member;
-    // One that was on its way out when calm came.
+    this.#members[slot] = member;
+    // Replace a member that was still leaving when the churn ended.
     member.onIdle = () => {
-      if (this.#calm && this.#members[seat] === member) this.#seat(seat);
+      if (this.#calm && this.#members[slot] === member) this.#startMember(slot);
     };
     member.start();
   }
@@ -251,10 +251,10 @@ export class Group {
     const random = streams.stream(`churn ${this.groupId}`);
     queue.after(this.#plan.churnMs * (0.5 + random.below(1000) / 1000), () => {
       if (this.#calm) return;
-      const seat = random.below(this.#members.length);
-      const member = this.#members[seat]!;
+      const slot = random.below(this.#members.length);
+      const member = this.#members[slot]!;
       const action = random.below(4);
-      if (member.idle) this.#seat(seat);
+      if (member.idle) this.#startMember(slot);
       else if (action === 0) member.stop();
       else if (action === 1) member.kill();
       else if (action === 2) this.#pause(member, random.pick([100, 1000, 5000]));

@@ -22,19 +22,19 @@ const CALLS: Record<string, () => unknown> = {
 };
 
 describe("deterministically", () => {
-  it.each(Object.keys(CALLS))("refuses %s, and names it", (name) => {
+  it.each(Object.keys(CALLS))("rejects %s and names it", (name) => {
     expect(() => deterministically(CALLS[name]!)).toThrow(new DeterminismError(name));
   });
 
-  it("refuses what was imported by name", () => {
+  it("rejects a function that was imported by name", () => {
     expect(() => deterministically(() => randomUUID())).toThrow("crypto.randomUUID was called inside the simulation");
   });
 
-  it("returns what the body does, and lets it make dates of given times", () => {
+  it("returns the body's result and allows dates with explicit times", () => {
     expect(deterministically(() => new Date(1_700_000_000_000).toISOString())).toBe("2023-11-14T22:13:20.000Z");
   });
 
-  it("opens everything again, also when the body throws", () => {
+  it("restores everything, even if the body throws", () => {
     const before = [Date, Date.now, Math.random, setTimeout, readFileSync, randomUUID, performance.now];
     expect(() =>
       deterministically(() => {

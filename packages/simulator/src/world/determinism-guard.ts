@@ -1,15 +1,15 @@
 /**
- * Keeps everything out of a simulation that a seed does not decide: while it runs, clocks, chance, timers and files throw.
+ * Guards a simulation against nondeterminism: while it runs, clocks, randomness, timers and file access throw.
  *
- * Microtasks of promises cannot be refused, but need not be: a simulation is one synchronous call, so that none of them runs
- * before it has ended.
+ * Promise microtasks cannot be blocked, but need not be. A simulation is one synchronous call, so none of them runs
+ * before it ends.
  */
 import crypto from "node:crypto";
 import fs from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { performance } from "node:perf_hooks";
 
-/** The simulated code has called something that its seed does not decide. */
+/** Thrown when simulated code calls a nondeterministic function. */
 export class DeterminismError extends Error {
   override readonly name = "DeterminismError";
 
@@ -18,62 +18,65 @@ export class DeterminismError extends Error {
   }
 }
 
-/** Runs `body`, which must not be nested, with all doors to the outside shut. They are open again when it returns or throws. */
+/**
+ * Runs `body` with all nondeterministic functions blocked, and restores them when it returns or throws. Calls must not
+ * be nested.
+ */
 export function deterministically<Result>(body: () => Result): Result {
-  const doors = allDoors();
+  const patches = allPatches();
   try {
-    for (const { owner, key, shut } of doors) owner[key] = shut;
+    for (const { owner, key, blocked } of patches) owner[key] = blocked;
     syncBuiltinESMExports();
     return body();
   } finally {
-    for (const { owner, key, open } of doors) owner[key] = open;
+    for (const { owner, key, original } of patches) owner[key] = original;
     syncBuiltinESMExports();
   }
 }
 
-/** A property that leads outside: what it holds, and what stands there meanwhile. */
-interface Door {
+/** A patched property, with its original value and its replacement. */
+interface Patch {
   readonly owner: Record<string, unknown>;
   readonly key: string;
-  readonly open: unknown;
-  readonly shut: unknown;
+  readonly original: unknown;
+  readonly blocked: unknown;
 }
 
 const GLOBALS = ["setTimeout", "setInterval", "setImmediate", "queueMicrotask"];
 const CRYPTO = ["randomUUID", "randomBytes", "randomInt", "randomFill", "randomFillSync"];
 
-function allDoors(): Door[] {
+function allPatches(): Patch[] {
   return [
-    ...doors("Date", Date, ["now"]),
-    ...doors("Math", Math, ["random"]),
-    ...doors("", globalThis, GLOBALS),
-    ...doors("performance", performance, ["now"]),
-    ...doors("process", process, ["hrtime", "nextTick", "uptime", "cpuUsage"]),
-    ...doors("crypto", crypto, CRYPTO),
-    ...doors("crypto", globalThis.crypto, ["randomUUID", "getRandomValues"]),
-    ...doors(
+    ...patches("Date", Date, ["now"]),
+    ...patches("Math", Math, ["random"]),
+    ...patches("", globalThis, GLOBALS),
+    ...patches("performance", performance, ["now"]),
+    ...patches("process", process, ["hrtime", "nextTick", "uptime", "cpuUsage"]),
+    ...patches("crypto", crypto, CRYPTO),
+    ...patches("crypto", globalThis.crypto, ["randomUUID", "getRandomValues"]),
+    ...patches(
       "fs",
       fs,
       Object.keys(fs).filter((key) => /^[a-z]/.test(key) && typeof (fs as Record<string, unknown>)[key] === "function"),
     ),
-    dateDoor(),
+    datePatch(),
   ];
 }
 
-function doors(name: string, object: object, keys: readonly string[]): Door[] {
+function patches(name: string, object: object, keys: readonly string[]): Patch[] {
   const owner = object as Record<string, unknown>;
   return keys.map((key) => {
     const what = name === "" ? key : `${name}.${key}`;
-    const shut = () => {
+    const blocked = () => {
       throw new DeterminismError(what);
     };
-    return { owner, key, open: owner[key], shut };
+    return { owner, key, original: owner[key], blocked };
   });
 }
 
 /** `new Date()` reads the clock; `new Date(timeMs)` does not. */
-function dateDoor(): Door {
-  const shut = new Proxy(Date, {
+function datePatch(): Patch {
+  const blocked = new Proxy(Date, {
     construct(target, args: unknown[], newTarget) {
       if (args.length === 0) throw new DeterminismError("new Date()");
       return Reflect.construct(target, args, newTarget);
@@ -82,5 +85,5 @@ function dateDoor(): Door {
       throw new DeterminismError("Date()");
     },
   });
-  return { owner: globalThis as Record<string, unknown>, key: "Date", open: Date, shut };
+  return { owner: globalThis as Record<string, unknown>, key: "Date", original: Date, blocked };
 }

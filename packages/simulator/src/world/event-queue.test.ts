@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { EventQueue } from "./event-queue.ts";
 
 describe("EventQueue", () => {
-  it("runs events by time, those of one time in the order in which they were asked for", () => {
+  it("runs events in time order, and simultaneous ones in scheduling order", () => {
     const queue = new EventQueue();
     const ran: string[] = [];
     for (const [name, timeMs] of [
@@ -18,7 +18,7 @@ describe("EventQueue", () => {
     expect(ran).toEqual(["a@1", "b@1.5", "c@2", "d@2"]);
   });
 
-  it("runs what an event asks for, now or later, and never lets time go back", () => {
+  it("runs events that other events schedule, and never moves time backward", () => {
     const queue = new EventQueue();
     const ran: [string, number][] = [];
     queue.at(5, () => {
@@ -34,11 +34,11 @@ describe("EventQueue", () => {
     ]);
   });
 
-  it("refuses a time that is not a number", () => {
+  it("rejects a time that is not a number", () => {
     expect(() => new EventQueue().at(Number.NaN, () => {})).toThrow(RangeError);
   });
 
-  it("does not run what was cancelled, and does not mind a cancel after the event", () => {
+  it("skips canceled events and ignores a cancel after the event", () => {
     const queue = new EventQueue();
     const ran: string[] = [];
     const cancelled = queue.at(1, () => ran.push("cancelled"));
@@ -52,7 +52,7 @@ describe("EventQueue", () => {
     expect(queue.size).toBe(0);
   });
 
-  it("lets time pass to the condition, and no further", () => {
+  it("advances time until the condition holds, and no further", () => {
     const queue = new EventQueue();
     let count = 0;
     for (let timeMs = 1; timeMs <= 10; timeMs++) queue.at(timeMs, () => count++);
@@ -66,7 +66,7 @@ describe("EventQueue", () => {
     expect([queue.nowMs, count]).toEqual([107.5, 10]);
   });
 
-  it("hands out what a callback throws, and goes on behind it", () => {
+  it("propagates an exception from a callback and can continue afterwards", () => {
     const queue = new EventQueue();
     let ran = false;
     queue.at(1, () => {
@@ -80,7 +80,7 @@ describe("EventQueue", () => {
     expect(ran).toBe(true);
   });
 
-  it("does not grow by timeouts that are cancelled", () => {
+  it("does not grow with canceled timeouts", () => {
     const queue = new EventQueue();
     let longest = 0;
     for (let request = 0; request < 10_000; request++) {
@@ -93,7 +93,7 @@ describe("EventQueue", () => {
     expect(queue.step()).toBe(false);
   });
 
-  it("agrees with a sorted list, whatever is asked for and cancelled", () => {
+  it("matches a sorted list for any sequence of scheduling and canceling", () => {
     const operation = fc.record({ delayMs: fc.integer({ min: 0, max: 20 }), cancels: fc.option(fc.nat(400)) });
     fc.assert(
       fc.property(fc.array(operation, { minLength: 1, maxLength: 400 }), (operations) => {

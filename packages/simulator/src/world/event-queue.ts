@@ -1,13 +1,13 @@
 /**
- * Simulated time, and what happens in it.
+ * Simulated time and its events.
  *
  * Invariants:
- * - Events run in the order of their times; those of one time in the order in which they were asked for. So the order is total,
- *   and the same run asks and runs in the same order.
- * - Time never goes back, and moves only to the time of the next event.
+ * - Events run in time order, and simultaneous events in the order in which they were scheduled. This order is total,
+ *   so identical runs execute identically.
+ * - Time never goes back, and never skips an event.
  */
 
-/** What cancels an event that has not run yet; later it does nothing. */
+/** Cancels an event. No-op once the event has run. */
 export interface EventHandle {
   cancel(): void;
 }
@@ -18,7 +18,7 @@ const COMPACT_LENGTH_MIN = 256;
 class SimEvent implements EventHandle {
   readonly timeMs: number;
   readonly order: number;
-  /** Null once it has run or was cancelled: the heap drops it when it comes up (lazy deletion). */
+  /** Null once it has run or was canceled. The heap deletes canceled events lazily. */
   callback: (() => void) | null;
   readonly #queue: EventQueue;
 
@@ -36,7 +36,7 @@ class SimEvent implements EventHandle {
   }
 }
 
-/** A binary heap of events by time. Fractions of a millisecond count. */
+/** A binary heap of events, ordered by time with sub-millisecond precision. */
 export class EventQueue {
   #heap: SimEvent[] = [];
   #order = 0;
@@ -49,17 +49,17 @@ export class EventQueue {
     return this.#nowMs;
   }
 
-  /** Events that have run so far. */
+  /** Number of events that have run. */
   get executed(): number {
     return this.#executed;
   }
 
-  /** Events that wait, without the cancelled ones. */
+  /** Number of pending events, excluding canceled ones. */
   get size(): number {
     return this.#heap.length - this.#cancelledCount;
   }
 
-  /** Calls back at a time, or as the next of this time where it is over. */
+  /** Schedules a callback. A time in the past is treated as the current time. */
   at(timeMs: number, callback: () => void): EventHandle {
     if (Number.isNaN(timeMs)) throw new RangeError("the time of an event must be a number");
     const event = new SimEvent(this, Math.max(timeMs, this.#nowMs), this.#order++, callback);
@@ -72,7 +72,7 @@ export class EventQueue {
     return this.at(this.#nowMs + delayMs, callback);
   }
 
-  /** Moves to the next event and runs it; false where there is none. What the callback throws comes out here. */
+  /** Runs the next event, or returns false if there is none. Exceptions from the callback propagate. */
   step(): boolean {
     const event = this.#next();
     if (event === undefined) return false;
@@ -81,10 +81,10 @@ export class EventQueue {
   }
 
   /**
-   * Steps until the condition holds, which is asked before the first event and after each one and must only look. Gives up when
-   * `limitMs` of simulated time have passed, counted from now, or when nothing is left that could happen.
+   * Runs events until the condition holds. The condition is evaluated before the first event and after each one, and
+   * must have no side effects. Gives up after `limitMs` of simulated time, or when no events are left.
    *
-   * @returns Whether it holds.
+   * @returns Whether the condition holds.
    */
   runUntil(condition: () => boolean, limitMs: number): boolean {
     const deadlineMs = this.#nowMs + limitMs;
@@ -99,7 +99,7 @@ export class EventQueue {
     return true;
   }
 
-  /** Lets so much simulated time pass. */
+  /** Advances simulated time by `durationMs`. */
   runFor(durationMs: number): void {
     this.runUntil(() => false, durationMs);
   }
@@ -107,7 +107,7 @@ export class EventQueue {
   /** @internal */
   cancelled(): void {
     this.#cancelledCount++;
-    // Timeouts that are nearly always cancelled, of requests say, would otherwise fill the heap until they fall due.
+    // Timeouts that are nearly always canceled, such as request timeouts, would otherwise fill the heap.
     if (this.#heap.length >= COMPACT_LENGTH_MIN && this.#cancelledCount * 2 > this.#heap.length) this.#compact();
   }
 
@@ -120,7 +120,7 @@ export class EventQueue {
     callback();
   }
 
-  /** The first event that is not cancelled, still in the heap. */
+  /** Returns the first event that is not canceled, without removing it. */
   #next(): SimEvent | undefined {
     for (let first = this.#heap[0]; first !== undefined; first = this.#heap[0]) {
       if (first.callback !== null) return first;

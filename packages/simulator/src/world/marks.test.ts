@@ -6,7 +6,7 @@ function pass(mark: string): void {
 }
 
 describe("Marks", () => {
-  it("count what is passed while they count, and nothing else", () => {
+  it("are counted only while counting is active", () => {
     const marks = new Marks();
     pass("a");
     const result = marks.counting(() => {
@@ -23,13 +23,13 @@ describe("Marks", () => {
     ]);
   });
 
-  it("stop counting when the body throws, and refuse to be nested", () => {
+  it("stop counting when the body throws, and cannot be nested", () => {
     const marks = new Marks();
     expect(() => marks.counting(() => new Marks().counting(() => {}))).toThrow("already");
     expect(globalThis.chronikSometimes).toBeUndefined();
   });
 
-  it("add up over runs, and name what no run reached", () => {
+  it("accumulate over runs and report those that no run reached", () => {
     const marks = new Marks();
     marks.add([["a", 2]]);
     marks.add(

@@ -1,20 +1,20 @@
 /**
- * Counts the `sometimes` marks that production code passes: places that a simulation has to reach now and then, or it proves
- * nothing about them. A mark is a labelled statement that builds leave out:
+ * Counts the coverage marks that production code reaches. A coverage mark is a labeled statement that builds strip,
+ * placed on a path that simulations must reach occasionally:
  *
- *     SIMULATION: globalThis.chronikSometimes?.("the ISR shrinks");
+ * `SIMULATION: globalThis.chronikSometimes?.("the ISR shrinks");`
  */
 export class Marks {
   readonly #counts = new Map<string, number>();
 
-  /** How often each mark was passed that was passed at all. */
+  /** Hit counts of the marks that were reached. */
   get counts(): ReadonlyMap<string, number> {
     return this.#counts;
   }
 
-  /** Runs `body` and counts the marks that are passed in it. Not to be nested. */
+  /** Runs `body` and counts the marks that it reaches. Calls must not be nested. */
   counting<Result>(body: () => Result): Result {
-    if (globalThis.chronikSometimes !== undefined) throw new Error("marks are being counted already");
+    if (globalThis.chronikSometimes !== undefined) throw new Error("coverage marks are already being counted");
     globalThis.chronikSometimes = (mark) => {
       this.#counts.set(mark, (this.#counts.get(mark) ?? 0) + 1);
     };
@@ -25,12 +25,12 @@ export class Marks {
     }
   }
 
-  /** Adds what another run counted. */
+  /** Adds the counts of another run. */
   add(counts: Iterable<readonly [mark: string, count: number]>): void {
     for (const [mark, count] of counts) this.#counts.set(mark, (this.#counts.get(mark) ?? 0) + count);
   }
 
-  /** Which of the known marks were never passed. */
+  /** Returns the known marks that were never reached. */
   unreached(known: readonly string[]): string[] {
     return known.filter((mark) => !this.#counts.has(mark));
   }

@@ -9,13 +9,13 @@ describe("RandomStreams", () => {
     expect(draws(new RandomStreams(7).stream("disk/1"))).toEqual(draws(new RandomStreams(7).stream("disk/1")));
   });
 
-  it("give others for another name or seed", () => {
+  it("give different numbers for another name or seed", () => {
     const first = draws(new RandomStreams(7).stream("disk/1"));
     expect(draws(new RandomStreams(7).stream("disk/2"))).not.toEqual(first);
     expect(draws(new RandomStreams(8).stream("disk/1"))).not.toEqual(first);
   });
 
-  it("go on where they were left, whatever the others drew", () => {
+  it("continue independently of each other", () => {
     const alone = new RandomStreams(7);
     const expected = [...draws(alone.stream("a")), ...draws(alone.stream("a"))];
     const streams = new RandomStreams(7);
@@ -24,7 +24,7 @@ describe("RandomStreams", () => {
     expect([...first, ...draws(streams.stream("a"))]).toEqual(expected);
   });
 
-  it("begin unlike each other for seeds that follow each other", () => {
+  it("start differently for consecutive seeds", () => {
     const firsts = Array.from({ length: 1000 }, (_, seed) => new RandomStreams(seed).stream("plan").below(10));
     for (let digit = 0; digit < 10; digit++) {
       const count = firsts.filter((first) => first === digit).length;

@@ -1,8 +1,9 @@
 import { SeededRandom } from "@chronik/wal/testing";
 
 /**
- * Where all chance of a run comes from: one generator per name, each decided by the seed and its name alone. So one draw more in
- * one part of the simulation changes nothing in another, and a fault that is taken out of a plan leaves the rest as it was.
+ * The source of all randomness in a run: one generator per name, determined only by the seed and the name. An extra
+ * draw in one part of the simulation therefore does not affect other parts, and removing a fault from a plan leaves the
+ * rest unchanged.
  */
 export class RandomStreams {
   readonly seed: number;
@@ -12,7 +13,7 @@ export class RandomStreams {
     this.seed = seed;
   }
 
-  /** The stream of that name, which goes on where it was left. */
+  /** Returns the stream with this name, creating it on first use. */
   stream(name: string): SeededRandom {
     let stream = this.#streams.get(name);
     if (stream === undefined) {
@@ -23,7 +24,10 @@ export class RandomStreams {
   }
 }
 
-/** FNV-1a over the seed and the name, then MurmurHash3's finalizer, so that seeds next to each other give unlike streams. */
+/**
+ * FNV-1a over the seed and the name, followed by MurmurHash3's finalizer, so that adjacent seeds give unrelated
+ * streams.
+ */
 function mixed(seed: number, name: string): number {
   let hash = 0x811c9dc5;
   for (const text of [String(seed), "/", name]) {

@@ -20,13 +20,13 @@ const EVENTS: Event[] = [
 ];
 
 describe("Trace", () => {
-  it("has the same hash for the same events, watched or not", () => {
+  it("has the same hash for the same events, whether or not lines are kept", () => {
     expect(hashOf(EVENTS)).toBe(hashOf(EVENTS));
     expect(hashOf(EVENTS, true)).toBe(hashOf(EVENTS));
     expect(hashOf(EVENTS)).toMatch(/^[0-9a-f]{16}$/);
   });
 
-  it("has another one as soon as any part of any event differs, or their order", () => {
+  it("has a different hash if any field of any event, or their order, differs", () => {
     const seen = new Set([hashOf(EVENTS), hashOf(EVENTS.slice(0, 2)), hashOf([...EVENTS].reverse())]);
     for (let event = 0; event < EVENTS.length; event++) {
       const [timeMs, node, kind, a, b] = EVENTS[event]!;
@@ -42,7 +42,7 @@ describe("Trace", () => {
     expect(seen.size).toBe(3 + 5 * EVENTS.length);
   });
 
-  it("tells a hundred thousand runs that differ in one number apart", () => {
+  it("distinguishes 100,000 runs that differ in one number", () => {
     const seen = new Set<string>();
     for (let a = 0; a < 100_000; a++)
       seen.add(
@@ -54,15 +54,15 @@ describe("Trace", () => {
     expect(seen.size).toBe(100_000);
   });
 
-  it("asks for text only while it keeps lines", () => {
+  it("formats text only if it keeps lines", () => {
     const trace = new Trace({ clock: { nowMs: 0 } });
     trace.event(1, "send", 0, 0, () => {
-      throw new Error("nobody reads this");
+      throw new Error("must not be called");
     });
     expect(trace.lines()).toEqual([]);
   });
 
-  it("keeps no lines of noise, which counts all the same", () => {
+  it("omits noise from the lines but includes it in the hash", () => {
     const quiet = new Trace({ clock: { nowMs: 0 }, keep: true, noise: new Set(["run"]) });
     const loud = new Trace({ clock: { nowMs: 0 }, keep: true });
     for (const trace of [quiet, loud]) {
@@ -73,7 +73,7 @@ describe("Trace", () => {
     expect(quiet.hash()).toBe(loud.hash());
   });
 
-  it("keeps the last lines of each node, and gives them in order", () => {
+  it("keeps the last lines of each node and returns them in order", () => {
     const clock = { nowMs: 0 };
     const trace = new Trace({ clock, keep: true, linesPerNodeMax: 2 });
     for (let at = 1; at <= 3; at++) {

@@ -1,28 +1,27 @@
 /**
- * What happened, as a number and, where asked for, as lines.
+ * Records the events of a run as a hash and, optionally, as lines of text.
  *
- * Every event is folded into a hash: two runs of one seed that end with different hashes were not the same run, so something
- * outside of the seed had a say. The text of an event is asked for only while lines are kept, and is not part of the hash: a run
- * that is watched is the same run.
+ * If two runs of one seed end with different hashes, the simulation is nondeterministic. An event's text is formatted
+ * only if lines are kept and is not part of the hash, so tracing does not change the run.
  */
 
-/** One event, for people. */
+/** A human-readable event. */
 export interface TraceLine {
   readonly timeMs: number;
-  /** 0 for what belongs to no node. */
+  /** 0 if the event belongs to no node. */
   readonly node: number;
   readonly kind: string;
   readonly text: string;
 }
 
 export interface TraceOptions {
-  /** The simulated time; `EventQueue` has it. */
+  /** The source of simulated time, such as an `EventQueue`. */
   readonly clock: { readonly nowMs: number };
   /** Whether lines are kept. Default false. */
   readonly keep?: boolean;
-  /** Lines kept per node; the oldest go first. Default 200. */
+  /** Number of most recent lines kept per node. Default 200. */
   readonly linesPerNodeMax?: number;
-  /** Kinds of events that say nothing to a person, and are so many that they would take the place of those that do. Default: none. */
+  /** Frequent, uninformative event kinds that are omitted from the lines. Default: none. */
   readonly noise?: ReadonlySet<string>;
 }
 
@@ -46,12 +45,12 @@ export class Trace {
     this.#noise = options.noise ?? new Set();
   }
 
-  /** Events so far. */
+  /** Number of events so far. */
   get events(): number {
     return this.#events;
   }
 
-  /** Notes an event. `a` and `b` are whatever tells it from others of its kind. `kind` is one of a fixed set of names. */
+  /** Records an event. `kind` is one of a fixed set of names, and `a` and `b` distinguish events of the same kind. */
   event(node: number, kind: string, a = 0, b = 0, text?: () => string): void {
     this.#events++;
     this.#foldNumber(this.#clock.nowMs);
@@ -61,12 +60,12 @@ export class Trace {
     if (this.keep && !this.#noise.has(kind)) this.#keep(node, kind, text?.() ?? numbers(a, b));
   }
 
-  /** All events so far as 16 hexadecimal digits. */
+  /** Returns the hash of all events as 16 hexadecimal digits. */
   hash(): string {
     return [this.#high, this.#low].map((word) => (word >>> 0).toString(16).padStart(8, "0")).join("");
   }
 
-  /** The lines that are kept, of one node or of all, in the order of the events. */
+  /** Returns the kept lines of one node or of all nodes, in event order. */
   lines(node?: number): TraceLine[] {
     const kept = node === undefined ? [...this.#lines.values()].flat() : (this.#lines.get(node) ?? []);
     return [...kept].sort((one, other) => one.order - other.order).map(({ line }) => line);
@@ -97,7 +96,7 @@ export class Trace {
     this.#fold(this.#words[0]!, this.#words[1]!);
   }
 
-  /** Two lanes that mix into each other; each step is a bijection of the state for a given input. */
+  /** Mixes two lanes into each other. For a given input, each step is a bijection of the state. */
   #fold(one: number, other: number): void {
     let low = Math.imul(this.#low ^ one, 0x9e3779b1);
     low ^= low >>> 15;

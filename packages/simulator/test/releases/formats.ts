@@ -1,4 +1,4 @@
-/** Everything of `samples.ts` as bytes, in hexadecimal digits unless said otherwise. */
+/** The encoded form of everything in `samples.ts`, in hexadecimal unless stated otherwise. */
 import { gzipSync } from "node:zlib";
 import { applyCommand } from "../../../broker/src/metadata/apply/apply-command.ts";
 import type { MetadataCommand } from "../../../broker/src/metadata/command.ts";
@@ -10,10 +10,10 @@ import { gather } from "../../../transport-tcp/src/gather.ts";
 import { encodeHello, type Hello } from "../../../transport-tcp/src/handshake.ts";
 import { encodeRaftMessage } from "../../../transport-tcp/src/raft-codec.ts";
 import { encodeReplicationMessage } from "../../../transport-tcp/src/replication-codec.ts";
-import { sampleFolder } from "../../src/proofs/bitflip-folder.ts";
+import { sampleDirectory } from "../../src/proofs/bitflip-sample.ts";
 import { COMMANDS, HELLO, RAFT_MESSAGES, REPLICATION_MESSAGES } from "./samples.ts";
 
-/** What is written to the folders that are recorded: only what every release reads. */
+/** The writes to the recorded data directory. They use only features that every release can read. */
 export const WRITTEN = { rounds: 20, largeBytes: 20, inPlaceBytesMin: Number.POSITIVE_INFINITY };
 
 export interface RecordedFormats {
@@ -36,9 +36,9 @@ export function encodeSamples(): Omit<RecordedFormats, "files"> {
   };
 }
 
-/** The files of a node that was killed, with its journals, checkpoint and logs. */
+/** Returns the files of a killed node: its journals, checkpoint and logs. */
 export function recordFiles(): RecordedFormats["files"] {
-  const files = [...sampleFolder(WRITTEN).disk.files()];
+  const files = [...sampleDirectory(WRITTEN).disk.files()];
   return Object.fromEntries(files.map(([path, bytes]) => [path, gzipSync(bytes).toString("base64")]));
 }
 
@@ -48,7 +48,7 @@ export function proposalOf(command: MetadataCommand, at: number): Proposal {
 
 const APPLIED = [{ requestId: { proposer: 1, incarnation: "life", sequence: 9 }, index: 10 }];
 
-/** Whatever is refused on the way is part of it. */
+/** Applies all sample commands, including those that are rejected. */
 export function sampleImage(): MetadataImage {
   const rules = { validateTopicConfigs: () => null, topicConfigListDefault: () => undefined };
   return COMMANDS.reduce<MetadataImage>(

@@ -1,6 +1,6 @@
 /**
- * A node of this version among nodes, and on the disk, of each release before it: what they write is read here, and what this version writes
- * before the cluster has agreed on more (`MetadataImage.featureLevel`) are the very bytes that they would write.
+ * Checks compatibility with every earlier release, on the wire and on disk. This version must read what they wrote.
+ * Until the cluster raises `MetadataImage.featureLevel`, it must also write exactly the bytes that they would.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -9,25 +9,25 @@ import { SeededRandom, SimDisk, SimScheduler } from "@chronik/wal/testing";
 import { describe, expect, it } from "vitest";
 import { decodeProposal } from "../../../broker/src/metadata/proposal-codec.ts";
 import { decodeSnapshot } from "../../../broker/src/metadata/snapshot-codec.ts";
-import { RAFT_FOLDER } from "../../../broker/test/raft-log-world.ts";
+import { RAFT_DIRECTORY } from "../../../broker/test/raft-log-world.ts";
 import { FrameReader } from "../../../transport-tcp/src/frame-reader.ts";
 import { decodeHello } from "../../../transport-tcp/src/handshake.ts";
 import { decodeRaftMessage } from "../../../transport-tcp/src/raft-codec.ts";
 import { decodeReplicationMessage } from "../../../transport-tcp/src/replication-codec.ts";
-import { checkDamage } from "../../src/proofs/bitflip-check.ts";
-import { sampleFolder } from "../../src/proofs/bitflip-folder.ts";
+import { checkCorruption } from "../../src/proofs/bitflip-check.ts";
+import { sampleDirectory } from "../../src/proofs/bitflip-sample.ts";
 import { encodeSamples, proposalOf, type RecordedFormats, sampleImage, WRITTEN } from "./formats.ts";
 import { COMMANDS, HELLO, RAFT_MESSAGES, REPLICATION_MESSAGES } from "./samples.ts";
 
 const releases = readdirSync(import.meta.dirname).filter((name) => name.endsWith(".json"));
 
-it("there are records of releases", () => expect(releases).toContain("0.1.0.json"));
+it("recorded releases exist", () => expect(releases).toContain("0.1.0.json"));
 
 describe.each(releases)("%s", (file) => {
   const recorded = JSON.parse(readFileSync(join(import.meta.dirname, file), "utf8")) as RecordedFormats;
   const now = encodeSamples();
 
-  it("its metadata is read, and ours is what it would write", () => {
+  it("its metadata decodes, and ours is byte-identical", () => {
     const decoded = recorded.proposals.map((bytes) => decodeProposal(fromHex(bytes)));
     expect(decoded).toEqual(COMMANDS.map(proposalOf));
     expect(now.proposals).toEqual(recorded.proposals);
@@ -35,7 +35,7 @@ describe.each(releases)("%s", (file) => {
     expect(now.snapshot).toBe(recorded.snapshot);
   });
 
-  it("its messages are understood, and ours are what it would send", () => {
+  it("its messages decode, and ours are byte-identical", () => {
     const raft = recorded.raftFrames.map(unframe).map(({ header, payload }) => decodeRaftMessage(header, payload));
     expect(raft).toEqual(RAFT_MESSAGES.map((message) => ({ message, birth: 0 })));
     expect(now.raftFrames).toEqual(recorded.raftFrames);
@@ -50,7 +50,7 @@ describe.each(releases)("%s", (file) => {
     expect(decodeHello(unframe(recorded.hello).header)).toMatchObject(HELLO);
   });
 
-  it("its data folder is opened, with everything in it", () => {
+  it("its data directory opens with all its data", () => {
     const scheduler = new SimScheduler(new SeededRandom(1));
     const disk = new SimDisk(scheduler);
     for (const [path, content] of Object.entries(recorded.files)) {
@@ -58,9 +58,9 @@ describe.each(releases)("%s", (file) => {
       disk.open(path, "create").close();
       disk.place(path, gunzipSync(Buffer.from(content, "base64")));
     }
-    const sample = { ...sampleFolder(WRITTEN), disk };
-    for (const folder of [RAFT_FOLDER, "/data/wal"]) {
-      expect(checkDamage(sample, `${folder}/`, () => {})).toBe("same");
+    const sample = { ...sampleDirectory(WRITTEN), disk };
+    for (const directory of [RAFT_DIRECTORY, "/data/wal"]) {
+      expect(checkCorruption(sample, `${directory}/`, () => {})).toBe("same");
     }
   });
 });

@@ -1,6 +1,6 @@
 /**
- * One of everything that nodes write and send since the first release, and what holds it all on disk. Recorded with each release
- * (`record.ts`), so that the versions after it can be compared with it. Samples are added, never changed.
+ * One sample of everything that nodes have written or sent since the first release. `record.ts` records them for each
+ * release, so that later versions can be compared with it. Samples may be added but never changed.
  */
 import type { Message } from "@chronik/raft-core";
 import type { ReplicationMessage } from "@chronik/wal";
@@ -23,7 +23,7 @@ function register(nodeId: number, overrides: object = {}): MetadataCommand {
   };
 }
 
-/** In this order they make an image in which something is everywhere. */
+/** Applied in this order, these commands populate every part of the image. */
 export const COMMANDS: readonly MetadataCommand[] = [
   register(1),
   register(2),

@@ -6,30 +6,33 @@ import { pathToFileURL } from "node:url";
 import { build, type Plugin } from "esbuild";
 import { type PlantedBug, plant } from "./plant.ts";
 
-/** A program with all source that it runs, in one file of plain JavaScript. */
+/** A program and all its sources, bundled into one JavaScript file. */
 export interface Bundle {
   readonly file: string;
   remove(): void;
 }
 
 export interface BundleOptions {
-  /** Is planted on the way, so that it never exists but in the bundle. */
+  /** A bug to inject. It exists only in the bundle. */
   readonly bug?: PlantedBug | undefined;
-  /** Private fields and methods become public ones, `#name` as `private_name`: for who has to see the whole state, and for a tenth more speed. */
+  /**
+   * Makes private members public by renaming `#name` to `private_name`. This exposes the whole state to the model
+   * checker and is about 10% faster.
+   */
   readonly openFields?: boolean;
 }
 
 /**
- * Makes one file of a program and of all packages that it runs, from their sources as they are now. Processes start from it at
- * once, without compiling anything, and all of a run do the same, whatever is edited meanwhile.
+ * Bundles a program with the current sources of all packages that it uses. Workers start from the bundle without
+ * compiling, and all run the same code even if the sources are edited during a run.
  *
- * @param program Its file.
- * @throws {Error} where the bug does not fit its source
+ * @param program The entry point.
+ * @throws {Error} if the bug does not match its source.
  */
 export async function bundle(program: string, options: BundleOptions = {}): Promise<Bundle> {
-  const folder = mkdtempSync(join(tmpdir(), "chronik-bundle-"));
-  const remove = () => rmSync(folder, { recursive: true, force: true });
-  const file = join(folder, "program.mjs");
+  const directory = mkdtempSync(join(tmpdir(), "chronik-bundle-"));
+  const remove = () => rmSync(directory, { recursive: true, force: true });
+  const file = join(directory, "program.mjs");
   try {
     await build({
       entryPoints: [program],
@@ -51,7 +54,7 @@ export async function bundle(program: string, options: BundleOptions = {}): Prom
   return { file, remove };
 }
 
-/** Stay where they are: the bundle imports them from there, by their paths. */
+/** Native modules are not bundled. The bundle imports them by absolute path. */
 const nativeModules: Plugin = {
   name: "native modules",
   setup({ onResolve }) {
@@ -75,5 +78,5 @@ function editing({ bug, openFields = false }: BundleOptions): Plugin[] {
   return [{ name: "edited sources", setup }];
 }
 
-/** Also found in texts and comments, where it does no harm. */
+/** Also matches in strings and comments, which is harmless. */
 const PRIVATE_NAME = /#([a-z]\w*)/g;

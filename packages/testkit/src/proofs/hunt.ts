@@ -3,44 +3,44 @@ import type { PlantedBug } from "./plant.ts";
 import type { Outcome } from "./plant-all.ts";
 import { WorkerPool } from "./worker-pool.ts";
 
-export interface Hunt<Order, Answer> {
-  /** The file of the worker that carries out the orders, with the bug in all that it runs. */
+export interface Hunt<Task, Result> {
+  /** The worker program, which is bundled with the bug injected. */
   readonly worker: string;
   readonly openFields?: boolean;
-  /** They are carried out in turn until one catches the bug. */
-  readonly orders: readonly Order[];
-  /** Processes that share them. Default: 1. */
+  /** Tasks to run in order until one detects the bug. */
+  readonly tasks: readonly Task[];
+  /** Number of worker processes. Default: 1. */
   readonly jobs?: number;
-  readonly orderMsMax: number;
-  /** What was noticed, in words; undefined where nothing was. */
-  readonly failureOf: (answer: Answer) => string | undefined;
+  readonly taskMsMax: number;
+  /** Describes the failure in a result, or returns undefined if there is none. */
+  readonly failureOf: (result: Result) => string | undefined;
 }
 
-/** Carries out orders with the bug in the source, until one of them fails. */
-export async function hunt<Order extends object, Answer>(
+/** Runs tasks with the bug injected until one of them fails. */
+export async function hunt<Task extends object, Result>(
   bug: PlantedBug,
-  { worker, openFields = false, orders, jobs = 1, orderMsMax, failureOf }: Hunt<Order, Answer>,
+  { worker, openFields = false, tasks, jobs = 1, taskMsMax, failureOf }: Hunt<Task, Result>,
 ): Promise<Outcome> {
   const { file, remove } = await bundle(worker, { bug, openFields });
-  const waiting = [...orders];
+  const waiting = [...tasks];
   let caught: string | undefined;
   const catchIt = (failure: string | undefined) => {
     if (failure === undefined || caught !== undefined) return;
     caught = failure;
     pool.stop();
   };
-  const pool = new WorkerPool<Order, Answer>({
+  const pool = new WorkerPool<Task, Result>({
     file,
     jobs: Math.min(jobs, waiting.length),
-    orderMsMax,
+    taskMsMax,
     next: () => waiting.shift(),
-    onAnswer: (_, answer) => catchIt(failureOf(answer)),
-    onLost: (order, why) => catchIt(`${JSON.stringify(order)}: ${why}`),
+    onResult: (_, result) => catchIt(failureOf(result)),
+    onLost: (task, why) => catchIt(`${JSON.stringify(task)}: ${why}`),
   });
   try {
     await pool.run();
   } finally {
     remove();
   }
-  return { isCaught: caught !== undefined, end: caught ?? `not in ${orders.length} runs` };
+  return { isCaught: caught !== undefined, end: caught ?? `not detected in ${tasks.length} runs` };
 }

@@ -1,20 +1,20 @@
-/** What became of a planted bug. */
+/** The result of testing one injected bug. */
 export interface Outcome {
   readonly isCaught: boolean;
-  /** Where, and what was noticed. */
+  /** Where and how it was detected. */
   readonly end: string;
 }
 
 export interface PlantingOrder {
-  /** Part of the names of the bugs to plant. */
+  /** Substring filter for bug names. */
   readonly only: string;
-  /** So many at a time. */
+  /** Number of bugs to test in parallel. */
   readonly jobs: number;
 }
 
 const END_LENGTH_MAX = 180;
 
-/** Plants the bugs, several at a time, and prints what became of each. The exit code: 0 where every one was caught. */
+/** Injects the bugs, several at a time, and prints each result. Returns exit code 0 if all were detected. */
 export async function plantAll<Bug extends { readonly name: string }>(
   bugs: readonly Bug[],
   { only, jobs }: PlantingOrder,
@@ -23,7 +23,7 @@ export async function plantAll<Bug extends { readonly name: string }>(
   const waiting = bugs.filter(({ name }) => name.toLowerCase().includes(only.toLowerCase()));
   const count = waiting.length;
   if (count === 0) {
-    console.error(`no planted bug has "${only}" in its name`);
+    console.error(`no injected bug has "${only}" in its name`);
     return 2;
   }
   let missed = 0;
@@ -35,7 +35,7 @@ export async function plantAll<Bug extends { readonly name: string }>(
     }
   };
   await Promise.all(Array.from({ length: Math.min(jobs, count) }, work));
-  console.log(`${count - missed} of ${count} planted bugs were caught`);
+  console.log(`${count - missed} of ${count} injected bugs were caught`);
   return missed === 0 ? 0 : 1;
 }
 

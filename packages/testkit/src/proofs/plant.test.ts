@@ -5,22 +5,22 @@ import { plant } from "./plant.ts";
 const bug = { name: "a bug", package: "testkit", replace: "0" };
 const FIND = "return this.below(0x7fffffff);";
 
-test("a text is found whatever its spaces and line breaks are", () => {
+test("matches text regardless of spaces and line breaks", () => {
   const [[path, source] = []] = plant({ ...bug, find: "return this . below(\n  0x7fffffff\n);" });
   expect(path).toMatch(/testkit.src.seeded-random\.ts$/);
   expect(source).toBe(readFileSync(path!, "utf8").replace(FIND, "0"));
 });
 
-test("two changes of one file come together", () => {
+test("combines two edits of one file", () => {
   const [source] = plant({ ...bug, find: FIND, also: [{ find: "this.#state = seed | 0;", replace: "" }] }).values();
   expect(source).not.toContain("0x7fffffff");
   expect(source).not.toContain("seed | 0");
 });
 
-test("a text that is nowhere, or stands twice, is no planted bug", () => {
+test("rejects text that matches nowhere or more than once", () => {
   expect(() => plant({ ...bug, find: "nowhere to be found" })).toThrow(
-    '"a bug" does not fit packages/testkit: 0 times',
+    '"a bug" must match packages/testkit exactly once, but matches 0 times',
   );
-  expect(() => plant({ ...bug, find: "mixed >>>" })).toThrow(/: \d+ times/);
+  expect(() => plant({ ...bug, find: "mixed >>>" })).toThrow(/matches \d+ times/);
   expect(() => plant({ ...bug, find: FIND, file: "manual-time.ts" })).toThrow("0 times");
 });

@@ -3,69 +3,72 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 export const PACKAGES = fileURLToPath(new URL("../../../", import.meta.url));
-/** No product. */
+/** Files that are not product code. */
 const OTHER = /\.(test|bench)\.ts$|[\\/](testing|generated)[\\/]/;
 
-/** A change to the text of a source. */
+/** A text replacement in a source file. */
 export interface Edit {
-  /** Stands in the sources of the package exactly once. Line breaks and spaces make no difference. */
+  /** Must occur exactly once in the package's sources. Whitespace is ignored. */
   readonly find: string;
   readonly replace: string;
 }
 
-/** A change to the source that undoes one protection. It exists only as text, which is put into a copy of the source. */
+/** A source mutation that removes one safeguard. It is applied only to a copy of the source. */
 export interface PlantedBug extends Edit {
-  /** What goes wrong, and where in the field it did. */
+  /** What goes wrong, with a reference to any real-world occurrence. */
   readonly name: string;
-  /** The folder below `packages/`. */
+  /** The directory under `packages/`. */
   readonly package: string;
-  /** Below the package's `src/`, where the text alone does not say which file is meant. */
+  /** Path relative to the package's `src/`, if the text alone is ambiguous. */
   readonly file?: string;
-  /** More changes, where one protection is backed by another. */
+  /** Further edits, if a second safeguard backs up the first. */
   readonly also?: readonly Edit[];
 }
 
 /**
- * The files that change, by their paths, as they are with the bug in them.
+ * Returns the contents of the files that the bug changes, by path.
  *
- * @throws {Error} where a text to replace does not stand in the package exactly once
+ * @throws {Error} if a search text does not occur exactly once in the package.
  */
 export function plant(bug: PlantedBug): ReadonlyMap<string, string> {
-  const folder = join(PACKAGES, bug.package, "src");
-  const sources = sourcesOf(folder);
+  const directory = join(PACKAGES, bug.package, "src");
+  const sources = sourcesOf(directory);
   const changed = new Map<string, string>();
   for (const { find, replace } of [bug, ...(bug.also ?? [])]) {
     const pattern = patternOf(find);
     let count = 0;
     for (const [path, original] of sources) {
-      if (bug.file !== undefined && path !== join(folder, bug.file)) continue;
+      if (bug.file !== undefined && path !== join(directory, bug.file)) continue;
       const source = changed.get(path) ?? original;
-      const planted = source.replace(pattern, () => {
+      const mutated = source.replace(pattern, () => {
         count++;
         return replace;
       });
-      if (planted !== source) changed.set(path, planted);
+      if (mutated !== source) changed.set(path, mutated);
     }
-    if (count !== 1) throw new Error(`"${bug.name}" does not fit packages/${bug.package}: ${count} times "${find}"`);
+    if (count !== 1)
+      throw new Error(
+        `"${bug.name}" must match packages/${bug.package} exactly once, but matches ${count} times: "${find}"`,
+      );
   }
   return changed;
 }
 
 const read = new Map<string, ReadonlyMap<string, string>>();
 
-/** As they were when they were first asked for. */
-function sourcesOf(folder: string): ReadonlyMap<string, string> {
-  let sources = read.get(folder);
+/** Returns a package's product sources, cached from the first call. */
+function sourcesOf(directory: string): ReadonlyMap<string, string> {
+  let sources = read.get(directory);
   if (sources === undefined) {
-    const files = readdirSync(folder, { recursive: true, encoding: "utf8" });
+    const files = readdirSync(directory, { recursive: true, encoding: "utf8" });
     const product = files.filter((file) => file.endsWith(".ts") && !OTHER.test(file));
-    sources = new Map(product.map((file) => [join(folder, file), readFileSync(join(folder, file), "utf8")]));
-    read.set(folder, sources);
+    sources = new Map(product.map((file) => [join(directory, file), readFileSync(join(directory, file), "utf8")]));
+    read.set(directory, sources);
   }
   return sources;
 }
 
-/** The same words and signs, with any space between them, and a comma more where a formatter has broken a line. */
+/** Builds a pattern that matches the same tokens with any whitespace, and any trailing commas that a formatter adds. */
 function patternOf(text: string): RegExp {
   const parts = text.match(/\w+|[^\w\s]/g) ?? [];
   let pattern = "";

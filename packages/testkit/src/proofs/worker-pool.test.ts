@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { WorkerPool } from "./worker-pool.ts";
 
-const folder = mkdtempSync(join(tmpdir(), "chronik-pool-"));
-const file = join(folder, "worker.mjs");
+const directory = mkdtempSync(join(tmpdir(), "chronik-pool-"));
+const file = join(directory, "worker.mjs");
 writeFileSync(
   file,
   `process.on("message", ({ number }) => {
@@ -13,53 +13,53 @@ writeFileSync(
      if (number !== 4) process.send(number * 10);
    });`,
 );
-afterAll(() => rmSync(folder, { recursive: true }));
+afterAll(() => rmSync(directory, { recursive: true }));
 
 function poolOf(
   numbers: number[],
-  { jobs, stopAt = -1, orderMsMax = 100_000 }: { jobs: number; stopAt?: number; orderMsMax?: number },
+  { jobs, stopAt = -1, taskMsMax = 100_000 }: { jobs: number; stopAt?: number; taskMsMax?: number },
 ) {
-  const answers = new Map<number, number>();
+  const results = new Map<number, number>();
   const lost = new Map<number, string>();
   const pool = new WorkerPool<{ number: number }, number>({
     file,
     jobs,
-    orderMsMax,
+    taskMsMax,
     next() {
       const number = numbers.shift();
       return number === undefined ? undefined : { number };
     },
-    onAnswer({ number }, answer) {
-      answers.set(number, answer);
+    onResult({ number }, result) {
+      results.set(number, result);
       if (number === stopAt) pool.stop();
     },
     onLost: ({ number }, why) => lost.set(number, why),
   });
-  return { pool, answers, lost };
+  return { pool, results, lost };
 }
 
-test("every order is answered once, on however many processes", async () => {
-  const { pool, answers, lost } = poolOf([1, 2, 5, 6, 7], { jobs: 2 });
+test("every task completes once, with any number of processes", async () => {
+  const { pool, results, lost } = poolOf([1, 2, 5, 6, 7], { jobs: 2 });
   await pool.run();
-  expect([...answers].sort(([a], [b]) => a - b)).toEqual([1, 2, 5, 6, 7].map((number) => [number, number * 10]));
+  expect([...results].sort(([a], [b]) => a - b)).toEqual([1, 2, 5, 6, 7].map((number) => [number, number * 10]));
   expect(lost.size).toBe(0);
 });
 
-test("an order that ends its process is lost; those after it are not", async () => {
-  const { pool, answers, lost } = poolOf([1, 3, 2], { jobs: 1 });
+test("a task that kills its process is lost, but later tasks are not", async () => {
+  const { pool, results, lost } = poolOf([1, 3, 2], { jobs: 1 });
   await pool.run();
-  expect([...answers.keys()]).toEqual([1, 2]);
-  expect([...lost]).toEqual([[3, "its process ended with code 7"]]);
+  expect([...results.keys()]).toEqual([1, 2]);
+  expect([...lost]).toEqual([[3, "its process exited with code 7"]]);
 });
 
-test("an order that never ends is lost", async () => {
-  const { pool, lost } = poolOf([4], { jobs: 1, orderMsMax: 100 });
+test("a task that never finishes is lost", async () => {
+  const { pool, lost } = poolOf([4], { jobs: 1, taskMsMax: 100 });
   await pool.run();
-  expect([...lost]).toEqual([[4, "goes in circles: no end after 0.1 s"]]);
+  expect([...lost]).toEqual([[4, "timed out after 0.1 s"]]);
 });
 
-test("nothing is begun once it was stopped", async () => {
-  const { pool, answers } = poolOf([1, 2, 5, 6], { jobs: 1, stopAt: 2 });
+test("no task starts after the pool is stopped", async () => {
+  const { pool, results } = poolOf([1, 2, 5, 6], { jobs: 1, stopAt: 2 });
   await pool.run();
-  expect([...answers.keys()]).toEqual([1, 2]);
+  expect([...results.keys()]).toEqual([1, 2]);
 });

@@ -1,54 +1,54 @@
 import { type ChildProcess, fork } from "node:child_process";
 
 const WORKER_FLAGS = [
-  // What a failure shows of a stack names the source, not the bundle.
+  // Stack traces refer to the sources instead of the bundle.
   "--enable-source-maps",
-  // What a run that loses memory may take before its process ends.
+  // Limits the memory of a run that leaks.
   "--max-old-space-size=4096",
-  // Nearly all that a run makes is garbage soon: with MiB enough for it, collecting takes half the time.
+  // Most allocations are short-lived. A larger young generation halves the garbage collection time.
   "--max-semi-space-size=64",
-  // Every core has a worker: compiling on further threads takes from them more than it gives.
+  // Every core already runs a worker, so background compilation costs more than it gains.
   "--no-concurrent-recompilation",
 ];
 
-export interface WorkerPoolOptions<Order, Answer> {
-  /** A bundle that answers each message with one message: see `serve`. */
+export interface WorkerPoolOptions<Task, Result> {
+  /** A bundle that replies to each message with one message; see `serve`. */
   readonly file: string;
   readonly jobs: number;
-  /** One that takes longer goes in circles. Milliseconds. */
-  readonly orderMsMax: number;
-  /** Undefined where there is nothing more to do, now or ever. */
-  readonly next: () => Order | undefined;
-  readonly onAnswer: (order: Order, answer: Answer) => void;
-  /** The process ended, or did not come back; the order has no answer. The others go on. */
-  readonly onLost: (order: Order, why: string) => void;
+  /** Timeout per task, in milliseconds. */
+  readonly taskMsMax: number;
+  /** Returns the next task, or undefined if there are no more. */
+  readonly next: () => Task | undefined;
+  readonly onResult: (task: Task, result: Result) => void;
+  /** Called if the worker exited or timed out, so the task has no result. Other tasks continue. */
+  readonly onLost: (task: Task, why: string) => void;
 }
 
-/** Processes that share orders. Which of them carries out which makes no difference to what comes out. */
-export class WorkerPool<Order extends object, Answer> {
-  readonly #options: WorkerPoolOptions<Order, Answer>;
+/** A pool of worker processes that share tasks. Results do not depend on which worker runs a task. */
+export class WorkerPool<Task extends object, Result> {
+  readonly #options: WorkerPoolOptions<Task, Result>;
   readonly #running = new Set<ChildProcess>();
   #stopped = false;
 
-  constructor(options: WorkerPoolOptions<Order, Answer>) {
+  constructor(options: WorkerPoolOptions<Task, Result>) {
     this.#options = options;
   }
 
-  /** Ends when every order is answered or lost, or the pool was stopped. */
+  /** Resolves when every task has completed or was lost, or when the pool is stopped. */
   async run(): Promise<void> {
     await Promise.all(Array.from({ length: this.#options.jobs }, () => this.#work()));
   }
 
-  /** No more orders are begun; those under way are given up. */
+  /** Starts no more tasks and aborts the running ones. */
   stop(): void {
     this.#stopped = true;
     for (const child of this.#running) child.kill("SIGKILL");
   }
 
   async #work(): Promise<void> {
-    const { next, onAnswer, onLost, file } = this.#options;
+    const { next, onResult, onLost, file } = this.#options;
     let child: ChildProcess | null = null;
-    for (let order = next(); order !== undefined && !this.#stopped; order = next()) {
+    for (let task = next(); task !== undefined && !this.#stopped; task = next()) {
       if (child === null) {
         child = fork(file, {
           serialization: "advanced",
@@ -57,15 +57,15 @@ export class WorkerPool<Order extends object, Answer> {
         });
         this.#running.add(child);
       }
-      const outcome = await carryOut<Order, Answer>(child, order, this.#options.orderMsMax);
+      const outcome = await runTask<Task, Result>(child, task, this.#options.taskMsMax);
       if (this.#stopped) break;
-      if ("answer" in outcome) {
-        onAnswer(order, outcome.answer);
+      if ("result" in outcome) {
+        onResult(task, outcome.result);
       } else {
         child.kill("SIGKILL");
         this.#running.delete(child);
         child = null;
-        onLost(order, outcome.why);
+        onLost(task, outcome.why);
       }
     }
     child?.kill("SIGKILL");
@@ -73,25 +73,25 @@ export class WorkerPool<Order extends object, Answer> {
   }
 }
 
-type Outcome<Answer> = { readonly answer: Answer } | { readonly why: string };
+type Outcome<Result> = { readonly result: Result } | { readonly why: string };
 
-function carryOut<Order extends object, Answer>(
+function runTask<Task extends object, Result>(
   child: ChildProcess,
-  order: Order,
+  task: Task,
   msMax: number,
-): Promise<Outcome<Answer>> {
+): Promise<Outcome<Result>> {
   return new Promise((resolve) => {
-    const end = (outcome: Outcome<Answer>) => {
+    const end = (outcome: Outcome<Result>) => {
       clearTimeout(timer);
-      child.off("message", answered).off("exit", exited).off("error", failed);
+      child.off("message", onMessage).off("exit", exited).off("error", failed);
       resolve(outcome);
     };
-    const answered = (answer: unknown) => end({ answer: answer as Answer });
+    const onMessage = (result: unknown) => end({ result: result as Result });
     const exited = (code: number | null, signal: string | null) =>
-      end({ why: `its process ended with ${signal ?? `code ${code}`}` });
+      end({ why: `its process exited with ${signal ?? `code ${code}`}` });
     const failed = (error: Error) => end({ why: `its process failed: ${error.message}` });
-    const timer = setTimeout(() => end({ why: `goes in circles: no end after ${msMax / 1000} s` }), msMax);
-    child.on("message", answered).on("exit", exited).on("error", failed);
-    child.send(order);
+    const timer = setTimeout(() => end({ why: `timed out after ${msMax / 1000} s` }), msMax);
+    child.on("message", onMessage).on("exit", exited).on("error", failed);
+    child.send(task);
   });
 }

@@ -1,12 +1,12 @@
 /**
- * The key that a cluster's secret stands for. The secret itself is never sent, and neither is the key: both sides of a connection show that they
- * have it. Whoever listens to that can try out secrets, so each try is made to cost something.
+ * The pre-shared key derived from a cluster's secret. Neither is ever sent; both sides prove that they have the key. An
+ * eavesdropper can test guesses offline, so the derivation is deliberately expensive.
  */
 import { scryptSync } from "node:crypto";
 import { TransportError } from "../errors.ts";
 
 export interface ClusterKey {
-  /** Names the key to the other side, which may have several. Tells nothing of the key. */
+  /** Identifies the key to the other side, which may have several. Reveals nothing about the key. */
   readonly id: string;
   readonly bytes: Uint8Array;
 }
@@ -15,13 +15,13 @@ export const SECRET_LENGTH_MIN = 16;
 
 const KEY_BYTES = 32;
 const ID_BYTES = 12;
-/** 32 MiB and about 0.1 s. All nodes of a cluster have to use the same. */
+/** scrypt cost: 32 MiB and about 0.1 s. It must be the same on all nodes of a cluster. */
 const COST = { N: 32_768, r: 8, p: 1, maxmem: 64 * 1024 * 1024 } as const;
 
 /**
- * Takes about 0.1 s, so it is for the start of a node. Other clusters get other keys of the same secret.
+ * Derives the key, which takes about 0.1 s, so call it at startup. The cluster id salts the derivation.
  *
- * @throws {@link TransportError} `invalidOptions` where the secret is too short.
+ * @throws {@link TransportError} `invalidOptions` if the secret is too short.
  */
 export function clusterKey(secret: string, clusterId: string): ClusterKey {
   if (secret.length < SECRET_LENGTH_MIN) {

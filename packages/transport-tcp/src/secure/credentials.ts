@@ -1,4 +1,4 @@
-/** How the nodes of a cluster know each other over TLS: by a key that they share, or by certificates. */
+/** TLS authentication between the nodes of a cluster, with a pre-shared key or with certificates. */
 import {
   type ConnectionOptions,
   checkServerIdentity,
@@ -12,54 +12,60 @@ import type { ClusterKey } from "./cluster-key.ts";
 
 export interface PeerCertificates {
   /**
-   * The node's own certificate and key, and whom it trusts. Asked for each connection: another object than before counts from then on, so that
-   * certificates are replaced while the node runs.
+   * Returns the node's certificate, private key and trusted CAs. Called for each connection. Returning a new object
+   * replaces the certificates at runtime.
    */
   readonly context: () => SecureContextOptions;
-  /** Whether a node that is dialled must have a certificate for the host that is dialled. Default true. */
+  /** Whether a dialed node's certificate must match the dialed host name. Default true. */
   readonly checksHost?: boolean;
-  /** Why whoever has this certificate, which is trusted, is no node of the cluster; null where it is one. Default: it is. */
+  /**
+   * Returns why a trusted certificate does not identify a node of the cluster, or null to accept it. By default every
+   * trusted certificate is accepted.
+   */
   readonly judge?: (certificate: PeerCertificate) => string | null;
 }
 
 export interface Credentials {
-  /** Whether somebody who begins with these bytes wants to be known by these, where there are others, too. */
+  /** Returns whether a ClientHello is meant for these credentials, if several kinds are configured. */
   readonly suits: (hello: Buffer) => boolean;
-  /** One for each try: where the other side turns one down, the next follows. */
+  /** Returns the options for each attempt. If the other side rejects one, the next is tried. */
   readonly dialling: () => readonly ConnectionOptions[];
-  /** Asked for each connection; another object than before takes its place. */
+  /** Called for each connection. A new object replaces the previous options. */
   readonly accepting: () => TlsOptions;
-  /** Why whoever has connected is no node of the cluster; null where it is one. */
+  /** Returns why the client is not a node of the cluster, or null if it is. */
   readonly judge: (socket: TLSSocket) => string | null;
 }
 
-/** The only one of TLS 1.3 that goes with shared keys in every version of Node.js. All of TLS 1.3 have forward secrecy. */
+/**
+ * The only TLS 1.3 cipher suite that works with pre-shared keys in every Node.js version. All TLS 1.3 suites have
+ * forward secrecy.
+ */
 const KEYED_CIPHER = "TLS_AES_128_GCM_SHA256";
 
 /**
- * Some versions of Node.js begin with P-384, which makes a handshake take three times as long as with X25519. Later ones begin with a group that withstands quantum
- * computers, and takes no longer.
+ * Some Node.js versions prefer P-384, which makes a handshake three times as slow as X25519. Later versions prefer a
+ * post-quantum group that is no slower.
  */
 const GROUPS: SecureContextOptions =
   Number.parseFloat(process.versions.openssl ?? "0") >= 3.5 ? {} : { ecdhCurve: "X25519:prime256v1:secp384r1" };
 
 export function keyedCredentials(keys: readonly ClusterKey[]): Credentials {
-  // Nobody is trusted for a certificate, which is what a stranger would show in place of the key.
+  // Trust no CA, or an attacker could present a certificate instead of the key.
   const context: SecureContextOptions = { ...GROUPS, minVersion: "TLSv1.3", ciphers: KEYED_CIPHER, ca: [] };
   const accepting: TlsOptions = {
     ...context,
     pskCallback: (_socket, identity) => {
       const key = keys.find(({ id }) => id === identity);
-      // The types know no null, which says that there is no such key.
+      // Null means an unknown key, although the types do not allow it.
       return (key?.bytes ?? null) as Uint8Array;
     },
   };
   const secureContext = createSecureContext(context);
   const dialling = keys.map(({ id, bytes }): ConnectionOptions => {
-    const checkServerIdentity = () => new Error("it shows a certificate, and not the secret of this cluster");
+    const checkServerIdentity = () => new Error("it presented a certificate instead of this cluster's secret");
     return { secureContext, pskCallback: () => ({ identity: id, psk: bytes }), checkServerIdentity };
   });
-  // It names its key in the clear.
+  // The ClientHello contains the key id in plaintext.
   const suits = (hello: Buffer) => keys.some(({ id }) => hello.includes(id));
   return { suits, dialling: () => dialling, accepting: () => accepting, judge: () => null };
 }
@@ -72,9 +78,9 @@ export function certifiedCredentials({ context, checksHost = true, judge }: Peer
     const why = judged(certificate);
     return why === null ? undefined : new Error(why);
   };
-  const current = whileItLasts(context, (latest) => {
+  const current = memoizeByIdentity(context, (latest) => {
     const secureContext = createSecureContext({ ...GROUPS, ...latest });
-    // Who has no good certificate is let in as far as to be told so.
+    // Complete the handshake even with a bad certificate, so that the client can be told the reason.
     const accepting: TlsOptions = { ...GROUPS, ...latest, requestCert: true, rejectUnauthorized: false };
     return { dialling: [{ secureContext, checkServerIdentity: identify }], accepting };
   });
@@ -91,8 +97,8 @@ export function certifiedCredentials({ context, checksHost = true, judge }: Peer
   };
 }
 
-/** Makes something of what the source gives, and again only when that is another object. */
-function whileItLasts<Source, Made>(source: () => Source, make: (from: Source) => Made): () => Made {
+/** Memoizes `make`, recomputing only when `source` returns a different object. */
+function memoizeByIdentity<Source, Made>(source: () => Source, make: (from: Source) => Made): () => Made {
   let from: Source | undefined;
   let made: Made;
   return () => {

@@ -1,22 +1,24 @@
-/** What Node.js and OpenSSL say of a TLS handshake that failed, in words that tell people what to set. */
+/** Translates TLS handshake errors from Node.js and OpenSSL into messages that name the setting to fix. */
 import { TransportError } from "../errors.ts";
 
-/** The other side ended the connection in place of an answer: so does one that uses no TLS, and one that is just stopping. */
+/** The other side disconnected instead of responding. Either it does not use TLS, or it is shutting down. */
 const ENDED: ReadonlySet<unknown> = new Set(["ECONNRESET", "EPIPE"]);
-/** It answered in the clear. */
+/** The other side responded in plaintext. */
 const NO_TLS: ReadonlySet<unknown> = new Set(["ERR_SSL_WRONG_VERSION_NUMBER", "ERR_SSL_PACKET_LENGTH_TOO_LONG"]);
 
-/** What the dialling side is told. `credential` is what the node shows, as people set it. */
+/**
+ * Translates an error on the dialing side. `credential` is the name of the setting that holds the node's credentials.
+ */
 export function explainDialling(error: NodeJS.ErrnoException, credential: string): Error {
   const { code = "" } = error;
   if (ENDED.has(code) || NO_TLS.has(code)) {
-    const words = `it ended the connection before that was encrypted; has it got ${credential}?`;
-    return new TransportError("connectionLost", words, { cause: error });
+    const message = `it closed the connection during the TLS handshake; check that ${credential} is set there`;
+    return new TransportError("connectionLost", message, { cause: error });
   }
-  // Also of a write that was under way, whose code says nothing more.
+  // Also match the message, because the code of a failed in-flight write is not specific.
   if (/^ERR_SSL_.*ALERT/.test(code) || /\balert\b/.test(error.message))
     return untrusted(`it does not accept ${credential} of this node`);
-  if (isOfSystem(error)) return error;
+  if (isSystemError(error)) return error;
   return untrusted(`this node does not trust it: ${error.message}`, error);
 }
 
@@ -25,17 +27,17 @@ export function usesNoTls(error: Error): boolean {
   return error instanceof TransportError && error.code === "connectionLost";
 }
 
-/** What the accepting side is told; null where the other side has only gone. */
+/** Translates an error on the accepting side. Returns null if the client merely disconnected. */
 export function explainAccepting(error: NodeJS.ErrnoException, credential: string): TransportError | null {
   if (!error.code?.startsWith("ERR_SSL_")) return null;
   return untrusted(`${credential} there is not that of this node, or it belongs to another cluster`, error);
 }
 
-export function untrusted(words: string, cause?: Error): TransportError {
-  return new TransportError("untrusted", words, { cause });
+export function untrusted(message: string, cause?: Error): TransportError {
+  return new TransportError("untrusted", message, { cause });
 }
 
-/** ECONNREFUSED, ENOTFOUND and the like: there was no handshake at all. */
-function isOfSystem({ syscall }: NodeJS.ErrnoException): boolean {
+/** ECONNREFUSED, ENOTFOUND and similar errors, which occur before any handshake. */
+function isSystemError({ syscall }: NodeJS.ErrnoException): boolean {
   return syscall !== undefined;
 }

@@ -18,8 +18,8 @@ const keyed: ConnectionOptions = {
   pskCallback: () => ({ identity: key.id, psk: key.bytes }),
 };
 
-/** How a node lets others in, and what these show. */
-const waysIn: [string, SecureSocketsOptions["credentials"], ConnectionOptions][] = [
+/** The server's credentials and the matching client options. */
+const authMethods: [string, SecureSocketsOptions["credentials"], ConnectionOptions][] = [
   ["a key", { keys: [key] }, keyed],
   ["certificates", { certificates: { context: () => ({ ...PAIR, ca: PAIR.cert }) } }, { ...PAIR, ca: PAIR.cert }],
 ];
@@ -32,7 +32,7 @@ const HELLO = Buffer.concat(
 /** The first bytes of a TLS client. */
 const HALF_A_HANDSHAKE = Buffer.from([0x16, 3, 1, 2, 0, 1]);
 
-/** One that may speak when the other side has ended. */
+/** Opens a socket that can still write after the other side has ended. */
 function open(port: number): Promise<Socket> {
   return new Promise((resolve, reject) => {
     const socket = connectPlain({ host: "127.0.0.1", port, allowHalfOpen: true }, () => resolve(socket));
@@ -41,7 +41,7 @@ function open(port: number): Promise<Socket> {
   });
 }
 
-/** Encrypts what goes over a socket that can be ended by itself. */
+/** Adds TLS to a raw socket that can be ended separately. */
 function secure(raw: Socket, shown: ConnectionOptions): Promise<TLSSocket> {
   const socket = new Duplex({
     read: () => {},
@@ -56,9 +56,9 @@ function secure(raw: Socket, shown: ConnectionOptions): Promise<TLSSocket> {
   });
 }
 
-describe.each(waysIn)("a node with %s ends a connection whose other side has ended,", (_, credentials, shown) => {
+describe.each(authMethods)("a node with %s closes a connection whose other side has ended", (_, credentials, shown) => {
   const stages: [string, (raw: Socket) => Promise<{ end(): void }>][] = [
-    ["without a word", async (raw) => raw],
+    ["without sending anything", async (raw) => raw],
     [
       "in the middle of the handshake",
       async (raw) => {
@@ -67,9 +67,9 @@ describe.each(waysIn)("a node with %s ends a connection whose other side has end
       },
     ],
     ["after the handshake", (raw) => secure(raw, shown)],
-    ["after the handshake, without a word of that", (raw) => secure(raw, shown).then(() => raw)],
+    ["after the handshake, without a TLS close_notify", (raw) => secure(raw, shown).then(() => raw)],
     [
-      "as a node that was let in",
+      "as an admitted node",
       async (raw) => {
         const secured = await secure(raw, shown);
         secured.write(HELLO);
@@ -85,17 +85,17 @@ describe.each(waysIn)("a node with %s ends a connection whose other side has end
     const ended = await begin(raw);
     raw.resume();
     ended.end();
-    // The listener stays.
+    // Only the listener remains.
     await eventually(() => tcpHandles() === 1);
   });
 });
 
-test("a stranger that is turned away, and does not hang up, is disconnected", async () => {
+test("a rejected client that does not disconnect is disconnected", async () => {
   const credentials = { keys: [key] };
   const node = await acceptorOf({ sockets: secureSockets({ credentials, credentialName: "the.secret" }) });
-  const stranger = await open(node.port);
-  stranger.resume().write("who is there?");
-  // The listener, and the stranger's own end.
+  const client = await open(node.port);
+  client.resume().write("who is there?");
+  // The listener and the client's own socket.
   await eventually(() => tcpHandles() === 2);
-  stranger.destroy();
+  client.destroy();
 });

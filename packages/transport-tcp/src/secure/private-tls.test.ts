@@ -35,7 +35,7 @@ async function secured(options: ConnectionOptions = {}) {
   return { tls, sockets, socket: ends[0]!, errors };
 }
 
-/** As a version of Node.js that has these no more. */
+/** Simulates a Node.js version that lacks these fields. */
 function without<Of extends object>(whole: Of, ...names: string[]): Of {
   return new Proxy(whole, {
     get: (of, name) => (names.includes(String(name)) ? undefined : Reflect.get(of, name, of)),
@@ -43,12 +43,12 @@ function without<Of extends object>(whole: Of, ...names: string[]): Of {
   });
 }
 
-test("this version of Node.js has all that is used of its private parts", async () => {
+test("this Node.js version has all the private fields that are used", async () => {
   const { tls, socket } = await secured();
   expect(missingPrivateTls(tls, socket)).toEqual([]);
 });
 
-describe("where they are gone,", () => {
+describe("without the private fields,", () => {
   test("what is missing is named", async () => {
     const { tls, socket } = await secured();
     const missing = missingPrivateTls(without(tls, "_sharedCreds"), without(socket, "_parent", "_handle"));

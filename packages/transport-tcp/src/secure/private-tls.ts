@@ -1,6 +1,6 @@
 /**
- * What is needed of TLS in Node.js, and nothing in its documentation gives. All that reaches into its private parts is here, and does without them where a version of
- * Node.js has them no more. `private-tls.test.ts` says which are missing.
+ * All uses of undocumented Node.js TLS internals. Each has a fallback for versions that lack the field, and
+ * `private-tls.test.ts` reports which are missing.
  */
 import type { Socket } from "node:net";
 import { createSecureContext, type SecureContextOptions, type Server, type TLSSocket } from "node:tls";
@@ -14,21 +14,22 @@ interface PrivateSocket {
   readonly _handle?: { receive?(bytes: Buffer): void } | null;
 }
 
-/** What a version of Node.js lacks, and what comes of that. */
+/** Lists the private fields that this Node.js version lacks, each with its consequence. */
 export function missingPrivateTls(server: Server, secured: TLSSocket): string[] {
   const { _parent, _handle } = secured as unknown as PrivateSocket;
   const parts: [boolean, string][] = [
-    ["_sharedCreds" in server, "Server._sharedCreds: certificates that stand in a truststore themselves are refused"],
+    ["_sharedCreds" in server, "Server._sharedCreds: certificates that are themselves in a truststore are rejected"],
     [_parent !== undefined, "TLSSocket._parent: connections are found by their addresses"],
-    [_handle?.receive !== undefined, "TLSSocket._handle.receive: by TLS 1.3, refused clients get no alert"],
+    [_handle?.receive !== undefined, "TLSSocket._handle.receive: with TLS 1.3, rejected clients get no alert"],
   ];
   return parts.filter(([isThere]) => !isThere).map(([, name]) => name);
 }
 
 /**
- * Has a server use a context from the next connection on. `setSecureContext` leaves out some options, such as `allowPartialTrustChain`.
+ * Sets a server's context for subsequent connections, including options that `setSecureContext` ignores, such as
+ * `allowPartialTrustChain`.
  *
- * @throws Error where OpenSSL does not take them.
+ * @throws Error if OpenSSL rejects the options.
  */
 export function useSecureContext(server: Server, options: SecureContextOptions): void {
   server.setSecureContext(options);
@@ -37,7 +38,7 @@ export function useSecureContext(server: Server, options: SecureContextOptions):
   shared._sharedCreds = createSecureContext({ honorCipherOrder: true, ...options });
 }
 
-/** What Node.js has put its TLS on: one of the sockets that a server got. Undefined where that is not known any more. */
+/** Returns the socket among `sockets` that underlies a TLS socket, or undefined if it can no longer be determined. */
 export function rawSocketOf(secured: TLSSocket, sockets: Iterable<Socket>): Socket | undefined {
   const { _parent: parent } = secured as unknown as PrivateSocket;
   if (parent !== undefined) return parent;
@@ -48,12 +49,12 @@ export function rawSocketOf(secured: TLSSocket, sockets: Iterable<Socket>): Sock
   return undefined;
 }
 
-/** A record of application data that nobody has encrypted. */
+/** An application data record that cannot be decrypted. */
 const NO_TLS = Buffer.from([0x17, 3, 3, 0, 32, ...new Uint8Array(32)]);
 
 /**
- * Tells the other side, which is in already, that there is something wrong. Node.js cannot send an alert, but OpenSSL does when what it gets is no TLS. Nothing
- * more can be said or heard afterwards.
+ * Sends a TLS alert after the handshake has completed. Node.js has no API for this, but OpenSSL sends one when it
+ * receives an invalid record. The connection is unusable afterwards.
  */
 export function sendAlert(secured: TLSSocket): void {
   (secured as unknown as PrivateSocket)._handle?.receive?.(NO_TLS);

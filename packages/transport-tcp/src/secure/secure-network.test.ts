@@ -33,42 +33,42 @@ async function expectTalk(a: TestNode, b: TestNode): Promise<void> {
   a.network.raft.send(heartbeat(a.nodeId, b.nodeId));
   b.network.raft.send(heartbeat(b.nodeId, a.nodeId));
   await eventually(() => a.raft.length === 1 && b.raft.length === 1);
-  const question = Uint8Array.of(1, 2);
-  b.onQuestion = (bytes, answer) => answer(bytes);
-  const answers: (Uint8Array | TransportError)[] = [];
-  a.network.ask(b.address, question, (result) => answers.push(result));
-  await eventually(() => answers.length === 1);
-  expect(answers).toEqual([question]);
+  const request = Uint8Array.of(1, 2);
+  b.onQuestion = (bytes, respond) => respond(bytes);
+  const responses: (Uint8Array | TransportError)[] = [];
+  a.network.ask(b.address, request, (result) => responses.push(result));
+  await eventually(() => responses.length === 1);
+  expect(responses).toEqual([request]);
 }
 
 describe("nodes talk to each other", () => {
   const cases: [string, Sockets | undefined, Sockets | undefined][] = [
     ["with the same key", keyed([first]), keyed([first])],
-    ["while a key takes the place of another one", keyed([second, first]), keyed([first])],
-    ["while the old key is taken away", keyed([second]), keyed([second, first])],
+    ["while a new key is rolled out", keyed([second, first]), keyed([first])],
+    ["while the old key is removed", keyed([second]), keyed([second, first])],
     ["while the first one gets a key", keyed([first], { plaintext: true }), undefined],
-    ["when both have got one", keyed([first], { plaintext: true }), keyed([first], { plaintext: true })],
-    ["while plain text is forbidden", keyed([first]), keyed([first], { plaintext: true })],
+    ["when both have a key", keyed([first], { plaintext: true }), keyed([first], { plaintext: true })],
+    ["while plaintext is being disabled", keyed([first]), keyed([first], { plaintext: true })],
   ];
   test.each(cases)("%s", async (_, one, other) => {
     await expectTalk(...(await pairOf(one, other)));
   });
 });
 
-describe("both sides say what is wrong, once,", () => {
+describe("both sides log the problem once", () => {
   const cases: [string, Sockets, Sockets | undefined, dialling: RegExp, accepting: RegExp][] = [
     [
-      "where one has another key",
+      "if their keys differ",
       keyed([first]),
       keyed([second]),
       /^cannot reach node 2 at .* \(it does not accept the.secret of this node\)$/,
       /^refused a connection from .* \(the.secret there is not that of this node, or it belongs to another cluster\)$/,
     ],
     [
-      "where the other one has none",
+      "if one has no key",
       keyed([first]),
       undefined,
-      /^cannot reach node 2 at .* \(it ended the connection before that was encrypted; has it got the.secret\?\)$/,
+      /^cannot reach node 2 at .* \(it closed the connection during the TLS handshake; check that the.secret is set there\)$/,
       /^refused a connection from .* \(it uses TLS, and this node does not: if it is a node, set chronik.cluster.secret here, too\)$/,
     ],
   ];
@@ -81,36 +81,36 @@ describe("both sides say what is wrong, once,", () => {
     expect(b.logged(accepting)).toHaveLength(1);
   });
 
-  test("where a node without a key dials one that has one", async () => {
+  test("if a node without a key dials one that has one", async () => {
     const [a] = await pairOf(undefined, keyed([first]));
     await eventually(() => a.refusals.length > 0);
     expect(a.refusals[0]).toMatchObject({ direction: "outgoing", node: 2, reason: "unencrypted" });
   });
 });
 
-test("a node that is too busy to answer is known to be there", async () => {
+test("a node that is too busy to respond is known to be reachable", async () => {
   const busy = await serverOf(new RawServer());
   const node = await nodeOf({ nodeId: 1, sockets: keyed([first]) });
-  const answers: (Uint8Array | TransportError)[] = [];
-  const note = (result: Uint8Array | TransportError) => answers.push(result);
+  const responses: (Uint8Array | TransportError)[] = [];
+  const note = (result: Uint8Array | TransportError) => responses.push(result);
   node.network.ask({ host: "127.0.0.1", port: busy.port }, Uint8Array.of(1), note, { timeoutMs: 300 });
-  await eventually(() => answers.length === 1);
-  expect(answers[0]).toMatchObject({ code: "handshakeTimeout" });
+  await eventually(() => responses.length === 1);
+  expect(responses[0]).toMatchObject({ code: "handshakeTimeout" });
 });
 
-describe("strangers", () => {
+describe("unidentified clients", () => {
   test.each([
     ["a Kafka client", "0000001a00120003000000010007", /it is a Kafka client/],
     ["plain text", "00000008010000040a020102", /it does not encrypt: set the.secret there, too/],
-  ])("that speak in the clear (%s) are turned away", async (_, bytes, words) => {
+  ])("that use plaintext (%s) are rejected", async (_, bytes, words) => {
     const node = await nodeOf({ nodeId: 1, sockets: keyed([first]) });
-    const stranger = await RawPeer.connect(node.port);
-    stranger.write(Buffer.from(bytes, "hex"));
-    await eventually(() => stranger.isClosed);
+    const client = await RawPeer.connect(node.port);
+    client.write(Buffer.from(bytes, "hex"));
+    await eventually(() => client.isClosed);
     expect(node.logged(words)).toHaveLength(1);
   });
 
-  test("with a certificate in place of the key are not taken for a node", async () => {
+  test("with a certificate instead of the key are not accepted as nodes", async () => {
     const server: Server = createServer(PAIR, () => {});
     await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
     const { port } = server.address() as { port: number };
@@ -138,7 +138,7 @@ describe("certificates", () => {
       credentialName: "the.secret or the.keystore",
     });
 
-  test("of an authority that both trust let nodes in", async () => {
+  test("from a mutually trusted CA authenticate nodes", async () => {
     await expectTalk(...(await pairOf(certified({}), certified({}))));
   });
 
@@ -146,18 +146,18 @@ describe("certificates", () => {
     ["a node that has only the key", () => keyed([first])],
     ["a node that has both, too", () => both()],
     ["a node that has only certificates", () => certified({})],
-  ])("take the place of a key, or the other way round: a node with both talks to %s", async (_, other) => {
+  ])("can replace a key, or the reverse: a node with both talks to %s", async (_, other) => {
     await expectTalk(...(await pairOf(both(), other())));
   });
 
-  test("do not let in who names the key and does not have it, where there is a key, too", async () => {
+  test("combined with a key do not admit a client that names the key but lacks it", async () => {
     const impostor = { ...second, id: first.id };
     const [a, b] = await pairOf(keyed([impostor]), both());
     await eventually(() => b.logged(/refused a connection/).length > 0);
     expect([a.connections, b.connections]).toEqual([[], []]);
   });
 
-  test("that change count from the next connection on", async () => {
+  test("that change take effect with the next connection", async () => {
     let context = { ...OTHER_PAIR, ca: OTHER_PAIR.cert };
     const [a, b] = await pairOf(certified({ context: () => context }), certified({}));
     await eventually(() => a.refusals.length + a.logged(/does not trust it/).length > 0);
@@ -165,7 +165,7 @@ describe("certificates", () => {
     await expectTalk(a, b);
   });
 
-  test("of somebody who is no node are turned away, and both sides say so", async () => {
+  test("of a non-node are rejected, and both sides log it", async () => {
     const strict = certified({ judge: ({ subject }) => `${subject.CN} is no node` });
     const [a, b] = await pairOf(certified({}), strict);
     await eventually(() => a.refusals.length > 0);

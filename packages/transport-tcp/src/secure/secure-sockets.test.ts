@@ -10,7 +10,7 @@ const credentialName = "the.secret";
 
 describe.each([
   ["a key", { credentials: { keys: [key] }, credentialName }],
-  ["a key, for the time being beside plain text,", { credentials: { keys: [key] }, credentialName, plaintext: true }],
+  ["a key and plaintext allowed", { credentials: { keys: [key] }, credentialName, plaintext: true }],
 ])("TLS with %s complies", (_, options) => {
   afterEach(() => eventually(() => tcpHandles() === 0));
 

@@ -1,4 +1,4 @@
-/** {@link Sockets} over TLS. Both sides show that they belong to the cluster: by a key that only its nodes have, or by certificates. */
+/** {@link Sockets} over TLS. Both sides authenticate as cluster members, with a pre-shared key or with certificates. */
 import { type ConnectionOptions, connect } from "node:tls";
 import { TransportError } from "../errors.ts";
 import { lookUpOnce, NodeListener, NodeStream, nodeSockets } from "../node-sockets.ts";
@@ -6,25 +6,25 @@ import type { PeerAddress } from "../peer-address.ts";
 import type { ByteStream, Sockets } from "../ports.ts";
 import type { ClusterKey } from "./cluster-key.ts";
 import { type Credentials, certifiedCredentials, keyedCredentials, type PeerCertificates } from "./credentials.ts";
-import { Door } from "./door.ts";
 import { explainDialling, usesNoTls } from "./failures.ts";
-import { type NextWay, SuccessiveStream } from "./successive-stream.ts";
+import { FallbackStream, type NextAttempt } from "./fallback-stream.ts";
+import { TlsAcceptor } from "./tls-acceptor.ts";
 
 export interface SecureSocketsOptions {
   /**
-   * Whoever has one of these keys is let in. This node dials with the first, and with the next one where the other side does not know that: so a new
-   * secret takes the place of an old one while the cluster runs. Where there are certificates, too, whoever has either is let in, and this node dials with its
-   * certificate first: so certificates take the place of a secret, or a secret that of certificates.
+   * A peer with any of the keys is accepted. This node dials with the first key and falls back to the next if the peer
+   * does not know it, which allows rotating the secret in a running cluster. If certificates are configured too, either
+   * is accepted and the certificate is tried first, which allows migrating between the two.
    */
   readonly credentials:
     | { readonly keys: readonly ClusterKey[] }
     | { readonly certificates: PeerCertificates }
     | { readonly keys: readonly ClusterKey[]; readonly certificates: PeerCertificates };
-  /** What people set to have these credentials, for messages: "chronik.cluster.secret". */
+  /** The name of the setting that holds these credentials, for messages, such as "chronik.cluster.secret". */
   readonly credentialName: string;
   /**
-   * Lets in who does not encrypt, too, and dials so whoever does not understand TLS: while the nodes of a cluster that runs get their credentials. Such a
-   * connection is taken for one when the other side says something. Default false.
+   * Also accepts plaintext, and falls back to it when a peer does not support TLS. Use it while enabling encryption in
+   * a running cluster. A plaintext connection is accepted once the other side sends data. Default false.
    */
   readonly plaintext?: boolean;
 }
@@ -39,11 +39,11 @@ export function secureSockets(options: SecureSocketsOptions): Sockets {
     connect: (address) => dial(address, { credentials, credential, plaintext }),
     listen: (address, handlers) => {
       const accepted = (stream: ByteStream) => handlers.accepted(stream);
-      const door = new Door({ credentials, credential, plaintext, accepted });
-      const listener = new NodeListener(address, handlers, (socket) => door.greet(socket));
+      const acceptor = new TlsAcceptor({ credentials, credential, plaintext, accepted });
+      const listener = new NodeListener(address, handlers, (socket) => acceptor.accept(socket));
       return {
         close(closed) {
-          door.close();
+          acceptor.close();
           listener.close(closed);
         },
       };
@@ -59,15 +59,15 @@ function dial(
     plaintext,
   }: { credentials: readonly Credentials[]; credential: string; plaintext: boolean },
 ): ByteStream {
-  const ways = credentials
+  const attempts = credentials
     .flatMap((each) => each.dialling())
     .map((options) => () => dialTls(address, options, credential));
-  const [first, ...others] = ways;
-  const next: NextWay = (error) => {
+  const [first, ...others] = attempts;
+  const next: NextAttempt = (error) => {
     if (error instanceof TransportError && error.code === "untrusted") return others.shift() ?? null;
     return plaintext && usesNoTls(error) ? () => nodeSockets.connect(address) : null;
   };
-  return others.length === 0 && !plaintext ? first!() : new SuccessiveStream(first!, next);
+  return others.length === 0 && !plaintext ? first!() : new FallbackStream(first!, next);
 }
 
 function dialTls({ host, port }: PeerAddress, options: ConnectionOptions, credential: string): ByteStream {

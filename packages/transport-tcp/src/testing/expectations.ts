@@ -1,4 +1,4 @@
-/** What the suite's tests have in common, without a test runner of their own. */
+/** Helpers for the compliance tests that do not depend on a test runner. */
 export function sequence(byteCount: number, seed: number): Uint8Array {
   const whole = new Uint8Array(byteCount);
   for (let at = 0; at < byteCount; at++) whole[at] = (at * 31 + (at >> 8) * 7 + seed) & 0xff;
@@ -30,5 +30,5 @@ export function expect(holds: boolean, what: string): void {
 }
 
 export function equal<Value>(actual: Value, expected: Value): void {
-  if (!Object.is(actual, expected)) throw new Error(`expected ${String(expected)}, but it is ${String(actual)}`);
+  if (!Object.is(actual, expected)) throw new Error(`expected ${String(expected)}, but got ${String(actual)}`);
 }

@@ -4,15 +4,15 @@ import { type RigTest, SocketsRig, type SocketsUnderTest } from "./sockets-rig.t
 import { backPressureTests, writingTests } from "./stream-byte-tests.ts";
 import { destroyingTests, endingTests } from "./stream-end-tests.ts";
 
-/** The two functions of a test runner that a suite needs; those of vitest, Jest and `node:test` fit. */
+/** The test runner functions that a suite needs. Compatible with Vitest, Jest and `node:test`. */
 export interface TestRunner {
   readonly describe: (name: string, body: () => void) => void;
   readonly test: (name: string, body: () => void | Promise<void>) => void;
 }
 
 /**
- * Tests that every {@link Sockets} must pass. Whatever a test does, it also fails where a handler is called from inside a
- * call of the port, out of turn, twice, or after `destroy`.
+ * Defines the tests that every {@link Sockets} implementation must pass. Each test also fails if a handler is called
+ * synchronously from a port method, out of order, twice, or after `destroy`.
  */
 export function socketsCompliance(
   runner: TestRunner,
@@ -39,13 +39,13 @@ export function socketsCompliance(
 }
 
 function listeningTests(test: RigTest): void {
-  test("at port 0 is at a port of its own", async (rig) => {
+  test("on port 0 picks a free port", async (rig) => {
     const [first, second] = [await rig.listen(), await rig.listen()];
     expect(first.address.port > 0 && second.address.port > 0, "a port");
     expect(first.address.port !== second.address.port, "two ports");
   });
 
-  test("at a port that is taken fails, and whoever has it goes on", async (rig) => {
+  test("on a port in use fails without affecting its listener", async (rig) => {
     const first = await rig.listen();
     const second = await rig.tryListen(first.address.port);
     equal((second as { code?: unknown }).code, "EADDRINUSE");
@@ -53,7 +53,7 @@ function listeningTests(test: RigTest): void {
     await rig.until(() => here.isConnected && first.accepted.length === 1);
   });
 
-  test("ends with close: nobody else comes in, who is in stays, and the port is free when all are gone", async (rig) => {
+  test("stops on close, keeps open connections, and frees the port when they have closed", async (rig) => {
     const { here, there, listening } = await rig.pair();
     const isClosed = rig.close(listening.listener);
     const late = rig.dial(listening.address);
@@ -88,7 +88,7 @@ function listeningTests(test: RigTest): void {
     await rig.until(rig.close(listener));
   });
 
-  test("can be called off at once", async (rig) => {
+  test("can be canceled immediately", async (rig) => {
     const { port } = (await rig.listen()).address;
     const other = port === 65_535 ? port - 1 : port + 1;
     const nothing = { listening: () => {}, accepted: () => {}, failed: () => {} };
@@ -98,14 +98,14 @@ function listeningTests(test: RigTest): void {
 }
 
 function diallingTests(test: RigTest): void {
-  test("tells each side of the other", async (rig) => {
+  test("gives each side the remote address", async (rig) => {
     const { here, there, listening } = await rig.pair();
     equal(here.stream.remotePort, listening.address.port);
-    expect(there.stream.remotePort > 0, "the dialler's port");
+    expect(there.stream.remotePort > 0, "the dialer's port");
     expect(![here, there].some(({ stream }) => stream.remoteHost === "?"), "hosts");
   });
 
-  test("an address where nobody listens fails", async (rig) => {
+  test("an address without a listener fails", async (rig) => {
     const { listener, address } = await rig.listen();
     await rig.until(rig.close(listener));
     const here = rig.dial(address);
@@ -116,7 +116,7 @@ function diallingTests(test: RigTest): void {
     equal(written.count, 0);
   });
 
-  test("can be called off, and nothing more is heard of it", async (rig) => {
+  test("can be canceled, with no further events", async (rig) => {
     const { address } = await rig.listen();
     const here = rig.dial(address);
     const written = here.write([bytes(1)]);
@@ -125,7 +125,7 @@ function diallingTests(test: RigTest): void {
     equal(written.count, 0);
   });
 
-  test("what was written before there is a connection arrives, and so does the end", async (rig) => {
+  test("delivers writes and an end that precede the connection", async (rig) => {
     const { address, accepted } = await rig.listen();
     const here = rig.dial(address);
     const written = [here.write([bytes(1, 2)]), here.write([bytes(3), bytes(4)])];

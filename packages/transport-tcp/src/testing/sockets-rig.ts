@@ -3,14 +3,14 @@ import type { ByteStream, Listener, Sockets } from "../ports.ts";
 import { PortCalls, StreamProbe } from "./stream-probe.ts";
 
 export interface SocketsUnderTest {
-  /** The side that dials, and the side that listens; may be the same. */
+  /** The dialing side and the listening side. They may be the same object. */
   readonly dialler: Sockets;
   readonly acceptor: Sockets;
-  /** At which the accepting side listens, and the dialling side finds it. */
+  /** The host on which the acceptor listens and the dialer connects. */
   readonly host: string;
-  /** Lets time pass until the condition holds; throws where it never will. */
+  /** Advances time until the condition holds. Throws if it never will. */
   readonly until: (condition: () => boolean) => void | Promise<void>;
-  /** Lets arrive what is under way, as far as it can. */
+  /** Delivers as much in-flight data as possible. */
   readonly settle: () => void | Promise<void>;
   readonly dispose?: () => void | Promise<void>;
 }
@@ -18,7 +18,7 @@ export interface SocketsUnderTest {
 /** Defines a test that has a rig of its own. */
 export type RigTest = (name: string, body: (rig: SocketsRig) => Promise<void>) => void;
 
-/** A listener, and the probes of whoever connected. */
+/** A listener and the probes of its accepted connections. */
 export interface Listening {
   readonly listener: Listener;
   readonly address: PeerAddress;
@@ -31,7 +31,7 @@ export interface Pair {
   readonly listening: Listening;
 }
 
-/** One test's sockets: everything that it opens is closed when it is over, and every rule that was broken fails it. */
+/** The sockets of one test. Disposing closes them all and fails the test if any rule was violated. */
 export class SocketsRig {
   readonly under: SocketsUnderTest;
   readonly calls = new PortCalls();
@@ -54,7 +54,7 @@ export class SocketsRig {
     await this.under.settle();
   }
 
-  /** The error where the address cannot be listened on. */
+  /** Returns the error if listening fails. */
   async tryListen(port = 0): Promise<Listening | Error> {
     const accepted: StreamProbe[] = [];
     let outcome: number | Error | null = null;
@@ -105,7 +105,7 @@ export class SocketsRig {
     return { here, there: listening.accepted[0]!, listening };
   }
 
-  /** Returns what tells whether the listener is closed. */
+  /** Closes a listener. Returns a function that reports whether it has closed. */
   close(listener: Listener): () => boolean {
     let count = 0;
     this.calls.call(() =>
@@ -125,7 +125,7 @@ export class SocketsRig {
     await this.until(() => this.#probes.every((probe) => probe.isClosed) && closed.every((isClosed) => isClosed()));
     await this.settle();
     const { violations } = this.calls;
-    if (violations.length > 0) throw new Error(`rules were broken: ${violations.join("; ")}`);
+    if (violations.length > 0) throw new Error(`contract violations: ${violations.join("; ")}`);
   }
 
   #probe(stream: ByteStream, isDialled: boolean): StreamProbe {

@@ -3,7 +3,7 @@ import { areEqual, bytes, concatenate, equal, expect, sequence } from "./expecta
 import type { RigTest } from "./sockets-rig.ts";
 
 export function writingTests(test: RigTest): void {
-  test("brings all bytes in order, in both directions at once", async (rig) => {
+  test("delivers all bytes in order, in both directions at once", async (rig) => {
     const { here, there } = await rig.pair();
     const [fromHere, fromThere] = [sequence(100_003, 1), sequence(50_021, 7)];
     const sizes = [1, 0, 7, 1000, 3, 64 * 1024, 5];
@@ -13,7 +13,7 @@ export function writingTests(test: RigTest): void {
     expect(areEqual(there.bytes, fromHere) && areEqual(here.bytes, fromThere), "the same bytes");
   });
 
-  test("brings one large buffer, and very many small ones", async (rig) => {
+  test("delivers one large buffer and many small ones", async (rig) => {
     const { here, there } = await rig.pair();
     const large = sequence(8 * MIB, 3);
     const small = Array.from({ length: 5000 }, (_, at) => bytes(at & 0xff, at >> 8));
@@ -28,7 +28,7 @@ export function writingTests(test: RigTest): void {
     );
   });
 
-  test("calls written in the order of the writes, and the buffers may be used again then", async (rig) => {
+  test("calls written in order, after which the buffers may be reused", async (rig) => {
     const { here, there } = await rig.pair();
     const order: number[] = [];
     const buffers = Array.from({ length: 20 }, (_, at) => new Uint8Array(1 + at * 5000).fill(at + 1));
@@ -55,12 +55,12 @@ export function writingTests(test: RigTest): void {
 }
 
 export function backPressureTests(test: RigTest): void {
-  test("holds up the writer, loses nothing, and goes on where it stopped", async (rig) => {
+  test("blocks the writer, loses nothing, and resumes where it stopped", async (rig) => {
     const { here, there } = await rig.pair();
     there.pause();
     const piece = sequence(MIB, 9);
     const written = await writeUntilStuck(rig, here, piece);
-    expect(there.byteCount < MIB, "next to nothing is handed to a reader that is paused");
+    expect(there.byteCount < MIB, "a paused reader receives almost nothing");
     here.end();
     await rig.settle();
     equal(there.isEnded, false);
@@ -74,7 +74,7 @@ export function backPressureTests(test: RigTest): void {
     expect(areEqual(there.bytes.subarray(-MIB), piece), "the last piece");
   });
 
-  test("does not hold up the other direction", async (rig) => {
+  test("does not block the other direction", async (rig) => {
     const { here, there } = await rig.pair();
     there.pause();
     await writeUntilStuck(rig, here, new Uint8Array(MIB));
@@ -82,7 +82,7 @@ export function backPressureTests(test: RigTest): void {
     await rig.until(() => here.byteCount === 3);
   });
 
-  test("may stop and go on from inside data", async (rig) => {
+  test("may pause and resume from inside data", async (rig) => {
     const { here, there } = await rig.pair();
     let pauses = 0;
     there.onData = () => {

@@ -3,7 +3,7 @@ import { bytes, equal, expect, sequence } from "./expectations.ts";
 import type { RigTest } from "./sockets-rig.ts";
 
 export function endingTests(test: RigTest): void {
-  test("one side leaves the other, which may go on; when both have ended, both close", async (rig) => {
+  test("one side lets the other keep writing; when both have ended, both close", async (rig) => {
     const { here, there } = await rig.pair();
     const written = here.write([sequence(200_000, 4)]);
     here.end();
@@ -29,7 +29,7 @@ export function endingTests(test: RigTest): void {
     equal(here.error ?? there.error, null);
   });
 
-  test("in answer to an end, from inside the handler, is heard by the other side too", async (rig) => {
+  test("from inside the ended handler reaches the other side too", async (rig) => {
     for (const lastWords of [[], [bytes(1, 2)]]) {
       const { here, there } = await rig.pair();
       there.onEnded = () => {
@@ -44,14 +44,14 @@ export function endingTests(test: RigTest): void {
     }
   });
 
-  test("and destroying at once still tells the other side", async (rig) => {
+  test("and destroying immediately still notifies the other side", async (rig) => {
     const { here, there } = await rig.pair();
     here.end();
     here.destroy();
     await rig.until(() => there.isEnded || there.error !== null);
   });
 
-  test("leaves nothing to write", async (rig) => {
+  test("ignores later writes", async (rig) => {
     const { here, there } = await rig.pair();
     here.end();
     const written = here.write([bytes(1)]);
@@ -64,13 +64,13 @@ export function endingTests(test: RigTest): void {
 }
 
 export function destroyingTests(test: RigTest): void {
-  test("tells the other side", async (rig) => {
+  test("notifies the other side", async (rig) => {
     const { here, there } = await rig.pair();
     here.destroy();
     await rig.until(() => here.isClosed && (there.isEnded || there.error !== null));
   });
 
-  test("lets nothing more arrive, whatever the other side still says, which learns of it", async (rig) => {
+  test("discards further data and fails the writer", async (rig) => {
     const { here, there } = await rig.pair();
     const talk = (): void => {
       if (!there.isClosed) there.write([new Uint8Array(1000)], talk);
@@ -79,10 +79,10 @@ export function destroyingTests(test: RigTest): void {
     here.onData = () => here.destroy();
     await rig.until(() => here.isClosed && there.isClosed);
     equal(here.chunks.length, 1);
-    expect(there.error !== null, "the writer is told");
+    expect(there.error !== null, "the writer gets an error");
   });
 
-  test("in the middle of what arrives at once hands on no more of it", async (rig) => {
+  test("in the middle of a burst delivers no more of it", async (rig) => {
     const { here, there } = await rig.pair();
     there.pause();
     for (let count = 0; count < 50; count++) here.write([sequence(3000, count)]);
@@ -93,7 +93,7 @@ export function destroyingTests(test: RigTest): void {
     equal(there.chunks.length, 1);
   });
 
-  test("drops what could not be written, which never counts as written", async (rig) => {
+  test("drops unsent data and never reports it as written", async (rig) => {
     const { here, there } = await rig.pair();
     there.pause();
     const written = await writeUntilStuck(rig, here, new Uint8Array(MIB));

@@ -1,9 +1,9 @@
 import type { ByteStream, StreamHandlers } from "../ports.ts";
 import { concatenate } from "./expectations.ts";
 
-/** Calls of the port go through it, so that a handler that is called from inside one is found out. */
+/** Wraps calls to the port, to detect handlers that are called synchronously. */
 export class PortCalls {
-  /** Rules that were broken. Handlers note and do not throw: whoever calls them may not mind. */
+  /** Violated rules. Handlers record them instead of throwing, because their caller might swallow the error. */
   readonly violations: string[] = [];
   #isInside = false;
 
@@ -26,7 +26,7 @@ export class PortCalls {
   }
 }
 
-/** One end of a connection under test: notes what it is told, and whether the rules of {@link StreamHandlers} hold. */
+/** One end of a connection under test. Records its events and checks the rules of {@link StreamHandlers}. */
 export class StreamProbe implements StreamHandlers {
   readonly stream: ByteStream;
   readonly chunks: Uint8Array[] = [];
@@ -35,7 +35,7 @@ export class StreamProbe implements StreamHandlers {
   isEnded = false;
   isClosed = false;
   error: (Error & { code?: unknown }) | null = null;
-  /** Called after a chunk was noted. */
+  /** Called after a chunk is recorded. */
   onData: () => void = () => {};
   onEnded: () => void = () => {};
   readonly #calls: PortCalls;
@@ -50,12 +50,12 @@ export class StreamProbe implements StreamHandlers {
     this.#calls.call(() => stream.attach(this));
   }
 
-  /** All that arrived, as one. */
+  /** All received bytes, concatenated. */
   get bytes(): Uint8Array {
     return concatenate(this.chunks);
   }
 
-  /** Returns what counts how often `written` was called; `onWritten` is called after that. */
+  /** Returns a counter of the calls to `written`. `onWritten` is called after each. */
   write(buffers: readonly Uint8Array[], onWritten: () => void = () => {}): { count: number } {
     const written = { count: 0 };
     const note = (): void => {
@@ -87,7 +87,7 @@ export class StreamProbe implements StreamHandlers {
 
   connected(): void {
     this.#inHandler("connected");
-    this.#calls.expect(this.#isDialled && !this.isConnected, "connected came twice, or of an accepted stream");
+    this.#calls.expect(this.#isDialled && !this.isConnected, "connected came twice, or on an accepted stream");
     this.isConnected = true;
   }
 

@@ -1,22 +1,22 @@
 import { expect, it } from "vitest";
 import { framing, makeBatch } from "../../test/kafka-batch.ts";
 import { makeMachine } from "../../test/rig.ts";
-import { openWal, readAll, WAL_FOLDER } from "../../test/wal-rig.ts";
-import { inspectWal } from "../inspect/folder.ts";
+import { openWal, readAll, WAL_DIRECTORY } from "../../test/wal-rig.ts";
 import { inspectLog } from "../inspect/log.ts";
+import { inspectWal } from "../inspect/wal-directory.ts";
 import type { SegmentState } from "../log/segment-state.ts";
 import type { SimDisk } from "../testing/sim-disk.ts";
-import { type AdoptedLog, adoptedFolder, adoptLogs, completeAdoptedLog } from "./adopt-logs.ts";
+import { type AdoptedLog, adoptedLogDirectory, adoptLogs, completeAdoptedLog } from "./adopt-logs.ts";
 import { SegmentSurvey } from "./segment-survey.ts";
 
 const IDENTITY = { topicId: "0123456789abcdef0123456789abcdef", topic: "topic", partition: 0 };
-const AT = { folder: WAL_FOLDER };
-const FOLDER = adoptedFolder(WAL_FOLDER, IDENTITY);
+const AT = { directory: WAL_DIRECTORY };
+const DIRECTORY = adoptedLogDirectory(WAL_DIRECTORY, IDENTITY);
 
-/** As another broker has left it: batches of 500 bytes, so that there are index entries. */
+/** Writes a segment as another broker would. Batches have 500 bytes, so that there are index entries. */
 function writeSegment(disk: SimDisk, baseOffset: number, endOffset: number): SegmentState {
-  const survey = new SegmentSurvey({ disk, folder: FOLDER }, baseOffset);
-  const file = disk.open(`${FOLDER}/${String(baseOffset).padStart(20, "0")}.log`, "create");
+  const survey = new SegmentSurvey({ disk, directory: DIRECTORY }, baseOffset);
+  const file = disk.open(`${DIRECTORY}/${String(baseOffset).padStart(20, "0")}.log`, "create");
   for (let offset = baseOffset; offset < endOffset; offset++) {
     const leaderEpoch = offset < 30 ? 3 : 7;
     const { bytes } = makeBatch({ baseOffset: offset, leaderEpoch, maxTimestamp: 1000 + offset, payloadBytes: 439 });
@@ -27,9 +27,9 @@ function writeSegment(disk: SimDisk, baseOffset: number, endOffset: number): Seg
   return survey.finish(0);
 }
 
-it("a log that another broker has written is one of the WAL's", () => {
+it("a log written by another broker can be adopted by the WAL", () => {
   const { disk, scheduler } = makeMachine();
-  disk.makeFolder(FOLDER);
+  disk.makeFolder(DIRECTORY);
   const segments = [writeSegment(disk, 10, 50), writeSegment(disk, 50, 60)];
   const epochs = [
     { epoch: 3, startOffset: 10 },
@@ -39,8 +39,8 @@ it("a log that another broker has written is one of the WAL's", () => {
   completeAdoptedLog({ disk, ...AT }, log, { endOffset: 60, bytes: Uint8Array.of(1, 2, 3) });
   adoptLogs({ disk, ...AT }, [log]);
 
-  const [stored] = inspectWal(disk, WAL_FOLDER, framing).logs;
-  const { damages, notes } = inspectLog({ disk, framing, folder: FOLDER, stored: stored! }, {});
+  const [stored] = inspectWal(disk, WAL_DIRECTORY, framing).logs;
+  const { damages, notes } = inspectLog({ disk, framing, directory: DIRECTORY, stored: stored! }, {});
   expect([damages, notes]).toEqual([0, 0]);
 
   const wal = openWal(disk, scheduler);

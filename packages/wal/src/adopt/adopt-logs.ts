@@ -1,13 +1,15 @@
 /*
- * How logs that another broker has written become those of a WAL. Their segments are Kafka's, as ours are; what is missing is the checkpoint that
- * vouches for them, and what lies beside them.
+ * A log written by another broker, to be adopted by a WAL. Its segments already use Kafka's format. Adoption adds the
+ * auxiliary files and a checkpoint that covers the segments.
  */
+
 import { CHECKPOINT_FILE, encodeCheckpoint } from "../checkpoint/checkpoint.ts";
+import { type DirectoryOption, directoryOf } from "../deprecated.ts";
 import type { LogIdentity } from "../frames.ts";
 import {
   LEADER_EPOCH_CHECKPOINT,
   leaderEpochCheckpoint,
-  logFolderName,
+  logDirectoryName,
   PARTITION_METADATA,
   partitionMetadata,
   snapshotFileName,
@@ -19,29 +21,34 @@ import { writeFile } from "../write-file.ts";
 
 export interface AdoptedLog extends LogIdentity {
   readonly logStartOffset: number;
-  /** Of its batches: each epoch that has one begins with its first. */
+  /** Leader epochs of the log's batches. Each epoch starts at its first batch. */
   readonly epochs: readonly EpochStart[];
-  /** Oldest first, without a gap; one at least. The last is appended to, so nobody else may have its file. */
+  /** At least one segment, oldest first, without gaps. The last is appended to, so its file must not be shared. */
   readonly segments: readonly SegmentState[];
 }
 
-/** The folder of a log that is to be adopted. @throws RangeError where the topic's name is not one that Kafka allows. */
-export function adoptedFolder(folder: string, identity: LogIdentity): string {
-  return `${folder}/${logFolderName(identity)}`;
+/**
+ * Returns the directory of a log to be adopted.
+ * @throws RangeError if the topic name is not valid in Kafka.
+ */
+export function adoptedLogDirectory(directory: string, identity: LogIdentity): string {
+  return `${directory}/${logDirectoryName(identity)}`;
 }
 
 /**
- * Writes what lies beside the segments of a log. All of it is the caller's to sync before {@link adoptLogs}: at once for all logs, since they may be
- * thousands.
+ * Writes the auxiliary files of a log without syncing them. The caller must sync before calling {@link adoptLogs},
+ * preferably once for all logs, since there may be thousands.
  *
- * @param state What is derived from all of the log, so that the first start need not read it.
+ * @param state State derived from the whole log, so that the first startup need not read it.
  */
 export function completeAdoptedLog(
-  { disk, folder }: { readonly disk: Disk; readonly folder: string },
+  location: DirectoryOption & { readonly disk: Disk },
   log: AdoptedLog,
   state: StateSnapshot,
 ): void {
-  const home = adoptedFolder(folder, log);
+  const { disk } = location;
+  const directory = directoryOf(location);
+  const home = adoptedLogDirectory(directory, log);
   const files: readonly [name: string, bytes: Uint8Array][] = [
     [PARTITION_METADATA, partitionMetadata(log.topicId)],
     [LEADER_EPOCH_CHECKPOINT, leaderEpochCheckpoint(log.epochs)],
@@ -50,11 +57,13 @@ export function completeAdoptedLog(
   for (const [name, bytes] of files) writeFile(disk, `${home}/${name}`, bytes, { syncs: false });
 }
 
-/** Makes a folder that holds the folders of these logs, and no journal, that of a WAL: `Wal.open` finds them as if it had closed them. */
-export function adoptLogs(
-  { disk, folder }: { readonly disk: Disk; readonly folder: string },
-  logs: readonly AdoptedLog[],
-): void {
+/**
+ * Turns a directory that contains these logs, and no journal, into a WAL directory. `Wal.open` then finds the logs as
+ * if after a clean shutdown.
+ */
+export function adoptLogs(location: DirectoryOption & { readonly disk: Disk }, logs: readonly AdoptedLog[]): void {
+  const { disk } = location;
+  const directory = directoryOf(location);
   const entries = logs.map((log, at) => ({
     ...log,
     stream: at + 1,
@@ -64,8 +73,8 @@ export function adoptLogs(
   }));
   writeFile(
     disk,
-    `${folder}/${CHECKPOINT_FILE}`,
+    `${directory}/${CHECKPOINT_FILE}`,
     encodeCheckpoint({ replayFrom: 1, nextStream: logs.length + 1, entries }),
   );
-  disk.syncFolderNow(folder);
+  disk.syncFolderNow(directory);
 }

@@ -1,2 +1,3 @@
-export { type AdoptedLog, adoptedFolder, adoptLogs, completeAdoptedLog } from "./adopt-logs.ts";
+export { type AdoptedLog, adoptedLogDirectory, adoptLogs, completeAdoptedLog } from "./adopt-logs.ts";
+export { adoptedFolder } from "./deprecated.ts";
 export { SegmentSurvey } from "./segment-survey.ts";

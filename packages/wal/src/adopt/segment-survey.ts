@@ -1,3 +1,4 @@
+import { type DirectoryOption, directoryOf } from "../deprecated.ts";
 import { FilePool } from "../log/file-pool.ts";
 import { SegmentIndexes } from "../log/segment-indexes.ts";
 import type { SegmentState } from "../log/segment-state.ts";
@@ -10,9 +11,9 @@ const NO_TIME: TimeEntry = { timestamp: -1, lastOffset: -1 };
 const FILES_OPEN_MAX = 2;
 
 /**
- * Takes note of the batches of a segment file that this node has not written: so it gets its indexes, and a checkpoint can tell of it.
+ * Builds the indexes and the checkpoint state for a segment file that this node did not write.
  *
- * The batches have to follow each other without a gap, from the base offset on.
+ * The batches must be contiguous, starting at the base offset.
  */
 export class SegmentSurvey {
   readonly baseOffset: number;
@@ -21,12 +22,17 @@ export class SegmentSurvey {
   #sizeBytes = 0;
   #latest = NO_TIME;
 
-  /** @param folder Of the log; there already, and without indexes of this segment. */
-  constructor({ disk, folder }: { readonly disk: Disk; readonly folder: string }, baseOffset: number) {
+  /** @param location The log directory. It must exist and contain no indexes for this segment. */
+  constructor(location: DirectoryOption & { readonly disk: Disk }, baseOffset: number) {
+    const { disk } = location;
+    const directory = directoryOf(location);
     const pool = new FilePool(disk, FILES_OPEN_MAX, Number.POSITIVE_INFINITY);
     this.baseOffset = baseOffset;
     this.#endOffset = baseOffset;
-    this.#indexes = new SegmentIndexes({ context: { disk, pool }, folder, settings: DEFAULT_LOG_SETTINGS }, baseOffset);
+    this.#indexes = new SegmentIndexes(
+      { context: { disk, pool }, directory, settings: DEFAULT_LOG_SETTINGS },
+      baseOffset,
+    );
   }
 
   get endOffset(): number {
@@ -37,7 +43,7 @@ export class SegmentSurvey {
     return this.#sizeBytes;
   }
 
-  /** The next batch of the file. */
+  /** Adds the next batch of the file. */
   add(frame: BatchFrame): void {
     const { maxTimestamp: timestamp, lastOffset, sizeBytes } = frame;
     if (timestamp > this.#latest.timestamp) this.#latest = { timestamp, lastOffset };
@@ -49,7 +55,7 @@ export class SegmentSurvey {
   /**
    * Writes the indexes.
    *
-   * @param writtenMs When the last batch was written: so old are records without timestamps.
+   * @param writtenMs When the last batch was written. Used as the age of records without timestamps.
    */
   finish(writtenMs: number): SegmentState {
     if (this.#latest.timestamp >= 0) this.#indexes.times.appendLarger(this.#latest);

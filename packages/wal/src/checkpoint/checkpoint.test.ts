@@ -34,7 +34,7 @@ const checkpoint: fc.Arbitrary<Checkpoint> = fc.record({
 });
 
 describe("checkpoint", () => {
-  test("comes back as it was, zeroes after it or not", { timeout: 60_000 }, () => {
+  test("round-trips with or without trailing zeros", { timeout: 60_000 }, () => {
     fc.assert(
       fc.property(checkpoint, fc.nat({ max: 100 }), (value, padding) => {
         const bytes = encodeCheckpoint(value);
@@ -45,7 +45,7 @@ describe("checkpoint", () => {
     );
   });
 
-  test("any flipped bit and any cut is noticed", { timeout: 60_000 }, () => {
+  test("detects every bit flip and truncation", { timeout: 60_000 }, () => {
     fc.assert(
       fc.property(
         checkpoint,
@@ -54,9 +54,9 @@ describe("checkpoint", () => {
         (value, at, bit) => {
           const bytes = encodeCheckpoint(value);
           const position = Math.floor(at * bytes.length);
-          expect(() => decodeCheckpoint(bytes.subarray(0, position), "/file")).toThrow("/file is damaged");
+          expect(() => decodeCheckpoint(bytes.subarray(0, position), "/file")).toThrow("/file is corrupt");
           bytes[position]! ^= 1 << bit;
-          expect(() => decodeCheckpoint(bytes, "/file")).toThrow("/file is damaged");
+          expect(() => decodeCheckpoint(bytes, "/file")).toThrow("/file is corrupt");
         },
       ),
     );
@@ -64,7 +64,7 @@ describe("checkpoint", () => {
 });
 
 describe("runTasks", () => {
-  test("runs so many at a time, in order, and ends once", () => {
+  test("starts tasks in order, respects the limit and calls back once", () => {
     const running = new Set<number>();
     const ends: (() => void)[] = [];
     let done = 0;
@@ -86,7 +86,7 @@ describe("runTasks", () => {
     expect([running.size, done]).toEqual([0, 1]);
   });
 
-  test("does not grow the stack with tasks that end at once", () => {
+  test("does not grow the stack with synchronous tasks", () => {
     let count = 0;
     let done = 0;
     const tasks = Array.from(
@@ -100,7 +100,7 @@ describe("runTasks", () => {
     expect([count, done]).toEqual([100_000, 1]);
   });
 
-  test("ends at once where there is nothing to do", () => {
+  test("completes immediately without tasks", () => {
     let done = 0;
     runTasks([], 2, () => done++);
     expect(done).toBe(1);
@@ -108,7 +108,7 @@ describe("runTasks", () => {
 });
 
 describe("slices", () => {
-  test("so many items are worked on on each turn, the first included", () => {
+  test("processes a fixed number of items per turn, including the first turn", () => {
     const turns: (() => void)[] = [];
     const seen: unknown[] = [];
     const slices = { perTurn: 2, defer: (callback: () => void) => turns.push(callback) };

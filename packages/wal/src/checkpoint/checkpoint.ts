@@ -1,6 +1,6 @@
 import { crc32c } from "@chronik/crc32c";
 import { ByteReader, ByteWriter } from "../bytes.ts";
-import { DamageError } from "../errors.ts";
+import { CorruptionError } from "../errors.ts";
 import { type LogIdentity, readStoredTopic, storedTopic } from "../frames.ts";
 import type { LogContents } from "../log/log-owner.ts";
 import { readSegmentStates, writeSegmentStates } from "../log/segment-state.ts";
@@ -8,23 +8,23 @@ import type { EpochStart, LogFault } from "../log/types.ts";
 import type { Disk } from "../ports.ts";
 import { asciiJson, asciiText } from "../text.ts";
 
-/** One log as it was when all frames below `sequence` had been applied to it; its files hold all that this says. */
+/** The state of one log with all frames below `sequence` applied. The log's files durably hold this state. */
 export interface CheckpointEntry extends LogIdentity, LogContents {
   readonly stream: number;
   readonly sequence: number;
 }
 
-/** What the journal need not be replayed for. */
+/** Durable state of all logs, which the journal need not be replayed for. */
 export interface Checkpoint {
-  /** The least sequence number that is still needed. */
+  /** The lowest sequence number that is still needed. */
   readonly replayFrom: number;
-  /** No log has a stream as large as this. */
+  /** Greater than the stream number of every log. */
   readonly nextStream: number;
   readonly entries: readonly CheckpointEntry[];
 }
 
 export const CHECKPOINT_FILE = "checkpoint";
-/** The next checkpoint is written here. The file is made before it is needed, so that a full disk cannot prevent it. */
+/** Temporary file for the next checkpoint. It is preallocated, so that a full disk cannot prevent a checkpoint. */
 export const NEXT_CHECKPOINT_FILE = "checkpoint.next";
 
 /** "CHKP" in little-endian order. */
@@ -35,7 +35,7 @@ const HEADER_BYTES = 16;
 
 export const EMPTY_CHECKPOINT: Checkpoint = { replayFrom: 1, nextStream: 1, entries: [] };
 
-/** Encodes a checkpoint entry by entry, so that many need not be encoded on one turn of the event loop. */
+/** Encodes a checkpoint incrementally, so that the work can be spread over several event loop turns. */
 export class CheckpointEncoder {
   readonly #entries = new ByteWriter();
   #entryCount = 0;
@@ -45,7 +45,7 @@ export class CheckpointEncoder {
     this.#entryCount++;
   }
 
-  /** The file's contents. */
+  /** Returns the file contents. */
   finish({ replayFrom, nextStream }: Omit<Checkpoint, "entries">): Uint8Array {
     const head = new ByteWriter();
     head.uint53(replayFrom);
@@ -70,9 +70,12 @@ export function encodeCheckpoint({ entries, ...rest }: Checkpoint): Uint8Array {
   return encoder.finish(rest);
 }
 
-/** Reads the checkpoint of a folder; an empty one where there is none yet. @throws DamageError `checkpointDamaged`. */
-export function readCheckpoint(disk: Disk, folder: string): Checkpoint {
-  const path = `${folder}/${CHECKPOINT_FILE}`;
+/**
+ * Reads the checkpoint of a WAL directory. Returns an empty checkpoint if there is none.
+ * @throws CorruptionError `checkpointDamaged`.
+ */
+export function readCheckpoint(disk: Disk, directory: string): Checkpoint {
+  const path = `${directory}/${CHECKPOINT_FILE}`;
   if (!disk.exists(path)) return EMPTY_CHECKPOINT;
   const file = disk.open(path, "read");
   let bytes: Uint8Array;
@@ -86,13 +89,13 @@ export function readCheckpoint(disk: Disk, folder: string): Checkpoint {
 }
 
 export function decodeCheckpoint(bytes: Uint8Array, path: string): Checkpoint {
-  const damaged = (what: string) => new DamageError("checkpointDamaged", { file: path, position: 0 }, what);
+  const corrupt = (what: string) => new CorruptionError("checkpointDamaged", { file: path, position: 0 }, what);
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  if (bytes.length < HEADER_BYTES || view.getUint32(0, true) !== MAGIC) throw damaged("it is not a checkpoint");
-  if (view.getUint32(4, true) !== VERSION) throw damaged(`its format ${view.getUint32(4, true)} is not known`);
+  if (bytes.length < HEADER_BYTES || view.getUint32(0, true) !== MAGIC) throw corrupt("not a checkpoint file");
+  if (view.getUint32(4, true) !== VERSION) throw corrupt(`unknown format version ${view.getUint32(4, true)}`);
   const end = HEADER_BYTES + view.getUint32(12, true);
-  if (end > bytes.length) throw damaged("it ends too early");
-  if (crc32c(bytes.subarray(12, end)) !== view.getUint32(8, true)) throw damaged("its checksum does not match");
+  if (end > bytes.length) throw corrupt("the file is truncated");
+  if (crc32c(bytes.subarray(12, end)) !== view.getUint32(8, true)) throw corrupt("checksum mismatch");
   const body = new ByteReader(bytes.subarray(HEADER_BYTES, end));
   const replayFrom = body.uint53();
   const nextStream = body.uint32();

@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
 import { segmentFile, WalFixture } from "../../test/wal-fixture.ts";
-import { SMALL, WAL_FOLDER } from "../../test/wal-rig.ts";
+import { SMALL, WAL_DIRECTORY } from "../../test/wal-rig.ts";
 import type { Disk, DiskFile } from "../ports.ts";
 import type { SimDisk } from "../testing/sim-disk.ts";
 
-/** The disk, with syncs of the logs' own files and folders that end when `later` says so. */
+/** Wraps the disk so that `later` controls when syncs of log files and directories complete. */
 function slowLogs(disk: SimDisk, later: (ended: () => void) => void): Disk {
   const slow = <Target extends object>(target: Target, replaced: Partial<Target>): Target =>
     new Proxy(target, {
@@ -22,10 +22,10 @@ function slowLogs(disk: SimDisk, later: (ended: () => void) => void): Disk {
   });
 }
 
-const refusal = (code: string) => expect.objectContaining({ code });
+const rejection = (code: string) => expect.objectContaining({ code });
 
 describe("checkpoints", () => {
-  test("begin by themselves when the journal has grown, and free its files", () => {
+  test("start automatically when the journal has grown, and release its files", () => {
     const fixture = new WalFixture();
     const log = fixture.create();
     for (let count = 0; count < 200; count++) {
@@ -37,11 +37,11 @@ describe("checkpoints", () => {
     expect(fixture.offsets(log)).toHaveLength(200);
   });
 
-  test("begin by themselves after a while where something changed, and only then", () => {
+  test("start periodically, but only if something changed", () => {
     const fixture = new WalFixture();
     fixture.append(fixture.create(), {});
     fixture.scheduler.advance(SMALL.checkpointIntervalMs + 1);
-    expect(fixture.disk.exists(`${WAL_FOLDER}/checkpoint`)).toBe(true);
+    expect(fixture.disk.exists(`${WAL_DIRECTORY}/checkpoint`)).toBe(true);
     const operations = fixture.disk.operations;
     fixture.scheduler.advance(SMALL.checkpointIntervalMs * 10);
     expect(fixture.disk.operations).toBe(operations);
@@ -50,14 +50,14 @@ describe("checkpoints", () => {
     expect(fixture.disk.operations).toBeGreaterThan(operations + 3);
   });
 
-  test("the next start has nothing to replay after a close", () => {
+  test("leave nothing to replay after a clean close", () => {
     const fixture = new WalFixture();
     fixture.append(fixture.create(), { records: 5 }, { records: 5 });
     fixture.close();
     expect(fixture.outcomes.errorOf("close")).toBeNull();
     expect(fixture.disk.openFiles).toBe(0);
-    expect(() => fixture.wal.close(() => {})).toThrow(refusal("closed"));
-    expect(() => fixture.create(1)).toThrow(refusal("closed"));
+    expect(() => fixture.wal.close(() => {})).toThrow(rejection("closed"));
+    expect(() => fixture.create(1)).toThrow(rejection("closed"));
     const file = fixture.file(segmentFile(0));
     const lift = fixture.disk.plant({ on: "write", path: file, code: "EIO" });
     fixture.open();
@@ -66,7 +66,7 @@ describe("checkpoints", () => {
     expect(fixture.log().durableEndOffset).toBe(10);
   });
 
-  test("the last one is given up where it takes too long, and the next start replays the journal", () => {
+  test("the final one is abandoned if it takes too long, and the next startup replays the journal", () => {
     const syncMs = 100;
     const fixture = new WalFixture();
     fixture.close();
@@ -82,13 +82,13 @@ describe("checkpoints", () => {
     fixture.scheduler.until(() => fixture.outcomes.names.includes("closed"));
     expect(fixture.scheduler.nowMs() - startMs).toBeLessThan(1000 + 10 * syncMs);
     expect(fixture.outcomes.errorOf("closed")).toBeNull();
-    expect(fixture.events.at(-1)).toContain("the next start replays the journal");
+    expect(fixture.events.at(-1)).toContain("the next startup will replay the journal");
     expect(fixture.disk.openFiles).toBe(0);
     fixture.cutPower(1);
     for (let partition = 0; partition < 50; partition++) expect(fixture.log(partition).durableEndOffset).toBe(5);
   });
 
-  test("one that fails changes nothing, and the next one makes up for it", () => {
+  test("a failed one changes nothing, and the next one catches up", () => {
     const fixture = new WalFixture();
     fixture.append(fixture.create(), { records: 5 });
     fixture.settle();
@@ -104,7 +104,7 @@ describe("checkpoints", () => {
     expect(fixture.offsets(fixture.log())).toEqual([0]);
   });
 
-  test("two that are asked for at once both end; one asked for meanwhile begins after", () => {
+  test("concurrent requests both complete; a request during a checkpoint starts another", () => {
     const fixture = new WalFixture();
     fixture.append(fixture.create(), {});
     for (const name of ["first", "second"]) fixture.wal.checkpoint(fixture.outcomes.done(name));
@@ -114,21 +114,21 @@ describe("checkpoints", () => {
 
   test.each([
     ["a flipped bit", (bytes: Uint8Array) => bytes.map((byte, at) => (at === 40 ? byte ^ 4 : byte))],
-    ["a cut", (bytes: Uint8Array) => bytes.subarray(0, 30)],
+    ["truncation", (bytes: Uint8Array) => bytes.subarray(0, 30)],
     ["nothing", () => new Uint8Array(0)],
     ["another version", (bytes: Uint8Array) => bytes.map((byte, at) => (at === 4 ? 9 : byte))],
-  ])("damaged by %s, are reported and nothing is changed", (_what, damage) => {
+  ])("corrupted by %s are reported, and nothing is changed", (_what, corrupt) => {
     const fixture = new WalFixture();
     fixture.append(fixture.create(), {});
     fixture.close();
-    const path = `${WAL_FOLDER}/checkpoint`;
-    fixture.disk.place(path, Uint8Array.from(damage(fixture.disk.contents(path))));
+    const path = `${WAL_DIRECTORY}/checkpoint`;
+    fixture.disk.place(path, Uint8Array.from(corrupt(fixture.disk.contents(path))));
     const operations = fixture.disk.operations;
     expect(() => fixture.open()).toThrow(expect.objectContaining({ code: "checkpointDamaged", file: path }));
     expect(fixture.disk.operations).toBe(operations);
   });
 
-  test("one that is missing, where the journal was released, is noticed", () => {
+  test("a missing one is detected if the journal was released", () => {
     const fixture = new WalFixture();
     const log = fixture.create();
     for (let count = 0; count < 50; count++) {
@@ -136,7 +136,7 @@ describe("checkpoints", () => {
       fixture.settle();
     }
     fixture.close();
-    fixture.disk.remove(`${WAL_FOLDER}/checkpoint`);
-    expect(() => fixture.open()).toThrow(refusal("journalDamaged"));
+    fixture.disk.remove(`${WAL_DIRECTORY}/checkpoint`);
+    expect(() => fixture.open()).toThrow(rejection("journalDamaged"));
   });
 });

@@ -9,39 +9,39 @@ import {
 } from "../log/kafka-files.ts";
 import type { Done, StateSnapshot } from "../log/types.ts";
 import type { Defer, Disk, EventLog, Timers } from "../ports.ts";
-import { syncFolder } from "../sync-folder.ts";
+import { syncDirectory } from "../sync-directory.ts";
 import { asciiText } from "../text.ts";
 import { CHECKPOINT_FILE, CheckpointEncoder, type CheckpointEntry, NEXT_CHECKPOINT_FILE } from "./checkpoint.ts";
 import { replaceFile } from "./replace-file.ts";
 import { runSlices, runTasks, type Task } from "./tasks.ts";
 
-/** Syncs under way at one time. Few: they share the disk, and the threads that wait for it, with the journal. */
+/** Maximum concurrent syncs. Kept low because they share the disk and the thread pool with the journal. */
 const SYNCS_MAX = 2;
-/** Logs that are looked at on one turn of the event loop: about 1 ms. */
+/** Logs processed per event loop turn, which takes about 1 ms. */
 const LOGS_PER_TURN = 250;
-/** The file for the next checkpoint is made so much larger than the last checkpoint was. */
+/** Size of the preallocated next checkpoint file, relative to the last checkpoint. */
 const NEXT_FILE_GROWTH = 2;
 const NEXT_FILE_BYTES_MIN = 8 * 1024;
 
-/** A log, and from where on the journal is needed for it. */
+/** A log and the journal position from which it still needs replay. */
 export interface LogRecord {
   readonly log: JournaledLog;
-  /** What the last checkpoint says of it; null where it was made after that, or could not be read. */
+  /** The log's entry in the last checkpoint. Null if the log is newer or could not be read. */
   entry: CheckpointEntry | null;
   /** The first frame that is not covered by `entry`. */
   neededFrom: number;
-  /** What {@link JournaledLog.changes} was for `entry`; −1 where it was not made in this life. */
+  /** Value of {@link JournaledLog.changes} for `entry`, or −1 if `entry` is from an earlier process. */
   changesCovered: number;
-  /** What was written to its `leader-epoch-checkpoint`. */
+  /** Last contents written to the log's `leader-epoch-checkpoint`. */
   epochsWritten: string;
 }
 
 export interface CheckpointerInit {
   readonly disk: Disk;
-  readonly folder: string;
+  readonly directory: string;
   readonly defer: Defer;
   readonly timers: Timers;
-  /** Runs the work once all folders are made and removed that wait for their turn. */
+  /** Runs `work` once all queued directory creations and removals are done. */
   readonly afterPaced: (work: () => void) => void;
   readonly journal: Journal;
   readonly records: () => Iterable<LogRecord>;
@@ -53,28 +53,30 @@ export interface CheckpointerInit {
 
 interface NotedEntry extends CheckpointEntry {
   readonly changes: number;
-  /** Of its derived state; null where none is due. */
+  /** Snapshot of the derived state, or null if none is due. */
   readonly snapshot: StateSnapshot | null;
 }
 
 /**
- * Moves what the journal holds into the files of the logs for good, in the background, so that files of the journal can be
- * used again.
+ * Makes journaled data durable in the logs' own files, in the background, so that journal files can be recycled.
  *
- * The order that makes it safe: (1) note of each log what its files hold, and up to which frame; (2) wait until the journal
- * has made these frames durable, since nothing may be in a checkpoint that the journal could still lose; (3) sync
- * the segments, then the folders; (4) write, sync and rename the checkpoint; (5) only then release the journal.
+ * Safety depends on this order:
+ * - Record each log's contents and the frame they correspond to.
+ * - Wait until those frames are durable. A checkpoint must not contain anything the journal could still lose.
+ * - Sync the segments, then the directories.
+ * - Write, sync and rename the checkpoint file.
+ * - Only then release the journal.
  *
- * A log that cannot take part (it is offline, or waits for room) keeps its last entry, and with that the part of the
- * journal that it needs.
+ * A log that cannot take part (offline, or waiting for disk space) keeps its previous entry, which retains the part of
+ * the journal that it needs.
  */
 export class Checkpointer {
-  /** A log's derived state is kept again when so much was appended to it since the last time. */
+  /** Bytes appended to a log before its derived state is snapshotted again. */
   stateSnapshotBytes: number;
   readonly #init: CheckpointerInit;
   readonly #slices: { readonly perTurn: number; readonly defer: Defer };
   #running = false;
-  #givenUp = false;
+  #abandoned = false;
   #waiting: Done[] = [];
 
   constructor(init: CheckpointerInit) {
@@ -87,15 +89,15 @@ export class Checkpointer {
     return this.#running;
   }
 
-  /** `done` when a checkpoint that was begun after this call is durable, or with the reason why it is not. */
+  /** Calls `done` once a checkpoint started after this call is durable or has failed. */
   run(done: Done): void {
     this.#waiting.push(done);
     if (!this.#running) this.#begin();
   }
 
-  /** No further file is synced, and no further checkpoint written: what is under way ends with an error, and the last one stands. */
+  /** Stops syncing files and writing checkpoints. A running checkpoint fails, and the previous one remains valid. */
   giveUp(): void {
-    this.#givenUp = true;
+    this.#abandoned = true;
   }
 
   #begin(): void {
@@ -113,12 +115,12 @@ export class Checkpointer {
     const { journal, afterPaced } = this.#init;
     const uncovered = journal.lastSequence + 1;
     const entries = new Map<LogRecord, NotedEntry>();
-    // One that is deleted while this runs must be in the checkpoint still: its deletion may not be durable yet.
+    // A log deleted during the checkpoint must still be included, because its deletion may not be durable yet.
     const records = new Set(this.#init.records());
     this.#note(entries, () =>
       journal.flushed((error) => {
         if (error) return done(error);
-        // What waited for a truncation to become durable happens now, or has its turn to come still.
+        // Work that waited for a truncation to become durable runs now, or is still queued in the pacer.
         afterPaced(() =>
           this.#note(entries, () =>
             journal.flushed((lateError) => {
@@ -143,7 +145,7 @@ export class Checkpointer {
     return changed.map(([record]) => record);
   }
 
-  /** Each log is noted as it is at one point of the journal; that these points differ does no harm. */
+  /** Captures each log at one journal position. The positions may differ between logs. */
   #note(entries: Map<LogRecord, NotedEntry>, done: () => void): void {
     const records = [...this.#init.records()];
     runSlices(records, this.#slices, (record) => this.#noteOne(record, entries), done);
@@ -172,12 +174,12 @@ export class Checkpointer {
   #settle(record: LogRecord, entries: Map<LogRecord, NotedEntry>, next: () => void): void {
     const { log } = record;
     const { store } = log;
-    if (store === null || this.#givenUp) return next();
+    if (store === null || this.#abandoned) return next();
     const ended =
       (step: () => void): Done =>
       (error) => {
         if (error) {
-          // A reset may have renamed the directory meanwhile. That is no failure of the new log.
+          // A reset may have renamed the directory in the meantime. That is not a failure of the new log.
           if (log.store === store) log.fail(error);
           entries.delete(record);
         }
@@ -194,7 +196,7 @@ export class Checkpointer {
     if (snapshot) steps.push((step) => this.#writeSnapshot(record, snapshot, ended(step)));
     if (record.entry === null) steps.push((step) => this.#writeMetadata(log, ended(step)));
     steps.push((step) => this.#writeEpochs(record, ended(step)));
-    steps.push((step) => this.#syncFolderOf(log, ended(step)));
+    steps.push((step) => this.#syncDirectoryOf(log, ended(step)));
     try {
       store.storeIndexes();
     } catch (error) {
@@ -203,32 +205,32 @@ export class Checkpointer {
     runTasks(steps, 1, next);
   }
 
-  /** The one of the last checkpoint stays until the next: what goes further than a checkpoint is not believed. */
+  /** Keeps the previous checkpoint's snapshot until the next one, since snapshots past a checkpoint are not trusted. */
   #writeSnapshot({ log, entry }: LogRecord, snapshot: StateSnapshot, done: Done): void {
     const { store } = log;
     if (store === null || log.deleted) return done(null);
-    SIMULATION: globalThis.chronikSometimes?.("a checkpoint keeps what is derived from a log");
-    store.folderDirty = true;
+    SIMULATION: globalThis.chronikSometimes?.("a checkpoint stores a log's derived state");
+    store.directoryDirty = true;
     store.snapshots.write(snapshot, (error) => {
       if (error === null) store.pruneSnapshots(entry?.logEndOffset ?? 0);
       done(log.deleted ? null : error);
     });
   }
 
-  #syncFolderOf(log: JournaledLog, done: Done): void {
+  #syncDirectoryOf(log: JournaledLog, done: Done): void {
     const { store, home } = log;
-    if (!store?.folderDirty) return done(null);
-    store.folderDirty = false;
-    // Once the deletion is durable the folder is gone, and it does not matter what the checkpoint says of it.
+    if (!store?.directoryDirty) return done(null);
+    store.directoryDirty = false;
+    // Once the deletion is durable the directory is removed, and the log's checkpoint entry is irrelevant.
     const ended: Done = (error) => done(log.deleted ? null : error);
     try {
-      syncFolder(this.#init, home.folder, ended);
+      syncDirectory(this.#init, home.directory, ended);
     } catch (error) {
       ended(error as Error);
     }
   }
 
-  /** Once more, and synced: the log was only made with it. For Kafka's tools, like what follows. */
+  /** Rewrites and syncs the file, which log creation wrote without a sync. Only for Kafka's tools, like the epochs. */
   #writeMetadata(log: JournaledLog, done: Done): void {
     this.#replaceIn(log, PARTITION_METADATA, partitionMetadata(log.topicId), done);
   }
@@ -245,12 +247,12 @@ export class Checkpointer {
     });
   }
 
-  /** Without room the tools see an older state; the folder of a log that is deleted meanwhile is gone. Neither is an error. */
+  /** A full disk (tools then see older contents) and a concurrently deleted log are not errors here. */
   #replaceIn(log: JournaledLog, name: string, bytes: Uint8Array, done: Done): void {
     if (log.deleted || log.offline) return done(null);
-    const to = `${log.home.folder}/${name}`;
+    const to = `${log.home.directory}/${name}`;
     replaceFile(this.#init.disk, { through: `${to}.tmp`, to, ready: false }, bytes, (error) => {
-      if (log.store) log.store.folderDirty = true;
+      if (log.store) log.store.directoryDirty = true;
       done(error !== null && (isShortage(error) || log.deleted) ? null : error);
     });
   }
@@ -259,8 +261,8 @@ export class Checkpointer {
     noted: { records: ReadonlySet<LogRecord>; entries: ReadonlyMap<LogRecord, NotedEntry>; uncovered: number },
     done: Done,
   ): void {
-    const { folder } = this.#init;
-    if (this.#givenUp) return done(new Error("the checkpoint was stopped before all logs were synced"));
+    const { directory } = this.#init;
+    if (this.#abandoned) return done(new Error("the checkpoint was stopped before all logs were synced"));
     const { entries } = noted;
     const covered: CheckpointEntry[] = [];
     const moved: [LogRecord, NotedEntry][] = [];
@@ -285,8 +287,8 @@ export class Checkpointer {
       }
       this.#init.journal.release(replayFrom, done);
     };
-    // The folder first: an entry must not name a folder whose own name could be lost.
-    syncFolder(this.#init, folder, (error) => {
+    // Sync the parent first: an entry must not refer to a directory that a crash could lose.
+    syncDirectory(this.#init, directory, (error) => {
       if (error) return done(error);
       runSlices(
         covered,
@@ -298,11 +300,15 @@ export class Checkpointer {
   }
 
   #writeFile(bytes: Uint8Array, done: Done): void {
-    const { disk, folder } = this.#init;
-    const paths = { through: `${folder}/${NEXT_CHECKPOINT_FILE}`, to: `${folder}/${CHECKPOINT_FILE}`, ready: true };
+    const { disk, directory } = this.#init;
+    const paths = {
+      through: `${directory}/${NEXT_CHECKPOINT_FILE}`,
+      to: `${directory}/${CHECKPOINT_FILE}`,
+      ready: true,
+    };
     replaceFile(disk, paths, bytes, (error) => {
       if (error) return done(error);
-      syncFolder(this.#init, folder, (syncError) => {
+      syncDirectory(this.#init, directory, (syncError) => {
         if (syncError) return done(syncError);
         this.#prepareNext(bytes.length);
         done(null);
@@ -312,7 +318,7 @@ export class Checkpointer {
 
   #prepareNext(sizeBytes: number): void {
     try {
-      makeNextCheckpointFile(this.#init.disk, this.#init.folder, sizeBytes);
+      makeNextCheckpointFile(this.#init.disk, this.#init.directory, sizeBytes);
     } catch (error) {
       const { message } = error as WalError;
       this.#init.log("warn", "cannot prepare the file of the next checkpoint", { error: message });
@@ -320,9 +326,9 @@ export class Checkpointer {
   }
 }
 
-/** Makes the file that the next checkpoint is written to, with room for one that has grown. */
-export function makeNextCheckpointFile(disk: Disk, folder: string, lastSizeBytes: number): void {
-  const path = `${folder}/${NEXT_CHECKPOINT_FILE}`;
+/** Preallocates the next checkpoint file, with space for growth. */
+export function makeNextCheckpointFile(disk: Disk, directory: string, lastSizeBytes: number): void {
+  const path = `${directory}/${NEXT_CHECKPOINT_FILE}`;
   disk.remove(path);
   const file = disk.open(path, "create");
   try {

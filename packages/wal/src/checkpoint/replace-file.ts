@@ -2,10 +2,11 @@ import type { Done } from "../log/types.ts";
 import type { Disk, DiskFile } from "../ports.ts";
 
 /**
- * Replaces a file atomically: writes to the start of another one, syncs that, and renames it. The folder is not synced. Where it
- * fails, the other file is removed: what a failed sync leaves in the page cache is not to be trusted.
+ * Replaces a file atomically: writes to the start of a temporary file, syncs it and renames it. Does not sync the
+ * directory. On failure the temporary file is removed, since the page cache cannot be trusted after a failed sync.
  *
- * @param paths `ready` where the other file was made before, so that no room is needed; what it has beyond `bytes` stays.
+ * @param paths Set `ready` if the temporary file is preallocated, so that no free space is needed. Its contents past
+ * `bytes` are kept.
  */
 export function replaceFile(
   disk: Disk,
@@ -24,7 +25,7 @@ export function replaceFile(
       try {
         disk.remove(through);
       } catch {
-        // The first error says what is wrong; a file that cannot be removed is written over by the next attempt.
+        // Report the original error. The next attempt overwrites a file that could not be removed.
       }
       done(cause as Error);
       return;

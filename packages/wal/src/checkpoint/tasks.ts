@@ -1,15 +1,15 @@
 import type { Defer } from "../ports.ts";
 
-/** Something that ends later, or before it returns. */
+/** A unit of work that may complete synchronously or asynchronously. */
 export type Task = (done: () => void) => void;
 
-/** Runs tasks in order of their start, at most `limit` at a time. `done` when all have ended. */
+/** Starts tasks in order, at most `limit` at a time, and calls `done` when all have completed. */
 export function runTasks(tasks: readonly Task[], limit: number, done: () => void): void {
   let next = 0;
   let running = 0;
   let starting = false;
   const advance = () => {
-    // A task that ends before it returns comes back here: it is left to the loop, so that the stack does not grow.
+    // A synchronous task re-enters here. Let the outer loop continue, so that the stack does not grow.
     if (starting) return;
     starting = true;
     while (running < limit && next < tasks.length) {
@@ -25,7 +25,7 @@ export function runTasks(tasks: readonly Task[], limit: number, done: () => void
   advance();
 }
 
-/** Works on `perTurn` items on each turn of the event loop, this one included. `done` after the last of them. */
+/** Processes `perTurn` items per event loop turn, starting in the current one, then calls `done`. */
 export function runSlices<Item>(
   items: readonly Item[],
   slices: { readonly perTurn: number; readonly defer: Defer },

@@ -1,7 +1,7 @@
 import type { WindowReader } from "../journal/window-reader.ts";
 import type { BatchFrame, BatchFraming } from "../ports.ts";
 
-/** Reads batches of one segment file, whole and undamaged or not. */
+/** Reads batches from a segment file that may be corrupt. */
 export class BatchSearch {
   readonly #reader: WindowReader;
   readonly #framing: BatchFraming;
@@ -15,21 +15,21 @@ export class BatchSearch {
     return this.#reader.sizeBytes;
   }
 
-  /** The header at `position`; null where there is none, or where its batch would reach beyond the end of the file. */
+  /** Returns the header at `position`, or null if it is invalid or its batch extends past the end of the file. */
   frameAt(position: number): BatchFrame | null {
-    const header = this.#reader.look(position, this.#framing.headerBytes);
+    const header = this.#reader.peek(position, this.#framing.headerBytes);
     const frame = header && this.#framing.frame(header, 0);
     return frame && position + frame.sizeBytes <= this.sizeBytes ? frame : null;
   }
 
-  /** The bytes of a batch that {@link frameAt} has found; valid until the next call of any method. */
+  /** Returns the bytes of a batch found by {@link frameAt}. They are valid until the next call of any method. */
   bytesAt(position: number, frame: BatchFrame): Uint8Array | null {
-    return this.#reader.look(position, frame.sizeBytes);
+    return this.#reader.peek(position, frame.sizeBytes);
   }
 
   /**
-   * The first place behind `position` where a whole, undamaged batch with a base offset in `[offsets.from, offsets.to)` starts. Looks at every byte:
-   * the sizes that lead there are damaged.
+   * Finds the first intact batch after `position` with a base offset in `[offsets.from, offsets.to)`. Tries every byte
+   * position, because the preceding size fields cannot be trusted.
    */
   next(position: number, offsets: { readonly from: number; readonly to: number }): number | null {
     const last = this.sizeBytes - this.#framing.headerBytes;

@@ -3,7 +3,7 @@ import { OFFSET_ENTRY_BYTES } from "../log/offset-index.ts";
 import { TIME_ENTRY_BYTES } from "../log/time-index.ts";
 import type { BatchFrame, Disk } from "../ports.ts";
 
-/** What is wrong with an index; `position` is that of the entry. */
+/** An invalid index entry. `position` is the entry's position in the index file. */
 export interface IndexMismatch {
   readonly file: string;
   readonly position: number;
@@ -11,28 +11,28 @@ export interface IndexMismatch {
 }
 
 /**
- * Compares the two indexes of a segment with its batches, which are handed in one after the other. The first entry that is wrong is kept
- * of each. An index may always have fewer entries than it could: the last ones are in the memory of the process that appends.
+ * Checks a segment's two indexes against its batches, which the caller supplies in order. Reports the first invalid
+ * entry of each index. Missing entries are allowed, since the writing process buffers the latest ones in memory.
  */
 export class IndexCheck {
   readonly #offsets: Entries;
   readonly #times: Entries;
   readonly #baseOffset: number;
 
-  /** Reads both files, as they are now. */
-  constructor(disk: Disk, segment: { readonly folder: string; readonly baseOffset: number }) {
-    const { folder, baseOffset } = segment;
+  /** Reads the current contents of both index files. */
+  constructor(disk: Disk, segment: { readonly directory: string; readonly baseOffset: number }) {
+    const { directory, baseOffset } = segment;
     this.#baseOffset = baseOffset;
-    this.#offsets = new Entries(disk, `${folder}/${segmentFileName(baseOffset, "index")}`, OFFSET_ENTRY_BYTES);
-    this.#times = new Entries(disk, `${folder}/${segmentFileName(baseOffset, "timeindex")}`, TIME_ENTRY_BYTES);
+    this.#offsets = new Entries(disk, `${directory}/${segmentFileName(baseOffset, "index")}`, OFFSET_ENTRY_BYTES);
+    this.#times = new Entries(disk, `${directory}/${segmentFileName(baseOffset, "timeindex")}`, TIME_ENTRY_BYTES);
   }
 
-  /** Null where there is no such file. */
+  /** Null if the file does not exist. */
   get offsetEntries(): number | null {
     return this.#offsets.count;
   }
 
-  /** Null where there is no such file. */
+  /** Null if the file does not exist. */
   get timeEntries(): number | null {
     return this.#times.count;
   }
@@ -43,38 +43,43 @@ export class IndexCheck {
     for (let at = offsets.next(); at !== null && offsets.view.getInt32(at + 4) <= position; at = offsets.next()) {
       const place = offsets.view.getInt32(at + 4);
       const offset = this.#baseOffset + offsets.view.getInt32(at);
-      if (place < position) offsets.wrong(at, `it points at byte ${place}, where no batch starts`);
+      if (place < position) offsets.wrong(at, `the entry points at byte ${place}, where no batch starts`);
       else if (offset !== lastOffset)
-        offsets.wrong(at, `it says that the batch at byte ${place} ends with offset ${offset}; it is ${lastOffset}`);
+        offsets.wrong(
+          at,
+          `the entry claims that the batch at byte ${place} ends with offset ${offset}, but ` +
+            `it ends with ${lastOffset}`,
+        );
       offsets.advance();
     }
     const times = this.#times;
     for (let at = times.next(); at !== null && times.view.getInt32(at + 8) <= relative; at = times.next()) {
       const offset = this.#baseOffset + times.view.getInt32(at + 8);
       const timestamp = times.view.getBigInt64(at);
-      if (offset !== lastOffset) times.wrong(at, `no batch ends with offset ${offset}, which it names`);
+      if (offset !== lastOffset) times.wrong(at, `the entry refers to offset ${offset}, but no batch ends there`);
       else if (Number(timestamp) !== maxTimestamp)
         times.wrong(
           at,
-          `it says that the batch up to offset ${offset} has timestamp ${timestamp}; it is ${maxTimestamp}`,
+          `the entry claims that the batch ending at offset ${offset} has timestamp ${timestamp}, ` +
+            `but it has ${maxTimestamp}`,
         );
       times.advance();
     }
   }
 
-  /** @param whole Whether all batches were handed in, so that entries that are left point at nothing. */
+  /** @param whole Whether all batches were supplied, in which case any remaining entries are invalid. */
   finish(whole: boolean): readonly IndexMismatch[] {
     const found: IndexMismatch[] = [];
     for (const entries of [this.#offsets, this.#times]) {
       const left = entries.next();
-      if (whole && left !== null) entries.wrong(left, "it points beyond the end of the segment");
+      if (whole && left !== null) entries.wrong(left, "the entry points beyond the end of the segment");
       if (entries.mismatch) found.push(entries.mismatch);
     }
     return found;
   }
 }
 
-/** The entries of one index file, from the first to the last. */
+/** A cursor over the entries of one index file. */
 class Entries {
   readonly count: number | null;
   readonly view: DataView;
@@ -90,10 +95,10 @@ class Entries {
     this.view = new DataView(bytes?.buffer ?? new ArrayBuffer(0), bytes?.byteOffset, bytes?.byteLength);
     this.count = bytes && Math.floor(bytes.length / entryBytes);
     const whole = (this.count ?? 0) * entryBytes;
-    if (bytes && bytes.length > whole) this.wrong(whole, "it ends in the middle of an entry");
+    if (bytes && bytes.length > whole) this.wrong(whole, "the index ends in the middle of an entry");
   }
 
-  /** Where the next entry lies; null where there is none. */
+  /** Returns the position of the next entry, or null at the end. */
   next(): number | null {
     return this.#entry < (this.count ?? 0) ? this.#entry * this.#entryBytes : null;
   }

@@ -1,4 +1,4 @@
-export { inspectWal, type StoredLog, type StoredWal, type VouchedLog } from "./folder.ts";
+export type { CutPlace, VouchedLog } from "./deprecated.ts";
 export {
   inspectJournal,
   type JournalControl,
@@ -13,12 +13,13 @@ export {
 } from "./journal.ts";
 export {
   type BatchReport,
-  type CutPlace,
   inspectLog,
   type LogFinding,
   type LogInspection,
   type LogReport,
   type LogVisitor,
   type SegmentReport,
+  type TruncationPoint,
 } from "./log.ts";
+export { type CheckpointedLog, inspectWal, type StoredLog, type StoredWal } from "./wal-directory.ts";
 export { type WalFrame, WalFrameReader, type WalFrameReport } from "./wal-frames.ts";

@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
-import { JOURNAL_FOLDER, JournalRig } from "../../test/journal-rig.ts";
+import { JOURNAL_DIRECTORY, JournalRig } from "../../test/journal-rig.ts";
 import { inspectJournal, type JournalFrameReport, type JournalGroupReport } from "./journal.ts";
 
-function look(rig: JournalRig, from?: number) {
+function inspect(rig: JournalRig, from?: number) {
   const groups: JournalGroupReport[] = [];
   const frames: Omit<JournalFrameReport, "payload">[] = [];
   const report = inspectJournal(
-    { disk: rig.disk, folder: JOURNAL_FOLDER, from },
+    { disk: rig.disk, directory: JOURNAL_DIRECTORY, from },
     {
       group: (group) => groups.push(group),
       frame: ({ payload, ...frame }) => frames.push(frame),
@@ -15,13 +15,13 @@ function look(rig: JournalRig, from?: number) {
   return { report, groups, frames };
 }
 
-describe("a sound journal", () => {
-  test("is told group by group and frame by frame, with the places of both", () => {
+describe("an intact journal", () => {
+  test("is reported group by group and frame by frame, with positions", () => {
     const rig = new JournalRig();
     rig.commit("first", "second");
     rig.commit("third");
     const before = rig.disk.operations;
-    const { report, groups, frames } = look(rig);
+    const { report, groups, frames } = inspect(rig);
     expect(rig.disk.operations).toBe(before);
     const file = rig.file(1);
     expect(groups).toEqual([
@@ -38,13 +38,13 @@ describe("a sound journal", () => {
     expect(report).toMatchObject({ groups: 3, frames: 4, lastSequence: 4, end: { kind: "open" }, damage: null });
   });
 
-  test("says that it was closed, and what it released", () => {
+  test("reports its close and release frames", () => {
     const rig = new JournalRig();
     rig.commit("first");
     rig.journal.release(2, () => {});
     rig.journal.close(() => {});
     rig.scheduler.drain();
-    const { report, frames } = look(rig);
+    const { report, frames } = inspect(rig);
     expect(report.end).toEqual({ kind: "closed" });
     expect(frames.map(({ control }) => control)).toEqual([
       { kind: "resume" },
@@ -54,54 +54,54 @@ describe("a sound journal", () => {
     ]);
   });
 
-  test("says what each of its files is for", () => {
+  test("reports the role of each file", () => {
     const rig = new JournalRig();
     for (let count = 0; count < 8; count++) rig.commit(`${count}${"x".repeat(5000)}`);
-    const roles = () => look(rig).report.files.map(({ file, role }) => `${file.slice(-9, -8)} ${role}`);
+    const roles = () => inspect(rig).report.files.map(({ file, role }) => `${file.slice(-9, -8)} ${role}`);
     expect(roles()).toEqual(["1 filled", "2 filled", "3 active", "4 ready"]);
-    expect(look(rig, 8).report.files.map(({ role }) => role)).toEqual(["released", "filled", "active", "ready"]);
-    expect(look(rig).report.files.map(({ firstSequence }) => firstSequence)).toEqual([1, 5, 8, null]);
+    expect(inspect(rig, 8).report.files.map(({ role }) => role)).toEqual(["released", "filled", "active", "ready"]);
+    expect(inspect(rig).report.files.map(({ firstSequence }) => firstSequence)).toEqual([1, 5, 8, null]);
   });
 
-  test("is read from the file that holds what is needed on", () => {
+  test("is read starting at the file with the first needed frame", () => {
     const rig = new JournalRig();
     for (let count = 0; count < 8; count++) rig.commit(`${count}${"x".repeat(5000)}`);
-    expect(look(rig).frames[0]?.sequence).toBe(1);
-    expect(look(rig, 8).frames[0]?.sequence).toBe(5);
+    expect(inspect(rig).frames[0]?.sequence).toBe(1);
+    expect(inspect(rig, 8).frames[0]?.sequence).toBe(5);
   });
 
-  test("that is empty, or not there, is no damage", () => {
+  test("may be empty or missing", () => {
     const rig = new JournalRig();
-    const report = inspectJournal({ disk: rig.disk, folder: "/data/nowhere" });
+    const report = inspectJournal({ disk: rig.disk, directory: "/data/nowhere" });
     expect(report).toEqual({ files: [], groups: 0, frames: 0, lastSequence: 0, end: { kind: "open" }, damage: null });
   });
 });
 
-describe("a damaged journal", () => {
-  test("is reported with file and position, and read up to there", () => {
+describe("a corrupt journal", () => {
+  test("is reported with file and position, and read up to that point", () => {
     const rig = new JournalRig();
     rig.commit("first");
     rig.commit("second");
     rig.commit("third");
     rig.disk.rot(rig.file(1), 1024 + 75);
-    const { report, groups } = look(rig);
+    const { report, groups } = inspect(rig);
     expect(report.damage).toMatchObject({ code: "journalDamaged", file: rig.file(1), position: 1024 });
     expect(report.end).toBeNull();
     expect(groups.map(({ position }) => position)).toEqual([0, 512]);
     expect(report.files[0]).toMatchObject({ role: "unknown" });
   });
 
-  test("at its very end is a torn group, with its place", () => {
+  test("is reported as a torn group if the corruption is at the very end", () => {
     const rig = new JournalRig();
     rig.commit("first");
     rig.commit("second", "third");
     rig.disk.rot(rig.file(1), 1024 + 75);
-    const { report } = look(rig);
+    const { report } = inspect(rig);
     expect(report.damage).toBeNull();
     expect(report.end).toEqual({ kind: "torn", file: rig.file(1), position: 1024, firstSequence: 3, frameCount: 2 });
   });
 
-  test("a torn group that a later start has cut is not told of again", () => {
+  test("a torn group that a later startup truncated is not reported again", () => {
     const rig = new JournalRig();
     rig.commit("first");
     rig.commit("second");
@@ -109,12 +109,12 @@ describe("a damaged journal", () => {
     rig.kill();
     rig.open();
     rig.scheduler.drain();
-    expect(look(rig).report).toMatchObject({ end: { kind: "open" }, damage: null });
+    expect(inspect(rig).report).toMatchObject({ end: { kind: "open" }, damage: null });
   });
 
-  test("an error of the disk is thrown", () => {
+  test("disk errors are thrown", () => {
     const rig = new JournalRig();
     rig.disk.plant({ on: "read", path: rig.file(1), code: "EIO" });
-    expect(() => look(rig)).toThrow(expect.objectContaining({ code: "EIO" }));
+    expect(() => inspect(rig)).toThrow(expect.objectContaining({ code: "EIO" }));
   });
 });

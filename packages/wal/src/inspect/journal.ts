@@ -1,4 +1,5 @@
-import { DamageError } from "../errors.ts";
+import { type DirectoryOption, directoryOf } from "../deprecated.ts";
+import { CorruptionError } from "../errors.ts";
 import {
   alignedToSector,
   CONTROL_CLOSE,
@@ -17,10 +18,14 @@ import { type JournalGroup, type JournalScan, scanJournal } from "../journal/sca
 import type { Disk } from "../ports.ts";
 
 /**
- * - `active`: where the journal goes on. `filled`: full, and needed. `ready`: empty, for later.
- * - `released`: older than what is needed, to be used again.
- * - `torn`: begun by a group that was not acknowledged, and cut by the next start. `unfinished`: being made.
- * - `unknown`: the journal is damaged, so it cannot be said.
+ * The role of a journal file:
+ * - `active`: currently appended to.
+ * - `filled`: full and still needed.
+ * - `ready`: preallocated and empty.
+ * - `released`: no longer needed, to be recycled.
+ * - `torn`: starts with an unacknowledged group that the next startup discards.
+ * - `unfinished`: being created.
+ * - `unknown`: cannot be determined because the journal is corrupt.
  */
 export type JournalFileRole = "filled" | "active" | "ready" | "released" | "torn" | "unfinished" | "unknown";
 
@@ -28,43 +33,43 @@ export interface JournalFileReport {
   readonly file: string;
   readonly sizeBytes: number;
   readonly role: JournalFileRole;
-  /** Of the first frame in it; null where there is none that can be read. */
+  /** Sequence number of the first frame, or null if there is no readable frame. */
   readonly firstSequence: number | null;
 }
 
-/** What one datasync made durable. */
+/** A group: the frames that one datasync made durable. */
 export interface JournalGroupReport {
   readonly file: string;
   readonly position: number;
-  /** With header and padding. */
+  /** Includes the header and padding. */
   readonly sizeBytes: number;
   readonly firstSequence: number;
   readonly frameCount: number;
-  /** Everything up to and with this was durable when the group was written. */
+  /** All frames up to and including this one were durable when the group was written. */
   readonly durableSequence: number;
-  /** Counts the openings of the journal. */
+  /** Incremented each time the journal is opened. */
   readonly incarnation: number;
 }
 
-/** What the journal wrote for itself: it was opened again, everything below `sequence` was given free, or it was closed. */
+/** An internal frame: the journal was reopened, released everything below `sequence`, or was closed. */
 export type JournalControl =
   | { readonly kind: "resume" | "close" }
   | { readonly kind: "release"; readonly sequence: number };
 
 export interface JournalFrameReport {
   readonly file: string;
-  /** Of the frame's header. */
+  /** Position of the frame header. */
   readonly position: number;
   readonly sequence: number;
   readonly stream: number;
   readonly kind: number;
-  /** Null for a frame of the journal's owner. */
+  /** Null for frames appended by the journal's owner. */
   readonly control: JournalControl | null;
   /** Valid during the call only. */
   readonly payload: Uint8Array;
 }
 
-/** How the journal ends: closed in order; open (in use, or killed) after a whole group; or with a part of one. */
+/** How the journal ends: cleanly closed, open (in use or killed) after a complete group, or with a torn group. */
 export type JournalEnd =
   | { readonly kind: "closed" | "open" }
   | {
@@ -79,12 +84,12 @@ export interface JournalReport {
   readonly files: readonly JournalFileReport[];
   readonly groups: number;
   readonly frames: number;
-  /** 0 where there is none. */
+  /** 0 if there are no frames. */
   readonly lastSequence: number;
-  /** Null where the journal is damaged. */
+  /** Null if the journal is corrupt. */
   readonly end: JournalEnd | null;
-  /** Why a start would refuse this journal; null where it would not. */
-  readonly damage: DamageError | null;
+  /** Corruption that prevents opening this journal, or null. */
+  readonly damage: CorruptionError | null;
 }
 
 export interface JournalVisitor {
@@ -92,23 +97,25 @@ export interface JournalVisitor {
   frame?(frame: JournalFrameReport): void;
 }
 
-export interface JournalInspection {
+export interface JournalInspection extends DirectoryOption {
   readonly disk: Disk;
-  /** That of the journal. */
-  readonly folder: string;
-  /** The first sequence number that its owner needs; files that only hold what is below are not read. Default: all are. */
+  /** The journal directory. */
+  readonly directory?: string;
+  /** First sequence number that the owner needs. Files entirely below it are skipped. By default all are read. */
   readonly from?: number | undefined;
 }
 
 /**
- * Reads a journal as a start would, and changes nothing. Every checksum is compared. Damage ends the reading and is reported,
- * not thrown.
+ * Reads a journal as recovery would and verifies every checksum, without changing anything. Corruption stops the scan
+ * and is reported, not thrown.
  *
- * While somebody appends to the journal, its last group may look torn, and damage may seem to be there: look again.
+ * If the journal is in use, its last group may appear torn and corruption may be reported spuriously. Retry to confirm.
  *
- * @throws The disk's error where a file cannot be read, one that was renamed meanwhile (`ENOENT`) included.
+ * @throws The disk's error if a file cannot be read, including `ENOENT` after a concurrent rename.
  */
-export function inspectJournal({ disk, folder, from }: JournalInspection, visitor: JournalVisitor = {}): JournalReport {
+export function inspectJournal(inspection: JournalInspection, visitor: JournalVisitor = {}): JournalReport {
+  const { disk, from } = inspection;
+  const directory = directoryOf(inspection);
   let groups = 0;
   let frames = 0;
   let lastSequence = 0;
@@ -117,31 +124,31 @@ export function inspectJournal({ disk, folder, from }: JournalInspection, visito
     groups++;
     frames += header.frameCount;
     lastSequence = header.firstSequence + header.frameCount - 1;
-    visitor.group?.(groupReport(folder, group));
-    if (visitor.frame) visitFrames(folder, group, (frame) => visitor.frame!(frame));
+    visitor.group?.(groupReport(directory, group));
+    if (visitor.frame) visitFrames(directory, group, (frame) => visitor.frame!(frame));
   };
   let scan: JournalScan | null = null;
-  let damage: DamageError | null = null;
+  let corruption: CorruptionError | null = null;
   try {
-    scan = scanJournal({ disk, folder, from, onGroup }, () => {});
+    scan = scanJournal({ disk, directory, from, onGroup }, () => {});
   } catch (error) {
-    if (!(error instanceof DamageError)) throw error;
-    damage = error;
+    if (!(error instanceof CorruptionError)) throw error;
+    corruption = error;
   }
-  const end = scan && endOf(folder, scan);
-  return { files: filesOf(disk, folder, scan), groups, frames, lastSequence, end, damage };
+  const end = scan && endOf(directory, scan);
+  return { files: filesOf(disk, directory, scan), groups, frames, lastSequence, end, damage: corruption };
 }
 
-function groupReport(folder: string, { fileNumber, position, header }: JournalGroup): JournalGroupReport {
+function groupReport(directory: string, { fileNumber, position, header }: JournalGroup): JournalGroupReport {
   const { firstSequence, frameCount, durableSequence, incarnation } = header;
-  const file = `${folder}/${journalFileName(fileNumber)}`;
+  const file = `${directory}/${journalFileName(fileNumber)}`;
   const sizeBytes = alignedToSector(GROUP_HEADER_BYTES + header.frameBytes);
   return { file, position, sizeBytes, firstSequence, frameCount, durableSequence, incarnation };
 }
 
-function visitFrames(folder: string, group: JournalGroup, visit: (frame: JournalFrameReport) => void): void {
+function visitFrames(directory: string, group: JournalGroup, visit: (frame: JournalFrameReport) => void): void {
   const { bytes, header } = group;
-  const file = `${folder}/${journalFileName(group.fileNumber)}`;
+  const file = `${directory}/${journalFileName(group.fileNumber)}`;
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   let at = GROUP_HEADER_BYTES;
   for (let count = 0; count < header.frameCount; count++) {
@@ -161,19 +168,19 @@ function controlOf(kind: number, payload: Uint8Array): JournalControl | null {
   return { kind: "release", sequence: getUint53(view, 0) };
 }
 
-function endOf(folder: string, { farewell, torn }: JournalScan): JournalEnd {
+function endOf(directory: string, { farewell, torn }: JournalScan): JournalEnd {
   if (torn === null) return { kind: farewell === null ? "open" : "closed" };
   const { firstSequence, frameCount } = torn.header;
-  const file = `${folder}/${journalFileName(torn.fileNumber)}`;
+  const file = `${directory}/${journalFileName(torn.fileNumber)}`;
   return { kind: "torn", file, position: torn.position, firstSequence, frameCount };
 }
 
-function filesOf(disk: Disk, folder: string, scan: JournalScan | null): JournalFileReport[] {
+function filesOf(disk: Disk, directory: string, scan: JournalScan | null): JournalFileReport[] {
   const files: JournalFileReport[] = [];
-  for (const name of disk.list(folder)) {
+  for (const name of disk.list(directory)) {
     const number = journalFileNumber(name);
     if (number === null && name !== UNFINISHED_FILE_NAME) continue;
-    const file = `${folder}/${name}`;
+    const file = `${directory}/${name}`;
     const role = number === null ? "unfinished" : roleOf(number, scan);
     const firstSequence = (number !== null && scan?.firsts.get(number)?.firstSequence) || null;
     files.push({ file, sizeBytes: sizeOf(disk, file), role, firstSequence });
@@ -187,7 +194,7 @@ function roleOf(number: number, scan: JournalScan | null): JournalFileRole {
   if (scan.files.some((file) => file.number === number)) return "filled";
   if (scan.olderFiles.includes(number)) return "released";
   if (scan.tornFiles.includes(number)) return "torn";
-  // One that was made while this was read is as empty as those that were there.
+  // This includes files created during the scan, which are also empty.
   return "ready";
 }
 

@@ -2,11 +2,11 @@ import { describe, expect, test } from "vitest";
 import { findingsOf } from "../../test/inspection.ts";
 import { framing } from "../../test/kafka-batch.ts";
 import { segmentFile, WalFixture } from "../../test/wal-fixture.ts";
-import { WAL_FOLDER } from "../../test/wal-rig.ts";
-import { inspectWal } from "./folder.ts";
+import { WAL_DIRECTORY } from "../../test/wal-rig.ts";
 import { type BatchReport, inspectLog, type LogFinding, type LogReport, type SegmentReport } from "./log.ts";
+import { inspectWal } from "./wal-directory.ts";
 
-const FOLDER = `${WAL_FOLDER}/topic-0`;
+const DIRECTORY = `${WAL_DIRECTORY}/topic-0`;
 
 /** Ten batches of 100 bytes in two segments: offsets 0 to 6 and 7 to 9. */
 function tenBatches(): WalFixture {
@@ -17,14 +17,14 @@ function tenBatches(): WalFixture {
   return fixture;
 }
 
-/** The same after a clean shutdown: all of it is vouched for. */
+/** The same after a clean shutdown, so that all of it is checkpointed. */
 function tenAtRest(): WalFixture {
   const fixture = tenBatches();
   fixture.close();
   return fixture;
 }
 
-interface Looked {
+interface Inspected {
   readonly report: LogReport;
   readonly segments: SegmentReport[];
   readonly batches: Omit<BatchReport, "bytes">[];
@@ -32,13 +32,13 @@ interface Looked {
 }
 
 /** @param bare Without checkpoint and journal. */
-function look({ disk }: WalFixture, bare = false): Looked {
+function inspect({ disk }: WalFixture, bare = false): Inspected {
   const segments: SegmentReport[] = [];
   const batches: Omit<BatchReport, "bytes">[] = [];
   const findings: LogFinding[] = [];
-  const stored = inspectWal(disk, WAL_FOLDER, framing).logs[0]!;
+  const stored = inspectWal(disk, WAL_DIRECTORY, framing).logs[0]!;
   const report = inspectLog(
-    { disk, framing, folder: FOLDER, ...(!bare && { stored }) },
+    { disk, framing, directory: DIRECTORY, ...(!bare && { stored }) },
     {
       segment: (segment) => segments.push(segment),
       batch: ({ bytes, ...batch }) => batches.push(batch),
@@ -48,13 +48,13 @@ function look({ disk }: WalFixture, bare = false): Looked {
   return { report, segments, batches, findings };
 }
 
-const damage = (name: string, position: number, reason: string) => {
-  return { severity: "damage", file: `${FOLDER}/${name}`, position, reason };
+const corruption = (name: string, position: number, reason: string) => {
+  return { severity: "damage", file: `${DIRECTORY}/${name}`, position, reason };
 };
 
-describe("a sound log", () => {
-  test("is told segment by segment and batch by batch", () => {
-    const { report, segments, batches, findings } = look(tenAtRest());
+describe("an intact log", () => {
+  test("is reported segment by segment and batch by batch", () => {
+    const { report, segments, batches, findings } = inspect(tenAtRest());
     expect(findings).toEqual([]);
     expect(report).toEqual({
       segments: 2,
@@ -67,14 +67,14 @@ describe("a sound log", () => {
     });
     expect(segments).toEqual([
       {
-        file: `${FOLDER}/${segmentFile(0)}`,
+        file: `${DIRECTORY}/${segmentFile(0)}`,
         baseOffset: 0,
         sizeBytes: 700,
         offsetIndexEntries: 3,
         timeIndexEntries: 3,
       },
       {
-        file: `${FOLDER}/${segmentFile(7)}`,
+        file: `${DIRECTORY}/${segmentFile(7)}`,
         baseOffset: 7,
         sizeBytes: 300,
         offsetIndexEntries: 1,
@@ -84,157 +84,156 @@ describe("a sound log", () => {
     expect(batches.map(({ frame, intact, vouched }) => [frame.baseOffset, intact, vouched])).toEqual(
       Array.from({ length: 10 }, (_, offset) => [offset, true, true]),
     );
-    expect(batches[8]).toMatchObject({ file: `${FOLDER}/${segmentFile(7)}`, position: 100 });
+    expect(batches[8]).toMatchObject({ file: `${DIRECTORY}/${segmentFile(7)}`, position: 100 });
   });
 
-  test("in use: what no checkpoint covers yet is not vouched for", () => {
+  test("in use: batches after the last checkpoint are marked as such", () => {
     const fixture = tenBatches();
-    expect(look(fixture).batches.map(({ vouched }) => vouched)).toEqual(Array.from({ length: 10 }, () => false));
+    expect(inspect(fixture).batches.map(({ vouched }) => vouched)).toEqual(Array.from({ length: 10 }, () => false));
     fixture.checkpoint();
     fixture.append(fixture.log(), { payloadBytes: 39 });
     fixture.settle();
     expect(
-      look(fixture)
+      inspect(fixture)
         .batches.map(({ vouched }) => vouched)
         .indexOf(false),
     ).toBe(10);
-    expect(look(fixture).findings).toEqual([]);
+    expect(inspect(fixture).findings).toEqual([]);
   });
 
-  test("of which nothing is known but its folder", () => {
-    const { report, findings } = look(tenAtRest(), true);
+  test("can be inspected from its directory alone", () => {
+    const { report, findings } = inspect(tenAtRest(), true);
     expect(report).toMatchObject({ segments: 2, batches: 10, endOffset: 10, damages: 0, notes: 0 });
     expect(findings).toEqual([]);
   });
 
-  test("whose folder is empty, or not there", () => {
+  test("may have an empty or missing directory", () => {
     const { disk } = new WalFixture();
-    expect(inspectLog({ disk, framing, folder: "/data/nowhere" })).toMatchObject({ segments: 0, damages: 0 });
+    expect(inspectLog({ disk, framing, directory: "/data/nowhere" })).toMatchObject({ segments: 0, damages: 0 });
   });
 });
 
 describe("damage", () => {
-  test("of a batch is reported, and the reading goes on behind it", () => {
+  test("in a batch is reported, and the scan continues after it", () => {
     const fixture = tenAtRest();
-    fixture.disk.rot(`${FOLDER}/${segmentFile(0)}`, 370);
-    const { report, batches, findings } = look(fixture);
-    expect(findings).toEqual([damage(segmentFile(0), 300, "the checksum of the batch with offset 3 does not match")]);
+    fixture.disk.rot(`${DIRECTORY}/${segmentFile(0)}`, 370);
+    const { report, batches, findings } = inspect(fixture);
+    expect(findings).toEqual([
+      corruption(segmentFile(0), 300, "the checksum of the batch with offset 3 does not match"),
+    ]);
     expect(report.firstDamage).toEqual({ offset: 3, baseOffset: 0, position: 300 });
     expect(batches.filter(({ intact }) => !intact).map(({ frame }) => frame.baseOffset)).toEqual([3]);
     expect(report).toMatchObject({ batches: 10, endOffset: 10, damages: 1 });
   });
 
   test.each([
-    ["base offset", 307, "offset 252 is where 3 should be"],
+    ["base offset", 307, "found offset 252, expected 3"],
     ["size", 308, "no whole batch starts here"],
     ["magic", 316, "no whole batch starts here"],
-  ])("of the %s in a header too: the next whole batch is searched for", (_what, byte, reason) => {
+  ])("in the %s of a header is reported, and the scan finds the next intact batch", (_what, byte, reason) => {
     const fixture = tenAtRest();
-    fixture.disk.rot(`${FOLDER}/${segmentFile(0)}`, byte);
-    const { report, batches, findings } = look(fixture);
-    expect(findings).toEqual([damage(segmentFile(0), 300, reason)]);
+    fixture.disk.rot(`${DIRECTORY}/${segmentFile(0)}`, byte);
+    const { report, batches, findings } = inspect(fixture);
+    expect(findings).toEqual([corruption(segmentFile(0), 300, reason)]);
     expect(report.firstDamage).toEqual({ offset: 3, baseOffset: 0, position: 300 });
     expect(batches.map(({ frame }) => frame.baseOffset)).toEqual([0, 1, 2, 4, 5, 6, 7, 8, 9]);
   });
 
-  test("of the leader epoch, which no checksum covers, shows in the checkpoint's epochs", () => {
+  test("in the leader epoch, which no checksum covers, is detected from the checkpoint's epochs", () => {
     const fixture = tenAtRest();
-    fixture.disk.rot(`${FOLDER}/${segmentFile(0)}`, 315, 4);
-    expect(look(fixture).findings).toEqual([
-      damage(segmentFile(0), 300, "the batch with offset 3 has leader epoch 4, and was appended under 0"),
+    fixture.disk.rot(`${DIRECTORY}/${segmentFile(0)}`, 315, 4);
+    expect(inspect(fixture).findings).toEqual([
+      corruption(segmentFile(0), 300, "the batch with offset 3 has leader epoch 4, but was appended in epoch 0"),
     ]);
-    expect(look(fixture).report.firstDamage?.offset).toBe(3);
+    expect(inspect(fixture).report.firstDamage?.offset).toBe(3);
   });
 
-  test("of the last batch of what is vouched for", () => {
+  test("in the last checkpointed batch", () => {
     const fixture = tenAtRest();
-    fixture.disk.rot(`${FOLDER}/${segmentFile(7)}`, 200 + 8);
-    const { report, findings } = look(fixture);
-    expect(findings).toEqual([damage(segmentFile(7), 200, "no whole batch starts here")]);
+    fixture.disk.rot(`${DIRECTORY}/${segmentFile(7)}`, 200 + 8);
+    const { report, findings } = inspect(fixture);
+    expect(findings).toEqual([corruption(segmentFile(7), 200, "no whole batch starts here")]);
     expect(report.firstDamage).toEqual({ offset: 9, baseOffset: 7, position: 200 });
   });
 
-  test("a file that ends too early", () => {
+  test("a truncated file", () => {
     const fixture = tenAtRest();
-    const file = `${FOLDER}/${segmentFile(0)}`;
+    const file = `${DIRECTORY}/${segmentFile(0)}`;
     fixture.disk.place(file, fixture.disk.contents(file).subarray(0, 400));
-    const { report, findings } = look(fixture);
-    expect(findings[0]).toEqual(damage(segmentFile(0), 400, "the file ends here, and should have 700 bytes"));
+    const { report, findings } = inspect(fixture);
+    expect(findings[0]).toEqual(corruption(segmentFile(0), 400, "the file ends here, but should have 700 bytes"));
     expect(findings.filter(({ severity }) => severity === "damage")).toHaveLength(1);
     expect(report.firstDamage).toEqual({ offset: 4, baseOffset: 0, position: 400 });
   });
 
-  test("a file that is missing", () => {
+  test("a missing file", () => {
     const fixture = tenAtRest();
-    fixture.disk.remove(`${FOLDER}/${segmentFile(7)}`);
-    const { report, findings } = look(fixture);
-    expect(findings).toEqual([damage(segmentFile(7), 0, "the file is missing")]);
+    fixture.disk.remove(`${DIRECTORY}/${segmentFile(7)}`);
+    const { report, findings } = inspect(fixture);
+    expect(findings).toEqual([corruption(segmentFile(7), 0, "the file is missing")]);
     expect(report.firstDamage).toEqual({ offset: 7, baseOffset: 7, position: 0 });
   });
 
-  test("a segment that is missing in between, where only the folder is known", () => {
+  test("a gap between segments, given only the directory", () => {
     const fixture = new WalFixture();
     const log = fixture.create();
     for (let count = 0; count < 20; count++) fixture.append(log, { payloadBytes: 39 });
     fixture.close();
-    fixture.disk.remove(`${FOLDER}/${segmentFile(7)}`);
-    const { report, findings } = look(fixture, true);
-    const what = "the segment starts at offset 14, and the one before ends at 7";
-    expect(findings).toEqual([damage(segmentFile(14), 0, what)]);
+    fixture.disk.remove(`${DIRECTORY}/${segmentFile(7)}`);
+    const { report, findings } = inspect(fixture, true);
+    const what = "the segment starts at offset 14, but the previous one ends at 7";
+    expect(findings).toEqual([corruption(segmentFile(14), 0, what)]);
     expect(report.firstDamage).toEqual({ offset: 7, baseOffset: 0, position: 700 });
   });
 
-  test("an error of the disk is thrown", () => {
+  test("disk errors are thrown", () => {
     const fixture = tenAtRest();
     fixture.disk.plant({ on: "read", path: segmentFile(0), code: "EIO" });
-    expect(() => look(fixture)).toThrow(expect.objectContaining({ code: "EIO" }));
+    expect(() => inspect(fixture)).toThrow(expect.objectContaining({ code: "EIO" }));
   });
 
-  test.each(Array.from({ length: 100 }, (_, byte) => byte))(
-    "of byte %i of a batch is found, whichever it is",
-    (byte) => {
-      const fixture = tenAtRest();
-      fixture.disk.rot(`${FOLDER}/${segmentFile(0)}`, 200 + byte);
-      expect(look(fixture).report.firstDamage).toEqual({ offset: 2, baseOffset: 0, position: 200 });
-    },
-  );
+  test.each(Array.from({ length: 100 }, (_, byte) => byte))("in byte %i of a batch is detected", (byte) => {
+    const fixture = tenAtRest();
+    fixture.disk.rot(`${DIRECTORY}/${segmentFile(0)}`, 200 + byte);
+    expect(inspect(fixture).report.firstDamage).toEqual({ offset: 2, baseOffset: 0, position: 200 });
+  });
 });
 
-describe("what is no damage is a note", () => {
-  test("what is not synced may be anything: a start writes it again", () => {
+describe("findings other than corruption are notes", () => {
+  test("unsynced data may be garbage, since recovery rewrites it", () => {
     const fixture = tenBatches();
     fixture.checkpoint();
     fixture.append(fixture.log(), { payloadBytes: 39 }, { payloadBytes: 39 });
     fixture.settle();
-    fixture.disk.rot(`${FOLDER}/${segmentFile(7)}`, 350);
-    const { report, findings } = look(fixture);
+    fixture.disk.rot(`${DIRECTORY}/${segmentFile(7)}`, 350);
+    const { report, findings } = inspect(fixture);
     expect(report).toMatchObject({ damages: 0, notes: 1, endOffset: 10 });
     expect(findings[0]).toMatchObject({ severity: "note", position: 300 });
     fixture.kill();
     expect(fixture.offsets(fixture.log()).at(-1)).toBe(11);
   });
 
-  test("a cut off batch at the end, where only the folder is known", () => {
+  test("a truncated last batch, given only the directory", () => {
     const fixture = tenAtRest();
-    const file = `${FOLDER}/${segmentFile(7)}`;
+    const file = `${DIRECTORY}/${segmentFile(7)}`;
     fixture.disk.place(file, fixture.disk.contents(file).subarray(0, 250));
-    const { report, findings } = look(fixture, true);
+    const { report, findings } = inspect(fixture, true);
     expect(report).toMatchObject({ damages: 0, endOffset: 9 });
     expect(findings[0]).toMatchObject({ severity: "note", file, position: 200 });
   });
 
   test.each([
-    ["offset index, at another place", "index", 7, "points at byte", (view: DataView) => view.setInt32(4, 123)],
-    ["offset index, of another batch", "index", 0, "ends with offset", (view: DataView) => view.setInt32(0, 1)],
-    ["time index, of no batch", "timeindex", 0, "beyond the end", (view: DataView) => view.setInt32(8, 77)],
-    ["time index, of another time", "timeindex", 0, "has timestamp", (view: DataView) => view.setInt32(4, 5)],
+    ["offset index with a wrong position", "index", 7, "points at byte", (view: DataView) => view.setInt32(4, 123)],
+    ["offset index with a wrong offset", "index", 0, "ends with offset", (view: DataView) => view.setInt32(0, 1)],
+    ["time index without a batch", "timeindex", 0, "beyond the end", (view: DataView) => view.setInt32(8, 77)],
+    ["time index with a wrong timestamp", "timeindex", 0, "has timestamp", (view: DataView) => view.setInt32(4, 5)],
   ])("an entry of the %s", (_what, kind, baseOffset, reason, spoil) => {
     const fixture = tenAtRest();
-    const file = `${FOLDER}/${segmentFile(baseOffset, kind)}`;
+    const file = `${DIRECTORY}/${segmentFile(baseOffset, kind)}`;
     const bytes = fixture.disk.contents(file).slice();
     spoil(new DataView(bytes.buffer));
     fixture.disk.place(file, bytes);
-    const { report, findings } = look(fixture);
+    const { report, findings } = inspect(fixture);
     expect(report).toMatchObject({ damages: 0, notes: 1 });
     expect(findings[0]).toMatchObject({ severity: "note", file, position: 0 });
     expect(findings[0]?.reason).toContain(reason);
@@ -242,22 +241,22 @@ describe("what is no damage is a note", () => {
 
   test("an index that ends in the middle of an entry", () => {
     const fixture = tenAtRest();
-    const file = `${FOLDER}/${segmentFile(7, "index")}`;
+    const file = `${DIRECTORY}/${segmentFile(7, "index")}`;
     fixture.disk.place(file, fixture.disk.contents(file).subarray(0, 5));
-    expect(look(fixture).findings[0]).toMatchObject({ severity: "note", file, position: 0 });
+    expect(inspect(fixture).findings[0]).toMatchObject({ severity: "note", file, position: 0 });
   });
 });
 
-describe("the folder of a WAL", () => {
-  test("says of a log what a start will find, quarantine included", () => {
+describe("a WAL directory", () => {
+  test("describes each log as recovery will find it, including quarantine", () => {
     const fixture = tenAtRest();
     fixture.open();
     fixture.create(1);
-    const file = `${FOLDER}/${segmentFile(0)}`;
+    const file = `${DIRECTORY}/${segmentFile(0)}`;
     fixture.disk.rot(file, 370);
     expect(() => fixture.offsets(fixture.log())).toThrow(expect.objectContaining({ code: "partitionQuarantined" }));
     fixture.settle();
-    const stored = inspectWal(fixture.disk, WAL_FOLDER, framing);
+    const stored = inspectWal(fixture.disk, WAL_DIRECTORY, framing);
     expect(stored.damage).toBeNull();
     expect(stored.logs.map(({ partition, logEndOffset, fault }) => [partition, logEndOffset, fault?.place])).toEqual([
       [0, 10, { file, position: 300 }],
@@ -267,11 +266,11 @@ describe("the folder of a WAL", () => {
   });
 
   test.each([
-    ["checkpoint", `${WAL_FOLDER}/checkpoint`, 30, "checkpointDamaged"],
-    ["journal", `${WAL_FOLDER}/journal/00000000000000000001.journal`, 60, "journalDamaged"],
-  ])("says that its %s is damaged", (_what, path, position, code) => {
+    ["checkpoint", `${WAL_DIRECTORY}/checkpoint`, 30, "checkpointDamaged"],
+    ["journal", `${WAL_DIRECTORY}/journal/00000000000000000001.journal`, 60, "journalDamaged"],
+  ])("reports that its %s is corrupt", (_what, path, position, code) => {
     const fixture = tenAtRest();
     fixture.disk.rot(path, position);
-    expect(inspectWal(fixture.disk, WAL_FOLDER, framing).damage).toMatchObject({ code });
+    expect(inspectWal(fixture.disk, WAL_DIRECTORY, framing).damage).toMatchObject({ code });
   });
 });

@@ -1,12 +1,13 @@
+import { type DirectoryOption, directoryOf } from "../deprecated.ts";
 import { WindowReader } from "../journal/window-reader.ts";
 import { replacementSuffix, segmentFileName } from "../log/kafka-files.ts";
 import type { SegmentState } from "../log/segment-state.ts";
 import type { BatchFrame, BatchFraming, Disk } from "../ports.ts";
 import { KeptBatches } from "../recovery/kept-batches.ts";
 import { BatchSearch } from "./batch-search.ts";
-import type { StoredLog } from "./folder.ts";
 import { IndexCheck } from "./index-check.ts";
 import { type SegmentLimits, SegmentWalk, type WalkEvents } from "./segment-walk.ts";
+import type { StoredLog } from "./wal-directory.ts";
 
 const WINDOW_BYTES = 1024 * 1024;
 
@@ -14,7 +15,7 @@ export interface SegmentReport {
   readonly file: string;
   readonly baseOffset: number;
   readonly sizeBytes: number;
-  /** Entries in the indexes' files; null where there is no such file. */
+  /** Number of entries in the index file, or null if the file does not exist. */
   readonly offsetIndexEntries: number | null;
   readonly timeIndexEntries: number | null;
 }
@@ -23,17 +24,18 @@ export interface BatchReport {
   readonly file: string;
   readonly position: number;
   readonly frame: BatchFrame;
-  /** Its checksum holds. */
+  /** Whether the checksum matches. */
   readonly intact: boolean;
-  /** Not so: written after the last checkpoint, so that a start writes it again. */
+  /** Whether a checkpoint covers the batch. If not, recovery rewrites it. */
   readonly vouched: boolean;
   /** The whole batch. Valid during the call only. */
   readonly bytes: Uint8Array;
 }
 
 /**
- * - `damage`: something that must be there is not, or is something else. A log with damage goes into quarantine when it is read.
- * - `note`: nothing that a start does not put right by itself.
+ * A problem found in a log. The severity is one of:
+ * - `damage`: required data is missing or corrupt. The log is quarantined when that data is read.
+ * - `note`: something that recovery repairs automatically.
  */
 export interface LogFinding {
   readonly severity: "damage" | "note";
@@ -43,52 +45,52 @@ export interface LogFinding {
   readonly reason: string;
 }
 
-/** Where a log would have to be cut so that only what is intact is left. */
-export interface CutPlace {
-  /** The log's end then. */
+/** The point at which to truncate a log so that only intact data remains. */
+export interface TruncationPoint {
+  /** The log end offset after truncation. */
   readonly offset: number;
-  /** Of the segment it lies in. */
+  /** Base offset of the segment that contains the point. */
   readonly baseOffset: number;
-  /** In that segment's file. */
+  /** Byte position in that segment's file. */
   readonly position: number;
 }
 
 export interface LogReport {
   readonly segments: number;
-  /** Whole ones, damaged ones included. */
+  /** Number of complete batches, including corrupt ones. */
   readonly batches: number;
   readonly sizeBytes: number;
-  /** After the last whole batch; the base offset of the first segment where there is none. */
+  /** Offset after the last complete batch, or the base offset of the first segment if there is none. */
   readonly endOffset: number;
   readonly damages: number;
   readonly notes: number;
-  /** Before the first damage; null where there is none. */
-  readonly firstDamage: CutPlace | null;
+  /** The point just before the first corruption, or null if there is none. */
+  readonly firstDamage: TruncationPoint | null;
 }
 
 export interface LogVisitor {
   segment?(segment: SegmentReport): void;
-  /** Comes after what was found wrong with it. */
+  /** Called after any findings for the batch. */
   batch?(batch: BatchReport): void;
   finding?(finding: LogFinding): void;
 }
 
-export interface LogInspection {
+export interface LogInspection extends DirectoryOption {
   readonly disk: Disk;
   readonly framing: BatchFraming;
-  /** Absolute. */
-  readonly folder: string;
-  /** What the checkpoint and the journal say of the log. Default: nothing is known but what is in the folder. */
+  /** Absolute path of the log directory. */
+  readonly directory?: string;
+  /** The log according to the checkpoint and the journal. Without it, only the directory's contents are used. */
   readonly stored?: StoredLog;
 }
 
 /**
- * Reads all batches and both indexes of one log, and changes nothing. Every checksum is compared. Damage is reported, not thrown; the reading
- * goes on behind it where another batch can be found.
+ * Reads all batches and both indexes of one log and verifies every checksum, without changing anything. Corruption is
+ * reported, not thrown, and the scan continues at the next intact batch.
  *
- * While somebody appends to the log, the last batch may look cut off, and segments may come and go: look again.
+ * If the log is in use, the last batch may appear truncated and segments may appear or disappear. Retry to confirm.
  *
- * @throws The disk's error where a file cannot be read.
+ * @throws The disk's error if a file cannot be read.
  */
 export function inspectLog(inspection: LogInspection, visitor: LogVisitor = {}): LogReport {
   return new LogInspector(inspection, visitor).inspect();
@@ -96,94 +98,101 @@ export function inspectLog(inspection: LogInspection, visitor: LogVisitor = {}):
 
 class LogInspector {
   readonly #init: LogInspection;
+  readonly #directory: string;
   readonly #visitor: LogVisitor;
   #segments = 0;
   #batches = 0;
   #sizeBytes = 0;
-  #damages = 0;
+  #corruptions = 0;
   #notes = 0;
-  #firstDamage: CutPlace | null = null;
-  /** Where the next segment has to start; null before the first. */
+  #firstCorruption: TruncationPoint | null = null;
+  /** Expected base offset of the next segment, or null before the first. */
   #offset: number | null = null;
-  /** The end of what was read last. */
-  #place: CutPlace = { offset: 0, baseOffset: 0, position: 0 };
+  /** The end of the last batch read. */
+  #point: TruncationPoint = { offset: 0, baseOffset: 0, position: 0 };
 
   constructor(init: LogInspection, visitor: LogVisitor) {
     this.#init = init;
+    this.#directory = directoryOf(init);
     this.#visitor = visitor;
   }
 
   inspect(): LogReport {
-    const { disk, folder, stored } = this.#init;
-    const vouched = new Map(stored?.vouched.segments.map((state) => [state.baseOffset, state]));
-    const onDisk = disk.list(folder).flatMap((name) => /^(\d{20})\.log$/.exec(name)?.[1] ?? []);
-    const baseOffsets = [...new Set([...vouched.keys(), ...onDisk.map(Number)])].sort((a, b) => a - b);
+    const { disk, stored } = this.#init;
+    const checkpointed = new Map(stored?.vouched.segments.map((state) => [state.baseOffset, state]));
+    const onDisk = disk.list(this.#directory).flatMap((name) => /^(\d{20})\.log$/.exec(name)?.[1] ?? []);
+    const baseOffsets = [...new Set([...checkpointed.keys(), ...onDisk.map(Number)])].sort((a, b) => a - b);
     const last = baseOffsets.at(-1);
     for (const baseOffset of baseOffsets) {
-      const state = vouched.get(baseOffset);
+      const state = checkpointed.get(baseOffset);
       const path = this.#pathOf(baseOffset);
       if (stored && !state && baseOffset < stored.vouched.endOffset) {
         this.#found(
           "note",
           { file: path, position: 0 },
-          "a segment that the log does not have; a start removes it, or keeps it aside",
+          "the segment is not part of the log; the next startup removes it or sets it aside",
         );
         continue;
       }
       this.#follows(baseOffset, path, stored === undefined || state !== undefined);
       if (disk.exists(path)) this.#segment(baseOffset, path, this.#limits(state, baseOffset === last));
       else if (state?.sizeBytes === 0)
-        this.#found("note", { file: path, position: 0 }, "an empty file is missing; a start makes it");
+        this.#found("note", { file: path, position: 0 }, "an empty file is missing; the next startup creates it");
       else this.#found("damage", { file: path, position: 0 }, "the file is missing");
     }
-    const endOffset = this.#place.offset;
+    const endOffset = this.#point.offset;
     this.#checkInPlace();
     return {
       segments: this.#segments,
       batches: this.#batches,
       sizeBytes: this.#sizeBytes,
       endOffset,
-      damages: this.#damages,
+      damages: this.#corruptions,
       notes: this.#notes,
-      firstDamage: this.#firstDamage,
+      firstDamage: this.#firstCorruption,
     };
   }
 
-  /** What the checkpoint does not vouch for a start writes again, but for what only the segments hold. */
+  /** Recovery rewrites data after the checkpoint, except batches stored only in segments, so those must be intact. */
   #checkInPlace(): void {
     const { disk, stored } = this.#init;
     if (stored?.inPlace === undefined) return;
     const { at, frames } = stored.inPlace;
-    const found = KeptBatches.check({ disk, ...at }, frames);
+    const found = KeptBatches.check(
+      { disk, directory: at.folder, logDirectory: at.logFolder, stream: at.stream },
+      frames,
+    );
     if (found === null) return;
     const { baseOffset, segment, position } = found.frame;
-    this.#place = { offset: baseOffset, baseOffset: segment, position };
+    this.#point = { offset: baseOffset, baseOffset: segment, position };
     this.#found("damage", found.damage, found.damage.reason);
   }
 
-  /** Where the segment lies: until a start, or the node that runs, has finished a replacement, under the name it was written with. */
+  /** Returns the segment's path. Until a replacement is finished, the segment still has its temporary name. */
   #pathOf(baseOffset: number): string {
-    const { disk, folder, stored } = this.#init;
-    const path = `${folder}/${segmentFileName(baseOffset, "log")}`;
+    const { disk, stored } = this.#init;
+    const path = `${this.#directory}/${segmentFileName(baseOffset, "log")}`;
     const written = (stored?.vouched.replacements ?? [])
       .filter(({ segments }) => segments.some((segment) => segment.baseOffset === baseOffset))
       .map(({ number }) => `${path}${replacementSuffix(number)}`);
     return written.findLast((candidate) => disk.exists(candidate)) ?? path;
   }
 
-  /** A log has no gaps: what lies beyond one cannot be kept. Where nothing is vouched for, the journal fills it. */
-  #follows(baseOffset: number, file: string, vouched: boolean): void {
-    if (this.#offset !== null && this.#offset < baseOffset && this.#damages === 0) {
-      const what = `the segment starts at offset ${baseOffset}, and the one before ends at ${this.#offset}`;
-      if (vouched) this.#found("damage", { file, position: 0 }, what);
-      else this.#found("note", { file, position: 0 }, `${what}; a start fills the gap from the journal`);
+  /**
+   * Logs have no gaps, so data after a gap is unusable, unless the gap is past the checkpoint and the journal fills it.
+   */
+  #follows(baseOffset: number, file: string, checkpointed: boolean): void {
+    if (this.#offset !== null && this.#offset < baseOffset && this.#corruptions === 0) {
+      const what = `the segment starts at offset ${baseOffset}, but the previous one ends at ${this.#offset}`;
+      if (checkpointed) this.#found("damage", { file, position: 0 }, what);
+      else this.#found("note", { file, position: 0 }, `${what}; the next startup fills the gap from the journal`);
     }
-    this.#place = { offset: baseOffset, baseOffset, position: 0 };
+    this.#point = { offset: baseOffset, baseOffset, position: 0 };
   }
 
   #segment(baseOffset: number, path: string, limits: SegmentLimits): void {
-    const { disk, folder, framing } = this.#init;
-    const indexes = new IndexCheck(disk, { folder, baseOffset });
+    const { disk, framing } = this.#init;
+    const indexes = new IndexCheck(disk, { directory: this.#directory, baseOffset });
     const file = disk.open(path, "read");
     try {
       const reader = new WindowReader(file, WINDOW_BYTES);
@@ -199,7 +208,7 @@ class LogInspector {
       const whole = walk.walk();
       this.#offset = walk.offset;
       for (const { file: index, position, reason } of indexes.finish(whole)) {
-        this.#found("note", { file: index, position }, `${reason}; the index is made again when it is used`);
+        this.#found("note", { file: index, position }, `${reason}; the index is rebuilt when it is next used`);
       }
     } finally {
       file.close();
@@ -216,36 +225,36 @@ class LogInspector {
       damage: (position, reason) => this.#found("damage", { file, position }, reason),
       note: (position, reason) => this.#found("note", { file, position }, reason),
       reached: ({ offset, position }) => {
-        this.#place = { offset, baseOffset, position };
+        this.#point = { offset, baseOffset, position };
       },
     };
   }
 
   #limits(state: SegmentState | undefined, last: boolean): SegmentLimits {
     const { stored } = this.#init;
-    if (!stored) return { vouchedOffset: Number.POSITIVE_INFINITY, vouchedBytes: null, hasTail: last };
-    if (!state) return { vouchedOffset: -1, vouchedBytes: null, hasTail: true };
+    if (!stored) return { checkpointedOffset: Number.POSITIVE_INFINITY, checkpointedBytes: null, hasTail: last };
+    if (!state) return { checkpointedOffset: -1, checkpointedBytes: null, hasTail: true };
     const { endOffset, segments } = stored.vouched;
     const whole = state.endOffset <= endOffset;
     return {
-      vouchedOffset: Math.min(state.endOffset, endOffset),
-      vouchedBytes: whole ? state.sizeBytes : null,
+      checkpointedOffset: Math.min(state.endOffset, endOffset),
+      checkpointedBytes: whole ? state.sizeBytes : null,
       hasTail: state === segments.at(-1),
     };
   }
 
-  /** The checkpoint's leader epochs begin where the log does. */
+  /** The checkpoint has leader epochs only from the log start offset. */
   #epochOf(offset: number): number | null {
     const { stored } = this.#init;
     if (!stored || offset < stored.logStartOffset) return null;
     return stored.vouched.epochs.findLast(({ startOffset }) => startOffset <= offset)?.epoch ?? null;
   }
 
-  #found(severity: LogFinding["severity"], place: { file: string; position: number }, reason: string): void {
+  #found(severity: LogFinding["severity"], location: { file: string; position: number }, reason: string): void {
     if (severity === "damage") {
-      this.#damages++;
-      this.#firstDamage ??= this.#place;
+      this.#corruptions++;
+      this.#firstCorruption ??= this.#point;
     } else this.#notes++;
-    this.#visitor.finding?.({ severity, ...place, reason });
+    this.#visitor.finding?.({ severity, ...location, reason });
   }
 }

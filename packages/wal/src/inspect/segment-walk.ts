@@ -1,24 +1,24 @@
 import type { BatchFrame, BatchFraming } from "../ports.ts";
 import type { BatchSearch } from "./batch-search.ts";
 
-/** Offsets of one segment fit four bytes with a sign. */
+/** Relative offsets within a segment fit a signed 32-bit integer. */
 const SEGMENT_OFFSETS_MAX = 2 ** 31;
 
 export interface SegmentLimits {
-  /** Batches below this offset must be there. Infinite where only the file itself says what it should hold. */
-  readonly vouchedOffset: number;
-  /** Where they end; null where that is not known. */
-  readonly vouchedBytes: number | null;
-  /** Whether there may be more behind them, and how much of it is batches. */
+  /** Batches below this offset must exist. Infinity if there is no checkpoint information for the file. */
+  readonly checkpointedOffset: number;
+  /** Byte position at which those batches end, or null if unknown. */
+  readonly checkpointedBytes: number | null;
+  /** Whether more batches may follow them. */
   readonly hasTail: boolean;
 }
 
 export interface WalkEvents {
-  /** Comes after what is wrong with it. */
+  /** Called after any findings for the batch. */
   batch(position: number, frame: BatchFrame, batch: { bytes: Uint8Array; intact: boolean; vouched: boolean }): void;
   damage(position: number, reason: string): void;
   note(position: number, reason: string): void;
-  /** Everything before is intact, unless damage was reported. */
+  /** Everything before this point is intact, unless corruption was reported. */
   reached(place: { offset: number; position: number }): void;
 }
 
@@ -27,11 +27,11 @@ export interface SegmentWalkInit {
   readonly framing: BatchFraming;
   readonly limits: SegmentLimits;
   readonly events: WalkEvents;
-  /** The epoch that the batch with this base offset was appended under; null where it is not known. */
+  /** Returns the leader epoch in which the batch at this offset was appended, or null if unknown. */
   readonly epochOf: (baseOffset: number) => number | null;
 }
 
-/** Walks the batches of one segment file: first those that must be there, then those that may. */
+/** Walks the batches of one segment file: first the checkpointed ones, which must exist, then the optional tail. */
 export class SegmentWalk {
   readonly #init: SegmentWalkInit;
   #position = 0;
@@ -42,55 +42,56 @@ export class SegmentWalk {
     this.#offset = baseOffset;
   }
 
-  /** After the last batch that was found. */
+  /** Offset after the last batch found. */
   get offset(): number {
     return this.#offset;
   }
 
-  /** False where not all batches could be found. */
+  /** Returns false if some batches could not be found. */
   walk(): boolean {
     const { limits } = this.#init;
-    if (!this.#vouchedPart()) return false;
+    if (!this.#checkpointedPart()) return false;
     if (limits.hasTail) this.#tail();
     return true;
   }
 
-  #vouchedPart(): boolean {
+  #checkpointedPart(): boolean {
     const { search, events, limits } = this.#init;
-    const { vouchedOffset, vouchedBytes } = limits;
-    const end = Math.min(vouchedBytes ?? search.sizeBytes, search.sizeBytes);
-    while (this.#position < end && this.#offset < vouchedOffset) {
-      if (this.#vouchedBatch(end)) continue;
+    const { checkpointedOffset, checkpointedBytes } = limits;
+    const end = Math.min(checkpointedBytes ?? search.sizeBytes, search.sizeBytes);
+    while (this.#position < end && this.#offset < checkpointedOffset) {
+      if (this.#checkpointedBatch(end)) continue;
       const next = search.next(this.#position, this.#findable());
       if (next === null) return false;
       this.#position = next;
       this.#offset = search.frameAt(next)!.baseOffset;
     }
-    if (vouchedOffset === Number.POSITIVE_INFINITY) return true;
-    if (this.#offset < vouchedOffset) {
-      const should =
-        vouchedBytes === null || this.#position >= vouchedBytes
-          ? `go on to offset ${vouchedOffset}`
-          : `have ${vouchedBytes} bytes`;
-      events.damage(this.#position, `the file ends here, and should ${should}`);
+    if (checkpointedOffset === Number.POSITIVE_INFINITY) return true;
+    if (this.#offset < checkpointedOffset) {
+      const expectation =
+        checkpointedBytes === null || this.#position >= checkpointedBytes
+          ? `continue to offset ${checkpointedOffset}`
+          : `have ${checkpointedBytes} bytes`;
+      events.damage(this.#position, `the file ends here, but should ${expectation}`);
       return false;
     }
-    if (vouchedBytes !== null && (this.#position !== vouchedBytes || this.#offset !== vouchedOffset)) {
-      events.damage(this.#position, `offset ${this.#offset} is where ${vouchedOffset} should be`);
+    if (checkpointedBytes !== null && (this.#position !== checkpointedBytes || this.#offset !== checkpointedOffset)) {
+      events.damage(this.#position, `found offset ${this.#offset}, expected ${checkpointedOffset}`);
       return false;
     }
     return true;
   }
 
-  /** Goes on by one batch, damaged or not; false where it cannot be said where the next one starts. */
-  #vouchedBatch(end: number): boolean {
+  /** Advances by one batch, even a corrupt one. Returns false if the start of the next batch is unknown. */
+  #checkpointedBatch(end: number): boolean {
     const { search, events, framing, epochOf } = this.#init;
     const position = this.#position;
     const offset = this.#offset;
     const frame = search.frameAt(position);
     if (frame?.baseOffset !== offset || frame.lastOffset < offset) {
       if (this.#isTornTail(position)) {
-        const what = "no whole batch starts here; without checkpoint and journal it cannot be said whether one should";
+        const what =
+          "no whole batch starts here; without the checkpoint and journal, this may be " + "a torn write or corruption";
         events.note(position, what);
         this.#position = end;
         return true;
@@ -103,11 +104,13 @@ export class SegmentWalk {
     if (!intact) events.damage(position, `the checksum of the batch with offset ${offset} does not match`);
     const epoch = epochOf(offset);
     if (epoch !== null && epoch !== frame.leaderEpoch) {
-      const what = `the batch with offset ${offset} has leader epoch ${frame.leaderEpoch}, and was appended under ${epoch}`;
+      const what =
+        `the batch with offset ${offset} has leader epoch ${frame.leaderEpoch}, but was ` +
+        `appended in epoch ${epoch}`;
       events.damage(position, what);
     }
     events.batch(position, frame, { bytes, intact, vouched: true });
-    // Where the checksum is wrong the size may be, too, unless the next batch starts where it says.
+    // With a bad checksum the size may be wrong too, unless the next batch starts at the expected position.
     const follows = position + frame.sizeBytes;
     if (!intact && follows < end && search.frameAt(follows)?.baseOffset !== frame.lastOffset + 1) return false;
     this.#advance(frame);
@@ -124,7 +127,7 @@ export class SegmentWalk {
         const leftBytes = search.sizeBytes - this.#position;
         events.note(
           this.#position,
-          `the last ${leftBytes} bytes are not synced, and no batches; a start puts that right`,
+          `the last ${leftBytes} bytes are unsynced and are not valid batches; the next startup repairs this`,
         );
         return;
       }
@@ -139,22 +142,22 @@ export class SegmentWalk {
     this.#init.events.reached({ offset: this.#offset, position: this.#position });
   }
 
-  /** Whether this may be a write that was cut off, in a file of which nothing is known. */
+  /** Whether this may be a torn write, in a file without checkpoint information. */
   #isTornTail(position: number): boolean {
     const { limits, search } = this.#init;
-    const unknown = limits.vouchedOffset === Number.POSITIVE_INFINITY && limits.hasTail;
+    const unknown = limits.checkpointedOffset === Number.POSITIVE_INFINITY && limits.hasTail;
     return unknown && search.next(position, this.#findable()) === null;
   }
 
-  /** Base offsets that a batch behind damage may have. */
+  /** Range of base offsets that a batch after the corruption may have. */
   #findable(): { from: number; to: number } {
     const from = this.#offset;
-    return { from, to: Math.min(this.#init.limits.vouchedOffset, from + SEGMENT_OFFSETS_MAX) };
+    return { from, to: Math.min(this.#init.limits.checkpointedOffset, from + SEGMENT_OFFSETS_MAX) };
   }
 }
 
 function wrongStart(frame: BatchFrame | null, offset: number): string {
   if (!frame) return "no whole batch starts here";
-  if (frame.baseOffset !== offset) return `offset ${frame.baseOffset} is where ${offset} should be`;
+  if (frame.baseOffset !== offset) return `found offset ${frame.baseOffset}, expected ${offset}`;
   return `the batch with offset ${offset} ends with offset ${frame.lastOffset}`;
 }

@@ -1,20 +1,20 @@
 import { expect, test } from "vitest";
 import { framing } from "../../test/kafka-batch.ts";
 import { TOPIC_ID, WalFixture } from "../../test/wal-fixture.ts";
-import { WAL_FOLDER } from "../../test/wal-rig.ts";
-import { inspectWal } from "./folder.ts";
+import { WAL_DIRECTORY } from "../../test/wal-rig.ts";
 import { inspectJournal } from "./journal.ts";
+import { inspectWal } from "./wal-directory.ts";
 import { WalFrameReader, type WalFrameReport } from "./wal-frames.ts";
 
 const identity = { topicId: TOPIC_ID, topic: "topic", partition: 0 };
 
-/** What the journal says, in words. */
+/** Returns the decoded frames of the journal. */
 function read(fixture: WalFixture, from?: number): WalFrameReport[] {
-  const { names } = inspectWal(fixture.disk, WAL_FOLDER, framing);
+  const { names } = inspectWal(fixture.disk, WAL_DIRECTORY, framing);
   const reader = new WalFrameReader(framing, names);
   const reports: WalFrameReport[] = [];
   inspectJournal(
-    { disk: fixture.disk, folder: `${WAL_FOLDER}/journal`, from },
+    { disk: fixture.disk, directory: `${WAL_DIRECTORY}/journal`, from },
     {
       frame: (frame) => {
         if (frame.control === null) reports.push(reader.read(frame));
@@ -24,7 +24,7 @@ function read(fixture: WalFixture, from?: number): WalFrameReport[] {
   return reports;
 }
 
-test("every frame says whose it is and what it does", () => {
+test("every frame is decoded with its log and operation", () => {
   const fixture = new WalFixture({ options: {} });
   const log = fixture.create();
   fixture.append(log, { records: 3 }, { records: 2 });
@@ -47,7 +47,7 @@ test("every frame says whose it is and what it does", () => {
   ]);
 });
 
-test("the checkpoint names logs whose creation is not in the journal any more", () => {
+test("the checkpoint identifies logs whose create frame was released", () => {
   const fixture = new WalFixture();
   const log = fixture.create();
   for (let count = 0; count < 30; count++) {
@@ -60,7 +60,7 @@ test("the checkpoint names logs whose creation is not in the journal any more", 
   expect(new Set(reports.map(({ log: whose }) => JSON.stringify(whose)))).toEqual(new Set([JSON.stringify(identity)]));
 });
 
-test("quarantine is told with its reason", () => {
+test("quarantine is reported with its reason", () => {
   const fixture = new WalFixture();
   fixture.append(fixture.create(), { payloadBytes: 39 });
   fixture.settle();
@@ -74,11 +74,11 @@ test("quarantine is told with its reason", () => {
 
 test.each([
   ["an unknown kind", 99, new Uint8Array(8)],
-  ["an append of no batches", 3, new Uint8Array(8)],
+  ["an append without batches", 3, new Uint8Array(8)],
   ["an offset that is too short", 4, new Uint8Array(3)],
-  ["a creation that is too short", 1, new Uint8Array(10)],
-  ["a quarantine that is no JSON", 7, new Uint8Array(8)],
-])("what another program wrote is unreadable: %s", (_what, kind, payload) => {
+  ["a create frame that is too short", 1, new Uint8Array(10)],
+  ["a quarantine frame with invalid JSON", 7, new Uint8Array(8)],
+])("frames from another program are unreadable: %s", (_what, kind, payload) => {
   expect(new WalFrameReader(framing).read({ stream: 5, kind, payload })).toEqual({
     log: null,
     frame: { kind: "unreadable" },

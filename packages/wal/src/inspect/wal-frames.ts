@@ -21,11 +21,11 @@ import { splitBatches } from "../log/batches.ts";
 import type { LogFault } from "../log/types.ts";
 import type { BatchFraming } from "../ports.ts";
 
-/** What a WAL has written to its journal about one log. `unreadable`: of another version, or not a WAL's at all. */
+/** A decoded journal frame for one log. `unreadable` means that another version or another program wrote it. */
 export type WalFrame =
   | { readonly kind: "create"; readonly startOffset: number }
   | { readonly kind: "append"; readonly baseOffset: number; readonly lastOffset: number; readonly batches: number }
-  /** Segments with these offsets were replaced by others, of so many bytes. */
+  /** The segments in this range were replaced by new ones totaling `sizeBytes`. */
   | { readonly kind: "replace"; readonly baseOffset: number; readonly endOffset: number; readonly sizeBytes: number }
   | { readonly kind: "truncate" | "reset" | "deleteBefore"; readonly offset: number }
   | { readonly kind: "quarantine"; readonly fault: LogFault }
@@ -33,17 +33,17 @@ export type WalFrame =
   | { readonly kind: "delete" | "unreadable" };
 
 export interface WalFrameReport {
-  /** Whose it is; null where nothing that was read says so. */
+  /** The log that the frame belongs to, or null if unknown. */
   readonly log: LogIdentity | null;
   readonly frame: WalFrame;
 }
 
-/** Says what the frames of a WAL's journal mean. They are to be handed in in their order, since a creation names a stream. */
+/** Decodes the frames of a WAL's journal. Supply them in order, because create frames map streams to logs. */
 export class WalFrameReader {
   readonly #framing: BatchFraming;
   readonly #names: Map<number, LogIdentity>;
 
-  /** @param names The logs that are known already, by the stream of their frames. */
+  /** @param names The logs already known, by stream number. */
   constructor(framing: BatchFraming, names: ReadonlyMap<number, LogIdentity> = new Map()) {
     this.#framing = framing;
     this.#names = new Map(names);
@@ -90,7 +90,7 @@ export class WalFrameReader {
           return { kind: "unreadable" };
       }
     } catch (error) {
-      // The checksum holds, so this was written by somebody else: another kind of journal, or another version.
+      // The checksum matched, so another kind of journal or another version wrote this frame.
       if (error instanceof RangeError || error instanceof SyntaxError) return { kind: "unreadable" };
       throw error;
     }

@@ -8,8 +8,8 @@ function delayed(options: object = {}): JournalRig {
   return new JournalRig({ ...options, commitDelayMsMax: DELAY_MS });
 }
 
-describe("a journal that waits for larger groups", () => {
-  test("waits for so long from the first append on, and then writes all that has come as one group", () => {
+describe("a journal with a commit delay", () => {
+  test("waits for the delay from the first append, then writes everything as one group", () => {
     const rig = delayed();
     const before = rig.disk.operations;
     rig.append("a");
@@ -26,7 +26,7 @@ describe("a journal that waits for larger groups", () => {
     expect(rig.outcomes.names).toEqual(["a", "b", "c"]);
   });
 
-  test("does not wait for more than a group can hold", () => {
+  test("stops waiting when the group is full", () => {
     const rig = delayed();
     const half = "x".repeat(JOURNAL_OPTIONS.groupBytesMax / 2);
     rig.append(half);
@@ -39,11 +39,11 @@ describe("a journal that waits for larger groups", () => {
     expect(rig.outcomes.names).toEqual([half, `${half}!`]);
   });
 
-  test("counts the time that the disk is busy: what came meanwhile goes out as soon as its time is over", () => {
+  test("counts the time that the disk is busy toward the delay", () => {
     const rig = delayed();
     rig.append("a");
     rig.scheduler.until(() => rig.scheduler.nowMs() === DELAY_MS);
-    rig.scheduler.step(); // the write; its sync is under way
+    rig.scheduler.step(); // The group is written, and its sync is in flight.
     rig.append("b");
     rig.scheduler.drain();
     expect(rig.outcomes.names).toEqual(["a"]);
@@ -51,7 +51,7 @@ describe("a journal that waits for larger groups", () => {
     expect(rig.outcomes.names).toEqual(["a", "b"]);
   });
 
-  test("waits no longer when it is closed, and leaves no timer behind when it fails", () => {
+  test("stops waiting on close, and leaves no timer after a failure", () => {
     const rig = delayed();
     rig.append("a");
     rig.journal.close(rig.outcomes.done("closed"));
@@ -71,7 +71,7 @@ describe("a journal that waits for larger groups", () => {
     ]);
   });
 
-  test("makes everything durable in order, each group at the end of its wait, whenever what comes", () => {
+  test("commits each group in order at the end of its delay, for any arrival times", () => {
     const arrivals = fc.array(fc.integer({ min: 0, max: 2 * DELAY_MS }), { minLength: 1, maxLength: 40 });
     fc.assert(
       fc.property(arrivals, (gapsMs) => {

@@ -1,8 +1,8 @@
 import type { TimerHandle, Timers } from "../ports.ts";
 
 /**
- * How long a group may wait for more, counted from its first frame, the time that the disk is busy with the group before included. With
- * a longest delay of 0 it never does.
+ * Timer for how long a group waits for more frames. It starts at the group's first frame and includes time spent
+ * syncing the previous group. A maximum delay of 0 disables it.
  */
 export class CommitDelay {
   readonly #timers: Timers;
@@ -11,19 +11,19 @@ export class CommitDelay {
   #timer: TimerHandle | null = null;
   #over = false;
 
-  /** @param onOver The group that waits should go out now. */
+  /** @param onOver Called when the pending group should be written. */
   constructor(timers: Timers, delayMsMax: number, onOver: () => void) {
     this.#timers = timers;
     this.#delayMsMax = delayMsMax;
     this.#onOver = onOver;
   }
 
-  /** Whether the group that waits has waited for long enough. */
+  /** Whether the delay has elapsed. */
   get over(): boolean {
     return this.#over || this.#delayMsMax === 0;
   }
 
-  /** A group has its first frame. */
+  /** Called when a group gets its first frame. */
   begin(): void {
     if (this.#delayMsMax === 0) return;
     this.#timer = this.#timers.set(this.#delayMsMax, () => {
@@ -33,7 +33,7 @@ export class CommitDelay {
     });
   }
 
-  /** Nothing waits any more. */
+  /** Called when no frames are pending. */
   end(): void {
     this.#timer?.cancel();
     this.#timer = null;

@@ -1,54 +1,60 @@
 import type { Disk } from "../ports.ts";
 import type { JournalOptions } from "./options.ts";
 
-/** From so many on that are full and not released yet, each new file is twice as large as the one before. */
+/** Once this many files are full and unreleased, each new file doubles in size. */
 const FILLED_FILES_MANY = 2;
 
-/** How much room the disk has for files of a journal. */
-export type DiskRoom =
-  /** Files can be made when they are needed. */
+/** How much disk space is available for journal files. */
+export type DiskSpace =
+  /** Files can be created on demand. */
   | "plenty"
-  /** The next file has the full size while that is to be had: it holds what is accepted before anybody sees that the disk is full. */
+  /**
+   * The next file gets the full size while that is possible, to hold appends accepted before the disk is found full.
+   */
   | "some"
   /**
-   * A journal takes in no more than its files hold. What it has accepted by then needs the rest: with a full disk nothing could be deleted either, since
-   * deletions go through the journal.
+   * The journal accepts only what fits its existing files. Data already accepted needs the remaining space. On a
+   * completely full disk nothing could be deleted, since deletions go through the journal.
    */
   | "little";
 
 export interface FileNeed {
-  /** Of the file that is written to. */
+  /** Size of the active file. */
   readonly activeBytes: number;
-  /** How many are full, and hold what is still needed. */
+  /** Number of full files that are still needed. */
   readonly filledFiles: number;
-  /** What waits for the next file needs so much room in it. */
-  readonly roomBytes: number;
-  readonly diskRoom: DiskRoom;
+  /** Space that the pending group needs in the next file. */
+  readonly spaceBytes: number;
+  readonly diskSpace: DiskSpace;
 }
 
 /**
- * How large the next file of a journal has to be. A journal begins with small ones, and grows where more is written between two releases than they hold:
- * so one that is hardly used takes next to nothing, and a busy one waits for few files.
+ * Returns the size of the next journal file. Files start small and grow if they fill up between two releases, so an
+ * idle journal uses little space and a busy one rarely waits for a file.
  */
 export function nextFileBytes(
-  { activeBytes, filledFiles, roomBytes, diskRoom }: FileNeed,
+  { activeBytes, filledFiles, spaceBytes, diskSpace }: FileNeed,
   { fileBytes, firstFileBytes, nextFileBytesMin }: JournalOptions,
 ): number {
-  if (diskRoom === "some") return fileBytes;
-  let sizeBytes = diskRoom === "little" ? firstFileBytes : Math.max(nextFileBytesMin, activeBytes);
-  if (filledFiles >= FILLED_FILES_MANY && diskRoom === "plenty") sizeBytes *= 2;
-  while (sizeBytes < roomBytes) sizeBytes *= 2;
+  if (diskSpace === "some") return fileBytes;
+  let sizeBytes = diskSpace === "little" ? firstFileBytes : Math.max(nextFileBytesMin, activeBytes);
+  if (filledFiles >= FILLED_FILES_MANY && diskSpace === "plenty") sizeBytes *= 2;
+  while (sizeBytes < spaceBytes) sizeBytes *= 2;
   return Math.min(fileBytes, sizeBytes);
 }
 
-/** With room for so many files of full size, all that may be accepted at once finds its place, in the journal and in the logs. */
+/** Space for this many full-size files holds all pending appends, in both the journal and the logs. */
 const PLENTY_FILES = 8;
-/** Of a disk that hardly holds a file of full size, this part stays free. */
+/** On a disk that barely fits one full-size file, this fraction is kept free. */
 const SMALL_DISK_FILES = 1.25;
 const SMALL_DISK_FREE_MIN = 1 / 4;
 
-export function diskRoomOf(disk: Disk, folder: string, { fileBytes }: Pick<JournalOptions, "fileBytes">): DiskRoom {
-  const volume = disk.volume?.(folder);
+export function diskSpaceOf(
+  disk: Disk,
+  directory: string,
+  { fileBytes }: Pick<JournalOptions, "fileBytes">,
+): DiskSpace {
+  const volume = disk.volume?.(directory);
   if (volume === undefined) return "plenty";
   const { totalBytes, usableBytes } = volume;
   if (totalBytes < SMALL_DISK_FILES * fileBytes) {

@@ -1,14 +1,14 @@
-import { assert, isShortage, lacksDescriptor, WalError } from "../errors.ts";
+import { assert, isOutOfDescriptors, isShortage, WalError } from "../errors.ts";
 import type { Defer, Disk, DiskFile, TimerHandle, Timers } from "../ports.ts";
-import { syncFolder } from "../sync-folder.ts";
-import { type DiskRoom, diskRoomOf, nextFileBytes, sizeOf, totalBytes } from "./file-size.ts";
+import { syncDirectory } from "../sync-directory.ts";
+import { type DiskSpace, diskSpaceOf, nextFileBytes, sizeOf, totalBytes } from "./file-size.ts";
 import { journalFileName, UNFINISHED_FILE_NAME } from "./layout.ts";
 import type { JournalOptions } from "./options.ts";
 import type { JournalScan, ScannedFile } from "./scan.ts";
 
-/** Zeroes written on one turn of the event loop while a file is made. */
+/** Bytes of zeros written per event loop turn while a file is preallocated. */
 const ZERO_SLICE_BYTES = 1024 * 1024;
-/** How soon a file is made again that could not be opened, since the process has too many open. */
+/** Retry delay after the open file limit prevented creating a file. */
 const REOPEN_MS = 50;
 
 type IdleFile = { readonly number: number; readonly sizeBytes: number };
@@ -16,34 +16,34 @@ type OpenFile = IdleFile & { readonly file: DiskFile };
 
 export interface JournalFilesInit {
   readonly disk: Disk;
-  readonly folder: string;
+  readonly directory: string;
   readonly defer: Defer;
   readonly timers: Timers;
   readonly options: JournalOptions;
-  /** A file became ready to roll to. */
+  /** Called when a file is ready to roll to. */
   readonly onReady: () => void;
   /**
-   * A file could not be made for want of room. Tried again on a release and every `diskFullRetryMs`; only the latter is told anew:
-   * an owner that releases when it is told would go in circles.
+   * Called when a file could not be created for lack of space. Creation is retried on each release and every
+   * `diskFullRetryMs`. Only timed retries call this again, since an owner that releases in response would loop.
    */
   readonly onFull: () => void;
-  /** Anything else went wrong. Final. */
+  /** Called on any other error, which is fatal. */
   readonly onFailure: (error: unknown) => void;
 }
 
 /**
- * The files of a journal and their lives: ready → active → filled → released → ready again under a new number.
- * `file-size.ts` says how large they are.
+ * Manages the lifecycle of journal files: ready → active → filled → released → ready again under a new number.
+ * `file-size.ts` determines their size.
  *
  * Invariants:
- * - Files are numbered without a gap from the oldest filled one over the active one to the last ready one.
- * - A ready file has its full size on the device, all blocks written once, and its name synced: writing to it changes no
- *   metadata, so a datasync is one write to the device.
- * - A file is released only when nothing in it is needed after a crash.
+ * - File numbers are contiguous from the oldest filled file, through the active one, to the last ready one.
+ * - A ready file is fully written and its directory entry is synced. Writing to it changes no metadata, so a datasync
+ *   is a single device write.
+ * - A file is released only when crash recovery needs nothing in it.
  */
 export class JournalFiles {
   readonly #disk: Disk;
-  readonly #folder: string;
+  readonly #directory: string;
   readonly #init: JournalFilesInit;
   #active: OpenFile;
   #position: number;
@@ -51,13 +51,13 @@ export class JournalFiles {
   #ready: OpenFile[] = [];
   /** Released, still under their old numbers. */
   #released: IdleFile[] = [];
-  /** What waits for the next file needs so much room in it. */
-  #roomWanted = 0;
-  #making = false;
+  /** Space that the pending group needs in the next file. */
+  #spaceNeeded = 0;
+  #creating = false;
   #full = false;
-  /** There was no room even to write over what is there; until a file could be made, nobody knows that there is. */
+  /** Set when even an overwrite failed for lack of space. Cleared once a file has been created. */
   #scarce = false;
-  #toldFull = false;
+  #reportedFull = false;
   #closed = false;
   #retry: TimerHandle | null = null;
   #reopen: TimerHandle | null = null;
@@ -65,19 +65,19 @@ export class JournalFiles {
   constructor(init: JournalFilesInit, scan: JournalScan) {
     this.#init = init;
     this.#disk = init.disk;
-    this.#folder = init.folder;
+    this.#directory = init.directory;
     const last = scan.files.at(-1);
-    this.#filled = scan.files.slice(0, -1).map((file) => ({ ...file, ...this.#look(file.number) }));
+    this.#filled = scan.files.slice(0, -1).map((file) => ({ ...file, ...this.#stat(file.number) }));
     this.#disk.remove(this.#path(UNFINISHED_FILE_NAME));
-    // Without a frame anywhere, what is there was never written to: start from nothing.
+    // The journal has no frames, so the existing files were never written to. Start from scratch.
     if (!last) for (const number of scan.unusedFiles) this.#disk.remove(this.#path(journalFileName(number)));
-    // What was cut must not come back: gone, and synced to be gone, before anything new takes its sequence numbers.
+    // Torn files must not reappear: remove them durably before their sequence numbers are reused.
     for (const number of scan.tornFiles) this.#disk.remove(this.#path(journalFileName(number)));
-    this.#active = last ? this.#open(last.number) : this.#makeNow(1);
+    this.#active = last ? this.#open(last.number) : this.#createNow(1);
     this.#position = last ? scan.position : 0;
-    this.#released.push(...scan.olderFiles.map((number) => this.#look(number)));
+    this.#released.push(...scan.olderFiles.map((number) => this.#stat(number)));
     if (last) this.#adopt(scan.unusedFiles);
-    this.#disk.syncFolderNow(this.#folder);
+    this.#disk.syncFolderNow(this.#directory);
   }
 
   get activeNumber(): number {
@@ -88,27 +88,27 @@ export class JournalFiles {
     return this.#active.file;
   }
 
-  /** Where the next group goes in the active file. */
+  /** Position of the next group in the active file. */
   get position(): number {
     return this.#position;
   }
 
-  get roomBytes(): number {
+  get spaceBytes(): number {
     return this.#active.sizeBytes - this.#position;
   }
 
-  /** Room in files that are there already. */
-  get roomBytesCertain(): number {
+  /** Free space in the files that already exist. */
+  get guaranteedSpaceBytes(): number {
     if (this.#scarce) return 0;
-    return this.roomBytes + totalBytes(this.#ready);
+    return this.spaceBytes + totalBytes(this.#ready);
   }
 
-  /** No file is ready and none could be made for want of room; or there is none to write in those that are there. */
+  /** Whether the disk is too full to create a needed file, or to overwrite the existing ones. */
   get full(): boolean {
     return this.#scarce || (this.#full && this.#ready.length === 0);
   }
 
-  /** Of all files, ready and released ones included. */
+  /** Total size of all files, including ready and released ones. */
   get sizeBytes(): number {
     return totalBytes([this.#active, ...this.#ready, ...this.#released, ...this.#filled]);
   }
@@ -118,23 +118,23 @@ export class JournalFiles {
     assert(this.#position <= this.#active.sizeBytes, "a group fits the journal file it is written to");
   }
 
-  /** The last group was not written after all. */
+  /** Rewinds after the last group could not be written. */
   goBackTo(position: number): void {
     this.#position = position;
   }
 
-  /** Goes on to the next file; false where none is ready yet that has room for the next group. The active file must be synced. */
+  /** Switches to the next file. Returns false if no ready file fits the next group. The active file must be synced. */
   roll(lastSequence: number, groupBytes = 0): boolean {
     const next = this.#ready[0];
     if (next === undefined || next.sizeBytes < groupBytes) {
       SIMULATION: globalThis.chronikSometimes?.("the journal waits for a file");
-      this.#roomWanted = groupBytes;
+      this.#spaceNeeded = groupBytes;
       this.prepare();
       return false;
     }
     this.#ready.shift();
-    this.#roomWanted = 0;
-    assert(next.number === this.#active.number + 1, "journal files are numbered without a gap");
+    this.#spaceNeeded = 0;
+    assert(next.number === this.#active.number + 1, "journal file numbers are contiguous");
     this.#active.file.close();
     const { number, sizeBytes } = this.#active;
     this.#filled.push({ number, sizeBytes, lastSequence });
@@ -144,9 +144,9 @@ export class JournalFiles {
     return true;
   }
 
-  /** The same on the caller's turn, for start-up: makes a file where none is ready. */
+  /** Synchronous {@link roll} for startup. Creates a file if none is ready. */
   rollNow(lastSequence: number): void {
-    if (this.#ready.length === 0) this.#ready.push(this.#makeNow(this.#active.number + 1));
+    if (this.#ready.length === 0) this.#ready.push(this.#createNow(this.#active.number + 1));
     this.roll(lastSequence);
   }
 
@@ -158,26 +158,26 @@ export class JournalFiles {
     this.prepare();
   }
 
-  /** Makes files ready in the background, where some are missing. */
+  /** Prepares missing ready files in the background. */
   prepare(): void {
-    if (this.#making || this.#closed) return;
+    if (this.#creating || this.#closed) return;
     this.#guard(() => {
-      this.#giveBackSmall();
+      this.#releaseSmallFiles();
       if (this.#recycle()) return;
-      if (this.#ready.length === 0 || this.#scarce) this.#make();
+      if (this.#ready.length === 0 || this.#scarce) this.#create();
     });
   }
 
   /**
-   * A group could not be written for want of room, although its blocks are there: file systems that copy on write need others. A file that
-   * is ready gives up its own. `onReady` says when to try again.
+   * Handles an overwrite that failed for lack of space, as happens on copy-on-write file systems. Removes a spare file
+   * to free blocks. `onReady` signals when to retry.
    */
-  findRoom(): void {
+  reclaimSpace(): void {
     this.#scarce = true;
     try {
       if (this.giveUpFile()) {
-        // Such a file system has the room back once the removal is on the disk.
-        syncFolder(this.#init, this.#folder, (error) => {
+        // Such a file system frees the space once the removal is durable.
+        syncDirectory(this.#init, this.#directory, (error) => {
           if (error) this.#init.onFailure(error);
           else if (!this.#closed) this.#init.onReady();
         });
@@ -185,13 +185,13 @@ export class JournalFiles {
     } catch (error) {
       if (!isShortage(error)) return this.#init.onFailure(error);
     }
-    this.#waitForRoom();
+    this.#waitForSpace();
   }
 
-  /** Removes a file that nothing was written to yet, so that there is room for something else; false where there is none. */
+  /** Removes a spare file to free space. Returns false if there is none. */
   giveUpFile(): boolean {
-    // A file that is being made is numbered after those that are ready.
-    if (this.#making) return false;
+    // A file being created is numbered after the ready ones.
+    if (this.#creating) return false;
     const released = this.#released.at(-1);
     const number = (released ?? this.#ready.at(-1))?.number;
     if (number === undefined) return false;
@@ -211,19 +211,19 @@ export class JournalFiles {
   }
 
   #path(name: string): string {
-    return `${this.#folder}/${name}`;
+    return `${this.#directory}/${name}`;
   }
 
-  #look(number: number): IdleFile {
+  #stat(number: number): IdleFile {
     return { number, sizeBytes: sizeOf(this.#disk, this.#path(journalFileName(number))) };
   }
 
-  get #diskRoom(): DiskRoom {
-    return diskRoomOf(this.#disk, this.#folder, this.#init.options);
+  get #diskSpace(): DiskSpace {
+    return diskSpaceOf(this.#disk, this.#directory, this.#init.options);
   }
 
   get #nextFileBytes(): number {
-    const need = { filledFiles: this.#filled.length, roomBytes: this.#roomWanted, diskRoom: this.#diskRoom };
+    const need = { filledFiles: this.#filled.length, spaceBytes: this.#spaceNeeded, diskSpace: this.#diskSpace };
     return nextFileBytes({ activeBytes: this.#active.sizeBytes, ...need }, this.#init.options);
   }
 
@@ -232,7 +232,7 @@ export class JournalFiles {
     return { number, file, sizeBytes: file.size() };
   }
 
-  #makeNow(number: number): OpenFile {
+  #createNow(number: number): OpenFile {
     const unfinished = this.#path(UNFINISHED_FILE_NAME);
     const sizeBytes = this.#init.options.firstFileBytes;
     let file: DiskFile | null = null;
@@ -241,39 +241,39 @@ export class JournalFiles {
       file.write([new Uint8Array(sizeBytes)], 0);
       file.datasyncNow();
       this.#disk.rename(unfinished, this.#path(journalFileName(number)));
-      this.#disk.syncFolderNow(this.#folder);
+      this.#disk.syncFolderNow(this.#directory);
       return { number, file, sizeBytes };
     } catch (error) {
       file?.close();
       if (!isShortage(error)) throw error;
-      throw new WalError("diskFull", `there is no room for a journal file in ${this.#folder}`, error);
+      throw new WalError("diskFull", `not enough disk space for a journal file in ${this.#directory}`, error);
     }
   }
 
-  /** Takes over the files that were ready before. */
+  /** Reuses the files that were ready before the restart. */
   #adopt(unused: readonly number[]): void {
     const { readyFilesMax, fileBytes } = this.#init.options;
     for (const number of unused) {
       const expected = this.#active.number + this.#ready.length + 1;
       const fits =
-        number === expected && this.#ready.length < readyFilesMax && this.#look(number).sizeBytes <= fileBytes;
+        number === expected && this.#ready.length < readyFilesMax && this.#stat(number).sizeBytes <= fileBytes;
       if (fits) this.#ready.push(this.#open(number));
       else this.#disk.remove(this.#path(journalFileName(number)));
     }
   }
 
-  /** Where the next file has no room for what waits, those that are ready begin anew: larger ones behind it are used in its place. */
-  #giveBackSmall(): void {
+  /** If the next file is too small for the pending group, releases all ready files so that larger ones can be used. */
+  #releaseSmallFiles(): void {
     const next = this.#ready[0];
-    if (next === undefined || next.sizeBytes >= this.#roomWanted) return;
-    SIMULATION: globalThis.chronikSometimes?.("a journal file is too small for what comes");
+    if (next === undefined || next.sizeBytes >= this.#spaceNeeded) return;
+    SIMULATION: globalThis.chronikSometimes?.("a journal file is too small for the next group");
     for (const { file } of this.#ready) file.close();
-    // Before all others: their numbers are given anew in this order, and none may be taken that is still in use.
+    // These go first: files are renumbered in this order, and a new number must not still be in use.
     this.#released.unshift(...this.#ready);
     this.#ready = [];
   }
 
-  /** Gives released files new numbers, as many as may be kept; false where there is none to take. */
+  /** Renumbers released files, up to the ready limit. Returns false if none was recycled. */
   #recycle(): boolean {
     const recycled: OpenFile[] = [];
     const { readyFilesMax, fileBytes } = this.#init.options;
@@ -296,12 +296,12 @@ export class JournalFiles {
     }
     if (recycled.length === 0) return false;
     SIMULATION: globalThis.chronikSometimes?.("a journal file is recycled");
-    this.#making = true;
-    syncFolder(this.#init, this.#folder, (error) => this.#made(error, recycled));
+    this.#creating = true;
+    syncDirectory(this.#init, this.#directory, (error) => this.#onCreated(error, recycled));
     return true;
   }
 
-  /** Gives a file another number first: an open file has to go by its own name, by which the disk may put a copy in its place. */
+  /** Renames before opening: an open file must keep its path, because the disk adapter may replace it with a copy. */
   #openAs(number: number, oldNumber: number): OpenFile {
     const [path, oldPath] = [number, oldNumber].map((each) => this.#path(journalFileName(each))) as [string, string];
     this.#disk.rename(oldPath, path);
@@ -313,17 +313,17 @@ export class JournalFiles {
     }
   }
 
-  /** Fills a new file with zeroes, a slice per turn, and syncs it before it gets its name. */
-  #make(): void {
-    if (this.#diskRoom === "little" && this.#roomWanted === 0 && !this.#scarce) {
+  /** Fills a new file with zeros, one slice per turn, and syncs it before giving it its final name. */
+  #create(): void {
+    if (this.#diskSpace === "little" && this.#spaceNeeded === 0 && !this.#scarce) {
       this.#full = true;
-      return this.#waitForRoom();
+      return this.#waitForSpace();
     }
     const fileBytes = this.#nextFileBytes;
     const path = this.#path(UNFINISHED_FILE_NAME);
     this.#disk.remove(path);
     const file = this.#disk.open(path, "create");
-    this.#making = true;
+    this.#creating = true;
     const slice = new Uint8Array(Math.min(ZERO_SLICE_BYTES, fileBytes));
     let position = 0;
     const fill = () => {
@@ -346,36 +346,36 @@ export class JournalFiles {
       const number = this.#active.number + this.#ready.length + 1;
       this.#disk.rename(this.#path(UNFINISHED_FILE_NAME), this.#path(journalFileName(number)));
       const made = { number, file, sizeBytes };
-      syncFolder(this.#init, this.#folder, (syncError) => {
+      syncDirectory(this.#init, this.#directory, (syncError) => {
         if (syncError === null) this.#scarce = false;
-        this.#made(syncError, [made]);
+        this.#onCreated(syncError, [made]);
       });
     }, file);
   }
 
-  #made(error: Error | null, files: readonly OpenFile[]): void {
+  #onCreated(error: Error | null, files: readonly OpenFile[]): void {
     if (this.#closed) {
       for (const { file } of files) file.close();
       return;
     }
     if (error) return this.#init.onFailure(error);
-    this.#making = false;
+    this.#creating = false;
     this.#full = false;
-    this.#toldFull = false;
+    this.#reportedFull = false;
     this.#ready.push(...files);
     this.#init.onReady();
     if (this.#released.length > 0) this.prepare();
   }
 
-  /** Runs a step of making a file. Want of room is a state, want of a descriptor passes, all else is final. */
+  /** Runs one step of file creation. Lack of space or of descriptors is retried. Any other error is fatal. */
   #guard(step: () => void, unfinished?: DiskFile): void {
     try {
       step();
     } catch (error) {
       unfinished?.close();
       if (!isShortage(error)) return this.#init.onFailure(error);
-      this.#making = false;
-      if (lacksDescriptor(error)) {
+      this.#creating = false;
+      if (isOutOfDescriptors(error)) {
         this.#reopen ??= this.#init.timers.set(REOPEN_MS, () => {
           this.#reopen = null;
           this.prepare();
@@ -384,22 +384,22 @@ export class JournalFiles {
       }
       this.#full = true;
       this.#disk.remove(this.#path(UNFINISHED_FILE_NAME));
-      this.#waitForRoom();
+      this.#waitForSpace();
     }
   }
 
-  #waitForRoom(): void {
+  #waitForSpace(): void {
     this.#retry ??= this.#init.timers.set(this.#init.options.diskFullRetryMs, () => {
       this.#retry = null;
-      this.#toldFull = false;
+      this.#reportedFull = false;
       if (this.#scarce) {
-        this.#waitForRoom();
+        this.#waitForSpace();
         this.#init.onReady();
       }
       this.prepare();
     });
-    if (this.#toldFull) return;
-    this.#toldFull = true;
+    if (this.#reportedFull) return;
+    this.#reportedFull = true;
     this.#init.onFull();
   }
 }

@@ -13,7 +13,7 @@ import {
   writeGroupHeader,
 } from "./layout.ts";
 
-/** A frame that waits to be written. */
+/** A frame waiting to be written. */
 export interface PendingFrame {
   readonly sequence: number;
   readonly stream: number;
@@ -21,26 +21,26 @@ export interface PendingFrame {
   readonly origin: number;
   readonly buffers: readonly Uint8Array[];
   readonly payloadBytes: number;
-  /** What {@link payloadChecksum} says. */
+  /** Result of {@link payloadChecksum}. */
   readonly payloadChecksum: number;
   /** See `JournalAppend`. */
   readonly placed?: object | null | undefined;
   readonly done: (error: Error | null) => void;
 }
 
-/** The bytes of a group, one buffer after the other, and where they go. */
+/** The buffers of a group and their position in the file. */
 export interface EncodedGroup {
   readonly buffers: readonly Uint8Array[];
   readonly sizeBytes: number;
   readonly position: number;
 }
 
-/** Payloads up to this size are copied next to their header: cheaper than a vector of their own in the write. */
+/** Payloads up to this size are copied next to their header, which is cheaper than a separate I/O vector. */
 const COPIED_BYTES_MAX = 2048;
 
 /**
- * The checksum of a payload that is not copied; 0 for one that is. To be asked for when a frame is appended, which is mostly while the
- * disk is busy with the group before. When its own group is written the disk waits.
+ * Returns the checksum of a large payload, or 0 for one that will be copied. Call it at append time, when the disk is
+ * usually busy with the previous group. Computing it during the write would leave the disk idle.
  */
 export function payloadChecksum(buffers: readonly Uint8Array[], payloadBytes: number): number {
   let checksum = 0;
@@ -49,9 +49,8 @@ export function payloadChecksum(buffers: readonly Uint8Array[], payloadBytes: nu
 }
 
 /**
- * Turns frames into the bytes of one group, as a list of buffers to be written at once. Headers and small payloads are
- * laid out in one buffer that is used again for every group; large payloads are passed on as they are. The result is
- * valid until the next call.
+ * Encodes a group of frames as buffers for one vectored write. Headers and small payloads go into a reused staging
+ * buffer, and large payloads are passed through without copying. The result is valid until the next call.
  */
 export class GroupEncoder {
   readonly #staging: Uint8Array;
@@ -60,17 +59,17 @@ export class GroupEncoder {
   #stagedBytes = 0;
   #flushedBytes = 0;
 
-  /** @param stagingBytes Room for headers and small payloads of one group; bounds how many frames it can have. */
+  /** @param stagingBytes Space for one group's headers and small payloads. Limits the number of frames per group. */
   constructor(stagingBytes: number) {
     this.#staging = new Uint8Array(stagingBytes + GROUP_HEADER_BYTES + SECTOR_BYTES);
     this.#view = new DataView(this.#staging.buffer);
   }
 
   /**
-   * How many frames from the front of `queue` make up the next group: as many as fit `bytesMax`, but one in any case,
-   * and not more than fit `roomBytes`. 0 where not even the first fits the room.
+   * Returns how many frames from the front of `queue` form the next group. The first frame may exceed `bytesMax`, but
+   * the group never exceeds `spaceBytes`. Returns 0 if the first frame does not fit.
    */
-  choose(queue: readonly PendingFrame[], limits: { bytesMax: number; roomBytes: number }): number {
+  choose(queue: readonly PendingFrame[], limits: { bytesMax: number; spaceBytes: number }): number {
     const stagingMax = this.#staging.length - GROUP_HEADER_BYTES - SECTOR_BYTES;
     let groupBytes = GROUP_HEADER_BYTES;
     let stagedBytes = 0;
@@ -78,14 +77,14 @@ export class GroupEncoder {
     for (const frame of queue) {
       groupBytes += FRAME_HEADER_BYTES + frame.payloadBytes;
       stagedBytes += FRAME_HEADER_BYTES + (frame.payloadBytes <= COPIED_BYTES_MAX ? frame.payloadBytes : 0);
-      if (alignedToSector(groupBytes) > limits.roomBytes) break;
+      if (alignedToSector(groupBytes) > limits.spaceBytes) break;
       if (count > 0 && (groupBytes > limits.bytesMax || stagedBytes > stagingMax)) break;
       count++;
     }
     return count;
   }
 
-  /** The group's bytes, padded to whole sectors. `frames` are those that {@link choose} chose. */
+  /** Encodes the frames selected by {@link choose}, padded to whole sectors. */
   encode(frames: readonly PendingFrame[], header: Omit<GroupHeader, "frameCount" | "frameBytes" | "firstSequence">) {
     let frameBytes = 0;
     for (const frame of frames) frameBytes += FRAME_HEADER_BYTES + frame.payloadBytes;
@@ -140,7 +139,7 @@ export class GroupEncoder {
   }
 }
 
-/** What frames take in the journal, headers included. */
+/** Size of the frames in the journal, including headers. */
 export function sizeOf(frames: readonly PendingFrame[]): number {
   let sizeBytes = 0;
   for (const frame of frames) sizeBytes += FRAME_HEADER_BYTES + frame.payloadBytes;

@@ -1,54 +1,61 @@
+import type { DirectoryOption } from "../deprecated.ts";
 import type { WalError } from "../errors.ts";
 import type { Defer, Disk, Timers } from "../ports.ts";
 import type { PendingFrame } from "./group-encoder.ts";
 import type { JournalOptions } from "./options.ts";
 
-/** Payloads that are made durable where they are, so that the journal need not hold them, too. */
+/** Makes payloads durable in place, so that the journal need not hold a copy. */
 export interface PayloadPlaces {
   /**
    * Called with the frames of the next group.
    *
-   * @param done Gets the frames to write in their stead: as many, with the same sequence numbers. Called once, maybe from inside this call.
-   * @returns False where all are to be written as they are; `done` is not called then.
+   * @param done Receives the frames to write instead, with the same count and sequence numbers. Called once, possibly
+   * synchronously.
+   * @returns False if the frames are to be written unchanged, in which case `done` is not called.
    */
   settle(frames: readonly PendingFrame[], done: (frames: readonly PendingFrame[]) => void): boolean;
 }
 
-export interface JournalInit {
+export interface JournalInit extends DirectoryOption {
   readonly disk: Disk;
-  /** Absolute; made where it does not exist, in a folder that is there and durable. Nothing else lives in it. */
-  readonly folder: string;
+  /**
+   * Absolute path of a directory used only by the journal. Created if missing. Its parent must exist and be durable.
+   */
+  readonly directory?: string;
   readonly defer: Defer;
   readonly timers: Timers;
   readonly options?: Partial<JournalOptions>;
   /**
-   * The first sequence number that the owner needs. Frames below are not replayed and may be gone. Default: what was
-   * released last.
+   * First sequence number that the owner needs. Earlier frames are not replayed and may have been deleted. Defaults to
+   * the last release point.
    */
   readonly from?: number | undefined;
-  /** Without it the journal holds every payload. */
+  /** If omitted, the journal stores every payload. */
   readonly places?: PayloadPlaces;
-  /** The journal failed. Called once, before the `done` of any append gets the error. */
+  /** Called once if the journal fails, before any append's `done` receives the error. */
   readonly onFailure: (error: WalError) => void;
-  /** A group became durable, and its callbacks have run. */
+  /** Called after a group became durable and its callbacks have run. */
   readonly onGroup?: () => void;
-  /** The disk is full, and only what fits the files that are there is accepted: a good time to release. */
+  /** Called when the disk is full and only appends that fit existing files are accepted. A good time to release. */
   readonly onDiskFull?: () => void;
-  /** There was no room for an append, which is refused. Called from inside of it. */
+  /** Called synchronously when an append is rejected for lack of space. */
   readonly onRefused?: () => void;
 }
 
 export interface JournalAppend {
-  /** Whatever the owner tells its frames apart by; 32 bits. */
+  /** A 32-bit identifier that the owner uses to distinguish its frames. */
   readonly stream: number;
-  /** 16 bits. */
+  /** A 16-bit frame type defined by the owner. */
   readonly kind: number;
-  /** Not copied: they must not change until `done`. */
+  /** The payload. It is not copied and must not change until `done` is called. */
   readonly buffers: readonly Uint8Array[];
-  /** The CRC-32C of all of them together, where it is known. Were it wrong, the journal would be damaged. */
+  /** CRC-32C of the whole payload, if already known. A wrong value corrupts the journal. */
   readonly payloadChecksum?: number | undefined;
-  /** Never refused, whatever waits and however full the disk is: for what frees room or must not be lost. Default false. */
+  /**
+   * Exempts the append from overload and disk-full checks, for frames that free space or must not be lost. Default
+   * false.
+   */
   readonly essential?: boolean;
-  /** What {@link PayloadPlaces} may make durable instead. */
+  /** A handle that lets {@link PayloadPlaces} make the payload durable in place. */
   readonly placed?: object | null | undefined;
 }

@@ -7,16 +7,16 @@ import { SimScheduler } from "../testing/sim-scheduler.ts";
 import { Journal } from "./journal.ts";
 
 /*
- * One workload per seed runs against the simulated disk. At every boundary (before each change and before each sync takes
- * effect) the disk is forked, the power is cut on the fork, and the journal is recovered from what is left: it must hold
- * everything that was acknowledged, nothing that was not appended, in order and without a gap; recovering twice must give
- * the same; and so must recovering after a power cut in the middle of the recovery.
+ * Runs one workload per seed on the simulated disk. Before each change and each sync takes effect, the disk is forked,
+ * the fork loses power, and the journal is recovered from it. The result must contain everything acknowledged and
+ * nothing that was not appended, in order and without gaps. Recovering twice, or after a power failure during recovery,
+ * must give the same result.
  *
- * CHRONIK_CRASH_STATES sets how many crash states are tried.
+ * CHRONIK_CRASH_STATES sets the number of crash states.
  */
 const STATES = Number(process.env.CHRONIK_CRASH_STATES ?? runs(2000));
 const SEED = Number(process.env.CHRONIK_SEED ?? 1);
-const FOLDER = "/data/journal";
+const DIRECTORY = "/data/journal";
 const OPTIONS = {
   fileBytes: 8192,
   firstFileBytes: 4096,
@@ -38,7 +38,7 @@ function recover(disk: SimDisk, scheduler: SimScheduler): Recovered {
   const journal = Journal.open(
     {
       disk,
-      folder: FOLDER,
+      directory: DIRECTORY,
       defer: scheduler.defer,
       timers: scheduler.timers,
       options: OPTIONS,
@@ -134,13 +134,13 @@ class World {
     const { journal, frames } = recover(this.disk, this.scheduler);
     this.#check(frames);
     this.#journal = journal;
-    // What did not survive is gone for good: its sequence numbers are given out again.
+    // Lost frames never come back, and their sequence numbers are reused.
     for (const sequence of this.#appended.keys()) if (!frames.has(sequence)) this.#appended.delete(sequence);
   }
 
   #crashHere(): void {
     this.states++;
-    for (const name of this.disk.list(FOLDER)) this.fileNumbers.add(name);
+    for (const name of this.disk.list(DIRECTORY)) this.fileNumbers.add(name);
     const seeds = [this.random.seed(), this.random.seed(), this.random.seed()] as const;
     const first = this.#forkAndRecover(this.disk, seeds[0]);
     this.#check(first.frames);
@@ -182,13 +182,13 @@ class World {
     }
     for (const sequence of this.#appended.keys()) {
       if (sequence < this.#released || frames.has(sequence)) continue;
-      if (sequence <= this.#acknowledged) throw new Error(`${sequence} was acknowledged and is gone`);
+      if (sequence <= this.#acknowledged) throw new Error(`${sequence} was acknowledged but lost`);
       if (sequence < last) throw new Error(`a gap at ${sequence}`);
     }
   }
 }
 
-describe("journal under power cuts", () => {
+describe("journal under power failures", () => {
   test(`recovers from ${STATES} crash states (CHRONIK_SEED=${SEED})`, { timeout: STATES * 20 + 10_000 }, () => {
     let states = 0;
     let recycled = 0;
@@ -201,7 +201,7 @@ describe("journal under power cuts", () => {
         throw new Error(`seed ${seed} after ${world.disk.operations} operations`, { cause: error });
       }
       states += world.states;
-      // More numbers than files that may exist at once: some were released and used again.
+      // More file numbers than can exist at once, so some files were recycled.
       if (world.fileNumbers.size > 6) recycled++;
     }
     expect(states).toBeGreaterThanOrEqual(STATES);

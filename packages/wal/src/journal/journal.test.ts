@@ -1,13 +1,13 @@
 import { describe, expect, test } from "vitest";
-import { JOURNAL_FOLDER, JOURNAL_OPTIONS, JournalRig } from "../../test/journal-rig.ts";
+import { JOURNAL_DIRECTORY, JOURNAL_OPTIONS, JournalRig } from "../../test/journal-rig.ts";
 import { makeMachine } from "../../test/rig.ts";
 import { Journal } from "./journal.ts";
 import { journalFileName } from "./layout.ts";
 
-const refusal = (code: string) => expect.objectContaining({ code });
+const rejection = (code: string) => expect.objectContaining({ code });
 
 describe("group commit", () => {
-  test("what is appended on one turn is one write and one sync, and done in order afterwards", () => {
+  test("appends in one turn share one write and one sync, and complete in order", () => {
     const rig = new JournalRig();
     const before = rig.disk.operations;
     const first = rig.append("a");
@@ -21,11 +21,11 @@ describe("group commit", () => {
     expect(rig.journal.pendingBytes).toBe(0);
   });
 
-  test("what is appended while a sync runs waits for the next group", () => {
+  test("appends during a sync wait for the next group", () => {
     const rig = new JournalRig();
     const before = rig.disk.operations;
     rig.append("a");
-    rig.scheduler.step(); // the write; its sync is under way
+    rig.scheduler.step(); // The group is written, and its sync is in flight.
     rig.append("b");
     rig.append("c");
     rig.scheduler.drain();
@@ -33,7 +33,7 @@ describe("group commit", () => {
     expect(rig.disk.operations - before).toBe(2);
   });
 
-  test("a group is closed at its limit, and the rest follows by itself", () => {
+  test("a group is closed at its size limit, and the rest follows automatically", () => {
     const rig = new JournalRig({ groupBytesMax: 4096 });
     const texts = ["a", "b", "c", "d"].map((letter) => letter.repeat(1500));
     const before = rig.disk.operations;
@@ -58,7 +58,7 @@ describe("group commit", () => {
     expect(rig.replayed).toEqual(["before", text, "after", "later"].map((payload) => `3:9:${payload}`));
   });
 
-  test("of a group that is written when the process ends nothing remains, and it goes on from there", () => {
+  test("a group that is partly written when the process exits is discarded entirely", () => {
     const rig = new JournalRig({ writeBytesMax: 1000 });
     rig.commit("before");
     rig.append("x".repeat(5000));
@@ -72,7 +72,7 @@ describe("group commit", () => {
     expect(rig.replayed).toEqual(["3:9:before", "3:9:next"]);
   });
 
-  test("flushed waits for all that was appended before, and for nothing where there is nothing", () => {
+  test("flushed waits for all earlier appends, and completes if there are none", () => {
     const rig = new JournalRig();
     rig.journal.flushed(rig.outcomes.done("idle"));
     expect(rig.outcomes.names).toEqual([]);
@@ -85,7 +85,7 @@ describe("group commit", () => {
     expect(rig.outcomes.names[0]).toBe("idle");
   });
 
-  test("payloads come back as they were, small, large, empty and in several pieces", () => {
+  test("small, large, empty and multi-buffer payloads round-trip", () => {
     const rig = new JournalRig();
     const pieces = ["x".repeat(5000), "", "y".repeat(10), "z".repeat(2049)].map((text) =>
       new TextEncoder().encode(text),
@@ -99,19 +99,19 @@ describe("group commit", () => {
   });
 });
 
-describe("refusals leave no trace", () => {
-  test("a large append is taken beside small ones that always wait", () => {
+describe("rejected appends have no effect", () => {
+  test("a large append is accepted despite a steady flow of small ones", () => {
     const rig = new JournalRig({ pendingBytesMax: 3000 });
     rig.append("small");
     rig.append("a".repeat(2990));
-    expect(() => rig.append("b")).toThrow(refusal("overloaded"));
+    expect(() => rig.append("b")).toThrow(rejection("overloaded"));
   });
 
-  test("overloaded: more is pending than the limit; the first append is taken however large", () => {
+  test("overloaded: pending bytes exceed the limit, but the first append is accepted at any size", () => {
     const rig = new JournalRig({ pendingBytesMax: 3000 });
     rig.append("a".repeat(5000));
     expect(rig.journal.overloaded).toBe(true);
-    expect(() => rig.append("b")).toThrow(refusal("overloaded"));
+    expect(() => rig.append("b")).toThrow(rejection("overloaded"));
     expect(() => rig.append("b")).toThrow(expect.objectContaining({ retriable: true }));
     rig.append("essential", true);
     rig.scheduler.drain();
@@ -122,9 +122,9 @@ describe("refusals leave no trace", () => {
     expect(rig.replayed.map((text) => text.slice(0, 8))).toEqual(["3:9:aaaa", "3:9:esse", "3:9:b"]);
   });
 
-  test("appendTooLarge: what no file can hold", () => {
+  test("appendTooLarge: larger than a journal file", () => {
     const rig = new JournalRig();
-    expect(() => rig.append("a".repeat(16_384))).toThrow(refusal("appendTooLarge"));
+    expect(() => rig.append("a".repeat(16_384))).toThrow(rejection("appendTooLarge"));
     rig.commit("a".repeat(15_000));
   });
 
@@ -132,8 +132,8 @@ describe("refusals leave no trace", () => {
     const rig = new JournalRig();
     rig.append("a");
     rig.journal.close(rig.outcomes.done("closed"));
-    expect(() => rig.append("b")).toThrow(refusal("closed"));
-    expect(() => rig.journal.close(rig.outcomes.done("twice"))).toThrow(refusal("closed"));
+    expect(() => rig.append("b")).toThrow(rejection("closed"));
+    expect(() => rig.journal.close(rig.outcomes.done("twice"))).toThrow(rejection("closed"));
     rig.scheduler.drain();
     expect(rig.outcomes.names).toEqual(["a", "closed"]);
     expect(rig.disk.openFiles).toBe(0);
@@ -142,34 +142,31 @@ describe("refusals leave no trace", () => {
   });
 });
 
-describe("a failure is final", () => {
-  test.each(["write", "datasync"] as const)(
-    "a failed %s fails all that waits and all that comes, once and for ever",
-    (on) => {
-      const rig = new JournalRig();
-      rig.commit("before");
-      rig.disk.plant({ on, path: JOURNAL_FOLDER, code: "EIO", times: 1 });
-      rig.append("a");
-      rig.scheduler.step();
-      rig.append("b");
-      rig.journal.flushed(rig.outcomes.done("flushed"));
-      rig.scheduler.drain();
-      rig.append("c");
-      rig.journal.release(1, rig.outcomes.done("release"));
-      rig.journal.close(rig.outcomes.done("close"));
-      const operations = rig.disk.operations;
-      rig.scheduler.advance(100_000);
-      for (const name of ["a", "b", "flushed", "c", "release", "close"]) {
-        expect(rig.outcomes.errorOf(name), name).toMatchObject({ code: "journalFailed", retriable: false });
-      }
-      expect(rig.failures).toHaveLength(1);
-      expect(rig.failures[0]).toMatchObject({ code: "journalFailed", cause: { code: "EIO" } });
-      expect(rig.journal.failure).toBe(rig.failures[0]);
-      expect(rig.disk.operations).toBe(operations);
-    },
-  );
+describe("a failure is permanent", () => {
+  test.each(["write", "datasync"] as const)("a failed %s fails all pending and future appends", (on) => {
+    const rig = new JournalRig();
+    rig.commit("before");
+    rig.disk.plant({ on, path: JOURNAL_DIRECTORY, code: "EIO", times: 1 });
+    rig.append("a");
+    rig.scheduler.step();
+    rig.append("b");
+    rig.journal.flushed(rig.outcomes.done("flushed"));
+    rig.scheduler.drain();
+    rig.append("c");
+    rig.journal.release(1, rig.outcomes.done("release"));
+    rig.journal.close(rig.outcomes.done("close"));
+    const operations = rig.disk.operations;
+    rig.scheduler.advance(100_000);
+    for (const name of ["a", "b", "flushed", "c", "release", "close"]) {
+      expect(rig.outcomes.errorOf(name), name).toMatchObject({ code: "journalFailed", retriable: false });
+    }
+    expect(rig.failures).toHaveLength(1);
+    expect(rig.failures[0]).toMatchObject({ code: "journalFailed", cause: { code: "EIO" } });
+    expect(rig.journal.failure).toBe(rig.failures[0]);
+    expect(rig.disk.operations).toBe(operations);
+  });
 
-  test("what was durable before a failed write is acknowledged before the failure reaches anyone", () => {
+  test("appends that were durable before a failed write are acknowledged before the failure", () => {
     const rig = new JournalRig();
     rig.append("a");
     rig.scheduler.step();
@@ -182,7 +179,7 @@ describe("a failure is final", () => {
     ]);
   });
 
-  test("an error other than a shortage while a file is made ready", () => {
+  test("an error other than lack of resources while preparing a file", () => {
     const rig = new JournalRig();
     rig.disk.plant({ on: "create", path: "unfinished", code: "EIO" });
     for (let count = 0; count < 20; count++) rig.append(`${count}${"x".repeat(2000)}`);
@@ -192,7 +189,7 @@ describe("a failure is final", () => {
 });
 
 describe("disk full", () => {
-  /** A journal in its last file: nothing is ready, and nothing can be made. */
+  /** A journal in its last file: no file is ready, and none can be created. */
   function fullRig(): JournalRig {
     const rig = new JournalRig();
     rig.disk.capacityBytes = 0;
@@ -201,11 +198,11 @@ describe("disk full", () => {
     return rig;
   }
 
-  test("appends are refused while the room lasts for essential ones only, and resume by themselves", () => {
+  test("non-essential appends are rejected when only the reserve is left, and resume automatically", () => {
     const rig = fullRig();
     expect(rig.journal.diskFull).toBe(true);
     expect(rig.diskFullCalls).toBeGreaterThan(0);
-    expect(() => rig.append("c".repeat(3000))).toThrow(refusal("diskFull"));
+    expect(() => rig.append("c".repeat(3000))).toThrow(rejection("diskFull"));
     rig.append("essential", true);
     rig.scheduler.drain();
     expect(rig.outcomes.errorOf("essential")).toBeNull();
@@ -215,7 +212,7 @@ describe("disk full", () => {
     expect(rig.failures).toEqual([]);
   });
 
-  test("a release gives its files back to the journal", () => {
+  test("a release makes its files available for reuse", () => {
     const rig = fullRig();
     rig.journal.release(rig.journal.durableSequence, rig.outcomes.done("release"));
     rig.scheduler.drain();
@@ -223,19 +220,19 @@ describe("disk full", () => {
     rig.commit("c".repeat(12_000));
   });
 
-  test("the owner is told once, and then at every try: what it releases in vain is no news", () => {
+  test("the owner is notified once and on each timed retry, but not after a futile release", () => {
     const rig = fullRig();
-    const told = rig.diskFullCalls;
+    const notifications = rig.diskFullCalls;
     for (let count = 0; count < 5; count++) {
       rig.journal.release(1, rig.outcomes.done(`release ${count}`));
       rig.scheduler.drain();
     }
-    expect(rig.diskFullCalls).toBe(told);
+    expect(rig.diskFullCalls).toBe(notifications);
     rig.scheduler.advance(1000);
-    expect(rig.diskFullCalls).toBe(told + 1);
+    expect(rig.diskFullCalls).toBe(notifications + 1);
   });
 
-  test("what was accepted before the disk was found full waits, and is not lost", () => {
+  test("appends accepted before the disk filled up wait and are not lost", () => {
     const rig = new JournalRig();
     rig.disk.capacityBytes = 0;
     for (const letter of ["a", "b", "c"]) rig.append(letter.repeat(12_000));
@@ -246,17 +243,17 @@ describe("disk full", () => {
     expect(rig.outcomes.calls.map(([, error]) => error)).toEqual([null, null, null]);
   });
 
-  test("no room for the first file is an error at open", () => {
+  test("open fails without space for the first file", () => {
     const { disk, scheduler } = makeMachine();
     disk.capacityBytes = 1;
     const { defer, timers } = scheduler;
-    const init = { disk, folder: JOURNAL_FOLDER, defer, timers, options: JOURNAL_OPTIONS, onFailure: () => {} };
-    expect(() => Journal.open(init, () => {})).toThrow(refusal("diskFull"));
+    const init = { disk, directory: JOURNAL_DIRECTORY, defer, timers, options: JOURNAL_OPTIONS, onFailure: () => {} };
+    expect(() => Journal.open(init, () => {})).toThrow(rejection("diskFull"));
   });
 });
 
-describe("a full disk that copies on write", () => {
-  /** Nothing can be written, not even over what is there; files that are removed make room. */
+describe("a full copy-on-write disk", () => {
+  /** All writes fail, including overwrites. Removing files frees space. */
   function fullRig(): JournalRig {
     const rig = new JournalRig();
     rig.commit("a");
@@ -265,13 +262,13 @@ describe("a full disk that copies on write", () => {
     return rig;
   }
 
-  test("refuses appends, takes what is essential, and goes on by itself when there is room", () => {
+  test("rejects all but essential appends, and resumes when space is available", () => {
     const rig = fullRig();
     rig.append("accepted");
     rig.scheduler.drain();
     expect(rig.outcomes.errorOf("accepted")).toBeNull();
     expect([rig.journal.diskFull, rig.diskFullCalls]).toEqual([true, 1]);
-    expect(() => rig.append("refused")).toThrow(refusal("diskFull"));
+    expect(() => rig.append("refused")).toThrow(rejection("diskFull"));
     rig.append("essential", true);
     rig.scheduler.drain();
     expect(rig.outcomes.errorOf("essential")).toBeNull();
@@ -294,7 +291,7 @@ describe("a full disk that copies on write", () => {
     ]);
   });
 
-  test("lets what was accepted wait where nothing can be given up, and loses nothing of it", () => {
+  test("keeps accepted appends waiting, without loss, if no file can be removed", () => {
     const rig = fullRig();
     rig.disk.capacityBytes = 0;
     for (const text of ["b", "c"]) rig.append(text);
@@ -309,7 +306,7 @@ describe("a full disk that copies on write", () => {
     rig.commit("d".repeat(12_000), "e".repeat(12_000));
   });
 
-  test("is opened again after a crash", () => {
+  test("can be reopened after a crash", () => {
     const rig = fullRig();
     rig.kill();
     rig.open();
@@ -319,31 +316,34 @@ describe("a full disk that copies on write", () => {
     expect(rig.outcomes.errorOf("essential")).toBeNull();
   });
 
-  test.each(["ENOSPC", "EDQUOT"] as const)("may say so at the sync only (%s): the group is written again", (code) => {
-    for (let seed = 1; seed <= 20; seed++) {
-      const rig = new JournalRig();
-      rig.commit("a");
-      rig.disk.plant({ on: "datasync", code, forgets: true, times: 1 });
-      rig.append("b");
-      rig.scheduler.advance(2000);
-      expect([rig.outcomes.errorOf("b"), rig.failures]).toEqual([null, []]);
-      rig.cutPower(seed);
-      rig.open();
-      expect(rig.replayed).toEqual(["3:9:a", "3:9:b"]);
-    }
-  });
+  test.each(["ENOSPC", "EDQUOT"] as const)(
+    "may fail only at the sync (%s), in which case the group is rewritten",
+    (code) => {
+      for (let seed = 1; seed <= 20; seed++) {
+        const rig = new JournalRig();
+        rig.commit("a");
+        rig.disk.plant({ on: "datasync", code, forgets: true, times: 1 });
+        rig.append("b");
+        rig.scheduler.advance(2000);
+        expect([rig.outcomes.errorOf("b"), rig.failures]).toEqual([null, []]);
+        rig.cutPower(seed);
+        rig.open();
+        expect(rig.replayed).toEqual(["3:9:a", "3:9:b"]);
+      }
+    },
+  );
 });
 
 describe("files", () => {
-  test("rolls when a group does not fit, and recycles what is released under new numbers", () => {
+  test("rolls when a group does not fit, and recycles released files under new numbers", () => {
     const rig = new JournalRig();
     for (let count = 0; count < 5; count++) rig.commit(`${count}${"x".repeat(9000)}`);
-    expect(rig.disk.list(JOURNAL_FOLDER)).toEqual([1, 2, 3, 4, 5, 6].map(journalFileName));
+    expect(rig.disk.list(JOURNAL_DIRECTORY)).toEqual([1, 2, 3, 4, 5, 6].map(journalFileName));
     const zeroes = rig.disk.operations;
     rig.journal.release(rig.journal.durableSequence, rig.outcomes.done("release"));
     rig.scheduler.drain();
-    // 1 became 7; one ready file more than wanted is not kept.
-    expect(rig.disk.list(JOURNAL_FOLDER)).toEqual([5, 6, 7].map(journalFileName));
+    // File 1 became file 7. The surplus ready file was removed.
+    expect(rig.disk.list(JOURNAL_DIRECTORY)).toEqual([5, 6, 7].map(journalFileName));
     expect(rig.disk.operations - zeroes).toBeLessThan(8);
     rig.commit("after");
     rig.cutPower(5);
@@ -351,7 +351,7 @@ describe("files", () => {
     expect(rig.replayed.map((text) => text.slice(0, 7))).toEqual(["3:9:4xx", "3:9:aft"]);
   });
 
-  test("replays from where the owner says", () => {
+  test("replays from the sequence number that the owner gives", () => {
     const rig = new JournalRig();
     for (let count = 0; count < 5; count++) rig.commit(`${count}${"x".repeat(9000)}`);
     const from = rig.journal.lastSequence;
@@ -359,10 +359,10 @@ describe("files", () => {
     rig.open({ from });
     expect(rig.replayed.map((text) => text.slice(0, 5))).toEqual(["3:9:4"]);
     rig.kill();
-    expect(() => rig.open({ from: from + 100 })).toThrow(refusal("journalDamaged"));
+    expect(() => rig.open({ from: from + 100 })).toThrow(rejection("journalDamaged"));
   });
 
-  test("files of another size than today's are read, and not recycled", () => {
+  test("files with a different size than configured are read but not recycled", () => {
     const rig = new JournalRig({ fileBytes: 8192, firstFileBytes: 4096 });
     for (let count = 0; count < 5; count++) rig.commit(`${count}${"x".repeat(3000)}`);
     rig.kill();
@@ -372,15 +372,15 @@ describe("files", () => {
     rig.commit("y".repeat(12_000));
     rig.journal.release(rig.journal.durableSequence + 1, rig.outcomes.done("release"));
     rig.scheduler.drain();
-    for (const name of rig.disk.list(JOURNAL_FOLDER))
-      expect(rig.disk.contents(`${JOURNAL_FOLDER}/${name}`).length).toBe(16_384);
+    for (const name of rig.disk.list(JOURNAL_DIRECTORY))
+      expect(rig.disk.contents(`${JOURNAL_DIRECTORY}/${name}`).length).toBe(16_384);
   });
 
   const GROWING = { fileBytes: 65_536, firstFileBytes: 4096, readyFilesMax: 2, reserveBytes: 1024 };
   const sizes = (rig: JournalRig) =>
-    rig.disk.list(JOURNAL_FOLDER).map((name) => rig.disk.contents(`${JOURNAL_FOLDER}/${name}`).length);
+    rig.disk.list(JOURNAL_DIRECTORY).map((name) => rig.disk.contents(`${JOURNAL_DIRECTORY}/${name}`).length);
 
-  test("are small at first, and grow where several fill up before they are released", () => {
+  test("start small and grow if several fill up before a release", () => {
     const rig = new JournalRig(GROWING);
     expect(sizes(rig)).toEqual([4096, 4096]);
     for (let count = 0; count < 60; count++) rig.commit(`${count}${"x".repeat(3000)}`);
@@ -392,7 +392,7 @@ describe("files", () => {
     expect(rig.journal.sizeBytes).toBe(sizes(rig).reduce((sum, size) => sum + size));
   });
 
-  test("stay small where what they hold is soon released", () => {
+  test("stay small if they are released promptly", () => {
     const rig = new JournalRig(GROWING);
     for (let count = 0; count < 60; count++) {
       rig.commit(`${count}${"x".repeat(900)}`);
@@ -403,9 +403,9 @@ describe("files", () => {
     expect(sizes(rig).length).toBeLessThanOrEqual(4);
   });
 
-  test("have room for an append that is larger than what is ready", () => {
+  test("grow to fit an append that is larger than the ready file", () => {
     const rig = new JournalRig(GROWING);
-    // Files that are released keep the ready one company.
+    // Create released files in addition to the ready one.
     for (let count = 0; count < 3; count++) rig.commit(`${count}${"x".repeat(3000)}`);
     rig.journal.release(rig.journal.durableSequence, rig.outcomes.done("release"));
     rig.commit("a".repeat(20_000), "b".repeat(60_000), "c");
@@ -415,7 +415,7 @@ describe("files", () => {
     expect(rig.replayed.map((text) => text.slice(4, 6))).toEqual(["2x", "aa", "bb", "c"]);
   });
 
-  test("let a large append wait where there is no room for its file, and lose nothing", () => {
+  test("keep a large append waiting, without loss, if there is no space for its file", () => {
     const rig = new JournalRig(GROWING);
     rig.disk.capacityBytes = 0;
     for (const letter of ["a", "b"]) rig.append(letter.repeat(20_000));
@@ -427,14 +427,14 @@ describe("files", () => {
     expect(rig.failures).toEqual([]);
   });
 
-  test("are as large as can be where the disk has not much room left", () => {
+  test("get the maximum size when disk space is low", () => {
     const rig = new JournalRig(GROWING);
     Object.assign(rig.disk, { volume: () => ({ totalBytes: 1_000_000, usableBytes: 300_000 }) });
     for (let count = 0; count < 3; count++) rig.commit(`${count}${"x".repeat(3000)}`);
     expect(sizes(rig)).toEqual([4096, 4096, 65_536, 65_536]);
   });
 
-  test("leave room on a disk that fills for what was accepted, and take in no more", () => {
+  test("leave space for accepted data on a filling disk, and accept no more", () => {
     const rig = new JournalRig(GROWING);
     const volume = { totalBytes: 1_000_000, usableBytes: 60_000 };
     Object.assign(rig.disk, { volume: () => volume });
@@ -442,7 +442,7 @@ describe("files", () => {
     rig.scheduler.drain();
     expect([rig.outcomes.names.length, rig.journal.diskFull]).toEqual([9, true]);
     expect(Math.max(...sizes(rig))).toBe(4096);
-    expect(() => rig.append("x".repeat(3000))).toThrow(refusal("diskFull"));
+    expect(() => rig.append("x".repeat(3000))).toThrow(rejection("diskFull"));
     for (let count = 0; count < 9; count++) rig.append(`essential ${count}${"x".repeat(3000)}`, true);
     rig.scheduler.drain();
     expect(rig.outcomes.names).toHaveLength(18);
@@ -452,7 +452,7 @@ describe("files", () => {
     rig.commit("x".repeat(3000));
   });
 
-  test("opening again and again uses no more than a sector each time", () => {
+  test("each reopen uses at most one sector", () => {
     const rig = new JournalRig();
     rig.commit("a");
     for (let count = 0; count < 100; count++) {
@@ -461,12 +461,12 @@ describe("files", () => {
       rig.scheduler.drain();
     }
     expect(rig.replayed).toEqual(["3:9:a"]);
-    expect(rig.disk.list(JOURNAL_FOLDER).length).toBeLessThanOrEqual(6);
+    expect(rig.disk.list(JOURNAL_DIRECTORY).length).toBeLessThanOrEqual(6);
   });
 });
 
-describe("after a sync that failed", () => {
-  test("what the next process reads, and says is durable, is made so: the pages that lied are written again", () => {
+describe("after a failed sync", () => {
+  test("the next process rewrites pages wrongly marked clean before reporting them durable", () => {
     for (let seed = 0; seed < 40; seed++) {
       const rig = new JournalRig();
       rig.commit("before");

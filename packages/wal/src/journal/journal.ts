@@ -1,4 +1,5 @@
-import { assert, lacksRoom, WalError } from "../errors.ts";
+import { directoryOf } from "../deprecated.ts";
+import { assert, isOutOfSpace, WalError } from "../errors.ts";
 import { slice } from "../log/slice.ts";
 import type { DiskFile } from "../ports.ts";
 import { CommitDelay } from "./commit-delay.ts";
@@ -19,26 +20,26 @@ import { type JournalOptions, journalOptions } from "./options.ts";
 import { resumeFrame, rewrite } from "./resume.ts";
 import { type JournalFrame, scanJournal } from "./scan.ts";
 
-/** Headers and small payloads of one group. */
+/** Buffer size for the headers and small payloads of one group. */
 const STAGING_BYTES_MAX = 1024 * 1024;
-/** What the group around a frame may cost besides its own header. */
+/** Worst-case group overhead of a frame, in addition to its own header. */
 const GROUP_OVERHEAD_BYTES = GROUP_HEADER_BYTES + SECTOR_BYTES;
 
 /**
- * An append-only sequence of frames on disk, with group commit: what was appended while the disk was busy goes out
- * as one write and one datasync. Used for all partitions of a node, and once more for the log of Raft.
+ * An append-only sequence of frames on disk, with group commit: everything appended while the disk is busy is written
+ * with one write and one datasync. A node has one journal for all partitions and another for the Raft log.
  *
  * Invariants:
- * - Sequence numbers start at 1 and have no gap. `done` callbacks run in their order, and never from inside `append`.
- * - At most one group is written and not synced. So everything before the last group on disk is durable.
- * - A failed write or datasync is final (the kernel may have dropped the pages, and a second sync would claim success):
- *   no `done` after it gets null.
- * - `durableSequence` ≤ `lastSequence`, and both only grow.
+ * - Sequence numbers start at 1 and are contiguous. `done` callbacks run in sequence order, never from inside `append`.
+ * - At most one group is written but not synced, so everything before the last group on disk is durable.
+ * - A failed write or datasync is permanent, and no later append succeeds. The kernel may have dropped the dirty pages,
+ *   so a second sync would falsely report success.
+ * - `durableSequence` ≤ `lastSequence`, and both only increase.
  */
 export class Journal {
   /**
-   * What the owner said when it closed the journal the last time; null where that did not end so, but by a crash. What opens the journal
-   * is durable before anything is accepted, so a crash cannot leave the farewell of an earlier life.
+   * The payload passed to the last {@link close}, or null after a crash. Opening writes a durable resume frame before
+   * accepting appends, so a crash cannot expose the payload of an earlier incarnation.
    */
   readonly farewell: Uint8Array | null;
   readonly #init: JournalInit;
@@ -52,7 +53,7 @@ export class Journal {
   #queue: PendingFrame[] = [];
   #group: PendingFrame[] = [];
   #waiters: { readonly sequence: number; readonly done: (error: Error | null) => void }[] = [];
-  #flushPlanned = false;
+  #flushScheduled = false;
   #stalled = false;
   #lastSequence: number;
   #durableSequence: number;
@@ -61,12 +62,12 @@ export class Journal {
   #appendedBytes = 0;
 
   /**
-   * Opens a journal, replays what it holds, and makes it ready to append. Synchronous: for start-up.
+   * Opens a journal, replays it and prepares it for appends. Synchronous, intended for startup.
    *
-   * @param onFrame Gets every frame that the owner needs, in order. Only when `open` returns are they known to be durable:
-   *   after a kill the last ones may come from the page cache. Where it throws, the journal is not opened.
-   * @throws DamageError where something durable cannot be read. Nothing was changed then.
-   * @throws WalError `diskFull` where there is no room for the first file.
+   * @param onFrame Receives each needed frame in order. Frames are known to be durable only once `open` returns, since
+   * after a kill the last ones may come from the page cache. If it throws, the journal is not opened.
+   * @throws CorruptionError if durable data cannot be read. Nothing is changed.
+   * @throws WalError `diskFull` if there is no space for the first file.
    */
   static open(init: JournalInit, onFrame: (frame: JournalFrame) => void): Journal {
     return new Journal(init, onFrame);
@@ -76,16 +77,17 @@ export class Journal {
     this.#init = init;
     this.#options = journalOptions(init.options);
     const { groupBytesMax, fileBytes, commitDelayMsMax } = this.#options;
-    this.#delay = new CommitDelay(init.timers, commitDelayMsMax, () => this.#planFlush());
+    this.#delay = new CommitDelay(init.timers, commitDelayMsMax, () => this.#scheduleFlush());
     this.#encoder = new GroupEncoder(Math.min(STAGING_BYTES_MAX, groupBytesMax, fileBytes));
-    const { disk, folder, from } = init;
-    disk.makeFolder(folder);
-    disk.syncFolderNow(folder.slice(0, folder.lastIndexOf("/")) || "/");
-    const scan = scanJournal({ disk, folder, from }, onFrame);
+    const { disk, from } = init;
+    const directory = directoryOf(init);
+    disk.makeFolder(directory);
+    disk.syncFolderNow(directory.slice(0, directory.lastIndexOf("/")) || "/");
+    const scan = scanJournal({ disk, directory, from }, onFrame);
     this.#files = new JournalFiles(
       {
         disk,
-        folder,
+        directory,
         defer: init.defer,
         timers: init.timers,
         options: this.#options,
@@ -105,49 +107,49 @@ export class Journal {
       this.abandon();
       throw error;
     }
-    // Not now: the owner's own start may need the room that files take which are ready.
+    // Deferred, because the owner's startup may need the space that ready files would take.
     init.defer(() => this.#files.prepare());
   }
 
-  /** The sequence number of the last frame that was accepted; 0 where there never was one. */
+  /** Sequence number of the last accepted frame, or 0 if there has been none. */
   get lastSequence(): number {
     return this.#lastSequence;
   }
 
-  /** Everything up to and with this sequence number is durable. */
+  /** All frames up to and including this sequence number are durable. */
   get durableSequence(): number {
     return this.#durableSequence;
   }
 
-  /** Accepted and not durable yet, headers included. */
+  /** Bytes accepted but not yet durable, including headers. */
   get pendingBytes(): number {
     return this.#pendingBytes;
   }
 
   /**
-   * More than half of what may be pending is: the owner should take in less. From then on what does not fit the whole is refused. Until then every
-   * append is taken: a large one would never fit beside a steady flow of small ones.
+   * Whether more than half of `pendingBytesMax` is in use, so the owner should throttle. Only in this state are appends
+   * rejected for exceeding the limit. Otherwise a steady flow of small appends would starve a large one.
    */
   get overloaded(): boolean {
     return this.#pendingBytes * 2 > this.#options.pendingBytesMax;
   }
 
-  /** The disk is full: appends that are not essential are accepted only while they fit the files that are there. */
+  /** Whether the disk is full. Non-essential appends are then accepted only if they fit the existing files. */
   get diskFull(): boolean {
     return this.#files.full;
   }
 
-  /** Why the journal failed; null while it has not. */
+  /** The error that failed the journal, or null. */
   get failure(): WalError | null {
     return this.#failure;
   }
 
-  /** Accepted since the journal was opened, headers included: for deciding when to release. */
+  /** Bytes accepted since the journal was opened, including headers. Useful for deciding when to release. */
   get appendedBytes(): number {
     return this.#appendedBytes;
   }
 
-  /** What the journal's files take on the disk. */
+  /** Total size of the journal's files. */
   get sizeBytes(): number {
     return this.#files.sizeBytes;
   }
@@ -155,10 +157,9 @@ export class Journal {
   /**
    * Appends a frame and returns its sequence number.
    *
-   * @param done Called once when the frame and all before it are durable, or with the error where it never will be:
-   *   `journalFailed`.
-   * @throws WalError where the append is refused: `overloaded`, `diskFull`, `appendTooLarge`, `closed`. Nothing was
-   *   accepted then, and `done` is never called.
+   * @param done Called once, when this and all earlier frames are durable, or with a `journalFailed` error.
+   * @throws WalError `overloaded`, `diskFull`, `appendTooLarge` or `closed` if the append is rejected. `done` is then
+   * never called.
    */
   append(frame: JournalAppend, done: (error: Error | null) => void): number {
     let payloadBytes = 0;
@@ -171,25 +172,28 @@ export class Journal {
     return this.#enqueue({ stream, kind, buffers, origin, payloadBytes, payloadChecksum: checksum, placed, done });
   }
 
-  /** Throws what {@link append} of so many bytes would throw now. */
+  /** Throws the error that an {@link append} of this size would throw now, if any. */
   admit(payloadBytes: number): void {
     this.#requireFit(payloadBytes);
     if (this.#state === "closing" || this.#state === "closed") throw new WalError("closed", "the journal is closed");
     const frameBytes = FRAME_HEADER_BYTES + payloadBytes;
     const { pendingBytesMax, reserveBytes } = this.#options;
     if (this.overloaded && this.#pendingBytes + frameBytes > pendingBytesMax) {
-      SIMULATION: globalThis.chronikSometimes?.("the journal refuses what is too much for its disk");
-      throw new WalError("overloaded", `${this.#pendingBytes} bytes wait for the journal's disk already`);
+      SIMULATION: globalThis.chronikSometimes?.("the journal rejects an append because it is overloaded");
+      throw new WalError(
+        "overloaded",
+        `the journal is overloaded: ${this.#pendingBytes} bytes are waiting to be written`,
+      );
     }
     if (!this.#files.full) return;
-    if (this.#queuedBytes + frameBytes + GROUP_OVERHEAD_BYTES + reserveBytes > this.#files.roomBytesCertain) {
-      SIMULATION: globalThis.chronikSometimes?.("the journal refuses what the disk has no room for");
+    if (this.#queuedBytes + frameBytes + GROUP_OVERHEAD_BYTES + reserveBytes > this.#files.guaranteedSpaceBytes) {
+      SIMULATION: globalThis.chronikSometimes?.("the journal rejects an append because the disk is full");
       this.#init.onRefused?.();
-      throw new WalError("diskFull", "the journal is full, and the disk has no room for another file");
+      throw new WalError("diskFull", "the journal is full, and the disk has no space for another file");
     }
   }
 
-  /** `done` when everything that was appended before is durable and its own `done` has run. */
+  /** Calls `done` once all earlier appends are durable and their callbacks have run. */
   flushed(done: (error: Error | null) => void): void {
     const pending = !this.#failure && this.#durableSequence < this.#lastSequence;
     if (pending) this.#waiters.push({ sequence: this.#lastSequence, done });
@@ -197,8 +201,8 @@ export class Journal {
   }
 
   /**
-   * Says that the owner needs nothing below `sequence` any more, and has made durable what replaces it. Once that is
-   * recorded the files below are freed.
+   * Declares that the owner no longer needs frames below `sequence` and has made their effects durable elsewhere. Their
+   * files are freed once the release is recorded.
    *
    * @throws WalError `closed`.
    */
@@ -213,10 +217,10 @@ export class Journal {
   }
 
   /**
-   * Makes durable what was accepted, then closes the files. Later appends are refused.
+   * Makes all accepted appends durable, then closes the files. Later appends are rejected.
    *
-   * @param farewell What {@link farewell} is when the journal is opened again.
-   * @throws WalError `closed` where it was called before.
+   * @param farewell A payload that is available as {@link farewell} when the journal is reopened.
+   * @throws WalError `closed` if already called.
    */
   close(done: (error: Error | null) => void, farewell: Uint8Array = new Uint8Array(0)): void {
     if (this.#state === "closing" || this.#state === "closed") throw new WalError("closed", "the journal is closed");
@@ -232,10 +236,10 @@ export class Journal {
       done(error);
     });
     this.#state = "closing";
-    this.#planFlush();
+    this.#scheduleFlush();
   }
 
-  /** Closes the files at once and writes nothing more, as if the process had been killed: for an owner whose start has failed. */
+  /** Closes the files immediately without further writes, as if the process had been killed. For a failed startup. */
   abandon(): void {
     this.#state = "closed";
     this.#files.close();
@@ -278,33 +282,36 @@ export class Journal {
     this.#queuedBytes += frameBytes;
     this.#appendedBytes += frameBytes;
     if (this.#queue.length === 1) this.#delay.begin();
-    this.#planFlush();
+    this.#scheduleFlush();
     return sequence;
   }
 
-  #planFlush(): void {
-    if (this.#flushPlanned || this.#group.length > 0 || this.#stalled || !this.#ripe) return;
-    this.#flushPlanned = true;
+  #scheduleFlush(): void {
+    if (this.#flushScheduled || this.#group.length > 0 || this.#stalled || !this.#shouldFlush) return;
+    this.#flushScheduled = true;
     this.#init.defer(() => this.#flush());
   }
 
-  /** Whether what waits should not wait for more. */
-  get #ripe(): boolean {
+  /** Whether the pending frames should be written without further delay. */
+  get #shouldFlush(): boolean {
     return this.#delay.over || this.#queuedBytes >= this.#options.groupBytesMax || this.#state !== "open";
   }
 
-  /** Writes the next group and starts its sync. Nothing happens while one is under way: its end comes back here. */
+  /**
+   * Writes the next group and starts its sync. Does nothing while a group is in flight, whose completion calls this
+   * again.
+   */
   #flush(): void {
-    this.#flushPlanned = false;
-    if (this.#failure || this.#group.length > 0 || this.#queue.length === 0 || !this.#ripe) return;
+    this.#flushScheduled = false;
+    if (this.#failure || this.#group.length > 0 || this.#queue.length === 0 || !this.#shouldFlush) return;
     const bytesMax = this.#options.groupBytesMax;
-    let count = this.#encoder.choose(this.#queue, { bytesMax, roomBytes: this.#files.roomBytes });
+    let count = this.#encoder.choose(this.#queue, { bytesMax, spaceBytes: this.#files.spaceBytes });
     if (count === 0) {
       const { sequence, payloadBytes } = this.#queue[0]!;
       const groupBytes = FRAME_HEADER_BYTES + payloadBytes + GROUP_OVERHEAD_BYTES;
       this.#stalled = !this.#files.roll(sequence - 1, groupBytes);
       if (this.#stalled || this.#failure) return;
-      count = this.#encoder.choose(this.#queue, { bytesMax, roomBytes: this.#files.roomBytes });
+      count = this.#encoder.choose(this.#queue, { bytesMax, spaceBytes: this.#files.spaceBytes });
       assert(count > 0, "a frame that was accepted fits an empty journal file");
     }
     this.#group = count === this.#queue.length ? this.#queue : this.#queue.splice(0, count);
@@ -317,7 +324,7 @@ export class Journal {
     if (!this.#init.places?.settle(this.#group, write)) write(this.#group);
   }
 
-  /** Writes a slice of the group, and the next one on the next turn; then starts the sync. */
+  /** Writes one slice of the group per turn, then starts the sync. */
   #writeSome(group: EncodedGroup, writtenBytes: number): void {
     if (this.#failure || this.#state === "closed") return;
     const { buffers, sizeBytes, position } = group;
@@ -330,17 +337,17 @@ export class Journal {
       SIMULATION: globalThis.chronikSometimes?.("a group of the journal is written over several turns");
       this.#init.defer(() => this.#writeSome(group, end));
     } catch (error) {
-      if (lacksRoom(error)) this.#postpone(position);
+      if (isOutOfSpace(error)) this.#postpone(position);
       else this.#fail(error);
     }
   }
 
   /**
-   * There was no room for the group: it is written again, whole, to the same place, when there may be. That is safe after a failed sync too:
-   * it covered nothing else, and what the kernel may have dropped of it comes anew.
+   * Requeues a group that ran out of space, to be rewritten in full at the same position. This is safe even after a
+   * failed sync: the sync covered nothing else, and any pages that the kernel dropped are written again.
    */
   #postpone(position: number): void {
-    SIMULATION: globalThis.chronikSometimes?.("the journal waits for room to write over a block");
+    SIMULATION: globalThis.chronikSometimes?.("the journal waits for space to overwrite a block");
     this.#files.goBackTo(position);
     this.#queue = this.#group.concat(this.#queue);
     this.#queuedBytes += sizeOf(this.#group);
@@ -348,10 +355,10 @@ export class Journal {
     this.#delay.end();
     this.#delay.begin();
     this.#stalled = true;
-    this.#files.findRoom();
+    this.#files.reclaimSpace();
   }
 
-  /** The bytes of a group, and its place in the active file, which is taken from now on. */
+  /** Encodes a group and reserves its position in the active file. */
   #encode(frames: readonly PendingFrame[]): EncodedGroup {
     const files = this.#files;
     const { position } = files;
@@ -372,13 +379,13 @@ export class Journal {
 
   #synced(error: Error | null, position: number): void {
     if (this.#failure) return;
-    if (lacksRoom(error)) return this.#postpone(position);
+    if (isOutOfSpace(error)) return this.#postpone(position);
     if (error) return this.#fail(error);
     const group = this.#group;
     this.#group = [];
     this.#pendingBytes -= sizeOf(group);
     this.#durableSequence = group.at(-1)!.sequence;
-    // The next group goes out first, so that the disk works while the callbacks run.
+    // Start the next group first, so that the disk is busy while the callbacks run.
     this.#flush();
     for (const frame of group) frame.done(null);
     while (this.#waiters.length > 0 && this.#waiters[0]!.sequence <= this.#durableSequence) {
@@ -393,30 +400,30 @@ export class Journal {
     this.#flush();
   }
 
-  /** Makes room on the disk, which may hold files that are not needed yet; false where there is none to give up. */
+  /** Removes a spare journal file to free disk space. Returns false if there is none. */
   giveUpFile(): boolean {
     return this.#files.giveUpFile();
   }
 
-  /** Starts a new incarnation where the scan ended, durably, before anything else is written. */
+  /** Durably starts a new incarnation at the end of the scan, before anything else is written. */
   #resume(lastGroupPosition: number): void {
     try {
       this.#beginIncarnation(lastGroupPosition);
     } catch (error) {
-      // File systems that copy on write need room for this.
-      if (!lacksRoom(error) || !this.#files.giveUpFile()) throw error;
-      this.#init.disk.syncFolderNow(this.#init.folder);
+      // Copy-on-write file systems need free space for this.
+      if (!isOutOfSpace(error) || !this.#files.giveUpFile()) throw error;
+      this.#init.disk.syncFolderNow(directoryOf(this.#init));
       this.#resume(lastGroupPosition);
     }
   }
 
   #beginIncarnation(lastGroupPosition: number): void {
     const frame = resumeFrame(this.#durableSequence + 1);
-    // After a kill the last group may have been read from the page cache. It must be durable before a frame says it is. Where its
-    // sync had failed its pages count as clean, and no sync would write them: so they are written again.
+    // After a kill, the last group may have been read from the page cache, and it must be durable before a frame claims
+    // so. If its sync had failed, its pages are marked clean and no sync would write them, so rewrite them.
     rewrite(this.#files.activeFile, { from: lastGroupPosition, to: this.#files.position });
     this.#files.activeFile.datasyncNow();
-    if (this.#files.roomBytes < SECTOR_BYTES) this.#files.rollNow(frame.sequence - 1);
+    if (this.#files.spaceBytes < SECTOR_BYTES) this.#files.rollNow(frame.sequence - 1);
     const { position } = this.#files;
     try {
       this.#writeNow([frame]).datasyncNow();

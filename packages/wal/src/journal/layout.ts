@@ -1,30 +1,30 @@
 /*
- * What a journal file looks like.
+ * The journal file format.
  *
- *   file   = group*, each group at a multiple of the sector size; then zeroes, or what an earlier life of the file left
+ *   file   = group*, each group at a multiple of the sector size; then zeros or stale data
  *   group  = group header, frame*, zeroes up to the next sector
  *   frame  = frame header, payload
  *
- * A group is what one sync makes durable, and it is accepted whole or not at all. It starts in a sector of its own, so that no
- * sector that holds something durable is ever written with anything else: a torn write can only hurt its own group.
+ * A group is the unit that one sync makes durable, and recovery accepts it entirely or not at all. Each group starts
+ * in a new sector, so a sector with durable data is never overwritten and a torn write can only affect its own group.
  *
- * Files are recycled, so whatever lies behind the last group may look like a group. These rules tell them apart:
- * - a group header names the number of the file it was written to, and a file gets a new number with every life;
- * - it names the incarnation that wrote it: every opening of the journal starts a new one, and makes a resume frame with it
- *   durable before anything else, where the last valid group ended. After that frame only this incarnation counts;
- * - the checksum of each frame is seeded with the checksum of its group's header, so a frame fits no other group.
+ * Files are recycled, so stale data after the last group may look like a group. These rules exclude it:
+ * - A group header contains the number of its file, and a file gets a new number whenever it is recycled.
+ * - A group header contains the incarnation that wrote it. Opening the journal starts a new incarnation and first
+ *   writes a durable resume frame after the last valid group. From there on, only that incarnation is valid.
+ * - Each frame's checksum is seeded with its group header's checksum, so the frame is invalid in any other group.
  *
- * Each header also says up to which sequence number all was durable when it was written (`durableSequence`). A reader that
- * cannot read sequence number S, but finds a later header that says S was durable, looks at damage; if there is none, S
- * was never synced, never acknowledged, and is cut as a torn tail.
+ * Each header also records the sequence number up to which the journal was durable when it was written
+ * (`durableSequence`). If sequence number S is unreadable and a later header shows that S was durable, the journal is
+ * corrupt. Otherwise S was never synced or acknowledged, and it is truncated as a torn tail.
  */
 
-/** Groups start at multiples of this: the least unit that a device writes whole or not at all. */
+/** Groups start at multiples of this size, the smallest unit that a device writes atomically. */
 export const SECTOR_BYTES = 512;
 export const GROUP_HEADER_BYTES = 48;
 export const FRAME_HEADER_BYTES = 24;
 
-/** Frames that the journal writes for itself; their `origin` is 1. */
+/** Kinds of the journal's internal frames. Their `origin` is 1. */
 export const CONTROL_RESUME = 1;
 export const CONTROL_RELEASE = 2;
 export const CONTROL_CLOSE = 3;
@@ -38,7 +38,7 @@ export const GROUP_MAGIC = 0x314a4843;
 export interface GroupHeader {
   readonly fileNumber: number;
   readonly firstSequence: number;
-  /** Everything up to and with this was durable when the group was written. */
+  /** All frames up to and including this one were durable when the group was written. */
   readonly durableSequence: number;
   readonly incarnation: number;
   readonly frameCount: number;
@@ -55,13 +55,13 @@ export interface FrameHeader {
   readonly origin: number;
 }
 
-/** Where the checksums of the two headers lie, and from where on they cover. */
+/** Position of each header's checksum, and the start of the bytes that it covers. */
 export const GROUP_CHECKSUM_AT = 4;
 export const GROUP_CHECKED_FROM = 8;
 export const FRAME_CHECKSUM_AT = 0;
 export const FRAME_CHECKED_FROM = 4;
 
-/** Writes all but the checksum. */
+/** Writes every field except the checksum. */
 export function writeGroupHeader(view: DataView, at: number, header: GroupHeader): void {
   view.setUint32(at, GROUP_MAGIC, true);
   setUint53(view, at + 8, header.fileNumber);
@@ -73,7 +73,7 @@ export function writeGroupHeader(view: DataView, at: number, header: GroupHeader
   view.setUint32(at + 44, 0, true);
 }
 
-/** Reads what {@link writeGroupHeader} wrote; the caller has compared the magic and the checksum. */
+/** Reads a group header. The caller must have verified the magic and the checksum. */
 export function readGroupHeader(view: DataView, at: number): GroupHeader {
   return {
     fileNumber: getUint53(view, at + 8),
@@ -85,7 +85,7 @@ export function readGroupHeader(view: DataView, at: number): GroupHeader {
   };
 }
 
-/** Writes all but the checksum. */
+/** Writes every field except the checksum. */
 export function writeFrameHeader(view: DataView, at: number, header: Omit<FrameHeader, "checksum">): void {
   view.setUint32(at + 4, header.payloadBytes, true);
   setUint53(view, at + 8, header.sequence);
@@ -110,7 +110,7 @@ export function alignedToSector(sizeBytes: number): number {
   return Math.ceil(sizeBytes / SECTOR_BYTES) * SECTOR_BYTES;
 }
 
-/** A whole number below 2⁵³ in eight bytes, little-endian: what a double holds exactly. */
+/** Writes an integer below 2⁵³, the exact range of a double, as eight little-endian bytes. */
 export function setUint53(view: DataView, at: number, value: number): void {
   view.setUint32(at, value % 0x100000000, true);
   view.setUint32(at + 4, Math.floor(value / 0x100000000), true);
@@ -120,8 +120,8 @@ export function getUint53(view: DataView, at: number): number {
   return view.getUint32(at, true) + view.getUint32(at + 4, true) * 0x100000000;
 }
 
-/** What a WAL calls the folder of its journal. */
-export const JOURNAL_FOLDER = "journal";
+/** Name of the journal directory inside a WAL directory. */
+export const JOURNAL_DIRECTORY = "journal";
 
 const FILE_NAME = /^(\d{20})\.journal$/;
 
@@ -129,11 +129,11 @@ export function journalFileName(fileNumber: number): string {
   return `${String(fileNumber).padStart(20, "0")}.journal`;
 }
 
-/** The number in the name of a journal file; null for any other name. */
+/** Parses the number in a journal file name. Returns null for other names. */
 export function journalFileNumber(name: string): number | null {
   const digits = FILE_NAME.exec(name)?.[1];
   return digits === undefined ? null : Number(digits);
 }
 
-/** A file that is being filled with zeroes; worthless after a crash. */
+/** Name of a file while it is being preallocated. It is discarded after a crash. */
 export const UNFINISHED_FILE_NAME = "unfinished.journal";

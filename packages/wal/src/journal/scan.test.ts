@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { JOURNAL_FOLDER, JournalRig } from "../../test/journal-rig.ts";
-import type { DamageError } from "../errors.ts";
+import { JOURNAL_DIRECTORY, JournalRig } from "../../test/journal-rig.ts";
+import type { CorruptionError } from "../errors.ts";
 
-const refusal = (code: string) => expect.objectContaining({ code });
+const rejection = (code: string) => expect.objectContaining({ code });
 
-describe("a torn tail is cut, damage is not", () => {
+describe("a torn tail is truncated, corruption is not", () => {
   function threeGroups(): JournalRig {
     const rig = new JournalRig();
     for (const text of ["one", "two", "three"]) rig.commit(text);
@@ -15,7 +15,7 @@ describe("a torn tail is cut, damage is not", () => {
   /** Group n of the first file: 0 is the resume frame of the first opening. */
   const at = (group: number) => group * 512;
 
-  test("rot in the last group is taken for a torn write", () => {
+  test("bit rot in the last group is treated as a torn write", () => {
     const rig = threeGroups();
     rig.disk.rot(rig.file(1), at(3) + 73);
     rig.open();
@@ -30,23 +30,27 @@ describe("a torn tail is cut, damage is not", () => {
     ["header", 10],
     ["frame header", 60],
     ["payload", 73],
-  ])("rot in the %s of an earlier group is damage, reported with its place, and nothing is changed", (_what, byte) => {
+  ])("bit rot in the %s of an earlier group is reported with its location, and nothing is changed", (_what, byte) => {
     const rig = threeGroups();
     rig.disk.rot(rig.file(1), at(1) + byte);
     const operations = rig.disk.operations;
-    const damage = { code: "journalDamaged", file: rig.file(1), position: at(1) } satisfies Partial<DamageError>;
-    expect(() => rig.open()).toThrow(expect.objectContaining(damage));
-    expect(() => rig.open()).toThrow(expect.objectContaining(damage));
+    const corruption = {
+      code: "journalDamaged",
+      file: rig.file(1),
+      position: at(1),
+    } satisfies Partial<CorruptionError>;
+    expect(() => rig.open()).toThrow(expect.objectContaining(corruption));
+    expect(() => rig.open()).toThrow(expect.objectContaining(corruption));
     expect(rig.disk.operations).toBe(operations);
   });
 
-  test("rot in the very first group", () => {
+  test("bit rot in the very first group", () => {
     const rig = threeGroups();
     rig.disk.rot(rig.file(1), 4);
-    expect(() => rig.open()).toThrow(refusal("journalDamaged"));
+    expect(() => rig.open()).toThrow(rejection("journalDamaged"));
   });
 
-  test("rot in the first group after a shutdown, which could else pass for the end", () => {
+  test("bit rot in the first group after a shutdown is not mistaken for the end", () => {
     const rig = new JournalRig();
     rig.commit("one");
     rig.journal.close(rig.outcomes.done("closed"));
@@ -61,7 +65,7 @@ describe("a torn tail is cut, damage is not", () => {
     );
   });
 
-  test("rot in the first group of a later file", () => {
+  test("bit rot in the first group of a later file", () => {
     const rig = new JournalRig();
     for (let count = 0; count < 5; count++) rig.commit(`${count}${"x".repeat(7000)}`);
     rig.kill();
@@ -69,23 +73,23 @@ describe("a torn tail is cut, damage is not", () => {
     expect(() => rig.open()).toThrow(expect.objectContaining({ file: rig.file(2), position: 0 }));
   });
 
-  test("a file that is missing", () => {
+  test("a missing file", () => {
     const rig = new JournalRig();
     for (let count = 0; count < 5; count++) rig.commit(`${count}${"x".repeat(9000)}`);
     rig.kill();
     rig.disk.remove(rig.file(3));
-    expect(() => rig.open()).toThrow(refusal("journalDamaged"));
+    expect(() => rig.open()).toThrow(rejection("journalDamaged"));
   });
 
-  test("an empty folder, where the owner knows that there was more", () => {
+  test("an empty directory when the owner expects frames", () => {
     const rig = threeGroups();
-    rig.disk.remove(JOURNAL_FOLDER);
-    expect(() => rig.open({ from: 3 })).toThrow(refusal("journalDamaged"));
+    rig.disk.remove(JOURNAL_DIRECTORY);
+    expect(() => rig.open({ from: 3 })).toThrow(rejection("journalDamaged"));
     rig.open();
     expect(rig.replayed).toEqual([]);
   });
 
-  test("a torn group at the start of the next file cannot come back when its sequence numbers are given out again", () => {
+  test("a torn group at the start of the next file cannot reappear after its sequence numbers are reused", () => {
     const rig = new JournalRig();
     rig.commit("a".repeat(9000));
     rig.scheduler.drain();
@@ -107,20 +111,23 @@ describe("a torn tail is cut, damage is not", () => {
   test.each([
     ["the header", 10],
     ["the payload", 4000],
-  ])("damage to %s of the first group of a file is reported there, not where the file before ends", (_what, byte) => {
-    const rig = new JournalRig();
-    rig.commit("a".repeat(9000));
-    rig.scheduler.drain();
-    rig.commit("b".repeat(9000));
-    rig.commit("c");
-    rig.kill();
-    rig.disk.rot(rig.file(2), byte);
-    expect(() => rig.open()).toThrow(
-      expect.objectContaining({ code: "journalDamaged", file: rig.file(2), position: 0 }),
-    );
-  });
+  ])(
+    "corruption in %s of a file's first group is reported there, not at the end of the previous file",
+    (_what, byte) => {
+      const rig = new JournalRig();
+      rig.commit("a".repeat(9000));
+      rig.scheduler.drain();
+      rig.commit("b".repeat(9000));
+      rig.commit("c");
+      rig.kill();
+      rig.disk.rot(rig.file(2), byte);
+      expect(() => rig.open()).toThrow(
+        expect.objectContaining({ code: "journalDamaged", file: rig.file(2), position: 0 }),
+      );
+    },
+  );
 
-  test("damage to the last group of a file is reported there, though the next file shows it", () => {
+  test("corruption in a file's last group is reported there, although the next file reveals it", () => {
     const rig = new JournalRig();
     rig.commit("a".repeat(9000));
     rig.scheduler.drain();
@@ -132,10 +139,10 @@ describe("a torn tail is cut, damage is not", () => {
     );
   });
 
-  test("an error of the disk while reading is passed on", () => {
+  test("a disk read error is propagated", () => {
     const rig = threeGroups();
-    rig.disk.plant({ on: "read", path: JOURNAL_FOLDER, code: "EIO", times: 1 });
-    expect(() => rig.open()).toThrow(refusal("EIO"));
+    rig.disk.plant({ on: "read", path: JOURNAL_DIRECTORY, code: "EIO", times: 1 });
+    expect(() => rig.open()).toThrow(rejection("EIO"));
     rig.open();
     expect(rig.replayed).toHaveLength(3);
   });

@@ -1,5 +1,5 @@
 import { crc32c } from "@chronik/crc32c";
-import { DamageError } from "../errors.ts";
+import { CorruptionError } from "../errors.ts";
 import type { Disk } from "../ports.ts";
 import {
   alignedToSector,
@@ -25,7 +25,7 @@ import { WindowReader } from "./window-reader.ts";
 
 const WINDOW_BYTES = 1024 * 1024;
 
-/** A frame as it is read back. */
+/** A frame read from the journal. */
 export interface JournalFrame {
   readonly sequence: number;
   readonly stream: number;
@@ -34,7 +34,7 @@ export interface JournalFrame {
   readonly payload: Uint8Array;
 }
 
-/** A whole group, where it lies. */
+/** A complete group and its location. */
 export interface JournalGroup {
   readonly fileNumber: number;
   /** Bytes from the start of the file. */
@@ -50,39 +50,39 @@ export interface ScannedFile {
 }
 
 export interface JournalScan {
-  /** Files that hold frames, oldest first; the last is where the journal goes on. Empty in a journal without a frame. */
+  /** Files that hold frames, oldest first. The last is the active file. Empty if the journal has no frames. */
   readonly files: readonly ScannedFile[];
-  /** Older files than those above. */
+  /** Files before `files`. */
   readonly olderFiles: readonly number[];
-  /** Files after those above that were never written to. */
+  /** Files after `files` that were never written to. */
   readonly unusedFiles: readonly number[];
-  /** Files after those above that hold the beginning of a group that was cut. */
+  /** Files after `files` that start with a torn group. */
   readonly tornFiles: readonly number[];
-  /** Where the last valid group begins, and where it ends, in the last of the files. */
+  /** Start and end of the last valid group in the last file. */
   readonly lastGroupPosition: number;
   readonly position: number;
-  /** 0 in a journal without a frame. */
+  /** 0 if the journal has no frames. */
   readonly lastSequence: number;
-  /** The largest seen; 0 in a journal without a frame. */
+  /** The highest incarnation seen, or 0 if the journal has no frames. */
   readonly incarnation: number;
   /** Everything below was released. */
   readonly releasedSequence: number;
-  /** Nothing came after the journal was closed: what its owner said then. Null where it was not closed. */
+  /** Payload of the close frame if it is the last frame, otherwise null. */
   readonly farewell: Uint8Array | null;
-  /** A group at the end of which only a part is there; null where none can be told. */
+  /** A partly written group at the end, or null if none was detected. */
   readonly torn: Omit<JournalGroup, "bytes"> | null;
-  /** The header at the start of each file that has one, by the file's number. */
+  /** The first group header of each file that has one, by file number. */
   readonly firsts: ReadonlyMap<number, GroupHeader>;
 }
 
 export interface JournalSource {
   readonly disk: Disk;
-  readonly folder: string;
-  /** Frames below are not delivered, and may be gone. Default: what was released last. */
+  readonly directory: string;
+  /** Earlier frames are not delivered and may have been deleted. Defaults to the last release point. */
   readonly from?: number | undefined;
-  /** A sequence number that an earlier scan found: what comes after is not looked at. Default: all. */
+  /** Stops after this sequence number, found by an earlier scan. By default all frames are read. */
   readonly upTo?: number | undefined;
-  /** Gets every group of the files that are read, those below `from` included, before its frames are delivered. */
+  /** Called for each group in the scanned files, including those below `from`, before its frames are delivered. */
   readonly onGroup?: ((group: JournalGroup) => void) | undefined;
 }
 
@@ -96,10 +96,10 @@ interface ScanState {
 }
 
 /**
- * Reads a journal from the file that holds `from` on, or from its first file, and hands every frame at or above
- * `from` to `onFrame`, in order. Changes nothing. See `layout.ts` for how the end of the journal is told from damage.
+ * Scans a journal without changing it, starting at the file that holds `from` or at the first file, and passes each
+ * frame at or above `from` to `onFrame` in order. See `layout.ts` for how a torn tail is distinguished from corruption.
  *
- * @throws DamageError `journalDamaged` where something that was durable cannot be read.
+ * @throws CorruptionError `journalDamaged` if durable data cannot be read.
  */
 export function scanJournal(source: JournalSource, onFrame: (frame: JournalFrame) => void): JournalScan {
   return new JournalScanner(source, onFrame).scan();
@@ -107,7 +107,7 @@ export function scanJournal(source: JournalSource, onFrame: (frame: JournalFrame
 
 class JournalScanner {
   readonly #disk: Disk;
-  readonly #folder: string;
+  readonly #directory: string;
   readonly #from: number | undefined;
   readonly #upTo: number;
   readonly #onFrame: (frame: JournalFrame) => void;
@@ -125,7 +125,7 @@ class JournalScanner {
 
   constructor(source: JournalSource, onFrame: (frame: JournalFrame) => void) {
     this.#disk = source.disk;
-    this.#folder = source.folder;
+    this.#directory = source.directory;
     this.#from = source.from;
     this.#upTo = source.upTo ?? Number.POSITIVE_INFINITY;
     this.#onFrame = onFrame;
@@ -133,7 +133,7 @@ class JournalScanner {
   }
 
   scan(): JournalScan {
-    const numbers = this.#disk.list(this.#folder).map(journalFileNumber);
+    const numbers = this.#disk.list(this.#directory).map(journalFileNumber);
     const all = numbers.filter((number) => number !== null).sort((a, b) => a - b);
     const run = this.#startingFrom(all);
     const state = this.#state;
@@ -145,12 +145,12 @@ class JournalScanner {
       files.push({ number, lastSequence: (state.expected ?? 1) - 1 });
       position = end;
     }
-    // Also after a shutdown: there may have been a later life, whose first group is damaged.
+    // Check after a clean shutdown too: a later incarnation may exist whose first group is corrupt.
     const end = { number: files.at(-1)?.number ?? run[0] ?? 0, position };
     if ((state.expected ?? 1) <= this.#upTo) this.#requireTornTail(all, end);
     const tornFiles = all.filter((number) => number > (files.at(-1)?.number ?? 0) && this.#firsts.has(number));
     if (tornFiles.length > 0) {
-      SIMULATION: globalThis.chronikSometimes?.("a journal file that was torn is cut");
+      SIMULATION: globalThis.chronikSometimes?.("a torn journal file is truncated");
     }
     this.#requireComplete(files, position);
     const first = files[0]?.number ?? 0;
@@ -173,8 +173,8 @@ class JournalScanner {
   }
 
   /**
-   * The files to read, in order. Files are freed from the front and filled without a gap, so of those that hold groups the
-   * ones before the last gap in the numbers are leftovers whose removal did not survive a crash.
+   * Returns the files to read, in order. Files are filled contiguously and freed from the front, so any before the last
+   * gap in the numbering are leftovers whose removal was lost in a crash.
    */
   #startingFrom(all: readonly number[]): readonly number[] {
     const firsts = this.#firsts;
@@ -190,21 +190,22 @@ class JournalScanner {
     if (from !== undefined) {
       for (let at = start + 1; at < all.length; at++) {
         const first = firsts.get(all[at]!);
-        // Strictly: a group that starts with what is needed may be a torn one, and then the one before says where it goes on.
+        // Strictly less: a group that starts at `from` may be torn, and then the previous file determines where to
+        // resume.
         if (first && first.firstSequence < from) start = at;
       }
     }
     return all.slice(start);
   }
 
-  /** Delivers the valid groups of one file; the position at which they end. */
+  /** Delivers the valid groups of one file and returns the position at which they end. */
   #groups(reader: WindowReader, number: number): number {
     let position = 0;
     for (;;) {
       const header = headerAt(reader, position, number);
       if (!header || !this.#continues(header)) return position;
       const sizeBytes = GROUP_HEADER_BYTES + header.frameBytes;
-      const group = reader.look(position, sizeBytes);
+      const group = reader.peek(position, sizeBytes);
       if (!group || !wholeGroup(group, header)) {
         SIMULATION: globalThis.chronikSometimes?.("a torn group ends the journal");
         this.#state.torn = { fileNumber: number, position, header };
@@ -225,7 +226,7 @@ class JournalScanner {
     return header.incarnation >= incarnation;
   }
 
-  /** A new incarnation starts with a resume frame; anything else of a higher one does not belong here. */
+  /** A new incarnation must start with a resume frame. Any other group with a higher incarnation is stale. */
   #admits(group: Uint8Array, header: GroupHeader): boolean {
     if (this.#state.expected === null || header.incarnation === this.#state.incarnation) return true;
     const first = readFrameHeader(viewOf(group), GROUP_HEADER_BYTES);
@@ -254,23 +255,25 @@ class JournalScanner {
     state.expected = header.firstSequence + header.frameCount;
   }
 
-  /** Throws where a group after the end says that more than what was read was durable once. */
+  /** Throws if a group past the end proves that an unreadable frame was once durable. */
   #requireTornTail(all: readonly number[], end: { number: number; position: number }): void {
-    // A group further on than the next file was written only after that file was full.
+    // Two files suffice: later ones are written only after the next file is full.
     const later = all.filter((number) => number >= end.number).slice(0, 2);
     for (const number of later) {
       const from = number === end.number ? end.position : 0;
       const witness = this.#read(number, (reader) => this.#witness(reader, number, from));
       if (witness === null) continue;
-      throw this.#damage(
-        this.#placeOf(end, number),
-        `it cannot be read here, but was durable when byte ${witness} of ${journalFileName(number)} was written`,
+      throw this.#corruption(
+        this.#locate(end, number),
+        `the data is unreadable, but was durable when byte ${witness} of ${journalFileName(number)} was written`,
       );
     }
   }
 
-  /** Where the group that should come next is: in the file that shows that there was one, where that does not begin with a later one. */
-  #placeOf(end: { number: number; position: number }, witnessNumber: number): { number: number; position: number } {
+  /**
+   * Locates the missing group. It is at the start of the witness's file, unless that file starts with a later group.
+   */
+  #locate(end: { number: number; position: number }, witnessNumber: number): { number: number; position: number } {
     const first = this.#firsts.get(witnessNumber);
     const elsewhere = witnessNumber !== end.number && (!first || first.firstSequence === this.#state.expected);
     return elsewhere ? { number: witnessNumber, position: 0 } : end;
@@ -290,25 +293,31 @@ class JournalScanner {
     const { expected, released } = this.#state;
     const needed = this.#from ?? released;
     const first = files[0];
-    const place = { number: first?.number ?? 1, position: 0 };
+    const location = { number: first?.number ?? 1, position: 0 };
     if (first === undefined || expected === null) {
-      if (needed > 1) throw this.#damage(place, `sequence number ${needed} is needed, and the journal is empty`);
+      if (needed > 1) throw this.#corruption(location, `sequence number ${needed} is needed, but the journal is empty`);
       return;
     }
     const firstSequence = this.#firsts.get(first.number)?.firstSequence ?? 0;
     if (firstSequence > needed) {
-      throw this.#damage(place, `it starts at sequence number ${firstSequence}, but ${needed} is needed`);
+      throw this.#corruption(
+        location,
+        `the journal starts at sequence number ${firstSequence}, but ${needed} is needed`,
+      );
     }
     const durable = Math.max(needed, released);
     if (expected < durable) {
       const last = { number: files.at(-1)!.number, position };
-      throw this.#damage(last, `it ends at sequence number ${expected}, but everything below ${durable} was durable`);
+      throw this.#corruption(
+        last,
+        `the journal ends at sequence number ${expected}, but everything below ${durable} was durable`,
+      );
     }
   }
 
-  #damage(place: { number: number; position: number }, what: string): DamageError {
-    const file = `${this.#folder}/${journalFileName(place.number)}`;
-    return new DamageError("journalDamaged", { file, position: place.position }, what);
+  #corruption(location: { number: number; position: number }, what: string): CorruptionError {
+    const file = `${this.#directory}/${journalFileName(location.number)}`;
+    return new CorruptionError("journalDamaged", { file, position: location.position }, what);
   }
 
   #first(number: number): GroupHeader | null {
@@ -316,7 +325,7 @@ class JournalScanner {
   }
 
   #read<Result>(number: number, read: (reader: WindowReader) => Result, windowBytes = WINDOW_BYTES): Result {
-    const file = this.#disk.open(`${this.#folder}/${journalFileName(number)}`, "read");
+    const file = this.#disk.open(`${this.#directory}/${journalFileName(number)}`, "read");
     try {
       return read(new WindowReader(file, windowBytes));
     } finally {
@@ -325,11 +334,11 @@ class JournalScanner {
   }
 }
 
-/** The group header at `position` where there is a valid one that was written to this file in its present life. */
+/** Returns the group header at `position` if it is valid and was written since the file was last recycled. */
 function headerAt(reader: WindowReader, position: number, fileNumber: number): GroupHeader | null {
-  // After a crash every sector up to the end of two files is asked for: most hold zeroes, and cost no more than this.
+  // Fast path: after a crash every remaining sector of two files is probed, and most hold zeros.
   if (reader.byteAt(position) !== (GROUP_MAGIC & 0xff)) return null;
-  const bytes = reader.look(position, GROUP_HEADER_BYTES);
+  const bytes = reader.peek(position, GROUP_HEADER_BYTES);
   if (!bytes) return null;
   const view = viewOf(bytes);
   if (view.getUint32(0, true) !== GROUP_MAGIC) return null;

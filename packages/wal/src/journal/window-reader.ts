@@ -1,6 +1,6 @@
 import type { DiskFile } from "../ports.ts";
 
-/** Reads a file front to back through a window, so that many small looks cost few reads. */
+/** Reads a file sequentially through a buffer, so that many small accesses need few reads. */
 export class WindowReader {
   readonly sizeBytes: number;
   readonly #file: DiskFile;
@@ -14,15 +14,15 @@ export class WindowReader {
     this.#window = new Uint8Array(Math.min(windowBytes, this.sizeBytes));
   }
 
-  /** `sizeBytes` bytes at `position`, valid until the next call; null where the file ends before. */
-  look(position: number, sizeBytes: number): Uint8Array | null {
+  /** Returns `sizeBytes` bytes at `position`, valid until the next call, or null if the file is too short. */
+  peek(position: number, sizeBytes: number): Uint8Array | null {
     if (position + sizeBytes > this.sizeBytes) return null;
     if (position < this.#from || position + sizeBytes > this.#to) this.#fill(position, sizeBytes);
     if (position + sizeBytes > this.#to) return null;
     return this.#window.subarray(position - this.#from, position - this.#from + sizeBytes);
   }
 
-  /** One byte; −1 where the file ends before. */
+  /** Returns one byte, or −1 past the end of the file. */
   byteAt(position: number): number {
     if (position >= this.sizeBytes) return -1;
     if (position < this.#from || position >= this.#to) this.#fill(position, 1);

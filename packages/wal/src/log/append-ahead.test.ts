@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { makeBatch } from "../../test/kafka-batch.ts";
 import { segmentFile, WalFixture } from "../../test/wal-fixture.ts";
 
-/** Of several slices, and larger than a segment may be: it has one of its own. */
+/** Spans several slices and exceeds the segment size, so it gets its own segment. */
 const LARGE = { payloadBytes: 2000, fill: 7 };
 
 function rig() {
@@ -14,8 +14,8 @@ function rig() {
   return { fixture, log, batch: makeBatch({ ...LARGE, baseOffset: 1 }), size };
 }
 
-describe("what is done ahead of the append of a large batch", () => {
-  test("is spread over turns, changes nothing of the log, and leaves little to write", () => {
+describe("preparing the append of a large batch", () => {
+  test("is spread over turns, does not change the log, and leaves little to write", () => {
     const { fixture, log, batch, size } = rig();
     const ends: string[] = [];
     log.ahead!.verify(batch.bytes, (isIntact) => ends.push(`intact: ${isIntact}`));
@@ -30,14 +30,14 @@ describe("what is done ahead of the append of a large batch", () => {
     fixture.append(log, { payloadBytes: 10 });
     fixture.settle();
     expect(log.read({ offset: 1, bytesMax: 1 })).toEqual(batch.bytes);
-    // Another thread reads it, though it was written just now.
+    // It is read on another thread even though it was just written.
     expect([log.isRecent(1), log.isRecent(2)]).toEqual([false, true]);
     fixture.kill();
     expect(fixture.log().read({ offset: 1, bytesMax: 1 })).toEqual(batch.bytes);
     expect(fixture.offsets(fixture.log())).toEqual([0, 1, 2]);
   });
 
-  test("does no harm where another batch is appended instead", () => {
+  test("is harmless if another batch is appended instead", () => {
     const { fixture, log, batch } = rig();
     log.ahead!.write(batch.bytes, () => {});
     fixture.settle();
@@ -48,7 +48,7 @@ describe("what is done ahead of the append of a large batch", () => {
     expect(fixture.disk.open(fixture.file(segmentFile(1)), "read").size()).toBe(61 + 10 + 61 + 20);
   });
 
-  test.each(["close", "kill"] as const)("is forgotten where the process ends before the append: %s", (end) => {
+  test.each(["close", "kill"] as const)("is discarded if the process stops before the append: %s", (end) => {
     const { fixture, log, batch, size } = rig();
     log.ahead!.write(batch.bytes, () => {});
     fixture.settle();
@@ -65,17 +65,17 @@ describe("what is done ahead of the append of a large batch", () => {
     expect(fixture.events.filter((event) => !event.startsWith("info"))).toEqual([]);
   });
 
-  test("finds out that a batch is damaged, is not whole, or is none", () => {
+  test("detects corrupt, incomplete and invalid batches", () => {
     const { fixture, log, batch } = rig();
     const found: boolean[] = [];
-    const damaged = batch.bytes.slice();
-    damaged[1500]! ^= 1;
-    for (const bytes of [damaged, batch.bytes.subarray(0, 1999), new Uint8Array(5)]) {
+    const corrupt = batch.bytes.slice();
+    corrupt[1500]! ^= 1;
+    for (const bytes of [corrupt, batch.bytes.subarray(0, 1999), new Uint8Array(5)]) {
       log.ahead!.verify(bytes, (isIntact) => found.push(isIntact));
     }
     fixture.settle();
     expect(found).toEqual([false, false, false]);
-    log.appendAsFollower(damaged, fixture.outcomes.done("damaged"));
+    log.appendAsFollower(corrupt, fixture.outcomes.done("damaged"));
     fixture.settle();
     expect(fixture.outcomes.errorOf("damaged")).toMatchObject({ code: "badBatch" });
   });

@@ -2,39 +2,39 @@ import { crc32c } from "@chronik/crc32c";
 import type { SegmentContext } from "./segment-context.ts";
 
 /**
- * Does most of what it takes to append a large batch before that, a little on each turn of the event loop. Nothing of the log changes by it, and an append is
- * right without it: it only takes longer.
+ * Does most of the work of appending a large batch in advance, spread over event loop turns. This is only an
+ * optimization: it does not change the log, and the append is correct without it.
  */
 export interface AppendAhead {
-  /** Whether a batch of this size is so large that others would notice its append. */
+  /** Whether appending a batch of this size would noticeably block the event loop. */
   pays(sizeBytes: number): boolean;
   /**
-   * Whether these bytes are one whole batch whose checksum holds.
+   * Checks that the bytes are exactly one batch with a valid checksum.
    *
-   * @param done Called once, never from inside this call.
+   * @param done Called once, asynchronously.
    */
   verify(batch: Uint8Array, done: (isIntact: boolean) => void): void;
   /**
-   * Writes the records of a batch that is intact, and that is appended next, behind the end of the log.
+   * Writes the records of a verified batch past the end of the log. The batch must be the next one appended.
    *
-   * @param batch Its header may change until it is appended, its records may not.
-   * @param done Called once, never from inside this call: append the batch now.
+   * @param batch Its header may change before the append, but its records must not.
+   * @param done Called once, asynchronously, when the batch should be appended.
    */
   write(batch: Uint8Array, done: () => void): void;
 }
 
-/** The files of a log, as far as batches are written there ahead. */
+/** The operations on a log's files that writing ahead needs. */
 export interface AheadTarget {
-  /** Calls back on a later turn, when a write does not have to wait for the device. */
+  /** Calls `work` on a later turn, when a write will not block on the device. */
   whenIdle(work: () => void): void;
-  /** Writes so much more of a batch behind the end of the log; false where nothing more of it can be written ahead. */
+  /** Writes up to `bytesMax` more bytes of a batch past the end of the log. Returns false if no more can be written. */
   writeSome(batch: Uint8Array, bytesMax: number): boolean;
 }
 
-/** So many slices make it worth while. */
+/** A batch must exceed this many slices to be worth spreading out. */
 const SLICES_MIN = 4;
 
-/** Whether others would notice what is done with a batch of this size on one turn of the event loop. */
+/** Whether processing a batch of this size in one turn would noticeably block the event loop. */
 export function isLargeBatch({ sliceBytes }: Pick<SegmentContext, "sliceBytes">, sizeBytes: number): boolean {
   return sizeBytes > sliceBytes * SLICES_MIN;
 }
@@ -42,9 +42,9 @@ export function isLargeBatch({ sliceBytes }: Pick<SegmentContext, "sliceBytes">,
 export class LargeBatches implements AppendAhead {
   readonly #context: Pick<SegmentContext, "defer" | "framing" | "sliceBytes">;
   readonly #target: AheadTarget;
-  /** Found intact last. Not kept alive by this: it may never be appended. */
+  /** The last verified batch. Held weakly because it may never be appended. */
   #intact: WeakRef<Uint8Array> | null = null;
-  /** Changes when another batch is to be written, or something is appended: what was to be written before is not expected any more. */
+  /** Incremented by each new write-ahead and each append, which cancels any earlier write-ahead. */
   #writes = 0;
 
   constructor(context: Pick<SegmentContext, "defer" | "framing" | "sliceBytes">, target: AheadTarget) {
@@ -52,12 +52,12 @@ export class LargeBatches implements AppendAhead {
     this.#target = target;
   }
 
-  /** Whether these very bytes were verified, and need not be once more. */
+  /** Whether this exact buffer has already been verified. */
   knows(batch: Uint8Array): boolean {
     return this.#intact?.deref() === batch;
   }
 
-  /** Something is appended: another batch is next. */
+  /** Cancels the current write-ahead, because something was appended. */
   appended(): void {
     this.#writes++;
   }

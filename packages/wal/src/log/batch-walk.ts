@@ -4,8 +4,8 @@ import type { PooledFile } from "./file-pool.ts";
 const CHUNK_BYTES = 8192;
 
 /**
- * Reads the headers of batches of one segment, wherever they are, in chunks. What a chunk held is forgotten with every
- * {@link start}: the segment may have changed since.
+ * Reads batch headers at arbitrary positions of a segment, in chunks. {@link start} discards the cached chunk, because
+ * the segment may have changed.
  */
 export class BatchWalk {
   readonly #framing: BatchFraming;
@@ -20,7 +20,7 @@ export class BatchWalk {
     this.#chunk = new Uint8Array(Math.max(CHUNK_BYTES, framing.headerBytes));
   }
 
-  /** @param sizeBytes How much of the file counts. */
+  /** @param sizeBytes Length of the valid part of the file. */
   start(file: PooledFile, sizeBytes: number): void {
     this.#file = file;
     this.#sizeBytes = sizeBytes;
@@ -28,7 +28,7 @@ export class BatchWalk {
     this.#to = 0;
   }
 
-  /** The header of the batch at `position`; null where there is none, or where the batch would reach beyond the end. */
+  /** Returns the batch header at `position`, or null if it is invalid or the batch extends past the end. */
   frameAt(position: number): BatchFrame | null {
     const end = position + this.#framing.headerBytes;
     if (position < 0 || end > this.#sizeBytes) return null;

@@ -2,30 +2,33 @@ import { WalError } from "../errors.ts";
 import type { BatchFrame, BatchFraming } from "../ports.ts";
 import type { LogBatch } from "./types.ts";
 
-/** Batches that fit the end of a log: their headers, and their bytes one after the other. */
+/** Batches validated against the end of a log: their headers and their bytes, in order. */
 export interface CheckedBatches {
   readonly frames: readonly BatchFrame[];
   readonly buffers: readonly Uint8Array[];
 }
 
-/** From this size on the checksum of a batch is taken from its header: to derive it takes as long as to compute it of a thousand bytes. */
+/**
+ * Minimum size for deriving a batch's checksum from its header. Deriving it costs as much as checksumming about a
+ * thousand bytes.
+ */
 const LARGE_BATCH_BYTES = 4 * 1024;
 
-/** The CRC-32C of the bytes of one large batch that is in order; undefined for anything else. */
+/** Returns the CRC-32C of a single large valid batch, or undefined for any other input. */
 export function knownChecksum(framing: BatchFraming, { frames, buffers }: CheckedBatches): number | undefined {
   if (frames.length > 1 || frames[0]!.sizeBytes < LARGE_BATCH_BYTES) return undefined;
   return framing.checksum?.(buffers[0]!);
 }
 
-/** Where a log ends, and its last leader epoch. */
+/** A log's end offset and last leader epoch. */
 export interface LogEnd {
   readonly logEndOffset: number;
   readonly lastEpoch: number;
 }
 
 /**
- * Checks batches that the leader stamped: each must say in its own header what the leader says of it. A replay after a crash
- * knows nothing but the header.
+ * Validates batches that the leader stamped. Each header must match the accompanying metadata, because replay after a
+ * crash sees only the header.
  *
  * @throws WalError `badBatch`.
  */
@@ -41,7 +44,11 @@ export function checkLeaderBatches(framing: BatchFraming, batches: readonly LogB
       frame.lastOffset === batch.lastOffset &&
       frame.leaderEpoch === batch.leaderEpoch &&
       frame.maxTimestamp === batch.maxTimestamp;
-    if (!stamped) throw new WalError("badBatch", "the header of the batch does not say what the leader says of it");
+    if (!stamped)
+      throw new WalError(
+        "badBatch",
+        "the batch header does not match the offsets, epoch or timestamp given by the leader",
+      );
     frames.push(frame);
     buffers.push(batch.bytes);
   }
@@ -50,9 +57,9 @@ export function checkLeaderBatches(framing: BatchFraming, batches: readonly LogB
 }
 
 /**
- * Checks batches that came from a leader, checksums included: what rotted there must not spread.
+ * Validates batches received from a leader, including checksums, so that corruption does not spread.
  *
- * @param how `isIntact`: the checksums were compared before.
+ * @param options `isIntact` skips checksums that were already verified.
  * @throws WalError `badBatch`.
  */
 export function checkFollowerBatches(
@@ -73,7 +80,7 @@ export function checkFollowerBatches(
   return { frames, buffers: [payload] };
 }
 
-/** The headers of batches that lie one after the other; null where these are not one or more whole batches. */
+/** Returns the headers of consecutive batches, or null unless the payload is one or more whole batches. */
 export function splitBatches(framing: BatchFraming, payload: Uint8Array): BatchFrame[] | null {
   const frames: BatchFrame[] = [];
   let position = 0;
@@ -87,7 +94,7 @@ export function splitBatches(framing: BatchFraming, payload: Uint8Array): BatchF
   return frames.length > 0 ? frames : null;
 }
 
-/** @throws WalError `badBatch` where they do not go on where the log ends. */
+/** @throws WalError `badBatch` if the batches do not continue from the end of the log. */
 export function requireSuccession(frames: readonly BatchFrame[], end: LogEnd): void {
   let offset = end.logEndOffset;
   let epoch = Math.max(0, end.lastEpoch);
@@ -95,11 +102,11 @@ export function requireSuccession(frames: readonly BatchFrame[], end: LogEnd): v
     if (frame.baseOffset !== offset || frame.lastOffset < offset) {
       throw new WalError(
         "badBatch",
-        `offsets ${frame.baseOffset} to ${frame.lastOffset} do not follow on ${offset - 1}`,
+        `offsets ${frame.baseOffset} to ${frame.lastOffset} do not follow offset ${offset - 1}`,
       );
     }
     if (frame.leaderEpoch < epoch) {
-      throw new WalError("badBatch", `leader epoch ${frame.leaderEpoch} comes after ${epoch}`);
+      throw new WalError("badBatch", `leader epoch ${frame.leaderEpoch} is older than the preceding epoch ${epoch}`);
     }
     offset = frame.lastOffset + 1;
     epoch = frame.leaderEpoch;

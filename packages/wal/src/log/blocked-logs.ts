@@ -5,15 +5,15 @@ export interface BlockedLogsInit {
   readonly timers: Timers;
   readonly retryMs: number;
   readonly log: EventLog;
-  /** Whether the journal could refuse the next append for want of room. */
+  /** Whether the journal might reject the next append for lack of space. */
   readonly journalFull: () => boolean;
-  /** {@link BlockedLogs.diskFull} has changed. May be called from inside an append. */
+  /** Called when {@link BlockedLogs.diskFull} changes, possibly from inside an append. */
   readonly onChange: (diskFull: boolean) => void;
 }
 
 /**
- * The logs that wait for room on the disk, each tried again from time to time, and with them whether appends are refused for want of room. The
- * operator hears of it once, and once when it is over.
+ * Tracks the logs that are waiting for disk space and retries them periodically. Owns the WAL's disk-full state, and
+ * logs one message when it begins and one when it ends.
  */
 export class BlockedLogs {
   readonly #init: BlockedLogsInit;
@@ -30,7 +30,7 @@ export class BlockedLogs {
     return this.#blocked.size;
   }
 
-  /** From the first append on that was refused, or has to wait, until there is room for all logs and for the journal. */
+  /** True from the first rejected or delayed append until all logs and the journal have space again. */
   get diskFull(): boolean {
     return this.#diskFull;
   }
@@ -40,7 +40,7 @@ export class BlockedLogs {
     this.refused();
   }
 
-  /** There was no room for an append. */
+  /** Records that there was no space for an append. */
   refused(): void {
     if (this.#closed) return;
     this.#retryTimer ??= this.#init.timers.set(this.#init.retryMs, () => this.#retry());
@@ -54,7 +54,7 @@ export class BlockedLogs {
     this.#blocked.delete(log);
   }
 
-  /** Nothing is tried again. */
+  /** Stops retrying. */
   close(): void {
     this.#closed = true;
     this.#retryTimer?.cancel();

@@ -1,12 +1,12 @@
 /**
- * How far the last checkpoint vouches for the segments of a log as they are now. Only what lies below may be replaced: after a
- * crash such segments are where the checkpoint says, and nothing that the journal repeats reaches into them.
+ * Tracks the offset up to which the last checkpoint covers a log's current segments. Only segments below it may be
+ * replaced, because after a crash they match the checkpoint and journal replay does not touch them.
  */
 export class CheckpointCoverage {
   #endOffset: number;
   #notedEndOffset = -1;
 
-  /** @param endOffset After a start: where what the journal repeats begins. */
+  /** @param endOffset The offset at which journal replay began at startup. */
   constructor(endOffset: number) {
     this.#endOffset = endOffset;
   }
@@ -15,18 +15,18 @@ export class CheckpointCoverage {
     return this.#endOffset;
   }
 
-  /** A checkpoint has taken note of the log, which ends here. */
+  /** Records the log end offset that a running checkpoint captured. */
   note(logEndOffset: number): void {
     this.#notedEndOffset = logEndOffset;
   }
 
-  /** What it took note of is durable. */
+  /** Called when that checkpoint is durable. */
   confirm(): void {
     this.#endOffset = this.#notedEndOffset;
   }
 
-  /** The log was cut at `offset`, or begins anew there. */
-  cutAt(offset: number): void {
+  /** Called when the log is truncated or reset to `offset`. */
+  truncateAt(offset: number): void {
     this.#endOffset = Math.min(this.#endOffset, offset);
     this.#notedEndOffset = Math.min(this.#notedEndOffset, offset);
   }

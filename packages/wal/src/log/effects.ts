@@ -11,9 +11,9 @@ import type { BatchFrame } from "../ports.ts";
 import type { CheckedBatches } from "./batches.ts";
 import { Fifo } from "./fifo.ts";
 import { slice } from "./slice.ts";
-import type { BatchPlace, ReadRange } from "./types.ts";
+import type { BatchInfo, ReadRange } from "./types.ts";
 
-/** Something that destroys what cannot be had again: it waits until the journal has made durable that it happened. */
+/** An irreversible change to a log's files. It is applied only after its journal frame is durable. */
 export interface DestructiveEffect {
   readonly kind: "create" | "truncate" | "reset" | "deleteBefore" | "delete" | "setAside";
   readonly offset: number;
@@ -22,7 +22,7 @@ export interface DestructiveEffect {
   durable: boolean;
 }
 
-/** What the journal calls it. */
+/** The journal frame kind of each effect. */
 export const FRAME_OF_EFFECT: Readonly<Record<DestructiveEffect["kind"], number>> = {
   create: FRAME_CREATE,
   truncate: FRAME_TRUNCATE,
@@ -32,25 +32,25 @@ export const FRAME_OF_EFFECT: Readonly<Record<DestructiveEffect["kind"], number>
   setAside: FRAME_SET_ASIDE,
 };
 
-/** What the journal says of one that is about an offset. */
+/** Encodes the journal payload of an effect that has an offset. */
 export function effectPayload({ offset }: DestructiveEffect): Uint8Array {
   return offsetPayload(offset);
 }
 
-/** Where batches lie that were written one after the other. */
+/** The location of consecutively written batches. */
 export interface WrittenRun {
   /** The base offset of their segment. */
   readonly segment: number;
   readonly position: number;
-  /** How many batches. */
+  /** Number of batches. */
   readonly count: number;
 }
 
-/** Batches that are to be written. */
+/** Batches waiting to be written to their segment. */
 export class WriteEffect {
   readonly kind = "write";
   readonly frames: readonly BatchFrame[];
-  /** Where they lie once they are written; null before that, and where they are not all in one segment. */
+  /** Their location once written. Null before that, or if they span segments. */
   place: { readonly segment: number; readonly position: number } | null = null;
   #buffers: readonly Uint8Array[];
   #written = false;
@@ -64,28 +64,31 @@ export class WriteEffect {
     return this.#buffers;
   }
 
-  /** It was written: the buffers are not needed any more. */
+  /** Marks the batches as written and drops the buffers. */
   finish(): void {
     this.#written = true;
     this.#buffers = [];
   }
 
-  /** Whoever appended gets the buffers back: what is not written by now, for want of room or a folder, is copied. */
-  giveBack(): void {
+  /** Returns ownership of the buffers to the caller. Copies them if they still wait for disk space or a directory. */
+  releaseBuffers(): void {
     if (!this.#written) this.#buffers = this.#buffers.map((bytes) => bytes.slice());
   }
 }
 
-/** Something to be done to the files of a log. */
+/** A pending change to a log's files. */
 export type Effect = WriteEffect | DestructiveEffect;
 
-/** What {@link EffectQueue} does effects with. Where one throws, nothing of it was done. */
+/** Applies the effects of an {@link EffectQueue}. A method that throws must have changed nothing. */
 export interface EffectPerformer {
   write(frames: readonly BatchFrame[], buffers: readonly Uint8Array[]): readonly WrittenRun[];
   perform(effect: DestructiveEffect): void;
 }
 
-/** Effects in the order of the journal. */
+/**
+ * Pending changes to a log's files, in journal order. Writes can run immediately, but a destructive effect blocks the
+ * queue until its frame is durable. Queued batches can be read from memory.
+ */
 export class EffectQueue {
   readonly #effects = new Fifo<Effect>();
   #destructiveCount = 0;
@@ -94,13 +97,13 @@ export class EffectQueue {
     return this.#effects.length === 0;
   }
 
-  /** Whether all that waits are writes; also where nothing does. */
+  /** Whether no destructive effect is pending. */
   get onlyWrites(): boolean {
     return this.#destructiveCount === 0;
   }
 
-  /** The lowest offset that a waiting effect cuts the log at. */
-  get lowestCut(): number {
+  /** The lowest offset to which a pending effect truncates the log. */
+  get lowestTruncation(): number {
     let lowest = Number.POSITIVE_INFINITY;
     if (this.onlyWrites) return lowest;
     for (const effect of this.#effects) {
@@ -109,7 +112,7 @@ export class EffectQueue {
     return lowest;
   }
 
-  /** Everything below may go now, whatever waits before it; −1 where that is nothing. */
+  /** Offset below which segments may be deleted now, ahead of pending writes, or −1 if there is none. */
   get deletedBefore(): number {
     let offset = -1;
     for (const effect of this.#effects) {
@@ -125,7 +128,7 @@ export class EffectQueue {
     if (effect.kind !== "write") this.#destructiveCount++;
   }
 
-  /** Does what may be done, in order; writes that follow on each other at once. What throws stays, with all after it. */
+  /** Applies ready effects in order, combining consecutive writes. If one throws, it and all later ones stay queued. */
   run(performer: EffectPerformer): void {
     for (;;) {
       const effect = this.#effects.peek();
@@ -141,12 +144,12 @@ export class EffectQueue {
     }
   }
 
-  /** The base offset of the waiting batch that contains `offset`; undefined where none does. */
+  /** Returns the base offset of the queued batch that contains `offset`, if any. */
   batchStart(offset: number): number | undefined {
     let start: number | undefined;
     for (const effect of this.#effects) {
       if (effect.kind !== "write") continue;
-      // A later write of the same offset follows on a truncation, and replaces the earlier one.
+      // The last match wins: a later write of the same offset follows a truncation.
       for (const frame of effect.frames) {
         if (frame.baseOffset <= offset && offset <= frame.lastOffset) start = frame.baseOffset;
       }
@@ -154,7 +157,10 @@ export class EffectQueue {
     return start;
   }
 
-  /** A copy of the waiting batches from the one with `offset` on: whole ones, and one at least where it lies below `endOffset`. */
+  /**
+   * Copies whole queued batches, starting with the one containing `offset`. Returns at least one if it is below
+   * `endOffset`.
+   */
   read({ offset, bytesMax, endOffset = Number.POSITIVE_INFINITY }: ReadRange): Uint8Array {
     const parts: Uint8Array[] = [];
     let sizeBytes = 0;
@@ -173,8 +179,8 @@ export class EffectQueue {
     return read;
   }
 
-  /** The first waiting batch that reaches this offset, and this timestamp. */
-  firstBatchAt(timestamp: number, fromOffset: number): BatchPlace | undefined {
+  /** Finds the first queued batch that reaches both this offset and this timestamp. */
+  firstBatchAt(timestamp: number, fromOffset: number): BatchInfo | undefined {
     for (const { frame } of this.#batches()) {
       const { baseOffset, lastOffset, leaderEpoch, maxTimestamp } = frame;
       if (lastOffset >= fromOffset && maxTimestamp >= timestamp)
@@ -210,20 +216,20 @@ export class EffectQueue {
       for (const bytes of effect.buffers) buffers.push(bytes);
       count++;
     }
-    const places = new Places(performer.write(frames, buffers));
+    const locator = new WriteLocator(performer.write(frames, buffers));
     for (; count > 0; count--) {
       const write = this.#effects.shift() as WriteEffect;
-      write.place = places.next(write.frames);
+      write.place = locator.next(write.frames);
       write.finish();
     }
   }
 }
 
-/** Tells of one write after the other where it lies. */
-class Places {
+/** Maps consecutive writes to their locations in the written runs. */
+class WriteLocator {
   readonly #runs: readonly WrittenRun[];
   #run = 0;
-  /** Batches and bytes of the run that are taken. */
+  /** Batches and bytes consumed from the current run. */
   #taken = 0;
   #position = 0;
 

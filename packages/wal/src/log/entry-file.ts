@@ -6,12 +6,12 @@ const TAIL_ENTRIES_MAX = 512;
 const TAIL_ENTRIES_MIN = 16;
 
 /**
- * A file of entries of one width, appended one by one. The last few hundred are kept in memory and written together;
- * all others are read from the file when they are asked for. Never synced: whoever uses an entry checks it against the
- * segment, and the whole file can be made again from there.
+ * An append-only file of fixed-size entries, used for indexes. The last few hundred entries are buffered in memory and
+ * written together. The file is never synced: users check each entry against the segment, from which the whole file can
+ * be rebuilt.
  */
 export class EntryFile {
-  /** Where the entry that {@link at} was asked for lies, and where {@link extend} makes room. */
+  /** The buffer that the positions returned by {@link at} and {@link extend} refer to. */
   view: DataView;
   readonly #disk: Disk;
   readonly #file: PooledFile;
@@ -43,7 +43,7 @@ export class EntryFile {
     return this.count * this.#entryBytes;
   }
 
-  /** Makes an entry readable through {@link view}; where it starts there. */
+  /** Loads an entry into {@link view} and returns its position there. */
   at(entry: number): number {
     if (entry >= this.#storedCount) {
       this.view = this.#tailView;
@@ -55,7 +55,7 @@ export class EntryFile {
     return 0;
   }
 
-  /** Appends an entry, to be filled in through {@link view}; where it starts there. */
+  /** Appends an entry and returns its position in {@link view}, for the caller to fill in. */
   extend(): number {
     if (this.#tailCount >= TAIL_ENTRIES_MAX && this.#tailCount % TAIL_ENTRIES_MAX === 0) this.store();
     const at = this.#tailCount * this.#entryBytes;
@@ -65,7 +65,7 @@ export class EntryFile {
     return at;
   }
 
-  /** Writes out what is only in memory. Where the disk has no room it stays there. */
+  /** Writes the buffered entries. They stay buffered if the disk is full. */
   store(): void {
     if (this.#tailCount === 0) return;
     try {
@@ -90,7 +90,9 @@ export class EntryFile {
     }
   }
 
-  /** The first entry for which `reaches` holds, if it holds for all after it too; `count` where it holds for none. */
+  /**
+   * Binary search for the first entry that satisfies the monotonic predicate `reaches`. Returns `count` if none does.
+   */
   firstWhere(reaches: (view: DataView, at: number) => boolean): number {
     let low = 0;
     let high = this.count;
@@ -103,7 +105,7 @@ export class EntryFile {
     return low;
   }
 
-  /** Closes the file. What was not stored is lost. */
+  /** Closes the file, discarding buffered entries. */
   close(): void {
     this.#file.close();
   }

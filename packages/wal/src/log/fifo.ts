@@ -1,4 +1,4 @@
-/** A first-in, first-out queue without shifting an array. */
+/** A FIFO queue with amortized constant-time `shift`. */
 export class Fifo<Item> {
   #items: (Item | undefined)[] = [];
   #head = 0;

@@ -12,7 +12,7 @@ function makePool(filesOpenMax: number, writebackBytes = Number.POSITIVE_INFINIT
 const BYTES = [Uint8Array.of(1)];
 
 describe("FilePool", () => {
-  test("closes the file that was not used for longest, and opens it again when it is", () => {
+  test("closes the least recently used file and reopens it on demand", () => {
     const { disk, pool, create } = makePool(2);
     const [a, b] = [create("a"), create("b")];
     a.handle.size();
@@ -25,7 +25,7 @@ describe("FilePool", () => {
     expect(disk.openFiles).toBe(2);
   });
 
-  test("does not close a dirty file, so that no error of the kernel's own write-back gets lost", () => {
+  test("does not close a dirty file, so that kernel write-back errors are not lost", () => {
     const { disk, scheduler, pool, create, outcomes } = makePool(1);
     const files = ["a", "b", "c"].map(create);
     for (const file of files) file.write(BYTES, 0);
@@ -37,7 +37,7 @@ describe("FilePool", () => {
     expect([pool.filesOpen, disk.openFiles, files.some((file) => file.dirty)]).toEqual([1, 1, false]);
   });
 
-  test("lets nobody write to another file where many are dirty, and has these synced, those with errors aside", () => {
+  test("blocks writes to other files while too many are dirty, and syncs those that have not failed", () => {
     const { disk, scheduler, pool, create } = makePool(8);
     const files = ["a", "b", "c", "d", "e", "f", "g"].map(create);
     disk.plant({ on: "datasync", path: "/data/a", code: "EIO" });
@@ -49,7 +49,7 @@ describe("FilePool", () => {
     expect(files.filter((file) => file.dirty)).toHaveLength(4);
   });
 
-  test("syncs files at once to make room while a node starts", () => {
+  test("syncs files synchronously to free descriptors during startup", () => {
     const { pool, create } = makePool(4);
     pool.syncsNow = true;
     for (const name of ["a", "b", "c", "d", "e", "f", "g"]) {
@@ -74,7 +74,7 @@ describe("FilePool", () => {
     expect(outcomes.names).toEqual(["first", "second"]);
   });
 
-  test("who asks during a sync is served by another one, which covers what was written meanwhile", () => {
+  test("a sync requested during a sync gets a new one, which covers the later writes", () => {
     const { disk, scheduler, create, outcomes } = makePool(1);
     const file = create("a");
     disk.syncFolderNow("/data");
@@ -95,7 +95,7 @@ describe("FilePool", () => {
     }
   });
 
-  test("a failed sync is final, also for those who ask later", () => {
+  test("a failed sync is permanent, including for later requests", () => {
     const { disk, scheduler, create, outcomes } = makePool(1);
     const file = create("a");
     file.write(BYTES, 0);
@@ -120,7 +120,7 @@ describe("FilePool", () => {
     expect(file.dirty).toBe(true);
   });
 
-  test("a file that is closed during its sync keeps its descriptor until that ends, even when it is opened again", () => {
+  test("a file closed during its sync keeps its descriptor until the sync ends, even if reopened", () => {
     const { disk, scheduler, pool, create, outcomes } = makePool(5);
     const file = create("a");
     file.write(BYTES, 0);
@@ -134,7 +134,7 @@ describe("FilePool", () => {
     expect([pool.filesOpen, disk.openFiles, file.dirty]).toEqual([1, 1, true]);
   });
 
-  test("who asks for a sync of a file that was opened again during its last one gets one of its own", () => {
+  test("a file reopened during its last sync gets a new sync on request", () => {
     const { disk, scheduler, create, outcomes } = makePool(5);
     const file = create("a");
     disk.syncFolderNow("/data");

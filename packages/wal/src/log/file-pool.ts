@@ -3,22 +3,22 @@ import type { Defer, Disk, DiskFile } from "../ports.ts";
 import type { Done } from "./types.ts";
 import { Writeback } from "./writeback.ts";
 
-/** Of the files that may be open, the part that may be dirty: the others are for reads. */
+/** Fraction of the open file limit that may be dirty. The rest is reserved for reads. */
 const DIRTY_SHARE_MAX = 3 / 4;
-/** From this part on files are synced so that they can be closed. */
+/** Above this fraction, dirty files are synced so that they can be closed. */
 const DIRTY_SHARE_SYNCED = 1 / 2;
-/** So many of the files that have been dirty for longest are on their way to be synced then. */
+/** Number of oldest dirty files queued for a sync at that point. */
 const FILES_RELIEVED = 2;
 
 /**
- * Keeps few files open for many that are used. The least recently used one is closed where there are too many.
+ * An LRU cache of open file descriptors.
  *
- * A file with writes that are not synced is pinned: were it closed, an error of the kernel's own write-back could be
- * lost before our sync gets to see it. So these have a bound of their own: whoever is about to write asks {@link admit}, and waits where too
- * many are dirty, while some are synced. Only what one append or a cut needs goes beyond `filesOpenMax`.
+ * A dirty file is pinned, because closing it could lose a kernel write-back error before our sync sees it. Dirty files
+ * therefore have their own limit: writers call {@link admit} first and must wait for some syncs if too many are dirty.
+ * `filesOpenMax` is exceeded only by the files that a single append or truncation needs.
  */
 export class FilePool {
-  /** Whether files are synced on the caller's turn rather than that a write is refused: for start-up. */
+  /** If true, files are synced synchronously instead of rejecting a write. Used during startup. */
   syncsNow: boolean;
   readonly #disk: Disk;
   readonly #filesOpenMax: number;
@@ -26,7 +26,7 @@ export class FilePool {
   readonly #writeback: Writeback;
   /** Open and closable, least recently used first. */
   readonly #idle = new Set<PooledFile>();
-  /** Open and pinned, longest first. */
+  /** Open and pinned, oldest first. */
   readonly #dirty = new Set<PooledFile>();
 
   /** @param writebackBytes See {@link Writeback}. */
@@ -46,7 +46,7 @@ export class FilePool {
     return new PooledFile(this, path, mode);
   }
 
-  /** Makes a file, which must not exist, and opens it. */
+  /** Creates and opens a file, which must not exist. */
   create(path: string): PooledFile {
     const file = new PooledFile(this, path, "open");
     file.opened(this.#disk.open(path, "create"));
@@ -54,7 +54,7 @@ export class FilePool {
     return file;
   }
 
-  /** Closes every file that was opened and not closed, dirty ones too: for an owner that gives up. */
+  /** Closes all open files, including dirty ones. For abandoning the WAL. */
   closeAll(): void {
     for (const file of [...this.#idle, ...this.#dirty]) file.close();
   }
@@ -83,12 +83,12 @@ export class FilePool {
   }
 
   /**
-   * Called before something is appended to the file, and maybe to others after it, or cut off.
+   * Called before appending to the file (and possibly to later ones) or truncating it.
    *
-   * @throws TooManyFilesError where it has to wait until some are synced.
+   * @throws TooManyFilesError if the caller must wait for other files to be synced.
    */
   admit(file: PooledFile): void {
-    // One that is dirty already goes on, unless its log has filled many.
+    // An already dirty file may continue, unless its log has filled many files.
     if (file.dirty ? this.#dirty.size <= this.#filesOpenMax : this.#dirty.size < this.#dirtyMax) return;
     if (!this.syncsNow) {
       SIMULATION: globalThis.chronikSometimes?.("a write waits until another file is synced");
@@ -105,7 +105,7 @@ export class FilePool {
     this.#relieve();
   }
 
-  /** @internal A sync has ended, and the file is dirty still: others come first. */
+  /** @internal Moves a file that is still dirty after a sync to the back of the queue. */
   stillDirty(file: PooledFile): void {
     if (this.#dirty.delete(file)) this.#dirty.add(file);
     this.#relieve();
@@ -123,7 +123,7 @@ export class FilePool {
     this.#idle.delete(file);
   }
 
-  /** Has files synced where many are dirty. */
+  /** Starts syncs if many files are dirty. */
   #relieve(): void {
     if (this.syncsNow || this.#dirty.size <= this.#filesOpenMax * DIRTY_SHARE_SYNCED) return;
     let count = 0;
@@ -135,9 +135,9 @@ export class FilePool {
 }
 
 /**
- * A file that is open while it is used often enough.
+ * A file that the pool opens on demand and closes when idle.
  *
- * A failed sync is final: whoever asks for one later gets the same error, since the kernel would claim success.
+ * A failed sync is permanent: later syncs get the same error, because the kernel would falsely report success.
  */
 export class PooledFile {
   readonly path: string;
@@ -147,31 +147,31 @@ export class PooledFile {
   #pinned = false;
   #syncing = false;
   #syncError: Error | null = null;
-  /** Those who asked for a sync while one was under way, which may have begun too early for them. */
+  /** Sync requests that arrived during a sync, which may not cover their writes. */
   #waiting: Done[] = [];
   #untilIdle: (() => void)[] = [];
-  /** Changes with every write, so that the end of a sync knows whether it covered all. */
+  /** Write counter, to detect writes made during a sync. */
   #writes = 0;
   #unsyncedBytes = 0;
 
-  /** @internal Made by the pool. */
+  /** @internal Created by the pool. */
   constructor(pool: FilePool, path: string, mode: "open" | "read") {
     this.#pool = pool;
     this.path = path;
     this.mode = mode;
   }
 
-  /** Whether something was written that no sync has covered. */
+  /** Whether the file has unsynced writes. */
   get dirty(): boolean {
     return this.#pinned;
   }
 
-  /** Whether it is dirty, and a sync that begins now would change that. */
+  /** Whether the file is dirty and a sync can be started now. */
   get syncable(): boolean {
     return this.#pinned && !this.#syncing && this.#syncError === null;
   }
 
-  /** The open file, for use at once: a later call to the pool may close it. */
+  /** The open file. Use it immediately, because a later call to the pool may close it. */
   get handle(): DiskFile {
     if (this.#handle === null) return this.#pool.open(this);
     if (!this.#pinned) this.#pool.touch(this);
@@ -189,14 +189,14 @@ export class PooledFile {
     this.#pool.wrote(this, this.#unsyncedBytes);
   }
 
-  /** The same of what others are to follow soon: it is not synced before they are there, since they would have to wait for that. */
+  /** Like {@link write}, but does not trigger write-back, which would block the writes that follow. */
   writeAhead(buffers: readonly Uint8Array[], position: number): void {
     this.handle.write(buffers, position);
     this.#wrote();
     for (const bytes of buffers) this.#unsyncedBytes += bytes.length;
   }
 
-  /** Calls back on a later turn, when the file is not being synced: a write would wait for the device until then. */
+  /** Calls `work` on a later turn, once no sync is running. A write during a sync would block on the device. */
   whenIdle(defer: Defer, work: () => void): void {
     if (this.#syncing) this.#untilIdle.push(work);
     else defer(work);
@@ -208,7 +208,7 @@ export class PooledFile {
     this.#wrote();
   }
 
-  /** `done` gets the error of the disk, or null when what was written before is durable or the file was dropped. */
+  /** Calls `done` with the disk's error, or with null once earlier writes are durable or the file was closed. */
   datasync(done: Done): void {
     assert(this.#pinned, "only a dirty file is synced");
     if (this.#syncError) return done(this.#syncError);
@@ -216,7 +216,7 @@ export class PooledFile {
     if (!this.#syncing) this.#sync();
   }
 
-  /** Syncs on the caller's turn; false where that fails, which whoever asks for a sync later is told. */
+  /** Syncs synchronously. Returns false on failure, and later sync requests get the error. */
   syncNow(): boolean {
     if (!this.syncable) return false;
     try {
@@ -242,7 +242,7 @@ export class PooledFile {
       this.#syncing = false;
       for (const work of this.#untilIdle.splice(0)) work();
       const dropped = this.#handle !== handle;
-      // Dropped meanwhile: the descriptor had to live until the sync was over.
+      // Closed during the sync: the descriptor had to stay open until now.
       if (dropped) handle.close();
       else if (error) this.#syncError = error;
       else if (this.#writes === writes) {
@@ -250,18 +250,18 @@ export class PooledFile {
         this.#pool.unpin(this, true);
       } else this.#pool.stillDirty(this);
       for (const done of served) done(dropped ? null : error);
-      this.#goOn();
+      this.#serveWaiting();
     });
   }
 
-  /** Serves those who asked meanwhile. */
-  #goOn(): void {
+  /** Serves the requests that arrived during the last sync. */
+  #serveWaiting(): void {
     if (this.#syncing || this.#waiting.length === 0) return;
     if (this.#pinned && !this.#syncError) return this.#sync();
     for (const done of this.#waiting.splice(0)) done(this.#syncError);
   }
 
-  /** Closes the file, dirty or not; one that is being synced is closed when that ends. */
+  /** Closes the file even if it is dirty. During a sync, the descriptor is closed when the sync ends. */
   close(): void {
     const handle = this.#handle;
     if (handle === null) return;

@@ -3,15 +3,15 @@ import { replacementSuffix, SEGMENT_FILE_KINDS } from "./kafka-files.ts";
 import { type SegmentHome, segmentPath } from "./segment-state.ts";
 
 /**
- * Gives the files of a replacement the names of those that they replace. What was done of it already, before a crash, is not there
- * to be done again: so it may be repeated for as long as the journal has it.
+ * Renames a replacement's files over the segments they replace. Idempotent, so recovery can repeat it for as long as
+ * the frame is in the journal.
  */
 export function finishReplacement(home: SegmentHome, { number, segments }: Replacement): void {
   const { disk } = home.context;
   const written = { ...home, suffix: replacementSuffix(number) };
   for (const { baseOffset } of segments) {
     const pending = disk.exists(segmentPath(written, baseOffset, "log"));
-    // The segment itself comes last: as long as it has its first name, its indexes may still be those of the old one.
+    // The log file is renamed last. While it has its temporary name, the indexes may still be the old segment's.
     for (const kind of SEGMENT_FILE_KINDS) {
       const from = segmentPath(written, baseOffset, kind);
       const to = segmentPath(home, baseOffset, kind);

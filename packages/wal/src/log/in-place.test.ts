@@ -2,14 +2,14 @@ import { describe, expect, test } from "vitest";
 import { findingsOf } from "../../test/inspection.ts";
 import { framing } from "../../test/kafka-batch.ts";
 import { segmentFile, WalFixture } from "../../test/wal-fixture.ts";
-import { SMALL, WAL_FOLDER } from "../../test/wal-rig.ts";
-import { inspectWal } from "../inspect/folder.ts";
+import { SMALL, WAL_DIRECTORY } from "../../test/wal-rig.ts";
+import { inspectWal } from "../inspect/wal-directory.ts";
 import type { WalInit } from "../wal.ts";
 
 const OPTIONS = { ...SMALL, checkpointBytes: 1e9, checkpointIntervalMs: 1e9, inPlaceBytesMin: 300 };
 const LARGE = { records: 2, payloadBytes: 400 };
 
-/** A log with a small batch, which the first large one follows. */
+/** A log with one small batch, followed by a first large one. */
 function started(init: Partial<WalInit> = {}): WalFixture {
   const fixture = new WalFixture({ options: OPTIONS, ...init });
   const log = fixture.create();
@@ -20,13 +20,13 @@ function started(init: Partial<WalInit> = {}): WalFixture {
   return fixture;
 }
 
-/** Whether the journal holds records that are filled with this byte. */
+/** Whether the journal holds records filled with this byte. */
 function isJournaled({ disk }: WalFixture, fill: number): boolean {
   const records = Buffer.alloc(100, fill);
   return [...disk.files()].some(([path, bytes]) => path.endsWith(".journal") && Buffer.from(bytes).includes(records));
 }
 
-test("a large append goes to its segment alone, once others cannot misread that, and survives a power cut", () => {
+test("a large append bypasses the journal once older versions are locked out, and survives a power failure", () => {
   const fixture = started();
   fixture.append(fixture.log(), { ...LARGE, fill: 0xab });
   fixture.append(fixture.log(), { payloadBytes: 100, fill: 0xcd });
@@ -39,12 +39,12 @@ test("a large append goes to its segment alone, once others cannot misread that,
     expect(fixture.offsets(fixture.log())).toEqual([0, 1, 3, 5]);
   }
   fixture.checkpoint();
-  expect(fixture.disk.list(`${WAL_FOLDER}/recovered`)).toEqual([]);
+  expect(fixture.disk.list(`${WAL_DIRECTORY}/recovered`)).toEqual([]);
   fixture.close();
   expect(fixture.wal.namesPlaces).toBe(false);
 });
 
-test("small appends of many logs go through the journal, however many there are", () => {
+test("small appends to many logs go through the journal, regardless of their number", () => {
   const fixture = started();
   const logs = [fixture.create(1), fixture.create(2), fixture.create(3)];
   for (const log of logs) fixture.append(log, { payloadBytes: 120, fill: 0xab });
@@ -52,12 +52,12 @@ test("small appends of many logs go through the journal, however many there are"
   expect(isJournaled(fixture, 0xab)).toBe(true);
 });
 
-describe("the journal has everything", () => {
+describe("the journal holds the full payload", () => {
   test.each<[string, Partial<WalInit>]>([
-    ["where nobody keeps earlier versions from the folder", { beforeInPlace: undefined as never }],
-    ["where that fails", { beforeInPlace: (done) => done(new Error("read-only")) }],
-    ["as long as it is not done", { beforeInPlace: () => {} }],
-    ["where it is set so", { options: { ...OPTIONS, inPlaceBytesMin: Number.POSITIVE_INFINITY } }],
+    ["if older versions cannot be locked out of the directory", { beforeInPlace: undefined as never }],
+    ["if locking them out fails", { beforeInPlace: (done) => done(new Error("read-only")) }],
+    ["until they are locked out", { beforeInPlace: () => {} }],
+    ["if configured to", { options: { ...OPTIONS, inPlaceBytesMin: Number.POSITIVE_INFINITY } }],
   ])("%s", (_, init) => {
     const fixture = started(init);
     fixture.append(fixture.log(), { ...LARGE, fill: 0xab });
@@ -66,7 +66,7 @@ describe("the journal has everything", () => {
     expect(fixture.wal.namesPlaces).toBe(false);
   });
 
-  test("of what a segment could not be synced with: nothing is lost, and the log is offline until the next start", () => {
+  test("if a segment sync fails: nothing is lost, and the log is offline until the next startup", () => {
     const fixture = started();
     const lift = fixture.disk.plant({ on: "datasync", path: "topic-0/", code: "EIO", forgets: true });
     fixture.append(fixture.log(), { ...LARGE, fill: 0xab });
@@ -79,7 +79,7 @@ describe("the journal has everything", () => {
   });
 });
 
-test("what was truncated within a large append, and written over, is not missed", () => {
+test("recovery tolerates a large append that was partly truncated and overwritten", () => {
   const fixture = started();
   const log = fixture.log();
   fixture.append(log, { payloadBytes: 150 }, { payloadBytes: 150 }, { payloadBytes: 150 });
@@ -95,7 +95,7 @@ test("what was truncated within a large append, and written over, is not missed"
   }
 });
 
-test("what was deleted with its segment is not missed, and the log goes on with the same leader epochs", () => {
+test("recovery tolerates a large append deleted with its segment, and keeps the leader epochs", () => {
   const fixture = started();
   const log = fixture.log();
   for (const leaderEpoch of [1, 2, 3]) {
@@ -114,7 +114,7 @@ test("what was deleted with its segment is not missed, and the log goes on with 
   expect(fixture.offsets(fixture.log())).toEqual([9]);
 });
 
-test("a large append that has rotted puts its log into quarantine, and all segments from there on are kept", () => {
+test("a corrupt large append quarantines its log, and all later segments are kept", () => {
   const fixture = started();
   fixture.append(fixture.log(), LARGE);
   fixture.settle();
@@ -124,7 +124,7 @@ test("a large append that has rotted puts its log into quarantine, and all segme
   fixture.scheduler.clear();
   fixture.disk.restartProcess();
   fixture.disk.place(path, bytes);
-  const damages = findingsOf(fixture.disk, inspectWal(fixture.disk, WAL_FOLDER, framing)).filter(
+  const damages = findingsOf(fixture.disk, inspectWal(fixture.disk, WAL_DIRECTORY, framing)).filter(
     ({ severity }) => severity === "damage",
   );
   expect(damages).toEqual([expect.objectContaining({ file: path, position: 0 })]);
@@ -133,5 +133,5 @@ test("a large append that has rotted puts its log into quarantine, and all segme
   expect([state, fault?.message]).toEqual(["quarantined", expect.stringContaining(path)]);
   const kept = [...fixture.disk.files()].filter(([file]) => file.includes("-stray/"));
   expect(kept).toEqual([[expect.stringMatching(/topic-0\.\d+-stray\/0+3\.log$/), bytes]]);
-  expect(fixture.events).toContainEqual(expect.stringMatching(/^error: records of a log are damaged/));
+  expect(fixture.events).toContainEqual(expect.stringMatching(/^error: a log has corrupt records/));
 });

@@ -20,22 +20,22 @@ export class PlacedAppend {
   }
 }
 
-/** The files of a log, as far as appends become durable there. */
+/** The operations on a log's files that in-place appends need. */
 export interface InPlaceTarget {
-  readonly folder: string;
-  /** Makes the names in a folder durable. */
-  syncFolder(folder: string, done: Done): void;
-  /** With everything written to it that was appended; null where that is not possible now. */
+  readonly directory: string;
+  /** Syncs a directory. */
+  syncFolder(directory: string, done: Done): void;
+  /** Writes all pending appends and returns the store, or null if that is not possible now. */
   written(): SegmentStore | null;
-  /** An error in its files, which takes the log out of service. */
+  /** Takes the log out of service after a file error. */
   fail(error: Error): void;
 }
 
-/** Makes what was appended to one log durable in its segments. */
+/** Makes one log's appends durable in its segments. */
 export class InPlaceLog {
   readonly #target: InPlaceTarget;
-  /** The store whose files have durable names, and how many it had made then. */
-  #named: { readonly store: SegmentStore; readonly segmentsMade: number } | null = null;
+  /** The store whose directory was last synced, and its count of created segments at that time. */
+  #synced: { readonly store: SegmentStore; readonly segmentsCreated: number } | null = null;
 
   constructor(target: InPlaceTarget) {
     this.#target = target;
@@ -44,7 +44,7 @@ export class InPlaceLog {
   /**
    * Syncs the segments that hold these writes.
    *
-   * @param done Called once, maybe from inside this call: with false where some of them are not durable there.
+   * @param done Called once, possibly synchronously, with false if some writes are not durable.
    */
   sync(writes: readonly WriteEffect[], done: (isDurable: boolean) => void): void {
     const store = this.#target.written();
@@ -61,33 +61,36 @@ export class InPlaceLog {
       if (--left === 0) done(isDurable);
     };
     for (const file of files) file.datasync(ended);
-    this.#syncNames(store, ended);
+    this.#syncDirectories(store, ended);
   }
 
-  #syncNames(store: SegmentStore, done: Done): void {
-    const { segmentsMade } = store;
-    if (this.#named?.store === store && this.#named.segmentsMade === segmentsMade) return done(null);
-    const { folder } = this.#target;
-    this.#target.syncFolder(folder, (error) => {
+  #syncDirectories(store: SegmentStore, done: Done): void {
+    const { segmentsCreated } = store;
+    if (this.#synced?.store === store && this.#synced.segmentsCreated === segmentsCreated) return done(null);
+    const { directory } = this.#target;
+    this.#target.syncFolder(directory, (error) => {
       if (error !== null) return done(error);
       const named: Done = (parentError) => {
-        if (parentError === null) this.#named = { store, segmentsMade };
+        if (parentError === null) this.#synced = { store, segmentsCreated };
         done(parentError);
       };
-      if (this.#named?.store === store) named(null);
-      else this.#target.syncFolder(folder.slice(0, folder.lastIndexOf("/")), named);
+      if (this.#synced?.store === store) named(null);
+      else this.#target.syncFolder(directory.slice(0, directory.lastIndexOf("/")), named);
     });
   }
 }
 
-/** Large appends become durable in their segments, and the journal only says where they lie: so their bytes are written once. */
+/**
+ * Makes large appends durable directly in their segments and journals only their location, so that their bytes are
+ * written once instead of twice.
+ */
 export class InPlace implements PayloadPlaces {
   readonly #framing: BatchFraming;
-  /** What a log must have in a group, so that a sync of its own pays. */
+  /** Minimum bytes of one log in a group that justify a separate sync. */
   readonly #bytesMin: number;
   /** See `WalInit.beforeInPlace`. */
   readonly #prepare: ((done: Done) => void) | undefined;
-  /** Of the last frame that was written so; 0 where none was. */
+  /** Sequence number of the last in-place frame, or 0 if there is none. */
   lastSequence = 0;
   #state: "unused" | "preparing" | "ready" = "unused";
 

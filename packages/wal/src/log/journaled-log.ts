@@ -1,4 +1,4 @@
-import { isShortage, lacksDescriptor, OffsetOutOfRangeError, WalError } from "../errors.ts";
+import { isOutOfDescriptors, isShortage, OffsetOutOfRangeError, WalError } from "../errors.ts";
 import {
   createPayload,
   FRAME_APPEND,
@@ -11,19 +11,19 @@ import { LargeBatches } from "./append-ahead.ts";
 import { type CheckedBatches, checkFollowerBatches, checkLeaderBatches, knownChecksum } from "./batches.ts";
 import { type DestructiveEffect, effectPayload, FRAME_OF_EFFECT, WriteEffect } from "./effects.ts";
 import { faultOf } from "./fault.ts";
-import { Flights } from "./flights.ts";
+import { InFlightFrames } from "./in-flight-frames.ts";
 import { InPlaceLog, PlacedAppend } from "./in-place.ts";
 import { KeptState } from "./kept-state.ts";
 import { LeaderEpochs } from "./leader-epochs.ts";
 import { LogCondition } from "./log-condition.ts";
 import { LogFiles } from "./log-files.ts";
-import { folderOwner, type LogContents, type LogHome, type LogOwner, type OwnedLog } from "./log-owner.ts";
+import { directoryOwner, type LogContents, type LogHome, type LogOwner, type OwnedLog } from "./log-owner.ts";
 import { LogReader } from "./log-reader.ts";
 import type { LogRetaining } from "./partition-log.ts";
 import { ReplaceableSegments } from "./replaceable-segments.ts";
 import type { SegmentStore } from "./segment-store.ts";
 import type {
-  BatchPlace,
+  BatchInfo,
   DerivedState,
   Done,
   EpochStart,
@@ -37,16 +37,18 @@ import type {
 } from "./types.ts";
 
 /**
- * A partition's log in front of its segments: offsets and epochs, as they are once everything that was asked for has
- * happened, while the segments follow as the journal allows.
+ * A partition log backed by the journal. Offsets and epochs in memory reflect every accepted operation immediately. The
+ * segment files catch up as the journal allows.
  *
  * Invariants:
  * - `durableEndOffset` ≤ `logEndOffset`, and `readableEndOffset` ≤ `logEndOffset`.
- * - A refusal comes before anything is changed: once the journal has a batch, the files get it, later at the latest.
- * - What destroys (creation over a folder, truncation, reset, deletion) happens to the files only after the journal has made
- *   it durable. A crash before leaves what was acknowledged untouched; a crash after is completed by the replay.
- * - No more is acknowledged without being on disk than the settings allow, and nothing on top of a destruction that is not.
- * - Frames become durable in the order of the journal, and `#flights` has one entry for each that is not yet.
+ * - An operation is rejected before anything changes. Once the journal has a batch, the files eventually get it.
+ * - Destructive operations (creation over an existing directory, truncation, reset, deletion) reach the files only
+ *   after their frame is durable. A crash before that leaves acknowledged data untouched, and replay completes the
+ *   operation after a later crash.
+ * - No more unsynced records are acknowledged than the settings allow, and none after a destructive operation that is
+ *   not yet durable.
+ * - Frames become durable in journal order, and `#inFlight` has one entry for each that is not durable yet.
  */
 export class JournaledLog implements OwnedLog {
   readonly stream: number;
@@ -60,11 +62,11 @@ export class JournaledLog implements OwnedLog {
   readonly #owner: LogOwner;
   readonly #epochs: LeaderEpochs;
   readonly #files: LogFiles;
-  readonly #flights = new Flights();
+  readonly #inFlight = new InFlightFrames();
   readonly #condition: LogCondition;
   readonly #reader: LogReader;
   readonly #inPlace: InPlaceLog;
-  readonly #kept = new KeptState((path) => this.#owner.snapshotRefused(this, path));
+  readonly #kept = new KeptState((path) => this.#owner.snapshotRejected(this, path));
   readonly #onDurable: Done = (error) => this.#durable(error);
   readonly #onTurnEnd = () => {
     this.#writePlanned = false;
@@ -78,8 +80,8 @@ export class JournaledLog implements OwnedLog {
   #durableEndOffset: number;
 
   /**
-   * @param store Null for a log that is not made yet, or whose files cannot be used.
-   * @param fault What was found wrong while it was recovered.
+   * @param store Null if the log's files do not exist yet or are unusable.
+   * @param fault The error found during recovery, if any.
    */
   constructor(
     owner: LogOwner,
@@ -96,7 +98,7 @@ export class JournaledLog implements OwnedLog {
     this.folderName = log.folderName;
     this.home = log.home;
     this.#epochs = new LeaderEpochs(contents.epochs);
-    this.#files = new LogFiles(folderOwner(owner, this), store, contents);
+    this.#files = new LogFiles(directoryOwner(owner, this), store, contents);
     this.#condition = new LogCondition(this, fault);
     this.#reader = new LogReader(this, {
       files: this.#files,
@@ -121,8 +123,8 @@ export class JournaledLog implements OwnedLog {
       writeSome: (batch, bytesMax) => this.#writeAhead(batch, bytesMax),
     });
     this.#inPlace = new InPlaceLog({
-      folder: log.home.folder,
-      syncFolder: (folder, done) => owner.syncFolder(folder, done),
+      directory: log.home.directory,
+      syncFolder: (directory, done) => owner.syncFolder(directory, done),
       written: () => this.#written(),
       fail: (error) => this.fail(error),
     });
@@ -156,7 +158,7 @@ export class JournaledLog implements OwnedLog {
     return this.#condition.fault;
   }
 
-  /** Whether its files may hold something else than memory says, closed or not. */
+  /** Whether the files may disagree with the state in memory. Independent of whether the log is closed. */
   get offline(): boolean {
     return this.#condition.offline;
   }
@@ -236,7 +238,7 @@ export class JournaledLog implements OwnedLog {
     return this.#epochs.endOffsetFor(epoch, this.#logEndOffset);
   }
 
-  offsetForTimestamp(timestampMs: number, fromOffset?: number, walkBytesMax?: number): BatchPlace | undefined {
+  offsetForTimestamp(timestampMs: number, fromOffset?: number, walkBytesMax?: number): BatchInfo | undefined {
     return this.#reader.offsetForTimestamp(timestampMs, fromOffset, walkBytesMax);
   }
 
@@ -246,11 +248,11 @@ export class JournaledLog implements OwnedLog {
       if (offset >= this.#logEndOffset) return this.#owner.journal.flushed(done);
       if (offset < this.#logStartOffset) throw new OffsetOutOfRangeError(offset, this);
       this.#catchUp();
-      const cut = this.replaceable.cutAt(this.#onFiles((files) => files.batchStart(offset)));
-      this.#logStartOffset = Math.min(this.#logStartOffset, cut);
-      this.#epochs.truncateEnd(cut);
-      this.#endAt(cut);
-      this.#destroy({ kind: "truncate", offset: cut, durable: false }, done);
+      const truncationOffset = this.replaceable.truncateAt(this.#onFiles((files) => files.batchStart(offset)));
+      this.#logStartOffset = Math.min(this.#logStartOffset, truncationOffset);
+      this.#epochs.truncateEnd(truncationOffset);
+      this.#endAt(truncationOffset);
+      this.#destroy({ kind: "truncate", offset: truncationOffset, durable: false }, done);
     });
   }
 
@@ -271,7 +273,7 @@ export class JournaledLog implements OwnedLog {
       this.#condition.requireOnline();
       if (offset > this.#logEndOffset) throw new OffsetOutOfRangeError(offset, this);
       if (offset <= this.#logStartOffset) return this.#owner.journal.flushed(done);
-      // Nothing is written behind a deletion that is not durable, and reads find only what is written.
+      // Write pending batches first: a non-durable deletion blocks later writes, and reads see only written data.
       this.#catchUp();
       this.#destroy({ kind: "deleteBefore", offset, durable: false }, done);
       this.#logStartOffset = offset;
@@ -292,33 +294,35 @@ export class JournaledLog implements OwnedLog {
     this.#kept.keep(state);
   }
 
-  restoreState(taken: (snapshot: StateSnapshot) => boolean): number {
+  restoreState(accept: (snapshot: StateSnapshot) => boolean): number {
     this.#catchUp();
     this.#condition.requireOnline();
-    return this.#onFiles(({ store }) => this.#kept.restore(store, this, taken));
+    return this.#onFiles(({ store }) => this.#kept.restore(store, this, accept));
   }
 
-  /** For a checkpoint, right after {@link settle}: null where none is due before `everyBytes` are appended. */
+  /**
+   * Snapshots derived state for a checkpoint, right after {@link settle}. Null until `everyBytes` more were appended.
+   */
   captureState(everyBytes: number): StateSnapshot | null {
     return this.fault === null ? this.#kept.capture(this.#files.store, this, everyBytes) : null;
   }
 
-  /** Frames that were journaled so far: the same number, the same contents. */
+  /** Change counter. If it is unchanged, so are the log's contents. */
   get changes(): number {
     return this.#changes;
   }
 
-  /** Whether the log is deleted, and its folder gone or going. */
+  /** Whether the log is deleted. Its directory may not be removed yet. */
   get deleted(): boolean {
     return this.#deleted;
   }
 
-  /** Its files; null where there are none yet. */
+  /** The log's files, or null if they do not exist yet. */
   get store(): SegmentStore | null {
     return this.#files.store;
   }
 
-  /** Brings the files up to date and says what is in them: all there is to know. Null where something has to wait. */
+  /** Brings the files up to date and describes their contents. Returns null if changes are still pending. */
   settle(): LogContents | null {
     this.#catchUp();
     if (!this.#files.settled || this.replaceable.awaits || this.offline) return null;
@@ -331,13 +335,16 @@ export class JournaledLog implements OwnedLog {
     };
   }
 
-  /** Records the creation of this log in the journal; the sequence number. */
+  /** Journals the creation of this log and returns the frame's sequence number. */
   create(done: Done): number {
     const effect: DestructiveEffect = { kind: "create", offset: this.#logStartOffset, durable: false };
     return this.#journal(FRAME_OF_EFFECT.create, [createPayload(this, this.#logStartOffset)], { done, effect });
   }
 
-  /** Queues batches that recovery had no space for, after the creation of the files if there are none. See {@link retry}. */
+  /**
+   * Queues batches that recovery had no space for, after the creation of the files if there are none. See
+   * {@link retry}.
+   */
   resume(backlog: readonly CheckedBatches[]): void {
     const offset = backlog[0]?.frames[0]?.baseOffset ?? this.#logEndOffset;
     if (this.store === null) this.#files.await({ kind: "create", offset, durable: true });
@@ -351,7 +358,7 @@ export class JournaledLog implements OwnedLog {
     this.#deleted = true;
   }
 
-  /** The log ends here, and its folder is kept under another name once all is in it that was accepted. */
+  /** Ends the log. Its directory is renamed once all accepted appends are written to it. */
   setAside(reason: string, done: Done): void {
     const effect: DestructiveEffect = { kind: "setAside", offset: 0, reason, durable: false };
     this.#journal(FRAME_OF_EFFECT.setAside, [reasonPayload(reason)], { done, effect });
@@ -359,7 +366,7 @@ export class JournaledLog implements OwnedLog {
     this.#deleted = true;
   }
 
-  /** Refuses everything from now on; what was accepted goes on. */
+  /** Rejects all further operations. Accepted ones continue. */
   refuse(): void {
     this.replaceable.abort();
     this.#condition.close();
@@ -374,27 +381,27 @@ export class JournaledLog implements OwnedLog {
     return this.#files.awaitsFile;
   }
 
-  /** Tries again what waited for room, or for a file. */
+  /** Retries work that was waiting for disk space or a file descriptor. */
   retry(): void {
     this.#files.unblock();
     this.#advance();
   }
 
-  /** Closes the files; nothing may wait any more. */
+  /** Closes the files. No work may be pending. */
   close(): void {
     this.refuse();
     this.#onFiles((files) => files.store?.close());
   }
 
-  /** Takes the log out of service after an error in its files. That no file could be opened is none. */
+  /** Takes the log out of service after a file error, unless the error is only a lack of descriptors. */
   fail(cause: unknown): WalError {
-    if (lacksDescriptor(cause)) return this.#shortage(cause);
+    if (isOutOfDescriptors(cause)) return this.#shortage(cause);
     const error = faultOf(cause, this);
     if (this.#deleted || !this.#condition.fail(error)) return error;
     const { damage } = this.#condition;
     if (damage) {
       SIMULATION: globalThis.chronikSometimes?.("a log is put into quarantine");
-      // A closed log's damage is in the checkpoint that follows, or is found again.
+      // For a closed log, the following checkpoint records the corruption, or it is detected again later.
       if (this.state !== "closed")
         this.#journal(FRAME_QUARANTINE, [quarantinePayload(damage)], { done: () => {}, effect: null });
     } else this.#files.forget();
@@ -421,7 +428,7 @@ export class JournaledLog implements OwnedLog {
     this.home.context.defer(this.#onTurnEnd);
   }
 
-  /** Null where the files are not what the log says. */
+  /** Writes pending appends and returns the store, or null if the log is not online. */
   #written(): SegmentStore | null {
     if (this.state !== "online") return null;
     this.#catchUp();
@@ -432,16 +439,16 @@ export class JournaledLog implements OwnedLog {
     if (this.state !== "online") return false;
     try {
       this.#catchUp();
-      // It may begin a segment, which the next checkpoint has to know.
+      // This may start a segment, which the next checkpoint must include.
       this.#changes++;
       return this.#files.writeAhead(batch, bytesMax);
     } catch {
-      // The append will find the same, and say so.
+      // The append will hit the same error and report it.
       return false;
     }
   }
 
-  /** Puts a frame in the journal that must not be refused. */
+  /** Appends a frame that the journal must not reject. */
   #journal(
     kind: number,
     buffers: readonly Uint8Array[],
@@ -452,7 +459,7 @@ export class JournaledLog implements OwnedLog {
     const sequence = this.#owner.journal.append(frame, this.#onDurable);
     this.#changes++;
     const { done, effect, write = null } = flight;
-    this.#flights.push({ endOffset: this.#logEndOffset, done, effect, write });
+    this.#inFlight.push({ endOffset: this.#logEndOffset, done, effect, write });
     if (flight.effect) this.#files.await(flight.effect);
     return sequence;
   }
@@ -461,25 +468,25 @@ export class JournaledLog implements OwnedLog {
     this.#journal(FRAME_OF_EFFECT[effect.kind], [effectPayload(effect)], { done, effect });
   }
 
-  /** The log ends at `offset` now, whatever was on its way beyond it. */
+  /** Moves the log end back to `offset`, overriding in-flight appends beyond it. */
   #endAt(offset: number): void {
     this.#logEndOffset = offset;
     this.#durableEndOffset = Math.min(this.#durableEndOffset, offset);
-    this.#flights.cutAt(offset);
-    this.replaceable.coverage.cutAt(offset);
+    this.#inFlight.truncateAt(offset);
+    this.replaceable.coverage.truncateAt(offset);
   }
 
   #durable(error: Error | null): void {
-    const flight = this.#flights.land();
+    const flight = this.#inFlight.land();
     if (error === null) {
       if (flight.effect !== null) this.#files.durable(flight.effect, () => this.#advance());
       if (flight.endOffset > this.#durableEndOffset) this.#durableEndOffset = flight.endOffset;
     }
-    flight.write?.giveBack();
+    flight.write?.releaseBuffers();
     flight.done(error);
   }
 
-  /** Lets the files follow. An error there takes the log out of service. */
+  /** Applies pending changes to the files. An error takes the log out of service. */
   #advance(): void {
     try {
       if (!this.#files.run()) this.#owner.blocked(this);
@@ -488,12 +495,12 @@ export class JournaledLog implements OwnedLog {
     }
   }
 
-  /** Reads must find what was appended. */
+  /** Writes gathered appends, so that reads can see them. */
   #catchUp(): void {
     if (this.#files.gathering) this.#advance();
   }
 
-  /** Works on the files. An error there takes the log out of service, unless it is for want of room. */
+  /** Runs `work` on the files. An error takes the log out of service, unless it is a lack of space or descriptors. */
   #onFiles<Result>(work: (files: LogFiles) => Result): Result {
     try {
       return work(this.#files);
@@ -504,7 +511,7 @@ export class JournaledLog implements OwnedLog {
   }
 
   #shortage(cause: unknown): WalError {
-    const what = lacksDescriptor(cause) ? "the process may open no more files" : "no room";
+    const what = isOutOfDescriptors(cause) ? "too many open files" : "no disk space";
     return new WalError("diskFull", `${what} for ${this.topic}-${this.partition}`, cause);
   }
 

@@ -2,21 +2,23 @@ import { assert } from "../errors.ts";
 import type { SegmentStore } from "./segment-store.ts";
 import type { DerivedState, StateSnapshot } from "./types.ts";
 
-/** The state that somebody derives from one log: captured for checkpoints, and given back after a start or a truncation. */
+/** Snapshots of state derived from one log: captured by checkpoints, and restored after startup or truncation. */
 export class KeptState {
-  readonly #onRefused: (path: string) => void;
+  readonly #onRejected: (path: string) => void;
   #owner: DerivedState | null = null;
 
-  /** @param onRefused A snapshot was damaged, and is removed. */
-  constructor(onRefused: (path: string) => void) {
-    this.#onRefused = onRefused;
+  /** @param onRejected Called when a corrupt snapshot is removed. */
+  constructor(onRejected: (path: string) => void) {
+    this.#onRejected = onRejected;
   }
 
   keep(owner: DerivedState): void {
     this.#owner = owner;
   }
 
-  /** The state up to the end of the log; null where nobody has one, or the last snapshot is near enough. */
+  /**
+   * Captures the state at the log end. Returns null if no state is registered or the last snapshot is recent enough.
+   */
   capture(
     store: SegmentStore | null,
     log: { readonly logEndOffset: number },
@@ -36,17 +38,17 @@ export class KeptState {
   restore(
     store: SegmentStore | null,
     log: { readonly logStartOffset: number; readonly readableEndOffset: number },
-    taken: (snapshot: StateSnapshot) => boolean,
+    accept: (snapshot: StateSnapshot) => boolean,
   ): number {
     const { logStartOffset, readableEndOffset } = log;
     if (store === null) return logStartOffset;
     const { snapshots } = store;
     for (const endOffset of snapshots.offsets.toReversed()) {
       if (endOffset < logStartOffset || endOffset > readableEndOffset) continue;
-      if (taken(snapshots.read(endOffset))) return endOffset;
-      this.#onRefused(snapshots.path(endOffset));
+      if (accept(snapshots.read(endOffset))) return endOffset;
+      this.#onRejected(snapshots.path(endOffset));
       snapshots.remove(endOffset);
-      store.folderDirty = true;
+      store.directoryDirty = true;
     }
     return logStartOffset;
   }

@@ -16,11 +16,11 @@ describe("LeaderEpochs", () => {
     [3, { epoch: 3, endOffset: 20 }],
     [4, { epoch: 4, endOffset: 25 }],
     [99, { epoch: 4, endOffset: 25 }],
-  ])("epoch %j ends at %j (KIP-101: the largest epoch that is not larger)", (epoch, expected) => {
+  ])("epoch %j ends at %j (KIP-101: the largest epoch at or below it)", (epoch, expected) => {
     expect(epochs().endOffsetFor(epoch, 25)).toEqual(expected);
   });
 
-  test("only a larger epoch starts one", () => {
+  test("only a larger epoch adds an entry", () => {
     const log = new LeaderEpochs();
     expect([log.last, log.assign(0, 0), log.assign(0, 5), log.assign(2, 7), log.assign(1, 9), log.last]).toEqual([
       -1,
@@ -42,7 +42,7 @@ describe("LeaderEpochs", () => {
     [15, [1, 3]],
     [10, [1]],
     [0, []],
-  ])("a cut at %j leaves epochs %j", (offset, left) => {
+  ])("truncating to %j leaves epochs %j", (offset, left) => {
     const log = epochs();
     log.truncateEnd(offset);
     expect(log.entries.map(({ epoch }) => epoch)).toEqual(left);
@@ -54,7 +54,7 @@ describe("LeaderEpochs", () => {
     [10, ["3@10", "4@20"]],
     [22, ["4@22"]],
     [99, ["4@99"]],
-  ])("a start at %j leaves %j: the epoch that is current there is kept", (offset, left) => {
+  ])("moving the start to %j leaves %j, keeping the epoch at that offset", (offset, left) => {
     const log = epochs();
     log.truncateStart(offset);
     expect(log.entries.map(({ epoch, startOffset }) => `${epoch}@${startOffset}`)).toEqual(left);

@@ -1,8 +1,8 @@
 import type { EpochStart } from "./types.ts";
 
 /**
- * Where each leader epoch starts in a log (KIP-101). Epochs and offsets only grow from entry to entry; epochs in which
- * nothing was written have no entry.
+ * The start offset of each leader epoch in a log (KIP-101). Epochs and offsets increase from entry to entry. Epochs
+ * without records have no entry.
  */
 export class LeaderEpochs {
   #entries: EpochStart[];
@@ -15,19 +15,19 @@ export class LeaderEpochs {
     return this.#entries;
   }
 
-  /** −1 where nothing was ever written. */
+  /** The latest epoch, or −1 if nothing was ever written. */
   get last(): number {
     return this.#entries.at(-1)?.epoch ?? -1;
   }
 
-  /** A batch of `epoch` was appended at `startOffset`. True where that starts the epoch. */
+  /** Records a batch of `epoch` at `startOffset`. Returns true if it starts a new epoch. */
   assign(epoch: number, startOffset: number): boolean {
     if (epoch <= this.last) return false;
     this.#entries.push({ epoch, startOffset });
     return true;
   }
 
-  /** The epoch that an offset was written in; −1 for one before the first epoch. */
+  /** Returns the epoch in which an offset was written, or −1 if it precedes the first epoch. */
   at(offset: number): number {
     for (let at = this.#entries.length - 1; at >= 0; at--) {
       const { epoch, startOffset } = this.#entries[at]!;
@@ -36,7 +36,7 @@ export class LeaderEpochs {
     return -1;
   }
 
-  /** The largest epoch ≤ `epoch`, and where it ends in a log that ends at `logEndOffset`. */
+  /** Returns the largest epoch ≤ `epoch` and its end offset. */
   endOffsetFor(epoch: number, logEndOffset: number): { epoch: number; endOffset: number } | undefined {
     for (let at = this.#entries.length - 1; at >= 0; at--) {
       const entry = this.#entries[at]!;
@@ -46,12 +46,12 @@ export class LeaderEpochs {
     return undefined;
   }
 
-  /** The log was cut at `endOffset`. */
+  /** Drops the epochs removed by truncating to `endOffset`. */
   truncateEnd(endOffset: number): void {
     this.#entries = this.#entries.filter((entry) => entry.startOffset < endOffset);
   }
 
-  /** The log starts at `startOffset` now. The epoch that was current there is kept, even where nothing is left of it. */
+  /** Advances the log start. The epoch at `startOffset` is kept even if none of its records remain. */
   truncateStart(startOffset: number): void {
     const kept = this.#entries.filter((_, at) => {
       const next = this.#entries[at + 1];

@@ -6,9 +6,9 @@ import type { LoadedPart } from "./types.ts";
 
 const OFFSET = 5;
 
-/** What may happen to a log while somebody reads it on another thread. */
+/** Changes to a log that can race with a read on another thread. */
 const CHANGES: Readonly<Record<string, (fixture: WalFixture, log: PartitionLog) => void>> = {
-  "is cut, and goes on with other batches": (fixture, log) => {
+  "is truncated and continues with other batches": (fixture, log) => {
     log.truncateTo(OFFSET, () => {});
     fixture.append(log, { leaderEpoch: 1, payloadBytes: 100 }, { leaderEpoch: 1, payloadBytes: 50 });
   },
@@ -17,8 +17,8 @@ const CHANGES: Readonly<Record<string, (fixture: WalFixture, log: PartitionLog) 
     replacement.append(emptyBatch({ baseOffset: 4, lastOffset: 7, leaderEpoch: 0 }));
     replacement.commit(fixture.outcomes.done("compacted"));
   },
-  "loses its start": (_fixture, log) => log.deleteBefore(8, () => {}),
-  "begins anew": (fixture, log) => {
+  "has its start deleted": (_fixture, log) => log.deleteBefore(8, () => {}),
+  "is reset": (fixture, log) => {
     log.resetTo(OFFSET, () => {});
     fixture.append(log, { leaderEpoch: 2, payloadBytes: 10 });
   },
@@ -26,7 +26,7 @@ const CHANGES: Readonly<Record<string, (fixture: WalFixture, log: PartitionLog) 
   "is closed": (fixture) => fixture.close(),
 };
 
-/** Ten batches, four to a segment, in a checkpoint. */
+/** Ten checkpointed batches, four per segment. */
 function grown(fixture: WalFixture): PartitionLog {
   const log = fixture.create();
   for (let count = 0; count < 10; count++) fixture.append(log, { payloadBytes: 100 });
@@ -35,7 +35,7 @@ function grown(fixture: WalFixture): PartitionLog {
   return log;
 }
 
-/** What a read returns, or the code of what it throws. */
+/** The result of a read, or the code of its error. */
 function outcome(log: PartitionLog, loaded?: LoadedPart): string {
   try {
     return log.read({ offset: OFFSET, bytesMax: 10_000, ...(loaded !== undefined && { loaded }) }).join();
@@ -44,7 +44,7 @@ function outcome(log: PartitionLog, loaded?: LoadedPart): string {
   }
 }
 
-describe("what was read ahead of a log counts only as long as the log holds it, where the log", () => {
+describe("prefetched data is used only while it is still valid, if the log", () => {
   test.each(Object.entries(CHANGES))("%s", (_what, change) => {
     for (let steps = 0; steps < 4; steps++) {
       const fixture = new WalFixture();
@@ -63,7 +63,7 @@ describe("what was read ahead of a log counts only as long as the log holds it, 
   });
 });
 
-test("a read takes what was read ahead instead of the disk, also from within a batch, and of one that is larger than was asked for", () => {
+test("a read uses prefetched data, also from the middle of a batch or for an oversized batch", () => {
   const fixture = new WalFixture({ options: { journal: { fileBytes: 1024 * 1024, firstFileBytes: 4096 } } });
   const log = fixture.create();
   fixture.append(log, { payloadBytes: 10 }, { records: 3, payloadBytes: 200_000 }, { payloadBytes: 10 });
@@ -78,7 +78,7 @@ test("a read takes what was read ahead instead of the disk, also from within a b
   expect(plain.length).toBeGreaterThan(200_000);
 });
 
-test("nobody waits for ever for a batch whose size has rotted: the read says what is wrong", () => {
+test("a corrupt batch size does not hang the prefetch, and the read reports it", () => {
   for (const byte of [8, 9, 10, 11]) {
     const fixture = new WalFixture();
     const log = grown(fixture);
@@ -87,11 +87,11 @@ test("nobody waits for ever for a batch whose size has rotted: the read says wha
     log.readAhead({ offset: 4, bytesMax: 10_000 }, (part) => parts.push(part));
     fixture.settle();
     expect(parts).toHaveLength(1);
-    expect(() => log.read({ offset: 4, bytesMax: 10_000, ...(parts[0] && { loaded: parts[0] }) })).toThrow("damaged");
+    expect(() => log.read({ offset: 4, bytesMax: 10_000, ...(parts[0] && { loaded: parts[0] }) })).toThrow("corrupt");
   }
 });
 
-test("what was written lately need not be read ahead; what is older, or of an earlier life, is better", () => {
+test("recent writes need no prefetch, but older data and data from before a restart do", () => {
   const fixture = new WalFixture({ options: { recentBytes: 1000 } });
   const log = fixture.create();
   const other = fixture.create(1, "1".repeat(32));

@@ -1,36 +1,36 @@
-import { DamageError, WalError } from "../errors.ts";
+import { CorruptionError, WalError } from "../errors.ts";
 import type { LogFault, LogState } from "./types.ts";
 
-/** Whether a log can be used, and why not. What is wrong with it outlasts that it is closed: the checkpoint of a shutdown comes after. */
+/** Tracks whether a log is usable. A fault is remembered after the log is closed, for the shutdown checkpoint. */
 export class LogCondition {
   readonly #name: string;
-  #soundness: Exclude<LogState, "closed"> = "online";
+  #health: Exclude<LogState, "closed"> = "online";
   #closed = false;
   #fault: WalError | null = null;
 
-  /** @param fault What was found wrong while the log was recovered. */
+  /** @param fault The error found during recovery, if any. */
   constructor({ topic, partition }: { readonly topic: string; readonly partition: number }, fault: WalError | null) {
     this.#name = `${topic}-${partition}`;
     if (fault) this.fail(fault);
   }
 
   get state(): LogState {
-    return this.#closed ? "closed" : this.#soundness;
+    return this.#closed ? "closed" : this.#health;
   }
 
-  /** Whether memory and disk may differ, so that nothing may be concluded from either. */
+  /** Whether memory and disk may disagree, so that neither can be trusted. */
   get offline(): boolean {
-    return this.#soundness === "offline";
+    return this.#health === "offline";
   }
 
   get fault(): WalError | null {
     return this.#fault;
   }
 
-  /** What is damaged, and where; null where nothing is known to be. */
+  /** The known corruption and its location, or null. */
   get damage(): LogFault | null {
     const fault = this.#fault;
-    if (!(fault instanceof DamageError)) return null;
+    if (!(fault instanceof CorruptionError)) return null;
     const { file, position, reason } = fault;
     return { place: { file, position }, reason };
   }
@@ -44,9 +44,9 @@ export class LogCondition {
     if (this.#closed) throw this.#closedError();
   }
 
-  /** The log starts over, with nothing wrong. */
+  /** Clears the fault, for a log that starts over. */
   reset(): void {
-    this.#soundness = "online";
+    this.#health = "online";
     this.#fault = null;
   }
 
@@ -54,12 +54,12 @@ export class LogCondition {
     this.#closed = true;
   }
 
-  /** Notes an error. False where it changes nothing: it is known already, or something worse is. */
+  /** Records an error. Returns false if an equal or worse fault is already recorded. */
   fail(error: WalError): boolean {
-    const known = this.#soundness === "quarantined" && error instanceof DamageError;
+    const known = this.#health === "quarantined" && error instanceof CorruptionError;
     if (known || this.offline) return false;
     this.#fault = error;
-    this.#soundness = error instanceof DamageError ? "quarantined" : "offline";
+    this.#health = error instanceof CorruptionError ? "quarantined" : "offline";
     return true;
   }
 

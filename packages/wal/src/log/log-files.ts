@@ -1,4 +1,4 @@
-import { assert, isShortage, lacksDescriptor } from "../errors.ts";
+import { assert, isOutOfDescriptors, isShortage } from "../errors.ts";
 import type { BatchFrame } from "../ports.ts";
 import {
   type DestructiveEffect,
@@ -9,39 +9,41 @@ import {
 } from "./effects.ts";
 import type { SegmentStore } from "./segment-store.ts";
 
-/** Who makes the folder of a log and takes it away. */
-export interface FolderOwner {
-  makeStore(startOffset: number): SegmentStore;
-  removeFolder(): void;
+/** Creates and removes a log's directory. */
+export interface DirectoryOwner {
+  createStore(startOffset: number): SegmentStore;
+  removeDirectory(): void;
   /** If the directory is marked to be retained, calls `close` and renames it. */
-  retainFolder(close: () => void): void;
-  setFolderAside(store: SegmentStore | null, reason: string): void;
+  retainDirectory(close: () => void): void;
+  setDirectoryAside(store: SegmentStore | null, reason: string): void;
   /** See `LogOwner.paced`. */
   paced(work: () => void): void;
   /** See `LogOwner.swept`. */
   swept(work: () => void): void;
-  /** The files cannot be used any more. */
+  /** Reports that the files are no longer usable. */
   fail(error: unknown): void;
 }
 
 /**
- * The files of a log, a little behind the log itself. Writes are gathered until the end of the turn, or until somebody
- * reads. What destroys waits until it is durable that it happened, and what comes after waits behind it.
+ * Applies a log's operations to its files, slightly after the log itself. Writes are gathered until the end of the turn
+ * or the next read. A destructive operation waits until its frame is durable, and blocks everything after it.
  */
 export class LogFiles implements EffectPerformer {
-  readonly #owner: FolderOwner;
+  readonly #owner: DirectoryOwner;
   readonly #effects = new EffectQueue();
   #store: SegmentStore | null;
   #blocked = false;
   #awaitsFile = false;
-  /** Until the folder's turn comes nothing happens to it: a log of the same name may wait before this one, to be deleted. */
+  /**
+   * Directory operations queued in the pacer. Nothing runs meanwhile: a deletion of the same name may be queued first.
+   */
   #pacedCount = 0;
   #readableEndOffset: number;
   #durableStartOffset: number;
 
-  /** @param store Null for a log that is not made yet, or whose files cannot be used. */
+  /** @param store Null if the log's files do not exist yet or are unusable. */
   constructor(
-    owner: FolderOwner,
+    owner: DirectoryOwner,
     store: SegmentStore | null,
     { logStartOffset, logEndOffset }: { readonly logStartOffset: number; readonly logEndOffset: number },
   ) {
@@ -55,27 +57,27 @@ export class LogFiles implements EffectPerformer {
     return this.#store;
   }
 
-  /** How far reads of the files can go, once {@link run} was called. */
+  /** The offset up to which the files can be read after {@link run}. */
   get readableEndOffset(): number {
     return this.#readableEndOffset;
   }
 
-  /** Where it was last made durable that the log starts. */
+  /** The latest durable log start offset. */
   get durableStartOffset(): number {
     return this.#durableStartOffset;
   }
 
-  /** Something waits for room on the disk, or for a file that can be opened, and all that follows waits with it. */
+  /** Whether the queue is blocked waiting for disk space or a file descriptor. */
   get blocked(): boolean {
     return this.#blocked;
   }
 
-  /** Whether what waits needs a file to be opened, and not room: it is over soon. */
+  /** Whether the queue waits for a file descriptor, which is brief, rather than for disk space. */
   get awaitsFile(): boolean {
     return this.#blocked && this.#awaitsFile;
   }
 
-  /** Batches that only wait for room on the disk: they can be read here meanwhile. Null where there are none, or something else waits too. */
+  /** Blocked batches that can be read from memory. Null if there are none, or if other effects are pending too. */
   get waiting(): Pick<EffectQueue, "read" | "firstBatchAt"> | null {
     return this.#blocked && this.onlyGrows ? this.#effects : null;
   }
@@ -84,19 +86,19 @@ export class LogFiles implements EffectPerformer {
     return !this.#effects.empty;
   }
 
-  /** Whether nothing waits. */
+  /** Whether no work is pending. */
   get settled(): boolean {
     return this.#effects.empty && this.#store?.sweeping === false;
   }
 
-  /** Whether what waits can only add to the end of the log. */
+  /** Whether all pending work only appends to the log. */
   get onlyGrows(): boolean {
     return this.#effects.onlyWrites && this.#pacedCount === 0;
   }
 
-  /** Where there are segments. */
+  /** The store, which must exist. */
   get segments(): SegmentStore {
-    assert(this.#store !== null, "there are segments where there is something to read");
+    assert(this.#store !== null, "a readable log has segments");
     return this.#store;
   }
 
@@ -105,7 +107,7 @@ export class LogFiles implements EffectPerformer {
     return !this.#effects.empty && this.#effects.onlyWrites && !this.#blocked;
   }
 
-  /** See `SegmentStore.writeAhead`. False where something else is to be written first, too. */
+  /** See `SegmentStore.writeAhead`. Also returns false if other work is pending. */
   writeAhead(batch: Uint8Array, bytesMax: number): boolean {
     return this.#effects.empty && this.#pacedCount === 0 && this.segments.writeAhead(batch, bytesMax);
   }
@@ -116,18 +118,18 @@ export class LogFiles implements EffectPerformer {
     if (this.gathering) this.#readableEndOffset = frames[frames.length - 1]!.lastOffset + 1;
   }
 
-  /** Something is to be done once it is durable. */
+  /** Queues an effect to be applied once it is durable. */
   await(effect: DestructiveEffect): void {
     this.#effects.push(effect);
     if (effect.kind === "create") this.#readableEndOffset = effect.offset;
-    this.#readableEndOffset = Math.min(this.#readableEndOffset, this.#effects.lowestCut);
+    this.#readableEndOffset = Math.min(this.#readableEndOffset, this.#effects.lowestTruncation);
   }
 
-  /** It is durable that an effect happened. `advance` calls {@link run}: now, or when it is the folder's turn. */
+  /** Marks an effect as durable. `advance` calls {@link run}, now or, for directory operations, through the pacer. */
   durable(effect: DestructiveEffect, advance: () => void): void {
     effect.durable = true;
     if (effect.kind === "deleteBefore" || effect.kind === "reset") this.#durableStartOffset = effect.offset;
-    if (effect.kind === "deleteBefore" && this.#blocked) this.#makeRoom();
+    if (effect.kind === "deleteBefore" && this.#blocked) this.#freeSpace();
     if (!["create", "delete", "setAside"].includes(effect.kind)) return advance();
     this.#pacedCount++;
     this.#owner.paced(() => {
@@ -136,17 +138,17 @@ export class LogFiles implements EffectPerformer {
     });
   }
 
-  /** Drops all that waits. */
+  /** Drops all pending work. */
   forget(): void {
     this.#effects.clear();
     this.#blocked = false;
   }
 
   /**
-   * Does what may be done now.
+   * Applies all effects that are ready.
    *
-   * @returns False where something waits for room on the disk from now on.
-   * @throws The error of the disk, or a `DamageError`.
+   * @returns False if this call blocked on disk space or a file descriptor.
+   * @throws The disk's error, or a `CorruptionError`.
    */
   run(): boolean {
     if (this.#blocked || this.#pacedCount > 0) return true;
@@ -155,16 +157,16 @@ export class LogFiles implements EffectPerformer {
     } catch (error) {
       if (!isShortage(error)) throw error;
       this.#blocked = true;
-      this.#awaitsFile = lacksDescriptor(error);
+      this.#awaitsFile = isOutOfDescriptors(error);
     } finally {
       this.sweep();
       const writtenEndOffset = this.#store?.endOffset ?? this.#readableEndOffset;
-      this.#readableEndOffset = Math.min(writtenEndOffset, this.#effects.lowestCut);
+      this.#readableEndOffset = Math.min(writtenEndOffset, this.#effects.lowestTruncation);
     }
     return !this.#blocked;
   }
 
-  /** Has the files of segments removed that are no longer of the log, a little on each turn. */
+  /** Schedules the removal of dropped segments' files, a few per turn. */
   sweep(): void {
     const store = this.#store;
     for (const segment of store?.takeDropped() ?? []) {
@@ -179,23 +181,23 @@ export class LogFiles implements EffectPerformer {
     }
   }
 
-  /** Whole segments that are to go need not wait behind writes that they could make room for. They are not missed when it is their turn. */
-  #makeRoom(): void {
+  /** Deletes whole segments ahead of blocked writes, to free space for them. The queued deletion tolerates that. */
+  #freeSpace(): void {
     const offset = this.#effects.deletedBefore;
     if (this.#store !== null && offset > this.#store.startOffset) this.#store.deleteSealedBefore(offset);
     this.sweep();
   }
 
-  /** There may be room again. */
+  /** Allows the next {@link run} to retry. */
   unblock(): void {
     this.#blocked = false;
   }
 
-  /** The base offset of the batch that contains `offset`, written or waiting. */
+  /** Returns the base offset of the batch that contains `offset`, whether written or queued. */
   batchStart(offset: number): number {
     if (offset < this.#readableEndOffset) return this.segments.batchStart(offset);
     const start = this.#effects.batchStart(offset);
-    assert(start !== undefined, "what cannot be read yet waits to be written");
+    assert(start !== undefined, "an unreadable offset is queued for writing");
     return start;
   }
 
@@ -207,12 +209,12 @@ export class LogFiles implements EffectPerformer {
   /** @internal */
   perform(effect: DestructiveEffect): void {
     if (effect.kind === "create") {
-      this.#store = this.#owner.makeStore(effect.offset);
+      this.#store = this.#owner.createStore(effect.offset);
     } else if (effect.kind === "delete") {
       this.#store?.close();
-      this.#owner.removeFolder();
+      this.#owner.removeDirectory();
     } else if (effect.kind === "setAside") {
-      this.#owner.setFolderAside(this.#store, effect.reason ?? "");
+      this.#owner.setDirectoryAside(this.#store, effect.reason ?? "");
     } else if (effect.kind === "reset") {
       this.#reset(effect.offset);
     } else if (effect.kind === "truncate") {
@@ -222,16 +224,16 @@ export class LogFiles implements EffectPerformer {
     }
   }
 
-  /** Where the segments are not to be had, or fail in this too, the whole folder goes. */
+  /** Resets the segments. If they are unavailable, or an earlier reset failed, recreates the whole directory. */
   #reset(offset: number): void {
-    this.#owner.retainFolder(() => {
+    this.#owner.retainDirectory(() => {
       const store = this.#store;
       this.#store = null;
       store?.close();
     });
     if (this.#store === null) {
-      this.#owner.removeFolder();
-      this.#store = this.#owner.makeStore(offset);
+      this.#owner.removeDirectory();
+      this.#store = this.#owner.createStore(offset);
       return;
     }
     try {

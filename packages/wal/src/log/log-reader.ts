@@ -2,20 +2,20 @@ import { OffsetOutOfRangeError } from "../errors.ts";
 import type { LogFiles } from "./log-files.ts";
 import type { OwnedLog } from "./log-owner.ts";
 import type { StoreRange } from "./segment-store.ts";
-import type { BatchPlace, LoadedPart, ReadRange } from "./types.ts";
+import type { BatchInfo, LoadedPart, ReadRange } from "./types.ts";
 
 const NOTHING = new Uint8Array(0);
 
 interface Access {
   readonly files: LogFiles;
   readonly epochAt: (offset: number) => number;
-  /** Brings the files up to date. Throws where the log is not in service. */
+  /** Brings the files up to date. Throws if the log is not online. */
   catchUp(): void;
-  /** Works on the files. An error there takes the log out of service, unless it is for want of room. */
+  /** Runs `work` on the files. An error takes the log out of service, unless it is a lack of space or descriptors. */
   onFiles<Result>(work: (files: LogFiles) => Result): Result;
 }
 
-/** Reads a log: what is in its segments, and behind that what waits in memory until they have room for it. */
+/** Reads a log from its segments and, after them, from batches that wait in memory for disk space. */
 export class LogReader {
   readonly #log: OwnedLog;
   readonly #access: Access;
@@ -46,7 +46,7 @@ export class LogReader {
       const whole = this.#readable(range);
       if (whole !== null) return this.#access.onFiles((files) => files.segments.readAhead(whole, done));
     } catch {
-      // Whoever reads the log next is told.
+      // The next read reports the error.
     }
     this.#log.home.context.defer(() => done(null));
   }
@@ -61,7 +61,7 @@ export class LogReader {
     timestampMs: number,
     fromOffset = 0,
     walkBytesMax = Number.POSITIVE_INFINITY,
-  ): BatchPlace | undefined {
+  ): BatchInfo | undefined {
     const log = this.#log;
     this.#access.catchUp();
     if (log.readableEndOffset <= log.logStartOffset) return undefined;
@@ -71,7 +71,7 @@ export class LogReader {
     return place.lastOffset < log.readableEndOffset ? place : undefined;
   }
 
-  /** The range with its defaults; null where there is nothing to read now. */
+  /** Applies defaults to the range. Returns null if the segments have nothing to read in it. */
   #readable(range: ReadRange): StoreRange | null {
     const { files, epochAt, catchUp } = this.#access;
     catchUp();

@@ -2,25 +2,25 @@ import { WalError } from "../errors.ts";
 import type { EventLog, TimerHandle, Timers } from "../ports.ts";
 import type { OwnedLog } from "./log-owner.ts";
 
-/** As long as a sync or two take. */
+/** About the duration of one or two syncs. */
 const RETRY_MS = 20;
-/** What may wait in memory, of all logs. */
+/** Limit on bytes buffered in memory, across all logs. */
 const BYTES_MAX = 64 * 1024 * 1024;
-/** The operator hears of it where no log has found a file for so long. */
-const SAID_AFTER_RETRIES = 100;
+/** A warning is logged after this many consecutive retries without progress. */
+const WARN_AFTER_RETRIES = 100;
 
 /**
- * Logs that have something to write and no file to write it to, since too many are open: nothing is wrong with them, and the journal has what
- * they wait with. They go on accepting, and each is tried again in its turn until files were synced and closed.
+ * Tracks logs that cannot write because too many files are open. Their data is safe in the journal, so they keep
+ * accepting appends and are retried in order until other files have been synced and closed.
  */
 export class LogsAwaitingFiles {
   readonly #timers: Timers;
   readonly #log: EventLog;
-  /** With the bytes that each has accepted meanwhile. */
+  /** Bytes that each waiting log has accepted since it blocked. */
   readonly #waiting = new Map<OwnedLog, number>();
   #bytes = 0;
   #timer: TimerHandle | null = null;
-  #retriesInVain = 0;
+  #failedRetries = 0;
   #closed = false;
 
   constructor({ timers, log }: { readonly timers: Timers; readonly log: EventLog }) {
@@ -39,15 +39,15 @@ export class LogsAwaitingFiles {
   }
 
   /**
-   * A log of which earlier batches wait is to take more.
+   * Admits more bytes to a blocked log.
    *
-   * @throws WalError `diskFull` where it does not wait for a file, `overloaded` where too much waits.
+   * @throws WalError `diskFull` if the log waits for disk space, `overloaded` if too much is buffered.
    */
   admit(log: OwnedLog, sizeBytes: number): void {
     const bytes = this.#waiting.get(log);
-    if (bytes === undefined) throw new WalError("diskFull", "earlier batches wait for room on the disk");
+    if (bytes === undefined) throw new WalError("diskFull", "earlier batches are waiting for disk space");
     if (this.#bytes > 0 && this.#bytes + sizeBytes > BYTES_MAX)
-      throw new WalError("overloaded", `${this.#bytes} bytes wait for files that can be opened already`);
+      throw new WalError("overloaded", `too many open files: ${this.#bytes} bytes are already waiting to be written`);
     this.#waiting.set(log, bytes + sizeBytes);
     this.#bytes += sizeBytes;
   }
@@ -57,7 +57,7 @@ export class LogsAwaitingFiles {
     this.#waiting.delete(log);
   }
 
-  /** Nothing is tried again. */
+  /** Stops retrying. */
   close(): void {
     this.#closed = true;
     this.#timer?.cancel();
@@ -65,7 +65,7 @@ export class LogsAwaitingFiles {
 
   #retry(): void {
     this.#timer = null;
-    let isInVain = true;
+    let isStuck = true;
     for (const [log, bytes] of [...this.#waiting]) {
       this.#waiting.delete(log);
       log.retry();
@@ -74,10 +74,10 @@ export class LogsAwaitingFiles {
         break;
       }
       this.#bytes -= bytes;
-      isInVain = false;
+      isStuck = false;
     }
-    this.#retriesInVain = isInVain ? this.#retriesInVain + 1 : 0;
-    if (this.#retriesInVain === SAID_AFTER_RETRIES) {
+    this.#failedRetries = isStuck ? this.#failedRetries + 1 : 0;
+    if (this.#failedRetries === WARN_AFTER_RETRIES) {
       const message = "writes to partitions wait: too many open files; raise ulimit -n";
       this.#log("warn", message, { partitions: this.#waiting.size });
     }

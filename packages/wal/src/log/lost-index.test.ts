@@ -13,7 +13,7 @@ function logOf(timestamps: readonly number[]): WalFixture {
   return fixture;
 }
 
-/** A power cut takes what an index had, since nobody syncs it, and leaves what a checkpoint vouches for. */
+/** Simulates a power failure that loses the indexes, which are never synced, and keeps checkpointed data. */
 function losePowerAnd(fixture: WalFixture, ...indexes: readonly string[]): void {
   fixture.scheduler.clear();
   fixture.disk.restart(1, "everything");
@@ -23,7 +23,7 @@ function losePowerAnd(fixture: WalFixture, ...indexes: readonly string[]): void 
 
 const sizeOf = (fixture: WalFixture, kind: string) => fixture.disk.contents(fixture.file(segmentFile(0, kind))).length;
 
-describe("a time index that a power cut took", () => {
+describe("a time index lost in a power failure", () => {
   test("does not make a log seem older than it is", () => {
     const fixture = logOf([10, 99, 20, 30]);
     fixture.append(fixture.log(), { maxTimestamp: 40 });
@@ -33,7 +33,7 @@ describe("a time index that a power cut took", () => {
     expect(fixture.log().offsetForTimestamp(50)?.baseOffset).toBe(1);
   });
 
-  test("does not make it seem older either once its latest batch is cut", () => {
+  test("does not make it seem older after its latest batch is truncated", () => {
     const fixture = logOf([10, 60, 20, 30, 99]);
     losePowerAnd(fixture, "timeindex");
     fixture.log().truncateTo(4, fixture.outcomes.done("truncate"));
@@ -41,7 +41,7 @@ describe("a time index that a power cut took", () => {
     expect(fixture.log().segments()).toMatchObject([{ endOffset: 4, maxTimestamp: 60 }]);
   });
 
-  test("is made again when a look-up by time has to read far", () => {
+  test("is rebuilt when a timestamp lookup has to scan far", () => {
     const fixture = logOf(Array.from({ length: 100 }, (_, at) => at));
     const sizeBytes = sizeOf(fixture, "timeindex");
     losePowerAnd(fixture, "timeindex");
@@ -52,8 +52,8 @@ describe("a time index that a power cut took", () => {
   });
 });
 
-describe("an offset index that a power cut took", () => {
-  test("is made again when a look-up has to read far", () => {
+describe("an offset index lost in a power failure", () => {
+  test("is rebuilt when a lookup has to scan far", () => {
     const fixture = logOf(Array.from({ length: 100 }, (_, at) => at));
     const sizeBytes = sizeOf(fixture, "index");
     losePowerAnd(fixture, "index");
@@ -63,13 +63,13 @@ describe("an offset index that a power cut took", () => {
     expect(sizeOf(fixture, "index")).toBe(sizeBytes);
   });
 
-  test("is made again from where it ends, not from the start of the segment", () => {
+  test("is rebuilt from its last entry, not from the start of the segment", () => {
     const fixture = logOf(Array.from({ length: 200 }, (_, at) => at));
     const path = fixture.file(segmentFile(0, "index"));
     const whole = fixture.disk.contents(path);
     losePowerAnd(fixture);
     fixture.disk.place(path, whole.subarray(0, 100 * 8));
-    // Whoever read this batch would find that it has rotted.
+    // Corrupt this batch, so that reading it would fail.
     fixture.disk.rot(fixture.file(segmentFile(0)), 50 * 81 + 70);
     fixture.log().read({ offset: 190, bytesMax: 1 });
     expect(fixture.disk.contents(path)).toEqual(whole);

@@ -5,8 +5,8 @@ import type { FilePool } from "./file-pool.ts";
 export const OFFSET_ENTRY_BYTES = 8;
 
 /**
- * Kafka's `.index`: for about every 4 KiB of a segment, the last offset of a batch, relative to the segment's base, and
- * the position where that batch starts; four bytes each, big-endian.
+ * Kafka's `.index` file. About every 4 KiB it has an entry with a batch's last offset, relative to the segment base,
+ * and the batch's position. Both are four bytes, big-endian.
  */
 export class OffsetIndex {
   readonly #entries: EntryFile;
@@ -27,7 +27,7 @@ export class OffsetIndex {
     this.#entries.view.setInt32(at + 4, position);
   }
 
-  /** The last entry whose batch does not end after `offset`: a place from which to walk towards it. */
+  /** Returns the last entry whose batch ends at or before `offset`, as a starting point for a scan. */
   lookup(offset: number): { lastOffset: number; position: number } | null {
     const relative = offset - this.#baseOffset;
     return this.#entry(this.#entries.firstWhere((view, at) => view.getInt32(at) > relative) - 1);

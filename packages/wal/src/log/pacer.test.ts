@@ -15,7 +15,7 @@ function makePacer(perTurn: number) {
   return { turns, pacer, ran, ask, turn };
 }
 
-test("so many run on a turn, in the order in which they were asked for", () => {
+test("runs a fixed number of tasks per turn, in order", () => {
   const { turns, ran, ask, turn } = makePacer(2);
   ask(1, 2, 3);
   expect(ran).toEqual([]);
@@ -26,7 +26,7 @@ test("so many run on a turn, in the order in which they were asked for", () => {
   expect([turn(), turns.length]).toEqual([[5], 0]);
 });
 
-test("what one of them asks for comes after all the others", () => {
+test("work queued by a task runs after all other tasks", () => {
   const { pacer, ran, ask, turn } = makePacer(5);
   pacer.run(() => ask(3));
   ask(1, 2);
@@ -34,7 +34,7 @@ test("what one of them asks for comes after all the others", () => {
   expect(turn()).toEqual([1, 2, 3]);
 });
 
-test("what waits when it is closed never runs", () => {
+test("close drops queued work", () => {
   const { pacer, ask, turn } = makePacer(1);
   ask(1, 2, 3);
   expect(turn()).toEqual([1]);

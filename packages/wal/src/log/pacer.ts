@@ -2,8 +2,8 @@ import type { Defer } from "../ports.ts";
 import { Fifo } from "./fifo.ts";
 
 /**
- * Does what many ask for at the same time a few at a time, in order, and lets the event loop turn in between. One of them makes or
- * removes a folder with its files, which takes about 0.2 ms: a topic of 1,000 partitions would stop the loop for 200.
+ * Runs queued work in order, a few items per event loop turn. Creating or removing a log directory takes about 0.2 ms,
+ * so a topic with 1,000 partitions would otherwise block the loop for 200 ms.
  */
 export class Pacer {
   readonly #defer: Defer;
@@ -16,13 +16,13 @@ export class Pacer {
     this.#perTurn = perTurn;
   }
 
-  /** Never runs `work` from inside this call. It must not throw. */
+  /** Queues `work`, which never runs synchronously and must not throw. */
   run(work: () => void): void {
     this.#waiting.push(work);
     this.#plan();
   }
 
-  /** Drops what waits. */
+  /** Drops queued work. */
   close(): void {
     while (this.#waiting.shift()) {}
   }

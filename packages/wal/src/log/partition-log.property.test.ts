@@ -10,8 +10,8 @@ import type { PartitionLog } from "./partition-log.ts";
 import type { LoadedPart, LogBatch } from "./types.ts";
 
 /*
- * A log against an array, for any sequence of operations. After each one both must say the same, whether the journal has caught
- * up with it or not; in the end also after a restart.
+ * Compares a log with an array model under random operations. They must agree after every operation, whether or not the
+ * journal has caught up, and after a final restart.
  */
 const KEY = { topicId: "0123456789abcdef0123456789abcdef", partition: 0 };
 
@@ -21,7 +21,7 @@ class System {
   readonly errors: Error[] = [];
   wal: Wal;
   log: PartitionLog;
-  /** What was read ahead last, whatever has happened to the log since. */
+  /** The last prefetched part, which may be stale. */
   loaded: { readonly offset: number; readonly part: LoadedPart } | null = null;
   #fill = 0;
 
@@ -48,7 +48,7 @@ class System {
     });
   }
 
-  /** Time passes only where the log waits until it may open another file. */
+  /** Advances time only while the log waits for a file descriptor. */
   settle(): void {
     const { scheduler } = this.machine;
     scheduler.drain();
@@ -77,7 +77,7 @@ class System {
     this.#checkLoaded();
   }
 
-  /** A read that is given what was read ahead returns what one does that is given nothing, or the beginning of it. */
+  /** A read with prefetched data must return the same bytes as one without, or a prefix of them. */
   #checkLoaded(): void {
     const { log, loaded } = this;
     if (loaded === null || loaded.offset < log.logStartOffset || loaded.offset > log.logEndOffset) return;
@@ -88,7 +88,7 @@ class System {
     expect(bytes.length > 0).toBe(plain.length > 0);
   }
 
-  /** Reads somewhere, some way: whole batches from the one with the offset on, one at least, none that reaches the end offset. */
+  /** Checks that a read returns at least one whole batch, starting at the offset and staying below the end offset. */
   checkRead(offset: number, bytesMax: number, endOffset: number): void {
     const { log, model } = this;
     const bound = Math.min(endOffset, log.readableEndOffset);
@@ -127,7 +127,7 @@ const batchSpec = fc.record({
   timestamp: fc.integer({ min: -1, max: 50 }),
 });
 
-/** An offset in the log, counted in fractions of its length. */
+/** An offset in the log, as a fraction of its length. */
 const fraction = fc.double({ min: 0, max: 1, noNaN: true });
 const offsetAt = ({ model }: System, at: number) =>
   model.startOffset + Math.floor(at * (model.endOffset - model.startOffset));
@@ -215,7 +215,7 @@ function read([from, bytesMax, to]: [number, number, number]): Operation {
 }
 
 describe("PartitionLog", () => {
-  test("is an array of batches, for any sequence of operations", { timeout: 60_000 }, () => {
+  test("behaves like an array of batches under any sequence of operations", { timeout: 60_000 }, () => {
     fc.assert(
       fc.property(fc.array(operation, { maxLength: 60 }), (operations) => {
         const system = new System();

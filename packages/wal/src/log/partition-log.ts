@@ -4,7 +4,7 @@ import type { RetainedCopy } from "../retained/retained-copy.ts";
 import type { AppendAhead } from "./append-ahead.ts";
 import type { SegmentRange, SegmentReplacement } from "./segment-replacement.ts";
 import type {
-  BatchPlace,
+  BatchInfo,
   DerivedState,
   Done,
   EpochStart,
@@ -17,14 +17,14 @@ import type {
   StateSnapshot,
 } from "./types.ts";
 
-/** How segments of a log are replaced by others with the same offsets and fewer records in them: compaction (ADR 16). */
+/** Replaces segments with ones that cover the same offsets with fewer records, for compaction (ADR 16). */
 export interface SegmentReplacing {
-  /** Exclusive: segments that end here or before may be replaced now. −∞ where none may. Moves up with checkpoints. */
+  /** Segments that end at or before this offset may be replaced, or none if it is −∞. Advances with checkpoints. */
   readonly endOffset: number;
   /**
-   * Begins to write segments that are to take the place of those with these offsets. One that was begun before is aborted.
+   * Starts writing replacements for the segments in this range. Aborts any earlier replacement.
    *
-   * @throws WalError `segmentsChanged` where there are no such whole segments below {@link endOffset}; what reads throw.
+   * @throws WalError `segmentsChanged` if the range is not whole segments below {@link endOffset}, or any read error.
    */
   begin(range: SegmentRange): SegmentReplacement;
 }
@@ -51,11 +51,11 @@ export interface LogRetaining {
 }
 
 /**
- * One partition's log. `Wal` makes it, and recovers it.
+ * One partition's log, created and recovered by `Wal`.
  *
- * What is appended can be read at once, durable or not. Reads lag behind (`readableEndOffset`) only until a truncation, a reset
- * or the creation before it is durable, or has no room on the disk. `done` callbacks run in the order of the calls; only that of a call
- * that changes nothing may come after those of later ones.
+ * Appended batches are readable immediately, even before they are durable. Reads lag (`readableEndOffset`) only while
+ * an earlier truncation, reset or creation is not yet durable or is waiting for disk space. `done` callbacks run in
+ * call order, except that the callback of a no-op may run after later ones.
  */
 export interface PartitionLog extends ReplicaLog {
   /** 32 hexadecimal digits. */
@@ -63,118 +63,121 @@ export interface PartitionLog extends ReplicaLog {
   readonly topic: string;
   readonly partition: number;
   readonly state: LogState;
-  /** Why the log is offline or in quarantine; else null. */
+  /** The error that took the log offline or quarantined it, or null. */
   readonly fault: WalError | null;
-  /** Exclusive: how far reads can go now; ≤ `logEndOffset`. */
+  /** Exclusive upper bound of the readable offsets. At most `logEndOffset`. */
   readonly readableEndOffset: number;
-  /** Bytes in all segments, without indexes. */
+  /** Total size of the segments, excluding indexes. */
   readonly sizeBytes: number;
   readonly replaceable: SegmentReplacing;
-  /** Optional: without it the append of a large batch holds up the event loop. */
+  /** Optional. Without it, appending a large batch blocks the event loop. */
   readonly ahead?: AppendAhead;
   /** Optional: without it a reset always deletes the records. */
   readonly retained?: LogRetaining;
 
   /**
-   * Appends batches that this node, the leader, has stamped with offsets and epoch. They must go on where the log ends, and
-   * their epoch must not be older than the last.
+   * Appends batches that this node, as leader, has stamped with offsets and an epoch. They must start at the log end
+   * offset, and their epoch must not be older than the last one.
    *
-   * @param batches Their bytes must not change until `done`.
-   * @throws WalError where it refuses; nothing is changed then, and `done` is never called: `badBatch`, `overloaded`,
-   *   `diskFull`, `appendTooLarge`, `partitionOffline`, `partitionQuarantined`, `closed`.
+   * @param batches Their bytes must not change until `done` is called.
+   * @throws WalError `badBatch`, `overloaded`, `diskFull`, `appendTooLarge`, `partitionOffline`, `partitionQuarantined`
+   * or `closed`. The log is then unchanged, and `done` is never called.
    */
   appendAsLeader(batches: readonly LogBatch[], done: Done): void;
 
   /**
-   * The same for batches as they came from the leader. Checksums are verified.
+   * Appends batches received from the leader, after verifying their checksums. All errors, including rejections, are
+   * passed to `done`.
    *
-   * @param payload Must not change until `done`. Every error, refusals included, comes through `done`.
+   * @param payload Must not change until `done` is called.
    */
   appendAsFollower(payload: Uint8Array, done: Done): void;
 
   /**
-   * See {@link ReplicaLog.read}. One read ends with its segment and after 4 MiB at the latest, so that it does not stall the
-   * event loop: it may return less than there is.
+   * See {@link ReplicaLog.read}. To avoid blocking the event loop, a read stops at the end of a segment or after 4 MiB,
+   * so it may return less than is available.
    *
-   * @throws OffsetOutOfRangeError outside of `[logStartOffset, logEndOffset]`.
-   * @throws WalError `partitionOffline`, `partitionQuarantined`, `closed`; `diskFull` for want of a file descriptor.
+   * @throws OffsetOutOfRangeError outside `[logStartOffset, logEndOffset]`.
+   * @throws WalError `partitionOffline`, `partitionQuarantined` or `closed`, or `diskFull` if no file descriptor is
+   * available.
    */
   read(range: ReadRange): Uint8Array;
 
   /**
-   * {@link read} into a buffer of the caller's.
+   * Like {@link read}, into the caller's buffer.
    *
-   * @returns The bytes read; 0 where there is nothing to read; −n where the first batch has n bytes and `target` has fewer.
+   * @returns The number of bytes read, or −n if the first batch has n bytes and does not fit `target`.
    */
   readInto(range: ReadRange, target: Uint8Array): number;
 
   /**
-   * Whether what was written from the offset on is most likely in the system's page cache: then {@link read} does not wait for the disk. What was not
-   * written in this life of the process, or a while ago, is better read ahead first (see {@link readAhead}).
+   * Whether the data from `offset` on is probably in the page cache, so that {@link read} will not block on the disk.
+   * Otherwise, call {@link readAhead} first.
    */
   isRecent(offset: number): boolean;
 
   /**
-   * Reads ahead what a {@link read} of this range would wait for, on another thread. Nothing comes of it but that the read does not wait: what it returns is
-   * always what the log holds then, whatever has happened to it meanwhile.
+   * Prefetches a range on another thread, so that {@link read} does not block. It never affects correctness: the read
+   * always returns the log's current contents, even if the log changed in between.
    *
-   * @param done Gets what to give to the read as `loaded`; null where there is nothing to wait for, or it is for the read to say what is wrong. Called
-   *   once, never from inside this call.
+   * @param done Called once, asynchronously, with the value to pass to the read as `loaded`. Null if there is nothing
+   * to prefetch or on an error, which the read then reports.
    */
   readAhead(range: ReadRange, done: (part: LoadedPart | null) => void): void;
 
   /**
-   * How much {@link read} could return of the batches from the one with `offset` on that end before `endOffset`, were it asked again and again. `Infinity`
-   * where they do not all lie in the last segment: then there is enough for any reader.
+   * Returns the total size of the batches from the one containing `offset` that end before `endOffset`. Returns
+   * `Infinity` if they are not all in the last segment, which is enough data for any reader.
    *
    * @throws WalError as {@link read} does.
    */
   sizeBetween(offset: number, endOffset: number): number;
 
-  /** Oldest first. */
+  /** Returns the leader epochs and their start offsets, oldest first. */
   epochs(): readonly EpochStart[];
 
   /**
-   * The first batch whose largest timestamp is `timestampMs` or larger; undefined where there is none that can be read.
-   * The record itself is for the caller to find in it. The log may start in the middle of the batch.
+   * Finds the first readable batch whose maximum timestamp is at least `timestampMs`, if any. The caller must find the
+   * record within it. The log may start in the middle of that batch.
    *
-   * @param fromOffset Batches that end before are passed over. Default: the start of the log.
-   * @param walkBytesMax Where the log starts in the middle of a segment, and the latest records of that are deleted, its index does not help, and all
-   *   of it may have to be read. After so many bytes a batch with a smaller timestamp is returned: go on behind it on another turn. Default: no limit.
+   * @param fromOffset Skips batches that end before this offset. Defaults to the log start offset.
+   * @param walkBytesMax Limits the scan. If the log starts mid-segment and that segment's latest timestamps are
+   * deleted, the index does not help and the whole segment may be scanned. At the limit, a batch with a smaller
+   * timestamp is returned, and the caller should continue after it on a later turn. Unlimited by default.
    * @throws WalError as {@link read} does.
    */
-  offsetForTimestamp(timestampMs: number, fromOffset?: number, walkBytesMax?: number): BatchPlace | undefined;
+  offsetForTimestamp(timestampMs: number, fromOffset?: number, walkBytesMax?: number): BatchInfo | undefined;
 
   /**
-   * Removes every batch that reaches `offset` or beyond, so the log may end below `offset`, at the start of a batch. Nothing is
-   * removed where the log ends there or before. Every error comes through `done`.
+   * Removes every batch that reaches `offset` or beyond. The log may therefore end below `offset`, at a batch boundary.
+   * Does nothing if the log ends at or before `offset`. All errors are passed to `done`.
    */
   truncateTo(offset: number, done: Done): void;
 
-  /** Drops everything and starts again, empty, at `offset`. The way out of quarantine. Every error comes through `done`. */
+  /** Empties the log and restarts it at `offset`. This also ends a quarantine. All errors are passed to `done`. */
   resetTo(offset: number, done: Done): void;
 
   /**
-   * Moves the start of the log up to `offset`, at most to its end. Segments that are wholly below it are removed; where these are
-   * all, the log goes on in a new one. Every error comes through `done`.
+   * Advances the log start to `offset`, which must not exceed the log end. Removes segments entirely below it, and
+   * starts a new segment if none remain. All errors are passed to `done`.
    */
   deleteBefore(offset: number, done: Done): void;
 
-  /** From now on checkpoints keep snapshots of a state that the owner derives from all batches of this log. One owner per log. */
+  /** Registers state derived from all batches of this log, for checkpoints to snapshot. One state per log. */
   keepState(state: DerivedState): void;
 
   /**
-   * Offers the snapshots of the derived state that are of this log as it can be read now, the newest first, until `taken` says that it
-   * took one. It must not throw; what it refuses is damaged, and is removed.
+   * Offers the valid snapshots of the derived state, newest first, until `taken` returns true. `taken` must not throw.
+   * A snapshot that it rejects is considered corrupt and removed.
    *
-   * @returns The offset from which on the owner has to read batches: where the snapshot ends, or the start of the log.
+   * @returns The offset from which the caller must replay batches: the snapshot's end, or the log start offset.
    * @throws WalError as {@link read} does.
    */
   restoreState(taken: (snapshot: StateSnapshot) => boolean): number;
 
-  /** Oldest first. */
+  /** Returns the segments, oldest first. */
   segments(): readonly SegmentInfo[];
 
-  /** Changes settings, for appends from now on. */
+  /** Changes the settings for subsequent appends. */
   configure(settings: Partial<LogSettings>): void;
 }

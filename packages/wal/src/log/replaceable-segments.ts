@@ -6,15 +6,15 @@ import { type SegmentRange, SegmentReplacement } from "./segment-replacement.ts"
 import type { SegmentHome } from "./segment-state.ts";
 import type { Done } from "./types.ts";
 
-/** What replacing needs of the log around it. */
+/** The log operations that segment replacement needs. */
 export interface ReplaceableLog {
   readonly home: SegmentHome;
   readonly files: LogFiles;
-  /** Up to where the checkpoint that was started from vouches for the segments, and the journal repeats nothing. */
+  /** Offset up to which the checkpoint at startup covers the segments and nothing was replayed. */
   readonly coveredEndOffset: number;
-  /** Throws where the log cannot be used. */
+  /** Throws if the log is not online. */
   requireOnline(): void;
-  /** The number of the last frame in the journal. */
+  /** Sequence number of the journal's last frame. */
   lastSequence(): number;
   journal(kind: number, payload: Uint8Array, done: Done): void;
   /** An error in the files takes the log out of service. */
@@ -22,12 +22,12 @@ export interface ReplaceableLog {
 }
 
 /**
- * Puts segments in the place of others, as compaction needs it (ADR 16). One replacement at a time.
+ * Swaps in rewritten segments for compaction (ADR 16), one replacement at a time.
  *
  * Invariants:
- * - What is replaced is sealed, durable, and below what the last checkpoint covers: nothing that the journal repeats after a crash
- *   reaches into it. So there is the log before, or the log after, and nothing in between.
- * - The files change only after the journal has made it durable that they do; until then the log is read from the old ones.
+ * - Replaced segments are sealed, durable and covered by the last checkpoint, so journal replay never touches them.
+ *   After a crash the log has either the old segments or the new ones.
+ * - The files change only after the replace frame is durable. Until then, reads use the old segments.
  */
 export class ReplaceableSegments {
   /** @internal For checkpoints. */
@@ -42,7 +42,7 @@ export class ReplaceableSegments {
     this.coverage = new CheckpointCoverage(log.coveredEndOffset);
   }
 
-  /** Exclusive: segments that end here or before may be replaced now. */
+  /** Segments that end at or before this offset may be replaced. */
   get endOffset(): number {
     const covered = this.coverage.endOffset;
     const sealed = this.#log.files.store?.states.slice(0, -1) ?? [];
@@ -55,9 +55,9 @@ export class ReplaceableSegments {
   }
 
   /**
-   * Begins to write segments that are to take the place of those with these offsets. One that was begun before is aborted.
+   * Starts writing replacements for the segments in this range. Aborts any earlier replacement.
    *
-   * @throws WalError `segmentsChanged` where there are no such whole segments below {@link endOffset}; what reads throw.
+   * @throws WalError `segmentsChanged` if the range is not whole segments below {@link endOffset}, or any read error.
    */
   begin(range: SegmentRange): SegmentReplacement {
     this.#log.requireOnline();
@@ -77,8 +77,8 @@ export class ReplaceableSegments {
     this.#open = null;
   }
 
-  /** Where the log can be cut so that nothing at or beyond `offset` is left, in the old segments and in those that replace them. */
-  cutAt(offset: number): number {
+  /** Returns a truncation point at or below `offset` that is valid in both the old and the replacement segments. */
+  truncateAt(offset: number): number {
     const segments = this.#awaited?.segments ?? [];
     const cut = segments.find(({ baseOffset, endOffset }) => baseOffset < offset && offset < endOffset);
     return cut?.baseOffset ?? offset;

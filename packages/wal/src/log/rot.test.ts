@@ -1,13 +1,13 @@
 import { describe, expect, test } from "vitest";
 import { segmentFile, WalFixture } from "../../test/wal-fixture.ts";
 
-/** The last of eight bytes. */
+/** Position of the last byte of the eight-byte base offset. */
 const OFFSET_AT = 7;
 const EPOCH_AT = 15;
 const LAST_OFFSET_DELTA_AT = 26;
 const MAX_TIMESTAMP_AT = 42;
 
-/** Three batches of 81 bytes each, of epochs 1, 1 and 2, that were there before the process. */
+/** Three 81-byte batches with epochs 1, 1 and 2, written before a restart. */
 function threeBatches(): WalFixture {
   const fixture = new WalFixture();
   const log = fixture.create();
@@ -20,21 +20,18 @@ function threeBatches(): WalFixture {
   return fixture;
 }
 
-describe("rot in a header", () => {
-  test.each([0, 1, 2])(
-    "in the leader epoch, which no checksum covers, of batch %i is found when it is read",
-    (batch) => {
-      const fixture = threeBatches();
-      const file = fixture.file(segmentFile(0));
-      fixture.disk.rot(file, batch * 81 + EPOCH_AT, 0x01);
-      expect(() => fixture.offsets(fixture.log())).toThrow(
-        expect.objectContaining({ code: "partitionQuarantined", file, position: batch * 81 }),
-      );
-      expect(fixture.log().state).toBe("quarantined");
-    },
-  );
+describe("bit rot in a header", () => {
+  test.each([0, 1, 2])("in the unchecksummed leader epoch of batch %i is detected on read", (batch) => {
+    const fixture = threeBatches();
+    const file = fixture.file(segmentFile(0));
+    fixture.disk.rot(file, batch * 81 + EPOCH_AT, 0x01);
+    expect(() => fixture.offsets(fixture.log())).toThrow(
+      expect.objectContaining({ code: "partitionQuarantined", file, position: batch * 81 }),
+    );
+    expect(fixture.log().state).toBe("quarantined");
+  });
 
-  test("in the first offset of a segment, which no checksum covers, is found though the batch holds what is asked for", () => {
+  test("in a segment's unchecksummed first offset is detected even if the batch covers the requested offset", () => {
     const fixture = new WalFixture({ options: { log: { segmentBytesMax: 100 } } });
     const log = fixture.create();
     fixture.append(log, { records: 5 }, { records: 4 });
@@ -42,14 +39,14 @@ describe("rot in a header", () => {
     fixture.close();
     fixture.open();
     const file = fixture.file(segmentFile(5));
-    // It says 4 to 7 instead of 5 to 8.
+    // The batch now claims offsets 4 to 7 instead of 5 to 8.
     fixture.disk.rot(file, OFFSET_AT, 0x01);
     expect(() => fixture.log().read({ offset: 5, bytesMax: 1000 })).toThrow(
       expect.objectContaining({ code: "partitionQuarantined", file, position: 0 }),
     );
   });
 
-  test("in the offset of the batch where a reader stopped is found though it holds what is asked for", () => {
+  test("in the offset of the batch at a read hint is detected even if it covers the requested offset", () => {
     const fixture = new WalFixture();
     const log = fixture.create();
     fixture.append(log, { records: 5 }, { records: 4 });
@@ -64,7 +61,7 @@ describe("rot in a header", () => {
     );
   });
 
-  test("in the offset of a batch is found when the log is asked for a time", () => {
+  test("in a batch's offset is detected by a timestamp lookup", () => {
     const fixture = threeBatches();
     const file = fixture.file(segmentFile(0));
     fixture.disk.rot(file, 81 + OFFSET_AT, 0x08);
@@ -73,7 +70,7 @@ describe("rot in a header", () => {
     );
   });
 
-  test("in a last offset, so that the batch seems to reach beyond the end, is not taken for nothing to read", () => {
+  test("in a last offset that seems to pass the end is not mistaken for an empty read", () => {
     const fixture = threeBatches();
     const file = fixture.file(segmentFile(0));
     fixture.disk.rot(file, 81 + LAST_OFFSET_DELTA_AT, 0x40);
@@ -81,7 +78,7 @@ describe("rot in a header", () => {
     expect(() => fixture.log().read({ offset: 1, bytesMax: 1 })).toThrow(place);
   });
 
-  test("in a last offset does not make a truncation cut more than it should", () => {
+  test("in a last offset does not make a truncation remove too much", () => {
     const fixture = threeBatches();
     const file = fixture.file(segmentFile(0));
     fixture.disk.rot(file, LAST_OFFSET_DELTA_AT, 0x01);
@@ -90,7 +87,7 @@ describe("rot in a header", () => {
     expect(fixture.outcomes.errorOf("truncate")).toMatchObject({ code: "partitionQuarantined", file, position: 0 });
   });
 
-  test("the epoch of a batch that the start of the log lies in is known still", () => {
+  test("the epoch of the batch that contains the log start is still known", () => {
     const fixture = new WalFixture();
     const log = fixture.create();
     fixture.append(log, { leaderEpoch: 1, records: 4 }, { leaderEpoch: 3, records: 2 });
@@ -104,7 +101,7 @@ describe("rot in a header", () => {
   test.each([
     ["makes a batch seem later", 0, 0x40, 60],
     ["makes a batch seem earlier", 1, 0x10, 25],
-  ])("in a timestamp that %s is found when the log is asked for a time", (_what, batch, mask, time) => {
+  ])("in a timestamp that %s is detected by a timestamp lookup", (_what, batch, mask, time) => {
     const fixture = threeBatches();
     expect(fixture.log().offsetForTimestamp(25)?.baseOffset).toBe(1);
     const file = fixture.file(segmentFile(0));
@@ -114,10 +111,10 @@ describe("rot in a header", () => {
     );
   });
 
-  test("in a timestamp that an index entry names is not taken for rot in the index", () => {
+  test("in an indexed timestamp is not mistaken for index corruption", () => {
     const fixture = new WalFixture({ options: { log: { segmentBytesMax: 10_000, indexIntervalBytes: 60 } } });
     const log = fixture.create();
-    // The last one is out of order: an index made from the headers alone would lead past the damage.
+    // One timestamp is out of order, so an index rebuilt from the headers alone would skip the corruption.
     for (const maxTimestamp of [10, 20, 15, 40]) fixture.append(log, { maxTimestamp });
     fixture.settle();
     fixture.close();
@@ -130,7 +127,7 @@ describe("rot in a header", () => {
     );
   });
 
-  test("in a timestamp before the place of a truncation does not change how old the rest is held to be", () => {
+  test("in a timestamp before a truncation point does not change the age of the remaining batches", () => {
     const fixture = threeBatches();
     const file = fixture.file(segmentFile(0));
     fixture.disk.rot(file, 81 + MAX_TIMESTAMP_AT, 0x40);

@@ -1,8 +1,8 @@
 import type { BatchFrame, WallClock } from "../ports.ts";
 
 /**
- * How old a segment is, as Kafka counts: by what its first batch and the next one say, so that a restart changes nothing; by the clock,
- * from its first append in this life on, where the first batch has no timestamp.
+ * Computes a segment's age as Kafka does: from the timestamps of its first batch and the incoming one, so restarts have
+ * no effect. If the first batch has no timestamp, uses the wall time since this process first appended to it.
  */
 export class SegmentAge {
   readonly #clock: WallClock;
@@ -11,24 +11,26 @@ export class SegmentAge {
   #firstTimestamp: number | undefined;
   #firstAppendMs: number | null = null;
 
-  /** @param readFirst The first batch of a segment that is not empty; null where it is damaged, which is for its readers to find. */
+  /**
+   * @param readFirst Reads the first batch of a non-empty segment. Returns null on corruption, which readers report.
+   */
   constructor(clock: WallClock, readFirst: () => BatchFrame | null) {
     this.#clock = clock;
     this.#readFirst = readFirst;
   }
 
-  /** A batch comes to a segment that was empty. */
+  /** Records the first append to an empty segment. */
   begin(first: BatchFrame): void {
     this.#firstTimestamp = first.maxTimestamp;
     this.#firstAppendMs = this.#clock.nowMs();
   }
 
-  /** Batches come to one that is not. */
+  /** Records an append to a non-empty segment. */
   continue(): void {
     this.#firstAppendMs ??= this.#clock.nowMs();
   }
 
-  /** Of a segment that is not empty, with this batch at its end. */
+  /** Returns the age that a non-empty segment would have with `batch` appended. */
   withMs(batch: BatchFrame): number {
     this.#firstTimestamp ??= this.#readFirst()?.maxTimestamp ?? -1;
     if (this.#firstTimestamp >= 0) return batch.maxTimestamp - this.#firstTimestamp;

@@ -3,18 +3,18 @@ import type { BatchWalk } from "./batch-walk.ts";
 import type { FilePool } from "./file-pool.ts";
 import type { PageCacheUse } from "./recent-writes.ts";
 
-/** What all segments of a node share. */
+/** Resources shared by all segments of a node. */
 export interface SegmentContext {
   readonly disk: Disk;
   readonly framing: BatchFraming;
   readonly pool: FilePool;
-  /** For one operation at a time. */
+  /** Shared, so only one operation may use it at a time. */
   readonly walk: BatchWalk;
   readonly pageCache: PageCacheUse;
   readonly wallClock: WallClock;
-  /** Of a large batch so much is checked or written on one turn of the event loop. */
+  /** Bytes of a large batch that are verified or written per event loop turn. */
   readonly sliceBytes: number;
   readonly defer: Defer;
-  /** A buffer that nobody else has; its contents may be anything. */
+  /** Allocates an exclusive, possibly uninitialized buffer. */
   readonly allocate: (sizeBytes: number) => Uint8Array;
 }

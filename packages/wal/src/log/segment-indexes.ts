@@ -3,7 +3,7 @@ import { OFFSET_ENTRY_BYTES, OffsetIndex } from "./offset-index.ts";
 import { type IndexHome, segmentPath } from "./segment-state.ts";
 import { type TimeEntry, TimeIndex } from "./time-index.ts";
 
-/** So many intervals without an entry are never written, whatever the size of the batches. */
+/** An intact index never has a gap of this many intervals between batch starts, whatever the batch size. */
 const INTERVALS_WITHOUT_ENTRY_MAX = 64;
 
 interface OpenIndexes {
@@ -12,8 +12,8 @@ interface OpenIndexes {
 }
 
 /**
- * The two indexes of one segment, whose files are open from the first question on. Both get their entries at the same batches: one
- * for about every `indexIntervalBytes`.
+ * A segment's offset and time indexes, opened on first use. Both get entries at the same batches, about one per
+ * `indexIntervalBytes`.
  */
 export class SegmentIndexes {
   readonly #home: IndexHome;
@@ -34,20 +34,20 @@ export class SegmentIndexes {
     return this.#opened().times;
   }
 
-  /** How many more entries the offset index may have. */
-  get room(): number {
+  /** Number of entries that still fit the offset index. */
+  get entriesLeft(): number {
     return Math.floor((this.#home.settings.indexBytesMax - this.offsets.sizeBytes) / OFFSET_ENTRY_BYTES);
   }
 
-  /** Whoever had to pass batches that start further apart than this, and found no entry there, has found that entries are missing. */
+  /** A scan that passes batch starts over more bytes than this without an entry proves that entries are missing. */
   get gapBytesMax(): number {
     return INTERVALS_WITHOUT_ENTRY_MAX * this.#home.settings.indexIntervalBytes;
   }
 
   /**
-   * Takes the next batch, which starts at `position`.
+   * Indexes the next batch, which starts at `position`.
    *
-   * @param latest The largest timestamp of the segment up to this batch.
+   * @param latest The segment's largest timestamp up to this batch.
    */
   add({ lastOffset, sizeBytes }: BatchFrame, position: number, latest: TimeEntry): void {
     if (this.#bytesSinceEntry > this.#home.settings.indexIntervalBytes) {
@@ -58,7 +58,7 @@ export class SegmentIndexes {
     this.#bytesSinceEntry += sizeBytes;
   }
 
-  /** Goes back to where a batch with this first offset starts, or would. */
+  /** Removes the entries from the given batch boundary on. */
   truncate(position: number, offset: number): void {
     this.offsets.truncate(position);
     this.times.truncate(offset);
@@ -71,13 +71,13 @@ export class SegmentIndexes {
     this.#bytesSinceEntry = 0;
   }
 
-  /** Writes what is in memory only. */
+  /** Writes the buffered entries. */
   store(): void {
     this.#open?.offsets.store();
     this.#open?.times.store();
   }
 
-  /** Closes the files until the next question. What was not stored is lost. */
+  /** Closes the files until the next use, discarding buffered entries. */
   close(): void {
     this.#open?.offsets.close();
     this.#open?.times.close();

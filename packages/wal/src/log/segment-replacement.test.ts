@@ -1,14 +1,14 @@
 import { describe, expect, test } from "vitest";
-import { inspectSound } from "../../test/inspection.ts";
+import { inspectIntact } from "../../test/inspection.ts";
 import { emptyBatch, framing } from "../../test/kafka-batch.ts";
 import { WalFixture } from "../../test/wal-fixture.ts";
-import { readAll, WAL_FOLDER } from "../../test/wal-rig.ts";
+import { readAll, WAL_DIRECTORY } from "../../test/wal-rig.ts";
 import type { WalError } from "../errors.ts";
-import { inspectWal } from "../inspect/folder.ts";
+import { inspectWal } from "../inspect/wal-directory.ts";
 import type { PartitionLog } from "./partition-log.ts";
 import type { SegmentRange, SegmentReplacement } from "./segment-replacement.ts";
 
-/** Ten batches of 161 bytes, four to a segment, in a checkpoint. */
+/** Ten checkpointed batches of 161 bytes, four per segment. */
 function grown(fixture: WalFixture, count = 10): PartitionLog {
   const log = fixture.create();
   for (; count > 0; count--) {
@@ -19,7 +19,7 @@ function grown(fixture: WalFixture, count = 10): PartitionLog {
   return log;
 }
 
-/** Keeps one batch, and puts empty ones in the place of the others. */
+/** Keeps one batch and replaces the others with empty batches. */
 function keepOnly(log: PartitionLog, kept: number, range: SegmentRange): SegmentReplacement {
   const batch = readAll(log).find(({ baseOffset }) => baseOffset === kept)!;
   const replacement = log.replaceable.begin(range);
@@ -32,11 +32,11 @@ function keepOnly(log: PartitionLog, kept: number, range: SegmentRange): Segment
 }
 
 function leftovers(fixture: WalFixture): string[] {
-  return fixture.disk.list(`${WAL_FOLDER}/topic-0`).filter((name) => name.endsWith(".cleaned"));
+  return fixture.disk.list(`${WAL_DIRECTORY}/topic-0`).filter((name) => name.endsWith(".cleaned"));
 }
 
 describe("SegmentReplacement", () => {
-  test("puts fewer bytes in the place of whole segments, with the same offsets", () => {
+  test("replaces whole segments with smaller ones that cover the same offsets", () => {
     const fixture = new WalFixture();
     const log = grown(fixture);
     expect(log.segments().map(({ baseOffset }) => baseOffset)).toEqual([0, 4, 8]);
@@ -53,7 +53,7 @@ describe("SegmentReplacement", () => {
     expect(leftovers(fixture)).toEqual([]);
   });
 
-  test("survives a kill and power cuts, before the next checkpoint and after it", () => {
+  test("survives kills and power failures before and after the next checkpoint", () => {
     for (let seed = 1; seed <= 20; seed++) {
       const fixture = new WalFixture();
       keepOnly(grown(fixture), 2, { baseOffset: 0, endOffset: 8 }).commit(fixture.outcomes.done("commit"));
@@ -64,7 +64,7 @@ describe("SegmentReplacement", () => {
       fixture.checkpoint();
       fixture.cutPower(seed);
       expect(fixture.offsets(fixture.log())).toEqual([0, 2, 3, 8, 9]);
-      inspectSound(fixture.disk);
+      inspectIntact(fixture.disk);
     }
   });
 
@@ -80,7 +80,7 @@ describe("SegmentReplacement", () => {
     expect(fixture.offsets(fixture.log())).toEqual([0, 2, 3, 8, 9]);
   });
 
-  test("is refused where a checkpoint does not cover the segments, they are not whole, or are appended to", () => {
+  test("is rejected for segments that are not checkpointed, not whole, or active", () => {
     const fixture = new WalFixture();
     const log = fixture.create();
     for (let count = 0; count < 10; count++) fixture.append(log, { payloadBytes: 100 });
@@ -99,12 +99,14 @@ describe("SegmentReplacement", () => {
     }
   });
 
-  test("takes only batches that go on, and all of them", () => {
+  test("accepts only contiguous batches that cover the whole range", () => {
     const fixture = new WalFixture();
     const log = grown(fixture);
     const replacement = log.replaceable.begin({ baseOffset: 0, endOffset: 4 });
     replacement.append(emptyBatch({ baseOffset: 0, lastOffset: 1, leaderEpoch: 0 }));
-    expect(() => replacement.append(emptyBatch({ baseOffset: 3, lastOffset: 3, leaderEpoch: 0 }))).toThrow("follow on");
+    expect(() => replacement.append(emptyBatch({ baseOffset: 3, lastOffset: 3, leaderEpoch: 0 }))).toThrow(
+      "do not follow offset",
+    );
     replacement.commit(fixture.outcomes.done("commit"));
     fixture.settle();
     expect((fixture.outcomes.errorOf("commit") as WalError).code).toBe("badBatch");
@@ -112,7 +114,7 @@ describe("SegmentReplacement", () => {
     expect(leftovers(fixture)).toEqual([]);
   });
 
-  test("comes to nothing where the log is cut, deleted or closed before the journal has it", () => {
+  test("has no effect if the log is truncated, deleted or closed before it is journaled", () => {
     const endings = {
       segmentsChanged: (fixture: WalFixture) => fixture.log().truncateTo(6, () => {}),
       closed: (fixture: WalFixture) => fixture.wal.deletePartition(fixture.log()),
@@ -127,11 +129,11 @@ describe("SegmentReplacement", () => {
     }
   });
 
-  test("is cut as a whole where a truncation meets it on its way", () => {
+  test("is removed entirely by a truncation into it while it is in flight", () => {
     const fixture = new WalFixture();
     const log = grown(fixture);
     keepOnly(log, 2, { baseOffset: 0, endOffset: 8 }).commit(fixture.outcomes.done("commit"));
-    while (inspectWal(fixture.disk, WAL_FOLDER, framing).logs[0]!.vouched.replacements.length === 0) {
+    while (inspectWal(fixture.disk, WAL_DIRECTORY, framing).logs[0]!.vouched.replacements.length === 0) {
       if (!fixture.scheduler.step()) throw new Error("it never reached the journal");
     }
     log.truncateTo(6, fixture.outcomes.done("truncate"));
@@ -142,7 +144,7 @@ describe("SegmentReplacement", () => {
     expect(fixture.log().logEndOffset).toBe(0);
   });
 
-  test("leaves the log as it was where the disk has no room; what is left of it is removed at the next start", () => {
+  test("leaves the log unchanged on a full disk, and the next startup removes its files", () => {
     const fixture = new WalFixture();
     const log = grown(fixture);
     const replacement = log.replaceable.begin({ baseOffset: 0, endOffset: 4 });

@@ -8,7 +8,7 @@ import { Segment } from "./segment.ts";
 import type { SegmentHome } from "./segment-state.ts";
 import type { Done } from "./types.ts";
 
-/** The offsets of whole segments. */
+/** An offset range that covers whole segments. */
 export interface SegmentRange {
   readonly baseOffset: number;
   /** Exclusive. */
@@ -16,9 +16,10 @@ export interface SegmentRange {
 }
 
 /**
- * Segments that are written beside those of a log, to take their place: the same offsets without a gap, in fewer bytes.
+ * New segments, written next to a log's existing ones, that will replace them with the same contiguous offsets in fewer
+ * bytes.
  *
- * Until {@link commit} has put them in the journal they are nothing but files that a start removes.
+ * Until {@link commit} journals them, they are temporary files that recovery removes.
  */
 export class SegmentReplacement {
   readonly range: SegmentRange;
@@ -31,8 +32,8 @@ export class SegmentReplacement {
   #state: "open" | "committing" | "ended" = "open";
 
   /**
-   * @internal Made by the log.
-   * @param journal Puts it in the journal, and in the place of the old segments once that is durable. Throws where these have changed.
+   * @internal Created by the log.
+   * @param journal Journals the replacement and applies it once durable. Throws if the old segments have changed.
    */
   constructor(init: {
     readonly home: SegmentHome;
@@ -48,9 +49,9 @@ export class SegmentReplacement {
   }
 
   /**
-   * Appends whole batches, which go on where the last ones ended. The bytes are the caller's again when this returns.
+   * Appends whole batches that continue from the previous ones. The caller may reuse the buffer afterwards.
    *
-   * @throws WalError `badBatch`; `closed` where it has ended. The disk's error, upon which it is to be aborted.
+   * @throws WalError `badBatch`, or `closed` if the replacement has ended. After a disk error, call {@link abort}.
    */
   append(payload: Uint8Array): void {
     if (this.#state !== "open") throw closed();
@@ -72,17 +73,20 @@ export class SegmentReplacement {
   }
 
   /**
-   * Makes it durable and puts it in the place of the old segments. `done` when that has happened, or with the reason why it has not:
-   * `segmentsChanged` or `closed`, where the log was cut or closed meanwhile; the disk's error. The old segments stay then.
+   * Makes the new segments durable and swaps them in. On failure the old segments remain, and `done` gets the disk's
+   * error, or `segmentsChanged` or `closed` if the log was truncated or closed in the meantime.
    */
   commit(done: Done): void {
-    const { context, folder } = this.#home;
+    const { context, directory } = this.#home;
     const fail = (error: unknown) => {
       this.abort();
       done(error as Error);
     };
     if (this.#state !== "open" || this.#endOffset !== this.range.endOffset) {
-      const problem = this.#state === "open" ? new WalError("badBatch", "not all offsets are there") : closed();
+      const problem =
+        this.#state === "open"
+          ? new WalError("badBatch", "the replacement does not cover all offsets of its range")
+          : closed();
       context.defer(() => fail(problem));
       return;
     }
@@ -103,7 +107,7 @@ export class SegmentReplacement {
       if (this.#state !== "committing") return done(closed());
       try {
         for (const segment of this.#segments) segment.close();
-        context.disk.syncFolder(folder, (error) => (error === null ? this.#journalIt(done, fail) : fail(error)));
+        context.disk.syncFolder(directory, (error) => (error === null ? this.#journalIt(done, fail) : fail(error)));
       } catch (error) {
         fail(error);
       }
@@ -118,7 +122,7 @@ export class SegmentReplacement {
     });
   }
 
-  /** Removes what was written. Nothing happens once it is in the journal. */
+  /** Removes the new files. Does nothing once the replacement is journaled. */
   abort(): void {
     if (this.#state === "ended") return;
     this.#state = "ended";
@@ -126,7 +130,7 @@ export class SegmentReplacement {
       try {
         segment.remove();
       } catch {
-        // A start removes what is left; why this one ended is known already.
+        // Recovery removes any leftovers, and the cause of the abort is already known.
       }
     }
   }
@@ -155,5 +159,5 @@ export class SegmentReplacement {
 }
 
 function closed(): WalError {
-  return new WalError("closed", "the segments are not written any more");
+  return new WalError("closed", "the segment replacement has ended");
 }

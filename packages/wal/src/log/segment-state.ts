@@ -3,24 +3,27 @@ import { type SegmentFileKind, segmentFileName } from "./kafka-files.ts";
 import type { SegmentContext } from "./segment-context.ts";
 import type { LogSettings, SegmentInfo } from "./types.ts";
 
-/** What a checkpoint remembers of a segment. */
+/** A segment's metadata, as stored in a checkpoint. */
 export interface SegmentState extends SegmentInfo {
-  /** The last offset of the first batch that has `maxTimestamp`; −1 where none has a timestamp, and that is when the last was written. */
+  /**
+   * Last offset of the first batch with `maxTimestamp`. −1 if no batch has a timestamp, in which case `maxTimestamp` is
+   * the time of the last write.
+   */
   readonly maxTimestampOffset: number;
 }
 
-/** What the segments of one log share. */
+/** Context shared by the segments of one log. */
 export interface SegmentHome extends IndexHome {
   readonly context: SegmentContext;
 }
 
-/** What their indexes need of it. */
+/** The part of that context that indexes need. */
 export interface IndexHome {
   readonly context: Pick<SegmentContext, "disk" | "pool">;
-  readonly folder: string;
-  /** The log's own, which may change. */
+  readonly directory: string;
+  /** The log's settings, which may change. */
   readonly settings: LogSettings;
-  /** What the names of its files end with, beyond Kafka's; only while they are to replace others. */
+  /** File name suffix of replacement segments that are not yet swapped in. */
   readonly suffix?: string;
 }
 
@@ -28,8 +31,8 @@ export function stateOfEmpty(baseOffset: number): SegmentState {
   return { baseOffset, endOffset: baseOffset, sizeBytes: 0, maxTimestamp: -1, maxTimestampOffset: -1 };
 }
 
-export function segmentPath({ folder, suffix = "" }: IndexHome, baseOffset: number, kind: SegmentFileKind): string {
-  return `${folder}/${segmentFileName(baseOffset, kind)}${suffix}`;
+export function segmentPath({ directory, suffix = "" }: IndexHome, baseOffset: number, kind: SegmentFileKind): string {
+  return `${directory}/${segmentFileName(baseOffset, kind)}${suffix}`;
 }
 
 export function writeSegmentStates(to: ByteWriter, segments: readonly SegmentState[]): void {

@@ -11,58 +11,57 @@ import { loadPart, SegmentPart } from "./segment-part.ts";
 import type { SegmentHome, SegmentState } from "./segment-state.ts";
 import { slice } from "./slice.ts";
 import { StateSnapshots } from "./state-snapshots.ts";
-import type { BatchPlace, ReadRange } from "./types.ts";
+import type { BatchInfo, ReadRange } from "./types.ts";
 
-/** Where readers stopped last, so that the next read of a sequential reader needs no search. */
+/** Number of remembered read positions, which spare sequential readers an index lookup. */
 const HINTS_MAX = 8;
 
-/** What one read returns at most, a larger batch aside: about 3 ms of the event loop, most of them for the memory. */
+/** Maximum read size, except for a single larger batch. Takes about 3 ms, mostly for allocation. */
 const READ_BYTES_MAX = 4 * 1024 * 1024;
 
-/** Where a batch starts. */
-interface Place {
+/** The location of a batch. */
+interface BatchLocation {
   readonly offset: number;
   readonly segment: Segment;
   readonly position: number;
 }
 
-/** What is to be read, and the leader epoch that each offset was written in. */
+/** A read range, with a lookup for the expected leader epoch of each offset. */
 export interface StoreRange extends ReadRange {
   readonly endOffset: number;
   readonly epochAt: (offset: number) => number;
 }
 
 /**
- * The segments of one log: what is in its folder. It knows nothing of the journal; `PartitionLog` decides what is done
- * here and when.
+ * The segments in one log's directory. The store is unaware of the journal: `PartitionLog` decides what it does and
+ * when.
  *
- * Invariants: there is a segment at least; the last is the one that is appended to; each starts where the one before
- * ends.
+ * Invariants: there is at least one segment, only the last is appended to, and segments are contiguous.
  */
 export class SegmentStore {
-  /** Names were added to or removed from the folder since this was last set to false. */
-  folderDirty = true;
-  /** So many files of segments were added to the folder since this was opened. */
-  segmentsMade = 0;
+  /** Whether directory entries were added or removed since this was last cleared. */
+  directoryDirty = true;
+  /** Number of segments created since the store was opened. */
+  segmentsCreated = 0;
   readonly snapshots: StateSnapshots;
-  /** Bytes that were appended since the last snapshot was captured; infinite where one is due anyhow: before the first in this life, and after a deletion. */
+  /** Bytes appended since the last snapshot. Infinity forces a snapshot: after opening, and after a deletion. */
   bytesSinceSnapshot = Number.POSITIVE_INFINITY;
   readonly #home: SegmentHome;
   #segments: Segment[];
   #sizeBytes: number;
   readonly #recent: RecentWrites;
-  /** Where the last large batch ends: to read one takes long wherever it comes from, so whoever may come to it has another thread read. */
+  /** End of the last large batch. Reading one is slow even from cache, so reads below this use another thread. */
   #largeEndOffset = 0;
-  #hints: Place[] = [];
+  #hints: BatchLocation[] = [];
   #nextHint = 0;
-  /** No longer of this log, by their base offsets: their files are still there. */
+  /** Segments removed from the log whose files still exist, by base offset. */
   readonly #dropped = new Map<number, Segment>();
   #newlyDropped: Segment[] = [];
 
   constructor(home: SegmentHome, segments: readonly Segment[]) {
-    assert(segments.length > 0, "a log has a segment at least");
+    assert(segments.length > 0, "a log has at least one segment");
     this.#home = home;
-    this.snapshots = new StateSnapshots(home.context.disk, home.folder);
+    this.snapshots = new StateSnapshots(home.context.disk, home.directory);
     this.#segments = [...segments];
     this.#sizeBytes = segments.reduce((sum, segment) => sum + segment.sizeBytes, 0);
     this.#recent = new RecentWrites(home.context.pageCache, this.endOffset);
@@ -84,7 +83,7 @@ export class SegmentStore {
     return this.#segments.map((segment) => segment.state);
   }
 
-  /** Whether files are there that are to be removed: see {@link takeDropped}. */
+  /** Whether dropped segments still await removal. See {@link takeDropped}. */
   get sweeping(): boolean {
     return this.#dropped.size > 0;
   }
@@ -93,14 +92,15 @@ export class SegmentStore {
     return this.#segments.map((segment) => segment.file).filter((file) => file.dirty);
   }
 
-  /** Of the segments from the one with this base offset on. */
+  /** Returns the dirty files of the segments at or after this base offset. */
   dirtyFilesFrom(baseOffset: number): readonly PooledFile[] {
     const segments = this.#segments.filter((segment) => segment.baseOffset >= baseOffset);
     return segments.map((segment) => segment.file).filter((file) => file.dirty);
   }
 
   /**
-   * Appends batches, whose bytes are `buffers` one after the other, and says where. Where it throws, nothing was appended.
+   * Appends batches, whose bytes are the concatenation of `buffers`, and returns their locations. Appends nothing if it
+   * throws.
    */
   append(frames: readonly BatchFrame[], buffers: readonly Uint8Array[]): readonly WrittenRun[] {
     const runs: WrittenRun[] = [];
@@ -132,12 +132,12 @@ export class SegmentStore {
     return runs;
   }
 
-  /** Calls back on a later turn, when what is appended can be written without a wait for the device. */
+  /** Calls `work` on a later turn, when an append will not block on the device. */
   whenIdle(work: () => void): void {
     this.#active.file.whenIdle(this.#home.context.defer, work);
   }
 
-  /** Writes so much more of a batch that is appended next where it will lie. False when all of it is there. */
+  /** Writes up to `bytesMax` more bytes of the next batch at its future position. Returns false when complete. */
   writeAhead(batch: Uint8Array, bytesMax: number): boolean {
     const frame = this.#home.context.framing.frame(batch, 0);
     if (frame === null) return false;
@@ -170,13 +170,13 @@ export class SegmentStore {
     loadPart(this.#home.context, segment, { offset, position, sizeBytes: Math.min(bytesMax, READ_BYTES_MAX) }, done);
   }
 
-  /** Whole batches of one segment; see `ReplicaLog.read`. `range.offset` must be below the end of the store. */
+  /** Reads whole batches from one segment. See `ReplicaLog.read`. `range.offset` must be below the end of the store. */
   read(range: StoreRange): Uint8Array {
     const { loaded } = range;
-    if (loaded instanceof SegmentPart && loaded.isWhatIsAt(range.offset, this.#segmentOf(range.offset))) {
+    if (loaded instanceof SegmentPart && loaded.isValidFor(range.offset, this.#segmentOf(range.offset))) {
       return this.#readLoaded(range, loaded);
     }
-    const { segment, position } = this.#place(range.offset);
+    const { segment, position } = this.#locate(range.offset);
     const bytesMax = Math.min(range.bytesMax, READ_BYTES_MAX);
     let target = this.#home.context.allocate(Math.min(bytesMax, segment.sizeBytes - position));
     let sizeBytes = this.readInto(range, target);
@@ -187,10 +187,12 @@ export class SegmentStore {
     return target.subarray(0, sizeBytes);
   }
 
-  /** The same into a buffer of the caller's; the bytes read, or minus the size of the first batch where that does not fit. */
+  /**
+   * Reads into the caller's buffer. Returns the bytes read, or the negated size of the first batch if it does not fit.
+   */
   readInto(range: StoreRange, target: Uint8Array): number {
     const { walk } = this.#home.context;
-    const { segment, position, offset: baseOffset } = this.#place(range.offset);
+    const { segment, position, offset: baseOffset } = this.#locate(range.offset);
     walk.start(segment.file, segment.sizeBytes);
     const first = walk.frameAt(position);
     if (first?.baseOffset !== baseOffset || first.lastOffset < range.offset) {
@@ -215,16 +217,16 @@ export class SegmentStore {
     }
     const bytesMax = Math.max(Math.min(range.bytesMax, READ_BYTES_MAX), first.sizeBytes);
     const wanted = Math.min(bytesMax, bytes.length);
-    const place = { segment, position, offset: first.baseOffset };
-    return bytes.subarray(0, this.#wholeBatches(range, place, bytes, wanted));
+    const location = { segment, position, offset: first.baseOffset };
+    return bytes.subarray(0, this.#wholeBatches(range, location, bytes, wanted));
   }
 
-  /** How many of the bytes that were read from a place on are whole batches, below the end of the range and undamaged. */
-  #wholeBatches(range: StoreRange, place: Place, target: Uint8Array, wanted: number): number {
+  /** Validates the bytes read at `location` and returns the length of the whole batches below the end of the range. */
+  #wholeBatches(range: StoreRange, location: BatchLocation, target: Uint8Array, wanted: number): number {
     const { framing } = this.#home.context;
-    const { segment, position } = place;
+    const { segment, position } = location;
     let end = 0;
-    let { offset } = place;
+    let { offset } = location;
     while (end + framing.headerBytes <= wanted) {
       const frame = framing.frame(target, end);
       if (frame?.baseOffset !== offset) throw segment.damage(position + end, `offset ${offset} should start here`);
@@ -233,9 +235,12 @@ export class SegmentStore {
         if (!framing.verify(target.subarray(end, end + frame.sizeBytes))) {
           throw segment.damage(position + end, `the checksum of the batch with offset ${offset} does not match`);
         }
-        // Kafka's checksum leaves the epoch out, since leaders stamp it.
+        // Kafka's checksum excludes the epoch, because leaders stamp it.
         if (frame.leaderEpoch !== range.epochAt(frame.lastOffset)) {
-          throw segment.damage(position + end, `leader epoch ${frame.leaderEpoch} was not that of offset ${offset}`);
+          throw segment.damage(
+            position + end,
+            `the batch with offset ${offset} has unexpected leader epoch ${frame.leaderEpoch}`,
+          );
         }
       }
       end += frame.sizeBytes;
@@ -249,12 +254,12 @@ export class SegmentStore {
   sizeBetween(offset: number, endOffset: number): number {
     const segment = this.#segmentOf(offset);
     if (segment !== this.#active || endOffset > segment.endOffset) return Number.POSITIVE_INFINITY;
-    const end = endOffset === segment.endOffset ? segment.sizeBytes : this.#place(endOffset).position;
-    return end - this.#place(offset).position;
+    const end = endOffset === segment.endOffset ? segment.sizeBytes : this.#locate(endOffset).position;
+    return end - this.#locate(offset).position;
   }
 
   /** See `PartitionLog.offsetForTimestamp`. */
-  firstBatchAt(timestamp: number, fromOffset: number, walkBytesMax: number): BatchPlace | undefined {
+  firstBatchAt(timestamp: number, fromOffset: number, walkBytesMax: number): BatchInfo | undefined {
     for (const segment of this.#segments) {
       const frame = segment.firstBatchAt(timestamp, Math.max(fromOffset, segment.baseOffset), walkBytesMax);
       if (frame === undefined) continue;
@@ -264,12 +269,12 @@ export class SegmentStore {
     return undefined;
   }
 
-  /** Cuts the log at `offset`, where a batch starts. */
+  /** Truncates the log to `offset`, which must be a batch boundary. */
   truncateTo(offset: number): void {
     if (offset < this.startOffset) return this.reset(offset);
     this.#home.context.pool.admit(this.#active.file);
     this.#removeSnapshotsAbove(offset);
-    this.#recent.cutAt(offset);
+    this.#recent.truncateAt(offset);
     this.#forgetHints();
     while (this.#active.baseOffset > offset) this.#drop(this.#segments.pop()!);
     const last = this.#active;
@@ -282,33 +287,33 @@ export class SegmentStore {
   /** Drops everything and starts again at `offset`. */
   reset(offset: number): void {
     this.#removeSnapshotsAbove(-1);
-    this.#recent.cutAt(offset);
+    this.#recent.truncateAt(offset);
     this.#forgetHints();
     for (const segment of this.#segments) this.#drop(segment);
     this.#segments = [this.#create(offset)];
     this.#sizeBytes = 0;
-    this.folderDirty = true;
+    this.directoryDirty = true;
   }
 
-  /** Removes the segments that end at or before `offset`. Where that is all of them, the log goes on in a new one. */
+  /** Removes the segments that end at or before `offset`. Starts a new segment if none would remain. */
   deleteBefore(offset: number): void {
     const next = offset >= this.endOffset && this.#active.sizeBytes > 0 ? this.#nextSegment() : null;
     if (next) this.#segments.push(next);
     this.deleteSealedBefore(offset);
   }
 
-  /** The same, but the last segment stays in any case. */
+  /** Like {@link deleteBefore}, but always keeps the last segment. */
   deleteSealedBefore(offset: number): void {
     while (this.#segments.length > 1 && this.#segments[0]!.endOffset <= offset) {
       this.#forgetHints();
       this.#drop(this.#segments.shift()!);
-      // What was derived from them cannot be derived again.
+      // State derived from the deleted segments can no longer be rebuilt, so force a snapshot.
       this.bytesSinceSnapshot = Number.POSITIVE_INFINITY;
     }
-    if (this.snapshots.removeBelow(this.startOffset)) this.folderDirty = true;
+    if (this.snapshots.removeBelow(this.startOffset)) this.directoryDirty = true;
   }
 
-  /** Puts segments that were written beside those with the same offsets in their place. */
+  /** Swaps in replacement segments for those with the same offsets. */
   replace(replacement: Replacement): void {
     const { segments: states } = replacement;
     const from = this.#segments.findIndex(({ baseOffset }) => baseOffset === states[0]!.baseOffset);
@@ -316,7 +321,7 @@ export class SegmentStore {
     assert(from >= 0 && to > from && to < this.#segments.length, "whole segments are replaced, and never the last");
     this.#forgetHints();
     for (const segment of this.#segments.slice(from, to)) this.#drop(segment);
-    // These names are taken again at once.
+    // These file names are reused immediately.
     for (const { baseOffset } of states) this.#removeNow(baseOffset);
     finishReplacement(this.#home, replacement);
     this.#segments.splice(from, to - from, ...states.map((state) => new Segment(this.#home, state)));
@@ -324,34 +329,35 @@ export class SegmentStore {
   }
 
   /**
-   * Segments that were dropped since the last call. Their files are the caller's to remove, with {@link removeDropped}: to remove thousands
-   * takes seconds. Until then a checkpoint must not say that they are not there.
+   * Returns the segments dropped since the last call. The caller removes their files gradually with
+   * {@link removeDropped}, since removing thousands takes seconds. Until then, a checkpoint must not record them as
+   * gone.
    */
   takeDropped(): readonly Segment[] {
     return this.#newlyDropped.splice(0);
   }
 
-  /** Removes the files of a segment, unless another one has taken their names. */
+  /** Removes a dropped segment's files, unless a new segment has reused their names. */
   removeDropped(segment: Segment): void {
     if (this.#dropped.get(segment.baseOffset) === segment) this.#removeNow(segment.baseOffset);
   }
 
-  /** Removes the files of all that was dropped: for start-up and shutdown. */
+  /** Removes the files of all dropped segments synchronously, for startup and shutdown. */
   sweepNow(): void {
     this.#newlyDropped = [];
     for (const baseOffset of [...this.#dropped.keys()]) this.#removeNow(baseOffset);
   }
 
-  /** Removes snapshots that nobody will ask for, of those up to an offset that a checkpoint vouches for. */
+  /** Removes obsolete snapshots up to a checkpointed offset. */
   pruneSnapshots(coveredEndOffset: number): void {
     const sealed = this.#segments.slice(0, -1).map(({ endOffset }) => endOffset);
-    if (this.snapshots.prune(coveredEndOffset, sealed)) this.folderDirty = true;
+    if (this.snapshots.prune(coveredEndOffset, sealed)) this.directoryDirty = true;
   }
 
-  /** What goes beyond the offset is not of this log, or will soon be no more. */
+  /** Snapshots past `offset` describe data that is, or soon will be, no longer in the log. */
   #removeSnapshotsAbove(offset: number): void {
     if (!this.snapshots.removeAbove(offset)) return;
-    this.folderDirty = true;
+    this.directoryDirty = true;
     this.bytesSinceSnapshot = Number.POSITIVE_INFINITY;
   }
 
@@ -359,18 +365,18 @@ export class SegmentStore {
     this.#active.storeIndexes();
   }
 
-  /** What was dropped stays where it is: the next start removes it, or the folder goes as a whole. */
+  /** Leaves dropped segments on disk. The next startup removes them, or the whole directory is removed. */
   close(): void {
     for (const segment of this.#segments) segment.close();
     this.#dropped.clear();
   }
 
-  /** Closes the files once all is on disk that was written: nobody will sync them later. */
+  /** Syncs and closes the files, for a log that no checkpoint will sync later. */
   settleNow(): void {
     this.sweepNow();
     for (const file of this.dirtyFiles) file.handle.datasyncNow();
     this.close();
-    this.#home.context.disk.syncFolderNow(this.#home.folder);
+    this.#home.context.disk.syncFolderNow(this.#home.directory);
   }
 
   get #active(): Segment {
@@ -381,14 +387,14 @@ export class SegmentStore {
     SIMULATION: globalThis.chronikSometimes?.("a segment is full");
     this.#active.seal();
     this.#segments.push(this.#create(baseOffset));
-    this.folderDirty = true;
+    this.directoryDirty = true;
   }
 
-  /** Null where there is no room for one: then the last segment has to stay. */
+  /** Returns null if there is no space for a new segment, in which case the last one must stay. */
   #nextSegment(): Segment | null {
     try {
       const next = this.#create(this.endOffset);
-      this.folderDirty = true;
+      this.directoryDirty = true;
       return next;
     } catch (error) {
       if (isShortage(error)) return null;
@@ -396,7 +402,7 @@ export class SegmentStore {
     }
   }
 
-  /** How many batches from `from` on go to the active segment; the first always does. */
+  /** Determines how many batches, starting at `from`, fit the active segment. The first always does. */
   #fitting(frames: readonly BatchFrame[], from: number): { to: number; sizeBytes: number } {
     const { segmentBytesMax, indexIntervalBytes } = this.#home.settings;
     const active = this.#active;
@@ -410,7 +416,7 @@ export class SegmentStore {
         active.sizeBytes + sizeBytes + frame.sizeBytes <= segmentBytesMax &&
         active.canIndex(frame.lastOffset) &&
         active.isYoungFor(frame, frames[from]!) &&
-        indexEntriesAtMost(to + 1 - from, sizeBytes + frame.sizeBytes) <= active.indexRoom;
+        indexEntriesAtMost(to + 1 - from, sizeBytes + frame.sizeBytes) <= active.indexEntriesLeft;
       if (to > from && !fits) break;
       sizeBytes += frame.sizeBytes;
     }
@@ -426,7 +432,7 @@ export class SegmentStore {
 
   #create(baseOffset: number): Segment {
     this.#removeNow(baseOffset);
-    this.segmentsMade++;
+    this.segmentsCreated++;
     return Segment.create(this.#home, baseOffset);
   }
 
@@ -435,10 +441,10 @@ export class SegmentStore {
     if (dropped === undefined) return;
     dropped.remove();
     this.#dropped.delete(baseOffset);
-    this.folderDirty = true;
+    this.directoryDirty = true;
   }
 
-  #place(offset: number): Place {
+  #locate(offset: number): BatchLocation {
     const hint = this.#hintAt(offset);
     if (hint !== undefined) return hint;
     const segment = this.#segmentOf(offset);
@@ -446,14 +452,14 @@ export class SegmentStore {
     return { offset: frame.baseOffset, segment, position };
   }
 
-  #hintAt(offset: number): Place | undefined {
+  #hintAt(offset: number): BatchLocation | undefined {
     for (const hint of this.#hints) {
       if (hint.offset === offset && hint.position < hint.segment.sizeBytes) return hint;
     }
     return undefined;
   }
 
-  #hint(hint: Place): void {
+  #hint(hint: BatchLocation): void {
     this.#hints[this.#nextHint] = hint;
     this.#nextHint = (this.#nextHint + 1) % HINTS_MAX;
   }

@@ -1,4 +1,4 @@
-import { DamageError } from "../errors.ts";
+import { CorruptionError } from "../errors.ts";
 import type { BatchFrame } from "../ports.ts";
 import type { BatchWalk } from "./batch-walk.ts";
 import type { PooledFile } from "./file-pool.ts";
@@ -10,13 +10,13 @@ import { type SegmentHome, type SegmentState, segmentPath, stateOfEmpty } from "
 import type { TimeEntry } from "./time-index.ts";
 import type { LogSettings } from "./types.ts";
 
-/** Where a batch starts, and its header. */
-interface Place {
+/** A batch's position and header. */
+interface LocatedBatch {
   readonly position: number;
   readonly frame: BatchFrame;
 }
 
-/** Relative offsets and positions have four bytes with a sign in Kafka's files. */
+/** Relative offsets and positions are signed 32-bit integers in Kafka's files. */
 const INT32_MAX = 2 ** 31 - 1;
 const NO_TIME: TimeEntry = { timestamp: -1, lastOffset: -1 };
 const UNVERIFIED = Number.POSITIVE_INFINITY;
@@ -25,11 +25,11 @@ const UNVERIFIED = Number.POSITIVE_INFINITY;
  * One segment of a log: the `.log` file and its two indexes.
  *
  * Invariants:
- * - The file holds whole batches from `baseOffset` to `endOffset` without a gap in `[0, sizeBytes)`. What lies beyond is
- *   left over from a write that failed or was cut, and is written over.
- * - An index entry is a hint: it is compared with the batch it points at before it is used. Where it is wrong, or entries are
- *   missing that a power cut took, the indexes are made again from there. So they need no sync.
- * - `maxTimestamp` is no hint: how long records are kept rests on it. It comes from batches that were verified.
+ * - Bytes `[0, sizeBytes)` hold whole, contiguous batches from `baseOffset` to `endOffset`. Anything after that is left
+ *   over from a failed or truncated write and is overwritten.
+ * - An index entry is only a hint and is checked against its batch before use. Wrong entries, or entries lost in a
+ *   power failure, are rebuilt, so the indexes need no sync.
+ * - `maxTimestamp` must be exact, because retention depends on it. It comes only from verified batches.
  */
 export class Segment {
   readonly baseOffset: number;
@@ -40,15 +40,15 @@ export class Segment {
   #endOffset: number;
   #sizeBytes: number;
   #max: TimeEntry;
-  /** When the last batch was written, by the wall clock, while none has a timestamp: so old are the records then, as in Kafka. */
+  /** Wall time of the last write, while no batch has a timestamp. It then determines the records' age, as in Kafka. */
   #writtenMs: number;
   readonly #indexes: SegmentIndexes;
   readonly #age: SegmentAge;
-  /** How often the segment was cut or closed: what was read before the last time may not be there any more. */
-  cuts = 0;
-  /** What is appended next, and how much of it lies behind the end already. */
+  /** Incremented on each truncation or close, which invalidates prefetched data. */
+  truncations = 0;
+  /** The batch being written ahead, and how much of it is already on disk. */
   #ahead: { readonly batch: WeakRef<Uint8Array>; readonly endBytes: number } | null = null;
-  /** Bytes from here on were written in this life of the process; those before are verified when they are read. */
+  /** Bytes from this position on were written by this process. Earlier ones are verified when read. */
   #writtenFrom: number;
 
   constructor(home: SegmentHome, state: SegmentState, file?: PooledFile) {
@@ -70,12 +70,12 @@ export class Segment {
     });
   }
 
-  /** Makes an empty segment; no file of it may exist. */
+  /** Creates an empty segment. None of its files may exist. */
   static create(home: SegmentHome, baseOffset: number): Segment {
     return new Segment(home, stateOfEmpty(baseOffset), home.context.pool.create(segmentPath(home, baseOffset, "log")));
   }
 
-  /** Makes a segment empty whose file is there, and which has no indexes. */
+  /** Empties an existing segment file that has no indexes. */
   static empty(home: SegmentHome, baseOffset: number): Segment {
     const segment = new Segment(home, stateOfEmpty(baseOffset));
     if (segment.file.handle.size() > 0) segment.file.truncate(0);
@@ -100,47 +100,47 @@ export class Segment {
     };
   }
 
-  /** Whether bytes at `position` were there before this process, and may have rotted since they were checked. */
+  /** Whether the bytes at `position` may have been corrupted on disk since they were last verified. */
   isCold(position: number): boolean {
     return position < this.#writtenFrom;
   }
 
-  /** Before something is concluded from a header: throws a `DamageError` where the batch may have rotted, and has. */
+  /** Verifies a cold batch before its header is trusted. Throws a `CorruptionError` on a mismatch. */
   requireIntact(position: number, frame: BatchFrame): void {
     if (this.isCold(position)) this.#verify(position, frame);
   }
 
-  /** Whether an index entry has room for the offset. */
+  /** Whether the offset fits an index entry. */
   canIndex(offset: number): boolean {
     return offset - this.baseOffset <= INT32_MAX;
   }
 
-  /** How many more entries the offset index may have. */
-  get indexRoom(): number {
-    return this.#indexes.room;
+  /** Number of entries that still fit the offset index. */
+  get indexEntriesLeft(): number {
+    return this.#indexes.entriesLeft;
   }
 
-  /** Whether the batch must go to a segment of its own. */
+  /** Whether the batch must start a new segment. */
   isFullFor(batch: BatchFrame): boolean {
     if (this.#sizeBytes === 0) return false;
     return !this.hasRoomFor(batch) || this.#age.withMs(batch) > this.#settings.segmentAgeMsMax;
   }
 
-  /** Whether the batch may be in one segment with what is there, however old that is. */
+  /** Whether the batch fits this segment, ignoring age. */
   hasRoomFor(batch: BatchFrame): boolean {
     if (this.#sizeBytes + batch.sizeBytes > Math.min(this.#settings.segmentBytesMax, INT32_MAX)) return false;
-    return this.canIndex(batch.lastOffset) && this.indexRoom >= 1;
+    return this.canIndex(batch.lastOffset) && this.indexEntriesLeft >= 1;
   }
 
-  /** Whether the batch may come behind one that is not appended yet, as far as their age goes. */
+  /** Whether the age limit allows `batch` in the same segment as `first`, which is not appended yet. */
   isYoungFor(batch: BatchFrame, first: BatchFrame): boolean {
     if (this.#sizeBytes > 0) return this.#age.withMs(batch) <= this.#settings.segmentAgeMsMax;
     return first.maxTimestamp < 0 || batch.maxTimestamp - first.maxTimestamp <= this.#settings.segmentAgeMsMax;
   }
 
   /**
-   * Writes so much more of a batch where it will lie once it is appended, all but its header: so no batch starts there until then. False when all of
-   * it is there.
+   * Writes up to `bytesMax` more bytes of a batch at its future position. The header is left out, so that no valid
+   * batch starts there before the append. Returns false when complete.
    */
   writeAhead(batch: Uint8Array, bytesMax: number): boolean {
     if (this.#ahead?.batch.deref() !== batch) this.#dropAhead();
@@ -152,7 +152,7 @@ export class Segment {
     return endBytes < batch.length;
   }
 
-  /** Appends the batches `frames[from..to)`, whose bytes are `buffers` one after the other. */
+  /** Appends the batches `frames[from..to)`, whose bytes are the concatenation of `buffers`. */
   append(batches: { frames: readonly BatchFrame[]; from: number; to: number }, buffers: readonly Uint8Array[]): void {
     this.#write(buffers);
     if (this.#sizeBytes === 0) this.#age.begin(batches.frames[batches.from]!);
@@ -162,45 +162,45 @@ export class Segment {
   }
 
   /**
-   * Where the batch that contains `offset` starts, and its header. `offset` must be in `[baseOffset, endOffset)`.
+   * Finds the batch that contains `offset`, which must be in `[baseOffset, endOffset)`.
    *
-   * @param intactEndOffset Up to where the file holds what it should. Less than all only while a crash is recovered.
-   * @throws DamageError where the segment does not hold what it should.
+   * @param intactEndOffset End of the valid data. Below the segment end only during crash recovery.
+   * @throws CorruptionError if the segment is corrupt.
    */
-  locate(offset: number, intactEndOffset = this.#endOffset): Place {
+  locate(offset: number, intactEndOffset = this.#endOffset): LocatedBatch {
     this.#start();
     const entry = this.#indexes.offsets.lookup(offset);
     const indexed = entry && this.#walk.frameAt(entry.position);
     if (entry && indexed?.lastOffset !== entry.lastOffset) {
-      this.#indexAnew(intactEndOffset);
+      this.#rebuildIndexes(intactEndOffset);
       return this.locate(offset, intactEndOffset);
     }
     const from = entry?.position ?? 0;
-    const { passed, ...place } = this.#seek(offset, from, indexed ?? this.#frameAt(from));
+    const { passed, ...located } = this.#seek(offset, from, indexed ?? this.#frameAt(from));
     if (passed - from > this.#indexes.gapBytesMax) {
       this.#indexFrom(entry ? entry.lastOffset + 1 : this.baseOffset, intactEndOffset);
     }
-    return place;
+    return located;
   }
 
-  /** Where to begin to look for the batch with `offset`, by an index entry that nobody has checked. */
+  /** Returns a position from which to scan for `offset`, based on an unverified index entry. */
   positionBefore(offset: number): number {
     return offset === this.baseOffset ? 0 : (this.#indexes.offsets.lookup(offset)?.position ?? 0);
   }
 
   /**
-   * The first batch at or after `fromOffset` whose largest timestamp is `timestamp` or larger; an earlier one where the index cannot help to find it, and
-   * `walkBytesMax` were passed.
+   * Finds the first batch at or after `fromOffset` whose maximum timestamp is at least `timestamp`. Returns an earlier
+   * batch if the index does not help and `walkBytesMax` bytes were scanned.
    */
   firstBatchAt(timestamp: number, fromOffset: number, walkBytesMax: number): BatchFrame | undefined {
     if (this.#max.timestamp < timestamp || fromOffset >= this.#endOffset) return undefined;
     const before = this.#timeBefore(timestamp) ?? { timestamp: -1, lastOffset: this.baseOffset - 1 };
     const start = Math.max(fromOffset, Math.min(before.lastOffset + 1, this.#endOffset - 1));
     let { position, frame } = this.locate(start);
-    // The entry that leads to the batch may be of one before `fromOffset`.
+    // The relevant index entry may belong to a batch before `fromOffset`.
     const isIndexed = start <= before.lastOffset + 1;
     const walkEnd = isIndexed ? Number.POSITIVE_INFINITY : position + walkBytesMax;
-    /** The first batch that an entry after `before` should be for. */
+    /** Position of the first batch that should have an entry after `before`. */
     let later: number | null = null;
     let passed = position;
     for (;;) {
@@ -217,14 +217,14 @@ export class Segment {
   }
 
   /**
-   * Cuts the segment at `offset`, where a batch starts or the segment ends; also what the file has beyond. Looks only at what
-   * is kept: what lies beyond may be anything while a crash is recovered.
+   * Truncates the segment and its file to `offset`, a batch boundary. Reads only the data that is kept, because the
+   * rest may be garbage during crash recovery.
    */
   truncateTo(offset: number): void {
     this.#ahead = null;
     const position = this.#positionOf(offset);
     this.#indexes.truncate(position, offset);
-    this.cuts++;
+    this.truncations++;
     this.#sizeBytes = position;
     this.#endOffset = offset;
     this.#writtenFrom = Math.min(this.#writtenFrom, position);
@@ -233,9 +233,9 @@ export class Segment {
   }
 
   /**
-   * Verifies about the last `tailBytes` of the segment, checksums included.
+   * Verifies approximately the last `tailBytes` of the segment, including checksums.
    *
-   * @throws DamageError at the first batch that is not what was written.
+   * @throws CorruptionError at the first corrupt batch.
    */
   verifyTail(tailBytes: number): void {
     const { offsets } = this.#indexes;
@@ -243,7 +243,7 @@ export class Segment {
     this.#start();
     let position = entry?.position ?? 0;
     if (entry && this.#walk.frameAt(position)?.lastOffset !== entry.lastOffset) {
-      this.#indexAnew();
+      this.#rebuildIndexes();
       position = offsets.before(this.#sizeBytes - tailBytes)?.position ?? 0;
     }
     let offset: number | undefined;
@@ -254,11 +254,11 @@ export class Segment {
       offset = frame.lastOffset + 1;
     }
     if (offset !== undefined && offset !== this.#endOffset) {
-      throw this.damage(position, `offset ${offset} is where ${this.#endOffset} should be`);
+      throw this.damage(position, `found offset ${offset}, expected ${this.#endOffset}`);
     }
   }
 
-  /** Takes back the last append, of which `before` is the state before. The bytes stay until they are written over. */
+  /** Reverts the last append by restoring the state `before`. Its bytes remain until they are overwritten. */
   undo(before: SegmentState): void {
     this.#indexes.truncate(before.sizeBytes, before.endOffset);
     this.#sizeBytes = before.sizeBytes;
@@ -266,23 +266,23 @@ export class Segment {
     this.#max = latestOf(before);
   }
 
-  /** Makes the indexes again where they hold something wrong. */
-  #indexAnew(endOffset = this.#endOffset): void {
+  /** Rebuilds the indexes from scratch. */
+  #rebuildIndexes(endOffset = this.#endOffset): void {
     this.#indexes.clear();
     this.#indexFrom(this.baseOffset, endOffset);
   }
 
   /**
-   * Makes the indexes again where they hold nothing from an offset on. They go on from the batch that is known to be the latest
-   * before it: so the largest timestamp of the segment is known, too, when this is done.
+   * Rebuilds the indexes from `offset` on. Starts at the earlier batch with the largest known timestamp, so this also
+   * recomputes the segment's maximum timestamp.
    *
-   * @throws DamageError where the batches are not what was written.
+   * @throws CorruptionError if a batch is corrupt.
    */
   #indexFrom(offset: number, endOffset = this.#endOffset): void {
     const { times } = this.#indexes;
     times.truncate(offset);
     const latest = times.last();
-    const start = latest && this.#placeOf(latest, endOffset);
+    const start = latest && this.#batchOf(latest, endOffset);
     let position = start?.position ?? 0;
     let next = start?.frame.baseOffset ?? this.baseOffset;
     if (start) this.#indexes.truncate(position, next);
@@ -299,12 +299,12 @@ export class Segment {
     this.#indexes.store();
   }
 
-  /** Writes what the indexes hold in memory only. */
+  /** Writes the buffered index entries. */
   storeIndexes(): void {
     this.#indexes.store();
   }
 
-  /** Nothing is appended any more: completes the indexes and gives their memory back. */
+  /** Ends appends: completes the indexes and frees their buffers. */
   seal(): void {
     this.#dropAhead();
     if (this.#max.timestamp >= 0) this.#indexes.times.appendLarger(this.#max);
@@ -312,21 +312,21 @@ export class Segment {
     this.#closeIndexes();
   }
 
-  /** The error for something in the file that should not be there. */
-  damage(position: number, what: string): DamageError {
-    return new DamageError("partitionQuarantined", { file: this.file.path, position }, what);
+  /** Creates the error for corruption at a position in this file. */
+  damage(position: number, what: string): CorruptionError {
+    return new CorruptionError("partitionQuarantined", { file: this.file.path, position }, what);
   }
 
   close(): void {
     this.#dropAhead();
-    this.cuts++;
+    this.truncations++;
     this.#closeIndexes();
     this.file.close();
   }
 
-  /** Nobody reads or writes it any more: its files are closed, and wait to be removed. */
+  /** Closes the files of a segment that is about to be removed. */
   drop(): void {
-    this.cuts++;
+    this.truncations++;
     this.#indexes.close();
     this.file.close();
   }
@@ -350,7 +350,7 @@ export class Segment {
     if (rest.length > 0) this.file.write(rest, this.#sizeBytes + endBytes);
   }
 
-  /** What was expected is not appended: it must not be taken for something that somebody else has put there. */
+  /** Removes bytes written ahead for an append that did not happen, so that they are not mistaken for unknown data. */
   #dropAhead(): void {
     if (this.#ahead === null) return;
     this.#ahead = null;
@@ -374,7 +374,7 @@ export class Segment {
     const frame = this.#walk.frameAt(position);
     if (frame === null) throw this.damage(position, "no batch starts here");
     if (expectedOffset !== undefined && frame.baseOffset !== expectedOffset) {
-      throw this.damage(position, `offset ${frame.baseOffset} is where ${expectedOffset} should be`);
+      throw this.damage(position, `found offset ${frame.baseOffset}, expected ${expectedOffset}`);
     }
     return frame;
   }
@@ -385,16 +385,15 @@ export class Segment {
     if (!this.#context.framing.verify(batch)) throw this.damage(position, "the checksum of the batch does not match");
   }
 
-  /** Goes on to the batch that holds `offset`; `passed` is where the last one before it starts. */
-  #seek(offset: number, position: number, frame: BatchFrame): Place & { readonly passed: number } {
+  /** Scans forward to the batch that contains `offset`. `passed` is the position of the preceding batch. */
+  #seek(offset: number, position: number, frame: BatchFrame): LocatedBatch & { readonly passed: number } {
     let passed = position;
     while (frame.lastOffset < offset) {
       passed = position;
       position += frame.sizeBytes;
       frame = this.#frameAt(position, frame.lastOffset + 1);
     }
-    if (frame.baseOffset > offset)
-      throw this.damage(position, `offset ${frame.baseOffset} is where ${offset} should be`);
+    if (frame.baseOffset > offset) throw this.damage(position, `found offset ${frame.baseOffset}, expected ${offset}`);
     return { position, frame, passed };
   }
 
@@ -410,26 +409,26 @@ export class Segment {
     this.#indexes.add(frame, position, this.#max);
   }
 
-  /** The time index's entry, once the batch it names is seen to be what it says. */
+  /** Returns the last time index entry below `timestamp`, verified against its batch. */
   #timeBefore(timestamp: number): TimeEntry | null {
     const entry = this.#indexes.times.before(timestamp);
-    if (entry === null || this.#placeOf(entry)) return entry;
-    this.#indexAnew();
+    if (entry === null || this.#batchOf(entry)) return entry;
+    this.#rebuildIndexes();
     return this.#indexes.times.before(timestamp);
   }
 
-  /** The batch that an entry of the time index is of; null where it is not what the entry says. */
-  #placeOf(entry: TimeEntry, endOffset = this.#endOffset): Place | null {
+  /** Returns the batch that a time index entry refers to, or null if they do not match. */
+  #batchOf(entry: TimeEntry, endOffset = this.#endOffset): LocatedBatch | null {
     if (entry.lastOffset < this.baseOffset || entry.lastOffset >= endOffset) return null;
-    const place = this.locate(entry.lastOffset, endOffset);
-    const { position, frame } = place;
-    if (frame.lastOffset === entry.lastOffset && frame.maxTimestamp === entry.timestamp) return place;
-    // Where it is the batch that is wrong, an index made from it would lead around the damage.
+    const located = this.locate(entry.lastOffset, endOffset);
+    const { position, frame } = located;
+    if (frame.lastOffset === entry.lastOffset && frame.maxTimestamp === entry.timestamp) return located;
+    // If the batch itself is corrupt, an index rebuilt from it would hide the corruption.
     this.requireIntact(position, frame);
     return null;
   }
 
-  /** Where a batch with this base offset starts, or would. */
+  /** Returns the position of the batch boundary at `offset`. */
   #positionOf(offset: number): number {
     if (offset === this.baseOffset) return 0;
     if (offset === this.#endOffset) return this.#sizeBytes;
@@ -447,7 +446,7 @@ function latestOf({ maxTimestamp: timestamp, maxTimestampOffset: lastOffset }: S
   return lastOffset < 0 ? NO_TIME : { timestamp, lastOffset };
 }
 
-/** When its last batch was written; undefined where that is not known: of segments of earlier versions, and where it did not matter. */
+/** Returns the time of the last write. Undefined for segments of earlier versions, and if batches have timestamps. */
 function writtenMs({ sizeBytes, maxTimestamp, maxTimestampOffset }: SegmentState): number | undefined {
   if (sizeBytes === 0) return -1;
   return maxTimestampOffset < 0 && maxTimestamp >= 0 ? maxTimestamp : undefined;

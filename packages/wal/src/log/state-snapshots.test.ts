@@ -1,14 +1,14 @@
 import { describe, expect, test } from "vitest";
 import { WalFixture } from "../../test/wal-fixture.ts";
-import { WAL_FOLDER } from "../../test/wal-rig.ts";
+import { WAL_DIRECTORY } from "../../test/wal-rig.ts";
 import { asciiBytes, asciiText } from "../text.ts";
 import { snapshotFileName } from "./kafka-files.ts";
 import type { PartitionLog } from "./partition-log.ts";
 import type { DerivedState } from "./types.ts";
 
-const FOLDER = `${WAL_FOLDER}/topic-0`;
+const DIRECTORY = `${WAL_DIRECTORY}/topic-0`;
 
-/** A state that says how far it goes; `known` is false while it is not known. */
+/** Registers a state that describes its own end offset. Nothing is captured while `known` is false. */
 function keep(log: PartitionLog): { known: boolean } {
   const owner: { known: boolean } & DerivedState = {
     known: true,
@@ -21,12 +21,12 @@ function keep(log: PartitionLog): { known: boolean } {
 
 function filesOf(fixture: WalFixture): number[] {
   return fixture.disk
-    .list(FOLDER)
+    .list(DIRECTORY)
     .filter((name) => name.endsWith(".snapshot"))
     .map((name) => Number.parseInt(name, 10));
 }
 
-/** What is offered to an owner that takes none. */
+/** Lists the snapshots offered to an owner that rejects all of them. */
 function offered(log: PartitionLog): string[] {
   const all: string[] = [];
   log.restoreState(({ bytes }) => {
@@ -36,7 +36,7 @@ function offered(log: PartitionLog): string[] {
   return all;
 }
 
-/** Ten batches of a record each, and a checkpoint after each five. */
+/** Ten single-record batches, with a checkpoint after every five. */
 function grown(fixture: WalFixture): PartitionLog {
   const log = fixture.create();
   keep(log);
@@ -49,7 +49,7 @@ function grown(fixture: WalFixture): PartitionLog {
 }
 
 describe("snapshots of a derived state", () => {
-  test("are written by checkpoints, and given back after a restart; the owner reads on from there", () => {
+  test("are written by checkpoints and restored after a restart, with the offset to resume from", () => {
     const fixture = new WalFixture();
     expect(filesOf(fixture)).toEqual([]);
     fixture.append(grown(fixture), { payloadBytes: 40 });
@@ -64,7 +64,7 @@ describe("snapshots of a derived state", () => {
     expect([from, taken, log.logEndOffset]).toEqual([10, "10: up to 10", 11]);
   });
 
-  test("wait until enough was appended, but for the last checkpoint of a life", () => {
+  test("wait until enough was appended, except at shutdown", () => {
     const fixture = new WalFixture();
     const log = grown(fixture);
     fixture.append(log, { payloadBytes: 40 });
@@ -75,7 +75,7 @@ describe("snapshots of a derived state", () => {
     expect(filesOf(fixture).at(-1)).toBe(11);
   });
 
-  test("are due when batches were deleted, which cannot be read again, all of them even", () => {
+  test("are forced after batches are deleted, even all of them", () => {
     const fixture = new WalFixture();
     const log = grown(fixture);
     fixture.append(log, { payloadBytes: 40 });
@@ -87,7 +87,7 @@ describe("snapshots of a derived state", () => {
     expect(offered(fixture.log())).toEqual(["up to 11"]);
   });
 
-  test("are not written while the owner does not know its state, nor of an empty log", () => {
+  test("are not written for an unknown state or an empty log", () => {
     const fixture = new WalFixture();
     const log = fixture.create();
     const owner = keep(log);
@@ -102,7 +102,7 @@ describe("snapshots of a derived state", () => {
     expect(filesOf(fixture)).toEqual([1]);
   });
 
-  test("that the owner refuses are removed, and the one before is offered; in the end the log has to be read", () => {
+  test("that the owner rejects are removed, falling back to older ones and finally to the log", () => {
     const fixture = new WalFixture();
     const log = grown(fixture);
     expect(offered(log)).toEqual(["up to 10", "up to 5"]);
@@ -111,7 +111,7 @@ describe("snapshots of a derived state", () => {
     expect(fixture.events.filter((event) => event.startsWith("warn: a producer state snapshot"))).toHaveLength(2);
   });
 
-  test("beyond a truncation are not offered, at once, and then removed", () => {
+  test("past a truncation are withheld immediately and then removed", () => {
     const fixture = new WalFixture();
     const log = grown(fixture);
     log.truncateTo(7, fixture.outcomes.done("truncated"));
@@ -125,7 +125,7 @@ describe("snapshots of a derived state", () => {
   });
 
   test.each(Array.from({ length: 20 }, (_, steps) => steps))(
-    "that were captured %i steps before a truncation do not outlive it, wherever the log ends then",
+    "captured %i steps before a truncation do not survive it, wherever the log then ends",
     (steps) => {
       const fixture = new WalFixture();
       const log = fixture.create();
@@ -153,7 +153,7 @@ describe("snapshots of a derived state", () => {
     expect(offered(log)).toEqual(["up to 10"]);
   });
 
-  test("are few: the newest two, and one up to the end of each sealed segment", () => {
+  test("are pruned to the newest two, plus one per sealed segment", () => {
     const fixture = new WalFixture();
     const log = fixture.create();
     keep(log);
@@ -170,7 +170,7 @@ describe("snapshots of a derived state", () => {
     }
   });
 
-  test("are left out where the disk has no room, and nothing else suffers", () => {
+  test("are skipped on a full disk without other effects", () => {
     const fixture = new WalFixture();
     const log = fixture.create();
     keep(log);
@@ -182,7 +182,7 @@ describe("snapshots of a derived state", () => {
     expect([filesOf(fixture), log.state]).toEqual([[], "online"]);
   });
 
-  test.each(["write", "datasync"] as const)("take the log offline where their %s fails", (on) => {
+  test.each(["write", "datasync"] as const)("take the log offline if their %s fails", (on) => {
     const fixture = new WalFixture();
     const log = fixture.create();
     keep(log);
@@ -196,7 +196,7 @@ describe("snapshots of a derived state", () => {
     expect(fixture.log().logEndOffset).toBe(1);
   });
 
-  test("go with their log", () => {
+  test("are deleted with their log", () => {
     const fixture = new WalFixture();
     const log = fixture.create();
     keep(log);
@@ -207,6 +207,6 @@ describe("snapshots of a derived state", () => {
     fixture.settle();
     fixture.scheduler.advance(2000);
     expect(fixture.outcomes.errorOf("checkpoint")).toBeNull();
-    expect(fixture.disk.exists(`${FOLDER}/${snapshotFileName(1)}`)).toBe(false);
+    expect(fixture.disk.exists(`${DIRECTORY}/${snapshotFileName(1)}`)).toBe(false);
   });
 });

@@ -3,48 +3,49 @@ import type { Disk, DiskFile } from "../ports.ts";
 import { snapshotFileName, snapshotOffset } from "./kafka-files.ts";
 import type { Done, StateSnapshot } from "./types.ts";
 
-/** So many of the newest that a checkpoint vouches for are kept, for truncations that go a little way back. */
+/** Number of recent checkpointed snapshots to keep, for short truncations. */
 const RECENT_KEPT = 2;
 
 /**
- * The snapshots of a log's derived state (`DerivedState`) in its folder: one file each, named by the offset that it goes up to.
+ * Snapshots of a log's `DerivedState`: one file each in the log directory, named by end offset.
  *
  * Invariants:
- * - Only those are believed that go no further than what is known to be intact: after a start that is what the checkpoint vouches
- *   for (`RecoveringLog`), later the log itself. One beyond may be of batches that were truncated, or were never durable,
- *   and whose offsets others have taken since.
- * - So whatever cuts the log removes those beyond the cut, before it cuts. The folder is synced by the checkpoint that
- *   lets go of the journal's record of the cut; until then a restart cuts, and removes, again.
- * - What was captured is written a while later, unless the log was cut below meanwhile, however far it goes again by then.
- * - A file is synced before a checkpoint goes beyond it (KAFKA-9892). Those of checkpoints that failed are beyond the last one.
+ * - A snapshot is trusted only up to the data known to be intact. After startup that is the checkpointed part
+ *   (`RecoveringLog`), and later the log itself. A snapshot past that may describe batches that were truncated or never
+ *   durable, and whose offsets were reused.
+ * - A truncation therefore first removes the snapshots past it. The checkpoint that releases the truncation's frame
+ *   syncs the directory. Until then, recovery repeats both steps.
+ * - A captured snapshot is written later, unless the log was truncated below it in between, even if it has grown back.
+ * - A snapshot is synced before a checkpoint covers it (KAFKA-9892). Those of failed checkpoints are past the last
+ *   successful one.
  */
 export class StateSnapshots {
   readonly #disk: Disk;
-  readonly #folder: string;
+  readonly #directory: string;
   /** Ascending. */
   #offsets: number[];
   /** Captured, and not written yet. */
   #announced: number[] = [];
 
-  constructor(disk: Disk, folder: string) {
+  constructor(disk: Disk, directory: string) {
     this.#disk = disk;
-    this.#folder = folder;
+    this.#directory = directory;
     this.#offsets = disk
-      .list(folder)
+      .list(directory)
       .map(snapshotOffset)
       .filter((offset) => offset !== null);
   }
 
-  /** Up to where they go, ascending. */
+  /** End offsets of the snapshots, ascending. */
   get offsets(): readonly number[] {
     return this.#offsets;
   }
 
   path(endOffset: number): string {
-    return `${this.#folder}/${snapshotFileName(endOffset)}`;
+    return `${this.#directory}/${snapshotFileName(endOffset)}`;
   }
 
-  /** As it is on disk, damaged or not. */
+  /** Reads a snapshot without validating it. */
   read(endOffset: number): StateSnapshot {
     const file = this.#disk.open(this.path(endOffset), "read");
     try {
@@ -55,14 +56,14 @@ export class StateSnapshots {
     }
   }
 
-  /** There will be one of what the log holds now. */
+  /** Registers a captured snapshot that will be written later. */
   announce(endOffset: number): void {
     this.#announced.push(endOffset);
   }
 
   /**
-   * Writes and syncs one that was announced, and is still of this log; the folder is left to the caller. No room is no error: there is
-   * no snapshot then.
+   * Writes and syncs an announced snapshot if it is still valid. The caller syncs the directory. On a full disk the
+   * snapshot is skipped without an error.
    */
   write({ endOffset, bytes }: StateSnapshot, done: Done): void {
     if (!this.#announced.includes(endOffset)) return done(null);
@@ -77,14 +78,14 @@ export class StateSnapshots {
         try {
           this.remove(endOffset);
         } catch {
-          // The first error says what is wrong, and its owner refuses what is not whole.
+          // Report the original error. The state's owner rejects an incomplete snapshot.
         }
         return done(isShortage(cause) ? null : (cause as Error));
       }
       done(null);
     };
     try {
-      // From now on a cut below removes it, written or not.
+      // From here on a truncation removes it, whether or not it is written yet.
       this.#offsets = [...this.#offsets, endOffset].sort((left, right) => left - right);
       this.#disk.remove(path);
       file = this.#disk.open(path, "create");
@@ -99,7 +100,7 @@ export class StateSnapshots {
     this.#removeWhere((offset) => offset === endOffset);
   }
 
-  /** Whether there were any. */
+  /** Returns whether any snapshot was removed. */
   removeAbove(offset: number): boolean {
     return this.#removeWhere((endOffset) => endOffset > offset);
   }
@@ -109,8 +110,8 @@ export class StateSnapshots {
   }
 
   /**
-   * Removes what nobody will ask for: of those that a checkpoint vouches for all but the newest, and the newest up to the
-   * end of each sealed segment, so that a truncation never has more than a segment to read again.
+   * Removes checkpointed snapshots, except the most recent ones and the latest up to the end of each sealed segment. A
+   * truncation thus never has to replay more than one segment.
    */
   prune(coveredEndOffset: number, sealedEndOffsets: readonly number[]): boolean {
     const covered = this.#offsets.filter((offset) => offset <= coveredEndOffset);

@@ -25,24 +25,27 @@ const operations = {
 };
 
 describe("the files of many segments that are dropped at once", () => {
-  test.each(Object.entries(operations))("go one segment on a turn, and the log goes on meanwhile: %s", (_, drop) => {
-    const { fixture, log } = longLog();
-    drop(log);
-    let most = 0;
-    let appended = 0;
-    for (let before = filesOf(fixture), more = true; more; before = filesOf(fixture)) {
-      more = fixture.scheduler.step();
-      most = Math.max(most, before - filesOf(fixture));
-      // The offsets, and the names of segments, are taken again.
-      if (appended++ < 10) fixture.append(log, { payloadBytes: 600 });
-    }
-    expect(most).toBeLessThanOrEqual(SEGMENT_FILE_KINDS.length);
-    expect(filesOf(fixture)).toBeLessThan(SEGMENTS);
-    expect(fixture.offsets(log)).toHaveLength(log.logEndOffset - log.logStartOffset);
-    expect(fixture.faults).toEqual([]);
-  });
+  test.each(Object.entries(operations))(
+    "are removed one segment per turn while the log stays usable: %s",
+    (_, drop) => {
+      const { fixture, log } = longLog();
+      drop(log);
+      let most = 0;
+      let appended = 0;
+      for (let before = filesOf(fixture), more = true; more; before = filesOf(fixture)) {
+        more = fixture.scheduler.step();
+        most = Math.max(most, before - filesOf(fixture));
+        // Offsets and segment names are reused.
+        if (appended++ < 10) fixture.append(log, { payloadBytes: 600 });
+      }
+      expect(most).toBeLessThanOrEqual(SEGMENT_FILE_KINDS.length);
+      expect(filesOf(fixture)).toBeLessThan(SEGMENTS);
+      expect(fixture.offsets(log)).toHaveLength(log.logEndOffset - log.logStartOffset);
+      expect(fixture.faults).toEqual([]);
+    },
+  );
 
-  test("are removed after a crash in the middle, and before a checkpoint says that they are not there", () => {
+  test("are removed after a crash midway, before a checkpoint records them as gone", () => {
     const { fixture, log } = longLog();
     operations.deleteBefore(log);
     fixture.scheduler.until(() => !fixture.disk.exists(fixture.file(segmentFile(10))));

@@ -12,13 +12,13 @@ export interface TimeEntry {
 }
 
 /**
- * Kafka's `.timeindex`: the largest timestamp so far, eight bytes, and the last offset, relative to the segment's base,
- * of the batch that has it, four bytes; big-endian. Both only grow.
+ * Kafka's `.timeindex` file. Each entry has the largest timestamp so far (eight bytes) and the last offset of its
+ * batch, relative to the segment base (four bytes). Both are big-endian and increasing.
  */
 export class TimeIndex {
   readonly #entries: EntryFile;
   readonly #baseOffset: number;
-  /** Of the last entry, −1 where there is none; null until it is looked up. */
+  /** Cached timestamp of the last entry: −1 if there is none, null if not loaded. */
   #largest: number | null = null;
 
   constructor(files: { disk: Disk; pool: FilePool }, path: string, baseOffset: number) {
@@ -26,7 +26,7 @@ export class TimeIndex {
     this.#baseOffset = baseOffset;
   }
 
-  /** Appends where the timestamp is larger than the last. */
+  /** Appends the entry if its timestamp is larger than the last one. */
   appendLarger(entry: TimeEntry): void {
     this.#largest ??= this.last()?.timestamp ?? -1;
     if (entry.timestamp <= this.#largest) return;
@@ -36,7 +36,7 @@ export class TimeIndex {
     this.#entries.view.setInt32(at + 8, entry.lastOffset - this.#baseOffset);
   }
 
-  /** The last entry with a timestamp below the given one: no batch up to it has one as large. */
+  /** Returns the last entry below `timestamp`. All batches up to it have smaller timestamps. */
   before(timestamp: number): TimeEntry | null {
     const bound = int64(timestamp);
     return this.#entry(this.#entries.firstWhere((view, at) => view.getBigInt64(at) >= bound) - 1);
@@ -74,7 +74,7 @@ export class TimeIndex {
   }
 }
 
-/** Timestamps are the nearest doubles of what clients write: 2^63 stands for the largest int64. */
+/** Timestamps are rounded to doubles, so 2^63 represents the largest int64. */
 function int64(timestamp: number): bigint {
   return timestamp >= 2 ** 63 ? 2n ** 63n - 1n : BigInt(timestamp);
 }

@@ -3,7 +3,7 @@ import { framing } from "../../test/kafka-batch.ts";
 import { WalFixture } from "../../test/wal-fixture.ts";
 import type { PartitionLog } from "./partition-log.ts";
 
-test("what was cut is never read, whatever takes its place and whenever the disk is done (KAFKA-18723)", () => {
+test("truncated data is never read, whatever replaces it and whenever the disk completes (KAFKA-18723)", () => {
   const fixture = new WalFixture();
   const log = fixture.create();
   fixture.append(log, { leaderEpoch: 1 }, { leaderEpoch: 1 }, { leaderEpoch: 1 });

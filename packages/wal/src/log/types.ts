@@ -1,64 +1,64 @@
-import type { DamagePlace } from "../errors.ts";
+import type { CorruptionLocation } from "../errors.ts";
 
-/** Called once, never from inside the call that took it: null when durable, else why it never will be. */
+/** Completion callback. Called once, asynchronously, with null when the operation is durable or with its error. */
 export type Done = (error: Error | null) => void;
 
-/** One batch as the leader appends it: offsets and epoch are stamped into `bytes` already. */
+/** A batch to append as leader. Offsets and epoch must already be stamped into `bytes`. */
 export interface LogBatch {
-  /** One whole batch. The log keeps a reference until `done`; it must not change until then. */
+  /** One whole batch. The log keeps a reference, so it must not change until `done` is called. */
   readonly bytes: Uint8Array;
   readonly baseOffset: number;
   readonly lastOffset: number;
   readonly leaderEpoch: number;
-  /** Milliseconds since the Unix epoch; −1 where the batch has none. */
+  /** Milliseconds since the Unix epoch, or −1 if the batch has no timestamp. */
   readonly maxTimestamp: number;
 }
 
 export interface ReadRange {
   readonly offset: number;
-  /** More is returned only where the first batch alone is larger. */
+  /** Exceeded only if the first batch alone is larger. */
   readonly bytesMax: number;
   /** Exclusive: no batch that reaches this offset or beyond is returned. Default: the end of the log. */
   readonly endOffset?: number;
-  /** What `PartitionLog.readAhead` has read for a read from this offset on. Where it is out of date, it is not used. */
+  /** The result of `PartitionLog.readAhead` for this offset. Ignored if stale. */
   readonly loaded?: LoadedPart;
 }
 
-/** Bytes of a log that were read ahead. Only the log knows whether they still hold. */
+/** Prefetched bytes of a log. Only the log can determine whether they are still valid. */
 export interface LoadedPart {
   readonly bytes: Uint8Array;
 }
 
-/** Where a leader epoch starts in a log. */
+/** The start offset of a leader epoch. */
 export interface EpochStart {
   readonly epoch: number;
   readonly startOffset: number;
 }
 
-/** The first batch that may hold what a lookup by time asks for. The caller decodes it to find the record. */
-export interface BatchPlace {
+/** The result of a timestamp lookup: the first batch that may match. The caller decodes it to find the record. */
+export interface BatchInfo {
   readonly baseOffset: number;
   readonly lastOffset: number;
   readonly leaderEpoch: number;
   readonly maxTimestamp: number;
 }
 
-/** What somebody derived from all batches of a log below an offset, encoded. */
+/** Encoded state derived from all batches of a log below an offset. */
 export interface StateSnapshot {
   /** Exclusive. */
   readonly endOffset: number;
-  /** The log does not look into them. */
+  /** Opaque to the log. */
   readonly bytes: Uint8Array;
 }
 
 /**
- * Who derives a state from the batches of a log, and wants it back after a restart without reading them all: Kafka's producer
- * state, say. It must be a function of the batches alone, in their order.
+ * State derived from a log's batches, such as Kafka's producer state, that should survive a restart without a full
+ * replay. It must depend only on the batches and their order.
  */
 export interface DerivedState {
   /**
-   * The state up to the end of the log, to be written by a checkpoint; null where it is not known at present. Called on a turn of the
-   * journal's or a timer's, never from inside a call of the owner's.
+   * Returns the state at the log end for a checkpoint to write, or null if it is currently unknown. Called from a
+   * journal or timer callback, never from inside one of the owner's calls.
    */
   capture(): StateSnapshot | null;
 }
@@ -69,26 +69,27 @@ export interface SegmentInfo {
   /** Exclusive. */
   readonly endOffset: number;
   readonly sizeBytes: number;
-  /** The latest of its batches; where none has a timestamp, when the last one was written. −1 where it is empty. */
+  /** Largest batch timestamp, or the time of the last write if no batch has one. −1 for an empty segment. */
   readonly maxTimestamp: number;
 }
 
-/** Settings that may differ between partitions and change while they run. */
+/** Per-partition settings, which can be changed at runtime. */
 export interface LogSettings {
   /** A segment is rolled before it grows beyond this. Default 1 GiB, Kafka's `segment.bytes`; at most 2³¹ − 1. */
   readonly segmentBytesMax: number;
   /**
-   * A segment is rolled by a batch whose largest timestamp is later than that of the segment's first batch by more than this. Where
-   * that has none, the time since it was appended counts, anew in every process. Default 7 days, Kafka's `segment.ms`.
+   * A segment is rolled when a batch's maximum timestamp exceeds that of the segment's first batch by more than this.
+   * If the first batch has no timestamp, the time since this process first appended to the segment is used. Default 7
+   * days, Kafka's `segment.ms`.
    */
   readonly segmentAgeMsMax: number;
-  /** One index entry for about so many bytes. Default 4096, Kafka's `index.interval.bytes`. */
+  /** Approximate bytes between index entries. Default 4096, Kafka's `index.interval.bytes`. */
   readonly indexIntervalBytes: number;
   /** A segment is rolled before its offset index grows beyond this. Default 10 MiB, Kafka's `segment.index.bytes`. */
   readonly indexBytesMax: number;
   /**
-   * So many records may be acknowledged before they are on disk: a crash loses them here. Default 0: whatever is acknowledged is
-   * on disk.
+   * Maximum number of records that may be acknowledged before they are on disk. A crash loses them on this node.
+   * Default 0: everything acknowledged is durable.
    */
   readonly unsyncedRecordsMax: number;
 }
@@ -102,15 +103,16 @@ export const DEFAULT_LOG_SETTINGS: LogSettings = {
 };
 
 /**
- * - `online`: reads and appends.
- * - `offline`: a file could not be read, written or synced. Memory and disk may differ; a restart tries again.
- * - `quarantined`: damage was found below what the log vouches for. Nothing was cut; `resetTo` starts over.
- * - `closed`: deleted, or the WAL is closed.
+ * The state of a log:
+ * - `online`: accepts reads and appends.
+ * - `offline`: a file could not be read, written or synced. Memory and disk may differ. A restart retries.
+ * - `quarantined`: durable data is corrupt. Nothing was truncated. `resetTo` starts over.
+ * - `closed`: the log was deleted, or the WAL was closed.
  */
 export type LogState = "online" | "offline" | "quarantined" | "closed";
 
-/** Damage that was found in a log, and where. */
+/** Corruption found in a log, and its location. */
 export interface LogFault {
-  readonly place: DamagePlace;
+  readonly place: CorruptionLocation;
   readonly reason: string;
 }

@@ -11,7 +11,7 @@ function makeFiles(...names: string[]) {
   return { ...machine, files, outcomes: new Outcomes() };
 }
 
-test("a file is synced as soon as a slice of it was written, and not before", () => {
+test("a file is synced once a full slice was written, and not before", () => {
   const { scheduler, files } = makeFiles("a");
   const file = files[0]!;
   file.write([new Uint8Array(60), new Uint8Array(39)], 0);
@@ -25,7 +25,7 @@ test("a file is synced as soon as a slice of it was written, and not before", ()
   expect(file.dirty).toBe(true);
 });
 
-test("one file is synced after the other, with all that was written until then", () => {
+test("files are synced one at a time, covering all writes so far", () => {
   const { disk, scheduler, files } = makeFiles("a", "b", "c");
   let syncs = 0;
   for (const file of files) file.write([new Uint8Array(SLICE_BYTES)], 0);
@@ -38,7 +38,7 @@ test("one file is synced after the other, with all that was written until then",
   expect(syncs).toBe(3);
 });
 
-test("a file that is closed while it waits is left out", () => {
+test("a file closed while queued is skipped", () => {
   const { disk, scheduler, files } = makeFiles("a", "b");
   for (const file of files) file.write([new Uint8Array(SLICE_BYTES)], 0);
   files[1]!.close();
@@ -48,7 +48,7 @@ test("a file that is closed while it waits is left out", () => {
   expect(syncs).toBe(1);
 });
 
-test("an error waits for who asks for a sync, and does not keep other files from theirs", () => {
+test("an error is kept for the next sync request and does not block other files", () => {
   const { disk, scheduler, files, outcomes } = makeFiles("a", "b");
   disk.plant({ on: "datasync", path: "/data/a", code: "EIO", times: 1 });
   for (const file of files) file.write([new Uint8Array(SLICE_BYTES)], 0);

@@ -6,18 +6,18 @@ interface WrittenFile {
 }
 
 /**
- * Syncs files while they are written, a slice at a time and one file after the other, so that a checkpoint finds little to do. Were
- * all of it left to the checkpoint, the disk would be busy for as long as it takes to write everything since the last one, and
- * a group of the journal, or a write to the very file, would have to wait for that.
+ * Syncs files in the background as they are written, one slice and one file at a time, so that checkpoints have little
+ * to do. Otherwise a checkpoint would occupy the disk with everything written since the last one, and delay journal
+ * groups and writes to the same file.
  *
- * Nothing is lost with an error: the file remembers it for the checkpoint, and until then the journal has everything.
+ * An error loses no data: the file reports it to the next checkpoint, and the journal retains the data until then.
  */
 export class Writeback {
   readonly #sliceBytes: number;
   readonly #due = new Set<WrittenFile>();
   #running = false;
 
-  /** @param sliceBytes A file is synced when so much was written to it since its last sync. */
+  /** @param sliceBytes A file is synced once it has this many unsynced bytes. */
   constructor(sliceBytes: number) {
     this.#sliceBytes = sliceBytes;
   }
@@ -26,7 +26,7 @@ export class Writeback {
     if (unsyncedBytes >= this.#sliceBytes) this.add(file);
   }
 
-  /** Has a file synced when it is its turn, however little was written to it. */
+  /** Queues a file for a sync, regardless of its unsynced size. */
   add(file: WrittenFile): void {
     this.#due.add(file);
     if (!this.#running) this.#next();
@@ -35,7 +35,7 @@ export class Writeback {
   #next(): void {
     for (const file of this.#due) {
       this.#due.delete(file);
-      // One that was closed or synced since then has nothing to be synced.
+      // Skip files that were closed or synced since they were queued.
       if (!file.dirty) continue;
       this.#running = true;
       file.datasync(() => {

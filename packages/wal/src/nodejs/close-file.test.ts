@@ -5,11 +5,11 @@ const failing = (code: string) => () => {
   throw Object.assign(new Error(code), { code });
 };
 
-it.each(["EIO", "ENOSPC", "EDQUOT"])("a close that reports an earlier write (%s) is no reason to end", (code) => {
+it.each(["EIO", "ENOSPC", "EDQUOT"])("ignores an earlier write error (%s) reported by close", (code) => {
   expect(() => closeFile(3, failing(code))).not.toThrow();
 });
 
-it("a descriptor that is not open is a fault", () => {
+it("throws for a descriptor that is not open", () => {
   expect(() => closeFile(-1)).toThrow();
   expect(() => closeFile(3, failing("EBADF"))).toThrow("EBADF");
 });

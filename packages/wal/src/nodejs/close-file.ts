@@ -1,18 +1,18 @@
 import { closeSync } from "node:fs";
 import { systemErrorCode } from "./system-error.ts";
 
-/** What a close may report of earlier writes, as NFS does. The descriptor is closed all the same. */
+/** Errors of earlier writes that close may report, as on NFS. The descriptor is still closed. */
 const ABOUT_WRITES = new Set<string | undefined>(["EIO", "ENOSPC", "EDQUOT"]);
 
 /**
- * Whether an error of close(2) is no reason to do anything: nothing counts as written before a sync says so, and whatever was not synced
- * is written again, or can be made again.
+ * Whether an error from close(2) can be ignored. Data counts as written only after a sync, and unsynced data is
+ * rewritten or can be rebuilt.
  */
 export function isHarmlessAtClose(error: unknown): boolean {
   return ABOUT_WRITES.has(systemErrorCode(error));
 }
 
-/** `closeSync` without the errors of earlier writes. `close` is for tests. */
+/** Like `closeSync`, but ignores errors of earlier writes. The `close` parameter is for tests. */
 export function closeFile(fd: number, close: (fd: number) => void = closeSync): void {
   try {
     close(fd);

@@ -4,10 +4,10 @@ import type { LoadedPart, ReadRange } from "../log/types.ts";
 import type { Wal } from "../wal.ts";
 import type { SocketLock } from "./socket-lock.ts";
 
-/** What one read takes from the disk. */
+/** Maximum size of one disk read. */
 const READ_BYTES = 256 * 1024;
 
-/** A log of entries, which are any bytes, in a folder of its own; see `openLog`. Errors are `WalError`s. */
+/** A durable log of byte entries in its own directory. Created by `openLog`. Errors are `WalError`s. */
 export class EntryLog {
   readonly #wal: Wal;
   readonly #log: PartitionLog;
@@ -25,16 +25,16 @@ export class EntryLog {
     return this.#log.logStartOffset;
   }
 
-  /** The offset behind the last entry that is on disk. */
+  /** The offset after the last durable entry. */
   get endOffset(): number {
     return this.#log.durableEndOffset;
   }
 
   /**
-   * Resolves to the entry's offset when it is on disk. What is appended at the same time gets there together, in the order of the calls: there is no need to
-   * wait for one before the next.
+   * Appends an entry and resolves to its offset once it is durable. Concurrent appends are committed together, in call
+   * order, so there is no need to await each one.
    *
-   * @param entry Text is stored as UTF-8. Bytes are copied.
+   * @param entry A string is stored as UTF-8. Bytes are copied.
    */
   append(entry: Uint8Array | string): Promise<number> {
     return new Promise((resolve, reject) => {
@@ -45,7 +45,7 @@ export class EntryLog {
     });
   }
 
-  /** The entries from an offset on, until there is no other on disk. */
+  /** Iterates over the durable entries, starting at `fromOffset`. */
   async *read(fromOffset: number = this.startOffset): AsyncGenerator<LogEntry, void, undefined> {
     for (let offset = fromOffset, isOver = false; !isOver; ) {
       const range = { offset, bytesMax: READ_BYTES, endOffset: this.endOffset };
@@ -59,12 +59,12 @@ export class EntryLog {
     }
   }
 
-  /** Gives up the entries before an offset; their files go once nothing else is in them. */
+  /** Deletes the entries before `offset`. A segment file is removed once all its entries are deleted. */
   deleteBefore(offset: number): Promise<void> {
     return settled((done) => this.#log.deleteBefore(offset, done));
   }
 
-  /** Resolves when all that was appended is on disk, and the folder is free for others. Nothing can be appended or read any more. */
+  /** Makes all appends durable and releases the directory lock. Later appends and reads are rejected. */
   close(): Promise<void> {
     this.#closing ??= settled((done) => this.#wal.close(done)).finally(() => this.#lock?.release());
     return this.#closing;

@@ -7,23 +7,23 @@ import { nodePorts } from "./node-ports.ts";
 
 const ROUNDS = 12;
 
-let folder: string;
+let directory: string;
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), "chronik-linked-"));
+  directory = mkdtempSync(join(tmpdir(), "chronik-linked-"));
 });
-afterEach(() => rmSync(folder, { recursive: true }));
+afterEach(() => rmSync(directory, { recursive: true }));
 
 function settled(start: (done: (error: Error | null) => void) => void): Promise<void> {
   return new Promise((resolve, reject) => start((error) => (error === null ? resolve() : reject(error))));
 }
 
-it("a journal goes on where a backup has hard links to its files", async () => {
-  const own = join(folder, "journal");
+it("a journal keeps working when a backup has hard links to its files", async () => {
+  const own = join(directory, "journal");
   const options = { fileBytes: 64 * 1024, firstFileBytes: 16 * 1024, readyFilesMax: 2 };
-  const init = { ...nodePorts, folder: own, from: 1, options, onFailure: () => {} };
+  const init = { ...nodePorts, directory: own, from: 1, options, onFailure: () => {} };
   const journal = Journal.open(init, () => {});
   for (let round = 0; round < ROUNDS; round++) {
-    const backup = join(folder, `${round}`);
+    const backup = join(directory, `${round}`);
     mkdirSync(backup);
     for (const name of readdirSync(own).filter((each) => /^\d+\.journal$/.test(each))) {
       linkSync(join(own, name), join(backup, name));

@@ -1,13 +1,13 @@
 import { performance } from "node:perf_hooks";
 import type { WallClock } from "../ports.ts";
 
-/** The machine's clocks. */
+/** The system's wall clock and monotonic clock. */
 export const nodeClock: WallClock & MonotonicClock = {
   monotonicMs: () => performance.now(),
   nowMs: () => Date.now(),
 };
 
 export interface MonotonicClock {
-  /** Milliseconds since an arbitrary start; never goes back. May have a fraction. */
+  /** Milliseconds since an arbitrary origin, possibly fractional. Never decreases. */
   monotonicMs(): number;
 }

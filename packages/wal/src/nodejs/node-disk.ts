@@ -27,14 +27,14 @@ import type { Disk, DiskFile } from "../ports.ts";
 import { closeFile, isHarmlessAtClose } from "./close-file.ts";
 import { systemErrorCode } from "./system-error.ts";
 
-/** The machine's file system. */
+/** The `Disk` adapter for the local file system. */
 export const nodeDisk: Disk = makeNodeDisk(() => {});
 
 /**
- * The machine's file system, for whoever owns a folder as long as others let it.
+ * Creates a `Disk` adapter for the local file system that is fenced by a lock or lease.
  *
- * @param requireHeld Throws where it is owned no longer. Called before each change, and before it is said that one is durable.
- * @param onSynced Told how long each sync of a file took that others waited for. Default: nobody wants to know.
+ * @param requireHeld Throws if ownership was lost. Called before each change and before a sync is reported as done.
+ * @param onSynced Called with the duration of each asynchronous file sync.
  */
 export function makeNodeDisk(requireHeld: () => void, onSynced: (tookMs: number) => void = () => {}): Disk {
   return {
@@ -66,16 +66,16 @@ export function makeNodeDisk(requireHeld: () => void, onSynced: (tookMs: number)
         closeFile(fd);
       }
     },
-    volume(folder) {
-      const { blocks, bavail, bsize } = statfsSync(folder);
+    volume(directory) {
+      const { blocks, bavail, bsize } = statfsSync(directory);
       return { totalBytes: blocks * bsize, usableBytes: bavail * bsize };
     },
   };
 }
 
-function list(folder: string): string[] {
+function list(directory: string): string[] {
   try {
-    return readdirSync(folder).sort();
+    return readdirSync(directory).sort();
   } catch (error) {
     if (systemErrorCode(error) === "ENOENT") return [];
     throw error;
@@ -102,15 +102,14 @@ function syncFolder(path: string, done: (error: Error | null) => void): void {
   });
 }
 
-/** From this size on a file is removed in two steps, see {@link BlockFreer}. */
+/** Files of at least this size are removed in two steps. See {@link BlockFreer}. */
 const LARGE_FILE_BYTES = 4 * 1024 * 1024;
-/** Descriptors of removed files that wait to be closed. More are closed at once. */
+/** Maximum descriptors of removed files queued for closing. Any more are closed synchronously. */
 const REMOVED_FILES_MAX = 64;
 
 /**
- * Gives back the blocks and cached pages of removed files, which takes the system about 0.2 ms per megabyte, on a thread of its
- * own: a file whose name is gone lives on until its last descriptor is closed. One at a time, since there are few threads, and the
- * journal needs one for its syncs.
+ * Closes unlinked files on the thread pool. The last close frees a file's blocks and cached pages, which takes about
+ * 0.2 ms per megabyte. Runs one at a time, because the pool is small and the journal needs a thread for its syncs.
  */
 class BlockFreer {
   readonly #waiting: number[] = [];
@@ -127,7 +126,7 @@ class BlockFreer {
     this.#busy = fd !== undefined;
     if (fd === undefined) return;
     close(fd, (error) => {
-      // Not a fault of the disk: nobody but this has the descriptor.
+      // Any other error is a bug, since nothing else has this descriptor.
       if (error && !isHarmlessAtClose(error)) throw error;
       this.#next();
     });
@@ -136,7 +135,7 @@ class BlockFreer {
 
 const blockFreer = new BlockFreer();
 
-/** The descriptor of a large file; undefined for what is small, a folder, or not there, and where the process may open no more files. */
+/** Opens the path if it is a large file. Returns undefined otherwise, or if no descriptor is available. */
 function openedIfLarge(path: string): number | undefined {
   const status = statSync(path, { throwIfNoEntry: false });
   if (!status?.isFile() || status.size < LARGE_FILE_BYTES) return undefined;
@@ -149,38 +148,38 @@ function openedIfLarge(path: string): number | undefined {
 }
 
 /**
- * What is asked of the device at once for somebody who reads old records. It works through what it was asked for: the journal's next sync, which producers wait for, would come
- * after all of it.
+ * Size of one device request for cold reads. Kept small, because the journal's next sync, which producers wait for,
+ * queues behind it.
  */
 const READ_SLICE_BYTES = 256 * 1024;
 
 const FLAGS = { create: "wx+", open: "r+", read: "r" } as const;
 
-/** What a copy of a file is called until it takes the file's place. */
+/** Suffix of a copy until it replaces the original. */
 const COPY_SUFFIX = ".tmp";
 
 interface NodeFileOptions {
   readonly requireHeld: () => void;
-  /** Told how long each sync took. */
+  /** Called with the duration of each sync. */
   readonly onSynced: (tookMs: number) => void;
-  /** Null for a file that has no other names. */
+  /** Null if the file cannot have other hard links. */
   readonly sharedPath: string | null;
 }
 
 /**
- * Invariant: the descriptor is closed only when no thread is at work on it, and not used after: the system gives its
- * number to the next file that is opened.
+ * Invariant: the descriptor is closed only when no thread is using it and is never used afterwards, because the system
+ * reuses its number for the next opened file.
  */
 class NodeFile implements DiskFile {
-  /** −1 once closed, which every system call refuses. */
+  /** −1 once closed, so that every system call fails. */
   #fd: number;
   readonly #requireHeld: () => void;
   readonly #onSynced: (tookMs: number) => void;
-  /** Of a file that was there before, until it is changed first: it may have other names. */
+  /** Path of a preexisting file, which may have other hard links. Cleared at the first change. */
   #sharedPath: string | null;
-  /** Syncs and reads on other threads. */
-  #callsUnderWay = 0;
-  /** To be closed once no thread is at work on them. */
+  /** Syncs and reads in flight on other threads. */
+  #callsInFlight = 0;
+  /** Descriptors to close once no call is in flight. */
   readonly #retiredFds: number[] = [];
 
   constructor(fd: number, options: NodeFileOptions) {
@@ -202,7 +201,7 @@ class NodeFile implements DiskFile {
 
   readLater(target: Uint8Array, position: number, done: (error: Error | null, sizeBytes: number) => void): void {
     const fd = this.#fd;
-    this.#callsUnderWay++;
+    this.#callsInFlight++;
     const readFrom = (from: number) => {
       const wanted = Math.min(target.length - from, READ_SLICE_BYTES);
       read(fd, target, from, wanted, position + from, (error, count) => {
@@ -230,7 +229,7 @@ class NodeFile implements DiskFile {
 
   datasync(done: (error: Error | null) => void): void {
     const fd = this.#fd;
-    this.#callsUnderWay++;
+    this.#callsInFlight++;
     const beganMs = performance.now();
     fdatasync(fd, (error) => {
       this.#onSynced(performance.now() - beganMs);
@@ -260,8 +259,8 @@ class NodeFile implements DiskFile {
   }
 
   /**
-   * Whoever has the file under another name (a hard link) keeps it as it is: the change goes to a copy, which takes the file's place. Its name is durable
-   * before the change, so that no crash brings the old file back.
+   * Breaks hard links before the first change, by replacing the file with a copy, so that other links keep the old
+   * contents. The rename is synced first, so that a crash cannot bring the old file back.
    */
   #own(path: string): void {
     if (fstatSync(this.#fd).nlink > 1) {
@@ -273,13 +272,13 @@ class NodeFile implements DiskFile {
   }
 
   #retire(fd: number): void {
-    if (this.#callsUnderWay === 0) closeFile(fd);
+    if (this.#callsInFlight === 0) closeFile(fd);
     else this.#retiredFds.push(fd);
   }
 
   #callEnded(): void {
-    this.#callsUnderWay--;
-    if (this.#callsUnderWay === 0) for (const fd of this.#retiredFds.splice(0)) blockFreer.close(fd);
+    this.#callsInFlight--;
+    if (this.#callsInFlight === 0) for (const fd of this.#retiredFds.splice(0)) blockFreer.close(fd);
   }
 
   #whyNotHeld(): Error | null {
@@ -292,7 +291,7 @@ class NodeFile implements DiskFile {
   }
 }
 
-/** Puts a copy of a file in its place, durably; its descriptor. */
+/** Durably replaces a file with a copy of itself and returns the copy's descriptor. */
 function takeCopy(path: string): number {
   const copy = path + COPY_SUFFIX;
   let fd = -1;
@@ -310,7 +309,7 @@ function takeCopy(path: string): number {
   }
 }
 
-/** What is left of the buffers after a short write. */
+/** Returns the unwritten part of the buffers after a short write. */
 function withoutFirst(buffers: readonly Uint8Array[], bytes: number): Uint8Array[] {
   let index = 0;
   let skip = bytes;

@@ -4,7 +4,7 @@ import { nodeClock } from "./node-clock.ts";
 import { nodeDisk } from "./node-disk.ts";
 import { nodeTimers } from "./node-timers.ts";
 
-/** All that `Wal.open` and `Journal.open` need of the machine: `Wal.open({ ...nodePorts, folder, framing, onFailure })`. */
+/** The Node.js ports for `Wal.open` and `Journal.open`: `Wal.open({ ...nodePorts, directory, framing, onFailure })`. */
 export const nodePorts: Pick<WalInit, "allocate" | "disk" | "timers" | "defer" | "wallClock"> = {
   allocate: nodeAllocate,
   disk: nodeDisk,

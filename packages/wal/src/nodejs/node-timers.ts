@@ -1,11 +1,11 @@
 import type { Defer, TimerHandle, Timers } from "../ports.ts";
 
-/** Longest delay that Node's timers hold; a longer one would fire at once. */
+/** Longest delay that Node's timers support. A longer one would fire immediately. */
 const DELAY_MS_MAX = 2_147_483_647;
 
 /**
- * Node's event loop. What is deferred runs in the loop's check phase: after the sockets that were ready in this turn have
- * been read, and before any timer, so that one write serves all of them.
+ * Timers on Node's event loop. Deferred callbacks run in the check phase, after this turn's ready sockets have been
+ * read and before any timer, so that one write serves all of them.
  */
 export const nodeTimers: Timers & { readonly defer: Defer } = {
   set(delayMs: number, callback: () => void): TimerHandle {

@@ -8,11 +8,11 @@ import { bundle } from "../../../../readme-example.ts";
 import type { EntryLog } from "./entry-log.ts";
 import { openLog } from "./open-log.ts";
 
-let folder: string;
+let directory: string;
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), "chronik-log-"));
+  directory = mkdtempSync(join(tmpdir(), "chronik-log-"));
 });
-afterEach(() => rmSync(folder, { recursive: true }));
+afterEach(() => rmSync(directory, { recursive: true }));
 
 async function textsOf(log: EntryLog, from?: number): Promise<string[]> {
   const texts: string[] = [];
@@ -21,8 +21,8 @@ async function textsOf(log: EntryLog, from?: number): Promise<string[]> {
 }
 
 describe("openLog", () => {
-  it("makes folders, keeps entries in the order of the calls, and has them after it was closed", async () => {
-    const path = join(folder, "a/b");
+  it("creates directories, keeps entries in call order, and preserves them across a close", async () => {
+    const path = join(directory, "a/b");
     const log = await openLog(path);
     expect(await textsOf(log)).toEqual([]);
     const large = "x".repeat(300_000);
@@ -37,7 +37,7 @@ describe("openLog", () => {
   });
 
   it("deletes from the start", async () => {
-    const log = await openLog(folder);
+    const log = await openLog(directory);
     for (const entry of ["a", "b", "c"]) await log.append(entry);
     await log.deleteBefore(2);
     expect(log.startOffset).toBe(2);
@@ -46,33 +46,33 @@ describe("openLog", () => {
     await log.close();
   });
 
-  it("has what was acknowledged before the process was killed, and the folder is free then", async () => {
-    const program = join(folder, "killed.mjs");
+  it("keeps acknowledged entries and releases the lock when the process is killed", async () => {
+    const program = join(directory, "killed.mjs");
     await bundle(fileURLToPath(new URL("../../test/killed-writer.ts", import.meta.url)), program);
-    const run = () => execFileSync(process.execPath, [program, folder], { stdio: "pipe" });
+    const run = () => execFileSync(process.execPath, [program, directory], { stdio: "pipe" });
     expect(run).toThrow(expect.objectContaining({ signal: "SIGKILL" }));
-    const log = await openLog(folder);
+    const log = await openLog(directory);
     expect(await textsOf(log)).toEqual(["0 a", "1 b"]);
     await log.close();
   });
 
-  it("refuses a folder that is open, or a broker's, and says what to do", async () => {
-    const log = await openLog(folder);
-    await expect(openLog(folder)).rejects.toMatchObject({
+  it("rejects a directory that is in use or belongs to a broker, with advice", async () => {
+    const log = await openLog(directory);
+    await expect(openLog(directory)).rejects.toMatchObject({
       code: "folderInUse",
-      message: `${folder} is in use by process ${process.pid}: close the log there, or choose another folder`,
+      message: `${directory} is in use by process ${process.pid}: close the log there, or choose another directory`,
     });
     await log.close();
-    await (await openLog(folder)).close();
-    const broker = join(folder, "broker");
+    await (await openLog(directory)).close();
+    const broker = join(directory, "broker");
     mkdirSync(broker);
     writeFileSync(join(broker, "meta.properties"), "");
     await expect(openLog(broker)).rejects.toMatchObject({ code: "folderInUse" });
     expect(readdirSync(broker)).toEqual(["meta.properties"]);
   });
 
-  it("refuses everything once closed, and may be closed again", async () => {
-    const log = await openLog(folder);
+  it("rejects every call once closed, and can be closed twice", async () => {
+    const log = await openLog(directory);
     await log.append("a");
     await log.close();
     await log.close();

@@ -6,37 +6,42 @@ import type { PartitionLog } from "../log/partition-log.ts";
 import type { EventLog } from "../ports.ts";
 import { Wal } from "../wal.ts";
 import type { WalOptions } from "../wal-options.ts";
+import { createDurableDirectory } from "./create-durable-directory.ts";
 import { EntryLog } from "./entry-log.ts";
-import { makeDurableFolder } from "./make-durable-folder.ts";
 import { nodePorts } from "./node-ports.ts";
 import { SocketLock } from "./socket-lock.ts";
 
-/** The one log in the folder. */
+/** Key of the only log in the directory. */
 const KEY = { topicId: "0".repeat(32), partition: 0 };
 const TOPIC = "log";
 
 export interface OpenLogOptions {
   readonly wal?: Partial<WalOptions>;
-  /** Hears what an operator should know. Default: nobody. */
+  /** Receives log messages for the operator. By default they are discarded. */
   readonly onEvent?: EventLog;
 }
 
 /**
- * Opens the log in a folder, and recovers what a crash has left there. The folder is made where it does not exist. It is this process's until the log is
- * closed or the process ends, however it ends; where the file system has no sockets, that is for the caller to see to.
+ * Opens the log in a directory, creating the directory or recovering from a crash as needed. The directory is locked
+ * until the log is closed or the process exits. On file systems without Unix sockets there is no lock, and the caller
+ * must ensure exclusive access.
  *
  * An open log keeps the process alive.
  *
- * @throws WalError `folderInUse` where it is open already, or a broker's; what `Wal.open` throws; why the log itself cannot be read.
+ * @throws WalError `folderInUse` if the directory is already open or belongs to a broker, any error of `Wal.open`, or
+ * the fault of an unreadable log.
  */
-export async function openLog(folder: string, options: OpenLogOptions = {}): Promise<EntryLog> {
-  const path = resolve(folder);
-  makeDurableFolder(path);
+export async function openLog(directory: string, options: OpenLogOptions = {}): Promise<EntryLog> {
+  const path = resolve(directory);
+  createDurableDirectory(path);
   if (existsSync(join(path, "meta.properties"))) {
-    throw new WalError("folderInUse", `${path} is the data folder of a broker: choose another folder`);
+    throw new WalError("folderInUse", `${path} is the data directory of a broker: choose another directory`);
   }
   const lock = await SocketLock.acquire(path, (owner = "another process") => {
-    return new WalError("folderInUse", `${path} is in use by ${owner}: close the log there, or choose another folder`);
+    return new WalError(
+      "folderInUse",
+      `${path} is in use by ${owner}: close the log there, or choose another directory`,
+    );
   });
   try {
     return await openLocked(path, lock, options);
@@ -47,15 +52,15 @@ export async function openLog(folder: string, options: OpenLogOptions = {}): Pro
 }
 
 async function openLocked(
-  folder: string,
+  directory: string,
   lock: SocketLock | null,
   { wal: options, onEvent }: OpenLogOptions,
 ): Promise<EntryLog> {
   const wal = Wal.open({
     ...nodePorts,
-    folder,
+    directory,
     framing: entryFraming,
-    // Whoever appends is told.
+    // Appends receive the error.
     onFailure: () => {},
     ...(options !== undefined && { options }),
     ...(onEvent !== undefined && { log: onEvent }),
@@ -70,7 +75,7 @@ async function openLocked(
   }
 }
 
-/** Resolves when it can be read. */
+/** Resolves once the new log is readable. */
 function createLog(wal: Wal): Promise<PartitionLog> {
   return new Promise((resolve, reject) => {
     const log = wal.createPartition({ ...KEY, topic: TOPIC }, (error) =>

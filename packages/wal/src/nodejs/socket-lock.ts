@@ -4,92 +4,91 @@ import { join } from "node:path";
 import { systemErrorCode } from "./system-error.ts";
 
 /**
- * Keeps a folder for one process on this machine. The lock is a listening Unix socket in the folder, `.lock.<n>`: the kernel lets others
- * connect to it as long as the process has it open and not a moment longer, so it ends with the process however that
- * ends, kill -9 included, and holds while the process is stopped or hangs in a system call. No file content, process
- * id or clock is trusted, so it works between containers of one machine that share the folder. (Node has no flock.)
+ * Locks a directory for one process on this machine (Node has no flock). The lock is a listening Unix socket in the
+ * directory, `.lock.<n>`. The kernel accepts connections to it exactly as long as the process has it open, so the lock
+ * is released on any exit, including kill -9, and stays held while the process is stopped or hung. It relies on no file
+ * contents, process ids or clocks, so it also works between containers that share the directory.
  *
- * A leftover socket is never taken over; a newcomer makes one with the next number. Invariant: of two processes, at most
- * one gets the lock. Each first listens and only then looks whether anybody else does, so the one that listens later
- * sees the earlier one and gives up. (Both may see each other, and both give up.) Leftovers are removed only by a holder;
- * it may remove the socket of a newcomer that is bound but does not listen yet, who therefore looks, last, whether its
- * own is still there.
+ * A stale socket is never reused: a contender binds the next number. At most one process gets the lock, because each
+ * listens first and then checks for other listeners, so the later one sees the earlier one and gives up. Both may give
+ * up. Only a holder removes stale sockets. It might remove a contender's socket that is bound but not yet listening, so
+ * a contender finally checks that its own socket still exists.
  */
 export class SocketLock {
   readonly #server: Server;
-  readonly #folderFd: number | undefined;
+  readonly #directoryFd: number | undefined;
 
-  private constructor(server: Server, folderFd: number | undefined) {
+  private constructor(server: Server, directoryFd: number | undefined) {
     this.#server = server;
-    this.#folderFd = folderFd;
+    this.#directoryFd = directoryFd;
   }
 
   /**
-   * Null where there can be no socket: many file systems have none, and a path may be too long for one.
+   * Acquires the lock. Resolves to null if the file system does not support sockets or the path is too long for one.
    *
-   * @param inUse The error to throw where another process has the lock, or this one: `owner` is who, as far as that is known.
+   * @param inUse Creates the error to throw if the lock is already held. `owner` describes the holder, if known.
    */
-  static async acquire(folder: string, inUse: (owner?: string) => Error): Promise<SocketLock | null> {
-    let folderFd: number | undefined;
+  static async acquire(directory: string, inUse: (owner?: string) => Error): Promise<SocketLock | null> {
+    let directoryFd: number | undefined;
     try {
-      if (Buffer.byteLength(folder) > FOLDER_BYTES_MAX) folderFd = openSync(folder, "r");
-      const place = folderFd === undefined ? folder : `/proc/self/fd/${folderFd}`;
+      if (Buffer.byteLength(directory) > DIRECTORY_BYTES_MAX) directoryFd = openSync(directory, "r");
+      const socketDirectory = directoryFd === undefined ? directory : `/proc/self/fd/${directoryFd}`;
       for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-        const server = await tryAcquire(place);
-        if (server !== undefined) return new SocketLock(server, folderFd);
+        const server = await tryAcquire(socketDirectory);
+        if (server !== undefined) return new SocketLock(server, directoryFd);
       }
       throw new HeldError();
     } catch (error) {
-      if (folderFd !== undefined) closeSync(folderFd);
+      if (directoryFd !== undefined) closeSync(directoryFd);
       if (error instanceof HeldError) throw inUse(error.owner);
-      // File systems without sockets say so with many codes. What else is wrong with the folder shows as soon as a file is made in it.
+      // File systems without sockets fail with many different codes. Other problems surface when a file is created.
       return null;
     }
   }
 
-  /** Gives the folder free. */
+  /** Releases the lock. */
   async release(): Promise<void> {
     await close(this.#server);
-    if (this.#folderFd !== undefined) closeSync(this.#folderFd);
+    if (this.#directoryFd !== undefined) closeSync(this.#directoryFd);
   }
 }
 
-/** Somebody has the lock. */
+/** The lock is already held. */
 class HeldError extends Error {
   readonly owner: string | undefined;
 
   constructor(owner?: string) {
-    super("the folder is in use");
+    super("the directory is in use");
     this.owner = owner;
   }
 }
 
 /**
- * Socket addresses hold about 100 bytes, and Node cuts a longer path short without a word; through the folder's
- * descriptor it is short whatever the folder is called. Only Linux has a path for that; elsewhere there is no socket then.
+ * Socket paths are limited to about 100 bytes, and Node silently truncates longer ones. Longer directories are reached
+ * through their descriptor in /proc, which only Linux has. Other platforms then get no lock.
  */
-const FOLDER_BYTES_MAX = 90;
+const DIRECTORY_BYTES_MAX = 90;
 const ATTEMPTS_MAX = 10;
 const NAME = /^\.lock\.(\d+)$/;
-/** How long a holder may take to say its process id, which only makes the error more helpful. */
+/** How long to wait for the holder's process id, which only improves the error message. */
 const PID_WAIT_MS_MAX = 300;
 
-/** Undefined where somebody came between: try again. */
-async function tryAcquire(place: string): Promise<Server | undefined> {
-  const before = readLockNumbers(place);
-  await refuseIfHeld(place, before);
+/** Returns undefined after a race with another process, in which case the caller should retry. */
+async function tryAcquire(socketDirectory: string): Promise<Server | undefined> {
+  const before = readLockNumbers(socketDirectory);
+  await throwIfHeld(socketDirectory, before);
   const own = Math.max(0, ...before) + 1;
-  const server = await listen(join(place, `.lock.${own}`));
+  const server = await listen(join(socketDirectory, `.lock.${own}`));
   if (server === undefined) return undefined;
   try {
-    const inode = inodeOf(join(place, `.lock.${own}`));
-    const others = readLockNumbers(place).filter((number) => number !== own);
-    await refuseIfHeld(place, others);
-    if (inode === undefined || inodeOf(join(place, `.lock.${own}`)) !== inode) {
+    const inode = inodeOf(join(socketDirectory, `.lock.${own}`));
+    const others = readLockNumbers(socketDirectory).filter((number) => number !== own);
+    await throwIfHeld(socketDirectory, others);
+    if (inode === undefined || inodeOf(join(socketDirectory, `.lock.${own}`)) !== inode) {
       await close(server);
       return undefined;
     }
-    for (const number of others) rmSync(join(place, `.lock.${number}`), { force: true });
+    for (const number of others) rmSync(join(socketDirectory, `.lock.${number}`), { force: true });
     return server;
   } catch (error) {
     await close(server);
@@ -97,39 +96,39 @@ async function tryAcquire(place: string): Promise<Server | undefined> {
   }
 }
 
-function readLockNumbers(place: string): number[] {
-  return readdirSync(place).flatMap((name) => {
+function readLockNumbers(socketDirectory: string): number[] {
+  return readdirSync(socketDirectory).flatMap((name) => {
     const number = NAME.exec(name)?.[1];
     return number === undefined ? [] : [Number(number)];
   });
 }
 
-async function refuseIfHeld(place: string, numbers: readonly number[]): Promise<void> {
+async function throwIfHeld(socketDirectory: string, numbers: readonly number[]): Promise<void> {
   for (const number of numbers) {
-    const holder = await askHolder(join(place, `.lock.${number}`));
-    if (holder !== "nobody") throw new HeldError(holder && `process ${holder}`);
+    const holder = await probeHolder(join(socketDirectory, `.lock.${number}`));
+    if (holder !== "none") throw new HeldError(holder && `process ${holder}`);
   }
 }
 
-/** The process id of who listens there, undefined where they do not say, "nobody" where nobody does. */
-function askHolder(path: string): Promise<string | undefined | "nobody"> {
+/** Returns the listener's process id, undefined if it sends none, or "none" if there is no listener. */
+function probeHolder(path: string): Promise<string | undefined | "none"> {
   return new Promise((resolve) => {
     const socket = connect(path);
-    let answer = "";
+    let reply = "";
     socket.setTimeout(PID_WAIT_MS_MAX, () => socket.destroy());
     socket.on("data", (bytes) => {
-      answer += bytes.toString();
+      reply += bytes.toString();
     });
     socket.on("error", (error) => {
-      // Any other error (a full backlog, no permission) says that somebody may well be there.
+      // Any other error (a full backlog, no permission) means that there may be a listener.
       const gone = ["ECONNREFUSED", "ENOENT"].includes(systemErrorCode(error) ?? "");
-      resolve(gone ? "nobody" : undefined);
+      resolve(gone ? "none" : undefined);
     });
-    socket.on("close", () => resolve(/^\d+$/.test(answer) ? answer : undefined));
+    socket.on("close", () => resolve(/^\d+$/.test(reply) ? reply : undefined));
   });
 }
 
-/** Undefined where the name is taken. */
+/** Resolves to undefined if the path is in use. */
 function listen(path: string): Promise<Server | undefined> {
   return new Promise((resolve, reject) => {
     const server = createServer((socket) => {

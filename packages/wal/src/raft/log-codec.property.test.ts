@@ -34,8 +34,8 @@ const checkpoints = fc.record({
 
 const whole = (pieces: readonly Uint8Array[]) => Uint8Array.from(Buffer.concat(pieces));
 
-describe("the codec of the Raft log", () => {
-  it("brings writes back as they were", () => {
+describe("the Raft log codec", () => {
+  it("round-trips writes", () => {
     fc.assert(
       fc.property(writes, (write) => {
         expect(decodeWrite(whole(encodeWrite(write)))).toEqual(write);
@@ -43,7 +43,7 @@ describe("the codec of the Raft log", () => {
     );
   });
 
-  it("brings checkpoints back as they were", () => {
+  it("round-trips checkpoints", () => {
     fc.assert(
       fc.property(checkpoints, (checkpoint) => {
         expect(decodeCheckpoint(whole(encodeCheckpoint(checkpoint)))).toEqual(checkpoint);
@@ -51,7 +51,7 @@ describe("the codec of the Raft log", () => {
     );
   });
 
-  it("writes what has nothing omitted as it always did, and takes no other flags", () => {
+  it("keeps the old encoding when nothing is omitted, and rejects unknown flags", () => {
     const entry: Entry = { index: 9, term: 2, kind: "configuration", data: Uint8Array.of(6) };
     const snapshot = { index: 8, term: 2, configuration: Uint8Array.of(5), data: new Uint8Array(0) };
     const checkpoint = {
@@ -74,7 +74,7 @@ describe("the codec of the Raft log", () => {
     expect(() => decodeCheckpoint(Uint8Array.from([...encoded, 1, 1]))).toThrow(RaftLogError);
   });
 
-  it("does not copy data when it encodes, and does when it decodes", () => {
+  it("copies data when decoding but not when encoding", () => {
     const data = Uint8Array.of(1, 2, 3);
     const pieces = encodeWrite({ entries: [{ index: 1, term: 1, kind: "command", data }] });
     expect(pieces).toContain(data);
@@ -87,7 +87,7 @@ describe("the codec of the Raft log", () => {
   it.each([
     ["write", decodeWrite],
     ["checkpoint", decodeCheckpoint],
-  ])("refuses what is no %s with a RaftLogError", (_, decode) => {
+  ])("rejects an invalid %s with a RaftLogError", (_, decode) => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 120, size: "max" }), (garbage) => {
         try {
@@ -99,7 +99,7 @@ describe("the codec of the Raft log", () => {
     );
   });
 
-  it("refuses a write that is cut short, or too long", () => {
+  it("rejects a truncated or overlong write", () => {
     fc.assert(
       fc.property(writes, fc.nat(), (write, place) => {
         const encoded = whole(encodeWrite(write));

@@ -1,30 +1,30 @@
 /**
- * What the journal of the Raft log holds, by the kind of frame:
+ * The frame formats in the Raft log's journal:
  *
- *     write       what one `LogWrite` without compaction says: hard state, entries
- *     checkpoint  the whole log as of one moment; nothing before it is needed any more
+ *     write       one `LogWrite` without compaction: hard state, entries
+ *     checkpoint  the whole log, which supersedes all earlier frames
  *
  * Numbers are big-endian; an integer of up to 53 bits takes eight bytes.
  *
  *     write       1 flags (bit 0: hard state follows) | hard state | entries
  *     checkpoint  hard state | snapshot index, term | configuration | data | base index, base term | entries
- *                 | 1 flags (bit 0: the snapshot's data is omitted), which are there only where one is set
+ *                 | 1 flags (bit 0: the snapshot's data is omitted), present only if nonzero
  *     hard state  8 term | 8 vote | 8 commit
  *     entries     4 count | 8 index of the first | per entry: 8 term, 1 kind, bytes
- *     bytes       4 length | so many bytes
+ *     bytes       4 length | data
  *
- * Entries of a checkpoint begin behind its base, which may lie before the snapshot.
+ * A checkpoint's entries start after its base, which may precede the snapshot.
  */
 import type { Entry, EntryKind, HardState, Snapshot } from "@chronik/raft-core";
 import { RaftLogError } from "./raft-log-error.ts";
 
-/** Kinds of frames. A write or checkpoint ends with a frame of its own kind; pieces of it may come before. */
+/** Frame kinds. A write or checkpoint consists of zero or more `piece` frames and a final frame of its own kind. */
 export const FRAME = { piece: 1, write: 2, checkpoint: 3 } as const;
 
 const HAS_HARD_STATE = 1;
 const DATA_OMITTED = 1;
 
-/** By the number that stands for them: new ones come last. */
+/** The array index is the encoded value, so add new kinds at the end. */
 const ENTRY_KINDS = ["command", "noop", "configuration", "omitted"] as const satisfies readonly EntryKind[];
 
 const UINT32 = 4;
@@ -47,7 +47,7 @@ export interface Checkpoint {
   readonly entries: readonly Entry[];
 }
 
-/** The bytes in pieces, with the entries' data by reference. */
+/** Encodes a write as a list of buffers, without copying entry data. */
 export function encodeWrite(write: Write): Uint8Array[] {
   const entriesBytes = ENTRIES_HEADER_BYTES + write.entries.length * ENTRY_HEADER_BYTES;
   const encoder = new Encoder(1 + (write.hardState === undefined ? 0 : HARD_STATE_BYTES) + entriesBytes);
@@ -72,7 +72,7 @@ export function encodeCheckpoint({ hardState, snapshot, base, entries }: Checkpo
   return encoder.finish();
 }
 
-/** Copies what it takes out of `bytes`. Throws {@link RaftLogError}. */
+/** Decodes a write, copying its data. Throws {@link RaftLogError}. */
 export function decodeWrite(bytes: Uint8Array): Write {
   const decoder = new Decoder(bytes);
   const flags = decoder.uint8();
@@ -83,7 +83,7 @@ export function decodeWrite(bytes: Uint8Array): Write {
   return hardState === undefined ? { entries } : { hardState, entries };
 }
 
-/** Copies what it takes out of `bytes`. Throws {@link RaftLogError}. */
+/** Decodes a checkpoint, copying its data. Throws {@link RaftLogError}. */
 export function decodeCheckpoint(bytes: Uint8Array): Checkpoint {
   const decoder = new Decoder(bytes);
   const hardState = decodeHardState(decoder);
@@ -132,7 +132,7 @@ function decodeEntries(decoder: Decoder): Entry[] {
   return entries;
 }
 
-/** Writes numbers into a buffer of its own, and leaves bytes where they are. */
+/** Writes numbers into its own buffer and references byte arrays without copying. */
 class Encoder {
   readonly #numbers: Uint8Array;
   readonly #view: DataView;

@@ -4,26 +4,26 @@ import { type Checkpoint, decodeCheckpoint, decodeWrite, FRAME, type Write } fro
 import { RaftLogError } from "./raft-log-error.ts";
 
 /**
- * Puts the log together again from the frames of its journal. The journal may begin anywhere before the last checkpoint, so
- * what comes before that is kept aside until it turns out not to be needed.
+ * Rebuilds the Raft log from its journal frames. The journal may start anywhere before the last checkpoint, so writes
+ * are buffered and discarded when a checkpoint follows.
  */
 export class LogRecovery {
   readonly #mirror: LogMirror;
   #checkpoint: Checkpoint | null = null;
   #writes: Write[] = [];
-  /** Of the write that is being read; null until the first frame of one has been seen. */
+  /** Pieces of the current write. Null until the first frame of a write has been seen. */
   #pieces: Uint8Array[] | null = null;
 
-  /** @param mirror Empty; {@link finish} fills it. */
+  /** @param mirror An empty mirror, which {@link finish} fills. */
   constructor(mirror: LogMirror) {
     this.#mirror = mirror;
   }
 
   take({ stream, kind, payload, sequence }: JournalFrame): void {
-    // The frames of a write that came before the journal begins, or whose last frames were lost, are dropped.
+    // Drops writes whose first frames precede the journal or whose last frames were lost.
     if (stream === 0) this.#pieces = [];
     if (this.#pieces === null) return;
-    if (stream !== this.#pieces.length) throw new RaftLogError(`frame ${sequence} of the Raft log is out of place`);
+    if (stream !== this.#pieces.length) throw new RaftLogError(`frame ${sequence} of the Raft log is out of order`);
     this.#pieces.push(payload);
     if (kind === FRAME.piece) {
       this.#pieces[stream] = payload.slice();
@@ -45,7 +45,7 @@ export class LogRecovery {
       return this.#mirror;
     } catch (cause) {
       if (!(cause instanceof Error && cause.name === "RaftError")) throw cause;
-      throw new RaftLogError(`the Raft log contradicts itself: ${cause.message}`, { cause });
+      throw new RaftLogError(`the Raft log is inconsistent: ${cause.message}`, { cause });
     }
   }
 }
@@ -55,7 +55,7 @@ function restore(mirror: LogMirror, { hardState, snapshot, base, entries }: Chec
     mirror.write({ compaction: { snapshot }, entries, hardState });
     return;
   }
-  // Entries from before the snapshot were kept. The mirror first goes on behind their base, as if that were a snapshot.
+  // Entries from before the snapshot were kept. Start the mirror at their base, using a placeholder snapshot.
   const nothing = new Uint8Array();
   if (base.index > 0) {
     mirror.write({ compaction: { snapshot: { ...base, configuration: nothing, data: nothing } }, entries: [] });
@@ -64,7 +64,7 @@ function restore(mirror: LogMirror, { hardState, snapshot, base, entries }: Chec
   mirror.write({ compaction: { snapshot, keepFrom: base.index + 1 }, entries: [], hardState });
 }
 
-/** The same bytes in one piece. */
+/** Concatenates buffers into a new one. */
 export function concatenate(buffers: readonly Uint8Array[]): Uint8Array {
   const whole = new Uint8Array(buffers.reduce((sum, { length }) => sum + length, 0));
   let position = 0;

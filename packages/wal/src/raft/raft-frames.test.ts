@@ -5,13 +5,13 @@ import { SeededRandom, SimDisk, SimScheduler } from "../testing/index.ts";
 import { type RaftFrame, RaftFrameReader } from "./raft-frames.ts";
 import { DurableRaftLog } from "./raft-log.ts";
 
-const FOLDER = "/data/raft";
+const DIRECTORY = "/data/raft";
 
 function entry(index: number, term: number, size = 10): Entry {
   return { index, term, kind: "command", data: new Uint8Array(size) };
 }
 
-/** What the journal says after these writes, in small frames. */
+/** Performs the writes with a small frame size and returns the decoded frames. */
 function framesOf(...writes: LogWrite[]): RaftFrame[] {
   const scheduler = new SimScheduler(new SeededRandom(1));
   const disk = new SimDisk(scheduler);
@@ -20,7 +20,7 @@ function framesOf(...writes: LogWrite[]): RaftFrame[] {
   const log = DurableRaftLog.open({
     mirror: new LogMirror(),
     disk,
-    folder: FOLDER,
+    directory: DIRECTORY,
     defer: scheduler.defer,
     timers: scheduler.timers,
     onFailure: (error) => {
@@ -34,7 +34,7 @@ function framesOf(...writes: LogWrite[]): RaftFrame[] {
   const reader = new RaftFrameReader();
   const frames: RaftFrame[] = [];
   inspectJournal(
-    { disk, folder: FOLDER },
+    { disk, directory: DIRECTORY },
     {
       frame: (frame) => {
         if (frame.control === null) frames.push(reader.read(frame));
@@ -44,7 +44,7 @@ function framesOf(...writes: LogWrite[]): RaftFrame[] {
   return frames;
 }
 
-it("tells writes, those in several frames, and checkpoints", () => {
+it("decodes writes, multi-frame writes and checkpoints", () => {
   const hardState = { term: 2, vote: 1, commit: 1 };
   const snapshot = { index: 2, term: 1, configuration: new Uint8Array(1), data: new Uint8Array(5) };
   const frames = framesOf(
@@ -68,7 +68,7 @@ it("tells writes, those in several frames, and checkpoints", () => {
   ]);
 });
 
-it("does not take the end of a write for a whole one", () => {
+it("does not mistake the end of a write for a whole write", () => {
   const reader = new RaftFrameReader();
   expect(reader.read({ stream: 1, kind: 1, payload: new Uint8Array(9) })).toEqual({ kind: "rest" });
   expect(reader.read({ stream: 2, kind: 2, payload: new Uint8Array(9) })).toEqual({ kind: "rest" });
@@ -80,7 +80,7 @@ it.each([
   ["kind", 99],
   ["write", 2],
   ["checkpoint", 3],
-])("calls what is no frame of a Raft log unreadable: %s", (_, kind) => {
+])("reports a frame that is not from a Raft log as unreadable: %s", (_, kind) => {
   const payload = Uint8Array.of(77, 1, 2);
   expect(new RaftFrameReader().read({ stream: 0, kind, payload })).toEqual({ kind: "unreadable" });
 });

@@ -3,7 +3,7 @@ import { decodeCheckpoint, decodeWrite, FRAME } from "./log-codec.ts";
 import { concatenate } from "./log-recovery.ts";
 import { RaftLogError } from "./raft-log-error.ts";
 
-/** Entries of the Raft log that were written together, without their data. */
+/** Summary of Raft entries that were written together. */
 export interface RaftEntries {
   readonly firstIndex: number;
   readonly lastIndex: number;
@@ -13,12 +13,12 @@ export interface RaftEntries {
 }
 
 /**
- * What a frame in the journal of the Raft log says.
- *
- * - `piece`: the `number`-th part of something that a later frame ends. `rest`: of one that began
- *   before what was handed in.
- * - `write`: hard state or entries, or both. `checkpoint`: the whole log; nothing before is needed.
- * - `unreadable`: of another version, or no frame of a Raft log at all.
+ * A decoded frame of the Raft log's journal:
+ * - `piece`: part `number` of a write that a later frame completes.
+ * - `rest`: part of a write that started before the first supplied frame.
+ * - `write`: hard state, entries, or both.
+ * - `checkpoint`: the whole log, which supersedes earlier frames.
+ * - `unreadable`: written by another version, or not a Raft log frame.
  */
 export type RaftFrame =
   | { readonly kind: "piece"; readonly number: number }
@@ -31,9 +31,9 @@ export type RaftFrame =
     }
   | { readonly kind: "rest" | "unreadable" };
 
-/** Says what the frames of a Raft log's journal mean. They are to be handed in in their order, since a write can take several. */
+/** Decodes the frames of a Raft log's journal. Supply them in order, because a write can span several frames. */
 export class RaftFrameReader {
-  /** Of the write that is being read; null until the first frame of one was handed in. */
+  /** Pieces of the current write. Null until the first frame of a write has been seen. */
   #pieces: Uint8Array[] | null = null;
 
   read(frame: { readonly stream: number; readonly kind: number; readonly payload: Uint8Array }): RaftFrame {

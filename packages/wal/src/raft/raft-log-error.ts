@@ -1,6 +1,6 @@
 /**
- * The journal of the Raft log holds a frame that is undamaged and makes no sense: it was written by something else, or by a
- * Chronik that this one is too old for. The node must not take part, since it cannot know what it has promised.
+ * The Raft log's journal holds a frame with a valid checksum but invalid contents, written by another program or a
+ * newer Chronik. The node must not join the quorum, because it cannot know what it has promised.
  */
 export class RaftLogError extends Error {
   override readonly name = "RaftLogError";

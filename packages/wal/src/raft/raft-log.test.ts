@@ -7,7 +7,7 @@ import { encodeWrite } from "./log-codec.ts";
 import { DurableRaftLog, type DurableRaftLogOptions } from "./raft-log.ts";
 import { RaftLogError } from "./raft-log-error.ts";
 
-const FOLDER = "/data/raft";
+const DIRECTORY = "/data/raft";
 
 function setup() {
   const scheduler = new SimScheduler(new SeededRandom(1));
@@ -17,7 +17,7 @@ function setup() {
   const failures: Error[] = [];
   const options: Omit<DurableRaftLogOptions, "mirror"> = {
     disk,
-    folder: FOLDER,
+    directory: DIRECTORY,
     defer: scheduler.defer,
     timers: scheduler.timers,
     onFailure: (error) => failures.push(error),
@@ -35,7 +35,7 @@ function setup() {
     scheduler.until(() => error !== undefined);
     expect(error).toBeNull();
   };
-  /** The process is killed and starts again. */
+  /** Kills and restarts the process. */
   const reopen = (): DurableRaftLog => {
     scheduler.clear();
     disk.restartProcess();
@@ -72,7 +72,7 @@ function contents(log: Pick<DurableRaftLog, keyof LogMirror & keyof DurableRaftL
   };
 }
 
-/** One step is one thing that the disk or a timer does: power is cut everywhere in between. */
+/** Each step is one disk or timer event, so power can fail between any two. */
 function underTest(): RaftLogUnderTest {
   const { scheduler, disk, open } = setup();
   let cuts = 0;
@@ -90,7 +90,7 @@ function underTest(): RaftLogUnderTest {
 describe("DurableRaftLog", () => {
   it.each(raftLogCompliance(underTest))("$name", ({ run }) => run());
 
-  it("takes a write that is larger than a frame as one", () => {
+  it("applies a write larger than a frame atomically", () => {
     const { open, append, reopen, scheduler } = setup();
     const log = open();
     append(log, { entries: entries(1, 1) });
@@ -109,8 +109,11 @@ describe("DurableRaftLog", () => {
       closed = true;
     });
     scheduler.until(() => closed);
-    const { disk, folder, defer, timers, onFailure, journal } = options;
-    const raw = Journal.open({ disk, folder, defer, timers, onFailure, options: journal! }, () => undefined);
+    const { disk, defer, timers, onFailure, journal } = options;
+    const raw = Journal.open(
+      { disk, directory: DIRECTORY, defer, timers, onFailure, options: journal! },
+      () => undefined,
+    );
     let durable = false;
     raw.append({ stream: 0, kind: 1, buffers: [Uint8Array.of(1, 2, 3)] }, () => {
       durable = true;
@@ -122,7 +125,7 @@ describe("DurableRaftLog", () => {
     expect(reopen().lastIndex()).toBe(2);
   });
 
-  it("may hold what a witness writes; a broker, which is none, does not start on it", () => {
+  it("can hold a witness's writes, but a non-witness broker does not start on them", () => {
     const { open, append, reopen } = setup();
     const log = open();
     append(log, { hardState: hardState(1), entries: entries(1, 2) });
@@ -141,13 +144,16 @@ describe("DurableRaftLog", () => {
 
   it.each([
     ["of an unknown kind", { stream: 0, kind: 9, buffers: [] }],
-    ["out of place", { stream: 1, kind: 2, buffers: [] }],
-    ["that is no write", { stream: 0, kind: 2, buffers: [Uint8Array.of(255)] }],
+    ["that is out of order", { stream: 1, kind: 2, buffers: [] }],
+    ["that is not a valid write", { stream: 0, kind: 2, buffers: [Uint8Array.of(255)] }],
     ["that leaves a gap", { stream: 0, kind: 2, buffers: encodeWrite({ entries: entries(3, 3) }) }],
   ])("does not open on a frame %s", (_, frame) => {
     const { options, open, scheduler } = setup();
-    const { disk, folder, defer, timers, onFailure, journal } = options;
-    const raw = Journal.open({ disk, folder, defer, timers, onFailure, options: journal! }, () => undefined);
+    const { disk, defer, timers, onFailure, journal } = options;
+    const raw = Journal.open(
+      { disk, directory: DIRECTORY, defer, timers, onFailure, options: journal! },
+      () => undefined,
+    );
     let closed = false;
     raw.append({ stream: 0, kind: 2, buffers: encodeWrite({ entries: entries(1, 1) }) }, () => undefined);
     raw.append(frame, () => undefined);
@@ -160,14 +166,14 @@ describe("DurableRaftLog", () => {
 });
 
 describe("compaction", () => {
-  it("keeps what is asked for, and frees the journal before it", () => {
+  it("keeps the requested entries and releases the journal before them", () => {
     const { open, append, reopen, disk, scheduler } = setup();
     const log = open();
     for (let index = 1; index <= 60; index++) append(log, { entries: entries(index, index, 1, 500) });
-    const filesBefore = disk.list(FOLDER).length;
+    const filesBefore = disk.list(DIRECTORY).length;
     append(log, { hardState: hardState(1, 60), entries: [], compaction: { snapshot: snapshot(58), keepFrom: 55 } });
     scheduler.drain();
-    expect(disk.list(FOLDER).length).toBeLessThan(filesBefore);
+    expect(disk.list(DIRECTORY).length).toBeLessThan(filesBefore);
     expect([log.firstIndex(), log.lastIndex(), log.term(54)]).toEqual([55, 60, 1]);
     const recovered = reopen();
     expect(contents(recovered)).toEqual(contents(log));
@@ -175,7 +181,7 @@ describe("compaction", () => {
     expect(contents(reopen())).toEqual(contents(recovered));
   });
 
-  it("keeps through a restart what the snapshot covers and was to be kept", () => {
+  it("preserves kept entries below the snapshot across a restart", () => {
     const { open, append, reopen } = setup();
     const log = open();
     append(log, { entries: entries(1, 6) });
@@ -185,7 +191,7 @@ describe("compaction", () => {
 });
 
 describe("a failure", () => {
-  it("of the disk is final, and nothing is acknowledged", () => {
+  it("of the disk is permanent, and nothing is acknowledged", () => {
     const { open, disk, scheduler, failures } = setup();
     const log = open();
     disk.plant({ on: "datasync", code: "EIO", times: 1 });
@@ -199,7 +205,7 @@ describe("a failure", () => {
     expect(failures).toHaveLength(1);
   });
 
-  it("answers what comes after the end with an error, later", () => {
+  it("fails appends after close asynchronously", () => {
     const { open, scheduler } = setup();
     const log = open();
     const errors: (Error | null)[] = [];

@@ -1,15 +1,17 @@
 /**
- * The log of Raft on a journal of its own. Everything since the last snapshot is in memory; the journal is only read when it is
- * opened. A write that is too large for one frame goes out as several, and counts when the last of them is there.
+ * The Raft log, on its own journal. Everything since the last snapshot is kept in memory, and the journal is read only
+ * when opened. A write that is too large for one frame is split and takes effect with its last frame.
  *
- * A write with a compaction becomes a checkpoint: the whole log, which is short then, in one. When that is durable the journal
- * before it is released.
+ * A write with a compaction is stored as a checkpoint of the whole log, which is short at that point. Once that is
+ * durable, the journal before it is released.
  *
  * Invariants:
- * - A recovered log is what some number of writes made of it, all of them or as many as were durable, none in part.
- * - What is read is what was handed to `append` last, durable or not.
+ * - A recovered log reflects a prefix of the writes that includes all durable ones. No write is applied partially.
+ * - Reads reflect the latest `append`, durable or not.
  */
+
 import type { Entry, HardState, LogMirror, LogReader, LogWrite, RaftLog, Snapshot } from "@chronik/raft-core";
+import { type DirectoryOption, directoryOf } from "../deprecated.ts";
 import { WalError } from "../errors.ts";
 import { Journal } from "../journal/journal.ts";
 import type { JournalOptions } from "../journal/options.ts";
@@ -20,35 +22,35 @@ import { RaftLogError } from "./raft-log-error.ts";
 
 const MIB = 1024 * 1024;
 
-/** Small files, since a checkpoint makes room after every few thousand entries. */
+/** Small files, since a checkpoint frees space every few thousand entries. */
 const JOURNAL_OPTIONS: Partial<JournalOptions> = { fileBytes: 16 * MIB, readyFilesMax: 1 };
 
-/** The most that one frame takes of a journal file. */
+/** Maximum payload of one frame. */
 const FRAME_BYTES_MAX = 4 * MIB;
 
-/** What a Raft log says of its end, and whom the node has voted for. */
+/** The last entry of a Raft log, with the node's term and vote. */
 export interface RaftLogEnd {
   readonly term: number;
-  /** 0 for nobody. */
+  /** 0 if the node has not voted. */
   readonly vote: number;
   readonly lastTerm: number;
   readonly lastIndex: number;
 }
 
-export interface DurableRaftLogOptions {
-  /** A new one: `new LogMirror()` of `@chronik/raft-core`. It holds in memory what the journal has on disk, and is this log's from now on. */
+export interface DurableRaftLogOptions extends DirectoryOption {
+  /** A `new LogMirror()` from `@chronik/raft-core`. The log takes ownership and keeps the journal's contents in it. */
   readonly mirror: LogMirror;
   readonly disk: Disk;
-  /** Absolute; made where it does not exist. Nothing else lives in it. */
-  readonly folder: string;
+  /** Absolute path of a directory used only by this log. Created if missing. */
+  readonly directory?: string;
   readonly defer: Defer;
   readonly timers: Timers;
-  /** The journal failed: nothing more becomes durable. Called once. The node must stop. */
+  /** Called once if the journal fails. No further write becomes durable, and the node must stop. */
   readonly onFailure: (error: WalError) => void;
-  /** So much is durable now. */
+  /** Called with the new durable end after each write. */
   readonly onDurable?: (end: RaftLogEnd) => void;
   readonly journal?: Partial<JournalOptions>;
-  /** The most payload in one frame. Default 4 MiB; must fit a journal file. */
+  /** Maximum payload of one frame. Must fit a journal file. Default 4 MiB. */
   readonly frameBytesMax?: number;
 }
 
@@ -61,23 +63,24 @@ export class DurableRaftLog implements RaftLog {
   #closing = false;
 
   /**
-   * Opens the log and reads all of it. Synchronous: for start-up.
+   * Opens the log and reads it into memory. Synchronous, intended for startup.
    *
-   * @throws DamageError where something durable cannot be read, and nothing was changed.
-   * @throws RaftLogError where it can be read and makes no sense.
+   * @throws CorruptionError if durable data cannot be read. Nothing is changed.
+   * @throws RaftLogError if the data is readable but invalid.
    */
   static open(options: DurableRaftLogOptions): DurableRaftLog {
     return new DurableRaftLog(options);
   }
 
   private constructor(options: DurableRaftLogOptions) {
-    const { mirror, disk, folder, defer, timers, onFailure, onDurable, journal } = options;
+    const { mirror, disk, defer, timers, onFailure, onDurable, journal } = options;
+    const directory = directoryOf(options);
     this.#onDurable = onDurable;
     const recovery = new LogRecovery(mirror);
     this.#frameBytesMax = options.frameBytesMax ?? FRAME_BYTES_MAX;
     this.#defer = defer;
     this.#journal = Journal.open(
-      { disk, folder, defer, timers, onFailure, options: { ...JOURNAL_OPTIONS, ...journal } },
+      { disk, directory, defer, timers, onFailure, options: { ...JOURNAL_OPTIONS, ...journal } },
       (frame) => recovery.take(frame),
     );
     this.#mirror = recovery.finish();
@@ -118,13 +121,13 @@ export class DurableRaftLog implements RaftLog {
     else this.#checkpoint(written);
   }
 
-  /** Makes durable what was appended, then closes the files. */
+  /** Makes all appends durable, then closes the files. */
   close(done: (error: Error | null) => void): void {
     this.#closing = true;
     this.#journal.close(done);
   }
 
-  /** Closes the files at once, where the rest of the node cannot start. */
+  /** Closes the files immediately. For a failed startup. */
   abandon(): void {
     this.#closing = true;
     this.#journal.abandon();
@@ -138,20 +141,20 @@ export class DurableRaftLog implements RaftLog {
 
   #checkpoint(done: (error: Error | null) => void): void {
     const first = this.#write(FRAME.checkpoint, encodeCheckpoint(checkpointOf(this.#mirror)), (error) => {
-      // A release that fails has failed the journal, which its owner is told of; one that is left out costs room only.
+      // A failed release fails the journal, which notifies the owner. A skipped release only costs disk space.
       if (error === null && first !== undefined && !this.#closing) this.#journal.release(first, () => undefined);
       done(error);
     });
   }
 
-  /** Returns the number of the first frame; undefined where the journal is closed, and `done` gets the error. */
+  /** Returns the first frame's sequence number, or undefined if the journal is closed (`done` then gets the error). */
   #write(kind: number, buffers: readonly Uint8Array[], done: (error: Error | null) => void): number | undefined {
     const pieces = split(buffers, this.#frameBytesMax);
     const first = this.#journal.lastSequence + 1;
     try {
       for (const [number, piece] of pieces.entries()) {
         const last = number === pieces.length - 1;
-        // Never refused: what Raft has to remember frees no room by being forgotten.
+        // Essential: Raft state must be persisted even under overload or on a full disk.
         this.#journal.append(
           { stream: number, kind: last ? kind : FRAME.piece, buffers: piece, essential: true },
           last ? done : () => undefined,
@@ -175,19 +178,19 @@ function checkpointOf(log: LogReader): Checkpoint {
   return { hardState: log.hardState(), snapshot, base: { index: base, term }, entries };
 }
 
-/** The same bytes in groups of buffers of at most `bytesMax` each; one empty group for no bytes. */
+/** Splits buffers into groups of at most `bytesMax` bytes. Empty input gives one empty group. */
 function split(buffers: readonly Uint8Array[], bytesMax: number): Uint8Array[][] {
   const groups: Uint8Array[][] = [[]];
-  let room = bytesMax;
+  let bytesLeft = bytesMax;
   for (let buffer of buffers) {
-    while (buffer.length > room) {
-      groups.at(-1)!.push(buffer.subarray(0, room));
-      buffer = buffer.subarray(room);
+    while (buffer.length > bytesLeft) {
+      groups.at(-1)!.push(buffer.subarray(0, bytesLeft));
+      buffer = buffer.subarray(bytesLeft);
       groups.push([]);
-      room = bytesMax;
+      bytesLeft = bytesMax;
     }
     groups.at(-1)!.push(buffer);
-    room -= buffer.length;
+    bytesLeft -= buffer.length;
   }
   return groups;
 }

@@ -27,7 +27,7 @@ export interface AdoptedSegments {
 
 interface ExpectedBatch extends StoredBatch {
   readonly baseOffset: number;
-  /** Where the only copy of the batch is; null if the journal or an earlier recovery has another. */
+  /** Location of the only copy of the batch, or null if the journal or an earlier recovery has another. */
   readonly place: { readonly segment: number; readonly position: number } | null;
 }
 
@@ -48,7 +48,7 @@ export class SegmentAdoption {
     this.#lastSequence = neededStored(plan).at(-1)!.sequence;
   }
 
-  /** Takes the log's frames in the order of the journal. */
+  /** Receives the log's frames in journal order. */
   see({ sequence, kind, payload }: JournalFrame): void {
     if (sequence < this.#plan.applyFrom) return;
     if (kind === FRAME_TRUNCATE) {
@@ -69,7 +69,7 @@ export class SegmentAdoption {
   adopt(checkpointed: readonly SegmentState[]): AdoptedSegments | null {
     const { disk } = this.#home.context;
     const endOffset = this.#batches.at(-1)!.lastOffset + 1;
-    const names = disk.list(this.#home.folder).filter(isLogFileName);
+    const names = disk.list(this.#home.directory).filter(isLogFileName);
     const bases = names.map((name) => Number.parseInt(name, 10)).sort((left, right) => left - right);
     const first = this.#firstSegment(checkpointed, bases);
     if (first === null) return null;
@@ -86,7 +86,7 @@ export class SegmentAdoption {
         file.close();
       }
     }
-    disk.syncFolderNow(this.#home.folder);
+    disk.syncFolderNow(this.#home.directory);
     const epochs = this.#batches
       .filter(({ leaderEpoch }, index) => leaderEpoch !== this.#batches[index - 1]?.leaderEpoch)
       .map(({ leaderEpoch, baseOffset }) => ({ epoch: leaderEpoch, startOffset: baseOffset }));

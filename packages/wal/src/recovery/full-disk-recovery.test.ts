@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
 import { TOPIC_ID, WalFixture } from "../../test/wal-fixture.ts";
-import { readAll, SMALL, WAL_FOLDER } from "../../test/wal-rig.ts";
+import { readAll, SMALL, WAL_DIRECTORY } from "../../test/wal-rig.ts";
 
 const OPTIONS = { ...SMALL, checkpointBytes: 1e9, checkpointIntervalMs: 1e9, inPlaceBytesMin: 300 };
 const SMALL_BATCH = { payloadBytes: 20 };
-/** Is written to its segment only. */
+/** Large enough to bypass the journal. */
 const LARGE_BATCH = { records: 2, payloadBytes: 400 };
 
 function append(fixture: WalFixture, ...specs: Parameters<WalFixture["append"]>[1][]): void {
@@ -100,7 +100,7 @@ describe.each(Object.keys(RESTARTS))("on a full disk, after %s", (restart) => {
     fixture.append(fixture.log(1), SMALL_BATCH);
     fixture.settle();
     expect(fixture.offsets(fixture.log(1))).toEqual([0, 1]);
-    expect(fixture.disk.list(WAL_FOLDER).filter((name) => name.startsWith("topic-0"))).toEqual([]);
+    expect(fixture.disk.list(WAL_DIRECTORY).filter((name) => name.startsWith("topic-0"))).toEqual([]);
   });
 
   test("a log whose directory could not be created keeps its records", () => {
@@ -117,7 +117,7 @@ describe.each(Object.keys(RESTARTS))("on a full disk, after %s", (restart) => {
   });
 });
 
-test("segments that differ from the journal are not trusted: the start fails until there is space", () => {
+test("segments that differ from the journal are not trusted: startup fails until there is space", () => {
   const fixture = filled();
   const acknowledged = contentsOf(fixture);
   const file = fixture.disk.open(fixture.file(`${"0".repeat(20)}.log`), "open");

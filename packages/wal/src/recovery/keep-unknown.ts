@@ -1,40 +1,40 @@
 import { isOwnFileName, SEGMENT_FILE_KINDS } from "../log/kafka-files.ts";
-import { freeAsideFolder } from "../log/log-folders.ts";
+import { unusedStrayDirectory } from "../log/log-directories.ts";
 import { copyFile, moveFile } from "../move.ts";
 import type { Disk } from "../ports.ts";
 import type { SurplusPart } from "./unknown-bytes.ts";
 
-/** The folder of a log, and the number that names what is kept of it. */
+/** A log directory, and the stream number used to name its stray directory. */
 export interface KeptFrom {
   readonly disk: Disk;
-  readonly folder: string;
+  readonly directory: string;
   readonly stream: number;
 }
 
 /**
- * Keeps what nobody knows in the folder of a log, in a folder beside it that looks like one: whole files, since a segment can be read only
- * from its start. Durable when this returns.
+ * Durably preserves unknown data from a log directory in a sibling directory with the same layout. Keeps whole files,
+ * because a segment can be read only from its start.
  *
- * @returns That folder; null where there is nothing to keep.
+ * @returns The new directory, or null if there was nothing to keep.
  */
 export function keepUnknown(from: KeptFrom, parts: readonly SurplusPart[]): string | null {
   if (parts.length === 0) return null;
-  const { disk, folder, stream } = from;
-  const aside = freeAsideFolder(disk, folder, stream);
+  const { disk, directory, stream } = from;
+  const aside = unusedStrayDirectory(disk, directory, stream);
   disk.makeFolder(aside);
   for (const { name, position } of parts) {
-    if (position > 0) copyFile(disk, { from: `${folder}/${name}`, position: 0 }, `${aside}/${name}`);
+    if (position > 0) copyFile(disk, { from: `${directory}/${name}`, position: 0 }, `${aside}/${name}`);
     else
       for (const each of withIndexes(name))
-        if (disk.exists(`${folder}/${each}`)) moveFile(disk, `${folder}/${each}`, `${aside}/${each}`);
+        if (disk.exists(`${directory}/${each}`)) moveFile(disk, `${directory}/${each}`, `${aside}/${each}`);
   }
-  for (const each of [aside, folder, folder.slice(0, folder.lastIndexOf("/"))]) disk.syncFolderNow(each);
+  for (const each of [aside, directory, directory.slice(0, directory.lastIndexOf("/"))]) disk.syncFolderNow(each);
   return aside;
 }
 
-/** Files that no log has, and that would go with the folder. */
-export function strangeFiles({ disk, folder }: KeptFrom): SurplusPart[] {
-  const names = disk.list(folder).filter((name) => !isOwnFileName(name));
+/** Lists files with names that no log uses, which would be lost if the directory were removed. */
+export function foreignFiles({ disk, directory }: KeptFrom): SurplusPart[] {
+  const names = disk.list(directory).filter((name) => !isOwnFileName(name));
   return names.map((name) => ({ name, position: 0 }));
 }
 

@@ -1,24 +1,24 @@
 import { crc32c } from "@chronik/crc32c";
 import { ByteReader, ByteWriter } from "../bytes.ts";
-import { DamageError, lacksRoom } from "../errors.ts";
+import { CorruptionError, isOutOfSpace } from "../errors.ts";
 import type { StoredBatches } from "../frames.ts";
 import { segmentFileName } from "../log/kafka-files.ts";
 import type { Disk, DiskFile } from "../ports.ts";
 
-/** A frame of the journal that says where batches lie, and what of them is needed. */
+/** A journal frame that refers to batches stored in a segment. */
 export interface StoredFrame extends StoredBatches {
   readonly sequence: number;
-  /** A later truncation has removed the batches from here on; they may be written over. Infinite where there was none. */
+  /** Offset to which the log was later truncated, or Infinity. Batches from here on may have been overwritten. */
   endOffset: number;
 }
 
-/** Where a log is recovered. */
+/** The location of a log under recovery. */
 export interface KeptAt {
   readonly disk: Disk;
-  /** Of the WAL. */
-  readonly folder: string;
-  /** Of the log's segments. */
-  readonly logFolder: string;
+  /** The WAL directory. */
+  readonly directory: string;
+  /** The log directory. */
+  readonly logDirectory: string;
   readonly stream: number;
 }
 
@@ -27,24 +27,25 @@ interface Part {
   readonly sizeBytes: number;
 }
 
-/** In the folder of a WAL: what recovery has to keep until the next checkpoint. */
-export const KEPT_FOLDER = "recovered";
+/** Subdirectory of the WAL for copies that recovery must keep until the next checkpoint. */
+export const KEPT_DIRECTORY = "recovered";
 /** Sequence number, size, and the CRC-32C of both. */
 const PART_HEADER_BYTES = 16;
 const PART_CHECKSUM_AT = 12;
 
 /**
- * Copies of batches that only their segments hold: recovery cuts these back to the last checkpoint, and writes everything again. So the copies are durable before
- * that, and stay until a checkpoint has what was written from them. Where that takes several starts the first copy counts: the segments have changed since.
+ * Copies of batches that exist only in their segments. Recovery truncates segments to the last checkpoint and rewrites
+ * the rest, so the copies must be durable first and must remain until a checkpoint covers the rewritten data. If
+ * recovery is interrupted, the first copy wins, because the segments have changed since.
  */
 export class KeptBatches {
   readonly #disk: Disk;
   readonly #path: string;
   readonly #parts = new Map<number, Part>();
-  /** The first frame of which nothing could be kept. */
+  /** The first frame whose batches could not be copied. */
   missing: StoredFrame | null = null;
-  /** Why. */
-  #damage: DamageError | null = null;
+  /** The corruption that prevented the copy. */
+  #corruption: CorruptionError | null = null;
 
   private constructor(disk: Disk, path: string) {
     this.#disk = disk;
@@ -57,9 +58,12 @@ export class KeptBatches {
     return new KeptBatches(at.disk, keptPath(at));
   }
 
-  /** Keeps what the frames name. Durable when this returns. @throws The disk's error, where there is no room say. */
+  /**
+   * Durably copies the batches that the frames refer to.
+   * @throws The disk's error, for example if it is full.
+   */
   static keep(at: KeptAt, frames: readonly StoredFrame[]): KeptBatches {
-    const { disk, folder } = at;
+    const { disk, directory } = at;
     const path = keptPath(at);
     const earlier = new KeptBatches(disk, path);
     const isWhole = frames.every((frame) => earlier.read(frame) instanceof Uint8Array);
@@ -68,40 +72,42 @@ export class KeptBatches {
       if (!isWhole) missing = earlier.#copy(at, frames);
     } catch (error) {
       // An incomplete copy would keep the last free space.
-      if (lacksRoom(error)) disk.remove(`${path}.new`);
+      if (isOutOfSpace(error)) disk.remove(`${path}.new`);
       throw error;
     }
     if (!isWhole) disk.rename(`${path}.new`, path);
-    // Also where nothing is new: a process that was killed may have named it, and not come to sync that.
-    for (const each of [`${folder}/${KEPT_FOLDER}`, folder]) disk.syncFolderNow(each);
+    // Sync even if nothing is new: a killed process may have renamed the file without syncing.
+    for (const each of [`${directory}/${KEPT_DIRECTORY}`, directory]) disk.syncFolderNow(each);
     if (isWhole) return earlier;
     const kept = new KeptBatches(disk, path);
     kept.missing = missing;
-    kept.#damage = earlier.#damage;
+    kept.#corruption = earlier.#corruption;
     return kept;
   }
 
-  /** Looks for the first frame whose batches a recovery would not find, and says why; null where it would find all. Changes nothing. */
-  static check(at: KeptAt, frames: readonly StoredFrame[]): { frame: StoredFrame; damage: DamageError } | null {
+  /** Returns the first frame whose batches recovery would not find, with the reason, or null. Changes nothing. */
+  static check(at: KeptAt, frames: readonly StoredFrame[]): { frame: StoredFrame; damage: CorruptionError } | null {
     const kept = KeptBatches.existing(at);
     for (const frame of frames) {
       const bytes = kept.#partOf(at, frame);
-      if (bytes instanceof DamageError) return { frame, damage: bytes };
+      if (bytes instanceof CorruptionError) return { frame, damage: bytes };
     }
     return null;
   }
 
-  /** Whole batches of a frame, as far as they are needed; or why they cannot be had. */
-  read(frame: StoredFrame): Uint8Array | DamageError {
+  /** Returns the needed batches of a frame, or the corruption that makes them unavailable. */
+  read(frame: StoredFrame): Uint8Array | CorruptionError {
     const part = this.#parts.get(frame.sequence);
-    if (part === undefined) return this.#damage ?? this.#damageAt(0, "it ends before the batches that are needed");
+    if (part === undefined) return this.#corruption ?? this.#corruptionAt(0, "the file ends before the needed batches");
     const bytes = new Uint8Array(Math.min(part.sizeBytes, neededBytes(frame)));
     this.#read((file) => file.read(bytes, part.position));
-    const wrong = firstWrong(frame, bytes);
-    return wrong === null ? bytes : this.#damageAt(part.position + wrong, "the batch is not the one that was kept");
+    const wrong = firstMismatch(frame, bytes);
+    return wrong === null
+      ? bytes
+      : this.#corruptionAt(part.position + wrong, "the batch does not match the checksum in the journal");
   }
 
-  /** Opens it for each use: hundreds of logs may be recovered at once. */
+  /** Opens the file for each use, because hundreds of logs may be recovering at once. */
   #read(use: (file: DiskFile) => void): void {
     const file = this.#disk.open(this.#path, "read");
     try {
@@ -120,7 +126,7 @@ export class KeptBatches {
       const sequence = reader.uint53();
       const part = { position: position + PART_HEADER_BYTES, sizeBytes: reader.uint32() };
       if (crc32c(header.subarray(0, PART_CHECKSUM_AT)) !== reader.uint32()) {
-        this.#damage = this.#damageAt(position, "no kept batches start here");
+        this.#corruption = this.#corruptionAt(position, "invalid header in the copy of recovered batches");
         return;
       }
       this.#parts.set(sequence, part);
@@ -128,18 +134,20 @@ export class KeptBatches {
     }
   }
 
-  /** Writes all parts to a new file, up to one that cannot be had, which is returned: none after it is of use. */
+  /**
+   * Writes the parts to a new file. Stops at the first unavailable frame and returns it, since later ones are useless.
+   */
   #copy(at: KeptAt, frames: readonly StoredFrame[]): StoredFrame | null {
-    const { disk, folder } = at;
-    disk.makeFolder(`${folder}/${KEPT_FOLDER}`);
+    const { disk, directory } = at;
+    disk.makeFolder(`${directory}/${KEPT_DIRECTORY}`);
     disk.remove(`${this.#path}.new`);
     const file = disk.open(`${this.#path}.new`, "create");
     let position = 0;
     try {
       for (const frame of frames) {
         const bytes = this.#partOf(at, frame);
-        if (bytes instanceof DamageError) {
-          this.#damage = bytes;
+        if (bytes instanceof CorruptionError) {
+          this.#corruption = bytes;
           return frame;
         }
         file.write([partHeader(frame.sequence, bytes.length), bytes], position);
@@ -155,21 +163,21 @@ export class KeptBatches {
     }
   }
 
-  #partOf(at: KeptAt, frame: StoredFrame): Uint8Array | DamageError {
+  #partOf(at: KeptAt, frame: StoredFrame): Uint8Array | CorruptionError {
     const kept = this.read(frame);
     if (kept instanceof Uint8Array) return kept;
     const stored = readStored(at, frame);
-    const isKept = this.#parts.has(frame.sequence) || this.#damage !== null;
-    return stored instanceof DamageError && isKept ? kept : stored;
+    const isKept = this.#parts.has(frame.sequence) || this.#corruption !== null;
+    return stored instanceof CorruptionError && isKept ? kept : stored;
   }
 
-  #damageAt(position: number, what: string): DamageError {
-    return new DamageError("partitionQuarantined", { file: this.#path, position }, what);
+  #corruptionAt(position: number, what: string): CorruptionError {
+    return new CorruptionError("partitionQuarantined", { file: this.#path, position }, what);
   }
 }
 
-function keptPath({ folder, stream }: KeptAt): string {
-  return `${folder}/${KEPT_FOLDER}/${stream}.batches`;
+function keptPath({ directory, stream }: KeptAt): string {
+  return `${directory}/${KEPT_DIRECTORY}/${stream}.batches`;
 }
 
 function partHeader(sequence: number, sizeBytes: number): Uint8Array {
@@ -180,25 +188,25 @@ function partHeader(sequence: number, sizeBytes: number): Uint8Array {
   return header.bytes;
 }
 
-/** Removes the copies of logs that no frame names any more. */
+/** Removes the copies of logs that no frame refers to any more. */
 export function removeKept(
-  { disk, folder }: { disk: Disk; folder: string },
+  { disk, directory }: { disk: Disk; directory: string },
   needed: (stream: number) => boolean,
 ): void {
-  const kept = `${folder}/${KEPT_FOLDER}`;
+  const kept = `${directory}/${KEPT_DIRECTORY}`;
   const names = disk.list(kept);
   const unneeded = names.filter((name) => !/^\d+\.batches$/.test(name) || !needed(Number.parseInt(name, 10)));
   for (const name of unneeded) disk.remove(`${kept}/${name}`);
   if (names.length > 0 && unneeded.length === names.length) disk.remove(kept);
 }
 
-/** The batches of a frame from their segment, up to where they were truncated later. */
-function readStored({ disk, logFolder }: KeptAt, frame: StoredFrame): Uint8Array | DamageError {
+/** Reads a frame's batches from their segment, up to any later truncation. */
+function readStored({ disk, logDirectory }: KeptAt, frame: StoredFrame): Uint8Array | CorruptionError {
   const { segment, position } = frame;
-  const path = `${logFolder}/${segmentFileName(segment, "log")}`;
+  const path = `${logDirectory}/${segmentFileName(segment, "log")}`;
   const damage = (at: number, what: string) =>
-    new DamageError("partitionQuarantined", { file: path, position: at }, what);
-  if (!disk.exists(path)) return damage(position, "the file is missing, and nothing else has these records");
+    new CorruptionError("partitionQuarantined", { file: path, position: at }, what);
+  if (!disk.exists(path)) return damage(position, "the file is missing, and it held the only copy of these records");
   const bytes = new Uint8Array(neededBytes(frame));
   const file = disk.open(path, "read");
   try {
@@ -206,11 +214,11 @@ function readStored({ disk, logFolder }: KeptAt, frame: StoredFrame): Uint8Array
   } finally {
     file.close();
   }
-  const wrong = firstWrong(frame, bytes);
-  return wrong === null ? bytes : damage(position + wrong, "the batch is not the one that the journal names");
+  const wrong = firstMismatch(frame, bytes);
+  return wrong === null ? bytes : damage(position + wrong, "the batch does not match the checksum in the journal");
 }
 
-/** Of the batches that no later truncation has removed. */
+/** Size of the frame's batches that no later truncation removed. */
 function neededBytes({ baseOffset, batches, endOffset }: StoredFrame): number {
   let sizeBytes = 0;
   let offset = baseOffset;
@@ -222,8 +230,8 @@ function neededBytes({ baseOffset, batches, endOffset }: StoredFrame): number {
   return sizeBytes;
 }
 
-/** Where the first batch starts that is not what the frame says; null where all are. */
-function firstWrong({ batches }: StoredFrame, bytes: Uint8Array): number | null {
+/** Returns the position of the first batch whose checksum differs from the frame's, or null. */
+function firstMismatch({ batches }: StoredFrame, bytes: Uint8Array): number | null {
   let start = 0;
   for (const { sizeBytes, checksum } of batches) {
     if (start === bytes.length) break;

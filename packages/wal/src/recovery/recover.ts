@@ -1,21 +1,21 @@
 import { readCheckpoint } from "../checkpoint/checkpoint.ts";
 import type { LogRecord } from "../checkpoint/checkpointer.ts";
-import { lacksRoom, WalError } from "../errors.ts";
+import { isOutOfSpace, WalError } from "../errors.ts";
 import { Journal } from "../journal/journal.ts";
 import type { JournalInit } from "../journal/journal-init.ts";
-import { JOURNAL_FOLDER } from "../journal/layout.ts";
+import { JOURNAL_DIRECTORY } from "../journal/layout.ts";
 import { scanJournal } from "../journal/scan.ts";
+import { ignoresCase } from "../log/directory-names.ts";
 import type { FilePool } from "../log/file-pool.ts";
-import { ignoresCase } from "../log/folder-names.ts";
-import { asideFolderName, isDeletedFolderName, logFolderName } from "../log/kafka-files.ts";
-import { freeAsideFolder } from "../log/log-folders.ts";
+import { isDeletedDirectoryName, logDirectoryName, strayDirectoryName } from "../log/kafka-files.ts";
+import { unusedStrayDirectory } from "../log/log-directories.ts";
 import type { LogHome, LogOwner } from "../log/log-owner.ts";
-import { moveFolder } from "../move.ts";
+import { moveDirectory } from "../move.ts";
 import type { BatchFraming, Disk, EventLog } from "../ports.ts";
+import { separateCaseCollisions } from "./case-collisions.ts";
 import { removeKept } from "./kept-batches.ts";
 import { RecoveringLog } from "./recovering-log.ts";
 import { neededStored, ReplayPlan } from "./replay-plan.ts";
-import { separateTwins } from "./separate-twins.ts";
 import { UnknownBytes } from "./unknown-bytes.ts";
 
 export interface Recovered {
@@ -23,28 +23,28 @@ export interface Recovered {
   readonly owner: LogOwner;
   readonly nextStream: number;
   readonly records: readonly LogRecord[];
-  /** Whether the journal held anything for any log. */
+  /** Whether the journal had frames for any log. */
   readonly replayed: boolean;
-  /** The last frame that only says where batches lie; 0 where there is none. */
+  /** Sequence number of the last in-place frame, or 0 if there is none. */
   readonly lastStored: number;
-  /** Whether the disk takes names that differ only in case for the same. */
+  /** Whether the disk is case-insensitive. */
   readonly ignoresCase: boolean;
 }
 
 export interface RecoveryInit {
   readonly disk: Disk;
-  readonly folder: string;
+  readonly directory: string;
   readonly framing: BatchFraming;
-  /** That {@link home} opens files with. */
+  /** The pool that {@link home} opens files with. */
   readonly pool: FilePool;
-  readonly journal: Omit<JournalInit, "disk" | "folder" | "from">;
-  readonly home: (folder: string) => LogHome;
+  readonly journal: Omit<JournalInit, "disk" | "directory" | "from">;
+  readonly home: (directory: string) => LogHome;
   /** Called once the journal is open. */
   readonly owner: (journal: Journal) => LogOwner;
   readonly log: EventLog;
 }
 
-/** What the first pass has found out. */
+/** Results of the first pass. */
 interface FirstPass {
   readonly plan: ReplayPlan;
   readonly unknown: UnknownBytes;
@@ -53,30 +53,30 @@ interface FirstPass {
 }
 
 /**
- * Reads the checkpoint, and the journal twice: once to plan (see {@link ReplayPlan}), and once to apply. In between the
- * journal is opened, which makes durable what a killed process left in the page cache: a truncation must not be
- * applied to the segments as long as the journal could still lose it.
+ * Recovers a WAL: reads the checkpoint, then scans the journal twice, first to plan (see {@link ReplayPlan}) and then
+ * to apply. Opening the journal in between syncs whatever a killed process left in the page cache. That matters because
+ * a truncation must not reach the segments while the journal could still lose it.
  *
- * @throws Where there is no room, or the journal or the checkpoint cannot be used. All files are closed then.
+ * @throws If the disk is full, or the journal or checkpoint is unusable. All files are closed in that case.
  */
 export function recover(init: RecoveryInit): Recovered {
-  const { disk, folder, framing } = init;
-  const checkpoint = readCheckpoint(disk, folder);
+  const { disk, directory, framing } = init;
+  const checkpoint = readCheckpoint(disk, directory);
   const plan = new ReplayPlan(checkpoint);
-  const unknown = new UnknownBytes({ disk, folder, framing }, checkpoint);
-  const journalInit = { ...init.journal, disk, folder: `${folder}/${JOURNAL_FOLDER}`, from: plan.from };
+  const unknown = new UnknownBytes({ disk, directory, framing }, checkpoint);
+  const journalInit = { ...init.journal, disk, directory: `${directory}/${JOURNAL_DIRECTORY}`, from: plan.from };
   const journal = Journal.open(journalInit, (frame) => {
     plan.see(frame);
     unknown.see(frame, plan);
   });
-  const first = { plan, unknown, journal, ignoresCase: ignoresCase(disk, folder, JOURNAL_FOLDER) };
+  const first = { plan, unknown, journal, ignoresCase: ignoresCase(disk, directory, JOURNAL_DIRECTORY) };
   for (;;) {
     try {
       return recoverLogs(init, first);
     } catch (error) {
       init.pool.closeAll();
-      const isFull = lacksRoom(error) || (error instanceof WalError && error.code === "diskFull");
-      if (isFull && (emptyTrash(init) || makesRoom(journal))) continue;
+      const isFull = isOutOfSpace(error) || (error instanceof WalError && error.code === "diskFull");
+      if (isFull && (emptyTrash(init) || removeSpareFiles(journal))) continue;
       journal.abandon();
       throw error;
     }
@@ -84,34 +84,34 @@ export function recover(init: RecoveryInit): Recovered {
 }
 
 /** Removes the directories of deleted logs now, not in the background. Returns false if there are none. */
-function emptyTrash({ disk, folder }: RecoveryInit): boolean {
-  const names = disk.list(folder).filter(isDeletedFolderName);
-  for (const name of names) disk.remove(`${folder}/${name}`);
+function emptyTrash({ disk, directory }: RecoveryInit): boolean {
+  const names = disk.list(directory).filter(isDeletedDirectoryName);
+  for (const name of names) disk.remove(`${directory}/${name}`);
   return names.length > 0;
 }
 
-/** Files of the journal that are ready for later take room that the logs need now. */
-function makesRoom(journal: Journal): boolean {
-  let isMade = false;
-  while (journal.giveUpFile()) isMade = true;
-  return isMade;
+/** Removes spare journal files to free space for the logs. Returns false if there are none. */
+function removeSpareFiles(journal: Journal): boolean {
+  let isRemoved = false;
+  while (journal.giveUpFile()) isRemoved = true;
+  return isRemoved;
 }
 
 /** The second pass. The journal is open. */
 function recoverLogs(init: RecoveryInit, first: FirstPass): Recovered {
-  const { disk, folder, log: say } = init;
+  const { disk, directory, log: logEvent } = init;
   const { plan, unknown, journal } = first;
-  if (first.ignoresCase) separateTwins(disk, folder, [...plan.logs.values()]);
-  forgetMoved(disk, folder, plan);
+  if (first.ignoresCase) separateCaseCollisions(disk, directory, [...plan.logs.values()]);
+  forgetMoved(disk, directory, plan);
   const closed = journal.farewell !== null;
   const logs = new Map<number, RecoveringLog>();
   for (const logPlan of [...plan.logs.values(), ...plan.aside.keys()]) {
-    const home = init.home(`${folder}/${logFolderName(logPlan.identity)}`);
-    const of = { folder, unknown: () => unknown.of(logPlan, closed), log: say };
+    const home = init.home(`${directory}/${logDirectoryName(logPlan.identity)}`);
+    const of = { directory, unknown: () => unknown.of(logPlan, closed), log: logEvent };
     logs.set(logPlan.stream, new RecoveringLog(home, logPlan, of));
   }
-  removeDeleted(disk, folder, first);
-  const frames = { disk, folder: `${folder}/${JOURNAL_FOLDER}`, from: plan.from, upTo: journal.lastSequence };
+  removeDeleted(disk, directory, first);
+  const frames = { disk, directory: `${directory}/${JOURNAL_DIRECTORY}`, from: plan.from, upTo: journal.lastSequence };
   const adoptions = new Map([...logs].map(([stream, log]) => [stream, log.keepStored()]));
   if ([...adoptions.values()].some((adoption) => adoption !== null)) {
     scanJournal(frames, (frame) => adoptions.get(frame.stream)?.see(frame));
@@ -121,14 +121,14 @@ function recoverLogs(init: RecoveryInit, first: FirstPass): Recovered {
   for (const [{ stream, identity }, reason] of plan.aside) {
     logs.get(stream)!.settle();
     logs.delete(stream);
-    const from = `${folder}/${logFolderName(identity)}`;
-    const aside = freeAsideFolder(disk, from, stream);
-    moveFolder(disk, from, aside);
-    disk.syncFolderNow(folder);
+    const from = `${directory}/${logDirectoryName(identity)}`;
+    const aside = unusedStrayDirectory(disk, from, stream);
+    moveDirectory(disk, from, aside);
+    disk.syncFolderNow(directory);
     const partition = `${identity.topic}-${identity.partition}`;
-    say("warn", `renamed the log of ${partition}, which is not used any more: ${reason}`, { partition, aside });
+    logEvent("warn", `renamed the log of ${partition}, which is no longer used: ${reason}`, { partition, aside });
   }
-  removeKept({ disk, folder }, (stream) => {
+  removeKept({ disk, directory }, (stream) => {
     const logPlan = plan.logs.get(stream);
     return logPlan !== undefined && neededStored(logPlan).length > 0;
   });
@@ -150,26 +150,28 @@ function recoverLogs(init: RecoveryInit, first: FirstPass): Recovered {
   };
 }
 
-/** Leaves logs alone that were set aside and whose folder has moved already: one that is there now is another log's, or nobody's. */
-function forgetMoved(disk: Disk, folder: string, plan: ReplayPlan): void {
-  const used = new Set([...plan.logs.values()].map(({ identity }) => logFolderName(identity)));
+/**
+ * Skips set-aside logs that were already renamed. A directory with the old name belongs to another log or is unknown.
+ */
+function forgetMoved(disk: Disk, directory: string, plan: ReplayPlan): void {
+  const used = new Set([...plan.logs.values()].map(({ identity }) => logDirectoryName(identity)));
   for (const log of plan.aside.keys()) {
-    const name = logFolderName(log.identity);
-    const aside = `${folder}/${asideFolderName(name, `${log.stream}`)}`;
-    // Where a power cut took the name of a young folder, all that was in it is in the journal still.
+    const name = logDirectoryName(log.identity);
+    const aside = `${directory}/${strayDirectoryName(name, `${log.stream}`)}`;
+    // If a power failure lost a new directory, all of its contents are still in the journal.
     const comesBack = log.wipe && !disk.exists(aside);
-    if (used.has(name) || !(disk.exists(`${folder}/${name}`) || comesBack)) plan.aside.delete(log);
+    if (used.has(name) || !(disk.exists(`${directory}/${name}`) || comesBack)) plan.aside.delete(log);
   }
 }
 
-/** Removes what a deletion left behind, unless a log of the same name was made after it. */
-function removeDeleted(disk: Disk, folder: string, { plan, ignoresCase: folds }: FirstPass): void {
+/** Removes the directories of deleted logs, unless a later log has the same name. */
+function removeDeleted(disk: Disk, directory: string, { plan, ignoresCase: folds }: FirstPass): void {
   const key = (name: string) => (folds ? name.toLowerCase() : name);
   const used = new Set(
-    [...plan.logs.values(), ...plan.aside.keys()].map(({ identity }) => key(logFolderName(identity))),
+    [...plan.logs.values(), ...plan.aside.keys()].map(({ identity }) => key(logDirectoryName(identity))),
   );
   for (const identity of plan.deleted) {
-    const name = logFolderName(identity);
-    if (!used.has(key(name))) disk.remove(`${folder}/${name}`);
+    const name = logDirectoryName(identity);
+    if (!used.has(key(name))) disk.remove(`${directory}/${name}`);
   }
 }

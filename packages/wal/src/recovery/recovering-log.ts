@@ -1,4 +1,4 @@
-import { assert, DamageError, isShortage, lacksRoom, WalError } from "../errors.ts";
+import { assert, CorruptionError, isOutOfSpace, isShortage, WalError } from "../errors.ts";
 import { FRAME_APPEND, FRAME_START, FRAME_STORED, FRAME_TRUNCATE, readOffsetPayload } from "../frames.ts";
 import type { JournalFrame } from "../journal/scan.ts";
 import { splitBatches } from "../log/batches.ts";
@@ -7,7 +7,7 @@ import { finishReplacement } from "../log/finish-replacement.ts";
 import { JournaledLog } from "../log/journaled-log.ts";
 import { isLogFileName, segmentFileName } from "../log/kafka-files.ts";
 import { LeaderEpochs } from "../log/leader-epochs.ts";
-import { remakeLogFolder, removeOtherSegments } from "../log/log-folder.ts";
+import { recreateLogDirectory, removeOtherSegments } from "../log/log-directory.ts";
 import type { LogHome, LogOwner } from "../log/log-owner.ts";
 import { Segment } from "../log/segment.ts";
 import { type SegmentState, segmentPath } from "../log/segment-state.ts";
@@ -16,27 +16,27 @@ import type { EventLog } from "../ports.ts";
 import { MANIFEST_FILE } from "../retained/manifest.ts";
 import { retainIfMarked } from "../retained/retained-logs.ts";
 import { type AdoptedSegments, SegmentAdoption } from "./adopt-segments.ts";
-import { keepUnknown, strangeFiles } from "./keep-unknown.ts";
+import { foreignFiles, keepUnknown } from "./keep-unknown.ts";
 import { KeptBatches, type StoredFrame } from "./kept-batches.ts";
 import { type LogPlan, neededStored } from "./replay-plan.ts";
 import { ReplayTarget } from "./replay-target.ts";
 import type { SurplusPart } from "./unknown-bytes.ts";
 
-/** How much at the end of what a checkpoint vouches for is verified, checksums included, where the journal goes on. */
+/** Bytes at the end of the checkpointed data that are verified, with checksums, if the journal has more for the log. */
 const VERIFIED_TAIL_BYTES = 1024 * 1024;
 
 export interface RecoveringLogInit {
-  /** Of the WAL. */
-  readonly folder: string;
-  /** What is in the folder and was not put there by this node. */
+  /** The WAL directory. */
+  readonly directory: string;
+  /** Lists data in the log directory that this node did not write. */
   readonly unknown: (plan: LogPlan) => readonly SurplusPart[];
   readonly log: EventLog;
 }
 
 /**
- * One log in the second pass over the journal: its files are brought to the state at the checkpoint, cut down to what no later
- * truncation touched, and then everything that came after is written again. Nothing is synced: until the next
- * checkpoint all of it is in the journal still, and a crash on the way is recovered the same way again.
+ * Recovers one log during the second pass over the journal. It restores the files to the checkpoint, truncates them to
+ * the lowest later truncation, and rewrites everything after that. Nothing is synced: the journal keeps all of it until
+ * the next checkpoint, so a crash during recovery just repeats the recovery.
  */
 export class RecoveringLog {
   readonly plan: LogPlan;
@@ -49,11 +49,11 @@ export class RecoveringLog {
   /** Set if there was no space to copy the batches that only the segments have. */
   #adoption: { readonly segments: SegmentAdoption; readonly cause: unknown } | null = null;
   #fault: WalError | null = null;
-  /** Batches were left out, since a truncation that is still to come removes them. */
+  /** Batches were skipped because a later truncation removes them. */
   #awaitsTruncation = false;
-  /** What only the segments have. */
+  /** Copies of the batches that only the segments have. */
   #kept: KeptBatches | null = null;
-  /** Where the log goes on after batches that are deleted, and whose segments may be gone; null where it goes on at the end of its files. */
+  /** End offset of skipped batches that were deleted, possibly with their segments. Null if none are pending. */
   #deletedTo: number | null = null;
 
   constructor(home: LogHome, plan: LogPlan, init: RecoveringLogInit) {
@@ -64,7 +64,7 @@ export class RecoveringLog {
     const { entry } = plan;
     this.#epochs = new LeaderEpochs(plan.wipe ? [] : (entry?.epochs ?? []));
     if (entry && plan.stableOffset < entry.logEndOffset) this.#epochs.truncateEnd(plan.stableOffset);
-    if (plan.fault) this.#fault = new DamageError("partitionQuarantined", plan.fault.place, plan.fault.reason);
+    if (plan.fault) this.#fault = new CorruptionError("partitionQuarantined", plan.fault.place, plan.fault.reason);
   }
 
   /**
@@ -75,43 +75,48 @@ export class RecoveringLog {
   keepStored(): Pick<SegmentAdoption, "see"> | null {
     const needed = neededStored(this.plan);
     if (needed.length === 0) return null;
-    SIMULATION: globalThis.chronikSometimes?.("recovery keeps what only a segment has");
-    const { folder, context } = this.#home;
-    const at = { disk: context.disk, folder: this.#init.folder, logFolder: folder, stream: this.plan.stream };
+    SIMULATION: globalThis.chronikSometimes?.("recovery keeps batches that exist only in a segment");
+    const { directory, context } = this.#home;
+    const at = {
+      disk: context.disk,
+      directory: this.#init.directory,
+      logDirectory: directory,
+      stream: this.plan.stream,
+    };
     this.#guard(() => {
       try {
         this.#kept = KeptBatches.keep(at, needed);
       } catch (cause) {
-        if (!lacksRoom(cause)) throw cause;
+        if (!isOutOfSpace(cause)) throw cause;
         this.#adoption = { segments: new SegmentAdoption(this.#home, this.plan, KeptBatches.existing(at)), cause };
       }
-      if (this.#kept?.missing) this.#keepDamaged(this.#kept.missing);
+      if (this.#kept?.missing) this.#keepCorrupt(this.#kept.missing);
     });
     return this.#adoption?.segments ?? null;
   }
 
-  /** Brings the files to where the replay starts. */
+  /** Restores the files to the state at which replay starts. */
   prepare(): void {
     if (this.#fault?.code === "partitionOffline") return;
     this.#guard(() => {
       const { wipe, touched, stableOffset, logStartOffset } = this.plan;
-      // Segments below a start that moved after the checkpoint may be gone already, the last one of then included.
-      const begins = wipe || (touched && stableOffset <= logStartOffset);
+      // If the log start moved after the checkpoint, even the last checkpointed segment may already be deleted.
+      const startsOver = wipe || (touched && stableOffset <= logStartOffset);
       this.#finishRetaining();
-      if (this.#adoption === null) this.#keepUnknown(begins);
-      if (!begins) {
-        assert(this.plan.entry !== null, "a log is in the checkpoint or made after it");
+      if (this.#adoption === null) this.#keepUnknown(startsOver);
+      if (!startsOver) {
+        assert(this.plan.entry !== null, "a log is in the checkpoint or was created after it");
         for (const replacement of this.plan.replacements) {
           SIMULATION: globalThis.chronikSometimes?.("recovery finishes a replacement of segments");
           finishReplacement(this.#home, replacement);
         }
       }
-      const checkpointed = { segments: begins ? [] : this.plan.segments, endOffset: stableOffset };
+      const checkpointed = { segments: startsOver ? [] : this.plan.segments, endOffset: stableOffset };
       const from = this.#adopt(checkpointed.segments) ?? checkpointed;
-      const store = begins && from === checkpointed ? this.#remake() : this.#restore(from);
+      const store = startsOver && from === checkpointed ? this.#recreate() : this.#restore(from);
       this.#target = new ReplayTarget(store, stableOffset);
-      // They may be of batches that were never durable, or were truncated. Replayed batches take these offsets again.
-      store?.snapshots.removeAbove(begins ? -1 : stableOffset);
+      // Later snapshots may describe non-durable or truncated batches, whose offsets the replay reuses.
+      store?.snapshots.removeAbove(startsOver ? -1 : stableOffset);
     });
   }
 
@@ -126,11 +131,11 @@ export class RecoveringLog {
     });
   }
 
-  /** For a log that is not used any more: all that it has is on disk, and its files are closed. */
+  /** Syncs and closes the files of a log that is being set aside. */
   settle(): void {
     this.#guard(() => this.#beginWhereDeleted());
     if (this.#target?.isWritten === false) {
-      throw new WalError("diskFull", `there is no space for the records of ${this.#home.folder}`);
+      throw new WalError("diskFull", `there is no space for the records of ${this.#home.directory}`);
     }
     this.#target?.store?.settleNow();
   }
@@ -139,12 +144,16 @@ export class RecoveringLog {
     const { identity, stream, logStartOffset, stableOffset, entry, wipe } = this.plan;
     this.#guard(() => this.#beginWhereDeleted());
     if (this.#awaitsTruncation && !this.#fault) {
-      const place = { file: this.#home.folder, position: 0 };
-      this.#fault = new DamageError("partitionQuarantined", place, "the journal does not go on where the segments end");
+      const location = { file: this.#home.directory, position: 0 };
+      this.#fault = new CorruptionError(
+        "partitionQuarantined",
+        location,
+        "the journal does not continue from the end of the segments",
+      );
     }
     const target = this.#target;
     const logEndOffset = target?.endOffset ?? entry?.logEndOffset ?? stableOffset;
-    // Until the next checkpoint the one before counts, and where a log begins anew there is none.
+    // The previous checkpoint applies until the next one. A new or reset log has none.
     const coveredEndOffset = entry === null || wipe ? Number.NEGATIVE_INFINITY : stableOffset;
     const contents = { logStartOffset, logEndOffset, epochs: this.#epochs.entries, coveredEndOffset };
     const log = { ...identity, stream, home: this.#home };
@@ -155,11 +164,14 @@ export class RecoveringLog {
 
   /** Handles a crash between the marking of the directory and its renaming. See `retained-logs.ts`. */
   #finishRetaining(): void {
-    const { folder: directory, context } = this.#home;
+    const { directory, context } = this.#home;
     const { disk } = context;
     // Segments that are being adopted were written after the last durable reset.
     if (this.plan.wipe && this.#adoption === null) {
-      retainIfMarked({ ...this.#init, disk }, { directory, stream: this.plan.stream });
+      retainIfMarked(
+        { ...this.#init, disk, walDirectory: this.#init.directory },
+        { directory, stream: this.plan.stream },
+      );
     } else if (disk.exists(`${directory}/${MANIFEST_FILE}`)) {
       // The reset never became durable, so the log stays in use.
       disk.remove(`${directory}/${MANIFEST_FILE}`);
@@ -171,7 +183,7 @@ export class RecoveringLog {
   #adopt(checkpointed: readonly SegmentState[]): AdoptedSegments | null {
     if (this.#adoption === null) return null;
     const adopted = this.#adoption.segments.adopt(checkpointed);
-    // Keeping unknown bytes takes space, or moves the file away that has the only copy.
+    // Preserving unknown bytes needs space, or would move the file that has the only copy.
     const isAdopted = ({ name }: SurplusPart) => Number.parseInt(name, 10) < adopted!.endOffset;
     if (adopted === null || this.#init.unknown(this.plan).some(isAdopted)) throw this.#adoption.cause;
     this.#keepUnknown(false);
@@ -182,42 +194,42 @@ export class RecoveringLog {
   }
 
   /** Returns null if the disk has no space for an empty log. */
-  #remake(): SegmentStore | null {
+  #recreate(): SegmentStore | null {
     try {
-      return remakeLogFolder(this.#home, this.plan.identity.topicId, this.plan.stableOffset);
+      return recreateLogDirectory(this.#home, this.plan.identity.topicId, this.plan.stableOffset);
     } catch (error) {
-      if (!lacksRoom(error)) throw error;
-      this.#home.context.disk.remove(this.#home.folder);
+      if (!isOutOfSpace(error)) throw error;
+      this.#home.context.disk.remove(this.#home.directory);
       return null;
     }
   }
 
-  /** Nobody can say what is in the segments from there on: they stay as they are, for whoever wants to rescue something. */
-  #keepDamaged({ segment }: StoredFrame): void {
-    const { folder, context } = this.#home;
+  /** Preserves the segments from the corrupt one on, unchanged, for manual recovery. */
+  #keepCorrupt({ segment }: StoredFrame): void {
+    const { directory, context } = this.#home;
     const { disk } = context;
     const from = segmentFileName(segment, "log");
-    const names = disk.list(folder).filter((name) => isLogFileName(name) && name >= from);
-    // The first one is copied, since what the last checkpoint vouches for stays in it.
+    const names = disk.list(directory).filter((name) => isLogFileName(name) && name >= from);
+    // The first one is copied rather than moved, because it also holds checkpointed data.
     const parts = names.map((name) => ({ name, position: name === from ? 1 : 0 }));
-    const aside = keepUnknown({ disk, folder, stream: this.plan.stream }, parts);
+    const aside = keepUnknown({ disk, directory, stream: this.plan.stream }, parts);
     const { topic, partition } = this.plan.identity;
-    this.#init.log("error", "records of a log are damaged; its last segments are kept as they are", {
+    this.#init.log("error", "a log has corrupt records; its last segments were preserved unchanged", {
       partition: `${topic}-${partition}`,
       ...(aside !== null && { aside }),
     });
   }
 
-  /** What this node has not written is not this node's to remove. */
-  #keepUnknown(removesFolder: boolean): void {
-    const { folder, context } = this.#home;
-    const from = { disk: context.disk, folder, stream: this.plan.stream };
-    const parts = [...this.#init.unknown(this.plan), ...(removesFolder ? strangeFiles(from) : [])];
+  /** Sets aside data that this node did not write, instead of deleting it. */
+  #keepUnknown(removesDirectory: boolean): void {
+    const { directory, context } = this.#home;
+    const from = { disk: context.disk, directory, stream: this.plan.stream };
+    const parts = [...this.#init.unknown(this.plan), ...(removesDirectory ? foreignFiles(from) : [])];
     const aside = keepUnknown(from, parts);
     if (aside === null) return;
     const { topic, partition } = this.plan.identity;
     const files = parts.map(({ name }) => name).join(", ");
-    this.#init.log("warn", "renamed unknown files in the folder of a log; they are not served", {
+    this.#init.log("warn", "renamed unknown files in a log directory; they are not served", {
       partition: `${topic}-${partition}`,
       files,
       aside,
@@ -227,7 +239,7 @@ export class RecoveringLog {
   #append(target: ReplayTarget, payload: Uint8Array): void {
     const frames = splitBatches(this.#home.context.framing, payload);
     if (frames === null) throw new WalError("badBatch", "the journal holds something that is not a batch");
-    if (this.#leavesOut(target, frames[0]!.baseOffset)) return;
+    if (this.#shouldSkip(target, frames[0]!.baseOffset)) return;
     SIMULATION: globalThis.chronikSometimes?.("recovery repeats an append");
     this.#beginWhereDeleted();
     target.append(frames, payload);
@@ -237,28 +249,28 @@ export class RecoveringLog {
   #appendStored(target: ReplayTarget, sequence: number): void {
     const stored = this.plan.stored.get(sequence)!;
     const { baseOffset, batches, endOffset } = stored;
-    if (this.#leavesOut(target, baseOffset)) return;
+    if (this.#shouldSkip(target, baseOffset)) return;
     if (batches.at(-1)!.lastOffset < this.plan.logStartOffset) return this.#delete(stored);
     const payload = baseOffset < endOffset ? this.#kept!.read(stored) : null;
     if (payload instanceof Uint8Array) return this.#append(target, payload);
-    // Truncated later, or damaged.
+    // The batches were truncated later, or are corrupt.
     if (payload !== null) this.#fault ??= payload;
     this.#awaitsTruncation = true;
   }
 
-  /** Whether the log went on from an end that a later truncation removed. That one is the lowest, so all of this goes. */
-  #leavesOut(target: ReplayTarget, baseOffset: number): boolean {
+  /** Whether to skip an append that follows an end removed by a later truncation, which also removes this append. */
+  #shouldSkip(target: ReplayTarget, baseOffset: number): boolean {
     const endOffset = this.#deletedTo ?? target.endOffset;
     if (baseOffset === endOffset) return false;
-    assert(baseOffset > endOffset, "the journal goes on where the segments end, or beyond");
-    SIMULATION: globalThis.chronikSometimes?.("recovery leaves out what a truncation removes");
+    assert(baseOffset > endOffset, "the journal continues at or after the end of the segments");
+    SIMULATION: globalThis.chronikSometimes?.("recovery skips appends that a truncation removes");
     this.#awaitsTruncation = true;
     return true;
   }
 
-  /** The log starts behind these batches now. */
+  /** Skips batches that are below the log start offset. */
   #delete({ baseOffset, batches }: StoredFrame): void {
-    SIMULATION: globalThis.chronikSometimes?.("recovery passes over what is deleted");
+    SIMULATION: globalThis.chronikSometimes?.("recovery skips a deleted log");
     let offset = baseOffset;
     for (const { leaderEpoch, lastOffset } of batches) {
       this.#epochs.assign(leaderEpoch, offset);
@@ -267,7 +279,7 @@ export class RecoveringLog {
     this.#deletedTo = offset;
   }
 
-  /** All that is in the files is before the start of the log. */
+  /** Resets the files, whose contents are all below the log start offset. */
   #beginWhereDeleted(): void {
     if (this.#deletedTo === null) return;
     this.#target?.reset(this.#deletedTo);
@@ -306,27 +318,27 @@ export class RecoveringLog {
       return new SegmentStore(this.#home, segments);
     } catch (error) {
       this.#fault ??= faultOf(error, { ...this.plan.identity, home: this.#home });
-      if (!(this.#fault instanceof DamageError)) throw error;
-      return this.#apart(kept, stableOffset);
+      if (!(this.#fault instanceof CorruptionError)) throw error;
+      return this.#bypassCorrupt(kept, stableOffset);
     }
   }
 
   #requireFile(state: SegmentState): void {
     const path = segmentPath(this.#home, state.baseOffset, "log");
-    // Nothing is lost with an empty one, and it may just have been kept aside for what somebody had put into it.
+    // Recreating an empty segment loses nothing. It may have just been set aside because it held unknown data.
     if (state.sizeBytes === 0 && !this.#home.context.disk.exists(path)) this.#home.context.pool.create(path).close();
     const segment = new Segment(this.#home, state);
     const sizeBytes = segment.file.handle.size();
     if (sizeBytes < state.sizeBytes) {
-      throw segment.damage(sizeBytes, `the file ends here, and should have ${state.sizeBytes} bytes`);
+      throw segment.damage(sizeBytes, `the file ends here, but should have ${state.sizeBytes} bytes`);
     }
     segment.file.close();
   }
 
-  /** Leaves damaged segments as they are, for whoever wants to rescue something, and writes what comes after apart. */
-  #apart(kept: readonly SegmentState[], stableOffset: number): SegmentStore {
+  /** Leaves corrupt segments unchanged for manual recovery, and replays into a new segment. */
+  #bypassCorrupt(kept: readonly SegmentState[], stableOffset: number): SegmentStore {
     const { disk } = this.#home.context;
-    disk.makeFolder(this.#home.folder);
+    disk.makeFolder(this.#home.directory);
     const segments = kept
       .filter(({ baseOffset }) => baseOffset < stableOffset)
       .map((state) => new Segment(this.#home, state));
@@ -334,7 +346,7 @@ export class RecoveringLog {
     return new SegmentStore(this.#home, [...segments, Segment.create(this.#home, stableOffset)]);
   }
 
-  /** Want of room or of file descriptors says nothing about the log: there is no recovery then, and the next start tries again. */
+  /** Lack of space or descriptors is not a fault of the log. It aborts recovery, and the next startup retries. */
   #guard(work: () => void): void {
     try {
       work();
@@ -342,7 +354,7 @@ export class RecoveringLog {
       if (isShortage(error)) throw error;
       this.#target?.store?.close();
       this.#target = null;
-      this.#fault = new WalError("partitionOffline", `${this.#home.folder} cannot be recovered`, error);
+      this.#fault = new WalError("partitionOffline", `${this.#home.directory} cannot be recovered`, error);
     }
   }
 }

@@ -23,33 +23,33 @@ import type { SegmentState } from "../log/segment-state.ts";
 import type { LogFault } from "../log/types.ts";
 import type { StoredFrame } from "./kept-batches.ts";
 
-/** How one log is recovered. */
+/** The recovery plan for one log. */
 export interface LogPlan {
   identity: LogIdentity;
   readonly stream: number;
-  /** What the checkpoint says of it; null where the log was made after that. */
+  /** The log's checkpoint entry, or null if the log was created after the checkpoint. */
   readonly entry: CheckpointEntry | null;
-  /** What the checkpoint says of its segments, with what replaced some of them since. */
+  /** The checkpointed segments, with later replacements applied. */
   segments: readonly SegmentState[];
-  /** Of `segments`, oldest first: they may have to be put in their place again. */
+  /** Those replacements, oldest first. Their renames may have to be repeated. */
   readonly replacements: Replacement[];
   /** The sequence number of the first frame that may change it. */
   neededFrom: number;
-  /** Frames below are not applied: they are in the checkpoint, or what they did was dropped later. */
+  /** Earlier frames are skipped, because they are checkpointed or a later reset discarded their effects. */
   applyFrom: number;
-  /** Whether everything in the folder is dropped first, and the log starts again, empty, at `stableOffset`. */
+  /** Whether the directory is emptied first and the log restarts at `stableOffset`. */
   wipe: boolean;
-  /** Below this the segments on disk are what they were at the checkpoint, and stay so. All beyond comes from the journal. */
+  /** Below this offset the segments are unchanged since the checkpoint. Everything after it comes from the journal. */
   stableOffset: number;
   logStartOffset: number;
   fault: LogFault | null;
   /** Whether the journal has anything to apply. */
   touched: boolean;
-  /** Batches that only their segments hold, in the order of the journal, by the sequence numbers of their frames. */
+  /** Frames of batches that exist only in their segments, by sequence number, in journal order. */
   readonly stored: Map<number, StoredFrame>;
 }
 
-/** Of these, what is not deleted or truncated since. */
+/** Returns the in-place frames whose batches were not deleted or truncated later. */
 export function neededStored({ stored, logStartOffset }: LogPlan): readonly StoredFrame[] {
   return [...stored.values()].filter(
     ({ baseOffset, batches, endOffset }) => baseOffset < endOffset && batches.at(-1)!.lastOffset >= logStartOffset,
@@ -59,21 +59,21 @@ export function neededStored({ stored, logStartOffset }: LogPlan): readonly Stor
 /**
  * The first of two passes over the journal.
  *
- * The files of a log hold the state at the checkpoint and, beyond it, whatever of the later writes reached the disk,
- * in any order. A truncation that came after the checkpoint may have been overwritten in place already. So before
- * anything is applied, this pass finds the lowest point that any truncation went down to. Below it nothing has been touched since
- * the checkpoint; from there on the second pass writes everything again.
+ * A log's files hold the checkpointed state plus any subset of the later writes. After a truncation, even checkpointed
+ * data may have been overwritten. So before anything is applied, this pass finds the lowest offset to which each log
+ * was truncated. Data below it is unchanged since the checkpoint, and the second pass rewrites everything from there
+ * on.
  */
 export class ReplayPlan {
   readonly logs = new Map<number, LogPlan>();
-  /** Logs that were set aside, and why; their folders may still be where they were. */
+  /** Logs that were set aside, with the reason. Their directories may not be renamed yet. */
   readonly aside = new Map<LogPlan, string>();
-  /** Logs whose deletion is in the journal; their folders may still be there. */
+  /** Logs whose deletion is in the journal. Their directories may still exist. */
   readonly deleted: LogIdentity[] = [];
   /** The first sequence number that any log needs. */
   readonly from: number;
   nextStream: number;
-  /** The last frame that only says where batches lie; 0 where there is none. */
+  /** Sequence number of the last in-place frame, or 0 if there is none. */
   lastStored = 0;
 
   constructor(checkpoint: Checkpoint) {
@@ -159,7 +159,7 @@ export class ReplayPlan {
   }
 }
 
-/** Only segments that the checkpoint covers are replaced, and none that was cut since. */
+/** Applies a replacement. Only checkpointed segments that were not truncated since are ever replaced. */
 function replace(plan: LogPlan, replacement: Replacement): void {
   const { baseOffset } = replacement.segments[0]!;
   const { endOffset } = replacement.segments.at(-1)!;

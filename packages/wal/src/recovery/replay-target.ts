@@ -1,4 +1,4 @@
-import { lacksRoom } from "../errors.ts";
+import { isOutOfSpace } from "../errors.ts";
 import type { CheckedBatches } from "../log/batches.ts";
 import type { SegmentStore } from "../log/segment-store.ts";
 import type { BatchFrame } from "../ports.ts";
@@ -68,7 +68,7 @@ export class ReplayTarget {
       this.store?.append(frames, [payload]);
       return this.store !== null;
     } catch (error) {
-      if (!lacksRoom(error)) throw error;
+      if (!isOutOfSpace(error)) throw error;
       return false;
     }
   }

@@ -1,14 +1,14 @@
 import { describe, expect, test } from "vitest";
 import { concatenated, makeBatch } from "../../test/kafka-batch.ts";
 import { segmentFile, TOPIC_ID, WalFixture } from "../../test/wal-fixture.ts";
-import { readAll, SMALL, WAL_FOLDER } from "../../test/wal-rig.ts";
+import { readAll, SMALL, WAL_DIRECTORY } from "../../test/wal-rig.ts";
 
 const OPTIONS = { options: { ...SMALL, checkpointBytes: 1e9, checkpointIntervalMs: 1e9 } };
 const COPIED = concatenated([10, 11, 12].map((fill, baseOffset) => makeBatch({ baseOffset, fill, leaderEpoch: 3 })));
 
 import type { SimDisk } from "../testing/sim-disk.ts";
 
-/** Stops the node in order, or kills it, lets somebody work on its folder, and starts it. */
+/** Shuts down or kills the node, runs `meanwhile` on its directory, and restarts it. */
 function restart(fixture: WalFixture, how: "closed" | "killed", meanwhile: () => void): void {
   if (how === "closed") {
     fixture.close();
@@ -20,14 +20,14 @@ function restart(fixture: WalFixture, how: "closed" | "killed", meanwhile: () =>
   fixture.open();
 }
 
-/** The folders that something was kept in, and what. */
+/** Returns the files in the stray directories. */
 function kept(fixture: WalFixture): Record<string, Uint8Array> {
   const files = [...fixture.disk.files()].filter(([path]) => path.includes("-stray/"));
-  return Object.fromEntries(files.map(([path, bytes]) => [path.slice(WAL_FOLDER.length + 1), bytes]));
+  return Object.fromEntries(files.map(([path, bytes]) => [path.slice(WAL_DIRECTORY.length + 1), bytes]));
 }
 
 describe.each(["closed", "killed"] as const)("after the node was %s", (how) => {
-  test("a segment that somebody copied into an empty log is kept aside, and the log stays empty", () => {
+  test("a segment copied into an empty log is set aside, and the log stays empty", () => {
     const fixture = new WalFixture(OPTIONS);
     fixture.create();
     fixture.checkpoint();
@@ -39,7 +39,7 @@ describe.each(["closed", "killed"] as const)("after the node was %s", (how) => {
       "topic-0.1-stray/00000000000000000000.index": Uint8Array.of(1),
       "topic-0.1-stray/00000000000000000000.log": COPIED,
     });
-    expect(fixture.events).toEqual([expect.stringMatching(/^warn: renamed unknown files in the folder of a log/)]);
+    expect(fixture.events).toEqual([expect.stringMatching(/^warn: renamed unknown files in a log directory/)]);
     fixture.append(fixture.log(), { records: 2 });
     fixture.settle();
     fixture.kill();
@@ -47,7 +47,7 @@ describe.each(["closed", "killed"] as const)("after the node was %s", (how) => {
     expect(Object.keys(kept(fixture))).toHaveLength(2);
   });
 
-  test("so is one whose offsets lie beyond the end of the log, or before its start", () => {
+  test("a segment past the log end or before the log start is set aside", () => {
     const fixture = new WalFixture(OPTIONS);
     const log = fixture.create();
     log.resetTo(100, () => {});
@@ -62,7 +62,7 @@ describe.each(["closed", "killed"] as const)("after the node was %s", (how) => {
     expect(fixture.offsets(fixture.log())).toEqual([100]);
   });
 
-  test("one that goes on where the log ends is kept whole, and the log as it was", () => {
+  test("a segment that continues from the log end is set aside whole, and the log is unchanged", () => {
     const fixture = new WalFixture(OPTIONS);
     fixture.append(fixture.create(), { records: 1, payloadBytes: 30 });
     fixture.checkpoint();
@@ -74,7 +74,7 @@ describe.each(["closed", "killed"] as const)("after the node was %s", (how) => {
     expect(fixture.offsets(fixture.log())).toEqual([0]);
   });
 
-  test("what this node wrote is not kept, wherever it was cut, rolled and compacted", () => {
+  test("this node's own data is not set aside after truncation, rolling or compaction", () => {
     const fixture = new WalFixture(OPTIONS);
     const log = fixture.create();
     const write = (count: number) => {
@@ -95,19 +95,19 @@ describe.each(["closed", "killed"] as const)("after the node was %s", (how) => {
   });
 });
 
-test("a folder that is made anew keeps aside what somebody has put there", () => {
+test("recreating a directory sets aside foreign files in it", () => {
   const fixture = new WalFixture(OPTIONS);
   fixture.create();
   restart(fixture, "killed", () => fixture.disk.place(fixture.file("notes.txt"), Uint8Array.of(1)));
   expect(kept(fixture)).toEqual({ "topic-0.1-stray/notes.txt": Uint8Array.of(1) });
 });
 
-test("an unknown folder that a new log took the name of outlives a power cut", () => {
+test("an unknown directory whose name a new log took survives a power failure", () => {
   for (let seed = 1; seed <= 30; seed++) {
     const fixture = new WalFixture(OPTIONS);
-    fixture.disk.makeFolder(`${WAL_FOLDER}/topic-0`);
+    fixture.disk.makeFolder(`${WAL_DIRECTORY}/topic-0`);
     fixture.disk.place(fixture.file(segmentFile(0)), COPIED);
-    fixture.disk.syncFolderNow(WAL_FOLDER);
+    fixture.disk.syncFolderNow(WAL_DIRECTORY);
     fixture.append(fixture.create(), { records: 1 });
     fixture.settle();
     fixture.cutPower(seed);
@@ -119,28 +119,27 @@ test("an unknown folder that a new log took the name of outlives a power cut", (
 describe("a log that is set aside", () => {
   const key = { topicId: TOPIC_ID, partition: 0 };
   const other = "f".repeat(32);
-  const folders = (fixture: WalFixture) => fixture.disk.list(WAL_FOLDER).filter((name) => name.startsWith("topic"));
+  const directories = (fixture: WalFixture) =>
+    fixture.disk.list(WAL_DIRECTORY).filter((name) => name.startsWith("topic"));
 
-  test("keeps all it has under another name, and leaves its own to a new one", () => {
+  test("keeps its contents under another name and frees its name for a new log", () => {
     const fixture = new WalFixture(OPTIONS);
     fixture.append(fixture.create(), { records: 3 }, { records: 1 });
     const bytes = fixture.log().read({ offset: 0, bytesMax: 1000 });
-    fixture.wal.setAside(key, "nobody knows its topic", fixture.outcomes.done("aside"));
+    fixture.wal.setAside(key, "its topic is unknown", fixture.outcomes.done("aside"));
     const log = fixture.wal.createPartition({ topicId: other, topic: "topic", partition: 0 });
     fixture.settle();
     expect(fixture.outcomes.errorOf("aside")).toBeNull();
     expect(fixture.wal.partition(key)).toBeUndefined();
     expect(log.logEndOffset).toBe(0);
     expect(kept(fixture)[`topic-0.1-stray/${segmentFile(0)}`]).toEqual(bytes);
-    expect(fixture.events).toEqual([
-      "warn: renamed the log of topic-0, which is not used any more: nobody knows its topic",
-    ]);
+    expect(fixture.events).toEqual(["warn: renamed the log of topic-0, which is no longer used: its topic is unknown"]);
     fixture.kill();
     expect([...fixture.wal.partitions()].map(({ topicId }) => topicId)).toEqual([other]);
     expect(kept(fixture)[`topic-0.1-stray/${segmentFile(0)}`]).toEqual(bytes);
   });
 
-  test("is whole after a power cut at any boundary, and either still there or aside", () => {
+  test("is intact after a power failure at any boundary, either in place or set aside", () => {
     const seen = { there: 0, aside: 0 };
     for (let seed = 1; seed <= 4; seed++) {
       const fixture = new WalFixture(OPTIONS);
@@ -149,11 +148,11 @@ describe("a log that is set aside", () => {
       const bytes = fixture.log().read({ offset: 0, bytesMax: 1000 });
       const crashes: SimDisk[] = [];
       fixture.disk.onBoundary = () => crashes.push(fixture.disk.fork(fixture.scheduler));
-      fixture.wal.setAside(key, "nobody knows its topic");
+      fixture.wal.setAside(key, "its topic is unknown");
       fixture.wal.createPartition({ topicId: other, topic: "topic", partition: 0 });
       fixture.settle();
       fixture.disk.onBoundary = null;
-      expect(folders(fixture)).toEqual(["topic-0.1-stray", "topic-0.2"]);
+      expect(directories(fixture)).toEqual(["topic-0.1-stray", "topic-0.2"]);
       for (const [at, disk] of crashes.entries()) {
         disk.restart(seed * 100 + at);
         const crashed = new WalFixture(OPTIONS);

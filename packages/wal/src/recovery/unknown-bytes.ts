@@ -9,51 +9,52 @@ import {
   type StoredBatches,
 } from "../frames.ts";
 import type { JournalFrame } from "../journal/scan.ts";
-import { isLogFileName, logFolderName, segmentFileName } from "../log/kafka-files.ts";
+import { isLogFileName, logDirectoryName, segmentFileName } from "../log/kafka-files.ts";
 import type { SegmentState } from "../log/segment-state.ts";
 import type { BatchFraming, Disk } from "../ports.ts";
 import type { LogPlan, ReplayPlan } from "./replay-plan.ts";
 
-/** What a segment's file holds from a position on. */
+/** The contents of a segment file from a position on. */
 export interface SurplusPart {
   readonly name: string;
   readonly position: number;
 }
 
-/** One that a crash may have left: it is told from others by the batch that it starts with. */
+/** A part that a crash may have left behind, identified by its first batch. */
 interface Candidate extends SurplusPart {
   readonly baseOffset: number;
   readonly header: Uint8Array;
-  /** The CRC-32C of all of it. */
+  /** The CRC-32C of that whole batch. */
   readonly checksum: number;
 }
 
 /**
- * Finds what lies in the folders of logs and was not put there by this node: a segment that somebody copied, say. A start would cut it off.
+ * Finds data in log directories that this node did not write, such as a copied segment, which recovery would otherwise
+ * delete.
  *
- * What a folder holds beyond the checkpoint is this node's own where the journal has it too. After a crash that has to be looked
- * up; a log that the journal does not touch has nothing beyond. Two things cannot be told apart from a copy, and are kept as well: the first
- * batches after a checkpoint that the crash kept out of the journal, none of them acknowledged, and what a write that failed has left.
- * Where no batch starts after a crash, it is what the power cut left.
+ * Data past the checkpoint is this node's own if the journal has it too, which must be looked up after a crash. A log
+ * without journal frames has no own data past the checkpoint. Two cases cannot be distinguished from a copy and are
+ * preserved as well: unacknowledged first batches after a checkpoint that never reached the journal, and the remains of
+ * a failed write. After a crash, data that does not start with a valid batch is treated as a torn write.
  */
 export class UnknownBytes {
   readonly #disk: Disk;
-  readonly #folder: string;
+  readonly #directory: string;
   readonly #framing: BatchFraming;
-  /** What the checkpoint knows, by the name of the log's folder. */
+  /** The checkpointed segments, by log directory name. */
   readonly #known: ReadonlyMap<string, readonly SegmentState[]>;
   readonly #candidates = new Map<string, Candidate[]>();
-  /** Of the same lists. */
+  /** The same lists, by stream number. */
   readonly #byStream = new Map<number, Candidate[]>();
 
-  constructor(at: { disk: Disk; folder: string; framing: BatchFraming }, { entries }: Checkpoint) {
+  constructor(at: { disk: Disk; directory: string; framing: BatchFraming }, { entries }: Checkpoint) {
     this.#disk = at.disk;
-    this.#folder = at.folder;
+    this.#directory = at.directory;
     this.#framing = at.framing;
-    this.#known = new Map(entries.map((entry) => [logFolderName(entry), entry.segments]));
+    this.#known = new Map(entries.map((entry) => [logDirectoryName(entry), entry.segments]));
   }
 
-  /** Looks at every frame of the first pass, after the plan has. */
+  /** Receives every frame of the first pass, after the plan has seen it. */
   see({ stream, kind, payload }: JournalFrame, plan: ReplayPlan): void {
     const candidates = this.#byStream.get(stream) ?? this.#begin(plan.logs.get(stream));
     if (candidates.length === 0) return;
@@ -64,10 +65,10 @@ export class UnknownBytes {
     remove(candidates, ({ name }) => own.has(Number.parseInt(name, 10)));
   }
 
-  /** What nobody knows in the folder of a log, once the first pass is over. `closed`: the journal was closed in order. */
+  /** Returns a log's unknown data after the first pass. `closed` is true if the journal was closed cleanly. */
   of({ identity, touched }: LogPlan, closed: boolean): readonly SurplusPart[] {
-    const name = logFolderName(identity);
-    // A recovery that runs a second time, for want of room, may have kept it already.
+    const name = logDirectoryName(identity);
+    // If recovery is retried for lack of space, the first attempt may already have set it aside.
     if (touched) return (this.#candidates.get(name) ?? []).filter((candidate) => this.#isThere(name, candidate));
     const surplus = this.#surplusIn(name);
     return closed ? surplus : surplus.filter((part) => this.#candidateOf(name, part) !== null);
@@ -75,7 +76,7 @@ export class UnknownBytes {
 
   #begin(log: LogPlan | undefined): Candidate[] {
     if (!log?.touched) return [];
-    const name = logFolderName(log.identity);
+    const name = logDirectoryName(log.identity);
     let candidates = this.#candidates.get(name);
     if (candidates === undefined) {
       const found = this.#surplusIn(name).map((part) => this.#candidateOf(name, part));
@@ -97,28 +98,28 @@ export class UnknownBytes {
   }
 
   #surplusIn(name: string): SurplusPart[] {
-    const folder = `${this.#folder}/${name}`;
+    const directory = `${this.#directory}/${name}`;
     const known = new Map<string, number>();
     for (const { baseOffset, sizeBytes } of this.#known.get(name) ?? []) {
       known.set(segmentFileName(baseOffset, "log"), sizeBytes);
     }
     const active = [...known.keys()].at(-1);
     return this.#disk
-      .list(folder)
+      .list(directory)
       .filter((file) => isLogFileName(file) && (file === active || !known.has(file)))
       .map((file) => ({ name: file, position: known.get(file) ?? 0 }))
-      .filter((part) => this.#read(`${folder}/${part.name}`, part.position, 1) !== null);
+      .filter((part) => this.#read(`${directory}/${part.name}`, part.position, 1) !== null);
   }
 
-  #isThere(folder: string, candidate: Candidate): boolean {
-    if (!this.#disk.exists(`${this.#folder}/${folder}/${candidate.name}`)) return false;
-    const now = this.#candidateOf(folder, candidate);
+  #isThere(directory: string, candidate: Candidate): boolean {
+    if (!this.#disk.exists(`${this.#directory}/${directory}/${candidate.name}`)) return false;
+    const now = this.#candidateOf(directory, candidate);
     return now !== null && sameBytes(now.header, candidate.header);
   }
 
-  /** Null where no undamaged batch starts there. */
-  #candidateOf(folder: string, part: SurplusPart): Candidate | null {
-    const path = `${this.#folder}/${folder}/${part.name}`;
+  /** Returns null unless the part starts with an intact batch. */
+  #candidateOf(directory: string, part: SurplusPart): Candidate | null {
+    const path = `${this.#directory}/${directory}/${part.name}`;
     const header = this.#read(path, part.position, this.#framing.headerBytes);
     const frame = header && this.#framing.frame(header, 0);
     const batch = frame && this.#read(path, part.position, frame.sizeBytes);
@@ -126,7 +127,7 @@ export class UnknownBytes {
     return { ...part, baseOffset: frame.baseOffset, header, checksum: crc32c(batch) };
   }
 
-  /** Null where the file ends before. */
+  /** Returns null if the file is too short. */
   #read(path: string, position: number, sizeBytes: number): Uint8Array | null {
     const file = this.#disk.open(path, "read");
     try {

@@ -17,7 +17,7 @@ function readFrom(offset: number, value: number): readonly [baseOffset: number, 
 }
 
 describe("BatchReader", () => {
-  test("goes on within offsets that were compacted away here, and not where the follower ends", () => {
+  test("resumes inside a range that was compacted on the leader but not on the follower", () => {
     expect(readFrom(0, NO_VALUE)).toEqual([
       [0, 9],
       [10, 10],
@@ -28,7 +28,7 @@ describe("BatchReader", () => {
     ]);
   });
 
-  test("never parts records that were appended together", () => {
+  test("never splits a batch that has records", () => {
     const expected = expect.objectContaining({ code: "badBatch" satisfies WalError["code"] });
     expect(() => readFrom(4, 1)).toThrow(expected);
   });

@@ -5,21 +5,21 @@ import type { PartitionKey } from "./message.ts";
 import { PartitionMap } from "./partition-map.ts";
 import type { ReplicaLog } from "./ports.ts";
 
-/** Whole batches that lie one behind the other in a log. */
+/** Consecutive whole batches of a log. */
 export interface BatchRun {
-  /** Where they go on from: the log's end before them. */
+  /** The log end offset before these batches. */
   readonly baseOffset: number;
-  /** The offset after the last of them. */
+  /** The offset after the last batch. */
   readonly endOffset: number;
-  /** Shared by all followers it is sent to; nobody writes to it any more. */
+  /** Shared by all followers that it is sent to, so it must not be modified. */
   readonly payload: Uint8Array;
 }
 
 /**
- * Reads what followers lack, once for all of them. Followers that keep up want the same bytes at the end of the same
- * turn: they get the very buffer that was appended, where a turn appended only one, or else share one read.
+ * Reads batches once for all followers. Caught-up followers need the same bytes at the end of the same turn. They get
+ * the appended buffer itself if the turn had a single append, and otherwise share one read.
  *
- * Holds at most one run per partition, and none from one turn to the next.
+ * Caches at most one run per partition, and only for the current turn.
  */
 export class BatchReader {
   readonly #framing: BatchFraming;
@@ -29,22 +29,19 @@ export class BatchReader {
     this.#framing = framing;
   }
 
-  /**
-   * What the owner has just appended. Only the last of a turn is kept: where it is not all that was appended, followers
-   * lack more than it, and that is read.
-   */
+  /** Caches a run that was just appended. Only the last of a turn is kept. Followers that need more trigger a read. */
   offer(key: PartitionKey, run: BatchRun): void {
     this.#runs.set(key, run);
   }
 
-  /** Ends the turn. */
+  /** Clears the cache at the end of the turn. */
   forget(): void {
     if (this.#runs.size > 0) this.#runs.clear();
   }
 
   /**
-   * Where the first batch begins: what an empty follower has to start from. Below the log's start where that lies within a
-   * batch, as records are deleted one by one and batches only as a whole. Null, and throws, like {@link read}.
+   * Returns the base offset of the first batch, from which an empty follower starts. It is below the log start offset
+   * if that falls inside a batch. Returns null and throws like {@link read}.
    */
   firstOffset(log: ReplicaLog): number | null {
     const { logStartOffset } = log;
@@ -57,15 +54,15 @@ export class BatchReader {
   }
 
   /**
-   * Batches from `offset` on, which must not be below {@link firstOffset}: at least one, then up to `bytesMax`; null
-   * where the log cannot be read there yet. Throws what the log throws, and
-   * a {@link WalError} `badBatch` where the log gives anything but whole batches that go on from `offset`.
+   * Reads at least one batch and up to `bytesMax`, from an `offset` that must not be below {@link firstOffset}. Returns
+   * null if that offset is not readable yet. Propagates the log's errors, and throws a {@link WalError} `badBatch`
+   * unless the log returns whole batches that continue from `offset`.
    */
   read(key: PartitionKey, log: ReplicaLog, range: Omit<ReadRange, "endOffset">): BatchRun | null {
     const shared = this.#runs.get(key);
     if (shared?.baseOffset === range.offset && shared.endOffset <= log.logEndOffset) {
       const { payload } = shared;
-      // A single batch is what a read would give, whatever its size.
+      // A read would also return a single batch regardless of its size.
       if (payload.byteLength <= range.bytesMax || this.#framing.frame(payload, 0)?.sizeBytes === payload.byteLength)
         return shared;
     }
@@ -79,37 +76,42 @@ export class BatchReader {
     return run;
   }
 
-  /** A follower may end within what is one batch here: this log was compacted since, or that one was not. */
+  /**
+   * Trims the first batch if the follower's log ends inside it, which happens when the logs were compacted differently.
+   */
   #from(offset: number, payload: Uint8Array): Uint8Array {
     const first = this.#framing.frame(payload, 0);
     if (first === null || first.baseOffset >= offset || first.sizeBytes > payload.byteLength) return payload;
     const remainder = this.#framing.remainder(payload.subarray(0, first.sizeBytes), offset);
     if (remainder === null) return payload;
-    SIMULATION: globalThis.chronikSometimes?.("a follower goes on within what was compacted away");
+    SIMULATION: globalThis.chronikSometimes?.("a follower resumes inside a compacted range");
     const rest = payload.subarray(first.sizeBytes);
-    const cut = new Uint8Array(remainder.length + rest.length);
-    cut.set(remainder);
-    cut.set(rest, remainder.length);
-    return cut;
+    const trimmed = new Uint8Array(remainder.length + rest.length);
+    trimmed.set(remainder);
+    trimmed.set(rest, remainder.length);
+    return trimmed;
   }
 
-  /** Walks the headers. Offsets have no gaps: where records were compacted away an empty batch stands for them (ADR 17). */
+  /**
+   * Validates the headers and returns the end offset. Offsets are contiguous, since compaction leaves empty batches
+   * (ADR 17).
+   */
   #endOf(payload: Uint8Array, offset: number): number {
     let position = 0;
     let next = offset;
     while (position < payload.byteLength) {
       const frame = this.#framing.frame(payload, position);
-      if (frame === null || frame.sizeBytes <= 0) throw unreadable(`no batch where offset ${next} should be`);
-      if (frame.baseOffset !== next) throw unreadable(`a batch at ${frame.baseOffset} where offset ${next} should be`);
+      if (frame === null || frame.sizeBytes <= 0) throw unreadable(`no batch at offset ${next}`);
+      if (frame.baseOffset !== next) throw unreadable(`a batch at offset ${frame.baseOffset} instead of ${next}`);
       position += frame.sizeBytes;
       next = frame.lastOffset + 1;
     }
-    if (position !== payload.byteLength) throw unreadable(`a batch that is not whole before offset ${next}`);
-    if (next <= offset) throw unreadable(`nothing that reaches beyond offset ${offset}`);
+    if (position !== payload.byteLength) throw unreadable(`an incomplete batch before offset ${next}`);
+    if (next <= offset) throw unreadable(`no data past offset ${offset}`);
     return next;
   }
 }
 
 function unreadable(what: string): WalError {
-  return new WalError("badBatch", `the log gave ${what}`);
+  return new WalError("badBatch", `the log returned ${what}`);
 }

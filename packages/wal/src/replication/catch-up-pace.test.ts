@@ -17,45 +17,45 @@ const LIMITS = {
 
 function setUp() {
   const loop = new EventLoop();
-  const wentOn: FollowerStream[] = [];
-  const pace = new CatchUpPace({ timers: loop, limits: LIMITS, goOn: (stream) => wentOn.push(stream) });
+  const resumed: FollowerStream[] = [];
+  const pace = new CatchUpPace({ timers: loop, limits: LIMITS, resume: (stream) => resumed.push(stream) });
   const follower = (node: number) => new FollowerStream(node, { repliesMax: 1, allowance: pace.begin() });
-  /** The allowance is used up, and what comes with the next interval. */
+  /** Exhausts the allowance and returns the next interval's. */
   const next = (stream: FollowerStream) => {
     stream.allowance.leftBytes = 0;
-    pace.usedUp(stream);
+    pace.exhausted(stream);
     loop.step();
     return stream.allowance.leftBytes;
   };
-  return { loop, pace, follower, next, wentOn };
+  return { loop, pace, follower, next, wentOn: resumed };
 }
 
-test("a follower is sent more than producers bring, and never less than a little", () => {
-  const { pace, follower, next, wentOn } = setUp();
+test("a follower is sent more than the produce rate, and never less than the minimum", () => {
+  const { pace, follower, next, wentOn: resumed } = setUp();
   const stream = follower(2);
   expect(stream.allowance.leftBytes).toBe(100);
   pace.appended(1000);
   expect(next(stream)).toBe(1500);
   pace.appended(10);
   expect(next(stream)).toBe(100);
-  expect(wentOn).toEqual([stream, stream]);
+  expect(resumed).toEqual([stream, stream]);
 });
 
-test("what was sent too much is taken off, and what was not asked for is kept up to the window", () => {
+test("an overdraft is deducted, and unused allowance accumulates up to the window", () => {
   const { loop, pace, follower } = setUp();
   const stream = follower(2);
   stream.allowance.leftBytes = -700;
   pace.appended(1000);
-  pace.usedUp(stream);
+  pace.exhausted(stream);
   loop.step();
   expect(stream.allowance.leftBytes).toBe(800);
   pace.appended(1_000_000);
-  pace.usedUp(stream);
+  pace.exhausted(stream);
   loop.step();
   expect(stream.allowance.leftBytes).toBe(10_000);
 });
 
-test("each follower gets its share of all that came since it asked last", () => {
+test("each follower is credited for everything produced since its last refill", () => {
   const { pace, follower, next } = setUp();
   const [one, other] = [follower(2), follower(3)];
   pace.appended(1000);
@@ -65,7 +65,7 @@ test("each follower gets its share of all that came since it asked last", () => 
   expect(next(other)).toBe(3000);
 });
 
-test("where nobody produces a follower is sent as much as it takes, until somebody does", () => {
+test("a follower is not throttled while there are no producers", () => {
   const { loop, pace, follower, next } = setUp();
   const stream = follower(2);
   while (loop.nowMs < 95) expect(next(stream)).toBe(100);
@@ -74,14 +74,14 @@ test("where nobody produces a follower is sent as much as it takes, until somebo
   expect(next(stream)).toBe(300);
 });
 
-test("nothing runs where nobody has used up its allowance", () => {
+test("no timer runs unless an allowance is exhausted", () => {
   const { loop, pace, follower, next } = setUp();
   next(follower(2));
   pace.appended(1000);
   expect(loop.step()).toBe(false);
 });
 
-test("a leader that is written to gets its follower to the end", () => {
+test("a follower catches up with a leader that is being written to", () => {
   const bench = new SourceBench({ ...LIMITS, catchUpTurnBytes: 1000 });
   bench.lead({ inSync: [3] });
   bench.fill({ count: 50, sizeBytes: 100 });

@@ -2,47 +2,47 @@ import type { TimerHandle, Timers } from "../ports.ts";
 import type { CatchUpAllowance, FollowerStream } from "./follower-stream.ts";
 import type { SourceLimits } from "./limits.ts";
 
-/** When nobody has produced anything for so long there is nobody to spare. */
+/** After this long without produce traffic, throttling stops. */
 const QUIET_MS = 100;
 
 /**
- * How fast followers are served that are not in sync: while producers write, a little faster than they do, so that a follower gains on
- * them and they hardly notice; else as fast as it can take it.
+ * Throttles out-of-sync followers. While producers write, followers are served slightly faster than the produce rate,
+ * so they catch up with little impact on producers. Otherwise they are served as fast as they can receive.
  *
  * Invariants:
- * - A timer runs exactly while somebody has used up its allowance.
- * - What producers bring counts once for each follower, however long it did not ask.
+ * - The timer runs exactly while some follower has exhausted its allowance.
+ * - Produced bytes are credited once to each follower, however long ago its last refill was.
  */
 export class CatchUpPace {
   readonly #timers: Timers;
   readonly #limits: SourceLimits;
-  readonly #goOn: (stream: FollowerStream) => void;
+  readonly #resume: (stream: FollowerStream) => void;
   readonly #waiting = new Set<FollowerStream>();
   #timer: TimerHandle | null = null;
-  /** In all. */
+  /** Total bytes produced. */
   #appendedBytes = 0;
   #appendedBytesBefore = 0;
   #quietMs = 0;
 
-  /** @param options.goOn Called when a follower may be sent more. */
-  constructor(options: { timers: Timers; limits: SourceLimits; goOn: (stream: FollowerStream) => void }) {
+  /** @param options.resume Called when a follower may be sent more. */
+  constructor(options: { timers: Timers; limits: SourceLimits; resume: (stream: FollowerStream) => void }) {
     this.#timers = options.timers;
     this.#limits = options.limits;
-    this.#goOn = options.goOn;
+    this.#resume = options.resume;
   }
 
-  /** Producers have brought so much. */
+  /** Records produced bytes. */
   appended(sizeBytes: number): void {
     this.#appendedBytes += sizeBytes;
   }
 
-  /** For a follower that was not served before. */
+  /** Returns the initial allowance of a new follower. */
   begin(): CatchUpAllowance {
     return { leftBytes: this.#limits.catchUpIntervalBytesMin, countedBytes: this.#appendedBytes };
   }
 
-  /** The follower has used up what it may be sent, and lacks more. */
-  usedUp(stream: FollowerStream): void {
+  /** Called when a follower has exhausted its allowance and is still behind. */
+  exhausted(stream: FollowerStream): void {
     this.#waiting.add(stream);
     this.#timer ??= this.#timers.set(this.#limits.catchUpIntervalMs, () => this.#endInterval());
   }
@@ -56,7 +56,7 @@ export class CatchUpPace {
     this.#waiting.clear();
     for (const stream of waiting) {
       this.#addTo(stream.allowance);
-      this.#goOn(stream);
+      this.#resume(stream);
     }
   }
 

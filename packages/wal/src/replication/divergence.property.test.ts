@@ -6,7 +6,7 @@ import { commonBatches, isSameBatch, logsOfHistory, repairToAgreement } from "./
 
 const seeds = fc.integer({ min: 0, max: 0x7fffffff });
 
-test("whatever leaders came and went, a log is cut exactly to what it shares with its leader's", () => {
+test("after any leader changes, a log is truncated exactly to the prefix shared with the leader", () => {
   fc.assert(
     fc.property(seeds, fc.integer({ min: 1, max: 12 }), (seed, epochCount) => {
       const [leader, follower] = logsOfHistory(seed, { logCount: 4, epochCount });
@@ -19,12 +19,12 @@ test("whatever leaders came and went, a log is cut exactly to what it shares wit
   );
 }, 60_000);
 
-test("with parts of the logs deleted, what remains of a repaired log is the leader's", () => {
+test("with log prefixes deleted, a repaired log matches the leader's", () => {
   fc.assert(
     fc.property(seeds, fc.integer({ min: 1, max: 12 }), (seed, epochCount) => {
       const [leader, follower] = logsOfHistory(seed, { logCount: 4, epochCount });
       const random = new SeededRandom(seed);
-      // A log's start is never beyond what all agree on.
+      // A log never starts past the prefix that all replicas share.
       const agreed = commonBatches(follower!, leader!).at(-1)?.lastOffset ?? -1;
       for (const log of [leader!, follower!]) log.deleteBefore(random.below(agreed + 2));
       repairToAgreement(follower!, leader!);

@@ -1,38 +1,38 @@
 import type { ReplicaLog } from "./ports.ts";
 
 /**
- * Where two logs part, found by leader epochs and never by high watermarks (KIP-101, KIP-279).
+ * Finds where two logs diverge, using leader epochs and never high watermarks (KIP-101, KIP-279).
  *
- * What it stands on: the batches of one leader epoch were written by one leader, and a follower appends them only to a log
- * that agrees with that leader's. So two logs that hold a batch of the same epoch agree up to the end of the shorter run
- * of that epoch. The leader names its largest epoch ≤ the follower's last one, and where that epoch ends; the
- * follower truncates by its own epochs, and asks again. Every round shortens the follower's log, so it comes to an end.
+ * All batches of an epoch are written by one leader, and a follower appends them only to a log that matches that
+ * leader's. So two logs with a batch of the same epoch match up to the end of the shorter run of that epoch. The leader
+ * sends its largest epoch ≤ the follower's last one, with that epoch's end offset. The follower truncates according to
+ * its own epochs and asks again. Every round shortens the follower's log, so the exchange terminates.
  */
 
-/** The epoch of the last batch in a log that holds none. */
+/** The last epoch of an empty log. */
 export const NO_EPOCH = -1;
 
-/** Where a follower's log ends, in its own words. */
+/** The end of a follower's log, as the follower reports it. */
 export interface LogEnd {
   readonly logEndOffset: number;
   readonly lastEpoch: number;
 }
 
-/** What a follower says of its log. An empty one has nothing to disagree about, whatever epoch it remembers. */
+/** Returns the log end that a follower reports. An empty log cannot diverge, so it reports no epoch. */
 export function logEndOf(log: ReplicaLog): LogEnd {
   const { logStartOffset, logEndOffset } = log;
   return { logEndOffset, lastEpoch: logStartOffset < logEndOffset ? log.lastEpoch : NO_EPOCH };
 }
 
-/** The leader's largest epoch ≤ the follower's last one, and its end offset. {@link NO_EPOCH}: none of it can stay. */
+/** The leader's largest epoch ≤ the follower's last one, and its end offset. {@link NO_EPOCH} if nothing matches. */
 export interface DivergencePoint {
   readonly epoch: number;
   readonly endOffset: number;
 }
 
 /**
- * The leader's question: does the follower's log agree with ours, as far as it goes? Null where it does. `firstOffset` is
- * where the leader's first batch begins: at the log's start, or below, where the log was made to start within a batch.
+ * Checks on the leader whether the follower's log is a prefix of the leader's, and returns null if so. `firstOffset` is
+ * the base offset of the leader's first batch, which is below the log start offset if that falls inside a batch.
  */
 export function divergencePoint(
   leaderLog: ReplicaLog,
@@ -46,25 +46,25 @@ export function divergencePoint(
   const known = leaderLog.endOffsetForEpoch(lastEpoch);
   if (known === undefined) return nothingInCommon;
   if (known.epoch !== lastEpoch || logEndOffset > known.endOffset || logEndOffset < firstOffset) return known;
-  // The follower's last batch is of this epoch, so the epoch must begin before the follower's end here as well. It does
-  // unless a leader wrote the same epoch twice, after losing its log in between (KAFKA-10527).
+  // The follower's last batch has this epoch, so on the leader the epoch must also start before the follower's end.
+  // That fails only if a leader lost its log and wrote the same epoch twice (KAFKA-10527).
   const before = leaderLog.endOffsetForEpoch(lastEpoch - 1);
   if (before !== undefined && before.endOffset >= logEndOffset) return before;
   return null;
 }
 
-/** What a follower does to its log so that the next comparison gets further. */
+/** The change that a follower makes to its log before comparing again. */
 export type Repair =
   | { readonly kind: "truncate"; readonly offset: number }
   | { readonly kind: "reset"; readonly offset: number }
   | { readonly kind: "none" };
 
 /**
- * The follower's answer to a {@link DivergencePoint}.
+ * Determines the follower's repair for a {@link DivergencePoint}.
  *
- * Where the logs have nothing in common that the leader still has, the follower starts over from the leader's start. It does
- * not where its own log merely becomes empty: what lies below its start was committed and then deleted, and if it went
- * back behind it, it would stand in the ISR without the records up to the high watermark.
+ * If the leader no longer has anything in common with the follower, the follower resets to the leader's start. It does
+ * not reset if its log merely becomes empty. The records below its start were committed and then deleted, and moving
+ * below them would leave it in the ISR without the records up to the high watermark.
  */
 export function repairFor(log: ReplicaLog, point: DivergencePoint & { readonly logStartOffset: number }): Repair {
   const ownEndOffset = log.endOffsetForEpoch(point.epoch)?.endOffset ?? log.logStartOffset;

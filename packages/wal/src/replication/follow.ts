@@ -2,23 +2,24 @@ import type { TimerHandle } from "../ports.ts";
 import type { PartitionKey } from "./message.ts";
 import type { ReplicaLog } from "./ports.ts";
 
-/** The session of who has none: equals no message's. */
+/** Marks the absence of a session. Matches no message. */
 export const NO_SESSION = -1;
 
 /**
- * - `waiting`: for the connection, or for the time to try again
- * - `subscribing`: a subscription is to be sent, or sent and not answered yet
- * - `truncating`: the leader has told where the logs part; the repair is not durable yet
- * - `streaming`: the logs agree, batches come
+ * The phases of following a partition:
+ * - `waiting`: waiting for the connection or a retry timer.
+ * - `subscribing`: a subscription is queued, or sent and awaiting a response.
+ * - `truncating`: the leader reported a divergence, and the repair is not durable yet.
+ * - `streaming`: the logs match, and batches are flowing.
  */
 export type FollowPhase = "waiting" | "subscribing" | "truncating" | "streaming";
 
 /**
- * One partition that this node follows, under one leader in one epoch.
+ * The state of one followed partition, for one leader and epoch.
  *
  * Invariants:
- * - `session` is set exactly while a subscription is sent and not over; only messages of that session are heard.
- * - `progress` never goes back. It begins anew with each leader epoch, because a new leader may know less than the old one did.
+ * - `session` is set exactly while a sent subscription is active. Only messages of that session are processed.
+ * - Progress never decreases. It restarts with each leader epoch, because a new leader may know less than the old one.
  */
 export class Follow implements PartitionKey {
   readonly topicId: string;
@@ -30,22 +31,22 @@ export class Follow implements PartitionKey {
   session = NO_SESSION;
   /** Highest offset acknowledged in this session, the subscription included. */
   acknowledgedOffset = -1;
-  /** Where the leader knows, in this session, that the log starts. */
+  /** Log start offset last acknowledged in this session. */
   acknowledgedStartOffset = 0;
-  /** What the leader last said, once the logs agreed. */
+  /** Latest values received from the leader after the logs matched. */
   leaderHighWatermark = -1;
   leaderLogStartOffset = -1;
-  /** Last told to the owner. */
+  /** Values last reported to the owner. */
   highWatermark = -1;
   logStartOffset = -1;
-  /** Subscriptions in a row that came to nothing. */
+  /** Number of consecutive failed subscriptions. */
   failures = 0;
-  /** Identifies the repair under way, so that the end of an earlier one is not taken for it. */
+  /** Identifies the current repair, so that the completion of an earlier one is ignored. */
   repair: object | null = null;
   timer: TimerHandle | null = null;
-  /** The owner has been told that the log failed. */
+  /** Whether a log failure has been reported to the owner. */
   failed = false;
-  /** One for all appends: none is made per batch. */
+  /** Shared by all appends, to avoid a closure per batch. */
   readonly onDurable: (error: Error | null) => void;
 
   constructor(options: {
@@ -68,7 +69,7 @@ export class Follow implements PartitionKey {
     this.timer = null;
   }
 
-  /** Whatever still comes in the session is not heard any more. */
+  /** Ends the session. Its remaining messages are ignored. */
   leaveSession(phase: FollowPhase): void {
     this.phase = phase;
     this.session = NO_SESSION;

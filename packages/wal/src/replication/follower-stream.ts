@@ -2,42 +2,43 @@ import type { Diverged, PartitionKey, Refused } from "./message.ts";
 import { PartitionMap } from "./partition-map.ts";
 import type { Subscription } from "./subscription.ts";
 
-/** What one follower may be sent of what it lacks. */
+/** How many bytes an out-of-sync follower may be sent. */
 export interface CatchUpAllowance {
-  /** Below 0 where a batch was larger than what was left: that is taken off what comes next. */
+  /** Negative if a batch exceeded the allowance. The excess is deducted from the next refill. */
   leftBytes: number;
-  /** What producers had brought in all when it was last added to. */
+  /** Total bytes produced at the time of the last refill. */
   countedBytes: number;
 }
 
 /**
- * All that the leader's side keeps for one follower node: its subscriptions, what waits to be sent, and the window.
+ * The leader's state for one follower node: its subscriptions, send queues and flow control windows.
  *
  * Invariants:
- * - `inflightBytes` is the sum over the live subscriptions that are in sync, `catchUpInflightBytes` over the others; it leaves the
- *   window with the subscription it belongs to.
- * - A subscription waits in `backlog`, and in `behind`, at most once; who was served goes to the back (round robin).
- * - An ended session is told to the follower again after every reconnection until the follower shows that it knows: the
- *   break that ended it may have lost the news as well, without the follower hearing of either.
+ * - `inflightBytes` is the sum over the live in-sync subscriptions, and `catchUpInflightBytes` over the others.
+ *   Removing a subscription frees its share of the window.
+ * - A subscription is in `backlog`, and in `behind`, at most once. After being served it moves to the back
+ *   (round-robin).
+ * - An ended session is announced again after every reconnection until the follower shows that it knows. The disconnect
+ *   may have lost the announcement without the follower noticing either.
  */
 export class FollowerStream {
   readonly node: number;
   readonly subscriptions = new PartitionMap<Subscription>();
-  /** Lacks batches. In the order in which they are served. */
+  /** Subscriptions with unsent batches, in serving order. */
   readonly backlog = new Set<Subscription>();
-  /** Lacks batches and is out of sync: served after all others. */
+  /** Out-of-sync subscriptions with unsent batches. Served after all others. */
   readonly behind = new Set<Subscription>();
-  /** Wants an empty message: an answer, or the high watermark. */
+  /** Subscriptions that need a message even without batches: a subscription response or a new high watermark. */
   readonly notices = new Set<Subscription>();
-  /** Answers to subscriptions that were not taken up, and ended sessions. The latest per partition counts. */
+  /** Responses to rejected subscriptions, and notices of ended sessions. Only the latest per partition is kept. */
   readonly replies = new PartitionMap<Refused | Diverged>();
-  /** Sessions that ended here, and that the follower may still believe in. */
+  /** Sessions that ended on the leader and that the follower may still consider active. */
   readonly ended = new PartitionMap<Refused>();
-  /** For those that are `behind`. */
+  /** Throttle for the subscriptions in `behind`. */
   readonly allowance: CatchUpAllowance;
-  /** The network took no more; {@link ReplicationSource.writable} or `nodeUp` tells when to go on. */
+  /** The network queue is full. Cleared by {@link ReplicationSource.writable} or `nodeUp`. */
   blocked = false;
-  /** Something is read ahead for one of those that are `behind`: one at a time, since there are few threads. */
+  /** A prefetch is running for a subscription in `behind`. Only one runs at a time, since the thread pool is small. */
   isLoading = false;
   #inflightBytes = 0;
   #catchUpInflightBytes = 0;
@@ -57,12 +58,12 @@ export class FollowerStream {
     return this.#catchUpInflightBytes;
   }
 
-  /** Whether some subscription lacks batches. */
+  /** Whether any subscription has unsent batches. */
   get hasBacklog(): boolean {
     return this.backlog.size + this.behind.size > 0;
   }
 
-  /** Moves a subscription that lacks batches to those of its kind. */
+  /** Moves a subscription with unsent batches to the in-sync or the catch-up queue. */
   sort(subscription: Subscription, { isBehind }: { readonly isBehind: boolean }): void {
     (isBehind ? this.backlog : this.behind).delete(subscription);
     (isBehind ? this.behind : this.backlog).add(subscription);
@@ -72,7 +73,7 @@ export class FollowerStream {
     this.#count(subscription, subscription.inflightBytes);
   }
 
-  /** Nothing is to be sent to it for now. */
+  /** Removes a subscription from the send queues. */
   rest(subscription: Subscription): void {
     this.backlog.delete(subscription);
     this.behind.delete(subscription);
@@ -82,13 +83,13 @@ export class FollowerStream {
     this.subscriptions.set(subscription, subscription);
   }
 
-  /** Forgets what was said about a partition before: the follower has said something newer. */
+  /** Drops pending replies for a partition, because a newer message from the follower supersedes them. */
   forgetReplies(key: PartitionKey): void {
     this.replies.delete(key);
     this.ended.delete(key);
   }
 
-  /** Past the limit a reply is dropped: the follower's own timeout makes it ask again. */
+  /** Queues a reply. Past the limit it is dropped, and the follower retries after its timeout. */
   reply(message: Refused | Diverged): void {
     if (this.replies.size < this.#repliesMax || this.replies.has(message)) this.replies.set(message, message);
   }
@@ -115,7 +116,7 @@ export class FollowerStream {
     this.notices.delete(subscription);
   }
 
-  /** Tells the follower of a session that ended, of all of them after a reconnection. */
+  /** Announces one ended session to the follower, or all of them after a reconnection. */
   repeatEnded(key?: PartitionKey): void {
     const ended = key === undefined ? this.ended.values() : [this.ended.get(key)];
     for (const refused of ended) if (refused !== undefined) this.reply(refused);

@@ -4,28 +4,29 @@ import type { PartitionKey, Unsubscribe } from "./message.ts";
 import { PartitionMap } from "./partition-map.ts";
 import type { ReplicationNetwork } from "./ports.ts";
 
-/** Farewells that wait for room in the network; past that they are dropped. The leader hears of it through the metadata too. */
+/** Maximum queued unsubscribes. More are dropped, since the leader also learns of the change through the metadata. */
 const UNSUBSCRIBES_MAX = 65_536;
 
 /**
- * The follower's side towards one node: what it follows there, and what waits to be sent to it.
+ * The follower's state for one leader node: the partitions followed there, and the messages to send.
  *
  * Invariants:
- * - The state moves on only where the network took the message.
- * - A farewell goes out before a new subscription to the same partition. It names its session, so it can never end a later one.
- * - An acknowledgement is made when it is sent: it covers all that is durable by then.
+ * - State advances only if the network accepted the message.
+ * - An unsubscribe is sent before a new subscription to the same partition. It carries its session, so it cannot end a
+ *   later one.
+ * - An acknowledgement is built at send time, so it covers everything durable by then.
  */
 export class LeaderLink {
   readonly node: number;
   readonly follows = new Set<Follow>();
-  /** A subscription is to be sent. */
+  /** Partitions with a subscription to send. */
   readonly subscribes = new Set<Follow>();
-  /** Something may have become durable. */
+  /** Partitions whose durable offset may have advanced. */
   readonly acknowledges = new Set<Follow>();
   readonly #unsubscribes = new PartitionMap<Unsubscribe>();
   readonly #network: ReplicationNetwork;
   readonly #nextSession: () => number;
-  /** The network took no more. */
+  /** The network queue is full. */
   blocked = false;
 
   constructor(options: { node: number; network: ReplicationNetwork; nextSession: () => number }) {
@@ -40,7 +41,7 @@ export class LeaderLink {
     this.#unsubscribes.set(key, { kind: "unsubscribe", topicId, partition, leaderEpoch, session });
   }
 
-  /** It is followed here no more. */
+  /** Removes a partition that is no longer followed from this node. */
   remove(follow: Follow): void {
     this.follows.delete(follow);
     this.subscribes.delete(follow);
@@ -82,8 +83,9 @@ export class LeaderLink {
       const { topicId, partition, leaderEpoch, session, log } = follow;
       const durableEndOffset = Math.min(log.ackableEndOffset, log.logEndOffset);
       const { durableStartOffset: logStartOffset } = log;
-      const isNews = durableEndOffset > follow.acknowledgedOffset || logStartOffset > follow.acknowledgedStartOffset;
-      if (follow.phase === "streaming" && isNews) {
+      const hasAdvanced =
+        durableEndOffset > follow.acknowledgedOffset || logStartOffset > follow.acknowledgedStartOffset;
+      if (follow.phase === "streaming" && hasAdvanced) {
         const envelope = { kind: "acknowledge", topicId, partition, leaderEpoch, session } as const;
         if (!this.#network.send(this.node, { ...envelope, durableEndOffset, logStartOffset })) return false;
         follow.acknowledgedOffset = durableEndOffset;

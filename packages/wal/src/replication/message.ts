@@ -1,4 +1,4 @@
-/** One partition of one topic, by the id that survives a rename or a re-creation under the same name. */
+/** Identifies a partition by topic id, which is independent of renames and of re-creation under the same name. */
 export interface PartitionKey {
   /** 16 bytes as 32 lower-case hexadecimal digits. */
   readonly topicId: string;
@@ -6,11 +6,11 @@ export interface PartitionKey {
 }
 
 /**
- * What leader and follower say to each other about one partition.
+ * A message between leader and follower about one partition.
  *
- * `leaderEpoch` is the sender's current leader epoch of the partition, and fences (KIP-320). `session` is drawn by the
- * follower, grows with every subscription it makes to a partition, and is repeated in every answer: what belongs to an
- * earlier session is dropped, so that a reconnect can neither duplicate nor skip a batch.
+ * `leaderEpoch` is the sender's current epoch for the partition and is used for fencing (KIP-320). The follower chooses
+ * `session`, which increases with each subscription and is echoed in every response. Messages of earlier sessions are
+ * dropped, so a reconnect can neither duplicate nor skip a batch.
  */
 export type ReplicationMessage = ToLeader | ToFollower;
 
@@ -25,37 +25,36 @@ interface Envelope extends PartitionKey {
   readonly session: number;
 }
 
-/** Follower → leader: send me what comes after my log. */
+/** Follower → leader: requests the batches after the follower's log end. */
 export interface Subscribe extends Envelope {
   readonly kind: "subscribe";
   readonly logEndOffset: number;
-  /** The epoch of the follower's last batch; −1 in an empty log. */
+  /** Epoch of the follower's last batch, or −1 if its log is empty. */
   readonly lastEpoch: number;
-  /** How far the follower's log is durable; ≤ logEndOffset. Counts like an {@link Acknowledge} once the logs agree. */
+  /** The follower's durable end, at most `logEndOffset`. Counts as an {@link Acknowledge} if the logs match. */
   readonly durableEndOffset: number;
 }
 
-/** Follower → leader: I no longer follow. */
+/** Follower → leader: ends the subscription. */
 export interface Unsubscribe extends Envelope {
   readonly kind: "unsubscribe";
 }
 
 /**
- * Leader → follower: our logs part. The leader's largest epoch ≤ the follower's `lastEpoch`, and where that epoch ends
- * in the leader's log (KIP-101, KIP-279). The follower truncates by its own epochs and subscribes again.
+ * Leader → follower: the logs diverge. Carries the leader's largest epoch ≤ the follower's `lastEpoch` and its end
+ * offset (KIP-101, KIP-279). The follower truncates according to its own epochs and subscribes again.
  */
 export interface Diverged extends Envelope {
   readonly kind: "diverged";
   readonly epoch: number;
   readonly endOffset: number;
-  /** Where the leader's first batch starts; a follower whose log ends before it starts over from here. */
+  /** Base offset of the leader's first batch. A follower whose log ends before it resets to this offset. */
   readonly logStartOffset: number;
 }
 
 /**
- * Leader → follower: not served, or not any longer, and why. `sessionEnded`: the leader has let go of a session it
- * served (a connection broke); the follower subscribes again at once. After the others it tries again when its metadata
- * has changed, or later.
+ * Leader → follower: the subscription was rejected or has ended. After `sessionEnded` (for example, a broken
+ * connection) the follower resubscribes immediately. Otherwise it retries after a metadata change or a delay.
  */
 export interface Refused extends Envelope {
   readonly kind: "refused";
@@ -63,12 +62,12 @@ export interface Refused extends Envelope {
 }
 
 /**
- * Leader → follower: whole batches, and the high watermark as of now. Empty `payload`: only the high watermark or the log
- * start moved, or a subscription is taken up that has nothing to catch up on.
+ * Leader → follower: whole batches and the current high watermark. `payload` is empty if only the high watermark or the
+ * log start moved, or to accept a subscription that is already caught up.
  */
 export interface Batches extends Envelope {
   readonly kind: "batches";
-  /** Where `payload` goes on from; equals the follower's log end offset, or the follower subscribes again. */
+  /** Offset at which `payload` starts. If it is not the follower's log end offset, the follower resubscribes. */
   readonly baseOffset: number;
   readonly highWatermark: number;
   readonly logStartOffset: number;
@@ -76,10 +75,10 @@ export interface Batches extends Envelope {
   readonly payload: Uint8Array;
 }
 
-/** Follower → leader: everything below `durableEndOffset` is durable here. Cumulative. */
+/** Follower → leader: everything below `durableEndOffset` is durable on the follower. Cumulative. */
 export interface Acknowledge extends Envelope {
   readonly kind: "acknowledge";
   readonly durableEndOffset: number;
-  /** Where the follower's log starts, durably. */
+  /** The follower's durable log start offset. */
   readonly logStartOffset: number;
 }

@@ -12,7 +12,7 @@ replicaLogCompliance(
   { test, expect },
 );
 
-test("a crash leaves what was durable, and perhaps the first of what was on its way", () => {
+test("a crash keeps durable data and possibly a prefix of the in-flight data", () => {
   for (const [survivors, endOffset] of [
     [0, 2],
     [1, 1],

@@ -10,7 +10,7 @@ function partitionLog(): LogUnderTest {
   const scheduler = new SimScheduler(new SeededRandom(1));
   const wal = Wal.open({
     disk: new SimDisk(scheduler),
-    folder: "/data",
+    directory: "/data",
     framing: modelFraming,
     timers: scheduler.timers,
     wallClock: scheduler,

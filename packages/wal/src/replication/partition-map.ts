@@ -1,10 +1,10 @@
 import type { PartitionKey } from "./message.ts";
 
-/** A map by partition that makes no string or object per look-up. Iterates topic by topic. */
+/** A map keyed by partition that allocates nothing per lookup. Iterates topic by topic. */
 export class PartitionMap<Value> {
   readonly #topics = new Map<string, Map<number, Value>>();
   #size = 0;
-  /** Null since it has changed. */
+  /** Cached values. Null after a change. */
   #list: readonly Value[] | null = null;
 
   get size(): number {
@@ -45,7 +45,7 @@ export class PartitionMap<Value> {
     this.#list = null;
   }
 
-  /** All values as they are now. The same array until the map changes, so that asking often costs nothing. */
+  /** Returns all values. The array is cached until the map changes, so repeated calls are free. */
   list(): readonly Value[] {
     this.#list ??= [...this.values()];
     return this.#list;

@@ -1,63 +1,64 @@
 import type { LoadedPart, ReadRange } from "../log/types.ts";
 import type { PartitionKey, ReplicationMessage } from "./message.ts";
 
-/** The end of the owner's current turn. What one turn brings for a partition goes out as one message. */
+/**
+ * Schedules work for the end of the current event loop turn, so that a turn's data for a partition forms one message.
+ */
 export interface TurnEnd {
-  /** Calls back once, when the current turn's work is done and before any timer; never from inside this call. */
+  /** Calls back once, asynchronously, after the current turn's work and before any timer. */
   defer(callback: () => void): void;
 }
 
 /**
- * The replication channel. First in, first out per node while a connection lasts. A connection that breaks is reported
- * to `ReplicationSource` and `ReplicationSink` by their owner, and what was under way may be lost. The two directions
- * are two connections, which break apart from each other; it is enough that one of the two ends hears of a break, and
- * it may hear of it late.
+ * The replication transport. Delivery is FIFO per node while a connection lasts. When a connection breaks, in-flight
+ * messages may be lost, and the owner notifies `ReplicationSource` and `ReplicationSink`. Each direction is a separate
+ * connection that can break independently. It suffices that one end is notified, even late.
  */
 export interface ReplicationNetwork {
   /**
-   * False where the node is not connected or its queue is full: nothing was sent; `writable` tells when to go on.
-   * Never delivers, and never reports anything, from inside the call.
+   * Returns false, without sending, if the node is disconnected or its queue is full. `writable` signals when to
+   * resume. Never delivers messages or reports events synchronously.
    */
   send(node: number, message: ReplicationMessage): boolean;
 }
 
-/** What replication needs of one partition's log. `PartitionLog` is one. */
+/** The log interface that replication needs. `PartitionLog` implements it. */
 export interface ReplicaLog {
   readonly logStartOffset: number;
-  /** ≤ logStartOffset: where the log starts after a crash at the earliest. */
+  /** The lowest log start offset possible after a crash. At most `logStartOffset`. */
   readonly durableStartOffset: number;
   readonly logEndOffset: number;
-  /**
-   * ≤ logEndOffset: what was removed does not count any more, nor does what was appended in its place before it is
-   * durable itself.
-   */
+  /** End of the durable data, at most `logEndOffset`. A truncation lowers it until the new data is durable. */
   readonly durableEndOffset: number;
   /**
-   * ≥ durableEndOffset, ≤ logEndOffset: everything below may be acknowledged. It goes further than what is durable only where the log's
-   * settings want that. To be looked at after every append, and when its `done` comes.
+   * Everything below may be acknowledged. Between `durableEndOffset` and `logEndOffset`, and above the former only if
+   * the log's settings allow it. Check it after each append and in its `done` callback.
    */
   readonly ackableEndOffset: number;
   /**
-   * The epoch of the last batch; −1 in an empty log. Where batches were deleted from the start, the epoch of the last of
-   * them may be remembered, as an epoch that ends at the log's start.
+   * Epoch of the last batch, or −1 in an empty log. After a deletion from the start, the last deleted batch's epoch may
+   * be remembered as ending at the log start.
    */
   readonly lastEpoch: number;
-  /** The largest epoch ≤ `epoch` and its end offset; undefined where the log has none so early (KIP-101). */
+  /** Returns the largest epoch ≤ `epoch` and its end offset, or undefined if there is none (KIP-101). */
   endOffsetForEpoch(epoch: number): { epoch: number; endOffset: number } | undefined;
   /**
-   * Whole batches from the one that contains `offset` on; at least one where there is one, then up to `bytesMax`.
-   * None that reaches beyond `endOffset`. Empty at the end of the log, and where what follows cannot be read yet but soon
-   * will be: a truncation before it is under way. The result is the caller's to keep.
+   * Reads whole batches, starting with the one that contains `offset`: at least one if available, up to `bytesMax`, and
+   * none past `endOffset`. The result is empty at the log end, or while an earlier truncation is in flight. The caller
+   * owns the result.
    */
   read(range: ReadRange): Uint8Array;
-  /** See `PartitionLog.isRecent`. Without this and {@link readAhead}, a follower that catches up holds up the leader's event loop when the disk is slow. */
+  /**
+   * See `PartitionLog.isRecent`. Without this and {@link readAhead}, catch-up reads from a slow disk block the leader's
+   * event loop.
+   */
   isRecent?(offset: number): boolean;
   /** See `PartitionLog.readAhead`. */
   readAhead?(range: ReadRange, done: (part: LoadedPart | null) => void): void;
   /**
-   * Appends batches as they came from the leader, offsets and epochs included; `done` when they are durable here and
-   * `durableEndOffset` says so. Where it refuses them, nothing was appended, the log still ends where it did, and the
-   * error is thrown or comes through `done`; so with {@link truncateTo} and {@link resetTo}.
+   * Appends batches from the leader with their offsets and epochs. Calls `done` once they are durable and
+   * `durableEndOffset` reflects that. A rejection leaves the log unchanged, and the error is thrown or passed to
+   * `done`. The same applies to {@link truncateTo} and {@link resetTo}.
    */
   appendAsFollower(payload: Uint8Array, done: (error: Error | null) => void): void;
   /** Removes everything at and beyond `offset`. `done` when that is durable. Later appends are ordered after it. */
@@ -71,43 +72,44 @@ export interface Leading {
   readonly log: ReplicaLog;
   readonly leaderEpoch: number;
   readonly highWatermark: number;
-  /** The nodes whose acknowledgements producers wait for. Others catch up, and let those go first. */
+  /** The nodes whose acknowledgements producers wait for. They are served before followers that are catching up. */
   readonly inSync: readonly number[];
 }
 
-/** What the leader's side asks of its owner, and tells it. */
+/** The interface between `ReplicationSource` and its owner. */
 export interface SourceHost {
   /**
-   * The partition if this node leads it: its log, its current epoch and its high watermark; else why not. `logError`: the
-   * metadata names this node, and its log cannot be used. Where such a log ends means nothing, so no follower is ever compared
-   * with it.
+   * Returns the partition's state if this node leads it, or the reason why not. `logError` means that this node is the
+   * leader but its log is unusable, so no follower may be compared with it.
    */
   leading(key: PartitionKey): Leading | "unknown" | "notLeader" | "logError";
   /**
-   * A follower of the current epoch, whose log agrees with ours, has everything below `durableEndOffset` on its disk.
-   * Grows within one subscription; a new one may begin lower, where the follower lost what was not durable.
+   * Reports that a follower with a matching log, in the current epoch, has everything below `durableEndOffset` on disk.
+   * The offset increases within a subscription. A new one may start lower if the follower lost unsynced data.
    */
   followerDurable(node: number, key: PartitionKey, durableEndOffset: number): void;
-  /** Where the follower's log starts, durably. 0 at the beginning of each subscription; then, whenever it is known to be later. */
+  /** Reports the follower's durable log start offset: 0 when a subscription starts, then each known increase. */
   followerStart(node: number, key: PartitionKey, logStartOffset: number): void;
-  /** The log of a partition that this node leads cannot be read. Its followers were refused; they will ask again. */
+  /** Reports that a led partition's log cannot be read. Its followers were rejected and will retry. */
   readFailed(key: PartitionKey, error: Error): void;
 }
 
-/** What the follower's side tells its owner. */
+/** The events that `ReplicationSink` reports to its owner. */
 export interface SinkHost {
   /**
-   * Our log agrees with the leader's: high watermark and start offset as the leader knows them, never beyond what is
-   * durable here. Neither goes back within a leader epoch.
+   * Reports the leader's high watermark and log start offset once the logs match, capped at what is durable locally.
+   * Neither decreases within a leader epoch.
    */
   leaderProgress(key: PartitionKey, progress: { highWatermark: number; logStartOffset: number }): void;
-  /** What a leader had sent has become durable, and the partition is followed no more: this node may lead it by now. */
+  /**
+   * Reports that replicated data became durable after the partition was unfollowed. This node may now be its leader.
+   */
   durableAdvanced(key: PartitionKey): void;
   /** The local log failed; the partition is no longer followed. */
   followFailed(key: PartitionKey, error: Error): void;
   /**
-   * What the leader sent is no batch that could follow: nothing was appended, and the leader is asked again later. The local
-   * log is sound, which cannot be said of the leader's.
+   * Reports that the leader sent invalid batches. Nothing was appended, and the follower retries later. The local log
+   * is healthy, but the leader's may not be.
    */
   batchesRefused(key: PartitionKey, error: Error): void;
 }

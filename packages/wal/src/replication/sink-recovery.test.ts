@@ -6,7 +6,7 @@ import { partitionKey } from "./testing/source-bench.ts";
 
 const delays = { retryDelayMsMin: 50, retryDelayMsMax: 400, answerTimeoutMsMin: 1_000, answerTimeoutMsMax: 4_000 };
 
-/** How long it takes until the next subscription, and its session. */
+/** Runs until the next subscription and returns the elapsed time and its session. */
 function nextSubscription(bench: SinkBench): { afterMs: number; session: number } {
   const fromMs = bench.loop.nowMs;
   for (;;) {
@@ -17,7 +17,7 @@ function nextSubscription(bench: SinkBench): { afterMs: number; session: number 
 }
 
 describe("a subscription", () => {
-  test("that is lost, or its answer, is made again; ever more patiently", () => {
+  test("that is lost, or whose response is lost, is retried with growing timeouts", () => {
     const bench = new SinkBench(delays);
     bench.follow();
     const first = bench.network.takeOne("subscribe", 1).session;
@@ -28,7 +28,7 @@ describe("a subscription", () => {
     expect(bench.log.logEndOffset).toBe(1);
   });
 
-  test("that could not be sent for long goes out though nobody says that there is room", () => {
+  test("that was blocked for long is sent even without a writable event", () => {
     const bench = new SinkBench(delays);
     bench.network.closed.add(1);
     bench.follow();
@@ -36,7 +36,7 @@ describe("a subscription", () => {
     expect(nextSubscription(bench).afterMs).toBe(1_000);
   });
 
-  test("that is refused is made again with growing delays, which a durable append ends", () => {
+  test("that is rejected is retried with backoff, which a durable append resets", () => {
     const bench = new SinkBench(delays);
     bench.follow();
     let { session } = bench.network.takeOne("subscribe", 1);
@@ -54,7 +54,7 @@ describe("a subscription", () => {
     expect(nextSubscription(bench).afterMs).toBe(50);
   });
 
-  test("that is refused is made again at once where the owner says to follow again", () => {
+  test("that is rejected is retried immediately if the owner calls follow again", () => {
     const bench = new SinkBench(delays);
     bench.follow();
     bench.refused(bench.network.takeOne("subscribe", 1).session, "notLeader");
@@ -62,14 +62,14 @@ describe("a subscription", () => {
     expect(nextSubscription(bench).afterMs).toBe(0);
   });
 
-  test("that was taken up and is let go of by the leader is made again at once", () => {
+  test("that was accepted and then ended by the leader is retried immediately", () => {
     const bench = new SinkBench(delays);
     const session = bench.followed();
     bench.refused(session, "sessionEnded");
     expect(nextSubscription(bench)).toMatchObject({ afterMs: 0, session: session + 1 });
   });
 
-  test("leaves no timer behind when it is over", () => {
+  test("leaves no timer behind when it ends", () => {
     const bench = new SinkBench(delays);
     bench.follow();
     bench.unfollow();
@@ -81,7 +81,7 @@ describe("a subscription", () => {
 });
 
 describe("a lost connection", () => {
-  test("ends all sessions with that leader; they begin anew when it is back", () => {
+  test("ends all sessions with that leader, and they restart on reconnection", () => {
     const bench = new SinkBench(delays);
     const session = bench.followed();
     bench.batches(session, 0, 1);
@@ -94,7 +94,7 @@ describe("a lost connection", () => {
     expect(bench.network.takeOne("subscribe", 1)).toMatchObject({ logEndOffset: 1, durableEndOffset: 1 });
   });
 
-  test("loses a subscription that was not answered yet, or not even sent", () => {
+  test("drops a subscription that was pending or unsent", () => {
     for (const sent of [true, false]) {
       const bench = new SinkBench(delays);
       if (!sent) bench.network.closed.add(1);
@@ -109,14 +109,14 @@ describe("a lost connection", () => {
     }
   });
 
-  test("is got over though nobody says that it is back", () => {
+  test("is recovered from even without a reconnection event", () => {
     const bench = new SinkBench(delays);
     bench.followed();
     bench.loop.turn(() => bench.sink.nodeDown(1));
     expect(nextSubscription(bench).afterMs).toBe(50);
   });
 
-  test("does not make the first refusal after a long absence a long wait", () => {
+  test("does not lengthen the backoff after the first rejection following a long outage", () => {
     const bench = new SinkBench(delays);
     bench.followed();
     bench.network.closed.add(1);
@@ -128,7 +128,7 @@ describe("a lost connection", () => {
     expect(nextSubscription(bench).afterMs).toBe(50);
   });
 
-  test("to another node means nothing", () => {
+  test("to another node has no effect", () => {
     const bench = new SinkBench(delays);
     const session = bench.followed();
     bench.loop.turn(() => bench.sink.nodeDown(2));
@@ -137,7 +137,7 @@ describe("a lost connection", () => {
     expect(bench.log.logEndOffset).toBe(1);
   });
 
-  test("that is reported as there without having been reported as lost changes nothing", () => {
+  test("is not assumed when nodeUp arrives without nodeDown", () => {
     const bench = new SinkBench(delays);
     const session = bench.followed();
     bench.loop.turn(() => bench.sink.nodeUp(1));
@@ -156,7 +156,7 @@ describe("a log that fails", () => {
     return { bench, other, sessions: bench.network.take(1).map(({ session }) => session) };
   }
 
-  test("at an append is followed no more, and the others go on", () => {
+  test("on append is unfollowed, and the others continue", () => {
     const { bench, other, sessions } = twoFollowed();
     bench.log.appendAsFollower = () => {
       throw new Error("EIO");
@@ -169,7 +169,7 @@ describe("a log that fails", () => {
     bench.loop.runToRest(10);
   });
 
-  test("at a sync is reported once, however many appends were under way, and acknowledges none", () => {
+  test("on sync is reported once for all in-flight appends, and none is acknowledged", () => {
     const bench = new SinkBench(delays);
     const session = bench.followed();
     bench.batches(session, 0, 1);
@@ -179,7 +179,7 @@ describe("a log that fails", () => {
     expect(bench.network.take(1).map(({ kind }) => kind)).toEqual(["unsubscribe"]);
   });
 
-  test("at an append of an earlier epoch ends the following of the later one", () => {
+  test("on an append of an earlier epoch is unfollowed in the later one", () => {
     const bench = new SinkBench(delays);
     const session = bench.followed();
     bench.batches(session, 0, 1);
@@ -193,7 +193,7 @@ describe("a log that fails", () => {
     expect(bench.network.take()).toEqual([]);
   });
 
-  test("after it was unfollowed is reported all the same", () => {
+  test("after it was unfollowed is still reported", () => {
     const bench = new SinkBench(delays);
     const session = bench.followed();
     bench.batches(session, 0, 1);
@@ -202,7 +202,7 @@ describe("a log that fails", () => {
     expect(bench.failures).toEqual([[0, "EIO"]]);
   });
 
-  test("after another was put in its place does not touch that", () => {
+  test("after it was replaced does not affect the new log", () => {
     const bench = new SinkBench(delays);
     const session = bench.followed();
     bench.batches(session, 0, 1);
@@ -215,7 +215,7 @@ describe("a log that fails", () => {
     expect(replacement.logEndOffset).toBe(1);
   });
 
-  test("at a truncation, when called or later, is followed no more", () => {
+  test("on truncation, synchronously or later, is unfollowed", () => {
     for (const at of ["call", "sync"] as const) {
       const bench = new SinkBench(delays);
       bench.fill(3, 4);
@@ -233,13 +233,13 @@ describe("a log that fails", () => {
     }
   });
 
-  test.each(["at once", "later"])("to take an append, and says why %s, is followed no more", (when) => {
+  test.each(["at once", "later"])("to accept an append, reporting the error %s, is unfollowed", (when) => {
     const bench = new SinkBench(delays);
     const session = bench.followed();
     bench.log.appendAsFollower = (_payload, done) => {
-      const refuse = (): void => done(new WalError("partitionOffline", "rotten"));
-      if (when === "later") bench.loop.defer(refuse);
-      else refuse();
+      const reject = (): void => done(new WalError("partitionOffline", "rotten"));
+      if (when === "later") bench.loop.defer(reject);
+      else reject();
     };
     bench.batches(session, 0, 1);
     expect(bench.failures).toEqual([[0, "rotten"]]);
@@ -249,17 +249,17 @@ describe("a log that fails", () => {
   });
 
   test.each(["at once", "later"])(
-    "to take what is no batch (it says so %s) is sound, and asked about again",
+    "to accept an invalid batch, reporting it %s, stays healthy and resubscribes",
     (when) => {
       const bench = new SinkBench(delays);
       const append = bench.log.appendAsFollower.bind(bench.log);
       bench.log.appendAsFollower = (_payload, done) => {
-        const refuse = (): void => done(new WalError("badBatch", "rotten at the leader"));
-        if (when === "later") bench.loop.defer(refuse);
-        else refuse();
+        const reject = (): void => done(new WalError("badBatch", "rotten at the leader"));
+        if (when === "later") bench.loop.defer(reject);
+        else reject();
       };
       bench.batches(bench.followed(), 0, 1);
-      expect([bench.failures, bench.refusals]).toEqual([[], [[0, "rotten at the leader"]]]);
+      expect([bench.failures, bench.rejections]).toEqual([[], [[0, "rotten at the leader"]]]);
       const next = nextSubscription(bench);
       expect(next.afterMs).toBe(50);
       bench.log.appendAsFollower = append;
@@ -269,7 +269,7 @@ describe("a log that fails", () => {
     },
   );
 
-  test("to repair itself only for want of room is asked about again", () => {
+  test("to repair itself only for lack of space resubscribes", () => {
     const bench = new SinkBench(delays);
     bench.fill(3, 4);
     const full = new WalError("diskFull", "no space left on device");
@@ -280,7 +280,7 @@ describe("a log that fails", () => {
     expect(bench.failures).toEqual([]);
   });
 
-  test("with something else than an Error is reported with an Error", () => {
+  test("with a non-Error value is reported with an Error", () => {
     const bench = new SinkBench(delays);
     const session = bench.followed();
     bench.log.appendAsFollower = () => {
@@ -290,7 +290,7 @@ describe("a log that fails", () => {
     expect(bench.failures).toEqual([[0, "the log threw a value that is not an Error"]]);
   });
 
-  test.each(["throws", "says so later"])("only for want of room (%s) is asked again until there is room", (how) => {
+  test.each(["throws", "says so later"])("only for lack of space (%s) is retried until there is space", (how) => {
     const bench = new SinkBench(delays);
     const append = bench.log.appendAsFollower.bind(bench.log);
     const full = new WalError("diskFull", "no space left on device");
@@ -314,7 +314,7 @@ describe("a log that fails", () => {
     expect(bench.network.takeOne("acknowledge", 1).durableEndOffset).toBe(1);
   });
 
-  test("for want of room hears what it may delete, which makes some", () => {
+  test("for lack of space still receives the log start offset, so that it can free space", () => {
     const bench = new SinkBench(delays);
     bench.fill(3, 5);
     const full = new WalError("diskFull", "no space left on device");

@@ -4,7 +4,7 @@ import { SinkBench } from "./testing/sink-bench.ts";
 import { partitionKey } from "./testing/source-bench.ts";
 
 describe("following", () => {
-  test("begins with a subscription that says how far the log goes", () => {
+  test("starts with a subscription that carries the log end", () => {
     const bench = new SinkBench();
     bench.fill(3, 4);
     bench.follow();
@@ -18,7 +18,7 @@ describe("following", () => {
     });
   });
 
-  test("with an emptied log says that it has no epoch, whatever it remembers", () => {
+  test("with an emptied log reports no epoch, even if it remembers one", () => {
     const bench = new SinkBench();
     bench.fill(3, 4);
     bench.log.deleteBefore(3);
@@ -34,7 +34,7 @@ describe("following", () => {
     expect(bench.network.take()).toEqual([]);
   });
 
-  test("a new epoch begins a new session; another leader also says farewell to the old one", () => {
+  test("a new epoch starts a new session; a new leader also unsubscribes from the old one", () => {
     const bench = new SinkBench();
     const session = bench.followed();
     bench.follow({ leaderEpoch: 6 });
@@ -46,13 +46,13 @@ describe("following", () => {
     expect(bench.network.takeOne("subscribe", 3).session).toBeGreaterThan(second.session);
   });
 
-  test("an older epoch is a mistake of the owner", () => {
+  test("an older epoch is a caller error", () => {
     const bench = new SinkBench();
     bench.follow({ leaderEpoch: 5 });
     expect(() => bench.follow({ leaderEpoch: 4 })).toThrow(/epoch never goes back/);
   });
 
-  test("no more says farewell, once", () => {
+  test("unfollow sends one unsubscribe", () => {
     const bench = new SinkBench();
     const session = bench.followed();
     bench.unfollow();
@@ -62,7 +62,7 @@ describe("following", () => {
     expect(bench.network.take()).toEqual([]);
   });
 
-  test("and no more in the same turn sends nothing", () => {
+  test("and unfollowing in the same turn sends nothing", () => {
     const bench = new SinkBench();
     bench.loop.turn(() => {
       bench.sink.follow(partitionKey(), { leader: 1, leaderEpoch: 5, log: bench.log });
@@ -74,7 +74,7 @@ describe("following", () => {
 });
 
 describe("batches", () => {
-  test("are appended where the log ends, and acknowledged when durable, once a turn", () => {
+  test("are appended at the log end and acknowledged when durable, once per turn", () => {
     const bench = new SinkBench();
     const session = bench.followed();
     bench.batches(session, 0, 2);
@@ -94,7 +94,7 @@ describe("batches", () => {
     expect(bench.network.take()).toEqual([]);
   });
 
-  test("are acknowledged before they are durable where the log allows it, and not again", () => {
+  test("are acknowledged once, before they are durable, if the log allows it", () => {
     const bench = new SinkBench();
     const session = bench.followed();
     bench.log.acksEarly = true;
@@ -125,7 +125,7 @@ describe("batches", () => {
 
   test.each([
     ["leave a gap", 3],
-    ["were there before", 1],
+    ["are duplicates", 1],
   ])("that %s are not appended; a new session begins", (_name, baseOffset) => {
     const bench = new SinkBench();
     const session = bench.followed();
@@ -157,7 +157,7 @@ describe("batches", () => {
     expect(bench.progress).toEqual([]);
   });
 
-  test("that name no session are not taken for those of who has none", () => {
+  test("without a session do not match a follower that has none", () => {
     const bench = new SinkBench();
     bench.followed();
     bench.loop.turn(() => bench.sink.nodeDown(1));
@@ -165,7 +165,7 @@ describe("batches", () => {
     expect(bench.log.logEndOffset).toBe(0);
   });
 
-  test("that come unasked for are declined, so that they do not hold the leader's window", () => {
+  test("that are unsolicited are declined, so that they do not occupy the leader's window", () => {
     const bench = new SinkBench();
     const session = bench.followed();
     bench.unfollow();
@@ -189,7 +189,7 @@ describe("batches", () => {
     expect(bench.network.takeOne("acknowledge", 1)).toMatchObject({ session, durableEndOffset: 2 });
   });
 
-  test("that this node appended as leader are acknowledged when the owner says that they are durable", () => {
+  test("appended as leader are acknowledged when the owner reports them durable", () => {
     const bench = new SinkBench();
     const leaderTime = new SinkBench();
     leaderTime.fill(2, 4);
@@ -218,7 +218,7 @@ describe("a full network", () => {
     expect(bench.network.takeOne("subscribe", 1)).toMatchObject({ logEndOffset: 1 });
   });
 
-  test("delays acknowledgements, which cover all that is durable when they go out", () => {
+  test("delays acknowledgements, which cover everything durable at send time", () => {
     const bench = new SinkBench();
     const session = bench.followed();
     bench.network.closed.add(1);
@@ -226,13 +226,13 @@ describe("a full network", () => {
     bench.sync();
     bench.batches(session, 1, 1);
     bench.sync();
-    expect(bench.network.refusals).toBe(1);
+    expect(bench.network.rejections).toBe(1);
     bench.network.closed.clear();
     bench.loop.turn(() => bench.sink.writable(1));
     expect(bench.network.takeOne("acknowledge", 1).durableEndOffset).toBe(2);
   });
 
-  test("delays an acknowledgement that nothing comes after", () => {
+  test("delays a final acknowledgement without losing it", () => {
     const bench = new SinkBench();
     const session = bench.followed();
     bench.network.closed.add(1);
@@ -243,7 +243,7 @@ describe("a full network", () => {
     expect(bench.network.takeOne("acknowledge", 1).durableEndOffset).toBe(1);
   });
 
-  test("delays the farewell, and it does not end a later session", () => {
+  test("delays an unsubscribe, which does not end a later session", () => {
     const bench = new SinkBench();
     const session = bench.followed();
     bench.network.closed.add(1);
@@ -251,15 +251,15 @@ describe("a full network", () => {
     bench.follow();
     bench.network.closed.clear();
     bench.loop.turn(() => bench.sink.writable(1));
-    const [farewell, subscribe] = bench.network.take(1);
-    expect(farewell).toMatchObject({ kind: "unsubscribe", session });
+    const [unsubscribe, subscribe] = bench.network.take(1);
+    expect(unsubscribe).toMatchObject({ kind: "unsubscribe", session });
     expect(subscribe?.kind).toBe("subscribe");
     expect(subscribe?.session).toBeGreaterThan(session);
   });
 });
 
 describe("the high watermark", () => {
-  test("is told up to what is durable here, and no further", () => {
+  test("is reported only up to the local durable offset", () => {
     const bench = new SinkBench();
     const session = bench.followed();
     bench.progress.length = 0;
@@ -271,7 +271,7 @@ describe("the high watermark", () => {
     expect(bench.progress.at(-1)).toEqual({ partition: 0, highWatermark: 3, logStartOffset: 1 });
   });
 
-  test("does not go back within an epoch, and begins anew with the next", () => {
+  test("does not decrease within an epoch, and restarts with the next", () => {
     const bench = new SinkBench();
     bench.fill(4, 4);
     const session = bench.followed(3);
@@ -284,7 +284,7 @@ describe("the high watermark", () => {
     expect(bench.progress.map(({ highWatermark }) => highWatermark)).toEqual([3, 1]);
   });
 
-  test("does not go back even where the leader has lost what it had said, and has the log cut", () => {
+  test("does not decrease even if the leader lost data and forces a truncation", () => {
     const bench = new SinkBench();
     bench.fill(4, 4);
     bench.refused(bench.followed(3), "sessionEnded");
@@ -295,7 +295,7 @@ describe("the high watermark", () => {
     expect(bench.progress.map(({ highWatermark }) => highWatermark)).toEqual([3]);
   });
 
-  test("is not taken before the truncation is durable and the logs agree (KAFKA-14704)", () => {
+  test("is ignored until the truncation is durable and the logs match (KAFKA-14704)", () => {
     const bench = new SinkBench();
     bench.fill(6, 4);
     bench.follow();
@@ -329,7 +329,7 @@ describe("a diverging log", () => {
     expect(bench.network.takeOne("subscribe", 1)).toMatchObject({ logEndOffset: 3, lastEpoch: 0 });
   });
 
-  test("is not subscribed with again before the truncation is durable, even in a new epoch", () => {
+  test("does not resubscribe before the truncation is durable, even in a new epoch", () => {
     const bench = new SinkBench();
     bench.fill(4, 4);
     bench.follow();
@@ -342,7 +342,7 @@ describe("a diverging log", () => {
     expect(bench.network.takeOne("subscribe", 1)).toMatchObject({ leaderEpoch: 6, logEndOffset: 1 });
   });
 
-  test("is not subscribed with again when only an earlier, abandoned truncation is durable", () => {
+  test("does not resubscribe when only an earlier, abandoned truncation is durable", () => {
     const bench = new SinkBench();
     bench.fill(6, 4);
     bench.follow();
@@ -356,7 +356,7 @@ describe("a diverging log", () => {
     expect(bench.network.takeOne("subscribe", 1).logEndOffset).toBe(2);
   });
 
-  test("that ends before the leader's begins starts over from there", () => {
+  test("that ends before the leader's log start is reset to it", () => {
     const bench = new SinkBench();
     bench.fill(4, 4);
     bench.follow();
@@ -368,7 +368,7 @@ describe("a diverging log", () => {
     expect(bench.log.logStartOffset).toBe(20);
   });
 
-  test("told by a late answer is not touched", () => {
+  test("reported by a late response is left unchanged", () => {
     const bench = new SinkBench();
     bench.fill(4, 4);
     const session = bench.followed();
@@ -377,7 +377,7 @@ describe("a diverging log", () => {
     expect(bench.log.logEndOffset).toBe(4);
   });
 
-  test("that has nothing to repair is asked about again later, not at once", () => {
+  test("with nothing to repair resubscribes after a delay", () => {
     const bench = new SinkBench();
     bench.fill(4, 4);
     bench.follow();
@@ -389,7 +389,7 @@ describe("a diverging log", () => {
   });
 });
 
-test("what becomes durable when the partition is followed no more is told to the owner, who may lead it by then", () => {
+test("data that becomes durable after unfollowing is reported to the owner, which may now be the leader", () => {
   const bench = new SinkBench();
   bench.batches(bench.followed(), 0, 2);
   bench.unfollow();

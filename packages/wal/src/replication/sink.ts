@@ -10,7 +10,7 @@ import { PartitionMap } from "./partition-map.ts";
 import type { ReplicaLog, ReplicationNetwork, SinkHost, TurnEnd } from "./ports.ts";
 import { TurnWork } from "./turn-work.ts";
 
-/** Whom to follow. */
+/** The leader to follow, and the local log to append to. */
 export interface LeaderOf {
   readonly leader: number;
   readonly leaderEpoch: number;
@@ -18,20 +18,20 @@ export interface LeaderOf {
 }
 
 /**
- * The follower's side of one node: follows all partitions whose leaders are elsewhere.
+ * The follower side of replication for one node. Follows all partitions that other nodes lead.
  *
- * Every event only changes state and the local log; what there is to send goes out at the end of the turn: one cumulative
- * acknowledgement per partition, whatever number of batches became durable.
+ * Events only update state and the local log. Messages are sent at the end of the turn, with one cumulative
+ * acknowledgement per partition.
  *
  * Invariants:
- * - No batch is appended twice or skipped: it is appended only in the session that this node began last, in the epoch it
- *   follows in, where the log ends (`baseOffset === logEndOffset`). Anything else begins a new session.
- * - An acknowledgement covers durable bytes of a log that agrees with the leader's: none is sent before the leader has
- *   taken the subscription up, and all that is appended after that came from the leader.
- * - The log is repaired, durably, before it is subscribed with again. The leader's high watermark is heard only once the logs
- *   agree (KAFKA-14704), is never told beyond what is durable here, and never goes back within an epoch.
- * - Every wait ends: a subscription that nothing answers, a refusal and a lost connection each have a timer.
- * - A partition whose log fails stops alone. A log that refuses what is no batch has not failed.
+ * - No batch is duplicated or skipped. A batch is appended only in the latest session, in the followed epoch, and at
+ *   the log end (`baseOffset === logEndOffset`). A mismatched offset starts a new session.
+ * - An acknowledgement covers durable bytes of a log that matches the leader's. None is sent before the leader accepts
+ *   the subscription, and everything appended after that came from the leader.
+ * - A repair is durable before the follower resubscribes. The leader's high watermark is used only once the logs match
+ *   (KAFKA-14704), is capped at the local durable offset, and never decreases within an epoch.
+ * - Every wait is bounded: a pending subscription, a rejection and a lost connection each have a timer.
+ * - A failed log stops only its own partition. Rejecting an invalid batch is not a log failure.
  */
 export class ReplicationSink {
   readonly #network: ReplicationNetwork;
@@ -46,8 +46,8 @@ export class ReplicationSink {
   #session: number;
 
   /**
-   * `firstSession` must be greater than every session of this node's earlier lives, with room between them: the wall clock
-   * at start in microseconds will do, or a count of starts times 2³². A safe integer.
+   * `firstSession` must be a safe integer well above every session of this node's earlier incarnations. Use the wall
+   * clock at startup in microseconds, or a startup count times 2³².
    */
   constructor(options: {
     readonly network: ReplicationNetwork;
@@ -56,7 +56,10 @@ export class ReplicationSink {
     readonly firstSession: number;
     readonly delays?: Partial<SinkDelays>;
   }) {
-    assert(Number.isSafeInteger(options.firstSession) && options.firstSession >= 0, "sessions are counted");
+    assert(
+      Number.isSafeInteger(options.firstSession) && options.firstSession >= 0,
+      "firstSession is a non-negative safe integer",
+    );
     this.#network = options.network;
     this.#host = options.host;
     this.#timers = options.timers;
@@ -66,9 +69,9 @@ export class ReplicationSink {
   }
 
   /**
-   * Follows a leader, with a new session; from an earlier leader or epoch of the partition it takes over. Nothing
-   * happens where that very leader, epoch and log are followed already, except that a wait for the next try is over.
-   * Throws where the epoch is older than the one followed.
+   * Starts following a leader in a new session, replacing any earlier leader or epoch of the partition. If leader,
+   * epoch and log are unchanged, it only skips a pending retry delay. Throws if the epoch is older than the current
+   * one.
    */
   follow(key: PartitionKey, { leader, leaderEpoch, log }: LeaderOf): void {
     const before = this.#follows.get(key);
@@ -78,7 +81,7 @@ export class ReplicationSink {
     }
     assert(before === undefined || before.leaderEpoch <= leaderEpoch, "a partition's leader epoch never goes back");
     const follow = new Follow({ key, leader, leaderEpoch, log, onDurable: this.#onDurable });
-    if (before !== undefined) this.#leave(before, { farewell: before.leader !== leader });
+    if (before !== undefined) this.#leave(before, { unsubscribe: before.leader !== leader });
     this.#follows.set(key, follow);
     this.#link(leader).follows.add(follow);
     if (before?.phase === "truncating" && before.log === log) {
@@ -87,24 +90,24 @@ export class ReplicationSink {
     } else this.#subscribe(follow);
   }
 
-  /** Follows the partition no more. Nothing happens where it was not followed. */
+  /** Stops following a partition. Does nothing if it is not followed. */
   unfollow(key: PartitionKey): void {
     const follow = this.#follows.get(key);
-    if (follow !== undefined) this.#leave(follow, { farewell: true });
+    if (follow !== undefined) this.#leave(follow, { unsubscribe: true });
   }
 
   /**
-   * What this node appended itself, in its time as leader, has become durable, or that its log starts later now: the sink, which hears
-   * only of its own appends, acknowledges it. Nothing happens where the partition is not followed.
+   * Notifies the sink that batches appended while this node was leader became durable, or that the log start advanced,
+   * so that it can acknowledge them. Does nothing if the partition is not followed.
    */
   durableAdvanced(key: PartitionKey): void {
     const follow = this.#follows.get(key);
     if (follow?.phase !== "streaming") return;
     this.#acknowledge(follow);
-    this.#tellProgress(follow);
+    this.#reportProgress(follow);
   }
 
-  /** A message from a leader's node. */
+  /** Handles a message from a leader node. */
   receive(node: number, message: ToFollower): void {
     const follow = this.#follows.get(message);
     if (follow === undefined || follow.leader !== node) {
@@ -120,19 +123,19 @@ export class ReplicationSink {
         this.#diverged(follow, message);
         return;
       case "refused":
-        this.#refused(follow, message);
+        this.#rejected(follow, message);
         return;
     }
   }
 
-  /** A connection to or from the node broke, now or a while ago: what was under way may be lost. */
+  /** Reports that a connection to or from the node broke, possibly some time ago. In-flight messages may be lost. */
   nodeDown(node: number): void {
     for (const follow of this.#links.get(node)?.follows ?? []) {
       if (follow.phase === "streaming" || follow.phase === "subscribing") this.#retryLater(follow);
     }
   }
 
-  /** The node is connected (again). */
+  /** Reports that the node is connected. */
   nodeUp(node: number): void {
     const link = this.#links.get(node);
     if (link === undefined) return;
@@ -143,7 +146,7 @@ export class ReplicationSink {
     this.writable(node);
   }
 
-  /** The network takes messages for the node again. */
+  /** Reports that the network accepts messages for the node again. */
   writable(node: number): void {
     const link = this.#links.get(node);
     if (link === undefined) return;
@@ -157,22 +160,22 @@ export class ReplicationSink {
       this.#retryLater(follow);
       return;
     }
-    if (follow.phase === "subscribing") this.#taken(follow);
+    if (follow.phase === "subscribing") this.#accepted(follow);
     follow.leaderHighWatermark = Math.max(follow.leaderHighWatermark, message.highWatermark);
     follow.leaderLogStartOffset = Math.max(follow.leaderLogStartOffset, message.logStartOffset);
     if (message.payload.byteLength === 0) follow.failures = 0;
     else if (!this.#append(follow, message)) return;
-    this.#tellProgress(follow);
+    this.#reportProgress(follow);
   }
 
-  /** The leader has compared the logs and found that they agree. */
-  #taken(follow: Follow): void {
+  /** Called when the leader has accepted the subscription, which means that the logs match. */
+  #accepted(follow: Follow): void {
     follow.phase = "streaming";
     follow.cancelTimer();
     this.#acknowledge(follow);
   }
 
-  /** False: the session is over. */
+  /** Returns false if the session has ended. */
   #append(follow: Follow, { payload, baseOffset }: Batches): boolean {
     try {
       follow.log.appendAsFollower(payload, follow.onDurable);
@@ -180,10 +183,10 @@ export class ReplicationSink {
         if (follow.log.ackableEndOffset > follow.acknowledgedOffset) this.#acknowledge(follow);
         return true;
       }
-      // Refused; `done` will say why, or has said so.
+      // The append was rejected. `done` reports the reason.
       if (!follow.failed && follow.phase !== "waiting") {
-        // Where the disk is full, what the leader has deleted makes room.
-        this.#tellProgress(follow);
+        // If the disk is full, applying the leader's deletions frees space.
+        this.#reportProgress(follow);
         this.#retryLater(follow);
       }
     } catch (thrown) {
@@ -192,19 +195,19 @@ export class ReplicationSink {
     return false;
   }
 
-  /** A log that has no room for the moment, or was sent what is no batch, is asked again later; the rest is for the owner. */
+  /** Retries after a temporary error or an invalid batch. Reports other errors to the owner. */
   #logFailed(failed: Follow, error: Error): void {
-    const refused = isBadBatch(error);
-    if (!refused && !isRetriable(error)) {
+    const isInvalid = isBadBatch(error);
+    if (!isInvalid && !isRetriable(error)) {
       this.#fail(failed, error);
       return;
     }
     const follow = this.#follows.get(failed);
-    if (refused && follow?.log === failed.log) this.#host.batchesRefused(follow, error);
+    if (isInvalid && follow?.log === failed.log) this.#host.batchesRefused(follow, error);
     if (follow?.log === failed.log && follow.phase !== "waiting") this.#retryLater(follow);
   }
 
-  /** Truncates by our own epochs as far as is certain, and asks again when that is durable (KIP-279). */
+  /** Truncates as far as the local epochs prove necessary, and resubscribes once that is durable (KIP-279). */
   #diverged(follow: Follow, message: Diverged): void {
     if (message.leaderEpoch !== follow.leaderEpoch || follow.phase !== "subscribing") return;
     const { log } = follow;
@@ -223,7 +226,7 @@ export class ReplicationSink {
         SIMULATION: globalThis.chronikSometimes?.("a follower truncates by its own epochs");
         log.truncateTo(repair.offset, done);
       } else {
-        SIMULATION: globalThis.chronikSometimes?.("a follower begins its log anew");
+        SIMULATION: globalThis.chronikSometimes?.("a follower resets its log");
         log.resetTo(repair.offset, done);
       }
     } catch (thrown) {
@@ -239,12 +242,12 @@ export class ReplicationSink {
     else if (follow !== undefined) this.#subscribe(follow);
   }
 
-  #refused(follow: Follow, message: Refused): void {
+  #rejected(follow: Follow, message: Refused): void {
     if (message.reason === "sessionEnded" && follow.phase === "streaming") this.#subscribe(follow);
     else this.#retryLater(follow);
   }
 
-  /** The leader serves, or served, who does not follow it. The leader missed our unsubscribe. */
+  /** Unsubscribes from a leader that this node does not follow. The leader missed the earlier unsubscribe. */
   #decline(node: number, message: ToFollower): void {
     const link = this.#link(node);
     link.unsubscribe(message, message);
@@ -262,10 +265,10 @@ export class ReplicationSink {
     follow.failures = 0;
     if (follow.phase !== "streaming") return;
     this.#acknowledge(follow);
-    this.#tellProgress(follow);
+    this.#reportProgress(follow);
   }
 
-  #tellProgress(follow: Follow): void {
+  #reportProgress(follow: Follow): void {
     const ackableEndOffset = Math.min(follow.log.ackableEndOffset, follow.log.logEndOffset);
     const highWatermark = Math.max(follow.highWatermark, Math.min(follow.leaderHighWatermark, ackableEndOffset));
     const logStartOffset = Math.max(follow.logStartOffset, Math.min(follow.leaderLogStartOffset, ackableEndOffset));
@@ -303,28 +306,25 @@ export class ReplicationSink {
     follow.timer = this.#timers.set(delayMs, () => {
       follow.timer = null;
       if (follow.phase === "subscribing") follow.failures += 1;
-      // Should the network have failed to say that it is writable again, this does not wait for it for ever.
+      // Do not wait forever if the network never reported that it is writable again.
       this.#link(follow.leader).blocked = false;
       this.#subscribe(follow);
     });
   }
 
-  #leave(follow: Follow, { farewell }: { farewell: boolean }): void {
+  #leave(follow: Follow, { unsubscribe }: { unsubscribe: boolean }): void {
     const { leader, leaderEpoch, session } = follow;
     const link = this.#link(leader);
     this.#follows.delete(follow);
     link.remove(follow);
     follow.cancelTimer();
-    if (farewell && session !== NO_SESSION) {
+    if (unsubscribe && session !== NO_SESSION) {
       link.unsubscribe(follow, { session, leaderEpoch });
       this.#wake(link);
     }
   }
 
-  /**
-   * The local log failed. What follows the partition now has the same log, or none does. Where the owner has put another log
-   * in its place, the failure of the old one means nothing any more.
-   */
+  /** Handles a local log failure. It is ignored if the owner has since replaced the partition's log. */
   #fail(failed: Follow, error: Error): void {
     const { topicId, partition } = failed;
     const follow = this.#follows.get(failed);
@@ -332,7 +332,7 @@ export class ReplicationSink {
     failed.failed = true;
     if (follow !== undefined) {
       follow.failed = true;
-      this.#leave(follow, { farewell: true });
+      this.#leave(follow, { unsubscribe: true });
     }
     this.#host.followFailed({ topicId, partition }, error);
   }

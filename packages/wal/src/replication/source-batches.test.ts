@@ -12,7 +12,7 @@ function offsetsOf(message: Batches): number[] {
 }
 
 describe("batches", () => {
-  test("of several appends in one turn go out as one message to each follower, from one buffer", () => {
+  test("appended in one turn are sent as one message per follower, from one buffer", () => {
     const bench = new SourceBench();
     bench.subscribe({ node: 2 });
     bench.subscribe({ node: 3 });
@@ -29,7 +29,7 @@ describe("batches", () => {
     expect(third.payload).toBe(second.payload);
   });
 
-  test("handed over with the append are sent as they are to who keeps up", () => {
+  test("passed with the append are sent unchanged to caught-up followers", () => {
     const bench = new SourceBench();
     bench.fill({ count: 1 });
     bench.subscribe({ node: 2, logEndOffset: 1, lastEpoch: 5 });
@@ -45,7 +45,7 @@ describe("batches", () => {
     expect(bench.network.takeOne("batches", 3).payload).toBe(batch.bytes);
   });
 
-  test("handed over in two appends of one turn are sent together", () => {
+  test("passed in two appends of one turn are sent together", () => {
     const bench = new SourceBench();
     bench.subscribe();
     bench.network.take();
@@ -59,7 +59,7 @@ describe("batches", () => {
     expect(offsetsOf(bench.network.takeOne("batches", 2))).toEqual([0, 1]);
   });
 
-  test("that the leader's log does not hold are never sent, whatever the owner hands over", () => {
+  test("that are not in the leader's log are never sent, even if the owner passes them", () => {
     const bench = new SourceBench();
     bench.subscribe();
     bench.network.take();
@@ -69,7 +69,7 @@ describe("batches", () => {
     expect(bench.network.take()).toEqual([]);
   });
 
-  test("are cut off where the leader's log ends, whatever the owner hands over", () => {
+  test("are limited to the leader's log end, even if the owner passes more", () => {
     const bench = new SourceBench();
     bench.subscribe();
     bench.network.take();
@@ -81,7 +81,7 @@ describe("batches", () => {
     expect(offsetsOf(bench.network.takeOne("batches", 2))).toEqual([0]);
   });
 
-  test("handed over in one run beyond the limit of a message are sent in several", () => {
+  test("passed in one run above the message limit are split", () => {
     const bench = new SourceBench({ messageBytesMax: 100 });
     bench.subscribe();
     bench.network.take();
@@ -93,7 +93,7 @@ describe("batches", () => {
     expect(batchesOf(bench.network.take()).map(offsetsOf)).toEqual([[0, 1], [2]]);
   });
 
-  test("go out in messages up to the limit; a bigger batch goes alone", () => {
+  test("are sent in messages up to the limit, and a larger batch is sent alone", () => {
     const bench = new SourceBench({ messageBytesMax: 100 });
     bench.fill({ count: 3, sizeBytes: 40 });
     bench.fill({ count: 1, sizeBytes: 500 });
@@ -102,7 +102,7 @@ describe("batches", () => {
     expect(batchesOf(bench.network.take()).map(offsetsOf)).toEqual([[0, 1], [2], [3], [4]]);
   });
 
-  test("stop when the window is full, and go on with the acknowledgements", () => {
+  test("stop when the window is full and resume on acknowledgement", () => {
     const bench = new SourceBench({ messageBytesMax: 100, windowBytesMax: 200 });
     bench.fill({ count: 8, sizeBytes: 100 });
     bench.subscribe();
@@ -115,7 +115,7 @@ describe("batches", () => {
     expect(batchesOf(bench.network.take()).map(offsetsOf)).toEqual([[5]]);
   });
 
-  test("of all partitions share the node's window, in turns", () => {
+  test("of all partitions share the node's window round-robin", () => {
     const bench = new SourceBench({ messageBytesMax: 100, windowBytesMax: 300 });
     for (const partition of [0, 1, 2]) {
       bench.lead({ partition });
@@ -136,23 +136,23 @@ describe("batches", () => {
     expect(sent.length).toBeGreaterThanOrEqual(9);
   });
 
-  test("wait where the network takes no more, and none is lost or repeated", () => {
+  test("wait while the network is full, without loss or duplication", () => {
     const bench = new SourceBench({ messageBytesMax: 100 });
     bench.fill({ count: 4, sizeBytes: 100 });
-    bench.network.room = 2;
+    bench.network.capacity = 2;
     bench.subscribe();
     const before = batchesOf(bench.network.take()).map(offsetsOf);
     bench.fill({ count: 1, sizeBytes: 100 });
     bench.loop.turn(() => bench.source.appended(partitionKey()));
     expect(bench.network.take()).toEqual([]);
-    expect(bench.network.refusals).toBe(1);
-    bench.network.room = Number.POSITIVE_INFINITY;
+    expect(bench.network.rejections).toBe(1);
+    bench.network.capacity = Number.POSITIVE_INFINITY;
     bench.loop.turn(() => bench.source.writable(2));
     const after = batchesOf(bench.network.take()).map(offsetsOf);
     expect([...before, ...after]).toEqual([[0], [1], [2], [3], [4]]);
   });
 
-  test("go on when the follower subscribes again, though nobody says that there is room", () => {
+  test("resume when the follower resubscribes, even without a writable event", () => {
     const bench = new SourceBench();
     bench.network.closed.add(2);
     bench.subscribe();
@@ -161,7 +161,7 @@ describe("batches", () => {
     expect(bench.network.takeOne("batches", 2).session).toBe(2);
   });
 
-  test("reach the others while one follower is slow or its network full", () => {
+  test("reach the other followers while one is slow or blocked", () => {
     const bench = new SourceBench({ messageBytesMax: 100, windowBytesMax: 100 });
     for (const node of [2, 3, 4]) bench.subscribe({ node });
     bench.network.take();
@@ -174,10 +174,10 @@ describe("batches", () => {
     }
     // Node 3 has never acknowledged: one message, and then nothing more.
     expect(batchesOf(bench.network.take(3))).toHaveLength(1);
-    expect(bench.network.refusals).toBe(1);
+    expect(bench.network.rejections).toBe(1);
   });
 
-  test("that were removed before a slow follower got them end its session, and it starts over", () => {
+  test("deleted before a slow follower received them end its session, and it starts over", () => {
     const bench = new SourceBench({ messageBytesMax: 100, windowBytesMax: 100 });
     bench.fill({ count: 10, sizeBytes: 100 });
     bench.subscribe();
@@ -193,7 +193,7 @@ describe("batches", () => {
 });
 
 describe("the high watermark", () => {
-  test("goes out once a turn, in an empty message, to who has everything", () => {
+  test("is sent to caught-up followers once per turn, in an empty message", () => {
     const bench = new SourceBench();
     bench.fill({ count: 3 });
     bench.subscribe({ logEndOffset: 3, lastEpoch: 5, durableEndOffset: 3 });
@@ -209,7 +209,7 @@ describe("the high watermark", () => {
     expect(bench.network.take()).toEqual([]);
   });
 
-  test("goes with the batches where there are some", () => {
+  test("is sent with the batches if there are any", () => {
     const bench = new SourceBench();
     bench.subscribe();
     bench.network.take();
@@ -222,7 +222,7 @@ describe("the high watermark", () => {
     expect(bench.network.takeOne("batches", 2)).toMatchObject({ highWatermark: 1, baseOffset: 0 });
   });
 
-  test("waits with the batches where the window is full", () => {
+  test("waits with the batches if the window is full", () => {
     const bench = new SourceBench({ messageBytesMax: 100, windowBytesMax: 100 });
     bench.fill({ count: 2, sizeBytes: 100 });
     bench.subscribe();
@@ -247,7 +247,7 @@ describe("the high watermark", () => {
     expect(bench.network.takeOne("batches", 2).highWatermark).toBe(3);
   });
 
-  test("is not all that moves: a new log start is told as well", () => {
+  test("message also announces a new log start", () => {
     const bench = new SourceBench();
     bench.fill({ count: 3 });
     bench.subscribe({ logEndOffset: 3, lastEpoch: 5, durableEndOffset: 3 });
@@ -257,15 +257,15 @@ describe("the high watermark", () => {
     expect(bench.network.takeOne("batches", 2).logStartOffset).toBe(2);
   });
 
-  test("does not keep a subscription from being answered while the window is full", () => {
+  test("does not delay a subscription response while the window is full", () => {
     const bench = new SourceBench({ messageBytesMax: 100, windowBytesMax: 100 });
     bench.lead({ partition: 1 });
     for (const partition of [0, 1]) bench.fill({ partition, count: 2, sizeBytes: 100 });
     bench.subscribe({ partition: 0 });
     bench.network.take();
     bench.subscribe({ partition: 1 });
-    const answer = bench.network.takeOne("batches", 2);
-    expect(answer).toMatchObject({ partition: 1, baseOffset: 0 });
-    expect(answer.payload.byteLength).toBe(0);
+    const response = bench.network.takeOne("batches", 2);
+    expect(response).toMatchObject({ partition: 1, baseOffset: 0 });
+    expect(response.payload.byteLength).toBe(0);
   });
 });

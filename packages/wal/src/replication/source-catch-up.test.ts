@@ -10,7 +10,7 @@ const LIMITS = {
   windowBytesMax: 2000,
 };
 
-/** Node 2 lacks 50 batches of partition 0, in which it is not in sync. */
+/** Node 2 is out of sync and 50 batches behind on partition 0. */
 function benchWithFollowerBehind(): SourceBench {
   const bench = new SourceBench(LIMITS);
   bench.lead({ inSync: [3] });
@@ -24,7 +24,7 @@ function bytesSent(bench: SourceBench, node = 2, partition = 0): number {
   return batches.reduce((sum, batch) => sum + (batch.partition === partition ? batch.payload.byteLength : 0), 0);
 }
 
-test("a follower that is not in sync is sent a little a turn, up to a window of its own", () => {
+test("an out-of-sync follower is sent a limited amount per turn, in a separate window", () => {
   const bench = benchWithFollowerBehind();
   expect(bytesSent(bench)).toBe(300);
   bench.loop.step();
@@ -36,7 +36,7 @@ test("a follower that is not in sync is sent a little a turn, up to a window of 
   expect(bytesSent(bench)).toBe(600);
 });
 
-test("nobody who is in sync waits for who is not, though it is the same node", () => {
+test("in-sync partitions never wait for out-of-sync ones, even on the same node", () => {
   const bench = benchWithFollowerBehind();
   bench.loop.runToRest(10);
   bench.lead({ partition: 1 });
@@ -47,7 +47,7 @@ test("nobody who is in sync waits for who is not, though it is the same node", (
   expect(bytesSent(bench, 2, 1)).toBe(LIMITS.windowBytesMax);
 });
 
-test("once it is in sync it has the room of all others, and what is under way counts there", () => {
+test("once in sync, a follower and its in-flight bytes move to the regular window", () => {
   const bench = benchWithFollowerBehind();
   bench.loop.runToRest(10);
   bench.lead({ log: bench.log(), inSync: [2, 3] });
@@ -58,7 +58,7 @@ test("once it is in sync it has the room of all others, and what is under way co
   expect(bytesSent(bench)).toBe(2000);
 });
 
-test("what is not in the page cache is read ahead, one part at a time, and whoever is in sync does not wait for it", () => {
+test("uncached data is prefetched one part at a time, without delaying in-sync partitions", () => {
   const bench = new SourceBench(LIMITS);
   const reads: (() => void)[] = [];
   for (const partition of [0, 1]) {

@@ -31,7 +31,7 @@ describe("a leader", () => {
     expect(bench.durable).toEqual([]);
   });
 
-  test("that hears of its epoch again keeps its followers", () => {
+  test("notified of the same epoch again keeps its followers", () => {
     const bench = subscribed();
     bench.loop.turn(() => bench.source.becameLeader(partitionKey()));
     append(bench, { count: 1 });
@@ -57,7 +57,7 @@ describe("a leader", () => {
 });
 
 describe("a node that is down", () => {
-  test("loses its sessions, is told when it is back, and its window is free", () => {
+  test("loses its sessions, frees its window, and is notified on reconnection", () => {
     const bench = new SourceBench({ messageBytesMax: 100, windowBytesMax: 100 });
     bench.fill({ count: 3, sizeBytes: 100 });
     bench.subscribe();
@@ -71,7 +71,7 @@ describe("a node that is down", () => {
     expect(bench.network.takeOne("batches", 2)).toMatchObject({ session: 2, baseOffset: 0 });
   });
 
-  test("is told again after every reconnection, until it subscribes", () => {
+  test("is notified after every reconnection until it subscribes", () => {
     const bench = subscribed();
     bench.loop.turn(() => bench.source.nodeDown(2));
     expect(bench.network.takeOne("refused", 2).reason).toBe("sessionEnded");
@@ -85,7 +85,7 @@ describe("a node that is down", () => {
     expect(bench.network.take()).toEqual([]);
   });
 
-  test("is not told again of a session that it has left", () => {
+  test("is not notified again of a session that it has left", () => {
     const bench = subscribed();
     bench.loop.turn(() => bench.source.nodeDown(2));
     bench.network.take();
@@ -94,7 +94,7 @@ describe("a node that is down", () => {
     expect(bench.network.take()).toEqual([]);
   });
 
-  test("costs the others nothing", () => {
+  test("does not slow down the others", () => {
     const bench = subscribed();
     bench.subscribe({ node: 3 });
     bench.network.take();
@@ -105,7 +105,7 @@ describe("a node that is down", () => {
     expect(bench.network.takeOne("batches", 3).baseOffset).toBe(0);
   });
 
-  test("that was reported late only subscribes once more", () => {
+  test("and is reported late just subscribes again", () => {
     const bench = subscribed();
     bench.subscribe({ session: 2 });
     bench.loop.turn(() => bench.source.nodeDown(2));
@@ -117,7 +117,7 @@ describe("a node that is down", () => {
 });
 
 describe("a follower", () => {
-  test("that unsubscribes gets nothing more; a farewell to an earlier session does not touch a later one", () => {
+  test("that unsubscribes gets nothing more, and a stale unsubscribe does not affect a later session", () => {
     const bench = subscribed();
     bench.subscribe({ session: 2 });
     bench.network.take();
@@ -129,7 +129,7 @@ describe("a follower", () => {
     expect(bench.network.take()).toEqual([]);
   });
 
-  test("that is no replica any more is forgotten, with the window that it held", () => {
+  test("that is no longer a replica is forgotten, and its window is freed", () => {
     const bench = new SourceBench({ messageBytesMax: 100, windowBytesMax: 100 });
     bench.lead({ partition: 1 });
     bench.fill({ count: 2, sizeBytes: 100 });
@@ -145,7 +145,7 @@ describe("a follower", () => {
     expect(bench.durable.filter(([, partition]) => partition === 0)).toEqual([[2, 0, 0]]);
   });
 
-  test("whose refusals pile up beyond the limit loses some, and gets the rest", () => {
+  test("whose rejections exceed the limit loses some and gets the rest", () => {
     const bench = new SourceBench({ repliesMax: 3 });
     bench.network.closed.add(2);
     for (let partition = 10; partition < 20; partition += 1) bench.subscribe({ partition });
@@ -166,7 +166,7 @@ describe("a log that cannot be read", () => {
     return log;
   }
 
-  test("is refused to all its followers, reported once, and disturbs no other partition", () => {
+  test("rejects all its followers, is reported once, and affects no other partition", () => {
     const bench = new SourceBench();
     bench.lead({ log: broken() });
     bench.lead({ partition: 1 });
@@ -187,7 +187,7 @@ describe("a log that cannot be read", () => {
     expect(bench.readFailures).toEqual([[0, "EIO"]]);
   });
 
-  test("is refused at the subscription where the logs cannot even be compared", () => {
+  test("rejects the subscription if the logs cannot be compared", () => {
     const bench = new SourceBench();
     bench.fill({ count: 1 });
     bench.log().endOffsetForEpoch = () => {
@@ -202,11 +202,8 @@ describe("a log that cannot be read", () => {
   test.each([
     ["half a batch", new Uint8Array(7)],
     ["zeros", new Uint8Array(64)],
-    [
-      "a batch without its end",
-      modelBatch({ baseOffset: 0, leaderEpoch: 5, value: 1, sizeBytes: 60 }).bytes.slice(0, 50),
-    ],
-  ])("and gives %s is not sent on", (_name, bytes) => {
+    ["a truncated batch", modelBatch({ baseOffset: 0, leaderEpoch: 5, value: 1, sizeBytes: 60 }).bytes.slice(0, 50)],
+  ])("and returns %s is not replicated", (_name, bytes) => {
     const bench = subscribed();
     bench.log().read = () => bytes;
     append(bench, { count: 1 });
@@ -214,7 +211,7 @@ describe("a log that cannot be read", () => {
     expect(bench.readFailures).toHaveLength(1);
   });
 
-  test("yet, because a truncation is under way, is read soon after", () => {
+  test("yet, because a truncation is in flight, is retried soon", () => {
     const bench = subscribed();
     const read = bench.log().read.bind(bench.log());
     bench.log().read = () => new Uint8Array(0);
@@ -228,7 +225,7 @@ describe("a log that cannot be read", () => {
     expect(bench.readFailures).toEqual([]);
   });
 
-  test("or gives other batches than those asked for is not sent on", () => {
+  test("or returns the wrong batches is not replicated", () => {
     const bench = subscribed();
     bench.fill({ count: 2 });
     const read = bench.log().read.bind(bench.log());

@@ -27,7 +27,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   fc.record({ kind: fc.constant("room" as const), messages: fc.integer({ min: 0, max: 5 }) }),
 );
 
-/** A follower of all partitions that takes what comes and checks it. */
+/** A follower of all partitions that validates everything it receives. */
 class CheckingFollower {
   readonly bench = new SourceBench({ windowBytesMax: WINDOW_BYTES, messageBytesMax: 400 });
   readonly ends = PARTITIONS.map(() => 0);
@@ -56,7 +56,7 @@ class CheckingFollower {
       bench.lead({ partition: each.partition, log, highWatermark: log.logEndOffset });
       bench.loop.turn(() => bench.source.highWatermarkAdvanced(partitionKey(each.partition)));
     } else {
-      bench.network.room = each.messages;
+      bench.network.capacity = each.messages;
       bench.loop.turn(() => bench.source.writable(2));
     }
     this.receive();
@@ -86,7 +86,7 @@ class CheckingFollower {
   }
 }
 
-test("whatever comes in whatever order: no gap, no repetition, never beyond the window, and in the end everything", () => {
+test("for any event order: no gaps or duplicates, the window is respected, and everything arrives", () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
       const follower = new CheckingFollower();

@@ -12,29 +12,29 @@ function offsetsOf(message: Batches): number[] {
 }
 
 describe("a subscription", () => {
-  test("to an empty log by an empty log is taken up with an empty message", () => {
+  test("between empty logs is accepted with an empty message", () => {
     const bench = new SourceBench();
     bench.subscribe();
-    const answer = bench.network.takeOne("batches", 2);
-    expect(answer).toMatchObject({ ...partitionKey(), session: 1, leaderEpoch: 5, baseOffset: 0, highWatermark: 0 });
-    expect(answer.payload.byteLength).toBe(0);
+    const response = bench.network.takeOne("batches", 2);
+    expect(response).toMatchObject({ ...partitionKey(), session: 1, leaderEpoch: 5, baseOffset: 0, highWatermark: 0 });
+    expect(response.payload.byteLength).toBe(0);
     expect(bench.durable).toEqual([[2, 0, 0]]);
   });
 
-  test("is answered with the batches that the follower lacks", () => {
+  test("receives the batches that the follower is missing", () => {
     const bench = new SourceBench();
     bench.fill({ count: 5 });
     bench.subscribe({ logEndOffset: 2, lastEpoch: 5, durableEndOffset: 1 });
-    const answer = bench.network.takeOne("batches", 2);
-    expect(answer.baseOffset).toBe(2);
-    expect(offsetsOf(answer)).toEqual([2, 3, 4]);
+    const response = bench.network.takeOne("batches", 2);
+    expect(response.baseOffset).toBe(2);
+    expect(offsetsOf(response)).toEqual([2, 3, 4]);
     expect(bench.durable).toEqual([[2, 0, 1]]);
   });
 
   test.each([
     ["of an older epoch is fenced", { leaderEpoch: 4 }, "fencedEpoch"],
-    ["of an epoch that this node has not heard of is refused", { leaderEpoch: 6 }, "unknownEpoch"],
-    ["to a partition that does not exist is refused", { partition: 9 }, "unknownPartition"],
+    ["of an unknown epoch is rejected", { leaderEpoch: 6 }, "unknownEpoch"],
+    ["to a partition that does not exist is rejected", { partition: 9 }, "unknownPartition"],
   ] as const)("%s (KIP-320)", (_name, fields, reason) => {
     const bench = new SourceBench();
     bench.subscribe(fields);
@@ -44,8 +44,8 @@ describe("a subscription", () => {
 
   test.each([
     ["that another node leads", "notLeader"],
-    ["whose log cannot be used here (it is compared with nothing)", "logError"],
-  ] as const)("to a partition %s is refused", (_what, reason) => {
+    ["whose log is unusable, without any comparison,", "logError"],
+  ] as const)("to a partition %s is rejected", (_what, reason) => {
     const bench = new SourceBench();
     bench.led.set(partitionKey(), reason);
     bench.subscribe({ logEndOffset: 4, lastEpoch: 5, durableEndOffset: 4 });
@@ -53,7 +53,7 @@ describe("a subscription", () => {
     expect(bench.durable).toEqual([]);
   });
 
-  test("with a diverging log is told where, and nothing of it counts (KAFKA-13141)", () => {
+  test("with a diverging log gets the divergence point, and its offsets do not count (KAFKA-13141)", () => {
     const bench = new SourceBench();
     bench.fill({ count: 3, leaderEpoch: 3 });
     bench.fill({ count: 3 });
@@ -72,7 +72,7 @@ describe("a subscription", () => {
     expect(bench.durable).toEqual([[2, 0, 3]]);
   });
 
-  test("that is taken up tells where the follower's log starts, once for each time that it moves", () => {
+  test("that is accepted reports the follower's log start once per change", () => {
     const bench = new SourceBench();
     bench.fill({ count: 3 });
     bench.acknowledge(3, { logStartOffset: 1 });
@@ -86,7 +86,7 @@ describe("a subscription", () => {
     ]);
   });
 
-  test("that ends before the leader's log begins is told where that is", () => {
+  test("that ends before the leader's log start is sent that offset", () => {
     const bench = new SourceBench();
     bench.fill({ count: 10 });
     bench.log().deleteBefore(6);
@@ -95,7 +95,7 @@ describe("a subscription", () => {
     expect(bench.durable).toEqual([]);
   });
 
-  test("from where a batch begins that the log's start lies in is served that batch whole", () => {
+  test("at the base of the batch that contains the log start is served that whole batch", () => {
     const bench = new SourceBench();
     const log = bench.log();
     log.append([modelBatch({ baseOffset: 0, leaderEpoch: 5, value: 1, recordCount: 4 })]);
@@ -106,12 +106,12 @@ describe("a subscription", () => {
     bench.subscribe();
     expect(bench.network.takeOne("diverged", 2).logStartOffset).toBe(5);
     bench.subscribe({ session: 2, logEndOffset: 5, durableEndOffset: 5 });
-    const answer = bench.network.takeOne("batches", 2);
-    expect(answer).toMatchObject({ baseOffset: 5, logStartOffset: 7 });
-    expect(offsetsOf(answer)).toEqual([5]);
+    const response = bench.network.takeOne("batches", 2);
+    expect(response).toMatchObject({ baseOffset: 5, logStartOffset: 7 });
+    expect(offsetsOf(response)).toEqual([5]);
   });
 
-  test("that claims more durable than it has counts for nothing until a credible acknowledgement", () => {
+  test("with a durable offset past its log end does not count until a valid acknowledgement", () => {
     const bench = new SourceBench();
     bench.fill({ count: 3 });
     bench.subscribe({ logEndOffset: 2, lastEpoch: 5, durableEndOffset: 3 });
@@ -120,7 +120,7 @@ describe("a subscription", () => {
     expect(bench.durable).toEqual([[2, 0, 2]]);
   });
 
-  test("takes the place of the follower's earlier one; one that comes late does not", () => {
+  test("replaces the follower's earlier one, unless it is stale", () => {
     const bench = new SourceBench();
     bench.subscribe({ session: 4 });
     bench.subscribe({ session: 7 });
@@ -141,7 +141,7 @@ describe("a subscription", () => {
 });
 
 describe("an acknowledgement", () => {
-  test("counts once, upwards, up to what was sent", () => {
+  test("counts once, only if it advances, and only up to what was sent", () => {
     const bench = new SourceBench();
     bench.fill({ count: 5 });
     bench.subscribe({ logEndOffset: 1, lastEpoch: 5, durableEndOffset: 1 });
@@ -167,7 +167,7 @@ describe("an acknowledgement", () => {
     expect(bench.durable).toEqual([]);
   });
 
-  test("does not count when the epoch has changed, even before the source was told", () => {
+  test("does not count after an epoch change, even before the source is notified", () => {
     const bench = new SourceBench();
     bench.fill({ count: 2 });
     bench.subscribe();
@@ -179,7 +179,7 @@ describe("an acknowledgement", () => {
     expect(bench.network.takeOne("refused", 2)).toMatchObject({ reason: "fencedEpoch", leaderEpoch: 6 });
   });
 
-  test("frees the window though thousands of messages are under way", () => {
+  test("frees the window with thousands of messages in flight", () => {
     const bench = new SourceBench({ messageBytesMax: 20, windowBytesMax: 1_000_000 });
     bench.fill({ count: 3_000 });
     bench.subscribe();

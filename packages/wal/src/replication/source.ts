@@ -12,25 +12,25 @@ import { StreamSender } from "./stream-sender.ts";
 import { Subscription } from "./subscription.ts";
 import { TurnWork } from "./turn-work.ts";
 
-/** When a log is read again that could not be read yet. */
+/** Retry delay for a log that is not readable yet. */
 const UNREADABLE_DELAY_MS = 5;
 
-/** A subscription, or the message that asks for one. */
+/** A subscription, or a request for one. */
 type Addressee = PartitionKey & { readonly session: number; readonly leaderEpoch: number };
 
 /**
- * The leader's side of one node: serves all followers of all partitions that the node leads.
+ * The leader side of replication for one node. Serves all followers of all partitions that the node leads.
  *
- * Every event only changes state; what there is to send goes out at the end of the turn, one message per follower and partition.
+ * Events only update state. Messages are sent at the end of the turn, one per follower and partition.
  *
  * Invariants:
- * - A follower is served, and its acknowledgements count, only in the leader's own epoch (KIP-320) and only after the logs
- *   agree (KIP-101, KIP-279, KAFKA-13141): a {@link Subscription} exists exactly then.
- * - A follower node has at most one subscription per partition, the one it made last.
- * - A subscription ends with its epoch, with its connection, or at the follower's word; never silently, unless the follower
- *   said so itself.
- * - No follower waits for another: each node has its own window and its own queue, and another one for partitions in which it is not in
- *   sync. Those are served at a pace that leaves producers the rest ({@link CatchUpPace}).
+ * - A follower is served, and its acknowledgements count, only in the leader's epoch (KIP-320) and after the logs match
+ *   (KIP-101, KIP-279, KAFKA-13141). A {@link Subscription} exists exactly in that state.
+ * - A follower node has at most one subscription per partition: its latest.
+ * - A subscription ends with its epoch, with its connection, or at the follower's request. The follower is notified
+ *   unless it requested the end.
+ * - No follower waits for another. Each node has its own window and queue, plus a second pair for its out-of-sync
+ *   partitions, which are throttled in favor of producers ({@link CatchUpPace}).
  */
 export class ReplicationSource {
   readonly #host: SourceHost;
@@ -43,8 +43,8 @@ export class ReplicationSource {
   readonly #flushes: TurnWork<FollowerStream>;
   readonly #unreadable = new Set<Subscription>();
   #readTimer: TimerHandle | null = null;
-  /** Have more to catch up on than fitted this turn. */
-  readonly #goingOn = new Set<FollowerStream>();
+  /** Streams with more catch-up data than fit in this turn. */
+  readonly #resuming = new Set<FollowerStream>();
   readonly #pace: CatchUpPace;
 
   constructor(options: {
@@ -61,14 +61,14 @@ export class ReplicationSource {
     this.#sender = new StreamSender({
       network: options.network,
       reader: this.#reader,
-      fate: {
+      events: {
         stillLeading: (subscription) => this.#stillLeading(subscription),
         unreadable: (subscription) => this.#readLater(subscription),
         fellBehind: (subscription) => this.#end(subscription, "sessionEnded"),
         readFailed: (subscription, error) => this.#readFailed(subscription, error),
         loaded: (stream) => this.#wake(stream),
-        usedUp: (stream) => this.#pace.usedUp(stream),
-        goesOn: (stream) => this.#goOn(stream),
+        exhausted: (stream) => this.#pace.exhausted(stream),
+        yielded: (stream) => this.#resumeNextTurn(stream),
       },
       limits: this.#limits,
     });
@@ -80,11 +80,11 @@ export class ReplicationSource {
     this.#pace = new CatchUpPace({
       timers: options.timers,
       limits: this.#limits,
-      goOn: (stream) => this.#wake(stream),
+      resume: (stream) => this.#wake(stream),
     });
   }
 
-  /** A message from a follower node. */
+  /** Handles a message from a follower node. */
   receive(node: number, message: ToLeader): void {
     switch (message.kind) {
       case "subscribe":
@@ -100,8 +100,8 @@ export class ReplicationSource {
   }
 
   /**
-   * The log of a partition that this node leads has grown. `run`, where given, is just what was appended: followers that keep
-   * up are sent that very buffer, so nobody may write to it any more.
+   * Reports an append to a led partition. If given, `run` must be exactly the appended batches. Its buffer is sent to
+   * caught-up followers without copying, so it must not be modified afterwards.
    */
   appended(key: PartitionKey, run?: BatchRun): void {
     const followers = this.#followers.get(key);
@@ -118,7 +118,7 @@ export class ReplicationSource {
     }
   }
 
-  /** The high watermark of a partition that this node leads has moved, or the start of its log. */
+  /** Reports that the high watermark or the log start of a led partition has moved. */
   highWatermarkAdvanced(key: PartitionKey): void {
     const followers = this.#followers.get(key);
     if (followers === undefined) return;
@@ -133,17 +133,20 @@ export class ReplicationSource {
     }
   }
 
-  /** This node leads the partition, in whatever epoch {@link SourceHost.leading} says. Subscriptions of others end. */
+  /**
+   * Reports that this node leads the partition in the epoch from {@link SourceHost.leading}. Ends subscriptions of
+   * other epochs.
+   */
   becameLeader(key: PartitionKey): void {
     for (const subscription of this.#followersOf(key)) this.#stillLeading(subscription);
   }
 
-  /** This node no longer leads the partition. */
+  /** Reports that this node no longer leads the partition. */
   resigned(key: PartitionKey): void {
     for (const subscription of this.#followersOf(key)) this.#end(subscription, "notLeader");
   }
 
-  /** The node is no longer a replica of the partition. What it may have said or missed about it is forgotten. */
+  /** Forgets the subscription and pending replies of a node that is no longer a replica of the partition. */
   removeFollower(node: number, key: PartitionKey): void {
     const stream = this.#streams.get(node);
     const subscription = stream?.subscriptions.get(key);
@@ -152,8 +155,8 @@ export class ReplicationSource {
   }
 
   /**
-   * A connection to or from the node broke, now or a while ago. Its sessions end: what was under way may be lost. The node is
-   * told, now if it can be, and after every reconnection until it shows that it knows.
+   * Reports that a connection to or from the node broke, possibly some time ago. Its sessions end, since messages may
+   * be lost. The node is notified now if possible, and after every reconnection until it shows that it knows.
    */
   nodeDown(node: number): void {
     const stream = this.#streams.get(node);
@@ -161,7 +164,7 @@ export class ReplicationSource {
     for (const subscription of [...stream.subscriptions.values()]) this.#end(subscription, "sessionEnded");
   }
 
-  /** The node is connected (again). */
+  /** Reports that the node is connected. */
   nodeUp(node: number): void {
     const stream = this.#streams.get(node);
     if (stream === undefined) return;
@@ -169,7 +172,7 @@ export class ReplicationSource {
     this.writable(node);
   }
 
-  /** The network takes messages for the node again. */
+  /** Reports that the network accepts messages for the node again. */
   writable(node: number): void {
     const stream = this.#streams.get(node);
     if (stream === undefined) return;
@@ -189,37 +192,37 @@ export class ReplicationSource {
     this.#wake(stream);
     const leading = this.#admit(message);
     if (typeof leading === "string") {
-      stream.reply(this.#refusal(message, leading));
+      stream.reply(this.#rejection(message, leading));
       return;
     }
-    let answer: Diverged | Refused | null;
+    let response: Diverged | Refused | null;
     try {
-      answer = this.#compare(message, leading);
+      response = this.#compare(message, leading);
     } catch (thrown) {
-      stream.reply(this.#refusal(message, "logError"));
+      stream.reply(this.#rejection(message, "logError"));
       this.#readFailed(message, asError(thrown));
       return;
     }
-    if (answer === null) this.#takeUp(stream, message, leading);
-    else stream.reply(answer);
+    if (response === null) this.#accept(stream, message, leading);
+    else stream.reply(response);
   }
 
-  /** Null where the logs agree. A log that cannot be read yet is no failure; the follower just asks again. */
+  /** Returns null if the logs match. A log that is not readable yet is not a failure: the follower simply retries. */
   #compare(message: Subscribe, { log, leaderEpoch }: Leading): Diverged | Refused | null {
     const { topicId, partition, session, logEndOffset, lastEpoch } = message;
     let firstOffset: number | null = log.logStartOffset;
     if (logEndOffset < firstOffset) firstOffset = this.#reader.firstOffset(log);
-    if (firstOffset === null) return this.#refusal(message, "logError");
+    if (firstOffset === null) return this.#rejection(message, "logError");
     const point = divergencePoint(log, { logEndOffset, lastEpoch, firstOffset });
     if (point === null) return null;
     SIMULATION: globalThis.chronikSometimes?.("a follower's log diverges from its leader's");
     const logStartOffset = this.#reader.firstOffset(log);
-    if (logStartOffset === null) return this.#refusal(message, "logError");
+    if (logStartOffset === null) return this.#rejection(message, "logError");
     return { kind: "diverged", topicId, partition, leaderEpoch, session, ...point, logStartOffset };
   }
 
-  /** The logs agree: from here on the follower counts. */
-  #takeUp(stream: FollowerStream, message: Subscribe, leading: Leading): void {
+  /** Accepts a subscription whose log matches. From now on the follower's acknowledgements count. */
+  #accept(stream: FollowerStream, message: Subscribe, leading: Leading): void {
     const { topicId, partition, session, leaderEpoch, logEndOffset, durableEndOffset } = message;
     const credible = durableEndOffset <= logEndOffset;
     const subscription = new Subscription({
@@ -273,7 +276,10 @@ export class ReplicationSource {
     return null;
   }
 
-  /** Why not, where this node does not lead the partition in that very epoch. An older one is fenced (KIP-320). */
+  /**
+   * Returns the partition if this node leads it in exactly that epoch, or the rejection reason. Older epochs are fenced
+   * (KIP-320).
+   */
   #admit(follower: Addressee): Leading | Refused["reason"] {
     const leading = this.#host.leading(follower);
     if (leading === "unknown") return "unknownPartition";
@@ -282,14 +288,14 @@ export class ReplicationSource {
     return follower.leaderEpoch < leading.leaderEpoch ? "fencedEpoch" : "unknownEpoch";
   }
 
-  #refusal(follower: Addressee, reason: Refused["reason"]): Refused {
+  #rejection(follower: Addressee, reason: Refused["reason"]): Refused {
     const { topicId, partition, session } = follower;
     const leading = this.#host.leading(follower);
     const leaderEpoch = typeof leading === "string" ? follower.leaderEpoch : leading.leaderEpoch;
     return { kind: "refused", topicId, partition, leaderEpoch, session, reason };
   }
 
-  /** A new leader's log cannot be read while its last truncation as follower is under way. Rare, and soon over. */
+  /** A new leader's log is unreadable while its last truncation as a follower is in flight. This is rare and brief. */
   #readLater(subscription: Subscription): void {
     this.#stream(subscription.node).rest(subscription);
     this.#unreadable.add(subscription);
@@ -305,13 +311,13 @@ export class ReplicationSource {
     });
   }
 
-  /** In the next turn: what has come in meanwhile goes first. */
-  #goOn(stream: FollowerStream): void {
-    this.#goingOn.add(stream);
-    if (this.#goingOn.size > 1) return;
+  /** Resumes a stream in the next turn, so that new input is handled first. */
+  #resumeNextTurn(stream: FollowerStream): void {
+    this.#resuming.add(stream);
+    if (this.#resuming.size > 1) return;
     this.#timers.set(0, () => {
-      for (const waiting of this.#goingOn) this.#wake(waiting);
-      this.#goingOn.clear();
+      for (const waiting of this.#resuming) this.#wake(waiting);
+      this.#resuming.clear();
     });
   }
 
@@ -324,7 +330,7 @@ export class ReplicationSource {
   #end(subscription: Subscription, reason: Refused["reason"]): void {
     this.#remove(subscription);
     const stream = this.#stream(subscription.node);
-    stream.ended.set(subscription, this.#refusal(subscription, reason));
+    stream.ended.set(subscription, this.#rejection(subscription, reason));
     stream.repeatEnded(subscription);
     this.#wake(stream);
   }

@@ -8,48 +8,51 @@ import type { Subscription } from "./subscription.ts";
 
 const NO_BYTES = new Uint8Array(0);
 
-/** What sending may find out about a subscription, and leaves to {@link ReplicationSource}. */
-export interface SubscriptionFate {
-  /** The partition as this node leads it, if still in the subscription's epoch; null: it has been ended just now. */
+/** Events that the sender reports to {@link ReplicationSource}. */
+export interface SenderEvents {
+  /**
+   * Returns the partition if it is still led in the subscription's epoch. Otherwise ends the subscription and returns
+   * null.
+   */
   stillLeading(subscription: Subscription): Leading | null;
-  /** What the follower lacks next cannot be read yet. */
+  /** The follower's next batch is not readable yet. */
   unreadable(subscription: Subscription): void;
-  /** What the follower lacks next has been removed from the log's start. */
+  /** The follower's next batch was deleted from the start of the log. */
   fellBehind(subscription: Subscription): void;
   readFailed(subscription: Subscription, error: Error): void;
-  /** Those that catch up have been sent what they may be for now, and there is more for them. */
-  usedUp(stream: FollowerStream): void;
-  /** What somebody lacks who catches up was read ahead. */
+  /** The catch-up allowance is exhausted, and more data remains. */
+  exhausted(stream: FollowerStream): void;
+  /** A catch-up prefetch has completed. */
   loaded(stream: FollowerStream): void;
-  /** Those that catch up have had their share of this turn, and there is more for them. */
-  goesOn(stream: FollowerStream): void;
+  /** This turn's catch-up budget is spent, and more data remains. */
+  yielded(stream: FollowerStream): void;
 }
 
 /**
- * Sends to one follower node what waits for it: replies first, then batches round robin while the window is open, then
- * empty messages, which take no room in it, and last, in small portions, what partitions lack that are not in sync.
+ * Sends the queued messages for one follower node, in this order: replies, batches of in-sync partitions (round-robin,
+ * while the window is open), empty messages (which use no window), and small portions for out-of-sync partitions.
  *
  * Invariants:
- * - The state moves on only where the network took the message.
- * - Nothing beyond the leader's own log end is sent, and nothing of another epoch.
- * - A message goes out only while less than `windowBytesMax` is unacknowledged, and is read to fit the rest: the window is
- *   exceeded by at most one batch. So with those that catch up, and their window.
+ * - State advances only if the network accepted the message.
+ * - Nothing past the leader's log end, or from another epoch, is sent.
+ * - Batches are sent only while less than `windowBytesMax` is unacknowledged, and are read to fit the remainder, so the
+ *   window is exceeded by at most one batch. The same holds for the catch-up window.
  */
 export class StreamSender {
   readonly #network: ReplicationNetwork;
   readonly #reader: BatchReader;
-  readonly #fate: SubscriptionFate;
+  readonly #events: SenderEvents;
   readonly #limits: SourceLimits;
 
   constructor(options: {
     network: ReplicationNetwork;
     reader: BatchReader;
-    fate: SubscriptionFate;
+    events: SenderEvents;
     limits: SourceLimits;
   }) {
     this.#network = options.network;
     this.#reader = options.reader;
-    this.#fate = options.fate;
+    this.#events = options.events;
     this.#limits = options.limits;
   }
 
@@ -70,17 +73,17 @@ export class StreamSender {
   }
 
   #sendBacklog(stream: FollowerStream): boolean {
-    // A Set visits what is deleted and added again during the walk once more: this goes round until nobody lacks
-    // anything or the window is full.
+    // A Set iterator revisits items that are deleted and re-added, so this loops until the backlog is empty or the
+    // window is full.
     for (const subscription of stream.backlog) {
-      const leading = this.#fate.stillLeading(subscription);
+      const leading = this.#events.stillLeading(subscription);
       if (leading === null) continue;
       const isBehind = !leading.inSync.includes(stream.node);
       stream.sort(subscription, { isBehind });
       if (isBehind) continue;
-      const room = this.#limits.windowBytesMax - stream.inflightBytes;
-      if (room <= 0) return true;
-      if (this.#sendBatches(stream, subscription, { leading, room }) === null) return false;
+      const bytesMax = this.#limits.windowBytesMax - stream.inflightBytes;
+      if (bytesMax <= 0) return true;
+      if (this.#sendBatches(stream, subscription, { leading, bytesMax }) === null) return false;
     }
     return true;
   }
@@ -91,18 +94,18 @@ export class StreamSender {
       const open = this.#limits.catchUpWindowBytesMax - stream.catchUpInflightBytes;
       if (open <= 0) return true;
       if (stream.allowance.leftBytes <= 0) {
-        this.#fate.usedUp(stream);
+        this.#events.exhausted(stream);
         return true;
       }
       if (left <= 0) {
-        this.#fate.goesOn(stream);
+        this.#events.yielded(stream);
         return true;
       }
-      const leading = this.#fate.stillLeading(subscription);
+      const leading = this.#events.stillLeading(subscription);
       if (leading === null || this.#awaitsDisk(stream, subscription, leading)) continue;
       const sentBytes = this.#sendBatches(stream, subscription, {
         leading,
-        room: Math.min(open, left, stream.allowance.leftBytes),
+        bytesMax: Math.min(open, left, stream.allowance.leftBytes),
       });
       if (sentBytes === null) return false;
       left -= sentBytes;
@@ -111,7 +114,7 @@ export class StreamSender {
     return true;
   }
 
-  /** Whether what the follower lacks next is yet to be read from the disk, on another thread. */
+  /** Whether the follower's next batches must first be prefetched. Starts the prefetch if none is running. */
   #awaitsDisk(stream: FollowerStream, subscription: Subscription, { log }: Leading): boolean {
     const offset = subscription.nextOffset;
     if (log.readAhead === undefined || log.isRecent?.(offset) !== false || subscription.loaded?.offset === offset)
@@ -124,18 +127,18 @@ export class StreamSender {
     log.readAhead({ offset, bytesMax: Math.min(catchUpTurnBytes, messageBytesMax) }, (part) => {
       stream.isLoading = false;
       subscription.loaded = { offset, part };
-      this.#fate.loaded(stream);
+      this.#events.loaded(stream);
     });
     return true;
   }
 
-  /** What fits into the room, one batch at least; how many bytes that was. Null: the network takes no more. */
+  /** Sends at least one batch and up to `bytesMax`. Returns the bytes sent, or null if the network is full. */
   #sendBatches(
     stream: FollowerStream,
     subscription: Subscription,
-    { leading, room }: { readonly leading: Leading; readonly room: number },
+    { leading, bytesMax }: { readonly leading: Leading; readonly bytesMax: number },
   ): number | null {
-    const run = this.#read(stream, subscription, { leading, room });
+    const run = this.#read(stream, subscription, { leading, bytesMax });
     if (run === null) return 0;
     if (!this.#send(subscription, leading, run.payload)) return null;
     stream.sent(subscription, run);
@@ -148,43 +151,44 @@ export class StreamSender {
 
   #sendNotices(stream: FollowerStream): boolean {
     for (const subscription of stream.notices) {
-      const leading = this.#fate.stillLeading(subscription);
+      const leading = this.#events.stillLeading(subscription);
       if (leading === null) continue;
-      // Who lacks batches learns the high watermark with the next of them, but must know that it was heard.
+      // With a backlog, the high watermark goes with the next batches, but a subscription response must not wait for
+      // them.
       const lacksBatches = stream.backlog.has(subscription) || stream.behind.has(subscription);
-      const goesWithBatches = lacksBatches && !subscription.answerDue;
+      const goesWithBatches = lacksBatches && !subscription.responseDue;
       if (!goesWithBatches && !this.#send(subscription, leading, NO_BYTES)) return false;
       stream.notices.delete(subscription);
     }
     return true;
   }
 
-  /** Null: nothing to send; the subscription has left the backlog. */
+  /** Returns null if there is nothing to send, in which case the subscription has left the backlog. */
   #read(
     stream: FollowerStream,
     subscription: Subscription,
-    { leading: { log }, room }: { readonly leading: Leading; readonly room: number },
+    { leading: { log }, bytesMax }: { readonly leading: Leading; readonly bytesMax: number },
   ): BatchRun | null {
     const offset = subscription.nextOffset;
     if (offset >= log.logEndOffset) {
       stream.rest(subscription);
       return null;
     }
-    const range = { offset, bytesMax: Math.min(this.#limits.messageBytesMax, room) };
+    const range = { offset, bytesMax: Math.min(this.#limits.messageBytesMax, bytesMax) };
     const loaded = subscription.loaded?.part;
     subscription.loaded = null;
     try {
       const firstOffset = offset < log.logStartOffset ? this.#reader.firstOffset(log) : offset;
       if (firstOffset !== null && offset < firstOffset) {
-        this.#fate.fellBehind(subscription);
+        this.#events.fellBehind(subscription);
         return null;
       }
       const run =
         firstOffset === null ? null : this.#reader.read(subscription, log, loaded ? { ...range, loaded } : range);
-      if (run === null) this.#fate.unreadable(subscription);
+      if (run === null) this.#events.unreadable(subscription);
       return run;
     } catch (thrown) {
-      this.#fate.readFailed(subscription, asError(thrown));
+      this.#events.readFailed(subscription, asError(thrown));
       return null;
     }
   }
@@ -203,7 +207,7 @@ export class StreamSender {
       payload,
     };
     if (!this.#network.send(subscription.node, message)) return false;
-    subscription.answerDue = false;
+    subscription.responseDue = false;
     subscription.highWatermarkSent = message.highWatermark;
     subscription.logStartOffsetSent = message.logStartOffset;
     return true;

@@ -2,23 +2,22 @@ import { assert } from "../errors.ts";
 import type { LoadedPart } from "../log/types.ts";
 import type { PartitionKey } from "./message.ts";
 
-/** One message on its way: what the follower's acknowledgement must reach for its bytes to leave the window. */
+/** An in-flight message. Its bytes leave the window when `endOffset` is acknowledged. */
 interface Inflight {
   readonly endOffset: number;
   readonly sizeBytes: number;
 }
 
-/** How many acknowledged entries may lie at the front of the queue before it is cut. */
+/** Acknowledged entries allowed at the front of the queue before it is compacted. */
 const INFLIGHT_SLACK = 64;
 
 /**
- * What the leader knows of one follower of one partition, from the moment their logs agree.
+ * The leader's state for one follower of one partition, from the moment their logs match.
  *
  * Invariants:
- * - `acknowledgedOffset` ≤ `nextOffset` ≤ the leader's log end: an acknowledgement beyond what was agreed on or sent is
- *   no acknowledgement.
- * - Both only grow. A follower that lost its place makes a new subscription.
- * - `inflightBytes` is the sum of the messages that are sent and not wholly acknowledged.
+ * - `acknowledgedOffset` ≤ `nextOffset` ≤ the leader's log end. An acknowledgement past `nextOffset` is ignored.
+ * - Both only increase. A follower that loses its position subscribes again.
+ * - `inflightBytes` is the total size of the messages that are sent and not fully acknowledged.
  */
 export class Subscription implements PartitionKey {
   readonly topicId: string;
@@ -26,17 +25,17 @@ export class Subscription implements PartitionKey {
   readonly node: number;
   readonly session: number;
   readonly leaderEpoch: number;
-  /** False once it is over: what still refers to it leaves it alone. */
+  /** False once the subscription has ended, so that stale references skip it. */
   live = true;
-  /** Out of sync: its bytes are in the window of those that catch up. */
+  /** Whether the follower is out of sync, so that its bytes count against the catch-up window. */
   isBehind = false;
-  /** What the leader has read ahead for it, null where that was not to be had; and from which offset on. */
+  /** The prefetched data and its offset. `part` is null if the prefetch returned nothing. */
   loaded: { readonly offset: number; readonly part: LoadedPart | null } | null = null;
-  /** The follower has not been told yet that its subscription is taken up. */
-  answerDue = true;
+  /** Whether the follower has yet to be told that its subscription was accepted. */
+  responseDue = true;
   highWatermarkSent = -1;
   logStartOffsetSent = -1;
-  /** Where the follower's log starts, as far as it has said. */
+  /** The follower's log start offset, as last reported. */
   followerStartOffset = 0;
   #nextOffset: number;
   #acknowledgedOffset: number;
@@ -62,7 +61,7 @@ export class Subscription implements PartitionKey {
     this.#acknowledgedOffset = options.durableEndOffset;
   }
 
-  /** The follower was sent, or had when it subscribed, everything below. */
+  /** Everything below was sent to the follower or was already in its log. */
   get nextOffset(): number {
     return this.#nextOffset;
   }
@@ -77,13 +76,13 @@ export class Subscription implements PartitionKey {
   }
 
   sent(run: { baseOffset: number; endOffset: number; payload: Uint8Array }): void {
-    assert(run.baseOffset === this.#nextOffset, "a follower is sent its batches without gap or repetition");
+    assert(run.baseOffset === this.#nextOffset, "a follower is sent its batches without gaps or duplicates");
     this.#nextOffset = run.endOffset;
     this.#inflightBytes += run.payload.byteLength;
     this.#inflight.push({ endOffset: run.endOffset, sizeBytes: run.payload.byteLength });
   }
 
-  /** False, and nothing changed, for what was said before or cannot be true. */
+  /** Returns false, and changes nothing, for a stale or impossible offset. */
   acknowledge(durableEndOffset: number): boolean {
     if (!(durableEndOffset > this.#acknowledgedOffset && durableEndOffset <= this.#nextOffset)) return false;
     this.#acknowledgedOffset = durableEndOffset;

@@ -1,6 +1,6 @@
 import type { TurnEnd } from "./ports.ts";
 
-/** What is to be done at the end of the turn: once per item, however often it was added. */
+/** Runs work at the end of the turn, once per item, however often the item was added. */
 export class TurnWork<Item> {
   readonly #items = new Set<Item>();
   readonly #turnEnd: TurnEnd;
@@ -20,7 +20,7 @@ export class TurnWork<Item> {
     this.expectEnd();
   }
 
-  /** Sees to it that the turn is ended, even without anything to do. */
+  /** Schedules the end-of-turn callback even if there are no items. */
   expectEnd(): void {
     if (this.#due) return;
     this.#due = true;
@@ -29,7 +29,7 @@ export class TurnWork<Item> {
 
   #endTurn(): void {
     this.#due = false;
-    // What is added on the way is done as well.
+    // Items added during the loop are processed too.
     for (const item of this.#items) {
       this.#items.delete(item);
       this.#work(item);

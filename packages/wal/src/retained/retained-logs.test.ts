@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { framing } from "../../test/kafka-batch.ts";
 import { segmentFile, TOPIC_ID, WalFixture } from "../../test/wal-fixture.ts";
-import { WAL_FOLDER } from "../../test/wal-rig.ts";
+import { WAL_DIRECTORY } from "../../test/wal-rig.ts";
 import { splitBatches } from "../log/batches.ts";
 import type { RetainedCopy } from "./retained-copy.ts";
 
@@ -39,7 +39,7 @@ function intactOffsets(copy: RetainedCopy): number[] {
 const range = (from: number, to: number) => Array.from({ length: to - from }, (_, index) => from + index);
 const copies = (wal: WalFixture) => wal.log().retained!.copies.map(intactOffsets);
 const directories = (wal: WalFixture, suffix: string) =>
-  wal.disk.list(WAL_FOLDER).filter((name) => name.endsWith(suffix));
+  wal.disk.list(WAL_DIRECTORY).filter((name) => name.endsWith(suffix));
 
 describe("a log that is retained across a reset", () => {
   it("keeps every record if the power fails at any step", () => {
@@ -83,7 +83,7 @@ describe("a log that is retained across a reset", () => {
     append(wal, 20, 1);
     wal.log().retained!.release(true);
     const [stray] = directories(wal, "-stray");
-    const segments = wal.disk.list(`${WAL_FOLDER}/${stray}`).filter((name) => name.endsWith(".log"));
+    const segments = wal.disk.list(`${WAL_DIRECTORY}/${stray}`).filter((name) => name.endsWith(".log"));
     expect([copies(wal), segments]).toEqual([[], range(3, RECORDS).map((offset) => segmentFile(offset))]);
   });
 

@@ -14,11 +14,12 @@
  * Invariant: while its partition exists on this node, a retained record is deleted only if the new log holds it
  * durably or has a higher log start offset.
  */
+import { type DirectoryOption, directoryOf } from "../deprecated.ts";
 import { isShortage, WalError } from "../errors.ts";
-import { isLogFileName, isRetainedFolderName, retainedFolderName } from "../log/kafka-files.ts";
-import { freeAsideFolder } from "../log/log-folders.ts";
+import { isLogFileName, isRetainedDirectoryName, retainedDirectoryName } from "../log/kafka-files.ts";
+import { unusedStrayDirectory } from "../log/log-directories.ts";
 import type { OwnedLog, RetainedCopies } from "../log/log-owner.ts";
-import { freeFolder, moveFolder } from "../move.ts";
+import { moveDirectory, unusedDirectory } from "../move.ts";
 import type { BatchFraming, Disk, EventLog } from "../ports.ts";
 import type { PartitionKey } from "../replication/message.ts";
 import type { Trash } from "../trash.ts";
@@ -32,8 +33,8 @@ const NO_COPIES: readonly RetainedCopy[] = [];
 
 export interface RetainedLogsInit {
   readonly disk: Disk;
-  /** The data directory. */
-  readonly folder: string;
+  /** The WAL directory. */
+  readonly walDirectory: string;
   readonly framing: BatchFraming;
   readonly trash: Trash;
   readonly log: EventLog;
@@ -54,8 +55,9 @@ export class RetainedLogs implements RetainedCopies {
 
   /** Finds the copies on disk after recovery. A copy that belongs to no known log becomes a stray directory. */
   load(isKnown: (key: PartitionKey) => boolean): void {
-    const { disk, folder } = this.#init;
-    for (const name of disk.list(folder)) if (isRetainedFolderName(name)) this.#add(`${folder}/${name}`, isKnown);
+    const { disk, walDirectory } = this.#init;
+    for (const name of disk.list(walDirectory))
+      if (isRetainedDirectoryName(name)) this.#add(`${walDirectory}/${name}`, isKnown);
   }
 
   of(key: PartitionKey): readonly RetainedCopy[] {
@@ -65,17 +67,17 @@ export class RetainedLogs implements RetainedCopies {
   /** Marks the directory of the log, so that the next reset retains it. See `LogRetaining.retain`. */
   mark(log: OwnedLog): void {
     const { disk } = this.#init;
-    const { folder } = log.home;
+    const { directory } = log.home;
     const { topicId, partition, logStartOffset, logEndOffset } = log;
     try {
-      if (!disk.exists(folder) || this.#marked.has(log)) return;
-      for (const name of disk.list(folder)) if (isLogFileName(name)) this.#sync(`${folder}/${name}`);
-      disk.syncFolderNow(this.#init.folder);
-      writeManifest(disk, folder, { topicId, partition, logStartOffset, logEndOffset, epochs: log.epochs() });
+      if (!disk.exists(directory) || this.#marked.has(log)) return;
+      for (const name of disk.list(directory)) if (isLogFileName(name)) this.#sync(`${directory}/${name}`);
+      disk.syncFolderNow(this.#init.walDirectory);
+      writeManifest(disk, directory, { topicId, partition, logStartOffset, logEndOffset, epochs: log.epochs() });
       this.#marked.add(log);
     } catch (error) {
       const code = isShortage(error) ? "diskFull" : "partitionOffline";
-      throw new WalError(code, `cannot retain the log in ${folder}, so it is not reset`, error);
+      throw new WalError(code, `cannot retain the log in ${directory}, so it is not reset`, error);
     }
   }
 
@@ -85,7 +87,7 @@ export class RetainedLogs implements RetainedCopies {
 
   /** Renames the directory of a log if it is marked. Calls `close` first. */
   take(log: OwnedLog, close: () => void): void {
-    const directory = retainIfMarked(this.#init, { directory: log.home.folder, stream: log.stream }, close);
+    const directory = retainIfMarked(this.#init, { directory: log.home.directory, stream: log.stream }, close);
     this.#marked.delete(log);
     if (directory !== null) this.#add(directory, () => true);
   }
@@ -153,8 +155,8 @@ export class RetainedLogs implements RetainedCopies {
 
   #abandon(directory: string, reason: string): void {
     const { disk, log } = this.#init;
-    const aside = freeAsideFolder(disk, directory, 0);
-    moveFolder(disk, directory, aside);
+    const aside = unusedStrayDirectory(disk, directory, 0);
+    moveDirectory(disk, directory, aside);
     const advice = 'read it with "chronik log dump", and delete it when it is no longer needed';
     log("warn", `the retained copy of a log is left to the operator, because ${reason}; ${advice}`, { aside });
   }
@@ -179,27 +181,28 @@ export class RetainedLogs implements RetainedCopies {
 
 /** Durably renames a log directory that contains a manifest. Returns the new path, or null if there is no manifest. */
 export function retainIfMarked(
-  { disk, folder, log }: Pick<RetainedLogsInit, "disk" | "folder" | "log">,
+  { disk, walDirectory, log }: Pick<RetainedLogsInit, "disk" | "walDirectory" | "log">,
   { directory, stream }: { readonly directory: string; readonly stream: number },
   close: () => void = () => {},
 ): string | null {
   if (!disk.exists(`${directory}/${MANIFEST_FILE}`)) return null;
   close();
-  const retained = freeFolder(disk, directory, (name, count) => retainedFolderName(name, `${stream}.${count}`));
-  moveFolder(disk, directory, retained);
-  disk.syncFolderNow(folder);
+  const retained = unusedDirectory(disk, directory, (name, count) => retainedDirectoryName(name, `${stream}.${count}`));
+  moveDirectory(disk, directory, retained);
+  disk.syncFolderNow(walDirectory);
   log("warn", "retained the old copy of a log until its replacement has caught up", { directory: retained });
   return retained;
 }
 
 /** Lists the retained copies of a partition in a data directory. Changes nothing. */
 export function inspectRetained(
-  ports: Pick<RetainedLogsInit, "disk" | "folder" | "framing">,
+  ports: DirectoryOption & Pick<RetainedLogsInit, "disk" | "framing">,
   key: PartitionKey,
 ): RetainedCopy[] {
-  const names = ports.disk.list(ports.folder).filter(isRetainedFolderName);
+  const walDirectory = directoryOf(ports);
+  const names = ports.disk.list(walDirectory).filter(isRetainedDirectoryName);
   return names.flatMap((name) => {
-    const directory = `${ports.folder}/${name}`;
+    const directory = `${walDirectory}/${name}`;
     const manifest = readManifest(ports.disk, directory);
     return manifest !== null && keyOf(manifest) === keyOf(key) ? [new RetainedCopy(ports, directory, manifest)] : [];
   });

@@ -9,7 +9,7 @@ const EVERYTHING: CrashPolicy = { draws: 2, kills: 1, nested: [1, 1], goOn: 1, f
 
 type Bug = "does not sync" | "forgets in recovery" | "believes the page cache" | "does not acknowledge" | "cannot open";
 
-/** A number in a file that only grows: as little as can be lost. */
+/** The smallest possible subject: an increasing counter in a file. */
 class Counter implements CrashSubject {
   readonly disk: SimDisk;
   readonly explorer: CrashExplorer;
@@ -88,18 +88,18 @@ function read(disk: SimDisk): number {
 }
 
 describe("CrashExplorer", () => {
-  test("is content with what keeps its promises, and says what it did", () => {
+  test("accepts a correct subject and tallies what it tried", () => {
     const counter = new Counter(null, EVERYTHING);
     counter.run();
     const { boundaries, states, kills, nested, wentOn, full } = counter.explorer.tally;
-    // A write and a sync each time, and the end.
+    // One write and one sync per round, plus the end.
     expect(boundaries).toBe(11);
     expect(kills).toBe(11);
     expect(states.size).toBeGreaterThanOrEqual(6);
     for (const count of [...nested, wentOn, full]) expect(count).toBeGreaterThan(0);
   });
 
-  test("leaves the disk as it is", () => {
+  test("leaves the original disk unchanged", () => {
     const counter = new Counter(null, EVERYTHING);
     counter.run();
     expect(read(counter.disk)).toBe(5);
@@ -108,14 +108,14 @@ describe("CrashExplorer", () => {
 
   test.each<[Bug, RegExp]>([
     ["does not sync", /^the power was cut at boundary 2, and left nothing.*: 0 is not from 1 to 2$/s],
-    ["forgets in recovery", /recovered\n1\nwhere it had been\n2$/],
+    ["forgets in recovery", /recovered\n1\nbut expected\n2$/],
     [
       "believes the page cache",
       /^the process was killed at boundary \d+; the power was cut when it had recovered: recovered/,
     ],
-    ["does not acknowledge", /it went on to work; the power was cut: it was not acknowledged/],
+    ["does not acknowledge", /it resumed work; the power was cut: it was not acknowledged/],
     ["cannot open", /^the power was cut at boundary 1, and left nothing of what was not synced: it cannot be opened/],
-  ])("sees what %s", (bug, message) => {
+  ])("detects a subject that %s", (bug, message) => {
     expect(() => new Counter(bug, EVERYTHING).run()).toThrow(
       expect.objectContaining({ name: "CrashFailure", message: expect.stringMatching(message) }),
     );

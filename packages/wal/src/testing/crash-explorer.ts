@@ -3,74 +3,75 @@ import type { SimDisk } from "./sim-disk.ts";
 import type { Survival } from "./sim-inode.ts";
 import { SimScheduler } from "./sim-scheduler.ts";
 
-/** What a crash left, opened again. */
+/** A subject recovered after a crash. */
 export interface CrashRecovery {
-  /** All that can be told from outside, in one text. */
+  /** A string that captures all observable state. */
   readonly digest: string;
   /**
-   * Appends to it. The result is called when the disk has come to rest, and gives what the digest is by then; it throws where
-   * something was not acknowledged.
+   * Starts more appends. The returned function is called once the disk is idle. It returns the new digest, or throws if
+   * an append was not acknowledged.
    */
   goOn(): () => string;
 }
 
-/** What is put to the proof: something that keeps records on a disk and recovers them. */
+/** The system under test: anything that stores records on a disk and recovers them. */
 export interface CrashSubject {
-  /** Opens what is on a disk. Throws where it cannot be opened, which no crash excuses. */
+  /** Recovers from a disk. Throwing counts as a failure, since every crash must be recoverable. */
   recover(disk: SimDisk, scheduler: SimScheduler): CrashRecovery;
-  /** Throws where this is not what was acknowledged, alone or with some of what came after. */
+  /** Throws unless the digest contains all acknowledged data, optionally followed by some unacknowledged data. */
   requireAllowed(digest: string): void;
 }
 
-/** How much is tried. Probabilities are in `[0, 1]`. */
+/** Controls how many crashes are explored. Probabilities are in `[0, 1]`. */
 export interface CrashPolicy {
   /**
-   * Power cuts at each boundary that leave a part of what was not synced as chance has it, besides one that leaves nothing of it and one
-   * that leaves everything.
+   * Power failures per boundary that keep a random part of the unsynced data, in addition to one that keeps none and
+   * one that keeps all.
    */
   readonly draws: number;
-  /** How probable it is that the process is killed at a boundary, too: readers see what was not synced then. */
+  /** Probability of also killing the process at a boundary, which leaves unsynced data visible. */
   readonly kills: number;
-  /** How probable it is that a recovery is cut at each of its own boundaries; then that a recovery from that is; and so on. */
+  /** Probability, per nesting level, of crashing a recovery at each of its own boundaries. */
   readonly nested: readonly number[];
-  /** How probable it is that what was recovered goes on to work, and is recovered again. */
+  /** Probability that a recovered subject does more work and is then crashed and recovered again. */
   readonly goOn: number;
-  /** How probable it is that the disk has no room when it is recovered for the first time. */
+  /** Probability of also attempting the first recovery on a full disk. */
   readonly full: number;
 }
 
-/** What was tried. */
+/** Counts of what was explored. */
 export interface CrashTally {
   boundaries: number;
-  /** Disks that were recovered from, by hash: each of them once. */
+  /** Hashes of the distinct disk states that were recovered. */
   readonly states: Set<number>;
   kills: number;
-  /** Crashes in a recovery; in the recovery from one of these; and so on. */
+  /** Crashes during recovery, per nesting level. */
   readonly nested: number[];
   wentOn: number;
   /** Recoveries on a full disk. */
   full: number;
 }
 
-/** A crash, to say where it was. */
+/** The steps that led to a crash state, for error messages. */
 type Trail = readonly string[];
 
 /**
- * Crashes a disk at each of its boundaries, before each change and each sync, in many ways, recovers from each, and
- * compares. What is after a boundary is before the next one. The disk itself stays as it is.
+ * Crashes copies of a disk in many ways at each boundary (before each change and each sync), recovers each copy, and
+ * checks the results. The original disk is not changed.
  *
- * - What is recovered must be allowed, in a recovery that was cut short too.
- * - After a power cut, whatever happens to the recovery, every later one finds the same.
- * - What a process finds that was started again after a kill, a later power cut cannot take away.
- * - What was recovered goes on to work.
- * - A recovery without room for it is refused (`diskFull`) or ends in part, and takes nothing from the next one.
+ * It checks that:
+ * - The recovered state is allowed, also after an interrupted recovery.
+ * - After a power failure, every later recovery finds the same state, however earlier ones were interrupted.
+ * - State recovered after a kill survives a later power failure.
+ * - The recovered subject still works.
+ * - Recovery on a full disk fails with `diskFull` or completes partly, and does not affect the next recovery.
  */
 export class CrashExplorer {
   readonly tally: CrashTally = { boundaries: 0, states: new Set(), kills: 0, nested: [], wentOn: 0, full: 0 };
   readonly #subject: CrashSubject;
   readonly #policy: CrashPolicy;
   readonly #random: SeededRandom;
-  /** What was recovered from a disk, by its hash. */
+  /** Recovered digests, by disk hash. */
   readonly #known = new Map<number, string>();
 
   constructor(subject: CrashSubject, policy: CrashPolicy, random: SeededRandom) {
@@ -79,20 +80,20 @@ export class CrashExplorer {
     this.#random = random;
   }
 
-  /** Looks at all that a crash could leave of the disk as it is now. Throws an error that says which crash was not survived. */
+  /** Explores crashes of the disk in its current state. Throws an error that describes the first failing crash. */
   explore(disk: SimDisk): void {
     const { draws, kills } = this.#policy;
     const boundary = ++this.tally.boundaries;
     for (const survival of survivals(draws)) {
       const trail = [`the power was cut at boundary ${boundary}, and left ${survival} of what was not synced`];
-      const digest = this.#cut(disk, survival, 0, trail);
-      this.#judge(trail, () => this.#subject.requireAllowed(digest));
+      const digest = this.#failPower(disk, survival, 0, trail);
+      this.#withTrail(trail, () => this.#subject.requireAllowed(digest));
     }
     if (this.#random.chance(kills)) this.#kill(disk, [`the process was killed at boundary ${boundary}`]);
   }
 
-  /** What is recovered after a power cut. */
-  #cut(from: SimDisk, survival: Survival, depth: number, trail: Trail): string {
+  /** Simulates a power failure and returns the recovered digest. */
+  #failPower(from: SimDisk, survival: Survival, depth: number, trail: Trail): string {
     const disk = from.fork(IDLE);
     disk.restart(this.#random.seed(), survival);
     disk.capacityBytes = Number.POSITIVE_INFINITY;
@@ -100,9 +101,11 @@ export class CrashExplorer {
     const known = this.#known.get(state);
     if (known !== undefined) return known;
     this.tally.states.add(state);
-    const { digest } = this.#recover(disk, depth, trail, (found, first, way) => this.#requireSame(found, first, way));
+    const { digest } = this.#recover(disk, depth, trail, (found, first, nextTrail) =>
+      this.#requireSame(found, first, nextTrail),
+    );
     this.#known.set(state, digest);
-    if (depth !== LAST && this.#random.chance(this.#policy.full)) this.#recoverWithoutRoom(disk, digest, trail);
+    if (depth !== LAST && this.#random.chance(this.#policy.full)) this.#recoverOnFullDisk(disk, digest, trail);
     return digest;
   }
 
@@ -111,18 +114,18 @@ export class CrashExplorer {
     const disk = from.fork(IDLE);
     disk.restartProcess();
     disk.capacityBytes = Number.POSITIVE_INFINITY;
-    // What only the page cache had may be lost as long as the recovery has not ended.
-    const allowed = (found: string, _: string, way: Trail) =>
-      this.#judge(way, () => this.#subject.requireAllowed(found));
+    // Data that was only in the page cache may be lost until recovery completes.
+    const allowed = (found: string, _: string, nextTrail: Trail) =>
+      this.#withTrail(nextTrail, () => this.#subject.requireAllowed(found));
     const recovered = this.#recover(disk, 0, trail, allowed);
     allowed(recovered.digest, "", trail);
-    const way = [...trail, "the power was cut when it had recovered"];
+    const nextTrail = [...trail, "the power was cut when it had recovered"];
     for (const survival of survivals(1)) {
-      this.#requireSame(this.#cut(recovered.disk, survival, LAST, way), recovered.digest, way);
+      this.#requireSame(this.#failPower(recovered.disk, survival, LAST, nextTrail), recovered.digest, nextTrail);
     }
   }
 
-  /** Recovers, and with some luck crashes at each boundary on the way, or goes on to work. */
+  /** Recovers. Depending on the policy, also crashes at each boundary of the recovery, or continues working. */
   #recover(
     crashed: SimDisk,
     depth: number,
@@ -133,40 +136,40 @@ export class CrashExplorer {
     const scheduler = new SimScheduler(new SeededRandom(this.#random.seed()));
     const disk = crashed.fork(scheduler);
     const copies: SimDisk[] = [];
-    const cutting = this.#random.chance(nested[depth] ?? 0);
-    if (cutting) disk.onBoundary = () => copies.push(disk.fork(IDLE));
-    const recovery = this.#judge(trail, () => this.#subject.recover(disk, scheduler));
+    const isCrashed = this.#random.chance(nested[depth] ?? 0);
+    if (isCrashed) disk.onBoundary = () => copies.push(disk.fork(IDLE));
+    const recovery = this.#withTrail(trail, () => this.#subject.recover(disk, scheduler));
     const recovered = disk.fork(IDLE);
-    if (cutting) this.#judge(trail, () => scheduler.drain());
+    if (isCrashed) this.#withTrail(trail, () => scheduler.drain());
     disk.onBoundary = null;
     for (const [at, copy] of copies.entries()) {
       this.tally.nested[depth] = (this.tally.nested[depth] ?? 0) + 1;
-      const way = [...trail, `again at boundary ${at + 1} of the recovery`];
-      check(this.#cut(copy, this.#random.pick(SURVIVALS), depth + 1, way), recovery.digest, way);
+      const nextTrail = [...trail, `again at boundary ${at + 1} of the recovery`];
+      check(this.#failPower(copy, this.#random.pick(SURVIVALS), depth + 1, nextTrail), recovery.digest, nextTrail);
     }
-    if (depth !== LAST && this.#random.chance(goOn)) this.#goOn(disk, scheduler, recovery, trail);
+    if (depth !== LAST && this.#random.chance(goOn)) this.#resumeWork(disk, scheduler, recovery, trail);
     return { digest: recovery.digest, disk: recovered };
   }
 
-  #goOn(disk: SimDisk, scheduler: SimScheduler, recovery: CrashRecovery, trail: Trail): void {
+  #resumeWork(disk: SimDisk, scheduler: SimScheduler, recovery: CrashRecovery, trail: Trail): void {
     this.tally.wentOn++;
-    const way = [...trail, "it went on to work", "the power was cut"];
-    const digest = this.#judge(way, () => {
+    const nextTrail = [...trail, "it resumed work", "the power was cut"];
+    const digest = this.#withTrail(nextTrail, () => {
       const finish = recovery.goOn();
       scheduler.drain();
       return finish();
     });
-    const after = this.#cut(disk, this.#random.pick(SURVIVALS), LAST, way);
-    this.#requireSame(after, digest, way);
+    const after = this.#failPower(disk, this.#random.pick(SURVIVALS), LAST, nextTrail);
+    this.#requireSame(after, digest, nextTrail);
   }
 
-  #recoverWithoutRoom(crashed: SimDisk, digest: string, trail: Trail): void {
+  #recoverOnFullDisk(crashed: SimDisk, digest: string, trail: Trail): void {
     this.tally.full++;
-    const way = [...trail, "it was recovered on a full disk", "the power was cut"];
+    const nextTrail = [...trail, "it was recovered on a full disk", "the power was cut"];
     const scheduler = new SimScheduler(new SeededRandom(this.#random.seed()));
     const disk = crashed.fork(scheduler);
     disk.capacityBytes = disk.usedBytes + this.#random.pick([0, 0, 500, 5000]);
-    this.#judge(way, () => {
+    this.#withTrail(nextTrail, () => {
       try {
         this.#subject.recover(disk, scheduler);
         scheduler.drain();
@@ -174,18 +177,18 @@ export class CrashExplorer {
         if ((error as { code?: unknown }).code !== "diskFull") throw error;
       }
     });
-    const after = this.#cut(disk, this.#random.pick(SURVIVALS), LAST, way);
-    this.#requireSame(after, digest, way);
+    const after = this.#failPower(disk, this.#random.pick(SURVIVALS), LAST, nextTrail);
+    this.#requireSame(after, digest, nextTrail);
   }
 
   #requireSame(found: string, first: string, trail: Trail): void {
     if (found === first) return;
-    this.#judge(trail, () => {
-      throw new Error(`recovered\n${found}\nwhere it had been\n${first}`);
+    this.#withTrail(trail, () => {
+      throw new Error(`recovered\n${found}\nbut expected\n${first}`);
     });
   }
 
-  #judge<Result>(trail: Trail, work: () => Result): Result {
+  #withTrail<Result>(trail: Trail, work: () => Result): Result {
     try {
       return work();
     } catch (cause) {
@@ -195,22 +198,22 @@ export class CrashExplorer {
   }
 }
 
-/** A crash was not survived; the message says which, and what was found. */
+/** Thrown when a subject does not survive a crash. The message describes the crash and the result. */
 export class CrashFailure extends Error {
   override readonly name = "CrashFailure";
 }
 
 const SURVIVALS: readonly Survival[] = ["nothing", "everything", "any", "any"];
-/** The depth of a recovery that only looks at what is there. */
+/** Depth of a final recovery, which is not crashed again. */
 const LAST = Number.POSITIVE_INFINITY;
-/** For disks that nothing waits for. */
+/** Scheduler for disks with no pending operations. */
 const IDLE = { complete: () => {} };
 
 function survivals(draws: number): readonly Survival[] {
   return ["nothing", "everything", ...new Array<Survival>(draws).fill("any")];
 }
 
-/** 53 bits that tell disks apart by the names and contents of their files. */
+/** Returns a 53-bit hash of a disk's file names and contents. */
 export function hashOf(disk: SimDisk): number {
   let high = 0x9e3779b9;
   let low = 0x85ebca6b;

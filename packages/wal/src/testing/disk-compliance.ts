@@ -1,6 +1,6 @@
 import type { Disk, DiskFile } from "../ports.ts";
 
-/** The two functions of a test runner that a suite needs; those of vitest, Jest and `node:test` fit. */
+/** The test runner functions that the suite needs. Compatible with Vitest, Jest and `node:test`. */
 export interface TestRunner {
   readonly describe: (name: string, body: () => void) => void;
   readonly test: (name: string, body: () => void | Promise<void>) => void;
@@ -8,14 +8,17 @@ export interface TestRunner {
 
 export interface DiskUnderTest {
   readonly disk: Disk;
-  /** Absolute; exists, is empty, and is this test's own. */
+  /** Absolute path of an existing, empty directory used only by this test. */
   readonly folder: string;
   /** Lets callbacks run until the condition holds. */
   readonly until: (condition: () => boolean) => void | Promise<void>;
   readonly dispose?: () => void | Promise<void>;
 }
 
-/** Tests that every {@link Disk} must pass: what the journal and the logs rely on, except what only a power cut shows. */
+/**
+ * Registers the tests that every {@link Disk} must pass. They cover what the journal and the logs rely on, except
+ * behavior under power failure.
+ */
 export function diskCompliance(runner: TestRunner, makeDisk: () => DiskUnderTest | Promise<DiskUnderTest>): void {
   const { describe } = runner;
   const test = (name: string, body: (rig: DiskUnderTest) => void | Promise<void>) =>
@@ -29,30 +32,30 @@ export function diskCompliance(runner: TestRunner, makeDisk: () => DiskUnderTest
     });
   describe("files", () => fileTests(test));
   describe("durability", () => durabilityTests(test));
-  describe("folders", () => folderTests(test));
+  describe("directories", () => directoryTests(test));
 }
 
 type RigTest = (name: string, body: (rig: DiskUnderTest) => void | Promise<void>) => void;
 
 function fileTests(test: RigTest): void {
-  test("create makes an empty file, and fails where it exists", ({ disk, folder }) => {
-    const path = `${folder}/file`;
+  test("create makes an empty file, and fails if it exists", ({ disk, folder: directory }) => {
+    const path = `${directory}/file`;
     withFile(disk, path, "create", (file) => equal(file.size(), 0));
     throwsCode("EEXIST", () => disk.open(path, "create"));
     equal(disk.exists(path), true);
   });
 
-  test("open and read fail where the file does not exist", ({ disk, folder }) => {
-    throwsCode("ENOENT", () => disk.open(`${folder}/none`, "open"));
-    throwsCode("ENOENT", () => disk.open(`${folder}/none`, "read"));
-    equal(disk.exists(`${folder}/none`), false);
+  test("open and read fail if the file does not exist", ({ disk, folder: directory }) => {
+    throwsCode("ENOENT", () => disk.open(`${directory}/none`, "open"));
+    throwsCode("ENOENT", () => disk.open(`${directory}/none`, "read"));
+    equal(disk.exists(`${directory}/none`), false);
   });
 
-  test("a write puts all buffers one after the other, and can be read at once, by other handles too", ({
+  test("a write stores all buffers consecutively and is immediately visible to every handle", ({
     disk,
-    folder,
+    folder: directory,
   }) => {
-    const path = `${folder}/file`;
+    const path = `${directory}/file`;
     withFile(disk, path, "create", (file) => {
       file.write([bytes(1, 2), bytes(), bytes(3)], 0);
       equal(file.size(), 3);
@@ -64,8 +67,8 @@ function fileTests(test: RigTest): void {
     });
   });
 
-  test("a write of very many buffers is whole", ({ disk, folder }) => {
-    withFile(disk, `${folder}/file`, "create", (file) => {
+  test("a write of very many buffers is complete", ({ disk, folder: directory }) => {
+    withFile(disk, `${directory}/file`, "create", (file) => {
       const buffers = Array.from({ length: 5000 }, (_, at) => bytes(at & 0xff, (at >> 8) & 0xff));
       file.write(buffers, 0);
       const back = new Uint8Array(10_000);
@@ -77,8 +80,8 @@ function fileTests(test: RigTest): void {
     });
   });
 
-  test("the buffers of a write may be used again as soon as it returns", ({ disk, folder }) => {
-    withFile(disk, `${folder}/file`, "create", (file) => {
+  test("the buffers of a write can be reused as soon as it returns", ({ disk, folder: directory }) => {
+    withFile(disk, `${directory}/file`, "create", (file) => {
       const buffer = bytes(1, 2, 3);
       file.write([buffer], 0);
       buffer.fill(0);
@@ -86,15 +89,15 @@ function fileTests(test: RigTest): void {
     });
   });
 
-  test("a write beyond the end leaves zeroes in between", ({ disk, folder }) => {
-    withFile(disk, `${folder}/file`, "create", (file) => {
+  test("a write past the end fills the gap with zeros", ({ disk, folder: directory }) => {
+    withFile(disk, `${directory}/file`, "create", (file) => {
       file.write([bytes(7)], 3);
       equal(contents(file), "0,0,0,7");
     });
   });
 
-  test("a read fills its target, and returns less only at the end of the file", ({ disk, folder }) => {
-    withFile(disk, `${folder}/file`, "create", (file) => {
+  test("a read fills its target, and returns less only at the end of the file", ({ disk, folder: directory }) => {
+    withFile(disk, `${directory}/file`, "create", (file) => {
       file.write([bytes(1, 2, 3, 4, 5)], 0);
       const target = new Uint8Array(3);
       equal(file.read(target, 1), 3);
@@ -107,9 +110,9 @@ function fileTests(test: RigTest): void {
     });
   });
 
-  test("readLater, where there is one, reads of the file that it was asked of, though that is closed and gone meanwhile", async (rig) => {
-    const { disk, folder, until } = rig;
-    const path = `${folder}/file`;
+  test("readLater, if implemented, reads the original file even if it is closed and removed meanwhile", async (rig) => {
+    const { disk, folder: directory, until } = rig;
+    const path = `${directory}/file`;
     const file = disk.open(path, "create");
     file.write([bytes(1, 2, 3, 4, 5)], 0);
     const target = new Uint8Array(4);
@@ -126,8 +129,8 @@ function fileTests(test: RigTest): void {
     equal(results.join(), isThere ? "null, 3,4,5" : "");
   });
 
-  test("truncate cuts, and extends with zeroes", ({ disk, folder }) => {
-    withFile(disk, `${folder}/file`, "create", (file) => {
+  test("truncate shortens a file, or extends it with zeros", ({ disk, folder: directory }) => {
+    withFile(disk, `${directory}/file`, "create", (file) => {
       file.write([bytes(1, 2, 3)], 0);
       file.truncate(1);
       equal(contents(file), "1");
@@ -136,8 +139,11 @@ function fileTests(test: RigTest): void {
     });
   });
 
-  test("a file opened for reading cannot be written, and none can be used after close", ({ disk, folder }) => {
-    const path = `${folder}/file`;
+  test("a file opened for reading cannot be written, and none can be used after close", ({
+    disk,
+    folder: directory,
+  }) => {
+    const path = `${directory}/file`;
     withFile(disk, path, "create", () => {});
     withFile(disk, path, "read", (file) => throwsAny(() => file.write([bytes(1)], 0)));
     const file = disk.open(path, "open");
@@ -147,8 +153,8 @@ function fileTests(test: RigTest): void {
 }
 
 function durabilityTests(test: RigTest): void {
-  test("datasync calls back once, later, without an error", async ({ disk, folder, until }) => {
-    const file = disk.open(`${folder}/file`, "create");
+  test("datasync calls back once, later, without an error", async ({ disk, folder: directory, until }) => {
+    const file = disk.open(`${directory}/file`, "create");
     file.write([bytes(1)], 0);
     const errors: (Error | null)[] = [];
     file.datasync((error) => errors.push(error));
@@ -159,9 +165,9 @@ function durabilityTests(test: RigTest): void {
     file.close();
   });
 
-  test("several datasyncs of several files may be under way, and a file be written meanwhile", async (rig) => {
-    const { disk, folder, until } = rig;
-    const files = ["a", "b"].map((name) => disk.open(`${folder}/${name}`, "create"));
+  test("datasyncs of several files can be in flight while the files are written", async (rig) => {
+    const { disk, folder: directory, until } = rig;
+    const files = ["a", "b"].map((name) => disk.open(`${directory}/${name}`, "create"));
     let ended = 0;
     for (const file of files) {
       file.write([bytes(1)], 0);
@@ -181,88 +187,88 @@ function durabilityTests(test: RigTest): void {
 
   test("syncFolder calls back once, later, without an error; syncFolderNow returns", async ({
     disk,
-    folder,
+    folder: directory,
     until,
   }) => {
     const errors: (Error | null)[] = [];
-    disk.syncFolder(folder, (error) => errors.push(error));
+    disk.syncFolder(directory, (error) => errors.push(error));
     equal(errors.length, 0);
     await until(() => errors.length > 0);
     equal(errors.length, 1);
     equal(errors[0], null);
-    disk.syncFolderNow(folder);
+    disk.syncFolderNow(directory);
   });
 }
 
-function folderTests(test: RigTest): void {
-  test("makeFolder makes the parents too, and leaves what is there", ({ disk, folder }) => {
-    disk.makeFolder(`${folder}/a/b`);
-    withFile(disk, `${folder}/a/b/file`, "create", () => {});
-    disk.makeFolder(`${folder}/a/b`);
-    equal(disk.list(`${folder}/a`).join(), "b");
-    equal(disk.list(`${folder}/a/b`).join(), "file");
+function directoryTests(test: RigTest): void {
+  test("makeFolder creates parents and preserves existing contents", ({ disk, folder: directory }) => {
+    disk.makeFolder(`${directory}/a/b`);
+    withFile(disk, `${directory}/a/b/file`, "create", () => {});
+    disk.makeFolder(`${directory}/a/b`);
+    equal(disk.list(`${directory}/a`).join(), "b");
+    equal(disk.list(`${directory}/a/b`).join(), "file");
   });
 
-  test("list gives sorted names, and none for a folder that does not exist", ({ disk, folder }) => {
-    for (const name of ["b", "a", "10", "9"]) withFile(disk, `${folder}/${name}`, "create", () => {});
-    equal(disk.list(folder).join(), "10,9,a,b");
-    equal(disk.list(`${folder}/none`).length, 0);
+  test("list returns sorted names, and none for a missing directory", ({ disk, folder: directory }) => {
+    for (const name of ["b", "a", "10", "9"]) withFile(disk, `${directory}/${name}`, "create", () => {});
+    equal(disk.list(directory).join(), "10,9,a,b");
+    equal(disk.list(`${directory}/none`).length, 0);
   });
 
-  test("rename replaces a file, and keeps open handles on it usable", ({ disk, folder }) => {
-    withFile(disk, `${folder}/to`, "create", (file) => file.write([bytes(1)], 0));
-    withFile(disk, `${folder}/from`, "create", (file) => {
+  test("rename replaces a file, and keeps open handles on it usable", ({ disk, folder: directory }) => {
+    withFile(disk, `${directory}/to`, "create", (file) => file.write([bytes(1)], 0));
+    withFile(disk, `${directory}/from`, "create", (file) => {
       file.write([bytes(2)], 0);
-      disk.rename(`${folder}/from`, `${folder}/to`);
+      disk.rename(`${directory}/from`, `${directory}/to`);
       file.write([bytes(3)], 1);
     });
-    equal(disk.list(folder).join(), "to");
-    withFile(disk, `${folder}/to`, "read", (file) => equal(contents(file), "2,3"));
-    throwsCode("ENOENT", () => disk.rename(`${folder}/from`, `${folder}/to`));
+    equal(disk.list(directory).join(), "to");
+    withFile(disk, `${directory}/to`, "read", (file) => equal(contents(file), "2,3"));
+    throwsCode("ENOENT", () => disk.rename(`${directory}/from`, `${directory}/to`));
   });
 
-  test("rename moves a folder with what it holds", ({ disk, folder }) => {
-    disk.makeFolder(`${folder}/from`);
-    withFile(disk, `${folder}/from/file`, "create", () => {});
-    disk.rename(`${folder}/from`, `${folder}/to`);
-    equal(disk.list(`${folder}/to`).join(), "file");
-    equal(disk.exists(`${folder}/from`), false);
+  test("rename moves a directory with its contents", ({ disk, folder: directory }) => {
+    disk.makeFolder(`${directory}/from`);
+    withFile(disk, `${directory}/from/file`, "create", () => {});
+    disk.rename(`${directory}/from`, `${directory}/to`);
+    equal(disk.list(`${directory}/to`).join(), "file");
+    equal(disk.exists(`${directory}/from`), false);
   });
 
-  test("rename moves a file to another folder", ({ disk, folder }) => {
-    disk.makeFolder(`${folder}/a`);
-    disk.makeFolder(`${folder}/b`);
-    withFile(disk, `${folder}/a/file`, "create", (file) => file.write([bytes(1)], 0));
-    disk.rename(`${folder}/a/file`, `${folder}/b/other`);
-    equal(disk.list(`${folder}/a`).length, 0);
-    withFile(disk, `${folder}/b/other`, "read", (file) => equal(contents(file), "1"));
+  test("rename moves a file to another directory", ({ disk, folder: directory }) => {
+    disk.makeFolder(`${directory}/a`);
+    disk.makeFolder(`${directory}/b`);
+    withFile(disk, `${directory}/a/file`, "create", (file) => file.write([bytes(1)], 0));
+    disk.rename(`${directory}/a/file`, `${directory}/b/other`);
+    equal(disk.list(`${directory}/a`).length, 0);
+    withFile(disk, `${directory}/b/other`, "read", (file) => equal(contents(file), "1"));
   });
 
-  test("a name has at most 255 bytes", ({ disk, folder }) => {
-    const longest = `${folder}/${"n".repeat(255)}`;
+  test("a name has at most 255 bytes", ({ disk, folder: directory }) => {
+    const longest = `${directory}/${"n".repeat(255)}`;
     disk.makeFolder(longest);
-    throwsCode("ENAMETOOLONG", () => disk.makeFolder(`${folder}/${"n".repeat(256)}`));
+    throwsCode("ENAMETOOLONG", () => disk.makeFolder(`${directory}/${"n".repeat(256)}`));
     throwsCode("ENAMETOOLONG", () => disk.rename(longest, `${longest}n`));
     equal(disk.exists(`${longest}n`), false);
   });
 
-  test("remove takes a file or a folder with all it holds, and does not mind what is absent", ({ disk, folder }) => {
-    disk.makeFolder(`${folder}/a/b`);
-    withFile(disk, `${folder}/a/b/file`, "create", () => {});
-    withFile(disk, `${folder}/file`, "create", () => {});
-    disk.remove(`${folder}/file`);
-    disk.remove(`${folder}/a`);
-    disk.remove(`${folder}/none`);
-    equal(disk.list(folder).length, 0);
+  test("remove deletes a file or a directory tree, and ignores a missing path", ({ disk, folder: directory }) => {
+    disk.makeFolder(`${directory}/a/b`);
+    withFile(disk, `${directory}/a/b/file`, "create", () => {});
+    withFile(disk, `${directory}/file`, "create", () => {});
+    disk.remove(`${directory}/file`);
+    disk.remove(`${directory}/a`);
+    disk.remove(`${directory}/none`);
+    equal(disk.list(directory).length, 0);
   });
 
-  test("a file that is removed while it is open can still be used", ({ disk, folder }) => {
-    withFile(disk, `${folder}/file`, "create", (file) => {
-      disk.remove(`${folder}/file`);
+  test("a file that is removed while it is open can still be used", ({ disk, folder: directory }) => {
+    withFile(disk, `${directory}/file`, "create", (file) => {
+      disk.remove(`${directory}/file`);
       file.write([bytes(1)], 0);
       equal(contents(file), "1");
     });
-    equal(disk.exists(`${folder}/file`), false);
+    equal(disk.exists(`${directory}/file`), false);
   });
 }
 
@@ -286,7 +292,7 @@ function withFile(disk: Disk, path: string, mode: "create" | "open" | "read", us
 }
 
 function equal<Value>(actual: Value, expected: Value): void {
-  if (!Object.is(actual, expected)) throw new Error(`expected ${String(expected)}, but it is ${String(actual)}`);
+  if (!Object.is(actual, expected)) throw new Error(`expected ${String(expected)}, got ${String(actual)}`);
 }
 
 function throwsAny(call: () => void): unknown {

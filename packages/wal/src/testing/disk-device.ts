@@ -1,11 +1,13 @@
-/** Something that a disk is asked for and answers later. */
+/** An asynchronous disk operation. */
 export interface DiskRequest {
   readonly on: "datasync" | "syncFolder" | "read";
   readonly path: string;
 }
 
-/** Decides when a simulated disk is done with what takes time. `SimScheduler` is one. */
+/** Decides when a simulated disk completes asynchronous operations. `SimScheduler` implements it. */
 export interface DiskDevice {
-  /** Runs `callback`, once, after this call has returned; several in any order. Need not run those of a process that has ended. */
+  /**
+   * Runs `callback` once, asynchronously, in any order relative to others. May drop the callbacks of an exited process.
+   */
   complete(callback: () => void, request: DiskRequest): void;
 }

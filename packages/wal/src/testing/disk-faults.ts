@@ -12,36 +12,38 @@ export type DiskOperation =
   | "remove"
   | "syncFolder";
 
-interface FaultPlace {
-  /** Only where the path contains this. */
+interface FaultFilter {
+  /** Matches only paths that contain this string. */
   readonly path?: string;
-  /** Only reads and writes that touch this byte. */
+  /** Matches only reads and writes that touch this byte. */
   readonly position?: number;
-  /** How often; default: until it is lifted. */
+  /** Number of times to trigger. By default, until the fault is removed. */
   readonly times?: number;
 }
 
-/** An operation that fails. */
-export interface FailingFault extends FaultPlace {
+/** Makes an operation fail. */
+export interface FailingFault extends FaultFilter {
   readonly on: DiskOperation;
   /** The system's error code. */
   readonly code: "EIO" | "ENOSPC" | "EDQUOT" | "EMFILE" | "ENFILE" | "EACCES";
-  /** Of a write: so many bytes of it are written before it fails. Default none. */
+  /** For writes: bytes written before the failure. Default 0. */
   readonly tornAfterBytes?: number;
   /**
-   * Of a sync: what it should have made durable is given up, as Linux does; readers see it until the power is cut. Default: it
-   * may still reach the device.
+   * For syncs: drops the dirty data, as Linux does. Readers still see it until a power failure. By default it may still
+   * reach the device.
    */
   readonly forgets?: true;
 }
 
-/** A write that seems to succeed; what is wrong with it shows when the page cache is gone. */
-export interface MishapFault extends FaultPlace, WriteMishap {
+/** A write that appears to succeed. The fault shows only once the page cache is dropped. */
+export interface MishapFault extends FaultFilter, WriteMishap {
   readonly on: "write";
 }
 
-/** A read that seems to succeed: with bits of its first byte (or of the one at `position`) inverted, or of the device as it was. */
-export interface WrongReadFault extends FaultPlace {
+/**
+ * A read that appears to succeed but returns stale data, or flips bits in its first byte (or the one at `position`).
+ */
+export interface WrongReadFault extends FaultFilter {
   readonly on: "read";
   readonly flips?: number;
   readonly stale?: true;
@@ -49,38 +51,38 @@ export interface WrongReadFault extends FaultPlace {
 
 export type DiskFault = FailingFault | MishapFault | WrongReadFault;
 
-/** Where an operation happens. */
+/** The byte range of an operation. */
 export interface FaultRange {
   readonly position: number;
   readonly sizeBytes: number;
 }
 
-/** The faults that are planted in a disk. */
+/** The faults injected into a disk. */
 export class DiskFaults {
-  #planted: { readonly fault: DiskFault; left: number }[] = [];
+  #injected: { readonly fault: DiskFault; left: number }[] = [];
 
   get none(): boolean {
-    return this.#planted.length === 0;
+    return this.#injected.length === 0;
   }
 
   plant(fault: DiskFault): () => void {
-    const planted = { fault, left: fault.times ?? Number.POSITIVE_INFINITY };
-    this.#planted.push(planted);
+    const injected = { fault, left: fault.times ?? Number.POSITIVE_INFINITY };
+    this.#injected.push(injected);
     return () => {
-      this.#planted = this.#planted.filter((other) => other !== planted);
+      this.#injected = this.#injected.filter((other) => other !== injected);
     };
   }
 
   clear(): void {
-    this.#planted = [];
+    this.#injected = [];
   }
 
-  /** The fault that strikes an operation, if there is one; that counts as one of its times. */
+  /** Returns the fault that applies to an operation, if any, and counts it as triggered. */
   strike(on: DiskOperation, path: string, range?: FaultRange): DiskFault | undefined {
-    const planted = this.#planted.find(({ fault, left }) => left > 0 && fits(fault, on, path, range));
-    if (planted === undefined) return undefined;
-    planted.left--;
-    return planted.fault;
+    const injected = this.#injected.find(({ fault, left }) => left > 0 && fits(fault, on, path, range));
+    if (injected === undefined) return undefined;
+    injected.left--;
+    return injected.fault;
   }
 }
 
@@ -94,7 +96,7 @@ function fits(fault: DiskFault, on: DiskOperation, path: string, range: FaultRan
   return fault.position >= range.position && fault.position < range.position + range.sizeBytes;
 }
 
-/** As Node reports what the system refused. */
+/** Creates an error like Node's system errors. */
 export function systemError(code: string, call: string, path: string): Error {
   return Object.assign(new Error(`${code}: ${call} '${path}'`), { code, syscall: call, path });
 }

@@ -1,7 +1,7 @@
 import { WalError } from "../errors.ts";
 import type { SegmentReplacing } from "../log/partition-log.ts";
 
-/** For logs in memory, which have no segments that others could take the place of. */
+/** Segment replacement for in-memory logs, which have no segments. */
 export const NO_SEGMENTS: SegmentReplacing = {
   endOffset: Number.NEGATIVE_INFINITY,
   begin() {

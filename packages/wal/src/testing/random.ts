@@ -1,16 +1,16 @@
 import { SeededRandom as Seeded } from "@chronik/testkit";
 
-/** Numbers that a seed decides: the same seed, the same run. */
+/** A deterministic random number generator. */
 export interface SeededRandom {
   /** An integer in `[0, bound)`. */
   below(bound: number): number;
   /** True with the given probability. */
   chance(probability: number): boolean;
-  /** One of the items; they must not be empty. */
+  /** Returns a random item of a non-empty array. */
   pick<Item>(items: readonly Item[]): Item;
-  /** A seed for a generator of its own, so that adding a draw here does not change what happens there. */
+  /** Returns a seed for an independent generator, so that extra draws from one do not affect the other. */
   seed(): number;
 }
 
-/** Declared here, since the package that it comes from is not published: the build takes it in. */
+/** Redeclared here because its source package is not published and is bundled by the build. */
 export const SeededRandom: new (seed: number) => SeededRandom = Seeded;

@@ -12,7 +12,7 @@ describe("SimDisk complies", () => {
   });
 });
 
-/** All contents that a file can have after a power cut, over many seeds. */
+/** Collects the possible contents of a file after a power failure, over many seeds. */
 function survivors(setUp: (machine: ReturnType<typeof makeMachine>) => void): Set<string> {
   const seen = new Set<string>();
   for (let seed = 0; seed < 300; seed++) {
@@ -25,7 +25,7 @@ function survivors(setUp: (machine: ReturnType<typeof makeMachine>) => void): Se
 }
 
 describe("SimDisk loses what is not synced", () => {
-  test("a file whose folder was not synced may be gone, synced or not", () => {
+  test("a file whose directory was not synced may be lost, even if the file was synced", () => {
     const seen = survivors(({ disk }) => {
       const file = disk.open("/data/file", "create");
       file.write([bytes(1)], 0);
@@ -34,7 +34,7 @@ describe("SimDisk loses what is not synced", () => {
     expect(seen).toEqual(new Set(["absent", "1"]));
   });
 
-  test("a file that is synced, and its folder too, is always there", () => {
+  test("a synced file in a synced directory always survives", () => {
     const seen = survivors(({ disk }) => {
       const file = disk.open("/data/file", "create");
       file.write([bytes(1)], 0);
@@ -44,7 +44,7 @@ describe("SimDisk loses what is not synced", () => {
     expect(seen).toEqual(new Set(["1"]));
   });
 
-  test("a write after the sync may be there or not, and so may each state in between", () => {
+  test("an unsynced write, and each intermediate state, may or may not survive", () => {
     const seen = survivors(({ disk }) => {
       const file = disk.open("/data/file", "create");
       file.write([bytes(1)], 0);
@@ -106,7 +106,7 @@ describe("SimDisk loses what is not synced", () => {
     expect(names).toEqual(new Set(["a,b", "b,c", "a", "c"]));
   });
 
-  test("a killed process loses nothing but what was to be called back", () => {
+  test("a killed process loses only its pending callbacks", () => {
     const { disk, scheduler } = makeMachine();
     const outcomes = new Outcomes();
     const file = disk.open("/data/file", "create");
@@ -120,8 +120,8 @@ describe("SimDisk loses what is not synced", () => {
   });
 });
 
-describe("SimDisk fails as it is told", () => {
-  test("an operation on a path, so many times", () => {
+describe("SimDisk fault injection", () => {
+  test("fails an operation on a path a given number of times", () => {
     const { disk } = makeMachine();
     disk.plant({ on: "create", path: "/data/a", code: "EACCES", times: 1 });
     disk.open("/data/b", "create").close();
@@ -129,7 +129,7 @@ describe("SimDisk fails as it is told", () => {
     disk.open("/data/a", "create").close();
   });
 
-  test("a read that touches a byte, until it is lifted", () => {
+  test("fails reads that touch a byte until the fault is removed", () => {
     const { disk } = makeMachine();
     const file = disk.open("/data/a", "create");
     file.write([new Uint8Array(100)], 0);
@@ -140,7 +140,7 @@ describe("SimDisk fails as it is told", () => {
     expect(file.read(new Uint8Array(51), 0)).toBe(51);
   });
 
-  test("a sync, through its callback", () => {
+  test("fails a sync through its callback", () => {
     const { disk, scheduler } = makeMachine();
     const outcomes = new Outcomes();
     const file = disk.open("/data/a", "create");
@@ -154,7 +154,7 @@ describe("SimDisk fails as it is told", () => {
     expect(() => file.datasyncNow()).toThrow("EIO");
   });
 
-  test("a disk without room lets files be written over, and not grow", () => {
+  test("a full disk allows overwrites but not growth", () => {
     const { disk } = makeMachine();
     const file = disk.open("/data/a", "create");
     file.write([new Uint8Array(100)], 0);
@@ -166,7 +166,7 @@ describe("SimDisk fails as it is told", () => {
     disk.open("/data/b", "create").close();
   });
 
-  test("a write in the middle, of which a part is there then", () => {
+  test("fails a write partway, leaving a prefix", () => {
     const { disk } = makeMachine();
     const file = disk.open("/data/a", "create");
     const lift = disk.plant({ on: "write", code: "EIO", tornAfterBytes: 2 });
@@ -177,7 +177,7 @@ describe("SimDisk fails as it is told", () => {
     expect(disk.contents("/data/a")).toEqual(bytes(9, 2));
   });
 
-  test("a write that the device puts elsewhere, or nowhere, which shows when the page cache is gone", () => {
+  test("a misdirected or lost write shows once the page cache is dropped", () => {
     const contents = (fault: { misdirectedBytes: number } | { lost: true }) => {
       const { disk } = makeMachine();
       const file = disk.open("/data/a", "create");
@@ -198,7 +198,7 @@ describe("SimDisk fails as it is told", () => {
     expect(contents({ lost: true })).toEqual(["0,7,0,0", "0,0,0,0"]);
   });
 
-  test("a read that gives wrong bits, or what the device held before", () => {
+  test("a read returns flipped bits or stale data", () => {
     const { disk } = makeMachine();
     const file = disk.open("/data/a", "create");
     file.write([bytes(1, 2, 3)], 0);
@@ -216,7 +216,7 @@ describe("SimDisk fails as it is told", () => {
     expect(read()).toEqual(bytes(4, 5, 6, 7));
   });
 
-  test("a sync that gives up what it could not write: readers see it until the power is cut, whatever is synced later", () => {
+  test("data dropped by a failed sync stays readable until a power failure, despite later syncs", () => {
     for (let seed = 0; seed < 20; seed++) {
       const { disk } = makeMachine();
       const file = disk.open("/data/a", "create");
@@ -246,7 +246,7 @@ describe("SimDisk fails as it is told", () => {
 });
 
 describe("SimDisk as a whole", () => {
-  test("goes back to a snapshot, any number of times", () => {
+  test("rolls back to a snapshot any number of times", () => {
     const { disk, scheduler } = makeMachine();
     const file = disk.open("/data/a", "create");
     file.write([bytes(1)], 0);
@@ -264,7 +264,7 @@ describe("SimDisk as a whole", () => {
     expect(() => file.size()).toThrow("EBADF");
   });
 
-  test("is empty when it was wiped", () => {
+  test("is empty after a wipe", () => {
     const { disk } = makeMachine();
     disk.open("/data/a", "create");
     disk.wipe();
@@ -273,7 +273,7 @@ describe("SimDisk as a whole", () => {
     disk.open("/data/a", "create").close();
   });
 
-  test("answers when its device says so, in any order", () => {
+  test("completes operations when its device decides, in any order", () => {
     const waiting: { callback: () => void; path: string }[] = [];
     const disk = new SimDisk({ complete: (callback, { path }) => waiting.push({ callback, path }) });
     disk.makeFolder("/data");

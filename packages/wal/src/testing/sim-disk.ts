@@ -9,32 +9,32 @@ import {
   systemError,
 } from "./disk-faults.ts";
 import { SeededRandom } from "./random.ts";
+import { SimDirectory, type SimNode } from "./sim-directory.ts";
 import { SimFile, type SimFileOwner } from "./sim-file.ts";
-import { SimFolder, type SimNode } from "./sim-folder.ts";
 import { SimInode, type Survival } from "./sim-inode.ts";
 
 /**
- * A disk in memory that behaves as badly as POSIX allows. What is written but not synced may, after a power cut, be there,
- * be torn between sectors, or not be there; so may names in folders. Faults can be planted. Every change calls
- * `onBoundary` first, so that a test can {@link fork} the disk there and cut the power on the copy.
+ * An in-memory disk that behaves as badly as POSIX allows. After a power failure, unsynced writes may survive, be lost,
+ * or be torn between sectors, and unsynced directory changes may be lost. Faults can be injected. Every change first
+ * calls `onBoundary`, so that a test can {@link fork} the disk there and crash the copy.
  */
 export class SimDisk implements Disk, SimFileOwner {
   /** Called before every operation that changes the disk, and before every sync takes effect. */
   onBoundary: (() => void) | null = null;
-  /** Files cannot grow beyond this together. */
+  /** Maximum total size of all files. */
   capacityBytes = Number.POSITIVE_INFINITY;
-  /** What is written over needs room too, as with btrfs and ZFS. */
+  /** Whether overwrites need free space, as on btrfs and ZFS. */
   copiesOnWrite = false;
-  /** Names that differ only in case are the same, as on macOS and Windows. */
+  /** Whether names are case-insensitive, as on macOS and Windows. */
   ignoresCase = false;
-  /** Folders can be given another name. Those of a container's image cannot (`EXDEV`). */
+  /** Whether directories can be renamed. Those from a container image cannot (`EXDEV`). */
   renamesFolders = true;
   /** @internal */
   readonly faults = new DiskFaults();
   readonly #device: DiskDevice;
-  #root = new SimFolder();
+  #root = new SimDirectory();
   #operation = 0;
-  #life = 0;
+  #incarnation = 0;
   #openFiles = 0;
 
   constructor(device: DiskDevice) {
@@ -58,8 +58,8 @@ export class SimDisk implements Disk, SimFileOwner {
 
   open(path: string, mode: "create" | "open" | "read"): DiskFile {
     this.begin(mode === "create" ? "create" : "open", path);
-    const { folder, name } = this.#locate(path);
-    const existing = folder.entries.get(name);
+    const { directory, name } = this.#locate(path);
+    const existing = directory.entries.get(name);
     if (mode !== "create") {
       if (!existing) throw systemError("ENOENT", "open", path);
       if (!(existing instanceof SimInode)) throw systemError("EISDIR", "open", path);
@@ -69,7 +69,7 @@ export class SimDisk implements Disk, SimFileOwner {
     requireLegal(name, "open", path);
     if (this.#full(1)) throw systemError("ENOSPC", "open", path);
     const inode = new SimInode();
-    folder.link(name, inode, this.change());
+    directory.link(name, inode, this.change());
     return this.#handle(inode, path, true);
   }
 
@@ -77,21 +77,21 @@ export class SimDisk implements Disk, SimFileOwner {
     return this.#find(path) !== undefined;
   }
 
-  list(folder: string): string[] {
-    const node = this.#find(folder);
-    return node instanceof SimFolder ? [...node.entries.keys()].sort() : [];
+  list(directory: string): string[] {
+    const node = this.#find(directory);
+    return node instanceof SimDirectory ? [...node.entries.keys()].sort() : [];
   }
 
   makeFolder(path: string): void {
     this.begin("makeFolder", path);
-    let folder = this.#root;
+    let directory = this.#root;
     for (const part of parts(path)) {
-      const name = this.#nameIn(folder, part);
-      const existing = folder.entries.get(name);
+      const name = this.#nameIn(directory, part);
+      const existing = directory.entries.get(name);
       if (existing instanceof SimInode) throw systemError("ENOTDIR", "mkdir", path);
       requireLegal(name, "mkdir", path);
-      if (!existing) folder.link(name, new SimFolder(), this.change());
-      folder = folder.entries.get(name) as SimFolder;
+      if (!existing) directory.link(name, new SimDirectory(), this.change());
+      directory = directory.entries.get(name) as SimDirectory;
     }
   }
 
@@ -99,41 +99,41 @@ export class SimDisk implements Disk, SimFileOwner {
     this.begin("rename", from);
     const source = this.#locate(from);
     const target = this.#locate(to);
-    const node = source.folder.entries.get(source.name);
+    const node = source.directory.entries.get(source.name);
     if (node === undefined) throw systemError("ENOENT", "rename", from);
     requireLegal(target.name, "rename", to);
-    if (node instanceof SimFolder && !this.renamesFolders) throw systemError("EXDEV", "rename", from);
-    const replaced = target.folder.entries.get(target.name);
-    if (replaced instanceof SimFolder && replaced !== node) throw systemError("ENOTEMPTY", "rename", to);
-    if (source.folder === target.folder) return source.folder.rename(source.name, target.name, this.change());
+    if (node instanceof SimDirectory && !this.renamesFolders) throw systemError("EXDEV", "rename", from);
+    const replaced = target.directory.entries.get(target.name);
+    if (replaced instanceof SimDirectory && replaced !== node) throw systemError("ENOTEMPTY", "rename", to);
+    if (source.directory === target.directory) return source.directory.rename(source.name, target.name, this.change());
     const operation = this.change();
-    target.folder.receive(target.name, node);
-    source.folder.unlink(source.name, operation);
+    target.directory.receive(target.name, node);
+    source.directory.unlink(source.name, operation);
   }
 
   remove(path: string): void {
     this.begin("remove", path);
     const node = this.#find(path);
     if (node === undefined) return;
-    if (node instanceof SimFolder) for (const name of [...node.entries.keys()]) this.remove(`${path}/${name}`);
-    const { folder, name } = this.#locate(path);
-    folder.unlink(name, this.change());
+    if (node instanceof SimDirectory) for (const name of [...node.entries.keys()]) this.remove(`${path}/${name}`);
+    const { directory, name } = this.#locate(path);
+    directory.unlink(name, this.change());
   }
 
   syncFolder(path: string, done: (error: Error | null) => void): void {
-    const folder = this.#folder(path);
+    const directory = this.#directory(path);
     const operation = this.#operation;
     const request = { on: "syncFolder", path } as const;
-    this.completeLater(request, () => this.#sync(request, () => folder.sync(operation)), done);
+    this.completeLater(request, () => this.#sync(request, () => directory.sync(operation)), done);
   }
 
   syncFolderNow(path: string): void {
-    const folder = this.#folder(path);
-    const error = this.#sync({ on: "syncFolder", path }, () => folder.sync(this.#operation));
+    const directory = this.#directory(path);
+    const error = this.#sync({ on: "syncFolder", path }, () => directory.sync(this.#operation));
     if (error) throw error;
   }
 
-  /** Plants a fault; the result lifts it. */
+  /** Injects a fault and returns a function that removes it. */
   plant(fault: DiskFault): () => void {
     return this.faults.plant(fault);
   }
@@ -154,7 +154,7 @@ export class SimDisk implements Disk, SimFileOwner {
     return bytes;
   }
 
-  /** All files below the root in the order of their paths, and their contents as a reader sees them. */
+  /** Iterates over all files in path order, with their contents as a reader sees them. */
   *files(): IterableIterator<readonly [path: string, bytes: Uint8Array]> {
     for (const [path, inode] of this.#root.files("")) {
       const bytes = new Uint8Array(inode.sizeBytes);
@@ -163,45 +163,45 @@ export class SimDisk implements Disk, SimFileOwner {
     }
   }
 
-  /** Puts a file there as it is, durable. */
+  /** Creates a file with durable contents. */
   place(path: string, bytes: Uint8Array): void {
-    const { folder, name } = this.#locate(path);
+    const { directory, name } = this.#locate(path);
     const inode = new SimInode();
     inode.write(bytes, 0, 0);
     inode.sync(0);
-    folder.link(name, inode, this.#operation);
-    folder.sync(this.#operation);
+    directory.link(name, inode, this.#operation);
+    directory.sync(this.#operation);
   }
 
   /**
-   * The power was cut, and is back: of what was not synced, the seed decides what is there. Files opened before are gone.
+   * Simulates a power failure and restart. The seed decides which unsynced data survives. Open files become invalid.
    *
-   * @param survival Default: the seed decides that too.
+   * @param survival By default the seed decides this too.
    */
   restart(seed: number, survival?: Survival): void {
     const random = new SeededRandom(seed);
     const drawn = random.pick(["nothing", "everything", "any", "any"] as const);
     this.#root.crash(random, survival ?? drawn);
-    this.#reborn();
+    this.#newIncarnation();
   }
 
-  /** The process is gone (SIGKILL), the machine is not: what was written is still there, synced or not. */
+  /** Simulates a killed process (SIGKILL). All written data remains, synced or not. */
   restartProcess(): void {
-    this.#reborn();
+    this.#newIncarnation();
   }
 
-  /** The system drops its page cache: files that have nothing to be synced are read from the device again. */
+  /** Drops the page cache, so that clean files are read from the device again. */
   dropCaches(): void {
     this.#root.evict();
   }
 
-  /** All files are lost, as those of a disk that was replaced by an empty one. For a machine that is off. */
+  /** Removes all files, as if the disk were replaced. The machine must be off. */
   wipe(): void {
-    this.#root = new SimFolder();
-    this.#reborn();
+    this.#root = new SimDirectory();
+    this.#newIncarnation();
   }
 
-  /** A disk of its own in the same state, cached and durable, without hooks, faults and open files. */
+  /** Returns an independent copy with the same cached and durable state, but no hooks, faults or open files. */
   fork(device: DiskDevice): SimDisk {
     const fork = new SimDisk(device);
     fork.#root = this.#root.copy(new Map<SimNode, SimNode>());
@@ -213,18 +213,18 @@ export class SimDisk implements Disk, SimFileOwner {
     return fork;
   }
 
-  /** Goes back to the state of an earlier {@link fork}, which stays as it is. For a machine that is off. */
+  /** Restores the state of an earlier {@link fork} without changing that fork. The machine must be off. */
   rollBackTo(snapshot: SimDisk): void {
     this.#root = snapshot.#root.copy(new Map<SimNode, SimNode>());
-    this.#reborn();
+    this.#newIncarnation();
   }
 
-  /** Whether a file of an earlier life of the process is used. @internal */
-  requireLife(life: number): void {
-    if (life !== this.#life) throw systemError("EBADF", "use", "a file opened before the restart");
+  /** Throws if a file from an earlier incarnation of the process is used. @internal */
+  requireLife(incarnation: number): void {
+    if (incarnation !== this.#incarnation) throw systemError("EBADF", "use", "a file opened before the restart");
   }
 
-  /** Throws where a planted fault fails the operation; returns one that lets it go wrong otherwise. @internal */
+  /** Throws if an injected fault fails the operation. Returns a fault that corrupts it silently. @internal */
   begin(on: DiskOperation, path: string, range?: FaultRange): DiskFault | undefined {
     if (this.faults.none) return undefined;
     const fault = this.faults.strike(on, path, range);
@@ -232,13 +232,13 @@ export class SimDisk implements Disk, SimFileOwner {
     return fault;
   }
 
-  /** Counts a change, after the hook has seen the disk without it. @internal */
+  /** Calls the boundary hook, then counts a change. @internal */
   change(): number {
     this.onBoundary?.();
     return ++this.#operation;
   }
 
-  /** Throws where files would outgrow the disk. @internal */
+  /** Throws if the files would exceed the capacity. @internal */
   requireRoom(growthBytes: number, path: string): void {
     if (growthBytes > 0 && this.#full(growthBytes)) throw systemError("ENOSPC", "write", path);
   }
@@ -253,11 +253,11 @@ export class SimDisk implements Disk, SimFileOwner {
     this.#openFiles--;
   }
 
-  /** Runs `work` and then `done` when the device is ready, in this life only. @internal */
+  /** Runs `work` and then `done` when the device is ready, unless the process has restarted. @internal */
   completeLater(request: DiskRequest, work: () => Error | null, done: (error: Error | null) => void): void {
-    const life = this.#life;
+    const incarnation = this.#incarnation;
     this.#device.complete(() => {
-      if (life === this.#life) done(work());
+      if (incarnation === this.#incarnation) done(work());
     }, request);
   }
 
@@ -283,24 +283,24 @@ export class SimDisk implements Disk, SimFileOwner {
     return this.usedBytes + growthBytes > this.capacityBytes;
   }
 
-  #reborn(): void {
-    this.#life++;
+  #newIncarnation(): void {
+    this.#incarnation++;
     this.#openFiles = 0;
   }
 
   #handle(inode: SimInode, path: string, writable: boolean): DiskFile {
     this.#openFiles++;
-    return new SimFile(this, { inode, path, life: this.#life, writable });
+    return new SimFile(this, { inode, path, incarnation: this.#incarnation, writable });
   }
 
   #find(path: string): SimNode | undefined {
     let node: SimNode | undefined = this.#root;
-    // Looked up at nearly every step of a simulation: nothing is allocated but the names.
+    // This is a hot path in simulations, so it allocates nothing but the names.
     for (let from = 0; from < path.length && node !== undefined; ) {
       const slash = path.indexOf("/", from);
       const to = slash < 0 ? path.length : slash;
       if (to > from) {
-        node = node instanceof SimFolder ? node.entries.get(this.#nameIn(node, path.slice(from, to))) : undefined;
+        node = node instanceof SimDirectory ? node.entries.get(this.#nameIn(node, path.slice(from, to))) : undefined;
       }
       from = to + 1;
     }
@@ -313,27 +313,27 @@ export class SimDisk implements Disk, SimFileOwner {
     return node;
   }
 
-  #folder(path: string): SimFolder {
+  #directory(path: string): SimDirectory {
     const node = this.#find(path);
-    if (!(node instanceof SimFolder)) throw systemError("ENOENT", "open", path);
+    if (!(node instanceof SimDirectory)) throw systemError("ENOENT", "open", path);
     return node;
   }
 
-  #locate(path: string): { folder: SimFolder; name: string } {
+  #locate(path: string): { directory: SimDirectory; name: string } {
     const at = path.lastIndexOf("/");
-    const folder = this.#folder(path.slice(0, at));
-    return { folder, name: this.#nameIn(folder, path.slice(at + 1)) };
+    const directory = this.#directory(path.slice(0, at));
+    return { directory, name: this.#nameIn(directory, path.slice(at + 1)) };
   }
 
-  /** What the folder calls it: a name that differs only in case, where that makes no difference. */
-  #nameIn(folder: SimFolder, name: string): string {
-    if (!this.ignoresCase || folder.entries.has(name)) return name;
+  /** Returns the directory's spelling of a name, which may differ on a case-insensitive disk. */
+  #nameIn(directory: SimDirectory, name: string): string {
+    if (!this.ignoresCase || directory.entries.has(name)) return name;
     const lower = name.toLowerCase();
-    return [...folder.entries.keys()].find((known) => known.toLowerCase() === lower) ?? name;
+    return [...directory.entries.keys()].find((known) => known.toLowerCase() === lower) ?? name;
   }
 }
 
-/** In bytes; all that anybody calls a file here is ASCII. */
+/** In bytes. All simulated file names are ASCII. */
 const NAME_BYTES_MAX = 255;
 
 function requireLegal(name: string, call: string, path: string): void {

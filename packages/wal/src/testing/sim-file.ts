@@ -12,22 +12,22 @@ import {
 import type { SimInode } from "./sim-inode.ts";
 import { isZero, zeroes } from "./sparse-bytes.ts";
 
-/** What a file needs of the disk that it is on. */
+/** The disk operations that a simulated file needs. */
 export interface SimFileOwner {
   readonly faults: DiskFaults;
   /** Operations that changed the disk so far. */
   readonly operation: number;
-  /** Throws where a planted fault fails the operation; returns one that lets it go wrong otherwise. */
+  /** Throws if an injected fault fails the operation. Returns a fault that corrupts it silently. */
   begin(on: DiskOperation, path: string, range?: FaultRange): DiskFault | undefined;
   /** Counts a change, and returns its number. */
   change(): number;
-  /** What is written over needs room too. */
+  /** Whether overwrites need free space. */
   readonly copiesOnWrite: boolean;
-  /** Throws where files would outgrow the disk. */
+  /** Throws if the files would exceed the capacity. */
   requireRoom(growthBytes: number, path: string): void;
-  /** Throws where the process that opened a file has ended. */
-  requireLife(life: number): void;
-  /** Runs `work` and then `done` when the device is ready, in this life only. */
+  /** Throws if the process that opened the file has exited. */
+  requireLife(incarnation: number): void;
+  /** Runs `work` and then `done` when the device is ready, unless the process has restarted. */
   completeLater(request: DiskRequest, work: () => Error | null, done: (error: Error | null) => void): void;
   syncFile(inode: SimInode, path: string, operation: number): Error | null;
   closed(): void;
@@ -38,15 +38,15 @@ export class SimFile implements DiskFile {
   readonly #disk: SimFileOwner;
   readonly #inode: SimInode;
   readonly #path: string;
-  readonly #life: number;
+  readonly #incarnation: number;
   readonly #writable: boolean;
   #open = true;
 
-  constructor(disk: SimFileOwner, file: { inode: SimInode; path: string; life: number; writable: boolean }) {
+  constructor(disk: SimFileOwner, file: { inode: SimInode; path: string; incarnation: number; writable: boolean }) {
     this.#disk = disk;
     this.#inode = file.inode;
     this.#path = file.path;
-    this.#life = file.life;
+    this.#incarnation = file.incarnation;
     this.#writable = file.writable;
   }
 
@@ -59,7 +59,7 @@ export class SimFile implements DiskFile {
       : this.#inode.read(target, position);
   }
 
-  /** The system copies page by page while others write: half of it is as it is now, and the other half as it will be. */
+  /** Reads half now and half at completion, because a real kernel copies page by page during concurrent writes. */
   readLater(target: Uint8Array, position: number, done: (error: Error | null, sizeBytes: number) => void): void {
     this.#require(false);
     const halfBytes = target.length >>> 1;
@@ -135,14 +135,14 @@ export class SimFile implements DiskFile {
   }
 
   #require(writable: boolean): void {
-    this.#disk.requireLife(this.#life);
+    this.#disk.requireLife(this.#incarnation);
     if (!this.#open) throw systemError("EBADF", "use", this.#path);
     if (writable && !this.#writable) throw systemError("EBADF", "write", this.#path);
   }
 }
 
 const PREALLOCATED_BYTES_MIN = 1024;
-/** Copies of small writes are cut from one allocation: each of its own costs more than the rest of the write. */
+/** Small writes are copied into a shared slab, because a separate allocation costs more than the rest of the write. */
 const SLAB_BYTES = 64 * 1024;
 let slab = new Uint8Array(0);
 let slabUsedBytes = 0;
@@ -157,7 +157,7 @@ function allocated(sizeBytes: number): Uint8Array {
   return slab.subarray(slabUsedBytes - sizeBytes, slabUsedBytes);
 }
 
-/** A copy of all buffers in one piece: their owners use them again. */
+/** Copies the buffers into one, because callers reuse them. */
 function gathered(buffers: readonly Uint8Array[]): Uint8Array {
   const [first] = buffers;
   // A file is being preallocated.

@@ -1,14 +1,14 @@
 import type { SeededRandom } from "./random.ts";
 import { SparseBytes, zeroes } from "./sparse-bytes.ts";
 
-/** What a device writes whole or not at all. */
+/** The unit that a device writes atomically. */
 export const SECTOR_BYTES = 512;
 
-/** A change of the contents that is not known to be on the device. */
+/** A write that is not known to be on the device. */
 interface PendingWrite {
   readonly operation: number;
   readonly bytes: Uint8Array;
-  /** Where the device puts it; −1 where it loses it. A sound device puts it where it was asked to. */
+  /** Position on the device, which a fault may change. −1 if the write is lost. */
   readonly position: number;
 }
 
@@ -17,21 +17,21 @@ interface SizeVersion {
   readonly sizeBytes: number;
 }
 
-/** How much of what was not synced a power cut leaves. */
+/** How much unsynced data survives a power failure. */
 export type Survival = "nothing" | "everything" | "any";
 
-/** What becomes of a write, other than what was asked for. */
+/** A silent write fault. */
 export interface WriteMishap {
-  /** The device puts the bytes so far away from where they belong; the page cache has them right. */
+  /** The device writes the bytes this far from their position. The page cache is correct. */
   readonly misdirectedBytes?: number;
   /** The device never writes them; the page cache has them. */
   readonly lost?: true;
 }
 
 /**
- * The contents of one simulated file: what a reader sees (the page cache), what the device holds for certain, and the writes in
- * between. After a power cut each sector, and the length, is independently in any one of the states that it has been in since:
- * writes may be lost, torn between sectors, and reordered, as POSIX allows.
+ * The contents of one simulated file: the page cache, the durable contents, and the writes in between. After a power
+ * failure, each sector and the length independently take any state they have had since the last sync. Writes can thus
+ * be lost, torn between sectors and reordered, as POSIX allows.
  */
 export class SimInode {
   #cache = new SparseBytes();
@@ -51,7 +51,7 @@ export class SimInode {
     return count;
   }
 
-  /** As {@link read}, but what the device held at the last sync; the rest is zeroes. */
+  /** Like {@link read}, but returns the contents at the last sync, padded with zeros. */
   readStale(target: Uint8Array, position: number): number {
     const count = Math.max(0, Math.min(target.length, this.#sizeBytes - position));
     const durableCount = Math.max(0, Math.min(count, this.#durableSizeBytes - position));
@@ -60,7 +60,7 @@ export class SimInode {
     return count;
   }
 
-  /** Keeps `bytes`, which nobody may change any more. */
+  /** Takes ownership of `bytes`, which must not change afterwards. */
   write(bytes: Uint8Array, position: number, operation: number, mishap: WriteMishap = {}): void {
     if (bytes.length === 0) return;
     const end = position + bytes.length;
@@ -75,25 +75,29 @@ export class SimInode {
     if (sizeBytes === before) return;
     if (sizeBytes < before) {
       this.#cache.clearFrom(sizeBytes);
-      const cut = before - sizeBytes;
-      this.#writes.push({ operation, bytes: zeroes(cut) ?? new Uint8Array(cut), position: sizeBytes });
+      const removedBytes = before - sizeBytes;
+      this.#writes.push({
+        operation,
+        bytes: zeroes(removedBytes) ?? new Uint8Array(removedBytes),
+        position: sizeBytes,
+      });
     }
     this.#resize(sizeBytes, operation);
   }
 
-  /** Makes durable what was written up to and with `operation`. */
+  /** Makes the writes up to and including `operation` durable. */
   sync(operation: number): void {
     const { writes, sizes } = this.#takeUpTo(operation);
     for (const { bytes, position } of writes) this.#settle(bytes, position);
     this.#durableSizeBytes = sizes.at(-1)?.sizeBytes ?? this.#durableSizeBytes;
   }
 
-  /** A sync failed: the system gives up what it could not write, though readers go on seeing it. */
+  /** Simulates a failed sync: the dirty data is dropped, although readers still see it. */
   forget(operation: number): void {
     this.#takeUpTo(operation);
   }
 
-  /** The power is cut: the file becomes one of the states that the device may hold. */
+  /** Simulates a power failure by choosing one of the states that the device may hold. */
   crash(random: SeededRandom, survival: Survival): void {
     if (this.#writes.length > 0 && survival === "everything") {
       for (const { bytes, position } of this.#writes) this.#settle(bytes, position);
@@ -107,7 +111,7 @@ export class SimInode {
     this.evict();
   }
 
-  /** Readers see what the device holds from now on, where nothing waits to be written. */
+  /** Drops the page cache if the file is clean. */
   evict(): void {
     if (this.#writes.length > 0 || this.#sizes.length > 0) return;
     this.#durable.clearFrom(this.#durableSizeBytes);
@@ -141,7 +145,7 @@ export class SimInode {
     return { writes: taken(this.#writes, operation), sizes: taken(this.#sizes, operation) };
   }
 
-  /** Each sector has seen some of the writes to it, up to one that chance picks. */
+  /** Applies a random prefix of the pending writes to each sector. */
   #tear(random: SeededRandom): void {
     const writesTo = new Map<number, PendingWrite[]>();
     for (const write of this.#writes) {
@@ -168,13 +172,13 @@ export class SimInode {
   }
 }
 
-/** Which of `count` unsynced versions survives, counted from 1; 0 where none does. */
+/** Chooses which of `count` unsynced versions survives, counting from 1. Returns 0 for none. */
 export function surviving(count: number, random: SeededRandom, survival: Survival): number {
   if (survival === "nothing") return 0;
   return survival === "everything" ? count : random.below(count + 1);
 }
 
-/** Removes from the front, and returns, what is not later than `operation`. */
+/** Removes and returns the leading items up to and including `operation`. */
 function taken<Item extends { readonly operation: number }>(items: Item[], operation: number): Item[] {
   let count = 0;
   while (count < items.length && items[count]!.operation <= operation) count++;

@@ -8,8 +8,8 @@ interface SimTimer {
 }
 
 /**
- * An event loop without time or threads of its own. Deferred callbacks keep their order, as `setImmediate` does;
- * completions of the disk come in any order that the seed picks; time passes only when a test says so.
+ * A deterministic event loop. Deferred callbacks run in order, like `setImmediate`. Disk completions run in an order
+ * chosen by the seed. Time advances only when a test advances it.
  */
 export class SimScheduler {
   readonly #random: SeededRandom;
@@ -45,7 +45,7 @@ export class SimScheduler {
     this.#completions.push(callback);
   }
 
-  /** Runs one callback that is ready, if there is one. Timers are not: see {@link advance}. */
+  /** Runs one ready callback and returns whether there was one. Does not fire timers: see {@link advance}. */
   step(): boolean {
     const ready = this.#completions.length + (this.#deferred.length > 0 ? 1 : 0);
     if (ready === 0) return false;
@@ -56,14 +56,14 @@ export class SimScheduler {
     return true;
   }
 
-  /** Runs what is ready, and what becomes ready by that, until nothing is. */
+  /** Runs callbacks until none is ready. */
   drain(): void {
     for (let steps = 0; this.step(); steps++) {
-      if (steps > 10_000_000) throw new Error("the simulation does not come to rest");
+      if (steps > 10_000_000) throw new Error("the simulation did not become idle");
     }
   }
 
-  /** Steps, and lets time pass where nothing is ready, until the condition holds; throws where it never will. */
+  /** Runs callbacks, advancing time when idle, until the condition holds. Throws if it never does. */
   until(condition: () => boolean): void {
     for (let steps = 0; !condition(); steps++) {
       if (steps > 10_000_000) throw new Error("the condition was not met in 10,000,000 steps");
@@ -74,7 +74,7 @@ export class SimScheduler {
     }
   }
 
-  /** Lets time pass and runs all that falls due in it. */
+  /** Advances time and runs everything that becomes due. */
   advance(durationMs: number): void {
     const untilMs = this.#nowMs + durationMs;
     for (;;) {
@@ -86,7 +86,7 @@ export class SimScheduler {
     this.#nowMs = untilMs;
   }
 
-  /** Forgets everything that waits: the process is gone. */
+  /** Drops all pending callbacks and timers, as when the process exits. */
   clear(): void {
     this.#deferred = [];
     this.#completions = [];

@@ -22,7 +22,7 @@ function repeated({ value, length }: { value: number; length: number }): Uint8Ar
   return new Uint8Array(length).fill(value);
 }
 
-test("reads as an array of bytes that is all there", () => {
+test("behaves like a dense byte array", () => {
   fc.assert(
     fc.property(fc.array(change, { maxLength: 20 }), position, (changes, from) => {
       let sparse = new SparseBytes();
@@ -47,7 +47,7 @@ test("reads as an array of bytes that is all there", () => {
   );
 });
 
-test("knows zeroes from what is nearly zeroes, wherever they lie", () => {
+test("distinguishes all-zero from almost-zero buffers at any alignment", () => {
   const bytes = new Uint8Array(5000);
   for (const start of [0, 1, 4]) expect(isZero(bytes.subarray(start))).toBe(true);
   for (const at of [0, 63, 2500, 4999]) {

@@ -1,18 +1,18 @@
 const PAGE_BYTES = 4096;
-/** Of this, zeroes are handed out without an allocation. */
+/** Shared source of zeros, to avoid allocations. */
 const ZEROES = new Uint8Array(1024 * 1024);
 
 const SLAB_BYTES = 64 * 1024;
-/** What pages are cut from, and how much of it is taken. */
+/** The slab that pages are allocated from. */
 let slab = new Uint8Array(SLAB_BYTES);
 let slabUsedBytes = 0;
 
 /**
- * Contents of a file of any length. What nobody wrote reads as zeroes and takes no memory, nor do pages that were written with nothing
- * but zeroes, as those of preallocated files are.
+ * A sparse byte array. Unwritten ranges read as zeros and use no memory. Neither do all-zero pages, such as those of
+ * preallocated files.
  */
 export class SparseBytes {
-  /** Absent, or shorter than a page, where the rest is zeroes. */
+  /** A page is absent or short if the rest of it is zeros. */
   #pages: (Uint8Array | undefined)[] = [];
 
   /** Fills all of `target`. */
@@ -39,7 +39,7 @@ export class SparseBytes {
     }
   }
 
-  /** Makes zeroes of everything from a position on. */
+  /** Zeroes everything from a position on. */
   clearFrom(position: number): void {
     const start = position % PAGE_BYTES;
     const at = (position - start) / PAGE_BYTES;
@@ -68,12 +68,12 @@ export class SparseBytes {
   }
 }
 
-/** So many zeroes, which nobody may change; null for more than are kept. */
+/** Returns a shared, read-only buffer of zeros, or null if `sizeBytes` is too large. */
 export function zeroes(sizeBytes: number): Uint8Array | null {
   return sizeBytes <= ZEROES.length ? ZEROES.subarray(0, sizeBytes) : null;
 }
 
-/** Pages begin small and grow. Buffers of their own make simulated runs take 3 % longer. */
+/** Pages start small and grow. Allocating them separately makes simulations 3% slower. */
 function emptyBytes(sizeBytes: number): Uint8Array {
   if (sizeBytes > SLAB_BYTES - slabUsedBytes) {
     slab = new Uint8Array(SLAB_BYTES);

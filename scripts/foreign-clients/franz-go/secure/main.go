@@ -1,4 +1,4 @@
-// One record there and back with franz-go, for each line that comes in. secure_client.py tells what the lines say.
+// Produces and consumes one record with franz-go per input line. secure_client.py documents the format.
 package main
 
 import (
@@ -54,7 +54,7 @@ func thereAndBack(fields map[string]string) error {
 		return err
 	}
 	defer producer.Close()
-	// Producing would try again until its time is up, and forget why.
+	// Producing would retry until its timeout and lose the original error.
 	if err := producer.Ping(ctx); err != nil {
 		return err
 	}
@@ -74,7 +74,7 @@ func thereAndBack(fields map[string]string) error {
 		return err
 	}
 	if read := string(fetches.Records()[0].Value); read != value {
-		return fmt.Errorf("another record came back: %s", read)
+		return fmt.Errorf("consumed a different record: %s", read)
 	}
 	return nil
 }
@@ -106,7 +106,7 @@ func tlsConfig(fields map[string]string) (*tls.Config, error) {
 		if err != nil {
 			return nil, err
 		}
-		// It is shown whatever authorities the server names, as other clients do.
+		// Present the certificate regardless of the CAs that the server lists, as other clients do.
 		config.GetClientCertificate = func(*tls.CertificateRequestInfo) (*tls.Certificate, error) { return &pair, nil }
 	}
 	return config, nil
@@ -150,7 +150,7 @@ func outcome(err error) string {
 	case errors.Is(err, io.EOF), errors.Is(err, syscall.ECONNRESET):
 		return "disconnected"
 	case strings.Contains(err.Error(), "tls alert record"):
-		// That is what a server says to a client without TLS before it disconnects.
+		// The TLS alert that a server sends to a plaintext client before it disconnects.
 		return "disconnected"
 	}
 	return "another error"

@@ -7,14 +7,15 @@ const FLAG = { version: 0b1100_0000, blockChecksum: 0b0001_0000, contentSize: 0b
 const VERSION_1 = 0b0100_0000;
 const UNCOMPRESSED = 0x8000_0000;
 
-/** So many bytes can one byte of a block stand for at most. */
+/** The maximum expansion of one byte of a block. */
 const RATIO_MAX = 255;
 
 /**
- * Undoes an LZ4 frame (lz4_Frame_format.md of lz4/lz4) that may hold more than `bytesMax`, or where the native library was not installed for this
- * platform: that is three times as fast, and knows no limit. Its checksums are not looked at: the record batch around it has its own.
+ * Decompresses an LZ4 frame (lz4_Frame_format.md of lz4/lz4) with a size limit. The native library is three times as
+ * fast but has no limit, so this is used if a frame may exceed `bytesMax` or the library is not installed. Frame
+ * checksums are ignored, because the enclosing record batch has its own.
  *
- * @throws Lz4Error where the bytes are no LZ4 frame; RangeError where the result would exceed `bytesMax`.
+ * @throws Lz4Error if the input is not an LZ4 frame, or RangeError if the result would exceed `bytesMax`.
  */
 export function decompressLz4(bytes: Uint8Array, bytesMax: number): Uint8Array {
   const { input, flags } = openFrame(bytes);
@@ -29,7 +30,7 @@ export function decompressLz4(bytes: Uint8Array, bytesMax: number): Uint8Array {
   return output.bytes;
 }
 
-/** What a frame holds at most, by the sizes of its blocks. Throws as {@link decompressLz4} does. */
+/** Returns an upper bound on the decompressed size, from the block sizes. Throws like {@link decompressLz4}. */
 export function lz4ContentBytesMax(bytes: Uint8Array): number {
   const { input, flags, blockBytesMax } = openFrame(bytes);
   let contentBytesMax = 0;
@@ -41,7 +42,7 @@ export function lz4ContentBytesMax(bytes: Uint8Array): number {
   return contentBytesMax;
 }
 
-/** Reads up to the first block. */
+/** Parses the frame header. */
 function openFrame(bytes: Uint8Array): {
   readonly input: Input;
   readonly flags: number;
@@ -59,7 +60,7 @@ function openFrame(bytes: Uint8Array): {
   return { input, flags, blockBytesMax };
 }
 
-/** Sequences of literals and a copy (lz4_Block_format.md); the last has literals only. */
+/** A block is a series of literals and matches (lz4_Block_format.md). The last sequence has only literals. */
 function decompressBlock(input: Input, output: Output): void {
   while (!input.isAtEnd) {
     const token = input.byte();
@@ -70,7 +71,7 @@ function decompressBlock(input: Input, output: Output): void {
   }
 }
 
-/** 15 in the token's half means that bytes follow to be added, up to the first that is not 255. */
+/** A nibble of 15 is followed by bytes to add, up to and including the first that is not 255. */
 function readLength(input: Input, half: number): number {
   let length = half;
   if (half < 15) return length;

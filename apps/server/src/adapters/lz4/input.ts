@@ -1,6 +1,6 @@
 import { Lz4Error } from "./lz4-error.ts";
 
-/** Reads bytes in order, and never beyond their end. */
+/** A bounds-checked sequential reader. */
 export class Input {
   readonly #bytes: Uint8Array;
   readonly #view: DataView;
@@ -27,7 +27,7 @@ export class Input {
     return this.#view.getUint32(this.#advance(4), true);
   }
 
-  /** A view. */
+  /** Returns a view, not a copy. */
   take(length: number): Uint8Array {
     const start = this.#advance(length);
     return this.#bytes.subarray(start, start + length);

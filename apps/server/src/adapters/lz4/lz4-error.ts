@@ -1,4 +1,4 @@
-/** Bytes that are no LZ4 frame. */
+/** The input is not a valid LZ4 frame. */
 export class Lz4Error extends Error {
   override readonly name = "Lz4Error";
   readonly code = "DECOMPRESSION_FAILED";

@@ -2,7 +2,7 @@ import { Lz4Error } from "./lz4-error.ts";
 
 const CAPACITY_BYTES_MIN = 4096;
 
-/** Decompressed bytes as they come to be. Grows up to its limit, and copies from itself. */
+/** The decompression output buffer. Grows up to its limit and supports back-references. */
 export class Output {
   readonly #bytesMax: number;
   #bytes: Uint8Array;
@@ -13,7 +13,7 @@ export class Output {
     this.#bytes = new Uint8Array(Math.min(CAPACITY_BYTES_MIN, bytesMax));
   }
 
-  /** A view of everything so far. */
+  /** A view of the output so far. */
   get bytes(): Uint8Array {
     return this.#bytes.subarray(0, this.#length);
   }
@@ -24,7 +24,7 @@ export class Output {
     this.#length += bytes.length;
   }
 
-  /** Repeats `length` bytes from `distance` back. They may overlap what is being written: then they repeat themselves. */
+  /** Copies `length` bytes from `distance` back. An overlapping range repeats its contents. */
   repeat(distance: number, length: number): void {
     if (distance < 1 || distance > this.#length) throw new Lz4Error("an LZ4 match points to before the first byte");
     this.#reserve(length);

@@ -5,7 +5,7 @@ import type { CompressionTarget } from "@chronik/broker";
 /** Compresses with one codec at one level. */
 export type Compress = (bytes: Uint8Array) => Uint8Array;
 
-/** As snappy-java makes it, which all clients read: a header of sixteen bytes, and blocks behind their lengths. */
+/** The snappy-java format, which all clients read: a 16-byte header followed by length-prefixed blocks. */
 const SNAPPY_JAVA_HEADER = Uint8Array.of(0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59, 0, 0, 0, 0, 1, 0, 0, 0, 1);
 const SNAPPY_BLOCK_BYTES = 32 * 1024;
 
@@ -16,7 +16,7 @@ const LZ4_STORED = 0x8000_0000;
 
 const load = createRequire(import.meta.url);
 
-/** Kafka's codecs by well-kept libraries, which are loaded when they are needed. */
+/** Returns a compressor for the codec, loading its library on demand. */
 export async function compressorFor({ codec, level }: CompressionTarget): Promise<Compress> {
   switch (codec) {
     case "none":
@@ -43,7 +43,7 @@ function snappyJava(compress: Compress): Compress {
   };
 }
 
-/** The native library; where it was not installed for this platform, a slower one. */
+/** Uses the native library, or a slower JavaScript one if no binary is installed for this platform. */
 function snappyBlocks(): Compress {
   try {
     const { compressSync } = load("snappy") as typeof import("snappy");
@@ -53,7 +53,7 @@ function snappyBlocks(): Compress {
   }
 }
 
-/** Where the native library was not installed for this platform, blocks are stored as they are: a frame that everybody reads. */
+/** Without the native library, writes uncompressed blocks, which is still a valid frame for every client. */
 function lz4Frames(): Compress {
   try {
     const { compressFrameSync } = load("lz4-napi") as typeof import("lz4-napi");
@@ -72,7 +72,7 @@ export function lz4Stored(bytes: Uint8Array): Uint8Array {
   return Buffer.concat([...parts, uint32(0, "LE")]);
 }
 
-/** What Node has from 22.15 on, and its types do not yet. */
+/** Available since Node.js 22.15, but missing from its type definitions. */
 interface ZstdOfNode {
   readonly zstdCompressSync?: (bytes: Uint8Array, options: { params: Record<number, number> }) => Uint8Array;
   readonly constants: { readonly ZSTD_c_compressionLevel?: number };

@@ -3,7 +3,7 @@ import { DECOMPRESSED_BYTES_MAX, ProtocolError, readBatchHeader, recompressBatch
 import { nodeDecompression } from "../decompression.ts";
 import { type Compress, compressorFor } from "./compress.ts";
 
-/** What a thread is asked. */
+/** A job for the worker thread. */
 export interface RecompressionJob {
   readonly batch: Uint8Array;
   readonly to: CompressionTarget;
@@ -11,7 +11,7 @@ export interface RecompressionJob {
 
 const compressors = new Map<string, Promise<Compress>>();
 
-/** The batch compressed anew, in bytes of its own; null where its records cannot be decompressed. */
+/** Returns the recompressed batch in a new buffer, or null if its records cannot be decompressed. */
 export async function recompress({ batch, to }: RecompressionJob): Promise<Uint8Array | null> {
   const name = `${to.codec} ${to.level}`;
   const loading = compressors.get(name) ?? compressorFor(to);

@@ -38,7 +38,7 @@ async function expectAll(thread: RecompressionThread): Promise<void> {
 describe("RecompressionThread", () => {
   it("compresses with every codec on a thread", async () => {
     const start = () => {
-      // The source as it is, without a build.
+      // Run the worker from source, without a build.
       const load = `import(${JSON.stringify(import.meta.resolve("tsx/esm/api"))}).then(({ register }) => {
         register();
         return import(${JSON.stringify(new URL("./recompression-worker.ts", import.meta.url).href)});
@@ -51,7 +51,7 @@ describe("RecompressionThread", () => {
     expect(warnings).toEqual([]);
   }, 30_000);
 
-  it("does it without a thread where that ends, and says so", async () => {
+  it("falls back to the main thread with a warning if the worker fails", async () => {
     const start = () => {
       const thread = new Worker("throw new Error('no thread here')", { eval: true });
       threads.push(thread);
@@ -62,7 +62,7 @@ describe("RecompressionThread", () => {
   }, 30_000);
 });
 
-it("lz4 without a library makes frames that every reader takes", () => {
+it("lz4 without the native library writes valid frames", () => {
   const bytes = new Uint8Array(9_000_000).map((_, index) => index % 251);
   const read = nodeDecompression.decompress("lz4", lz4Stored(bytes), bytes.length);
   expect(Buffer.compare(read, bytes)).toBe(0);

@@ -8,20 +8,20 @@ interface Task extends RecompressionJob {
 
 export interface RecompressionThreadOptions {
   readonly logger: Logger;
-  /** Default: the built worker beside this file. */
+  /** Default: the built worker next to this file. */
   readonly start?: () => Worker;
 }
 
 /**
- * Compresses batches anew on a thread that is started when it is needed, in the order in which they come. Where it cannot be started, or ends, that
- * is done on the event loop.
+ * Recompresses batches in arrival order on a worker thread that is started on demand. Falls back to the event loop if
+ * the thread cannot start or fails.
  */
 export class RecompressionThread implements BatchRecompressor {
   readonly #logger: Logger;
   readonly #start: () => Worker;
-  /** Null once it has ended. */
+  /** Null after the thread has failed. */
   #thread: Worker | null | undefined;
-  /** What it has not answered yet: it answers in their order. */
+  /** Tasks in flight. The thread completes them in order. */
   #tasks: Task[] = [];
 
   constructor({ logger, start }: RecompressionThreadOptions) {
@@ -31,38 +31,38 @@ export class RecompressionThread implements BatchRecompressor {
 
   recompress(batch: Uint8Array, to: CompressionTarget, done: Task["done"]): void {
     const task = { batch, to, done };
-    if (this.#thread === undefined) this.#thread = this.#started();
-    if (this.#thread === null) return this.#here(task);
+    if (this.#thread === undefined) this.#thread = this.#spawn();
+    if (this.#thread === null) return this.#runInline(task);
     this.#tasks.push(task);
-    // Its own buffer, which goes over to the thread: that of the request holds more than the batch.
+    // Transfer a copy, because the request's buffer holds more than the batch.
     const own = new Uint8Array(batch);
     this.#thread.postMessage({ batch: own, to } satisfies RecompressionJob, [own.buffer]);
   }
 
-  /** Ends the thread. What it works on is not answered any more. */
+  /** Terminates the thread. Tasks in flight never complete. */
   async close(): Promise<void> {
     this.#tasks = [];
     await this.#thread?.terminate();
     this.#thread = undefined;
   }
 
-  #started(): Worker {
+  #spawn(): Worker {
     const thread = this.#start();
-    // The node may end while a thread waits for work.
+    // An idle thread must not keep the process alive.
     thread.unref();
     thread.on("message", (batch: Uint8Array | null) => this.#tasks.shift()?.done(batch));
-    thread.on("error", (error) => this.#lost(error));
+    thread.on("error", (error) => this.#onThreadError(error));
     return thread;
   }
 
-  #lost(error: Error): void {
+  #onThreadError(error: Error): void {
     this.#thread = null;
     const message = "the recompression thread failed; the main thread recompresses batches instead";
     this.#logger.warn(message, { error: error.message });
-    for (const task of this.#tasks.splice(0)) this.#here(task);
+    for (const task of this.#tasks.splice(0)) this.#runInline(task);
   }
 
-  #here(task: Task): void {
+  #runInline(task: Task): void {
     recompress(task).then(task.done, (error: Error) => {
       this.#logger.error("cannot recompress a batch; it is stored as the producer sent it", {
         ...task.to,

@@ -1,8 +1,8 @@
-// The other side of `RecompressionThread`: compresses one batch after the other.
+// The worker thread of `RecompressionThread`. Compresses batches one at a time.
 import { parentPort } from "node:worker_threads";
 import { type RecompressionJob, recompress } from "./recompress.ts";
 
-/** The job before: a codec that has to be loaded first must not be overtaken. */
+/** The previous job. Chaining keeps results in order while a codec is loading. */
 let last: Promise<void> = Promise.resolve();
 
 parentPort?.on("message", (job: RecompressionJob) => {

@@ -2,17 +2,17 @@ import { createRequire } from "node:module";
 import * as zlib from "node:zlib";
 import { windowDescriptor, ZSTD_BLOCK_BYTES_MAX, zstdFrames } from "./frames.ts";
 
-/** libzstd, and with it every Kafka client, refuses frames that want more memory. */
+/** libzstd, and therefore every Kafka client, rejects frames with a larger window. */
 const WINDOW_BYTES_MAX = 128 * 1024 * 1024;
 
 const load = createRequire(import.meta.url);
 
-/** Node's own, which versions before 22.15 do not have. */
+/** Built into Node.js since 22.15. */
 const { zstdDecompressSync } = zlib as {
   readonly zstdDecompressSync?: (bytes: Uint8Array, options: { readonly maxOutputLength: number }) => Uint8Array;
 };
 
-/** Throws where the bytes are no Zstandard frames, want a window above 128 MiB, or hold more than `bytesMax`. */
+/** Throws if the input is not Zstandard, needs a window above 128 MiB, or expands to more than `bytesMax`. */
 export function decompressZstd(bytes: Uint8Array, bytesMax: number): Uint8Array {
   const frames = zstdFrames(bytes);
   for (const { windowBytes } of frames) {
@@ -38,7 +38,10 @@ function decompressSlowly(bytes: Uint8Array, bytesMax: number): Uint8Array {
   return Buffer.concat(chunks);
 }
 
-/** Compressors ask for megabytes before they know how little comes. To fill these with zeroes takes fzstd longer than a small batch. */
+/**
+ * Shrinks declared windows to fit the content. Streaming compressors declare megabytes, and zeroing that much memory
+ * takes fzstd longer than decompressing a small batch.
+ */
 function withSmallWindows(bytes: Uint8Array, frames: ReturnType<typeof zstdFrames>): Uint8Array {
   let changed = bytes;
   for (const { windowAt, windowBytes, contentBytesMax } of frames) {

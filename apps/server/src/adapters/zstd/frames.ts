@@ -1,9 +1,9 @@
-/** What is to be known of a Zstandard frame before it is decompressed (RFC 8878, section 3.1). */
+/** Properties of a Zstandard frame that are known before decompression (RFC 8878, section 3.1). */
 export interface ZstdFrame {
-  /** Where the byte is that says how much memory the frame wants; null where it is as much as the frame holds. */
+  /** The position of the window descriptor, or null for a single-segment frame, whose window is its content size. */
   readonly windowAt: number | null;
   readonly windowBytes: number;
-  /** It holds no more than this. */
+  /** An upper bound on the decompressed size. */
   readonly contentBytesMax: number;
 }
 
@@ -12,10 +12,10 @@ const MAGIC_SKIPPABLE = 0x184d2a50;
 const DICTIONARY_ID_BYTES = [0, 1, 2, 4];
 const REPEATED_BYTE = 1;
 const COMPRESSED = 2;
-/** What a compressed block holds at most. */
+/** Maximum decompressed size of a block. */
 export const ZSTD_BLOCK_BYTES_MAX = 128 * 1024;
 
-/** All frames, from their headers and those of their blocks. Throws where that is not what the bytes are. */
+/** Parses the frame and block headers of all frames. Throws if the input is malformed. */
 export function zstdFrames(bytes: Uint8Array): readonly ZstdFrame[] {
   try {
     return readFrames(bytes);
@@ -39,7 +39,7 @@ function readFrames(bytes: Uint8Array): readonly ZstdFrame[] {
   return frames;
 }
 
-/** Returns where the frame ends whose header goes on at `at`. */
+/** Parses a frame whose header continues at `at`, and returns its end position. */
 function readFrame(view: DataView, at: number, frames: ZstdFrame[]): number {
   const descriptor = view.getUint8(at++);
   const isSingleSegment = (descriptor & 0x20) !== 0;
@@ -76,7 +76,7 @@ function windowSize(descriptor: number): number {
   return base + (base / 8) * (descriptor & 7);
 }
 
-/** The descriptor of the smallest window that has no fraction and is as large. */
+/** Returns the descriptor of the smallest power-of-two window of at least this size. */
 export function windowDescriptor(windowBytes: number): number {
   return Math.max(0, Math.ceil(Math.log2(windowBytes)) - 10) << 3;
 }

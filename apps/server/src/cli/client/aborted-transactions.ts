@@ -1,12 +1,12 @@
 import { type BatchHeader, isControlBatch, isTransactionalBatch } from "@chronik/kafka-protocol";
 
-/** Tells which batches belong to transactions that were aborted, when it is shown the batches of an answer in their order. */
+/** Identifies the batches of aborted transactions. Call `has` with each batch of a fetch response, in order. */
 export class AbortedTransactions {
   readonly #toCome: { readonly producerId: number; readonly firstOffset: number }[];
-  /** The producers whose transaction at this place of the log was aborted. */
+  /** Producers with an aborted transaction open at the current log position. */
   readonly #producers = new Set<number>();
 
-  /** @param aborted As the answer lists them. */
+  /** @param aborted The aborted transactions listed in the fetch response. */
   constructor(aborted: readonly { readonly producerId: number; readonly firstOffset: number }[]) {
     this.#toCome = aborted.toSorted((a, b) => a.firstOffset - b.firstOffset);
   }

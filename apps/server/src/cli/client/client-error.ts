@@ -1,18 +1,18 @@
 import { errorInfo } from "@chronik/kafka-protocol";
 
 export type ClientErrorCode =
-  /** No server answers. */
+  /** No broker can be reached. */
   | "UNREACHABLE"
-  /** A server says no, and may say yes a moment later. */
+  /** The broker returned a retriable error. */
   | "NOT_NOW"
   | "REFUSED"
   | "TIMED_OUT";
 
-/** The cluster does not do what it was asked to. The message is one sentence for the one who asked. */
+/** A failed request to the cluster. The message is a single sentence that is shown to the user. */
 export class ClientError extends Error {
   override readonly name = "ClientError";
   readonly code: ClientErrorCode;
-  /** Kafka's number for it; null where no server said so. */
+  /** The Kafka error code, or null if the error did not come from a broker. */
   readonly kafkaCode: number | null;
 
   constructor(code: ClientErrorCode, message: string, options: { kafkaCode?: number; cause?: unknown } = {}) {
@@ -23,12 +23,12 @@ export class ClientError extends Error {
 }
 
 /**
- * The error for an answer's error code.
+ * Builds the error for a response's error code.
  *
- * @param what Begins the sentence: "topic orders", say.
- * @param message The server's own words, where it has any.
+ * @param what Subject of the message, such as "topic orders".
+ * @param message The broker's error message, if any.
  */
-export function refusal(what: string, errorCode: number, message?: string | null): ClientError {
+export function responseError(what: string, errorCode: number, message?: string | null): ClientError {
   const info = errorInfo(errorCode);
   const general = info?.message ?? `Error ${errorCode}`;
   const words = message || `${general[0]!.toLowerCase()}${general.slice(1)}`;

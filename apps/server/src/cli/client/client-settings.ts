@@ -1,26 +1,26 @@
 import type { checkServerIdentity, SecureContext } from "node:tls";
-import type { ClientSignIn } from "./sign-in/exchange.ts";
+import type { SaslClient } from "./sasl/exchange.ts";
 
 export interface TlsSettings {
-  /** Whom to trust, and what to show. */
+  /** Trusted CAs and the client certificate. */
   readonly context: SecureContext;
-  /** Whether a certificate has to be for the host that was asked for. */
-  readonly checksHost: boolean;
-  /** Where it has to: how that is checked. Default: as Node.js does. */
+  /** Whether to verify that the broker's certificate matches its host name. */
+  readonly verifiesHost: boolean;
+  /** Custom host name verification. Defaults to that of Node.js. */
   readonly checkIdentity?: typeof checkServerIdentity;
-  /** Whether servers learn from a certificate who the client is, where they ask for one. */
-  readonly showsCertificate: boolean;
+  /** Whether the client presents a certificate to brokers that request one. */
+  readonly presentsCertificate: boolean;
 }
 
-/** How to talk to the servers of a cluster. */
+/** Settings for connections to a cluster. */
 export interface ClientSettings {
   readonly clientId: string;
-  /** How long a server may take over an ordinary request. */
-  readonly answerMsMax: number;
-  /** Null: plain text. */
+  /** Default request timeout. */
+  readonly requestTimeoutMs: number;
+  /** Null for plaintext connections. */
   readonly tls: TlsSettings | null;
-  /** Null: servers ask nobody who they are, or go by certificates. */
-  readonly signIn: ClientSignIn | null;
+  /** SASL settings, or null if the client is anonymous or authenticates with a certificate. */
+  readonly sasl: SaslClient | null;
 }
 
-export const PLAINTEXT: ClientSettings = { clientId: "chronik-cli", answerMsMax: 30_000, tls: null, signIn: null };
+export const PLAINTEXT: ClientSettings = { clientId: "chronik-cli", requestTimeoutMs: 30_000, tls: null, sasl: null };

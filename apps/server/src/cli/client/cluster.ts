@@ -11,25 +11,28 @@ import {
 import { nodeClock } from "../../adapters/node-clock.ts";
 import { escapeLine } from "../../adapters/terminal-text.ts";
 import type { Address } from "../../config/endpoint.ts";
-import { ClientError, refusal } from "./client-error.ts";
+import { ClientError, responseError } from "./client-error.ts";
 import { type ClientSettings, PLAINTEXT } from "./client-settings.ts";
-import { type AskOptions, Connection } from "./connection.ts";
+import { Connection, type RequestOptions } from "./connection.ts";
 import { denial } from "./denial.ts";
 
-/** How long a cluster may take to elect, to load, or to have a new topic everywhere. */
-export const PATIENCE_MS = 30_000;
+/** How long to retry while the cluster elects a leader, loads a coordinator or propagates a new topic. */
+export const RETRY_TIMEOUT_MS = 30_000;
 const RETRY_MS = 100;
 
-/** For {@link Cluster.ask}: whom to ask, by node id; or any node. */
-export type Whom = number | "any";
+/** Destination of {@link Cluster.request}: a node id, or any node. */
+export type Destination = number | "any";
 
 type Subject = string | { readonly topic: string; readonly partition: number };
 
-/** A Kafka cluster, as far as one knows some of its servers. Keeps one connection to each broker that was asked. */
+/**
+ * A client of a Kafka cluster. Discovers brokers from the bootstrap servers and keeps one lazily opened connection per
+ * broker.
+ */
 export class Cluster {
   readonly #servers: readonly Address[];
   readonly #settings: ClientSettings;
-  readonly #connections = new Map<Whom, Promise<Connection>>();
+  readonly #connections = new Map<Destination, Promise<Connection>>();
   #brokers: ReadonlyMap<number, Address> = new Map();
 
   constructor(servers: readonly Address[], settings: ClientSettings = PLAINTEXT) {
@@ -37,45 +40,45 @@ export class Cluster {
     this.#settings = settings;
   }
 
-  /** The same cluster, with connections of its own. */
-  anew(): Cluster {
+  /** Returns a client of the same cluster with its own connections. */
+  clone(): Cluster {
     return new Cluster(this.#servers, this.#settings);
   }
 
   /** @throws ClientError */
-  async ask<Api extends AnyApi>(
-    whom: Whom,
+  async request<Api extends AnyApi>(
+    destination: Destination,
     api: Api,
     body: RequestInputOf<Api>,
-    options?: AskOptions,
+    options?: RequestOptions,
   ): Promise<ResponseOf<Api>> {
-    return (await this.#connect(whom)).ask(api, body, options);
+    return (await this.#connect(destination)).request(api, body, options);
   }
 
   /**
-   * The brokers, and these topics, or all.
+   * Fetches metadata for the brokers and the given topics (all topics if null).
    *
-   * @param creating Whether the cluster may create a topic that is not there, if it is configured to.
+   * @param creating Whether to allow automatic creation of missing topics.
    */
   async describe(topics: readonly string[] | null, creating = false): Promise<MetadataResponse> {
     const body = { topics: topics?.map((name) => ({ name })) ?? null, allowAutoTopicCreation: creating };
-    const answer = await this.ask("any", metadata, body);
-    this.#brokers = new Map(answer.brokers.map(({ nodeId, host, port }) => [nodeId, { host, port }]));
-    return answer;
+    const response = await this.request("any", metadata, body);
+    this.#brokers = new Map(response.brokers.map(({ nodeId, host, port }) => [nodeId, { host, port }]));
+    return response;
   }
 
-  /** The ids of all brokers that are up. */
+  /** Returns the ids of all live brokers. */
   async brokers(): Promise<readonly number[]> {
     await this.describe([]);
     return [...this.#brokers.keys()];
   }
 
-  /** The broker that looks after a group. Waits while there is none. */
+  /** Finds a group's coordinator, retrying while none is available. */
   coordinatorOf(group: string): Promise<number> {
-    return patiently(async () => {
-      const found = await this.ask("any", findCoordinator, { key: group, keyType: 0 }, { versionMax: 3 });
+    return withRetries(async () => {
+      const found = await this.request("any", findCoordinator, { key: group, keyType: 0 }, { versionMax: 3 });
       if (found.errorCode !== errorCodes.NONE) {
-        throw this.refusal(findCoordinator, `group ${group}`, found.errorCode, found.errorMessage);
+        throw this.responseError(findCoordinator, `group ${group}`, found.errorCode, found.errorMessage);
       }
       this.#brokers = new Map([...this.#brokers, [found.nodeId, { host: found.host, port: found.port }]]);
       return found.nodeId;
@@ -83,15 +86,15 @@ export class Cluster {
   }
 
   /**
-   * The error for an answer's error code. Where this client may not do it, it says who may not do what.
+   * Builds the error for a response's error code. Authorization errors name the principal, operation and resource.
    *
-   * @param what What was asked about: a partition, or as it is to begin the sentence, `group billing`, say.
+   * @param what The subject of the request: a partition, or text such as `group billing`.
    */
-  refusal(api: AnyApi, what: Subject, errorCode: number, message?: string | null): ClientError {
-    const [place, resource] =
+  responseError(api: AnyApi, what: Subject, errorCode: number, message?: string | null): ClientError {
+    const [subject, resource] =
       typeof what === "string" ? [what, what] : [`${what.topic}-${what.partition}`, `topic ${what.topic}`];
     const denied = denial(api, resource, errorCode, this.#settings);
-    if (denied === null) return refusal(place, errorCode, message && escapeLine(message));
+    if (denied === null) return responseError(subject, errorCode, message && escapeLine(message));
     return new ClientError("REFUSED", denied, { kafkaCode: errorCode });
   }
 
@@ -105,19 +108,19 @@ export class Cluster {
     this.#connections.clear();
   }
 
-  async #connect(whom: Whom): Promise<Connection> {
-    const opening = this.#connections.get(whom);
-    if (opening === undefined) return this.#open(whom);
+  async #connect(destination: Destination): Promise<Connection> {
+    const opening = this.#connections.get(destination);
+    if (opening === undefined) return this.#open(destination);
     const known = await opening.catch(() => undefined);
     if (known?.isOpen) return known;
     known?.retire();
-    // Somebody else may have noticed it first.
-    return this.#connections.get(whom) === opening ? this.#open(whom) : this.#connect(whom);
+    // A concurrent request may already have reconnected.
+    return this.#connections.get(destination) === opening ? this.#open(destination) : this.#connect(destination);
   }
 
-  #open(whom: Whom): Promise<Connection> {
-    const opening = whom === "any" ? this.#connectToAny() : this.#connectTo(whom);
-    this.#connections.set(whom, opening);
+  #open(destination: Destination): Promise<Connection> {
+    const opening = destination === "any" ? this.#connectToAny() : this.#connectTo(destination);
+    this.#connections.set(destination, opening);
     return opening;
   }
 
@@ -127,49 +130,56 @@ export class Cluster {
       try {
         return await Connection.open(address, this.#settings);
       } catch (error) {
-        // Another server would say the same to a wrong password.
+        // Other brokers would reject the same credentials too.
         if (!(error instanceof ClientError) || error.code === "REFUSED") throw error;
         failures.push(error.message);
       }
     }
-    const message = `no Kafka server can be reached at ${failures.join(", ")}`;
-    // Where somebody answers, the failure asks what may be set up in another way.
+    const message = `cannot connect to a Kafka broker at ${failures.join(", ")}`;
+    // If a server did accept the connection, the failure already ends with a configuration hint.
     const hint = message.endsWith("?)")
       ? ""
-      : "; start one with chronik start, or name another with --bootstrap-server";
+      : "; start one with chronik start, or specify another with --bootstrap-server";
     throw new ClientError("UNREACHABLE", `${message}${hint}`);
   }
 
   async #connectTo(nodeId: number): Promise<Connection> {
     if (!this.#brokers.has(nodeId)) await this.describe([]);
     const address = this.#brokers.get(nodeId);
-    if (address === undefined) throw new ClientError("NOT_NOW", `node ${nodeId} of the cluster is not up`);
+    if (address === undefined) throw new ClientError("NOT_NOW", `node ${nodeId} is offline`);
     try {
       return await Connection.open(address, this.#settings);
     } catch (error) {
       if (!(error instanceof ClientError) || error.code === "REFUSED") throw error;
-      const hint = "that is where its advertised.listeners sends clients";
-      throw new ClientError("UNREACHABLE", `node ${nodeId} cannot be reached at ${error.message}; ${hint}`);
+      const hint = "check its advertised.listeners";
+      throw new ClientError("UNREACHABLE", `cannot connect to node ${nodeId} at ${error.message}; ${hint}`);
     }
   }
 }
 
-/** Whether the cluster may do it in a moment: it is electing, or loading, or the node that was asked has gone and others take over. */
-export function mayPass(error: unknown): boolean {
+/** Whether a retry may succeed, for example after an election, a coordinator load or a failover. */
+export function isRetriableError(error: unknown): boolean {
   return error instanceof ClientError && error.code !== "REFUSED";
 }
 
-/** Tries again for as long as the reason may pass. Not for the first contact, which fails at once. @throws what the last attempt threw */
-export async function patiently<Result>(
+/**
+ * Retries `attempt` until it succeeds, fails with a non-retriable error or times out. Not used for the first
+ * connection, which should fail fast.
+ * @throws The error of the last attempt.
+ */
+export async function withRetries<Result>(
   attempt: () => Promise<Result>,
-  { patienceMs = PATIENCE_MS, passes = mayPass }: { patienceMs?: number; passes?: (error: unknown) => boolean } = {},
+  {
+    timeoutMs = RETRY_TIMEOUT_MS,
+    isRetriable = isRetriableError,
+  }: { timeoutMs?: number; isRetriable?: (error: unknown) => boolean } = {},
 ): Promise<Result> {
-  const deadlineMs = nodeClock.monotonicMs() + patienceMs;
+  const deadlineMs = nodeClock.monotonicMs() + timeoutMs;
   for (;;) {
     try {
       return await attempt();
     } catch (error) {
-      if (!passes(error) || nodeClock.monotonicMs() > deadlineMs) throw error;
+      if (!isRetriable(error) || nodeClock.monotonicMs() > deadlineMs) throw error;
       await sleep(RETRY_MS);
     }
   }

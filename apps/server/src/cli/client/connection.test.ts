@@ -16,13 +16,17 @@ import { afterEach, describe, expect, it } from "vitest";
 import { type ClientSettings, PLAINTEXT } from "./client-settings.ts";
 import { Cluster } from "./cluster.ts";
 import { FrameReader } from "./frame-reader.ts";
-import { plain } from "./sign-in/plain.ts";
+import { plain } from "./sasl/plain.ts";
 
 const pem = (name: string) =>
   readFileSync(fileURLToPath(new URL(`../../security/tls/testing/stores/${name}`, import.meta.url)), "utf8");
 /** Its certificate is for localhost. */
 const SERVER = { key: pem("keystore.pem"), cert: pem("keystore.pem") };
-const TRUSTING = { context: createSecureContext({ ca: pem("ca.pem") }), checksHost: true, showsCertificate: false };
+const TRUSTING = {
+  context: createSecureContext({ ca: pem("ca.pem") }),
+  verifiesHost: true,
+  presentsCertificate: false,
+};
 const ALICE = plain({ username: "alice", password: "secret" });
 
 const servers: Server[] = [];
@@ -36,7 +40,7 @@ async function listen(server: Server): Promise<number> {
   return (server.address() as AddressInfo).port;
 }
 
-/** As much of a Kafka server as a client needs to begin. Each answer is empty but for these members. */
+/** A minimal Kafka server. Responses are empty except for the given fields. */
 function kafka(members: ReadonlyMap<AnyApi, object> = new Map()) {
   return (socket: Socket) => {
     const frames = new FrameReader();
@@ -59,7 +63,7 @@ async function ask(port: number, settings: Partial<ClientSettings>, host = "loca
   const cluster = new Cluster([{ host, port }], { ...PLAINTEXT, ...settings });
   try {
     await cluster.describe([]);
-    return "answered";
+    return "responded";
   } catch (error) {
     return (error as Error).message.replaceAll(String(port), "PORT");
   } finally {
@@ -67,74 +71,74 @@ async function ask(port: number, settings: Partial<ClientSettings>, host = "loca
   }
 }
 
-describe("a client and a server that do not agree on TLS", () => {
-  it("say what to change", async () => {
+describe("a TLS mismatch between client and broker", () => {
+  it("is reported with the setting to change", async () => {
     const encrypted = await listen(createTlsServer(SERVER, kafka()));
-    expect(await ask(encrypted, { tls: TRUSTING })).toBe("answered");
+    expect(await ask(encrypted, { tls: TRUSTING })).toBe("responded");
     expect(await ask(encrypted, {})).toMatch(
-      /\(it closed the connection; is security.protocol .* right, or does the server want TLS\?\)$/,
+      /\(it closed the connection; is security.protocol .* correct, or does the broker require TLS\?\)$/,
     );
-    const strangers = { ...TRUSTING, context: createSecureContext() };
-    expect(await ask(encrypted, { tls: strangers })).toMatch(/nobody vouches for .*: name its authority in ssl.trust/);
+    const untrusting = { ...TRUSTING, context: createSecureContext() };
+    expect(await ask(encrypted, { tls: untrusting })).toMatch(/not signed by a trusted CA .*; set ssl.trust/);
     const open = await listen(createServer((socket) => socket.once("data", () => socket.destroy())));
-    expect(await ask(open, { tls: TRUSTING })).toMatch(/it does not answer as TLS does: is security.protocol right/);
-    // As Java does it.
+    expect(await ask(open, { tls: TRUSTING })).toMatch(/no TLS response: is security.protocol correct/);
+    // The TLS alert that a Java broker sends.
     const alerting = await listen(createServer((socket) => socket.resume().end(Buffer.from("15030300020246", "hex"))));
-    expect(await ask(alerting, {})).toMatch(/^localhost:PORT speaks TLS: set security.protocol to SSL or SASL_SSL/);
+    expect(await ask(alerting, {})).toMatch(/^localhost:PORT requires TLS: set security.protocol to SSL or SASL_SSL/);
   });
 
-  it("find out that the certificate is another host's", async () => {
+  it("is detected if the certificate is for another host", async () => {
     const server = createTlsServer(SERVER, kafka());
     servers.push(server);
     await once(server.listen(0, "127.0.0.1"), "listening");
     const { port } = server.address() as AddressInfo;
     expect(await ask(port, { tls: TRUSTING }, "127.0.0.1")).toMatch(/certificate for other hosts \(DNS:localhost\)/);
-    expect(await ask(port, { tls: { ...TRUSTING, checksHost: false } }, "127.0.0.1")).toBe("answered");
+    expect(await ask(port, { tls: { ...TRUSTING, verifiesHost: false } }, "127.0.0.1")).toBe("responded");
   });
 });
 
-describe("a client that signs in", () => {
+describe("a SASL client", () => {
   it.each([
     [
-      "where nobody signs in",
+      "on a listener without SASL",
       saslHandshake,
       { errorCode: errorCodes.ILLEGAL_SASL_STATE },
-      /has nobody sign in: set security.protocol to PLAIN/,
+      /does not use SASL: set security.protocol to PLAIN/,
     ],
     [
-      "by another mechanism",
+      "with a disabled mechanism",
       saslHandshake,
       { errorCode: errorCodes.UNSUPPORTED_SASL_MECHANISM, mechanisms: ["SCRAM-SHA-256"] },
-      /lets nobody sign in by PLAIN: set sasl.mechanism to one of SCRAM-SHA-256$/,
+      /does not support PLAIN: set sasl.mechanism to one of SCRAM-SHA-256$/,
     ],
     [
       "with a wrong password",
       saslAuthenticate,
       { errorCode: errorCodes.SASL_AUTHENTICATION_FAILED, errorMessage: "Invalid username or password." },
-      /does not let this client in by PLAIN: Invalid username or password; see sasl.jaas.config/,
+      /PLAIN authentication with .* failed: Invalid username or password; check sasl.jaas.config/,
     ],
-  ])("hears what to change %s", async (_, api, members, words) => {
+  ])("reports what to change %s", async (_, api, members, words) => {
     const port = await listen(createServer(kafka(new Map([[api as AnyApi, members]]))));
-    expect(await ask(port, { signIn: ALICE })).toMatch(words);
+    expect(await ask(port, { sasl: ALICE })).toMatch(words);
   });
 
-  it("is told where it does not sign in, and would have to", async () => {
+  it("reports that the broker may require authentication", async () => {
     const closing = (socket: Socket) => {
       kafka()(socket);
       socket.once("data", () => socket.removeAllListeners("data").on("data", () => socket.destroy()));
     };
     expect(await ask(await listen(createServer(closing)), {})).toMatch(
-      /it may want clients to sign in; then set security.protocol to SASL_PLAINTEXT/,
+      /if it requires authentication, set security.protocol to SASL_PLAINTEXT/,
     );
   });
 
-  it("takes another connection before its time is over", async () => {
+  it("reconnects before its session expires", async () => {
     let connections = 0;
     const lifetimes = [1, 3_600_000, 3_600_000];
     const server = createServer((socket) => {
       kafka(new Map([[saslAuthenticate as AnyApi, { sessionLifetimeMs: lifetimes[connections++] }]]))(socket);
     });
-    const cluster = new Cluster([{ host: "localhost", port: await listen(server) }], { ...PLAINTEXT, signIn: ALICE });
+    const cluster = new Cluster([{ host: "localhost", port: await listen(server) }], { ...PLAINTEXT, sasl: ALICE });
     while (connections < 2) await cluster.describe([]);
     await cluster.describe([]);
     expect(connections).toBe(2);

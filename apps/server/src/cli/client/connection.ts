@@ -14,55 +14,60 @@ import { ClientError } from "./client-error.ts";
 import type { ClientSettings } from "./client-settings.ts";
 import { FrameReader } from "./frame-reader.ts";
 import { openSocket } from "./open-socket.ts";
-import { signIn } from "./sign-in/sign-in.ts";
+import { authenticate } from "./sasl/authenticate.ts";
 import { FILE, isTlsRecord, tlsFailure } from "./tls-failure.ts";
 
 const CONNECT_MS_MAX = 10_000;
-/** A connection takes no new requests when this much of the time is over for which the client has signed in. */
+/** Fraction of the SASL session lifetime after which a connection accepts no new requests. */
 const LIFETIME_SHARE = 0.85;
 
-interface Waiting {
-  readonly answer: (frame: Uint8Array) => void;
+interface PendingRequest {
+  readonly onResponse: (frame: Uint8Array) => void;
   readonly fail: (error: Error) => void;
 }
 
-export interface AskOptions {
-  /** The newest version that the caller understands. Default: the newest that there is. */
+export interface RequestOptions {
+  /** Highest version that the caller supports. Defaults to the latest. */
   readonly versionMax?: number;
-  /** For requests that the server may take its time over. */
+  /** Overrides the request timeout, for requests that the broker may hold. */
   readonly timeoutMs?: number;
 }
 
-/** One connection to a broker. Requests may follow each other without waiting; each speaks the newest version that both sides have. */
+/**
+ * A connection to one broker. Requests are pipelined, and each uses the highest API version that both sides support.
+ */
 export class Connection {
   readonly #socket: Socket;
-  readonly #where: string;
+  readonly #address: string;
   readonly #settings: ClientSettings;
-  readonly #waiting = new Map<number, Waiting>();
+  readonly #waiting = new Map<number, PendingRequest>();
   readonly #frames = new FrameReader();
   #versions: ReadonlyMap<number, { readonly minVersion: number; readonly maxVersion: number }> = new Map();
   #lastId = 0;
-  /** Why there will be no more answers. */
+  /** The error that closed the connection. */
   #end: ClientError | null = null;
   #isRetired = false;
-  /** When it has to give way to another one, since the server knows the client only for some time. */
+  /** When the connection must be replaced because its SASL session is about to expire. */
   #endsAtMs = Number.POSITIVE_INFINITY;
   #hasBegun = false;
-  #hasAnswered = false;
+  #hasResponded = false;
 
   private constructor(socket: Socket, where: string, settings: ClientSettings) {
     this.#socket = socket;
-    this.#where = where;
+    this.#address = where;
     this.#settings = settings;
     let failure: unknown;
     socket.on("data", (bytes: Buffer) => this.#receive(bytes));
     socket.on("error", (error) => {
       failure = error;
     });
-    socket.on("close", () => this.#stop(this.#whyClosed(failure)));
+    socket.on("close", () => this.#stop(this.#closeError(failure)));
   }
 
-  /** @throws ClientError UNREACHABLE, with the address and why in brackets; REFUSED, with what to do, where the server does not want this client. */
+  /**
+   * @throws ClientError UNREACHABLE with the address and the reason in parentheses, or REFUSED with advice if the
+   * broker rejects the client.
+   */
   static async open(address: Address, settings: ClientSettings): Promise<Connection> {
     const socket = await openSocket(address, settings.tls, CONNECT_MS_MAX);
     const connection = new Connection(socket, formatAddress(address), settings);
@@ -72,46 +77,50 @@ export class Connection {
     } catch (error) {
       socket.destroy();
       if (!(error instanceof ClientError) || error.code === "REFUSED") throw error;
-      const where = connection.#where;
+      const where = connection.#address;
       throw new ClientError("UNREACHABLE", `${where} (${error.message.replace(where, "it")})`, { cause: error });
     }
   }
 
   async #begin(): Promise<void> {
-    const { signIn: how, tls } = this.#settings;
+    const { sasl, tls } = this.#settings;
     const timeoutMs = CONNECT_MS_MAX;
     const { apiKeys } = await this.#send(apiVersions, {}, { version: 0, timeoutMs });
     this.#versions = new Map(apiKeys.map((range) => [range.apiKey, range]));
-    if (how !== null) {
-      const ask: Connection["ask"] = (api, body) => this.ask(api, body, { timeoutMs });
+    if (sasl !== null) {
+      const request: Connection["request"] = (api, body) => this.request(api, body, { timeoutMs });
       const beganMs = nodeClock.monotonicMs();
-      const lifetimeMs = await signIn({ where: this.#where, isEncrypted: tls !== null, ask }, how);
+      const lifetimeMs = await authenticate({ where: this.#address, isEncrypted: tls !== null, request }, sasl);
       if (lifetimeMs > 0) this.#endsAtMs = beganMs + lifetimeMs * LIFETIME_SHARE;
     }
     this.#hasBegun = true;
   }
 
-  /** Whether it takes more requests. */
+  /** Whether the connection accepts new requests. */
   get isOpen(): boolean {
     return this.#end === null && nodeClock.monotonicMs() < this.#endsAtMs;
   }
 
-  /** @throws ClientError where no answer comes, or the server does not have that request. */
-  ask<Api extends AnyApi>(api: Api, body: RequestInputOf<Api>, options: AskOptions = {}): Promise<ResponseOf<Api>> {
+  /** @throws ClientError if no response arrives or the broker does not support the API. */
+  request<Api extends AnyApi>(
+    api: Api,
+    body: RequestInputOf<Api>,
+    options: RequestOptions = {},
+  ): Promise<ResponseOf<Api>> {
     const server = this.#versions.get(api.key);
     const version = Math.min(api.versionMax, options.versionMax ?? api.versionMax, server?.maxVersion ?? -1);
     if (version < Math.max(api.versionMin, server?.minVersion ?? 0)) {
-      const message = `the server at ${this.#where} has no ${api.name} request that this version of chronik knows`;
+      const message = `the broker at ${this.#address} supports no version of ${api.name} that this version of chronik supports`;
       return Promise.reject(new ClientError("REFUSED", message));
     }
-    return this.#send(api, body, { version, timeoutMs: options.timeoutMs ?? this.#settings.answerMsMax });
+    return this.#send(api, body, { version, timeoutMs: options.timeoutMs ?? this.#settings.requestTimeoutMs });
   }
 
   close(): void {
     this.#socket.destroy();
   }
 
-  /** Closes it, once all is answered that was asked. */
+  /** Closes the connection once all in-flight requests have completed. */
   retire(): void {
     this.#isRetired = true;
     if (this.#waiting.size === 0) this.close();
@@ -127,7 +136,7 @@ export class Connection {
     return new Promise((resolve, reject) => {
       if (this.#end !== null) return reject(this.#end);
       const timer = setTimeout(() => {
-        const message = `${this.#where} did not answer ${api.name} within ${timeoutMs / 1000} s`;
+        const message = `${this.#address} did not respond to ${api.name} within ${timeoutMs / 1000} s`;
         this.#stop(new ClientError("TIMED_OUT", message));
       }, timeoutMs);
       const settle = () => {
@@ -136,12 +145,12 @@ export class Connection {
         if (this.#isRetired && this.#waiting.size === 0) this.close();
       };
       this.#waiting.set(correlationId, {
-        answer: (frame) => {
-          // First: where it cannot be read, this request fails with the others.
-          const { body: answer } = decodeResponse({ api, version, frame });
+        onResponse: (frame) => {
+          // Decode before settling, so that a decoding error fails this request along with the others.
+          const { body: response } = decodeResponse({ api, version, frame });
           settle();
-          this.#hasAnswered = this.#hasBegun;
-          resolve(answer as ResponseOf<Api>);
+          this.#hasResponded = this.#hasBegun;
+          resolve(response as ResponseOf<Api>);
         },
         fail: (error) => {
           settle();
@@ -154,29 +163,33 @@ export class Connection {
 
   #receive(bytes: Uint8Array): void {
     if (this.#versions.size === 0 && isTlsRecord(bytes)) {
-      const message = `${this.#where} speaks TLS: set security.protocol to SSL or SASL_SSL in ${FILE}`;
+      const message = `${this.#address} requires TLS: set security.protocol to SSL or SASL_SSL in ${FILE}`;
       return this.#stop(new ClientError("REFUSED", message));
     }
     try {
-      for (const frame of this.#frames.push(bytes)) this.#waiting.get(decodeCorrelationId(frame))?.answer(frame);
+      for (const frame of this.#frames.push(bytes)) this.#waiting.get(decodeCorrelationId(frame))?.onResponse(frame);
     } catch (error) {
-      const message = `${this.#where} does not answer as a Kafka server does: ${(error as Error).message}`;
+      const message = `${this.#address} sent an invalid Kafka response: ${(error as Error).message}`;
       this.#stop(new ClientError("REFUSED", message, { cause: error }));
     }
   }
 
-  /** Servers do not say why. What has never worked may be set up in another way than the server. */
-  #whyClosed(failure: unknown): ClientError {
-    const refused = tlsFailure(failure);
-    if (refused !== null) return new ClientError("REFUSED", `${this.#where} ${refused}`, { cause: failure });
-    const { tls, signIn: how } = this.#settings;
+  /**
+   * Brokers close connections without giving a reason. If the connection never worked, suggest a configuration
+   * mismatch.
+   */
+  #closeError(failure: unknown): ClientError {
+    const tlsError = tlsFailure(failure);
+    if (tlsError !== null) return new ClientError("REFUSED", `${this.#address} ${tlsError}`, { cause: failure });
+    const { tls, sasl } = this.#settings;
     let hint = "";
-    if (!this.#hasBegun && tls === null) hint = `; is security.protocol in ${FILE} right, or does the server want TLS?`;
-    else if (this.#hasBegun && !this.#hasAnswered && how === null) {
+    if (!this.#hasBegun && tls === null)
+      hint = `; is security.protocol in ${FILE} correct, or does the broker require TLS?`;
+    else if (this.#hasBegun && !this.#hasResponded && sasl === null) {
       const protocol = tls === null ? "SASL_PLAINTEXT" : "SASL_SSL";
-      hint = `: it may want clients to sign in; then set security.protocol to ${protocol} in ${FILE}`;
+      hint = `: if it requires authentication, set security.protocol to ${protocol} in ${FILE}`;
     }
-    return new ClientError("UNREACHABLE", `${this.#where} closed the connection${hint}`, { cause: failure });
+    return new ClientError("UNREACHABLE", `${this.#address} closed the connection${hint}`, { cause: failure });
   }
 
   #stop(why: ClientError): void {

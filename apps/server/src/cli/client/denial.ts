@@ -1,7 +1,9 @@
 import { type AnyApi, errorCodes } from "@chronik/kafka-protocol";
 import type { ClientSettings } from "./client-settings.ts";
 
-/** What each request has to be allowed, by the request's name; servers say only that it is not. To stand before "topic orders", say. */
+/**
+ * The operation that each API requires, worded to precede a resource such as "topic orders". Brokers do not report it.
+ */
 const OPERATIONS: Readonly<Record<string, string>> = {
   AddRaftVoter: "alter",
   CreatePartitions: "alter",
@@ -20,17 +22,17 @@ const OPERATIONS: Readonly<Record<string, string>> = {
   SyncGroup: "read",
   UnregisterBroker: "alter",
 };
-const MOST = "describe";
+const DEFAULT_OPERATION = "describe";
 
 /**
- * Who may not do what; null where the error is another one.
+ * Describes an authorization failure. Returns null for any other error.
  *
- * @param what What the request is about: `topic orders`, say.
+ * @param what The resource, such as `topic orders`.
  */
 export function denial({ name }: AnyApi, what: string, errorCode: number, settings: ClientSettings): string | null {
   const resource = resourceOf(errorCode, what);
   if (resource === null) return null;
-  return `authorization failed: ${principalOf(settings)} may not ${OPERATIONS[name] ?? MOST} ${resource}`;
+  return `authorization failed: ${principalOf(settings)} may not ${OPERATIONS[name] ?? DEFAULT_OPERATION} ${resource}`;
 }
 
 function resourceOf(errorCode: number, what: string): string | null {
@@ -41,7 +43,7 @@ function resourceOf(errorCode: number, what: string): string | null {
   return null;
 }
 
-function principalOf({ signIn, tls }: ClientSettings): string {
-  const principal = signIn === null && !tls?.showsCertificate ? "User:ANONYMOUS" : signIn?.principal;
+function principalOf({ sasl, tls }: ClientSettings): string {
+  const principal = sasl === null && !tls?.presentsCertificate ? "User:ANONYMOUS" : sasl?.principal;
   return principal ?? "this client";
 }

@@ -1,11 +1,13 @@
-import { tellFailure } from "../note.ts";
+import { printFailure } from "../note.ts";
 
-/** Does something for each name, also where it fails for others. Each failure is said; the last one ends the command. */
+/**
+ * Collects failures of a command that continues after errors. Prints each failure, except that the last one is thrown.
+ */
 export class Failures {
   #last: Error | null = null;
 
   add(failure: Error): void {
-    if (this.#last !== null) tellFailure(this.#last);
+    if (this.#last !== null) printFailure(this.#last);
     this.#last = failure;
   }
 

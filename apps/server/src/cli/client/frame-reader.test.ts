@@ -8,7 +8,7 @@ function framed(body: Uint8Array): Buffer {
   return Buffer.concat([length, body]);
 }
 
-it("gives back the frames, wherever the stream was cut", () => {
+it("reassembles frames from arbitrary chunks", () => {
   assert(
     property(array(uint8Array({ maxLength: 20 }), { maxLength: 6 }), array(nat(9)), (bodies, cuts) => {
       const reader = new FrameReader();
@@ -23,6 +23,6 @@ it("gives back the frames, wherever the stream was cut", () => {
   );
 });
 
-it("refuses what is no frame", () => {
+it("rejects an invalid frame length", () => {
   expect(() => new FrameReader().push(Buffer.from("HTTP/1.1 400"))).toThrow(RangeError);
 });

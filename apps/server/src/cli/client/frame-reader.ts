@@ -1,14 +1,16 @@
 const LENGTH_BYTES = 4;
 
-/** No server answers that much at once: what comes is something else than Kafka's protocol, TLS or HTTP for example. */
+/** No broker sends a response this large. A larger length indicates another protocol, such as TLS or HTTP. */
 const FRAME_BYTES_MAX = 1024 * 1024 * 1024;
 
-/** Cuts a stream of bytes into frames, each behind its length. A large frame is put together once, when it is complete. */
+/**
+ * Splits a byte stream into length-prefixed frames. Chunks of a large frame are concatenated only once it is complete.
+ */
 export class FrameReader {
   #chunks: Uint8Array[] = [];
   #bytes = 0;
 
-  /** The frames that are complete now, without their lengths. @throws RangeError where these are no frames. */
+  /** Returns the completed frames without their length prefixes. @throws RangeError if a length is invalid. */
   push(chunk: Uint8Array): Uint8Array[] {
     this.#chunks.push(chunk);
     this.#bytes += chunk.length;
@@ -27,12 +29,12 @@ export class FrameReader {
     return frames;
   }
 
-  /** Of the next frame; null where that is not known yet. */
+  /** Returns the length of the next frame, or null if it has not arrived yet. */
   #length(): number | null {
     if (this.#bytes < LENGTH_BYTES) return null;
     const first = this.#chunks[0]!.length >= LENGTH_BYTES ? this.#chunks[0]! : this.#joined();
     const length = new DataView(first.buffer, first.byteOffset).getUint32(0);
-    if (length > FRAME_BYTES_MAX) throw new RangeError(`an answer of ${length} bytes`);
+    if (length > FRAME_BYTES_MAX) throw new RangeError(`response size of ${length} bytes`);
     return length;
   }
 

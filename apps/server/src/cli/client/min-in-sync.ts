@@ -3,10 +3,12 @@ import type { Cluster } from "./cluster.ts";
 
 const TOPIC = 2;
 const MIN_IN_SYNC = "min.insync.replicas";
-/** A broker looks these up at once, and does nothing else meanwhile. */
+/** Topics per request. A broker handles a request synchronously, so a larger one would block it. */
 const TOPICS_AT_ONCE = 200;
 
-/** How many replicas topics want in sync, by their names. Without those that are gone, or whose configurations the client may not see. */
+/**
+ * Reads min.insync.replicas by topic. Omits deleted topics and those whose configuration the client may not describe.
+ */
 export async function readMinInSync(
   cluster: Cluster,
   topics: readonly string[],
@@ -16,7 +18,7 @@ export async function readMinInSync(
     const resources = topics.slice(at, at + TOPICS_AT_ONCE).map((resourceName) => {
       return { resourceType: TOPIC, resourceName, configurationKeys: [MIN_IN_SYNC] };
     });
-    const { results } = await cluster.ask("any", describeConfigs, { resources, includeSynonyms: false });
+    const { results } = await cluster.request("any", describeConfigs, { resources, includeSynonyms: false });
     for (const { resourceName, configs } of results) {
       const replicas = Number(configs[0]?.value);
       if (replicas > 0) found.push([resourceName, replicas]);

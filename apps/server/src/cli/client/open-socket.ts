@@ -8,9 +8,10 @@ import type { TlsSettings } from "./client-settings.ts";
 import { tlsFailure } from "./tls-failure.ts";
 
 /**
- * Connects to a server.
+ * Connects to a broker.
  *
- * @throws ClientError UNREACHABLE, with what to put behind the address in brackets; REFUSED where the two do not agree on TLS, which does not pass.
+ * @throws ClientError UNREACHABLE with the address and the reason in parentheses, or REFUSED for a TLS mismatch, which
+ * is not retriable.
  */
 export async function openSocket(address: Address, tls: TlsSettings | null, timeoutMs: number): Promise<Socket> {
   const { host, port } = address;
@@ -24,7 +25,7 @@ export async function openSocket(address: Address, tls: TlsSettings | null, time
           secureContext: tls.context,
           ...(isIP(host) === 0 && { servername: host }),
           ...(tls.checkIdentity && { checkServerIdentity: tls.checkIdentity }),
-          ...(!tls.checksHost && { checkServerIdentity: () => undefined }),
+          ...(!tls.verifiesHost && { checkServerIdentity: () => undefined }),
         });
   socket.setNoDelay(true);
   let hasConnected = false;
@@ -38,13 +39,13 @@ export async function openSocket(address: Address, tls: TlsSettings | null, time
     socket.destroy();
     const failure = tls && tlsFailure(cause);
     if (failure) throw new ClientError("REFUSED", `${where} ${failure}`, { cause });
-    // From here on only TLS can fail.
-    const why = hasConnected ? "it does not answer as TLS does: is security.protocol right?" : whyNot(cause);
+    // Once TCP has connected, only the TLS handshake can have failed.
+    const why = hasConnected ? "no TLS response: is security.protocol correct?" : whyNot(cause);
     throw new ClientError("UNREACHABLE", `${where} (${why})`, { cause });
   }
 }
 
 function whyNot(cause: unknown): string {
   const isTooLate = (cause as Error).name === "AbortError";
-  return (isTooLate ? undefined : systemErrorCode(cause)) ?? "no answer";
+  return (isTooLate ? undefined : systemErrorCode(cause)) ?? "no response";
 }

@@ -11,7 +11,7 @@ import {
 import { nodeDecompression } from "../../adapters/decompression.ts";
 import { nodeClock } from "../../adapters/node-clock.ts";
 import { AbortedTransactions } from "./aborted-transactions.ts";
-import { type Cluster, mayPass, PATIENCE_MS } from "./cluster.ts";
+import { type Cluster, isRetriableError, RETRY_TIMEOUT_MS } from "./cluster.ts";
 import { groupBy } from "./group-by.ts";
 import { ISOLATION, type IsolationLevel } from "./isolation.ts";
 import { EARLIEST, findLeaders, findOffsets, keyOf, type TopicPartition } from "./partitions.ts";
@@ -20,45 +20,45 @@ import { EARLIEST, findLeaders, findOffsets, keyOf, type TopicPartition } from "
 export interface ConsumedRecord extends DecodedRecord, TopicPartition {}
 
 export interface Position extends TopicPartition {
-  /** Of the next record. */
+  /** Offset of the next record. */
   offset: number;
-  /** Where reading ends; Infinity: never. */
+  /** Offset at which to stop, or Infinity. */
   readonly end: number;
 }
 
 export interface PartitionReaderOptions {
   readonly isolation: IsolationLevel;
-  /** Told what the user should know, in a sentence. */
+  /** Receives one-sentence notices for the user. */
   readonly onNote: (sentence: string) => void;
 }
 
 const WAIT_MS_MAX = 500;
 const RETRY_MS = 100;
-/** After so many answers without a record nothing is left below the end: what was there was compacted away. */
-const SILENT_ANSWERS_MAX = 3;
+/** After this many empty responses, assume that compaction removed all remaining records below the end offset. */
+const EMPTY_RESPONSES_MAX = 3;
 const PARTITION_BYTES_MAX = 1024 * 1024;
-const ANSWER_BYTES_MAX = 16 * 1024 * 1024;
+const RESPONSE_BYTES_MAX = 16 * 1024 * 1024;
 
-type PartitionAnswer = FetchResponse["responses"][number]["partitions"][number];
+type PartitionResponse = FetchResponse["responses"][number]["partitions"][number];
 
-/** What a broker answered, or why it did not. */
-interface Answer {
+/** The outcome of one fetch: a response or an error. */
+interface FetchOutcome {
   readonly asked: readonly Position[];
   readonly found?: FetchResponse;
   readonly error?: unknown;
 }
 
-/** Reads partitions from their leaders, each broker for itself, and follows them when others lead. */
+/** Fetches partitions from their leaders, with one fetch in flight per broker, and follows leader changes. */
 export class PartitionReader {
   readonly #cluster: Cluster;
   readonly #positions: readonly Position[];
   readonly #options: PartitionReaderOptions;
-  /** What is asked for now, by broker: a partition is in one of them at most. */
-  readonly #asked = new Map<number, Promise<Answer>>();
+  /** In-flight fetches by broker. A partition is in at most one of them. */
+  readonly #inFlight = new Map<number, Promise<FetchOutcome>>();
   #leaders: ReadonlyMap<number, readonly Position[]> | null = null;
-  #troubleSinceMs: number | null = null;
-  /** Answers without any record, one after the other. */
-  #silentAnswers = 0;
+  #failingSinceMs: number | null = null;
+  /** Number of consecutive empty responses. */
+  #emptyResponses = 0;
 
   constructor(cluster: Cluster, positions: readonly Position[], options: PartitionReaderOptions) {
     this.#cluster = cluster;
@@ -66,41 +66,42 @@ export class PartitionReader {
     this.#options = options;
   }
 
-  /** Whether everything was read up to where reading ends. */
+  /** Whether every partition has reached its end offset. */
   get isDone(): boolean {
     return this.#positions.every(isRead);
   }
 
-  /** The records that come next; none where none came for half a second. @throws ClientError where it is no use to go on. */
+  /** Returns the next records, or none after half a second. @throws ClientError if retrying cannot help. */
   async next(): Promise<ConsumedRecord[]> {
     try {
-      await this.#ask();
-      if (this.#asked.size === 0) return [];
-      const [leader, answer] = await Promise.race(
-        [...this.#asked].map(async ([id, asked]) => [id, await asked] as const),
+      await this.#sendFetches();
+      if (this.#inFlight.size === 0) return [];
+      const [leader, response] = await Promise.race(
+        [...this.#inFlight].map(async ([id, asked]) => [id, await asked] as const),
       );
-      this.#asked.delete(leader);
-      if (answer.found === undefined) throw answer.error;
-      const records = await this.#take(answer.asked, answer.found);
-      this.#troubleSinceMs = null;
+      this.#inFlight.delete(leader);
+      if (response.found === undefined) throw response.error;
+      const records = await this.#handleResponse(response.asked, response.found);
+      this.#failingSinceMs = null;
       return records;
     } catch (error) {
-      return this.#waitOut(error);
+      return this.#backOff(error);
     }
   }
 
-  /** Has every leader asked that is not asked yet. */
-  async #ask(): Promise<void> {
+  /** Sends a fetch to every leader that has none in flight. */
+  async #sendFetches(): Promise<void> {
     this.#leaders ??= await findLeaders(this.#cluster, this.#positions);
     const busy = new Set<Position>();
-    for (const asked of this.#asked.keys()) for (const position of this.#leaders.get(asked) ?? []) busy.add(position);
+    for (const asked of this.#inFlight.keys())
+      for (const position of this.#leaders.get(asked) ?? []) busy.add(position);
     for (const [leader, led] of this.#leaders) {
       const wanted = led.filter((position) => !isRead(position) && !busy.has(position));
-      if (wanted.length > 0 && !this.#asked.has(leader)) this.#asked.set(leader, this.#fetch(leader, wanted));
+      if (wanted.length > 0 && !this.#inFlight.has(leader)) this.#inFlight.set(leader, this.#fetch(leader, wanted));
     }
   }
 
-  async #fetch(leader: number, asked: readonly Position[]): Promise<Answer> {
+  async #fetch(leader: number, asked: readonly Position[]): Promise<FetchOutcome> {
     const topics = [...groupBy(asked, ({ topic }) => topic)].map(([topic, own]) => ({
       topic,
       partitions: own.map(({ partition, offset }) => {
@@ -108,58 +109,60 @@ export class PartitionReader {
       }),
     }));
     const isolationLevel = ISOLATION[this.#options.isolation];
-    const body = { maxWaitMs: WAIT_MS_MAX, minBytes: 1, maxBytes: ANSWER_BYTES_MAX, isolationLevel, topics };
+    const body = { maxWaitMs: WAIT_MS_MAX, minBytes: 1, maxBytes: RESPONSE_BYTES_MAX, isolationLevel, topics };
     try {
-      // From version 13 on topics have ids in place of names.
-      return { asked, found: await this.#cluster.ask(leader, fetch, body, { versionMax: 12 }) };
+      // Version 13 and later use topic ids instead of names.
+      return { asked, found: await this.#cluster.request(leader, fetch, body, { versionMax: 12 }) };
     } catch (error) {
       return { asked, error };
     }
   }
 
-  async #take(asked: readonly Position[], answer: FetchResponse): Promise<ConsumedRecord[]> {
-    const { errorCode, responses } = answer;
-    if (errorCode !== errorCodes.NONE) throw this.#cluster.refusal(fetch, "fetch", errorCode);
+  async #handleResponse(asked: readonly Position[], response: FetchResponse): Promise<ConsumedRecord[]> {
+    const { errorCode, responses } = response;
+    if (errorCode !== errorCodes.NONE) throw this.#cluster.responseError(fetch, "fetch", errorCode);
     const positions = new Map(asked.map((position) => [keyOf(position), position]));
     const records: ConsumedRecord[] = [];
-    this.#silentAnswers = isSilent(answer) ? this.#silentAnswers + 1 : 0;
+    this.#emptyResponses = isEmpty(response) ? this.#emptyResponses + 1 : 0;
     for (const { topic, partitions } of responses) {
       for (const found of partitions) {
         const position = positions.get(keyOf({ topic, partition: found.partitionIndex }))!;
         if (found.errorCode === errorCodes.OFFSET_OUT_OF_RANGE) await this.#skipDeleted(position);
         else if (found.errorCode !== errorCodes.NONE) {
-          throw this.#cluster.refusal(fetch, position, found.errorCode);
+          throw this.#cluster.responseError(fetch, position, found.errorCode);
         } else for (const record of readRecords(position, found, this.#options.isolation)) records.push(record);
-        if (this.#silentAnswers >= SILENT_ANSWERS_MAX && position.end <= found.highWatermark)
+        if (this.#emptyResponses >= EMPTY_RESPONSES_MAX && position.end <= found.highWatermark)
           position.offset = position.end;
       }
     }
     return records;
   }
 
-  /** What was to be read next is gone, by retention or because the topic was made anew. */
+  /** Resets to the log start offset after retention or topic re-creation has removed the next offset. */
   async #skipDeleted(position: Position): Promise<void> {
     const key = keyOf(position);
     const start = (await findOffsets(this.#cluster, [position], EARLIEST)).get(key)!;
-    this.#options.onNote(`${key} has no offset ${position.offset} any more; going on at its start, offset ${start}`);
+    this.#options.onNote(
+      `offset ${position.offset} of ${key} is out of range; resuming at the log start offset ${start}`,
+    );
     position.offset = start;
   }
 
-  /** Another broker may lead now, or one is away for a moment. */
-  async #waitOut(error: unknown): Promise<ConsumedRecord[]> {
-    if (!mayPass(error)) throw error;
-    this.#troubleSinceMs ??= nodeClock.monotonicMs();
-    if (nodeClock.monotonicMs() - this.#troubleSinceMs > PATIENCE_MS) throw error;
-    await Promise.all(this.#asked.values());
-    this.#asked.clear();
+  /** Backs off and refreshes the leaders after a retriable error. */
+  async #backOff(error: unknown): Promise<ConsumedRecord[]> {
+    if (!isRetriableError(error)) throw error;
+    this.#failingSinceMs ??= nodeClock.monotonicMs();
+    if (nodeClock.monotonicMs() - this.#failingSinceMs > RETRY_TIMEOUT_MS) throw error;
+    await Promise.all(this.#inFlight.values());
+    this.#inFlight.clear();
     this.#leaders = null;
     await sleep(RETRY_MS);
     return [];
   }
 }
 
-/** A throttled answer is empty, too, and says nothing. */
-function isSilent({ throttleTimeMs, responses }: FetchResponse): boolean {
+/** A throttled response is also empty, but does not show that the log has no more records. */
+function isEmpty({ throttleTimeMs, responses }: FetchResponse): boolean {
   return (
     throttleTimeMs === 0 && responses.every(({ partitions }) => partitions.every(({ records }) => !records?.length))
   );
@@ -169,10 +172,10 @@ function isRead({ offset, end }: Position): boolean {
   return offset >= end;
 }
 
-/** Moves the position behind what it returns. */
+/** Yields the visible records and advances the position past them. */
 function* readRecords(
   position: Position,
-  { records, abortedTransactions, partitionIndex }: PartitionAnswer,
+  { records, abortedTransactions, partitionIndex }: PartitionResponse,
   isolation: IsolationLevel,
 ): Generator<ConsumedRecord, void, undefined> {
   const bytes = records ?? new Uint8Array(0);

@@ -1,7 +1,7 @@
 const SEED = 0x9747b28c;
 const FACTOR = 0x5bd1e995;
 
-/** The partition that Kafka's own producers choose for a key, so that all clients put a key into the same one. */
+/** Returns the partition that Kafka's default partitioner chooses for a key. */
 export function partitionOf(key: Uint8Array, partitions: number): number {
   return (murmur2(key) & 0x7fffffff) % partitions;
 }

@@ -1,6 +1,6 @@
 import { createTopics, errorCodes, listOffsets, metadata } from "@chronik/kafka-protocol";
 import { ClientError } from "./client-error.ts";
-import { type Cluster, mayPass, patiently } from "./cluster.ts";
+import { type Cluster, isRetriableError, withRetries } from "./cluster.ts";
 import { groupBy } from "./group-by.ts";
 import { ISOLATION, type IsolationLevel } from "./isolation.ts";
 
@@ -10,13 +10,13 @@ export interface TopicPartition {
   readonly partition: number;
 }
 
-/** For {@link findOffsets}: the log's start, and its end. */
+/** Special timestamps for {@link findOffsets}: the start and the end of the log. */
 export const EARLIEST = -2;
 export const LATEST = -1;
 
-/** How long a topic that was just made, perhaps by the same script, may be unknown to the node that is asked. */
+/** How long to wait for the metadata of a topic that was just created, perhaps by the same script. */
 const NEW_TOPIC_MS = 500;
-/** The cluster makes a topic after it has answered that there is none. */
+/** How long to wait for automatic topic creation, which completes after the metadata response. */
 const CREATION_MS = 5000;
 
 export function keyOf({ topic, partition }: TopicPartition): string {
@@ -24,20 +24,20 @@ export function keyOf({ topic, partition }: TopicPartition): string {
 }
 
 /**
- * The partitions of a topic, in their order.
+ * Returns a topic's partitions in order.
  *
  * @param creating See {@link Cluster.describe}.
- * @throws ClientError where there is none, with what to do.
+ * @throws ClientError if the topic does not exist.
  */
 export async function findPartitions(cluster: Cluster, topic: string, creating = false): Promise<TopicPartition[]> {
-  // That there is no topic passes sooner, or never, than all else that may pass.
+  // An unknown topic gets a shorter timeout than other retriable errors.
   const lookUp = () =>
-    patiently(() => lookUpPartitions(cluster, topic, creating), {
-      passes: (error) => mayPass(error) && !isUnknownTopic(error),
+    withRetries(() => lookUpPartitions(cluster, topic, creating), {
+      isRetriable: (error) => isRetriableError(error) && !isUnknownTopic(error),
     });
-  const patienceMs = creating ? CREATION_MS : NEW_TOPIC_MS;
+  const timeoutMs = creating ? CREATION_MS : NEW_TOPIC_MS;
   try {
-    const found = await patiently(lookUp, { patienceMs, passes: isUnknownTopic });
+    const found = await withRetries(lookUp, { timeoutMs, isRetriable: isUnknownTopic });
     return found.sort((a, b) => a.partition - b.partition);
   } catch (error) {
     throw isUnknownTopic(error) ? unknownTopic(topic) : error;
@@ -48,27 +48,27 @@ function isUnknownTopic(error: unknown): boolean {
   return error instanceof ClientError && error.kafkaCode === errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
 }
 
-/** As one broker knows them now. @throws ClientError NOT_NOW where it knows no such topic */
+/** Returns the partitions currently known to one broker. @throws ClientError NOT_NOW if the topic is unknown. */
 export async function lookUpPartitions(cluster: Cluster, topic: string, creating = false): Promise<TopicPartition[]> {
   const described = (await cluster.describe([topic], creating)).topics[0];
   const errorCode = described?.errorCode ?? errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
   if (creating && errorCode === errorCodes.TOPIC_AUTHORIZATION_FAILED) {
-    // It says the same whether the client may not see the topic, or not make it.
+    // The error code is the same for a missing Describe and a missing Create permission.
     await lookUpPartitions(cluster, topic).catch((error) => {
       if (!isUnknownTopic(error)) throw error;
     });
-    throw cluster.refusal(createTopics, `topic ${topic}`, errorCode);
+    throw cluster.responseError(createTopics, `topic ${topic}`, errorCode);
   }
-  if (errorCode !== errorCodes.NONE) throw cluster.refusal(metadata, `topic ${topic}`, errorCode);
+  if (errorCode !== errorCodes.NONE) throw cluster.responseError(metadata, `topic ${topic}`, errorCode);
   return described!.partitions.map(({ partitionIndex }) => ({ topic, partition: partitionIndex }));
 }
 
 export function unknownTopic(topic: string): ClientError {
-  const message = `there is no topic ${topic}; chronik topics list names those that there are`;
+  const message = `topic ${topic} does not exist; list the topics with chronik topics list`;
   return new ClientError("REFUSED", message, { kafkaCode: errorCodes.UNKNOWN_TOPIC_OR_PARTITION });
 }
 
-/** The partitions by the broker that leads them. @throws ClientError NOT_NOW where one has no leader. */
+/** Groups partitions by leader. @throws ClientError NOT_NOW if a partition has no leader. */
 export async function findLeaders<Partition extends TopicPartition>(
   cluster: Cluster,
   partitions: readonly Partition[],
@@ -82,14 +82,15 @@ export async function findLeaders<Partition extends TopicPartition>(
   return groupBy(partitions, (partition) => {
     const leader = leaders.get(keyOf(partition)) ?? -1;
     if (leader >= 0) return leader;
-    throw new ClientError("NOT_NOW", `${keyOf(partition)} has no leader now: is a node down?`);
+    throw new ClientError("NOT_NOW", `${keyOf(partition)} has no leader: is a node down?`);
   });
 }
 
 /**
- * The offset of each partition, by {@link keyOf}.
+ * Looks up an offset for each partition, keyed by {@link keyOf}.
  *
- * @param timestamp Milliseconds: the first record that is not older, and −1 where there is none. Or {@link EARLIEST}, or {@link LATEST}.
+ * @param timestamp {@link EARLIEST}, {@link LATEST}, or a time in milliseconds to find the first record at or after
+ * that time (−1 if none).
  */
 export function findOffsets(
   cluster: Cluster,
@@ -100,54 +101,54 @@ export function findOffsets(
   const attempt = async () => {
     const leaders = await findLeaders(cluster, partitions);
     const found = await Promise.all(
-      [...leaders].map(([leader, led]) => askLeader(cluster, leader, led, { timestamp, isolation })),
+      [...leaders].map(([leader, led]) => offsetsOnLeader(cluster, leader, led, { timestamp, isolation })),
     );
     return new Map(found.flat());
   };
-  return patiently(attempt);
+  return withRetries(attempt);
 }
 
-/** The offsets of partitions that one broker leads. @throws ClientError where it leads one of them no longer. */
-export async function askLeader(
+/** Looks up offsets on one leader. @throws ClientError if it no longer leads one of the partitions. */
+export async function offsetsOnLeader(
   cluster: Cluster,
   leader: number,
   led: readonly TopicPartition[],
-  question: OffsetQuestion,
+  query: OffsetQuery,
 ): Promise<(readonly [string, number])[]> {
-  const found = await askOffsets(cluster, leader, led, question);
-  return found.map(({ errorCode, offset, ...place }) => {
-    if (errorCode !== errorCodes.NONE) throw cluster.refusal(listOffsets, place, errorCode);
-    return [keyOf(place), offset] as const;
+  const found = await requestOffsets(cluster, leader, led, query);
+  return found.map(({ errorCode, offset, ...topicPartition }) => {
+    if (errorCode !== errorCodes.NONE) throw cluster.responseError(listOffsets, topicPartition, errorCode);
+    return [keyOf(topicPartition), offset] as const;
   });
 }
 
-export interface OffsetQuestion {
+export interface OffsetQuery {
   /** As for {@link findOffsets}. */
   readonly timestamp: number;
   readonly isolation: IsolationLevel;
 }
 
-/** What a broker says of one partition. */
-export interface OffsetAnswer extends TopicPartition {
+/** The ListOffsets result for one partition. */
+export interface OffsetResult extends TopicPartition {
   readonly errorCode: number;
-  /** −1 where there is none. */
+  /** −1 if there is none. */
   readonly offset: number;
   readonly timestamp: number;
 }
 
-export async function askOffsets(
+export async function requestOffsets(
   cluster: Cluster,
   leader: number,
   partitions: readonly TopicPartition[],
-  { timestamp, isolation }: OffsetQuestion,
-): Promise<OffsetAnswer[]> {
+  { timestamp, isolation }: OffsetQuery,
+): Promise<OffsetResult[]> {
   const topics = [...groupBy(partitions, ({ topic }) => topic)].map(([name, own]) => ({
     name,
     partitions: own.map(({ partition }) => ({ partitionIndex: partition, timestamp })),
   }));
   const body = { replicaId: -1, isolationLevel: ISOLATION[isolation], topics };
-  const answer = await cluster.ask(leader, listOffsets, body, { versionMax: 9 });
-  return answer.topics.flatMap(({ name: topic, partitions: found }) =>
+  const response = await cluster.request(leader, listOffsets, body, { versionMax: 9 });
+  return response.topics.flatMap(({ name: topic, partitions: found }) =>
     found.map(({ partitionIndex: partition, errorCode, offset, timestamp: time }) => {
       return { topic, partition, errorCode, offset, timestamp: time };
     }),

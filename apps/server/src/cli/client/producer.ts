@@ -8,7 +8,7 @@ import {
 } from "@chronik/kafka-protocol";
 import { type Compress, compressorFor } from "../../adapters/recompression/compress.ts";
 import { ClientError } from "./client-error.ts";
-import { type Cluster, patiently } from "./cluster.ts";
+import { type Cluster, withRetries } from "./cluster.ts";
 import { partitionOf } from "./partitioner.ts";
 import { findLeaders, findPartitions, type TopicPartition } from "./partitions.ts";
 
@@ -17,9 +17,9 @@ export interface ProducedRecord {
   readonly value: Uint8Array | null;
   readonly headers: readonly RecordHeader[];
   readonly timestamp: number;
-  /** Null: by the key; without a key, any. */
+  /** Null to partition by key, or to use the sticky partition if there is no key. */
   readonly partition: number | null;
-  /** Where it came from, to name it in an error. */
+  /** Input line number, for error messages. */
   readonly line: number;
 }
 
@@ -29,29 +29,32 @@ export interface ProducerOptions {
 }
 
 const BATCH_BYTES_MAX = 512 * 1024;
-/** More than this waits for nobody: who produces has to wait for the cluster. */
+/** Buffer limit above which `send` applies backpressure. */
 const WAITING_BYTES_MAX = 16 * 1024 * 1024;
-/** So much without a key goes to one partition before the next one has its turn, as with Kafka's own producers: a few lines stay in order. */
+/**
+ * Bytes of keyless records sent to one partition before switching, like Kafka's sticky partitioner. Keeps short inputs
+ * in order.
+ */
 const STICKY_BYTES = 64 * 1024;
-const ANSWER_MS_MAX = 30_000;
+const REQUEST_TIMEOUT_MS = 30_000;
 const DELIVERY_MS_MAX = 60_000;
 const RECORD_OVERHEAD_BYTES = 32;
 
 const TOO_LARGE: ReadonlySet<number> = new Set([errorCodes.MESSAGE_TOO_LARGE, errorCodes.RECORD_LIST_TOO_LARGE]);
 
-/** A partition, and what is on its way there: one batch at a time, so that the order stays. */
-interface Lane extends TopicPartition {
+/** A partition's send queue. Only one batch is in flight at a time, which preserves order. */
+interface PartitionQueue extends TopicPartition {
   waiting: ProducedRecord[];
   sequence: number;
   isSending: boolean;
-  /** Null: to be looked for. */
+  /** Null if the leader must be looked up. */
   leader: number | null;
 }
 
-/** Writes records to one topic, idempotently, each acknowledged by all replicas in sync. */
+/** An idempotent producer for one topic, with acks=all. */
 export class Producer {
   readonly #cluster: Cluster;
-  readonly #lanes: readonly Lane[];
+  readonly #queues: readonly PartitionQueue[];
   readonly #compress: Compress;
   readonly #codec: CompressionCodec;
   readonly #producer: { readonly producerId: number; readonly producerEpoch: number };
@@ -65,40 +68,43 @@ export class Producer {
   private constructor(cluster: Cluster, parts: ProducerParts) {
     this.#cluster = cluster;
     const idle = { sequence: 0, isSending: false, leader: null };
-    this.#lanes = parts.partitions.map((partition) => ({ ...partition, ...idle, waiting: [] }));
+    this.#queues = parts.partitions.map((partition) => ({ ...partition, ...idle, waiting: [] }));
     this.#compress = parts.compress;
     this.#codec = parts.codec;
     this.#producer = parts.producer;
     this.#sticky = parts.first;
   }
 
-  /** Has the cluster make the topic where it is not there, if it does that. @throws ClientError */
+  /** Creates a producer, and the topic too if the cluster creates topics automatically. @throws ClientError */
   static async open(cluster: Cluster, { topic, compression }: ProducerOptions): Promise<Producer> {
     const partitions = await findPartitions(cluster, topic, true);
-    const producer = await patiently(async () => {
-      const made = await cluster.ask("any", initProducerId, {
+    const producer = await withRetries(async () => {
+      const response = await cluster.request("any", initProducerId, {
         transactionalId: null,
-        transactionTimeoutMs: ANSWER_MS_MAX,
+        transactionTimeoutMs: REQUEST_TIMEOUT_MS,
       });
-      if (made.errorCode !== errorCodes.NONE) {
-        throw cluster.refusal(initProducerId, "no producer id", made.errorCode);
+      if (response.errorCode !== errorCodes.NONE) {
+        throw cluster.responseError(initProducerId, "cannot get a producer id", response.errorCode);
       }
-      return made;
+      return response;
     });
     const compress = await compressorFor({ codec: compression, level: compression === "gzip" ? -1 : 3 });
-    // A new producer starts anywhere, so that many short ones fill all partitions.
+    // Vary the first partition so that many short-lived producers spread their records.
     const first = producer.producerId % partitions.length;
     return new Producer(cluster, { partitions, producer, compress, codec: compression, first });
   }
 
-  /** Resolves when there is room for more. @throws ClientError where a record was not written, and then none behind it in its partition is. */
+  /**
+   * Queues records and resolves when the buffer has space. @throws ClientError if a record was not written; later
+   * records of its partition are then not written either.
+   */
   async send(records: readonly ProducedRecord[]): Promise<void> {
     if (this.#stickyBytes > STICKY_BYTES) {
-      this.#sticky = (this.#sticky + 1) % this.#lanes.length;
+      this.#sticky = (this.#sticky + 1) % this.#queues.length;
       this.#stickyBytes = 0;
     }
     for (const record of records) {
-      this.#laneOf(record).waiting.push(record);
+      this.#queueOf(record).waiting.push(record);
       this.#waitingBytes += sizeOf(record);
     }
     this.#pump();
@@ -107,7 +113,7 @@ export class Producer {
 
   /** Resolves when everything is acknowledged. @throws ClientError as {@link send} does. */
   flush(): Promise<void> {
-    return this.#until(() => this.#lanes.every(({ waiting, isSending }) => waiting.length === 0 && !isSending));
+    return this.#until(() => this.#queues.every(({ waiting, isSending }) => waiting.length === 0 && !isSending));
   }
 
   async #until(holds: () => boolean): Promise<void> {
@@ -120,26 +126,29 @@ export class Producer {
     }
   }
 
-  #laneOf(record: ProducedRecord): Lane {
+  #queueOf(record: ProducedRecord): PartitionQueue {
     const { partition, key, line } = record;
     if (partition !== null) {
-      const lane = this.#lanes[partition];
-      if (lane !== undefined) return lane;
-      const last = this.#lanes.length - 1;
-      throw new ClientError("REFUSED", `line ${line}: there is no partition ${partition}; the topic has 0 to ${last}`);
+      const queue = this.#queues[partition];
+      if (queue !== undefined) return queue;
+      const last = this.#queues.length - 1;
+      throw new ClientError(
+        "REFUSED",
+        `line ${line}: partition ${partition} does not exist; the topic has partitions 0 to ${last}`,
+      );
     }
-    if (key !== null) return this.#lanes[partitionOf(key, this.#lanes.length)]!;
+    if (key !== null) return this.#queues[partitionOf(key, this.#queues.length)]!;
     this.#stickyBytes += sizeOf(record);
-    return this.#lanes[this.#sticky]!;
+    return this.#queues[this.#sticky]!;
   }
 
   #pump(): void {
-    for (const lane of this.#lanes) {
-      if (lane.isSending || lane.waiting.length === 0 || this.#failure !== null) continue;
-      lane.isSending = true;
-      const batch = takeBatch(lane);
-      this.#write(lane, batch).then(
-        () => this.#written(lane, batch),
+    for (const queue of this.#queues) {
+      if (queue.isSending || queue.waiting.length === 0 || this.#failure !== null) continue;
+      queue.isSending = true;
+      const batch = takeBatch(queue);
+      this.#write(queue, batch).then(
+        () => this.#written(queue, batch),
         (error) => {
           this.#failure = error;
           this.#onProgress();
@@ -148,60 +157,63 @@ export class Producer {
     }
   }
 
-  #written(lane: Lane, batch: readonly ProducedRecord[]): void {
-    lane.isSending = false;
+  #written(queue: PartitionQueue, batch: readonly ProducedRecord[]): void {
+    queue.isSending = false;
     for (const record of batch) this.#waitingBytes -= sizeOf(record);
     this.#pump();
     this.#onProgress();
   }
 
-  /** In two halves where the batch, and not a record in it, is too large for the topic. */
-  async #write(lane: Lane, records: readonly ProducedRecord[]): Promise<void> {
+  /** Writes a batch, splitting it in half if it exceeds the topic's size limit. */
+  async #write(queue: PartitionQueue, records: readonly ProducedRecord[]): Promise<void> {
     try {
-      await this.#writeBatch(lane, records);
-      // It goes on at 0 behind the largest 32-bit number.
-      lane.sequence = (lane.sequence + records.length) % 2 ** 31;
+      await this.#writeBatch(queue, records);
+      // Sequence numbers wrap to 0 after the largest int32.
+      queue.sequence = (queue.sequence + records.length) % 2 ** 31;
     } catch (error) {
       if (!(error instanceof ClientError)) throw error;
       if (TOO_LARGE.has(error.kafkaCode ?? 0) && records.length > 1) {
         const half = Math.ceil(records.length / 2);
-        await this.#write(lane, records.slice(0, half));
-        return this.#write(lane, records.slice(half));
+        await this.#write(queue, records.slice(0, half));
+        return this.#write(queue, records.slice(half));
       }
       const [first, last] = [records[0]!.line, records.at(-1)!.line];
-      const which = first === last ? `line ${first}` : `of lines ${first} to ${last} some were`;
+      const which = first === last ? `line ${first}` : `some of lines ${first} to ${last} were`;
       throw new ClientError(error.code, `${which} not written: ${error.message}`, { cause: error });
     }
   }
 
-  /** The same batch again and again, until the partition has it: it takes it once. */
-  #writeBatch(lane: Lane, records: readonly ProducedRecord[]): Promise<void> {
-    const encoded = this.#encode(lane, records);
+  /** Retries the same batch until it is acknowledged. The broker deduplicates retries. */
+  #writeBatch(queue: PartitionQueue, records: readonly ProducedRecord[]): Promise<void> {
+    const encoded = this.#encode(queue, records);
     const body = {
       acks: -1,
-      timeoutMs: ANSWER_MS_MAX,
-      topicData: [{ name: lane.topic, partitionData: [{ index: lane.partition, records: encoded }] }],
+      timeoutMs: REQUEST_TIMEOUT_MS,
+      topicData: [{ name: queue.topic, partitionData: [{ index: queue.partition, records: encoded }] }],
     };
     const attempt = async () => {
-      const leader = lane.leader ?? [...(await findLeaders(this.#cluster, [lane])).keys()][0]!;
-      lane.leader = null;
-      // From version 13 on topics have ids in place of names.
-      const answer = await this.#cluster.ask(leader, produce, body, { versionMax: 12, timeoutMs: 2 * ANSWER_MS_MAX });
-      const { errorCode, errorMessage } = answer.responses[0]!.partitionResponses[0]!;
+      const leader = queue.leader ?? [...(await findLeaders(this.#cluster, [queue])).keys()][0]!;
+      queue.leader = null;
+      // Version 13 and later use topic ids instead of names.
+      const response = await this.#cluster.request(leader, produce, body, {
+        versionMax: 12,
+        timeoutMs: 2 * REQUEST_TIMEOUT_MS,
+      });
+      const { errorCode, errorMessage } = response.responses[0]!.partitionResponses[0]!;
       if (errorCode === errorCodes.NONE || errorCode === errorCodes.DUPLICATE_SEQUENCE_NUMBER) {
-        lane.leader = leader;
+        queue.leader = leader;
         return;
       }
-      throw this.#cluster.refusal(produce, lane, errorCode, errorMessage);
+      throw this.#cluster.responseError(produce, queue, errorCode, errorMessage);
     };
-    return patiently(attempt, { patienceMs: DELIVERY_MS_MAX });
+    return withRetries(attempt, { timeoutMs: DELIVERY_MS_MAX });
   }
 
-  #encode({ sequence }: Lane, records: readonly ProducedRecord[]): Uint8Array {
+  #encode({ sequence }: PartitionQueue, records: readonly ProducedRecord[]): Uint8Array {
     const codec = this.#codec;
     const compression = codec !== "none" && {
       codec,
-      with: { compress: (_: string, plain: Uint8Array) => this.#compress(plain), decompress: neverAsked },
+      with: { compress: (_: string, plain: Uint8Array) => this.#compress(plain), decompress: unreachable },
     };
     return encodeBatch({ records, ...this.#producer, baseSequence: sequence, ...(compression && { compression }) });
   }
@@ -216,19 +228,19 @@ interface ProducerParts {
   readonly first: number;
 }
 
-function takeBatch(lane: Lane): ProducedRecord[] {
+function takeBatch(queue: PartitionQueue): ProducedRecord[] {
   let bytes = 0;
   let count = 0;
-  while (count < lane.waiting.length && (count === 0 || bytes + sizeOf(lane.waiting[count]!) <= BATCH_BYTES_MAX)) {
-    bytes += sizeOf(lane.waiting[count++]!);
+  while (count < queue.waiting.length && (count === 0 || bytes + sizeOf(queue.waiting[count]!) <= BATCH_BYTES_MAX)) {
+    bytes += sizeOf(queue.waiting[count++]!);
   }
-  return lane.waiting.splice(0, count);
+  return queue.waiting.splice(0, count);
 }
 
 function sizeOf({ key, value }: ProducedRecord): number {
   return (key?.length ?? 0) + (value?.length ?? 0) + RECORD_OVERHEAD_BYTES;
 }
 
-function neverAsked(): never {
-  throw new Error("a producer decompresses nothing");
+function unreachable(): never {
+  throw new Error("the producer never decompresses");
 }

@@ -1,7 +1,7 @@
 import { systemErrorCode } from "../../error.ts";
 
-/** Where the properties are that sentences name. */
-export const FILE = "the file of --command-config";
+/** How error messages refer to the client properties file. */
+export const FILE = "the --command-config file";
 
 const UNTRUSTED: ReadonlySet<string> = new Set([
   "CERT_REJECTED",
@@ -15,37 +15,38 @@ const UNTRUSTED: ReadonlySet<string> = new Set([
 
 const NO_TLS = /WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG|UNEXPECTED_MESSAGE|BAD_RECORD_TYPE/;
 const OTHER_VERSION = /ALERT_PROTOCOL_VERSION|UNSUPPORTED_PROTOCOL|NO_PROTOCOLS_AVAILABLE/;
-/** Chronik's nodes refuse certificates with BAD_RECORD_MAC. */
+/** Chronik nodes reject a client certificate with BAD_RECORD_MAC. */
 const WANTS_CERTIFICATE =
   /ALERT_(CERTIFICATE_REQUIRED|BAD_CERTIFICATE|CERTIFICATE_UNKNOWN|UNKNOWN_CA|CERTIFICATE_EXPIRED|UNSUPPORTED_CERTIFICATE|BAD_RECORD_MAC)/;
 
-/** Why a server and this client do not agree on TLS, to end a sentence that begins with the server, and what to do; null where it is about something else. */
+/** Explains a TLS failure and its fix, worded to follow the broker's address. Returns null for other errors. */
 export function tlsFailure(error: unknown): string | null {
   const code = systemErrorCode(error) ?? "";
   if (!(error instanceof Error)) return null;
   if (UNTRUSTED.has(code)) {
-    return `shows a certificate that nobody vouches for whom this client trusts (${code}): name its authority in ssl.truststore.location`;
+    return `presented a certificate that is not signed by a trusted CA (${code}); set ssl.truststore.location`;
   }
   if (code === "ERR_TLS_CERT_ALTNAME_INVALID") {
     const names = (error as { cert?: { subjectaltname?: string; subject?: { CN?: string } } }).cert;
     const shown = names?.subjectaltname ?? `CN=${names?.subject?.CN}`;
-    return `shows a certificate for other hosts (${shown}): connect by one of these names`;
+    return `presented a certificate for other hosts (${shown}); connect using one of these names`;
   }
-  if (code === "CERT_HAS_EXPIRED") return "shows a certificate that has expired: it needs a new one";
-  if (code === "CERT_NOT_YET_VALID") return "shows a certificate that is not valid yet: do the clocks agree?";
-  if (code === "CERT_REVOKED") return "shows a certificate that was revoked: it needs a new one";
+  if (code === "CERT_HAS_EXPIRED") return "presented an expired certificate; renew it";
+  if (code === "CERT_NOT_YET_VALID")
+    return "presented a certificate that is not valid yet; " + "check the clocks of both hosts";
+  if (code === "CERT_REVOKED") return "presented a revoked certificate; replace it";
   if (WANTS_CERTIFICATE.test(code)) {
-    return `does not take this client's certificate, or wants one (${code}): see ssl.keystore.location`;
+    return `requires a client certificate or rejected this one (${code}); check ssl.keystore.location`;
   }
-  if (OTHER_VERSION.test(code)) return "has none of the versions of TLS that ssl.enabled.protocols allows";
+  if (OTHER_VERSION.test(code)) return "supports none of the TLS versions in ssl.enabled.protocols";
   if (NO_TLS.test(code) || /wrong version number/.test(error.message)) {
-    return "does not speak TLS: set security.protocol to PLAINTEXT, or SASL_PLAINTEXT";
+    return "does not use TLS: set security.protocol to PLAINTEXT or SASL_PLAINTEXT";
   }
   const { reason = error.message } = error as Error & { readonly reason?: string };
-  return /^ERR_(SSL|TLS)|^EPROTO$/.test(code) ? `and this client do not agree on TLS: ${reason}` : null;
+  return /^ERR_(SSL|TLS)|^EPROTO$/.test(code) ? `failed the TLS handshake: ${reason}` : null;
 }
 
-/** Whether bytes are the beginning of a TLS record: an alert, or a handshake. */
+/** Whether the bytes start a TLS alert or handshake record. */
 export function isTlsRecord(bytes: Uint8Array): boolean {
   return (bytes[0] === 0x15 || bytes[0] === 0x16) && (bytes[1] === undefined || bytes[1] === 3);
 }

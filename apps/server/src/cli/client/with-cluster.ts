@@ -5,9 +5,9 @@ import { Cluster } from "./cluster.ts";
 import { type CommandConfig, readCommandConfig } from "./command-config/read-command-config.ts";
 
 export interface ClusterFlags {
-  /** Counts more than what the file says. */
+  /** Overrides bootstrap.servers in the properties file. */
   readonly bootstrapServer?: readonly Address[];
-  /** A file with properties of a Kafka client. Empty, as a variable may be: none. */
+  /** Path of a Kafka client properties file. An empty string, as from an empty environment variable, means none. */
   readonly commandConfig?: string;
 }
 
@@ -15,8 +15,7 @@ const SERVERS_DEFAULT: readonly Address[] = [{ host: "localhost", port: 9092 }];
 const NOTHING: CommandConfig = { settings: PLAINTEXT, servers: null, warnings: [] };
 
 /**
- * Does something with a cluster, and closes the connections. Where no server answers at the start, that is said at once; one that goes away later may come
- * back.
+ * Runs `work` against a cluster and closes the connections. Fails immediately if no broker is reachable at the start.
  */
 export async function withCluster<Result>(
   flags: ClusterFlags,
@@ -31,7 +30,7 @@ export async function withCluster<Result>(
   }
 }
 
-/** The cluster that the flags name. Asks it nothing yet. */
+/** Creates a client from the flags, without connecting. */
 export async function findCluster({ bootstrapServer, commandConfig }: ClusterFlags): Promise<Cluster> {
   const config = commandConfig ? await readCommandConfig(commandConfig) : NOTHING;
   for (const warning of config.warnings) note(warning);

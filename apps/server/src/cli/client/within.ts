@@ -1,17 +1,17 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { ClientError } from "./client-error.ts";
 
-/** The same answer, unless it takes longer; the connection with it. @throws ClientError TIMED_OUT */
-export async function within<Answer>(msMax: number, answer: Promise<Answer>): Promise<Answer> {
-  const answered = new AbortController();
-  const tooLate = sleep(msMax, undefined, { signal: answered.signal }).then(() => {
-    throw new ClientError("TIMED_OUT", `there was no answer within ${msMax / 1000} s`);
+/** Adds a timeout to a promise, such as a request including its connection setup. @throws ClientError TIMED_OUT */
+export async function within<Result>(msMax: number, result: Promise<Result>): Promise<Result> {
+  const settled = new AbortController();
+  const timeout = sleep(msMax, undefined, { signal: settled.signal }).then(() => {
+    throw new ClientError("TIMED_OUT", `no response within ${msMax / 1000} s`);
   });
-  // Where the answer comes first, nobody looks at it any more.
-  tooLate.catch(() => {});
+  // Avoid an unhandled rejection when the timer is aborted.
+  timeout.catch(() => {});
   try {
-    return await Promise.race([answer, tooLate]);
+    return await Promise.race([result, timeout]);
   } finally {
-    answered.abort();
+    settled.abort();
   }
 }

@@ -4,14 +4,14 @@ import { type ClusterFlags, findCluster } from "../client/with-cluster.ts";
 import { within } from "../client/within.ts";
 import type { ClusterNames } from "./suggest.ts";
 
-/** Whoever presses Tab does not wait longer. */
-const ANSWER_MS_MAX = 1000;
+/** Short, because a user is waiting at the prompt. */
+const TIMEOUT_MS = 1000;
 
-/** Names for completion. Without a word nobody, where the cluster does not answer, or not at once. */
+/** Fetches names for completion. Silently returns none if the cluster is slow or unreachable. */
 export async function readClusterNames(which: ClusterNames, flags: ClusterFlags): Promise<readonly string[]> {
   try {
     const cluster = await findCluster(flags);
-    return await within(ANSWER_MS_MAX, READERS[which](cluster)).finally(() => cluster.close());
+    return await within(TIMEOUT_MS, READERS[which](cluster)).finally(() => cluster.close());
   } catch {
     return [];
   }
@@ -27,9 +27,9 @@ const READERS: Readonly<Record<ClusterNames, (cluster: Cluster) => Promise<strin
   },
   async groups(cluster) {
     const brokers = await cluster.brokers();
-    // A broker that says nothing of its groups hides none of the others'.
-    const answers = await Promise.all(brokers.map((broker) => groupsOn(cluster, broker).catch(() => [])));
-    return answers.flat().map(({ groupId }) => groupId);
+    // One failing broker must not hide the groups of the others.
+    const results = await Promise.all(brokers.map((broker) => groupsOn(cluster, broker).catch(() => [])));
+    return results.flat().map(({ groupId }) => groupId);
   },
   async nodes(cluster) {
     return (await cluster.brokers()).map(String);

@@ -1,14 +1,14 @@
 import type { Command, Option } from "commander";
 import type { ClusterFlags } from "../client/with-cluster.ts";
 import { loadClientCommands } from "../load-client-commands.ts";
-import { endingWithUsage, run } from "../run-command.ts";
+import { run, withUsageExit } from "../run-command.ts";
 import { SHELL_NAMES, SHELLS, type ShellName } from "./shells.ts";
-import { type AskNames, suggest } from "./suggest.ts";
+import { type FetchNames, suggest } from "./suggest.ts";
 
-/** `chronik completion`, and what the scripts that it prints run when somebody presses Tab. */
+/** Adds `chronik completion`, and the hidden `chronik complete` that the generated scripts call. */
 export function addCompletionCommand(program: Command): void {
-  endingWithUsage(program.command("completion"))
-    .description("print a script by which a shell completes commands, options, and names of topics and groups")
+  withUsageExit(program.command("completion"))
+    .description("Print a shell completion script for commands, options, topics and groups")
     .addArgument(program.createArgument("<shell>").choices(SHELL_NAMES))
     .addHelpText("after", HELP)
     .action((shell: ShellName) =>
@@ -17,40 +17,43 @@ export function addCompletionCommand(program: Command): void {
         return 0;
       }),
     );
-  endingWithUsage(program.command("complete", { hidden: true }))
+  withUsageExit(program.command("complete", { hidden: true }))
     .addArgument(program.createArgument("<shell>").choices(SHELL_NAMES))
     .argument("[word...]")
     .action((shell: ShellName, words: readonly string[]) =>
       run(async (output) => {
-        for (const line of await answer(program, shell, words)) output.line(line);
+        for (const line of await completionLines(program, shell, words)) output.line(line);
         return 0;
       }),
     );
 }
 
-/** First what follows: `words`, `open` for words behind which no space is to come, or `files`, which the shell finds itself. */
-export async function answer(
+/**
+ * Returns the lines for the completion script. The first is `words`, `open` (no space after the word) or `files` (the
+ * shell completes paths).
+ */
+export async function completionLines(
   program: Command,
   shellName: ShellName,
   typed: readonly string[],
-  askNames: AskNames = askCluster,
+  fetchNames: FetchNames = fetchFromCluster,
 ): Promise<readonly string[]> {
   const { read, format } = SHELLS[shellName];
   const line = read(typed);
-  const found = await suggest(program, line.words, askNames);
+  const found = await suggest(program, line.words, fetchNames);
   if (found === "files") return [found];
   const isOpen = found.some((each) => each.isOpen);
   return [isOpen ? "open" : "words", ...found.flatMap((each) => format(each, line) ?? [])];
 }
 
-const askCluster: AskNames = async (which, options) => {
+const fetchFromCluster: FetchNames = async (which, options) => {
   const flags: Record<string, unknown> = {};
   for (const [option, value] of options) flags[option.attributeName()] = parsed(option, value);
   const commandConfig = flags.commandConfig ?? process.env.CHRONIK_COMMAND_CONFIG;
   return (await loadClientCommands()).readClusterNames(which, { ...flags, commandConfig } as ClusterFlags);
 };
 
-/** Undefined where it is mistyped. */
+/** Returns undefined if the value is invalid. */
 function parsed(option: Option, value: string): unknown {
   try {
     return option.parseArg?.(value, undefined as never) ?? value;
@@ -61,5 +64,5 @@ function parsed(option: Option, value: string): unknown {
 
 const HELP = `
 For bash, in ~/.bashrc:                       source <(chronik completion bash)
-For zsh, in ~/.zshrc, behind compinit:        source <(chronik completion zsh)
+For zsh, in ~/.zshrc, after compinit:         source <(chronik completion zsh)
 For fish, in ~/.config/fish/config.fish:      chronik completion fish | source`;

@@ -1,15 +1,15 @@
 import { TOPIC_CONFIGS } from "@chronik/broker";
 import { describe, expect, it } from "vitest";
 import { createProgram } from "../program.ts";
-import { answer } from "./commands.ts";
+import { completionLines } from "./commands.ts";
 import type { ShellName } from "./shells.ts";
-import type { AskNames } from "./suggest.ts";
+import type { FetchNames } from "./suggest.ts";
 
 const NAMES = { topics: ["orders", "payments"], groups: ["team:billing", "team:audit"], nodes: ["1", "2"] };
 
-/** What a shell is told for a line; an empty last word stands for a space at its end. */
-async function complete(line: string, shell: ShellName = "fish", askNames: AskNames = async (which) => NAMES[which]) {
-  return answer(createProgram("0.0.0"), shell, line.split(" "), askNames);
+/** Returns the completion output for a line. A trailing space produces an empty last word. */
+async function complete(line: string, shell: ShellName = "fish", askNames: FetchNames = async (which) => NAMES[which]) {
+  return completionLines(createProgram("0.0.0"), shell, line.split(" "), askNames);
 }
 
 /** The words alone, without descriptions. */
@@ -19,24 +19,24 @@ async function wordsFor(line: string): Promise<string[]> {
 }
 
 describe("completion suggests", () => {
-  it("commands, and not those that are hidden", async () => {
+  it("commands, except hidden ones", async () => {
     expect(await wordsFor("")).toEqual(expect.arrayContaining(["start", "topics", "status", "completion"]));
     expect(await wordsFor("")).not.toContain("complete");
     expect(await wordsFor("topics de")).toEqual(["describe", "delete"]);
     expect(await complete("topics li")).toEqual([
       "words",
-      "list\tthe topics, with their numbers of partitions and replicas",
+      "list\tList topics with their partition counts and replication factors",
     ]);
   });
 
-  it("options that are not there yet, and those that can be repeated", async () => {
+  it("unused and repeatable options", async () => {
     expect(await wordsFor("status --w")).toEqual(["--wait", "--watch"]);
     expect(await wordsFor("status --wait 5 --w")).toEqual(["--watch"]);
     expect(await wordsFor("start --override a=b --over")).toEqual(["--override"]);
     expect(await wordsFor("consume orders --from-beg")).toEqual([]);
   });
 
-  it("values of options that have few", async () => {
+  it("the values of options with fixed choices", async () => {
     expect(await wordsFor("produce orders --compression ")).toEqual(["none", "gzip", "snappy", "lz4", "zstd"]);
     expect(await wordsFor("produce orders --compression=z")).toEqual(["--compression=zstd"]);
     expect(await wordsFor("completion ")).toEqual(["bash", "zsh", "fish"]);
@@ -51,18 +51,18 @@ describe("completion suggests", () => {
     expect(await wordsFor("member promote ")).toEqual(NAMES.nodes);
   });
 
-  it("no names for what is to be made, or behind the last argument", async () => {
+  it("no names for a new topic or after the last argument", async () => {
     expect(await wordsFor("topics create ")).toEqual([]);
     expect(await wordsFor("topics alter orders ")).toEqual([]);
   });
 
-  it("settings of nodes and topics, behind which no space comes", async () => {
+  it("node and topic settings, without a trailing space", async () => {
     expect(await complete("start --override num.part")).toEqual(["open", expect.stringMatching(/^num.partitions=\t/)]);
     expect(await wordsFor("topics alter orders --delete-config ")).toEqual(Object.keys(TOPIC_CONFIGS));
     expect(await wordsFor("config list log.dir")).toEqual(["log.dir.failure.timeout.ms", "log.dirs"]);
   });
 
-  it("files where a file is wanted", async () => {
+  it("files for path arguments", async () => {
     for (const line of [
       "start ",
       "start --config ",
@@ -76,9 +76,9 @@ describe("completion suggests", () => {
   });
 });
 
-it("completion asks the cluster that the line names", async () => {
+it("completion queries the cluster given on the command line", async () => {
   const asked: unknown[] = [];
-  const askNames: AskNames = async (which, options) => {
+  const askNames: FetchNames = async (which, options) => {
     asked.push(which, ...Array.from(options, ([option, value]) => `${option.attributeName()}=${value}`));
     return [];
   };
@@ -86,8 +86,8 @@ it("completion asks the cluster that the line names", async () => {
   expect(asked).toEqual(["topics", "bootstrapServer=host1:9092", "commandConfig=client.properties"]);
 });
 
-describe("completion knows the manners of", () => {
-  it("bash, for which = and : are words", async () => {
+describe("completion follows the conventions of", () => {
+  it("bash, which splits words at = and :", async () => {
     expect(await complete("groups describe -b localhost : 9092 team : b", "bash")).toEqual(["words", "billing"]);
     expect(await complete("produce orders --compression = z", "bash")).toEqual(["words", "zstd"]);
     expect(await complete("produce orders --compression =", "bash")).toEqual([
@@ -100,15 +100,15 @@ describe("completion knows the manners of", () => {
     ]);
   });
 
-  it("zsh, for which a description begins behind a colon", async () => {
+  it("zsh, which separates descriptions with a colon", async () => {
     expect(await complete("groups describe team:b", "zsh")).toEqual(["words", "team\\:billing"]);
-    expect(await complete("topics li", "zsh")).toEqual(["words", expect.stringMatching(/^list:the topics/)]);
+    expect(await complete("topics li", "zsh")).toEqual(["words", expect.stringMatching(/^list:List topics/)]);
   });
 });
 
 describe("completion of names that clients chose", () => {
   const completeGroup = async (shell: ShellName, typed: string, ...groups: string[]) =>
-    (await answer(createProgram("0.0.0"), shell, ["groups", "describe", typed], async () => groups)).slice(1);
+    (await completionLines(createProgram("0.0.0"), shell, ["groups", "describe", typed], async () => groups)).slice(1);
 
   it("quotes them for bash", async () => {
     expect(await completeGroup("bash", "", "a;b $(c)", "größe")).toEqual(["a\\;b\\ \\$\\(c\\)", "größe"]);

@@ -1,9 +1,9 @@
 import { quoteForBash, readBashWords, readWords, type ShellLine } from "./shell-words.ts";
 import type { Suggestion } from "./suggest.ts";
 
-/** How a shell is told of suggestions, and what it has to run to be told. */
+/** The completion script of a shell, and the input and output formats that it uses. */
 export interface Shell {
-  /** To be read by the shell when it starts. */
+  /** Sourced when the shell starts. */
   readonly script: string;
   readonly read: (typed: readonly string[]) => ShellLine;
   /** Returns the line that the script receives for a suggestion, or null to omit it. */
@@ -31,16 +31,16 @@ complete -F _chronik chronik
 `;
 
 const ZSH = `#compdef chronik
-# Completion of chronik for zsh. In ~/.zshrc, behind compinit: source <(chronik completion zsh)
+# Completion of chronik for zsh. In ~/.zshrc, after compinit: source <(chronik completion zsh)
 _chronik() {
-  local -a answer
-  answer=("\${(@f)$(\${~words[1]} complete zsh -- "\${(@)words[2,CURRENT]}" 2>/dev/null)}")
-  local kind=$answer[1]
-  shift answer
+  local -a suggestions
+  suggestions=("\${(@f)$(\${~words[1]} complete zsh -- "\${(@)words[2,CURRENT]}" 2>/dev/null)}")
+  local kind=$suggestions[1]
+  shift suggestions
   case $kind in
     files) _files ;;
-    open) _describe chronik answer -S '' ;;
-    words) _describe chronik answer ;;
+    open) _describe chronik suggestions -S '' ;;
+    words) _describe chronik suggestions ;;
   esac
 }
 if [ "$funcstack[1]" = _chronik ]; then _chronik "$@"; else compdef _chronik chronik; fi
@@ -50,11 +50,11 @@ const FISH = `# Completion of chronik for fish. In ~/.config/fish/config.fish: c
 function __chronik_complete
     set -l typed (commandline -opc)
     set -l current (commandline -ct)
-    set -l answer ($typed[1] complete fish -- $typed[2..-1] "$current" 2>/dev/null)
-    if test "$answer[1]" = files
+    set -l suggestions ($typed[1] complete fish -- $typed[2..-1] "$current" 2>/dev/null)
+    if test "$suggestions[1]" = files
         __fish_complete_path "$current"
     else
-        printf '%s\\n' $answer[2..-1]
+        printf '%s\\n' $suggestions[2..-1]
     end
 end
 complete -c chronik -f -a '(__chronik_complete)'

@@ -3,28 +3,28 @@ import { type Argument, type Command, Option } from "commander";
 import { escapeLine } from "../../adapters/terminal-text.ts";
 import { readTyped, type Typed } from "./typed-words.ts";
 
-/** One way to go on. */
+/** One possible completion. */
 export interface Suggestion {
   readonly word: string;
   readonly description: string;
-  /** More follows without a space. */
+  /** No space is inserted after the word. */
   readonly isOpen?: true;
 }
 
-/** What only the cluster knows. */
+/** Kinds of names that must be fetched from the cluster. */
 export type ClusterNames = "topics" | "groups" | "nodes";
-/** Asks the cluster that the options name. Never fails: who presses Tab wants no messages. */
-export type AskNames = (which: ClusterNames, options: Typed["options"]) => Promise<readonly string[]>;
+/** Fetches names from the cluster given by the options. Never throws, since errors would disrupt the prompt. */
+export type FetchNames = (which: ClusterNames, options: Typed["options"]) => Promise<readonly string[]>;
 
-/** How the last word can go on; `files` where the shell knows that best. */
+/** Returns completions for the last word, or `files` if the shell should complete a path. */
 export async function suggest(
   program: Command,
   typedWords: readonly string[],
-  askNames: AskNames,
+  fetchNames: FetchNames,
 ): Promise<readonly Suggestion[] | "files"> {
   const typed = readTyped(program, typedWords);
-  const { command, asked, current, prefix, options } = typed;
-  const found = asked === null ? namesIn(typed) : await valuesOf(asked, command, options, askNames);
+  const { command, target, current, prefix, options } = typed;
+  const found = target === null ? namesIn(typed) : await valuesOf(target, command, options, fetchNames);
   const words = found === "files" ? namesInPlaceOfFile(typed) : found;
   const fitting = words.filter(({ word, isOpen }) => word.startsWith(current) && !(isOpen && word === current));
   if (found === "files" && fitting.length === 0) return found;
@@ -37,12 +37,12 @@ function namesIn({ command, current, options }: Typed): readonly Suggestion[] {
     const inner = help.visibleCommands(command).filter((each) => each.name() !== "help");
     return inner.map((each) => ({ word: each.name(), description: each.description() }));
   }
-  // One that stands there once can stand there again only where it says so.
+  // Suggest an option again only if it is repeatable.
   const left = help.visibleOptions(command).filter((option) => !options.has(option) || isRepeatable(option));
   return left.map(({ long, short, description }) => ({ word: long ?? short!, description }));
 }
 
-/** `chronik config list` takes parts of names where it takes a file. */
+/** `chronik config list` accepts parts of setting names in place of the file. */
 function namesInPlaceOfFile({ command, current }: Typed): readonly Suggestion[] {
   const last = command.registeredArguments.at(-1);
   return current === "" || last === undefined ? [] : (configsFor(last.name(), last.name(), command) ?? []);
@@ -53,21 +53,21 @@ function isRepeatable({ defaultValue }: Option): boolean {
 }
 
 async function valuesOf(
-  asked: Option | Argument,
+  target: Option | Argument,
   command: Command,
   options: Typed["options"],
-  askNames: AskNames,
+  fetchNames: FetchNames,
 ): Promise<readonly Suggestion[] | "files"> {
-  if (asked.argChoices !== undefined) return asked.argChoices.map((word) => ({ word, description: "" }));
-  const placeholder = placeholderOf(asked);
-  const name = asked instanceof Option ? asked.attributeName() : asked.name();
-  if (/^(file|folder)\b/.test(placeholder)) return "files";
+  if (target.argChoices !== undefined) return target.argChoices.map((word) => ({ word, description: "" }));
+  const placeholder = placeholderOf(target);
+  const name = target instanceof Option ? target.attributeName() : target.name();
+  if (/^(file|directory)\b/.test(placeholder)) return "files";
   const configs = configsFor(name, placeholder, command);
   if (configs !== null) return configs;
-  // What is to be made has no name yet.
+  // A topic that is being created has no name to suggest.
   if (!/^(name|topic|group|node)$/.test(placeholder) || command.name() === "create") return [];
   const which = (["topics", "groups", "nodes"] as const).find((each) => each === `${name}s`);
-  const names = which === undefined ? [] : await askNames(which, options);
+  const names = which === undefined ? [] : await fetchNames(which, options);
   return names.filter(isSafeToSuggest).map((word) => ({ word, description: "" }));
 }
 
@@ -79,10 +79,10 @@ function isSafeToSuggest(name: string): boolean {
   return /^[^-~\t][^\t]*$/.test(name) && escapeLine(name) === name;
 }
 
-/** As it stands in the help: `file` of `--config <file>`. */
-function placeholderOf(asked: Option | Argument): string {
-  if (!(asked instanceof Option)) return asked.name();
-  return /[<[](.+?)(?:\.\.\.)?[>\]]/.exec(asked.flags)?.[1] ?? "";
+/** Returns the placeholder shown in the help, such as `file` for `--config <file>`. */
+function placeholderOf(target: Option | Argument): string {
+  if (!(target instanceof Option)) return target.name();
+  return /[<[](.+?)(?:\.\.\.)?[>\]]/.exec(target.flags)?.[1] ?? "";
 }
 
 function configsFor(name: string, placeholder: string, command: Command): readonly Suggestion[] | null {

@@ -1,36 +1,36 @@
 import type { Argument, Command, Option } from "commander";
 
-/** What somebody has typed, up to the cursor. */
+/** The parsed command line up to the cursor. */
 export interface Typed {
-  /** The one that the words have come to. */
+  /** The innermost subcommand so far. */
   readonly command: Command;
-  /** What the last word is a value of; null where it is the name of an option, or of a command. */
-  readonly asked: Option | Argument | null;
-  /** The last word, or the part behind `--option=`. */
+  /** The option or argument that the last word is a value of. Null if the word is an option or command name. */
+  readonly target: Option | Argument | null;
+  /** The last word, or its part after `--option=`. */
   readonly current: string;
-  /** That part before it. */
+  /** The `--option=` part of the last word, if any. */
   readonly prefix: string;
-  /** The options that stand there already, with their values. */
+  /** The options already given, with their values. */
   readonly options: ReadonlyMap<Option, string>;
 }
 
-/** @param words Those behind `chronik`; the last one is not finished, and may be empty. */
+/** @param words The words after `chronik`. The last one is incomplete and may be empty. */
 export function readTyped(program: Command, words: readonly string[]): Typed {
   const line = new Line(program);
   for (const word of words.slice(0, -1)) line.read(word);
   return line.end(words.at(-1) ?? "");
 }
 
-/** Reads words as commander does, and takes none for wrong. */
+/** Parses words like commander, but never reports an error. */
 class Line {
   #command: Command;
   readonly #options = new Map<Option, string>();
-  /** How many arguments the command has so far. */
+  /** Number of positional arguments so far. */
   #arguments = 0;
   /** The option whose value comes next, or may come. */
   #awaiting: Option | null = null;
-  /** There was a `--`. */
-  #isBehindOptions = false;
+  /** Whether `--` has ended the options. */
+  #optionsEnded = false;
 
   constructor(program: Command) {
     this.#command = program;
@@ -41,22 +41,22 @@ class Line {
     this.#awaiting = null;
     if (awaiting !== null && (awaiting.required || !word.startsWith("-"))) this.#options.set(awaiting, word);
     else if (!this.#isOption(word)) this.#readName(word);
-    else if (word === "--") this.#isBehindOptions = true;
+    else if (word === "--") this.#optionsEnded = true;
     else this.#readOption(word);
   }
 
   end(last: string): Typed {
     const typed = { command: this.#command, options: this.#options, current: last, prefix: "" };
-    if (this.#awaiting?.required) return { ...typed, asked: this.#awaiting };
-    if (!this.#isOption(last)) return { ...typed, asked: argumentAt(this.#command, this.#arguments) };
+    if (this.#awaiting?.required) return { ...typed, target: this.#awaiting };
+    if (!this.#isOption(last)) return { ...typed, target: argumentAt(this.#command, this.#arguments) };
     const { option, value } = optionOf(this.#command, last);
-    if (option === undefined || value === undefined) return { ...typed, asked: null };
-    return { ...typed, asked: option, current: value, prefix: last.slice(0, last.length - value.length) };
+    if (option === undefined || value === undefined) return { ...typed, target: null };
+    return { ...typed, target: option, current: value, prefix: last.slice(0, last.length - value.length) };
   }
 
-  /** A `-` alone is a file. */
+  /** A lone `-` is a file argument. */
   #isOption(word: string): boolean {
-    return !this.#isBehindOptions && word.startsWith("-") && word !== "-";
+    return !this.#optionsEnded && word.startsWith("-") && word !== "-";
   }
 
   #readName(word: string): void {

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { NODE_CONFIGS } from "@chronik/broker";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { RecordedOutput } from "../../../test/storage-folder.ts";
+import { RecordedOutput } from "../../../test/storage-directory.ts";
 import { openFilesLimit } from "../../adapters/file-limit.ts";
 import { unitOf } from "../../config/unit.ts";
 import type { StartFlags } from "../flags.ts";
@@ -16,15 +16,15 @@ import type { ListedSetting } from "./listed-settings.ts";
 const STORES = fileURLToPath(new URL("../../security/tls/testing/stores/", import.meta.url));
 const FLAGS: StartFlags = { override: [], logFormat: "text", logLevel: "info" };
 
-let folder: string;
+let directory: string;
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), "chronik-config-command-"));
+  directory = mkdtempSync(join(tmpdir(), "chronik-config-command-"));
   for (const name of Object.keys(process.env)) if (name.startsWith("KAFKA_")) vi.stubEnv(name, undefined);
 });
-afterEach(() => rmSync(folder, { recursive: true }));
+afterEach(() => rmSync(directory, { recursive: true }));
 
 function file(text: string): string {
-  const path = join(folder, "server.properties");
+  const path = join(directory, "server.properties");
   writeFileSync(path, text);
   return path;
 }
@@ -36,28 +36,29 @@ describe("chronik config check", () => {
     return { code, ...output.objects[0] };
   }
 
-  it("takes what a start would take, and makes no data folder", async () => {
-    const data = join(folder, "data");
+  it("accepts a valid configuration without creating the data directory", async () => {
+    const data = join(directory, "data");
     const output = new RecordedOutput();
     expect(await checkConfig({ ...FLAGS, config: file("node.id=7"), data, port: "4000" }, output)).toBe(0);
     expect(output.lines).toEqual([
-      `A start takes this: node 7 for clients at PLAINTEXT://localhost:4000, with its data in ${data}.`,
+      `The configuration is valid: node 7, advertised listeners PLAINTEXT://localhost:4000, data directory ${data}.`,
     ]);
-    expect(readdirSync(folder)).toEqual(["server.properties"]);
+    expect(readdirSync(directory)).toEqual(["server.properties"]);
   });
 
-  it("says all problems and warnings of file, variables, overrides and topics at once", async () => {
+  it("reports all problems and warnings from the file, environment, overrides and topics together", async () => {
     vi.stubEnv("KAFKA_NODE_ID", "x");
     const config = file("num.partitions=0\nlog.dris=/data\n");
     const found = await check({ config, override: ["log.dirs=/a,/b"], topic: ["orders:none"] });
     expect(found).toEqual({
       code: 1,
+      valid: false,
       isAccepted: false,
       problems: [
         expect.stringMatching(/^--topic orders:none: /),
         expect.stringMatching(/^KAFKA_NODE_ID: node.id=x must be/),
         expect.stringMatching(/server.properties line 1: num.partitions=0 must be/),
-        "--override: log.dirs: must name exactly one folder",
+        "--override: log.dirs: must name exactly one directory",
       ],
       warnings: [
         expect.stringMatching(/line 2: unknown configuration log.dris has no effect; did you mean log.dirs\?/),
@@ -65,7 +66,7 @@ describe("chronik config check", () => {
     });
   });
 
-  it("reads the certificates and users of every listener, as a start does", async () => {
+  it("loads the certificates and users of every listener, like chronik start", async () => {
     const listeners = "listeners=SSL://localhost:0,SASL_PLAINTEXT://localhost:0,CONTROLLER://localhost:0";
     const gone = "listener.name.ssl.ssl.keystore.location=/not/there.p12";
     const broken = await check({ config: file(`${listeners}\n${gone}\nchronik.admin.ssl=true\nzookeeper.connect=a`) });
@@ -98,7 +99,7 @@ describe("chronik config check", () => {
     "warns, as a start does, if max.connections exceeds the file limit",
     async () => {
       const { warnings } = await check({ override: [`max.connections=${openFilesLimit()}`] });
-      expect(warnings).toEqual([expect.stringMatching(/too few files.*Set ulimit -n/)]);
+      expect(warnings).toEqual([expect.stringMatching(/open file limit is too low.*Set ulimit -n/)]);
     },
   );
 
@@ -118,8 +119,8 @@ describe("chronik config check", () => {
     });
   });
 
-  it("asks no server for the keys of tokens", async () => {
-    const fetched = vi.spyOn(globalThis, "fetch").mockRejectedValue(new Error("nobody may ask"));
+  it("does not fetch token signing keys", async () => {
+    const fetched = vi.spyOn(globalThis, "fetch").mockRejectedValue(new Error("unexpected request"));
     const keys = [
       "sasl.oauthbearer.jwks.endpoint.url=https://keys.invalid/",
       "sasl.oauthbearer.expected.audience=kafka",
@@ -130,7 +131,7 @@ describe("chronik config check", () => {
     expect(fetched).not.toHaveBeenCalled();
   });
 
-  it("says that there is no such file", async () => {
+  it("reports a missing file", async () => {
     expect(await check({ config: "nowhere.properties" })).toMatchObject({
       code: 1,
       problems: ["cannot read the configuration file nowhere.properties: it does not exist"],
@@ -146,7 +147,7 @@ describe("chronik config list", () => {
   }
   const named = (settings: readonly ListedSetting[]) => new Map(settings.map((each) => [each.name, each]));
 
-  it("has every setting of a node, each with its default", () => {
+  it("lists every node setting with its default", () => {
     const all = named(list([]));
     expect([...all.keys()].sort()).toEqual(Object.keys(NODE_CONFIGS).sort());
     expect(all.get("log.segment.bytes")).toMatchObject({
@@ -161,7 +162,7 @@ describe("chronik config list", () => {
     expect(all.get("num.io.threads")).toMatchObject({ hasEffect: false });
   });
 
-  it("tells where each value comes from, and with --changed only what differs from the default", () => {
+  it("shows the source of each value, and with --changed only non-default values", () => {
     vi.stubEnv("KAFKA_LOG_RETENTION_HOURS", "2");
     const config = file("num.partitions=5\nbroker.id=3\nauto.create.topics.enable=TRUE\nnum.io.threads=16\n");
     const changed = list([config], { changed: true, override: ["num.partitions=6"], data: "/data" });
@@ -176,7 +177,7 @@ describe("chronik config list", () => {
     expect(named(list([config])).get("auto.create.topics.enable")).toMatchObject({ source: "file", isChanged: false });
   });
 
-  it("shows no secret", () => {
+  it("hides secrets", () => {
     const secrets = "chronik.admin.token=0123456789abcdef\nlistener.name.sasl_ssl.plain.sasl.jaas.config=hush-hush\n";
     const config = file(`${secrets}ssl.keystore.password=hush-hush\nlisteners=SASL_SSL://:1`);
     const output = new RecordedOutput();
@@ -192,7 +193,7 @@ describe("chronik config list", () => {
     ]);
   });
 
-  it("filters by parts of names, and by Kafka's other spellings", () => {
+  it("filters by substring and by Kafka's synonyms", () => {
     expect(list(["log.retention.b", "BROKER.RACK"]).map(({ name }) => name)).toEqual([
       "broker.rack",
       "log.retention.bytes",
@@ -201,14 +202,14 @@ describe("chronik config list", () => {
     expect(list([file("node.id=2"), "node.id"])).toMatchObject([{ value: "2" }]);
   });
 
-  it("says what is mistyped", () => {
+  it("reports misspelled names and invalid values", () => {
     expect(() => list(["log.retentoin.ms"])).toThrow(/no such file; did you mean log.retention.ms\?$/);
     expect(() => list(["sever.properties"])).toThrow(/sever.properties: it does not exist$/);
     expect(() => list([file("node.id=x")])).toThrow(/line 1: node.id=x must be a whole number/);
   });
 });
 
-it("chronik config takes every flag that chronik start takes", () => {
+it("chronik config accepts every flag of chronik start", () => {
   const { commands } = createProgram("0.0.0");
   const named = (name: string) => commands.find((each) => each.name() === name)!;
   const flagsOf = (name: string) => named(name).options.map(({ long }) => long);
@@ -217,7 +218,7 @@ it("chronik config takes every flag that chronik start takes", () => {
   }
 });
 
-it("every setting that counts bytes or time has a unit", () => {
+it("every size or time setting has a unit", () => {
   const numbers = Object.entries(NODE_CONFIGS).filter(([, { type }]) => ["int", "long", "double"].includes(type));
   const counted = numbers.filter(([name]) => /\b(ms|bytes|secs|seconds|minutes|hours)\b/.test(name));
   expect(counted.length).toBeGreaterThan(80);

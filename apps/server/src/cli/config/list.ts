@@ -18,7 +18,7 @@ const TITLES = ["NAME", "VALUE", "DEFAULT", "UNIT", "SOURCE"];
 /**
  * `chronik config list`.
  *
- * @param words A file, perhaps, and parts of names.
+ * @param words An optional file, followed by parts of setting names.
  */
 export function listConfig(words: readonly string[], flags: ListFlags, output: Output): number {
   const [first, ...others] = words;
@@ -32,12 +32,12 @@ export function listConfig(words: readonly string[], flags: ListFlags, output: O
   return 0;
 }
 
-/** What looks like a file is one, so that a mistyped name of a file is found out. */
+/** Treats anything that looks like a path as a file, so that a misspelled file name is reported. */
 function isFile(word: string): boolean {
   return /\/|\.properties$/.test(word) || statSync(word, { throwIfNoEntry: false })?.isFile() === true;
 }
 
-/** @throws UsageError for a word that no name has in it. */
+/** @throws UsageError if a word matches no setting. */
 function withNames(settings: readonly ListedSetting[], words: readonly string[]): readonly ListedSetting[] {
   if (words.length === 0) return settings;
   const parts = words.map((word) => NODE_CONFIG_SYNONYMS.get(word) ?? word.toLowerCase());
@@ -46,7 +46,7 @@ function withNames(settings: readonly ListedSetting[], words: readonly string[])
     const names = settings.map(({ name }) => name);
     const nearest = nearestName(part, names);
     const advice = nearest === undefined ? "" : `; did you mean ${nearest}?`;
-    throw new UsageError(`no setting has ${visible(part)} in its name, and there is no such file${advice}`);
+    throw new UsageError(`${visible(part)} matches no setting, and there is no such file${advice}`);
   }
   return settings.filter(({ name }) => parts.some((part) => name.includes(part)));
 }

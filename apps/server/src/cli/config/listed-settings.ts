@@ -12,27 +12,27 @@ import { unitOf } from "../../config/unit.ts";
 /** One setting of a node, as `chronik config list --json` prints it. */
 export interface ListedSetting {
   readonly name: string;
-  /** Null where there is none, and for secrets. */
+  /** Null if unset or secret. */
   readonly value: string | null;
   readonly default: string | null;
   readonly unit: string | null;
-  /** `derived`: nobody has set it, and it follows from another one that was set. */
+  /** `derived` means that the value follows from another setting that was set. */
   readonly source: "default" | SettingSource | "derived";
   readonly isChanged: boolean;
   readonly isSecret: boolean;
-  /** False for what is only kept and shown. */
+  /** False for settings that are stored and reported but have no effect. */
   readonly hasEffect: boolean;
   readonly doc: string;
 }
 
-/** All settings that a node can be started with, by name. */
+/** Lists all startup settings of a node, sorted by name. */
 export function listSettings({ config, setIn }: Pick<LoadedConfig, "config" | "setIn">): ListedSetting[] {
   const { nodeConfigs } = config.broker;
   return describeNodeConfigs(nodeConfigs)
     .filter(({ name }) => isNodeConfigName(name) || setIn.has(name))
     .map((described) => {
       const { name, sensitive } = described;
-      // As it is described it lacks what follows from another setting.
+      // The described value does not include derived values.
       const value = sensitive ? null : (nodeConfigs.get(name)?.value ?? null);
       return listed({ ...described, value }, setIn.get(name));
     });
@@ -41,7 +41,7 @@ export function listSettings({ config, setIn }: Pick<LoadedConfig, "config" | "s
 function listed({ name, value, sensitive, documentation }: DescribedConfig, set?: SettingSource): ListedSetting {
   const definition = definitionOf(name);
   const standard = definition?.default ?? null;
-  // What has no default of its own has one that depends on the node: its folder, say.
+  // A setting without a static default has one that depends on the node, such as its data directory.
   const byDefault = set === undefined && standard === null ? value : standard;
   const isChanged = sensitive ? set !== undefined : !isSame(definition, value, byDefault);
   return {
@@ -61,7 +61,7 @@ function definitionOf(name: string): ConfigDefinition<unknown> | undefined {
   return isNodeConfigName(name) ? NODE_CONFIGS[name] : prefixedConfig(name);
 }
 
-/** `TRUE` is `true`; and nothing is nothing, however it is written. */
+/** Compares parsed values, so `TRUE` equals `true` and an empty string equals null. */
 function isSame(
   definition: ConfigDefinition<unknown> | undefined,
   value: string | null,

@@ -1,6 +1,6 @@
 import { type Command, InvalidArgumentError } from "commander";
 import { parseClusterId } from "../../config/endpoint.ts";
-import { endingWithUsage, run } from "../run-command.ts";
+import { run, withUsageExit } from "../run-command.ts";
 import { type ForkFlags, forkCluster } from "./fork.ts";
 
 const HELP = `
@@ -9,10 +9,10 @@ Run this on every copied data directory before its first start, with the same ne
 
 /** Adds `chronik fork`. */
 export function addForkCommand(program: Command): void {
-  endingWithUsage(program.command("fork"))
-    .description("give copied data directories a new cluster id, so that the copy cannot join the original cluster")
-    .argument("<directory...>", "copies of data directories; no node may be running on them")
-    .requiredOption("--cluster-id <id>", "the cluster id of the copy; must differ from the original", parseId)
+  withUsageExit(program.command("fork"))
+    .description("Give copied data directories a new cluster id, so that the copy cannot join the original cluster")
+    .argument("<directory...>", "Copies of data directories, not in use by any node")
+    .requiredOption("--cluster-id <id>", "Cluster id of the copy; must differ from the original", parseId)
     .addHelpText("after", HELP)
     .action((directories: string[], flags: ForkFlags) => run((output) => forkCluster(directories, flags, output)));
 }

@@ -2,9 +2,9 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { RecordedOutput } from "../../../test/storage-folder.ts";
-import { openDataFolder } from "../../data-folder/data-folder.ts";
-import { readMetaProperties } from "../../data-folder/meta-properties.ts";
+import { RecordedOutput } from "../../../test/storage-directory.ts";
+import { openDataDir } from "../../data-dir/data-dir.ts";
+import { readMetaProperties } from "../../data-dir/meta-properties.ts";
 import { forkCluster } from "./fork.ts";
 
 let root: string;
@@ -14,7 +14,7 @@ beforeEach(() => {
 afterEach(() => rmSync(root, { recursive: true }));
 
 async function createDataDir(name: string, nodeId: number, clusterId = "production"): Promise<string> {
-  const directory = await openDataFolder({ path: join(root, name), nodeId, clusterId });
+  const directory = await openDataDir({ path: join(root, name), nodeId, clusterId });
   await directory.release();
   return directory.path;
 }
@@ -27,7 +27,7 @@ it("changes only the cluster id, so that the original configuration no longer op
   const before = readMetaProperties(path);
   expect(await fork("drill", path)).toBe(0);
   expect(readMetaProperties(path)).toEqual({ ...before, clusterId: "drill", forkedFrom: "production" });
-  await expect(openDataFolder({ path, nodeId: 1, clusterId: "production" })).rejects.toMatchObject({
+  await expect(openDataDir({ path, nodeId: 1, clusterId: "production" })).rejects.toMatchObject({
     code: "FOLDER_OF_ANOTHER_CLUSTER",
   });
 });
@@ -52,7 +52,7 @@ it("includes the other nodes of a machine", async () => {
 
 it("changes nothing if a node is running on one of the directories", async () => {
   const one = await createDataDir("one", 1);
-  const running = await openDataFolder({ path: join(root, "two"), nodeId: 2, clusterId: "production" });
+  const running = await openDataDir({ path: join(root, "two"), nodeId: 2, clusterId: "production" });
   await expect(fork("drill", one, running.path)).rejects.toThrow("is in use by a running node");
   await running.release();
   expect(clusterIds(one, running.path)).toEqual(["production", "production"]);

@@ -7,15 +7,15 @@
  */
 import { existsSync, readdirSync, realpathSync } from "node:fs";
 import { join } from "node:path";
-import { FolderLock } from "../../data-folder/folder-lock.ts";
+import { DirectoryLock } from "../../data-dir/directory-lock.ts";
 import {
   META_FILE,
   type MetaProperties,
   readMetaProperties,
   writeMetaProperties,
-} from "../../data-folder/meta-properties.ts";
+} from "../../data-dir/meta-properties.ts";
 import { ServerError } from "../../error.ts";
-import { existingFolder } from "../storage/folders.ts";
+import { existingDirectory } from "../storage/directories.ts";
 import type { Output } from "../storage/output.ts";
 import { UsageError } from "../storage/usage-error.ts";
 
@@ -32,7 +32,7 @@ export class ForkRejectedError extends Error {
 interface LockedDirectory {
   readonly path: string;
   readonly meta: MetaProperties;
-  readonly lock: FolderLock;
+  readonly lock: DirectoryLock;
 }
 
 /**
@@ -41,10 +41,10 @@ interface LockedDirectory {
  * @throws UsageError, ForkRejectedError, or the file system's error.
  */
 export async function forkCluster(paths: readonly string[], { clusterId }: ForkFlags, output: Output): Promise<number> {
-  const dataDirs = new Set(paths.flatMap((path) => withNestedNodes(realpathSync(existingFolder(path)))));
+  const dataDirs = new Set(paths.flatMap((path) => withNestedNodes(realpathSync(existingDirectory(path)))));
   // Before locking, which creates files in the directory.
   for (const path of dataDirs) requireMeta(path);
-  const locks = new Map<string, FolderLock>();
+  const locks = new Map<string, DirectoryLock>();
   try {
     for (const path of dataDirs) locks.set(path, await lockDirectory(path));
     const directories = Array.from(locks, ([path, lock]) => ({ path, lock, meta: requireMeta(path) }));
@@ -73,9 +73,9 @@ function requireMeta(path: string): MetaProperties {
   return meta;
 }
 
-async function lockDirectory(path: string): Promise<FolderLock> {
+async function lockDirectory(path: string): Promise<DirectoryLock> {
   try {
-    return await FolderLock.acquire(path);
+    return await DirectoryLock.acquire(path);
   } catch (cause) {
     if (!(cause instanceof ServerError && cause.code === "FOLDER_IN_USE")) throw cause;
     throw new ForkRejectedError(`${path} is in use by a running node; run chronik fork on a copy of it`, { cause });

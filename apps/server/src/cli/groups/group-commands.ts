@@ -1,14 +1,14 @@
 import { deleteGroups, errorCodes } from "@chronik/kafka-protocol";
 import { ClientError } from "../client/client-error.ts";
-import { patiently } from "../client/cluster.ts";
+import { withRetries } from "../client/cluster.ts";
 import { Failures } from "../client/failures.ts";
 import { commitOffsets } from "../client/group-offsets.ts";
 import { findGroups } from "../client/groups.ts";
+import type { OffsetSpec } from "../client/offset-spec.ts";
 import { findPartitions, keyOf, type TopicPartition } from "../client/partitions.ts";
-import { findPlace } from "../client/place.ts";
-import type { Place } from "../client/place-names.ts";
+import { resolveOffsets } from "../client/resolve-offsets.ts";
 import { type ClusterFlags, withCluster } from "../client/with-cluster.ts";
-import { type Output, tell } from "../storage/output.ts";
+import { type Output, printOutcome } from "../storage/output.ts";
 import { table } from "../table.ts";
 import { describeGroup, findGroup, type GroupDescription, type GroupState, unknownGroup } from "./group-description.ts";
 
@@ -20,7 +20,7 @@ export type DescribeFlags = ListFlags;
 export type DeleteFlags = ListFlags;
 
 export interface ResetFlags extends ListFlags {
-  readonly to: Place;
+  readonly to: OffsetSpec;
   readonly topic: readonly string[];
   readonly partition?: number;
   readonly yes?: true;
@@ -74,19 +74,19 @@ export function deleteGroupsCommand(names: readonly string[], flags: DeleteFlags
     const failures = new Failures();
     for (const name of names) {
       const coordinator = await cluster.coordinatorOf(name);
-      const { results } = await cluster.ask(coordinator, deleteGroups, { groupsNames: [name] });
+      const { results } = await cluster.request(coordinator, deleteGroups, { groupsNames: [name] });
       const { errorCode, errorMessage } = results[0]!;
       if (errorCode === errorCodes.NONE)
-        tell(output, flags, `deleted group ${name}`, { group: name, result: "deleted" });
+        printOutcome(output, flags, `deleted group ${name}`, { group: name, result: "deleted" });
       else if (errorCode === errorCodes.GROUP_ID_NOT_FOUND) failures.add(unknownGroup(name));
-      else failures.add(cluster.refusal(deleteGroups, `group ${name}`, errorCode, errorMessage));
+      else failures.add(cluster.responseError(deleteGroups, `group ${name}`, errorCode, errorMessage));
     }
     failures.end();
     return 0;
   });
 }
 
-/** `chronik groups reset`: where a group goes on reading. */
+/** `chronik groups reset`. */
 export function resetGroup(group: string, flags: ResetFlags, output: Output): Promise<number> {
   return withCluster(flags, async (cluster) => {
     const { members, committed } = await findGroup(cluster, group);
@@ -95,10 +95,10 @@ export function resetGroup(group: string, flags: ResetFlags, output: Output): Pr
     const topics = flags.topic.length > 0 ? flags.topic : [...new Set(committed.map(({ topic }) => topic))];
     const all = (await Promise.all(topics.map((topic) => findPartitions(cluster, topic)))).flat();
     const partitions = all.filter(({ partition }) => flags.partition === undefined || partition === flags.partition);
-    const places = await findPlace(cluster, partitions, flags.to);
+    const targets = await resolveOffsets(cluster, partitions, flags.to);
     const before = new Map(committed.map((each) => [keyOf(each), each.offset]));
-    const offsets = partitions.map((each) => ({ ...each, offset: places.get(keyOf(each))! }));
-    if (flags.yes) await patiently(() => commitOffsets(cluster, { group, offsets }));
+    const offsets = partitions.map((each) => ({ ...each, offset: targets.get(keyOf(each))! }));
+    if (flags.yes) await withRetries(() => commitOffsets(cluster, { group, offsets }));
     if (flags.json) {
       for (const { topic, partition, offset: to } of offsets) {
         const from = before.get(keyOf({ topic, partition })) ?? null;
@@ -107,14 +107,14 @@ export function resetGroup(group: string, flags: ResetFlags, output: Output): Pr
       return 0;
     }
     for (const line of resetTable(offsets, before)) output.line(line);
-    if (!flags.yes) output.line("Nothing was changed. With --yes the group goes on there.");
+    if (!flags.yes) output.line("Dry run: nothing was changed. Add --yes to reset the offsets.");
     return 0;
   });
 }
 
-/** They know where they are, and would commit that again. */
+/** Active members would overwrite the reset with their own positions. */
 function hasMembers(group: string, members: GroupState["members"]): ClientError {
-  const message = `group ${group} has members (${members.length}): stop them first, or they go on where they are`;
+  const message = `group ${group} has active members (${members.length}); stop them before resetting its offsets`;
   return new ClientError("REFUSED", message);
 }
 

@@ -1,6 +1,6 @@
 import { consumerGroupDescribe, describeGroups, errorCodes } from "@chronik/kafka-protocol";
 import { ClientError } from "../client/client-error.ts";
-import { type Cluster, patiently } from "../client/cluster.ts";
+import { type Cluster, withRetries } from "../client/cluster.ts";
 import { type CommittedOffset, committedOn } from "../client/group-offsets.ts";
 import { findOffsets, keyOf, LATEST, type TopicPartition } from "../client/partitions.ts";
 import { decodeAssignment } from "../client/range-assignor.ts";
@@ -17,75 +17,75 @@ export interface GroupDescription {
   readonly state: string;
   readonly members: readonly GroupMemberDescription[];
   readonly partitions: readonly (TopicPartition & {
-    /** Null where the group has none yet. */
+    /** Null if the group has not committed an offset. */
     readonly committed: number | null;
-    /** Null where the partition is gone. */
+    /** Null if the partition was deleted. */
     readonly end: number | null;
     readonly lag: number | null;
     readonly member: string | null;
   })[];
 }
 
-/** What Kafka answers for a group that it has never heard of. */
+/** The state that Kafka reports for an unknown group. */
 const DEAD = "Dead";
 
-/** @throws ClientError where there is no such group. */
+/** @throws ClientError if the group does not exist. */
 export async function describeGroup(cluster: Cluster, group: string): Promise<GroupDescription> {
   const { isThere, state, members, committed } = await findGroup(cluster, group);
   if (!isThere) throw unknownGroup(group);
   const owners = new Map(members.flatMap((each) => each.partitions.map((owned) => [keyOf(owned), each.member])));
   const offsets = new Map(committed.map((each) => [keyOf(each), each.offset]));
   const assigned = members.flatMap(({ partitions }) => partitions);
-  const places = new Map(
+  const topicPartitions = new Map(
     [...committed, ...assigned].map(({ topic, partition }) => [keyOf({ topic, partition }), { topic, partition }]),
   );
-  const ends = await findEnds(cluster, [...places.values()]);
-  const partitions = [...places].map(([key, place]) => {
+  const ends = await findEnds(cluster, [...topicPartitions.values()]);
+  const partitions = [...topicPartitions].map(([key, topicPartition]) => {
     const offset = offsets.get(key) ?? null;
     const end = ends.get(key) ?? null;
     const lag = offset === null || end === null ? null : Math.max(end - offset, 0);
-    return { ...place, committed: offset, end, lag, member: owners.get(key) ?? null };
+    return { ...topicPartition, committed: offset, end, lag, member: owners.get(key) ?? null };
   });
   partitions.sort((a, b) => (a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1));
   return { group, state, members, partitions };
 }
 
 export function unknownGroup(group: string): ClientError {
-  return new ClientError("REFUSED", `there is no group ${group}; chronik groups list names those that there are`);
+  return new ClientError("REFUSED", `group ${group} does not exist; list the groups with chronik groups list`);
 }
 
-/** Leaves out those whose topic was deleted. */
-async function findEnds(cluster: Cluster, places: readonly TopicPartition[]): Promise<Map<string, number>> {
-  if (places.length === 0) return new Map();
-  const { topics } = await cluster.describe([...new Set(places.map(({ topic }) => topic))]);
-  const there = new Set(
+/** Omits partitions of deleted topics. */
+async function findEnds(cluster: Cluster, topicPartitions: readonly TopicPartition[]): Promise<Map<string, number>> {
+  if (topicPartitions.length === 0) return new Map();
+  const { topics } = await cluster.describe([...new Set(topicPartitions.map(({ topic }) => topic))]);
+  const existing = new Set(
     topics.flatMap(({ name, partitions }) =>
       partitions.map(({ partitionIndex }) => keyOf({ topic: name!, partition: partitionIndex })),
     ),
   );
   return findOffsets(
     cluster,
-    places.filter((place) => there.has(keyOf(place))),
+    topicPartitions.filter((topicPartition) => existing.has(keyOf(topicPartition))),
     LATEST,
   );
 }
 
 interface Members extends Pick<GroupDescription, "state" | "members"> {
-  /** As Kafka calls the protocols that its members speak. */
+  /** The group protocol. */
   readonly type: "classic" | "consumer";
 }
 
-/** What its coordinator says of a group. */
+/** A group as reported by its coordinator. */
 export interface GroupState extends Members {
-  /** False for one that has neither members nor offsets, and never had any as far as the coordinator knows. */
+  /** False if the coordinator does not know the group and has no offsets for it. */
   readonly isThere: boolean;
   readonly coordinator: number;
   readonly committed: readonly CommittedOffset[];
 }
 
-/** Waits while there is no coordinator, or another one takes over. @throws ClientError */
+/** Retries while the coordinator is unavailable or moving. @throws ClientError */
 export function findGroup(cluster: Cluster, group: string): Promise<GroupState> {
-  return patiently(async () => {
+  return withRetries(async () => {
     const coordinator = await cluster.coordinatorOf(group);
     const members = await readMembers(cluster, coordinator, group);
     const committed = await committedOn(cluster, coordinator, group);
@@ -94,10 +94,13 @@ export function findGroup(cluster: Cluster, group: string): Promise<GroupState> 
 }
 
 async function readMembers(cluster: Cluster, coordinator: number, group: string): Promise<Members> {
-  const found = (await cluster.ask(coordinator, describeGroups, { groups: [group] }, { versionMax: 5 })).groups[0]!;
-  if (found.errorCode !== errorCodes.NONE) throw cluster.refusal(describeGroups, `group ${group}`, found.errorCode);
+  const found = (await cluster.request(coordinator, describeGroups, { groups: [group] }, { versionMax: 5 })).groups[0]!;
+  if (found.errorCode !== errorCodes.NONE)
+    throw cluster.responseError(describeGroups, `group ${group}`, found.errorCode);
   if (found.groupState === DEAD)
-    return (await readNewMembers(cluster, coordinator, group)) ?? { type: "classic", state: DEAD, members: [] };
+    return (
+      (await readConsumerProtocolMembers(cluster, coordinator, group)) ?? { type: "classic", state: DEAD, members: [] }
+    );
   const members = found.members.map(({ memberId, clientId, clientHost, memberAssignment }) => {
     const partitions = found.protocolType === "consumer" ? decodeAssignment(memberAssignment) : [];
     return { member: memberId, client: clientId, host: clientHost, partitions };
@@ -105,10 +108,14 @@ async function readMembers(cluster: Cluster, coordinator: number, group: string)
   return { type: "classic", state: found.groupState, members };
 }
 
-/** Of a group that uses the newer protocol; null where it is none. */
-async function readNewMembers(cluster: Cluster, coordinator: number, group: string): Promise<Members | null> {
+/** Reads the members of a group that uses the consumer protocol. Returns null for any other group. */
+async function readConsumerProtocolMembers(
+  cluster: Cluster,
+  coordinator: number,
+  group: string,
+): Promise<Members | null> {
   try {
-    const found = (await cluster.ask(coordinator, consumerGroupDescribe, { groupIds: [group] })).groups[0]!;
+    const found = (await cluster.request(coordinator, consumerGroupDescribe, { groupIds: [group] })).groups[0]!;
     if (found.errorCode !== errorCodes.NONE) return null;
     const members = found.members.map(({ memberId, clientId, clientHost, assignment }) => ({
       member: memberId,
@@ -120,7 +127,7 @@ async function readNewMembers(cluster: Cluster, coordinator: number, group: stri
     }));
     return { type: "consumer", state: found.groupState, members };
   } catch (error) {
-    // The server has no such request.
+    // The broker does not support ConsumerGroupDescribe.
     if (error instanceof ClientError && error.code === "REFUSED") return null;
     throw error;
   }

@@ -8,28 +8,28 @@ import {
 } from "@chronik/broker";
 import { groupBy } from "../client/group-by.ts";
 import { OFFSETS_TOPIC, TRANSACTIONS_TOPIC } from "./coordinator-logs.ts";
-import { ImportRefused } from "./import-refused.ts";
+import { ImportRejectedError } from "./import-rejected-error.ts";
 import { ALL_BROKERS, type KafkaMetadata } from "./kafka-metadata.ts";
 import { type KafkaSource, SHARE_GROUPS_TOPIC, type SourceTopic } from "./kafka-source.ts";
 import { type ChosenConfigs, chooseTopicConfigs, type SuppliedConfigs } from "./topic-configs.ts";
 
-/** What becomes of a cluster's metadata. */
+/** The result of converting a Kafka cluster's metadata. */
 export interface AdoptedCluster {
   readonly metadata: AdoptedMetadata;
   readonly taken: readonly string[];
-  /** Sentences: what means something else here, or does nothing. */
+  /** Notes on what behaves differently or has no effect in Chronik. */
   readonly differing: readonly string[];
-  /** Sentences: what stays behind. */
+  /** Notes on what is not imported. */
   readonly left: readonly string[];
   /** By topic name, without the internal topics. */
   readonly topicConfigs: ReadonlyMap<string, ChosenConfigs>;
 }
 
 const INTERNAL_TOPICS = [OFFSETS_TOPIC, TRANSACTIONS_TOPIC];
-/** So many topics are named of each kind. */
+/** Maximum number of names listed in one note. */
 const NAMED_MAX = 5;
 
-/** @throws ImportRefused where there can be no topic as one of Kafka's is. */
+/** Converts Kafka's metadata and notes every difference. @throws ImportRejectedError if a topic cannot be created. */
 export function adoptMetadata(source: KafkaSource, node: AdoptingNode, supplied: SuppliedConfigs): AdoptedCluster {
   const metadata = new AdoptedMetadata(node);
   const notes = { taken: [] as string[], differing: [] as string[], left: [] as string[] };
@@ -37,7 +37,7 @@ export function adoptMetadata(source: KafkaSource, node: AdoptingNode, supplied:
     metadata.beginProducerIdsAt(source.metadata.nextProducerId);
     adoptNodeConfigs(source.metadata, { metadata, nodeId: node.nodeId }, notes);
     adoptAccess(source.metadata, metadata, notes);
-    nameOthers(source.metadata, notes);
+    noteUnsupported(source.metadata, notes);
   }
   // Internal topics get their configurations from their coordinators.
   const names = source.topics.map(({ name }) => name).filter((name) => !INTERNAL_TOPICS.includes(name));
@@ -68,9 +68,7 @@ function adoptTopics(
     const leaderEpochs = topic.partitions.map(({ leaderEpoch }) => leaderEpoch + LEADER_EPOCH_GAP);
     const made = metadata.addTopic({ topicId, name, leaderEpochs, replicationFactor, configs });
     if ("refusal" in made) {
-      throw new ImportRefused(
-        `topic ${name} cannot be taken over: ${made.refusal}. Leave it out with --without ${name}`,
-      );
+      throw new ImportRejectedError(`cannot import topic ${name}: ${made.refusal}. Exclude it with --without ${name}`);
     }
     dropped.push(...made.dropped.map((config) => ({ ...config, topic: name })));
     set.push(...Array.from(configs, ([config, value]) => ({ topic: name, name: config, value })));
@@ -79,15 +77,15 @@ function adoptTopics(
     notes.left.push(`${named(configs)}: ${reason}`);
   }
   const lost = new Set(dropped.map(({ topic, name }) => `${topic} ${name}`));
-  tellMeanings(
+  noteDifferences(
     set.filter(({ topic, name }) => !lost.has(`${topic} ${name}`)),
     notes,
   );
-  tellReplicas(topics, set, notes);
+  noteReplicas(topics, set, notes);
 }
 
-/** Those that are there for tools only. */
-function tellMeanings(set: readonly { topic: string; name: string; value: string }[], notes: Notes): void {
+/** Notes settings that have no effect or a different effect. */
+function noteDifferences(set: readonly { topic: string; name: string; value: string }[], notes: Notes): void {
   for (const [name, configs] of groupBy(set, (config) => config.name)) {
     const definition = isTopicConfigName(name) ? TOPIC_CONFIGS[name] : undefined;
     if (definition !== undefined && "kept" in definition && definition.kept) {
@@ -97,14 +95,15 @@ function tellMeanings(set: readonly { topic: string; name: string; value: string
       name === "flush.messages" ? configs.filter(({ value }) => Number(value) > 1 && Number(value) < 2 ** 53) : [];
     if (early.length > 0) {
       notes.differing.push(
-        `flush.messages (${topicsIn(early)}): so many records may be acknowledged before they are on disk, and a crash loses them; without it none is`,
+        `flush.messages (${topicsIn(early)}): up to this many records may be acknowledged before they are on ` +
+          "disk, and lost in a crash; remove the setting to lose none",
       );
     }
   }
 }
 
-/** Until there are more nodes. */
-function tellReplicas(
+/** Notes the limits that apply until more nodes have joined. */
+function noteReplicas(
   topics: readonly SourceTopic[],
   set: readonly { topic: string; name: string; value: string }[],
   notes: Notes,
@@ -112,12 +111,13 @@ function tellReplicas(
   const replicated = topics.filter(({ replicationFactor }) => replicationFactor > 1);
   if (replicated.length === 0) return;
   notes.differing.push(
-    `${replicated.length} topics have one replica at first, and as many as in Kafka as soon as so many nodes have joined`,
+    `${replicated.length} topics start with one replica and regain their replication factor ` +
+      "when enough nodes have joined",
   );
   const waiting = set.filter(({ name, value }) => name === "min.insync.replicas" && Number(value) > 1);
   if (waiting.length > 0) {
     notes.differing.push(
-      `min.insync.replicas (${topicsIn(waiting)}): producers with acks=all are refused until so many nodes have joined`,
+      `min.insync.replicas (${topicsIn(waiting)}): writes with acks=all are rejected until enough nodes have joined`,
     );
   }
 }
@@ -133,7 +133,7 @@ function adoptNodeConfigs(
     const owner = broker === ALL_BROKERS ? "all brokers" : `broker ${broker}`;
     for (const [name, value] of kafka.configsOf("broker", broker)) {
       const isElsewhere = whose === "this" && broker !== String(nodeId);
-      const reason = isElsewhere ? `this becomes node ${nodeId}` : metadata.setNodeConfig(whose, name, value);
+      const reason = isElsewhere ? `this node's id is ${nodeId}` : metadata.setNodeConfig(whose, name, value);
       if (reason === null) count++;
       else notes.left.push(`${name} of ${owner}: ${reason}`);
     }
@@ -153,25 +153,26 @@ function adoptAccess(kafka: KafkaMetadata, metadata: AdoptedMetadata, notes: Not
     return count;
   };
   const acls = take(kafka.acls.values(), "ACL", (acl) => metadata.addAcl(acl));
-  if (acls > 0) notes.differing.push("ACLs hold only where authorizer.class.name is set, as in Kafka");
+  if (acls > 0) notes.differing.push("ACLs are enforced only if authorizer.class.name is set, as in Kafka");
   take(kafka.scramCredentials.values(), "SCRAM credential", ({ mechanism, name, ...credential }) =>
     metadata.addScramCredential(mechanism, name, credential),
   );
   take(kafka.quotas.values(), "quota", ({ entity, key, value }) => metadata.addQuota(entity, key, value));
 }
 
-function nameOthers(kafka: KafkaMetadata, { left }: Notes): void {
+function noteUnsupported(kafka: KafkaMetadata, { left }: Notes): void {
   const names = [...kafka.topics.values()].map(({ name }) => name);
-  if (names.includes(SHARE_GROUPS_TOPIC)) left.push(`${SHARE_GROUPS_TOPIC}: there are no share groups`);
+  if (names.includes(SHARE_GROUPS_TOPIC)) left.push(`${SHARE_GROUPS_TOPIC}: share groups are not supported`);
   const tiered = names.filter((name) => kafka.configsOf("topic", name).get("remote.storage.enable") === "true");
   if (tiered.length > 0)
-    left.push(`records that only tiered storage has (${listed(tiered)}): their logs begin behind them`);
+    left.push(`records that exist only in tiered storage (${listed(tiered)}): the imported logs start after them`);
   const tokens = kafka.delegationTokens.size;
-  if (tokens > 0) left.push(`${counted(tokens, "delegation token")}: clients have to get new ones`);
+  if (tokens > 0) left.push(`${counted(tokens, "delegation token")}: clients must request new ones`);
   const metrics = kafka.configured("clientMetrics");
-  if (metrics.length > 0) left.push(`client metrics subscriptions (${listed(metrics)}): Chronik asks clients for none`);
+  if (metrics.length > 0)
+    left.push(`client metrics subscriptions (${listed(metrics)}): Chronik does not collect client metrics`);
   const groups = kafka.configured("group");
-  if (groups.length > 0) left.push(`configurations of groups (${listed(groups)}): all groups have those of the node`);
+  if (groups.length > 0) left.push(`group configurations (${listed(groups)}): all groups use the node's settings`);
 }
 
 function named(configs: readonly (DroppedConfig & { readonly topic: string })[]): string {
@@ -183,7 +184,7 @@ function topicsIn(configs: readonly { readonly topic: string }[]): string {
   return listed([...new Set(configs.map(({ topic }) => topic))]);
 }
 
-/** The first few, and how many more there are. */
+/** Lists the first few names and counts the rest. */
 export function listed(names: readonly string[]): string {
   const more = names.length - NAMED_MAX;
   return names.slice(0, NAMED_MAX).join(", ") + (more > 0 ? ` and ${more} more` : "");

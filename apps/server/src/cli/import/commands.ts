@@ -1,28 +1,28 @@
 import type { Command } from "commander";
 import { collecting } from "../options.ts";
-import { endingWithUsage, parseNumber, run } from "../run-command.ts";
+import { parseNumber, run, withUsageExit } from "../run-command.ts";
 import { type ImportFlags, importKafka } from "./import-kafka.ts";
 
-/** `chronik import`: from Apache Kafka. */
+/** Adds `chronik import`. */
 export function addImportCommand(program: Command): void {
-  endingWithUsage(program.command("import"))
+  withUsageExit(program.command("import"))
     .description(
-      "take over the topics, records and consumer groups of a stopped Apache Kafka broker into a new data folder",
+      "Import the topics, records and consumer groups of a stopped Apache Kafka broker into a new data directory",
     )
-    .argument("<folder...>", "its data folders (log.dirs); those of other brokers of the same cluster, too")
-    .option("-d, --data <folder>", "the new data folder (default: .chronik/node-<id>)")
-    .option("--node-id <id>", "the number of the new node (default: the broker's)", parseNumber)
-    .option("--without <topic>", "leave a topic out; can be repeated", collecting(String), [])
+    .argument("<directory...>", "The broker's log.dirs, and optionally those of other brokers of the same cluster")
+    .option("-d, --data <directory>", "Data directory to create (default: .chronik/node-<id>)")
+    .option("--node-id <id>", "Id of the new node (default: the broker's id)", parseNumber)
+    .option("--without <topic>", "Exclude a topic (repeatable)", collecting(String), [])
     .option(
       "--topic-configs <file>",
-      "saved output of kafka-configs --describe --all; can be repeated",
+      "Read topic settings from saved output of kafka-configs --describe --all (repeatable)",
       collecting(String),
       [],
     )
-    .option("--config <file>", "server.properties of a KRaft broker, for its retention defaults")
-    .option("--copy", "copy all files, rather than share those that nobody writes to")
-    .option("--dry-run", "only say what there is, and what will differ")
-    .option("--yes", "do not ask before it begins")
-    .option("--accept-loss", "go on where partitions are missing or damaged, with what there is")
-    .action((folders: string[], flags: ImportFlags) => run((output) => importKafka(folders, flags, output)));
+    .option("--config <file>", "Read retention defaults from the server.properties of a KRaft broker")
+    .option("--copy", "Copy all files instead of hard-linking immutable segments")
+    .option("--dry-run", "Print the import plan without writing anything")
+    .option("--yes", "Skip the confirmation prompt")
+    .option("--accept-loss", "Import the available data even if partitions are missing or corrupt")
+    .action((directories: string[], flags: ImportFlags) => run((output) => importKafka(directories, flags, output)));
 }

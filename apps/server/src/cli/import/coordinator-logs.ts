@@ -1,3 +1,7 @@
+/**
+ * Scans `__consumer_offsets` and `__transaction_state` to report groups and transactions in the import plan, and to
+ * decide how each transaction that is still open in a partition log must be completed.
+ */
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import type { OpenTransaction } from "@chronik/broker";
@@ -13,31 +17,31 @@ import {
 } from "@chronik/kafka-protocol";
 import { nodeDecompression } from "../../adapters/decompression.ts";
 import { isSegmentName } from "../storage/segment-names.ts";
-import type { KafkaReplica } from "./kafka-folder.ts";
+import type { KafkaReplica } from "./kafka-log-dir.ts";
 import { SegmentReader } from "./segment-reader.ts";
 
-/** What Kafka's coordinators have written, as far as it has to be told. */
+/** A summary of Kafka's coordinator logs. */
 export interface CoordinatorFindings {
-  /** Who has committed offsets, or members. */
+  /** Groups that have committed offsets or members. */
   readonly groups: ReadonlySet<string>;
-  /** Of them those of the share and streams protocols, which there are not here. */
+  /** The share and streams groups among them, which Chronik does not support. */
   readonly otherGroups: ReadonlySet<string>;
   readonly transactions: readonly LiveTransaction[];
-  /** The last of each transactional id that has one. */
+  /** The last decided transaction of each transactional id. */
   readonly ended: readonly EndedTransaction[];
 }
 
-/** How a transaction ended, and where. */
+/** The outcome of a transaction and its partitions. */
 export interface EndedTransaction {
   readonly result: TransactionResult;
   readonly producerId: number;
-  /** With which its markers are written. */
+  /** The epoch for its markers. */
   readonly producerEpoch: number;
   /** As `topic-partition`. */
   readonly partitions: ReadonlySet<string>;
 }
 
-/** One that its coordinator has begun and not ended. */
+/** A transaction that its coordinator has not completed. */
 export interface LiveTransaction {
   readonly transactionalId: string;
   readonly producerId: number;
@@ -49,10 +53,10 @@ export interface LiveTransaction {
 export const OFFSETS_TOPIC = "__consumer_offsets";
 export const TRANSACTIONS_TOPIC = "__transaction_state";
 
-/** The kinds of keys that stand for a group of another protocol than the classic one: the name follows, as there. */
+/** Key types of groups that do not use the classic protocol. As in a classic key, the group id follows the type. */
 const CONSUMER_GROUP_KIND = 3;
 const OTHER_GROUP_KINDS = new Set([11, 17]);
-/** Kafka's numbers. */
+/** Kafka's transaction status codes. */
 const ONGOING = 1;
 const DECIDED: ReadonlyMap<number, TransactionResult> = new Map([
   [2, "commit"],
@@ -84,20 +88,21 @@ export function readCoordinatorLogs(replicas: readonly KafkaReplica[]): Coordina
 }
 
 /**
- * What becomes of a transaction that a log has no end of. `live`: its coordinator ends it. Or the coordinator has ended it, and told the producer, but Kafka has not
- * written the marker: that happens where a broker is stopped meanwhile. Null where no coordinator knows it.
+ * Determines the outcome of a transaction that has no marker in a partition log. Returns `live` if the coordinator will
+ * complete it, or null if no coordinator knows it. Returns the outcome if the coordinator decided it and notified the
+ * producer, but the broker stopped before the marker was written.
  */
-export function fateOf(
+export function outcomeOf(
   { transactions, ended }: CoordinatorFindings,
   { producerId }: OpenTransaction,
   partition: string,
 ): "live" | EndedTransaction | null {
-  const isIt = (other: LiveTransaction | EndedTransaction) =>
+  const matches = (other: LiveTransaction | EndedTransaction) =>
     other.producerId === producerId && other.partitions.has(partition);
-  return transactions.some(isIt) ? "live" : (ended.find(isIt) ?? null);
+  return transactions.some(matches) ? "live" : (ended.find(matches) ?? null);
 }
 
-/** Up to the first damage: the import of the log itself says what is wrong. */
+/** Stops at the first corrupt batch, which the import of that log reports. */
 function eachRecord({ path }: KafkaReplica, note: (record: DecodedRecord) => void): void {
   for (const name of readdirSync(path).filter(isSegmentName).sort()) {
     const reader = new SegmentReader(join(path, name));
@@ -152,6 +157,6 @@ function noteTransaction({ key, value }: DecodedRecord, { live, ended }: Transac
   );
   const partitions = new Set(names);
   live.set(transactionalId, { transactionalId, producerId, timeoutMs, partitions });
-  // The record that says that it is over names no partitions.
+  // Remember the prepare record, because the completion record lists no partitions.
   if (result !== undefined) ended.set(transactionalId, { result, producerId, producerEpoch, partitions });
 }

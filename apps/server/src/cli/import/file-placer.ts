@@ -2,8 +2,8 @@ import { accessSync, constants, copyFileSync, linkSync, rmSync, statSync, trunca
 import { join } from "node:path";
 import { systemErrorCode } from "../../error.ts";
 
-/** What systems say where a file system, or a pair of them, cannot do it, or the user may not. */
-const CANNOT = new Set([
+/** Error codes meaning that an operation is unsupported, crosses file systems or is not permitted. */
+const UNSUPPORTED_CODES = new Set([
   "EXDEV",
   "EPERM",
   "EACCES",
@@ -17,20 +17,20 @@ const CANNOT = new Set([
 ]);
 
 /**
- * Brings Kafka's files into the data folder, and never changes them: as a clone that shares its blocks, where the file system has that; as a second name
- * for the same file, where nobody will write to it; or else as a copy.
+ * Transfers Kafka's files into the data directory without modifying the originals. Prefers a reflink (copy-on-write
+ * clone), then a hard link for files that will never be written again, and otherwise copies.
  */
 export class FilePlacer {
-  /** Of what takes no room. */
+  /** Bytes that use no additional disk space. */
   sharedBytes = 0;
   copiedBytes = 0;
   readonly #clones: boolean;
   #links: boolean;
 
-  /** @param folder The data folder: what its file system can do is tried there. */
-  constructor(folder: string, { links }: { readonly links: boolean }) {
+  /** @param directory The data directory, in which reflink support is probed. */
+  constructor(directory: string, { links }: { readonly links: boolean }) {
     this.#links = links;
-    this.#clones = canClone(folder);
+    this.#clones = canClone(directory);
   }
 
   get clones(): boolean {
@@ -38,8 +38,8 @@ export class FilePlacer {
   }
 
   /**
-   * @param mayShare Whether neither Kafka nor the node will write to the file, or cut it.
-   * @param sizeBytes So much of it is wanted, from the start on.
+   * @param mayShare Whether neither Kafka nor the node will write to or truncate the file.
+   * @param sizeBytes Length of the prefix to keep.
    */
   place(from: string, to: string, { mayShare, sizeBytes }: { mayShare: boolean; sizeBytes: number }): void {
     const isWhole = statSync(from).size === sizeBytes;
@@ -55,26 +55,26 @@ export class FilePlacer {
 
   #link(from: string, to: string): boolean {
     try {
-      // The node opens its files for writing, also those that it only reads.
+      // The node opens segments for writing even if it only reads them.
       accessSync(from, constants.W_OK);
       linkSync(from, to);
       return true;
     } catch (error) {
-      if (!CANNOT.has(systemErrorCode(error) ?? "")) throw error;
+      if (!UNSUPPORTED_CODES.has(systemErrorCode(error) ?? "")) throw error;
       this.#links = false;
       return false;
     }
   }
 }
 
-function canClone(folder: string): boolean {
-  const [from, to] = [join(folder, "clone.from"), join(folder, "clone.to")];
+function canClone(directory: string): boolean {
+  const [from, to] = [join(directory, "clone.from"), join(directory, "clone.to")];
   try {
     writeFileSync(from, "x");
     copyFileSync(from, to, constants.COPYFILE_FICLONE_FORCE);
     return true;
   } catch (error) {
-    if (!CANNOT.has(systemErrorCode(error) ?? "")) throw error;
+    if (!UNSUPPORTED_CODES.has(systemErrorCode(error) ?? "")) throw error;
     return false;
   } finally {
     for (const path of [from, to]) rmSync(path, { force: true });

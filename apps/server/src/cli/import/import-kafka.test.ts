@@ -17,7 +17,7 @@ import { encodeBatch, isControlBatch, readBatches } from "@chronik/kafka-protoco
 import { Kafka, logLevel } from "kafkajs";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { KafkaSample } from "../../../test/kafka-sample.ts";
-import { RecordedOutput } from "../../../test/storage-folder.ts";
+import { RecordedOutput } from "../../../test/storage-directory.ts";
 import { startNode } from "../../embedded/start.ts";
 import type { RunningKafka } from "../../embedded/types.ts";
 import { type ImportFlags, importKafka } from "./import-kafka.ts";
@@ -33,14 +33,14 @@ beforeEach(() => {
 afterEach(() => kafka.remove());
 
 const AT_ONCE = () => Promise.resolve();
-const run = (flags: Partial<ImportFlags> = {}, folders = [kafka.path], watch = AT_ONCE) =>
-  importKafka(folders, { data, without: [], yes: true, ...flags }, output, watch);
-const refusal = (sentence: RegExp) => ({ code: "IMPORT_REFUSED", message: expect.stringMatching(sentence) });
-const said = () => output.lines.join("\n");
+const run = (flags: Partial<ImportFlags> = {}, directories = [kafka.path], watch = AT_ONCE) =>
+  importKafka(directories, { data, without: [], yes: true, ...flags }, output, watch);
+const rejection = (sentence: RegExp) => ({ code: "IMPORT_REFUSED", message: expect.stringMatching(sentence) });
+const printed = () => output.lines.join("\n");
 
-/** Everything in a folder, with the times at which it was changed. */
-function contents(folder: string): unknown[] {
-  const entries = readdirSync(folder, { recursive: true, withFileTypes: true });
+/** Returns a directory's contents with modification times. */
+function contents(directory: string): unknown[] {
+  const entries = readdirSync(directory, { recursive: true, withFileTypes: true });
   return entries.map((entry) => {
     const path = join(entry.parentPath, entry.name);
     const { size, mtimeMs, mode } = statSync(path);
@@ -49,14 +49,14 @@ function contents(folder: string): unknown[] {
 }
 
 function logOf(partition: string): string {
-  const folder = join(kafka.path, partition);
-  return join(folder, readdirSync(folder).findLast((name) => name.endsWith(".log"))!);
+  const directory = join(kafka.path, partition);
+  return join(directory, readdirSync(directory).findLast((name) => name.endsWith(".log"))!);
 }
 
 const crash = () => rmSync(join(kafka.path, ".kafka_cleanshutdown"));
 
-describe("what Kafka had", () => {
-  it("is there for clients, who go on where they were", async () => {
+describe("imported data", () => {
+  it("is available to clients, which resume at their offsets", async () => {
     const before = contents(kafka.path);
     expect(await run()).toBe(0);
     const node = await startNode({ dataFolder: data });
@@ -82,23 +82,23 @@ describe("what Kafka had", () => {
       expect(await offsetsOf(node.brokers, "group-consumer", "plain-none")).toEqual(offsets);
       // The group had read everything.
       await node.produce("plain-none", ["new"]);
-      expect(await readOn(node, "group-classic", "plain-none")).toEqual(["new"]);
+      expect(await consumeRest(node, "group-classic", "plain-none")).toEqual(["new"]);
     } finally {
       await node.close();
     }
     expect(contents(kafka.path)).toEqual(before);
   });
 
-  it("is told before it begins, and what will differ", async () => {
+  it("is summarized before the import, with the differences from Kafka", async () => {
     expect(await run({ dryRun: true })).toBe(0);
-    expect(said()).toMatch(/broker 1 of Kafka\n {2}11 topics, 16 partitions, .* KB; 2 consumer groups\n/);
-    expect(said()).toMatch(/1 transaction not ended \(open\): aborted when the producer starts again, or 600 s after/);
-    expect(said()).toMatch(/preallocate \(transactions\): Kept and shown, without effect/);
-    expect(said()).toMatch(/client metrics subscriptions \(clients\): Chronik asks clients for none/);
+    expect(printed()).toMatch(/Kafka broker 1\n {2}11 topics, 16 partitions, .* KB; 2 consumer groups\n/);
+    expect(printed()).toMatch(/1 open transaction \(open\): aborted when the producer restarts, or 600 s after/);
+    expect(printed()).toMatch(/preallocate \(transactions\): Accepted for compatibility but has no effect/);
+    expect(printed()).toMatch(/client metrics subscriptions \(clients\): Chronik does not collect client metrics/);
     expect(existsSync(data)).toBe(false);
   });
 
-  it("is shared where nobody writes to it any more, unless somebody wants a copy", async () => {
+  it("shares immutable segments unless --copy is given", async () => {
     const sealed = logOf("plain-none-0");
     const baseOffset = 6;
     const records = [{ timestamp: 1, key: null, value: Buffer.from("later") }];
@@ -110,7 +110,7 @@ describe("what Kafka had", () => {
     }
     const before = contents(kafka.path);
     await run();
-    expect(said()).toMatch(/Done: [1-9].* shared with Kafka's files/);
+    expect(printed()).toMatch(/Done: [1-9].* shared with Kafka's files/);
     const node = await startNode({ dataFolder: data });
     await node.produce("plain-none", [{ value: "new", partition: 0 }]);
     expect((await node.records("plain-none")).map(({ value }) => value)).toEqual(
@@ -124,17 +124,17 @@ describe("what Kafka had", () => {
     expect(statSync(join(data, "plain-none-0", basename(sealed))).nlink).toBe(1);
   });
 
-  it("comes without what somebody leaves out", async () => {
+  it("omits excluded topics", async () => {
     await run({ without: ["cut"] });
     const names = readdirSync(data);
     expect(names).toContain("empty-0");
     expect(names).not.toContain("cut-0");
   });
 
-  it("comes from the names of folders where there is no metadata log", async () => {
+  it("is derived from directory names if there is no metadata log", async () => {
     rmSync(join(kafka.path, "__cluster_metadata-0"), { recursive: true });
     await run();
-    expect(said()).toMatch(/These directories have no metadata log, so they contain no configurations/);
+    expect(printed()).toMatch(/These directories have no metadata log, so they contain no configurations/);
     const node = await startNode({ dataFolder: data });
     expect(await node.records("plain-zstd")).toHaveLength(12);
     await node.close();
@@ -156,7 +156,7 @@ describe("retention", () => {
     for (const topic of ["plain-none", "plain-gzip", "plain-lz4", "plain-snappy", "plain-zstd", "empty"]) {
       expect(output.lines).toContain(`  - ${topic}: retention.ms=-1 retention.bytes=-1 cleanup.policy=delete`);
     }
-    expect(said()).toContain("configurations of topics that are not imported: gone");
+    expect(printed()).toContain("configurations of topics that are not imported: gone");
     const node = await startNode({ dataFolder: data, configs: { "log.retention.check.interval.ms": 20 } });
     try {
       // The records of both topics are years old. Once one topic is empty, retention has run.
@@ -173,9 +173,9 @@ describe("retention", () => {
     output = new RecordedOutput();
     const config = save("server.properties", "process.roles=broker\nlog.cleanup.policy=compact");
     await run({ config });
-    expect(said()).not.toContain("unlimited");
+    expect(printed()).not.toContain("unlimited");
     expect(output.lines).toContain("  - empty: cleanup.policy=compact");
-    expect(said()).toContain(`--node-id 1 --config ${config}`);
+    expect(printed()).toContain(`--node-id 1 --config ${config}`);
   });
 
   it("is not taken from the server.properties of a ZooKeeper-based broker", async () => {
@@ -199,12 +199,12 @@ it("accepts writes when Kafka's log has a later leader epoch than its checkpoint
   }
 });
 
-describe("several folders", () => {
-  it("give each partition the replica that goes furthest", async () => {
+describe("several directories", () => {
+  it("contribute the most advanced replica of each partition", async () => {
     const other = kafka.beside("other");
     cpSync(kafka.path, other, { recursive: true, preserveTimestamps: true });
     writeFileSync(join(other, "meta.properties"), "version=1\nnode.id=2\ncluster.id=YmVuY2gtY2x1c3Rlci0wMA\n");
-    // As a broker leaves a replica that has got nothing of it.
+    // Simulate a replica that has received no data.
     truncateSync(logOf("cut-0"), 0);
     const offsets = join(kafka.path, "recovery-point-offset-checkpoint");
     writeFileSync(offsets, readFileSync(offsets, "utf8").replace(/^cut 0 \d+$/m, "cut 0 0"));
@@ -214,19 +214,21 @@ describe("several folders", () => {
     await node.close();
   });
 
-  it("of different clusters are refused", async () => {
+  it("are rejected if they belong to different clusters", async () => {
     const other = kafka.beside("other");
     mkdirSync(other);
     writeFileSync(join(other, "meta.properties"), "version=1\nnode.id=2\ncluster.id=another\n");
-    await expect(run({}, [kafka.path, other])).rejects.toMatchObject(refusal(/of different clusters/));
+    await expect(run({}, [kafka.path, other])).rejects.toMatchObject(rejection(/belong to different clusters/));
   });
 });
 
-describe("a partition that is missing", () => {
-  it("is named, and is empty where somebody accepts it", async () => {
+describe("a missing partition", () => {
+  it("is reported, and imported as empty with --accept-loss", async () => {
     rmSync(join(kafka.path, "plain-gzip-1"), { recursive: true });
-    await expect(run()).rejects.toMatchObject(refusal(/1 of 16 partitions are missing or incomplete .* --accept-loss/));
-    expect(said()).toContain("MISSING: no folder has plain-gzip-1");
+    await expect(run()).rejects.toMatchObject(
+      rejection(/1 of 16 partitions are missing or incomplete .* --accept-loss/),
+    );
+    expect(printed()).toContain("MISSING: no directory contains plain-gzip-1");
     await run({ acceptLoss: true });
     const node = await startNode({ dataFolder: data });
     expect(await node.records("plain-gzip")).toHaveLength(6);
@@ -235,91 +237,91 @@ describe("a partition that is missing", () => {
   });
 });
 
-it("aborts a transaction that no coordinator knows, so that nobody waits for its end", async () => {
+it("aborts a transaction that no coordinator knows, so that it does not block consumers", async () => {
   rmSync(join(kafka.path, "__transaction_state-0"), { recursive: true });
   await run({ acceptLoss: true });
-  expect(said()).toContain("1 transaction aborted that no coordinator knew");
+  expect(printed()).toContain("1 transaction aborted (unknown to any coordinator)");
   const node = await startNode({ dataFolder: data });
-  await node.produce("transactions", ["behind it"]);
+  await node.produce("transactions", ["after it"]);
   const values = (await node.records("transactions", { isolationLevel: "read_committed" })).map(({ value }) => value);
-  expect(values).toContain("behind it");
+  expect(values).toContain("after it");
   expect(values).not.toContain("open");
   await node.close();
 });
 
-it("ends a transaction as its producer was told, where Kafka was stopped before it had written that", async () => {
+it("completes a decided transaction whose marker Kafka had not written when it stopped", async () => {
   const file = logOf("transactions-0");
   const markers = [...readBatches(readFileSync(file))].filter(({ header }) => isControlBatch(header.attributes));
   truncateSync(file, markers.at(-1)!.position);
   await run();
-  expect(said()).toContain("1 transaction ended as the producer was told");
+  expect(printed()).toContain("1 transaction completed as the coordinator had decided");
   const node = await startNode({ dataFolder: data });
-  await node.produce("transactions", ["behind it"]);
+  await node.produce("transactions", ["after it"]);
   const values = (await node.records("transactions", { isolationLevel: "read_committed" })).map(({ value }) => value);
-  expect(values.slice(-2)).toEqual(["committed 6", "behind it"]);
+  expect(values.slice(-2)).toEqual(["committed 6", "after it"]);
   await node.close();
 });
 
 describe("damage", () => {
-  it("is refused, unless somebody accepts that the log ends there", async () => {
+  it("is rejected, unless --accept-loss allows truncating the log", async () => {
     const file = logOf("cut-0");
     const bytes = readFileSync(file);
     bytes[bytes.length - 3]! ^= 1;
     writeFileSync(file, bytes);
-    await expect(run()).rejects.toMatchObject(
-      refusal(/cut-0 is damaged: no whole batch starts where offset \d+ should/),
-    );
+    await expect(run()).rejects.toMatchObject(rejection(/cut-0 is corrupt: no valid batch at offset \d+/));
     expect(readdirSync(data)).toEqual([]);
     expect(await run({ acceptLoss: true })).toBe(0);
-    expect(said()).toMatch(/CUT: cut-0 ends before byte \d+ of .*, since it is damaged there/);
+    expect(printed()).toMatch(/TRUNCATED: cut-0 at byte \d+ of .* because of corruption/);
   });
 
-  it("at the end of what a broker wrote when it crashed is cut off, and told", async () => {
+  it("in the tail left by a broker crash is truncated and reported", async () => {
     crash();
     const file = logOf("plain-none-0");
     writeFileSync(file, Buffer.concat([readFileSync(file), readFileSync(file).subarray(0, 40)]));
     expect(await run()).toBe(0);
-    expect(said()).toMatch(
-      /CUT: plain-none-0 ends before byte \d+ of .*, since the broker crashed .*; 40 bytes are left out/,
+    expect(printed()).toMatch(
+      /TRUNCATED: plain-none-0 at byte \d+ of .* during a broker crash; 40 bytes were not imported/,
     );
     const node = await startNode({ dataFolder: data });
     expect(await node.records("plain-none")).toHaveLength(12);
     await node.close();
   });
 
-  it("is told from messages of an old format, whose topic is named", async () => {
+  it("is distinguished from an old message format, whose topic is reported", async () => {
     const message = Buffer.alloc(34);
     message.writeInt32BE(message.length - 12, 8);
     message[16] = 1;
     message.writeUInt32BE(crc32(message.subarray(16)), 12);
     writeFileSync(logOf("empty-0"), message);
-    await expect(run()).rejects.toMatchObject(refusal(/topic empty has records in a format from before Kafka 0.11/));
+    await expect(run()).rejects.toMatchObject(rejection(/topic empty has records in a format older than Kafka 0.11/));
     expect(await run({ without: ["empty"] })).toBe(0);
   });
 });
 
-describe("a broker that runs", () => {
-  it("is noticed by what it writes", async () => {
+describe("a running broker", () => {
+  it("is detected by its writes", async () => {
     crash();
     const file = join(kafka.path, "replication-offset-checkpoint");
     const writes = async () => utimesSync(file, 1, 1);
-    await expect(run({}, undefined, writes)).rejects.toMatchObject(refusal(/Kafka runs in .*: somebody writes to it/));
+    await expect(run({}, undefined, writes)).rejects.toMatchObject(
+      rejection(/Kafka is running in .*: its files are being written/),
+    );
   });
 });
 
-describe("the new data folder", () => {
-  it("is not one that holds something", async () => {
+describe("the new data directory", () => {
+  it("must be empty", async () => {
     await run();
-    await expect(run()).rejects.toMatchObject(refusal(/holds the data of node 1 already/));
+    await expect(run()).rejects.toMatchObject(rejection(/already contains the data of node 1/));
     data = kafka.beside("strange");
     mkdirSync(data);
     writeFileSync(join(data, "notes.txt"), "");
-    await expect(run()).rejects.toMatchObject(refusal(/is not empty \(notes.txt\)/));
+    await expect(run()).rejects.toMatchObject(rejection(/is not empty \(notes.txt\)/));
     data = join(kafka.path, "new");
-    await expect(run()).rejects.toMatchObject(refusal(/is in Kafka's own folder/));
+    await expect(run()).rejects.toMatchObject(rejection(/is inside Kafka's directory/));
   });
 
-  it("is filled anew after an import that was interrupted", async () => {
+  it("is rebuilt after an interrupted import", async () => {
     mkdirSync(join(data, "cut-0"), { recursive: true });
     writeFileSync(join(data, "import.unfinished"), "");
     linkSync(logOf("cut-0"), join(data, "cut-0", "00000000000000000000.log"));
@@ -330,15 +332,15 @@ describe("the new data folder", () => {
   });
 });
 
-it("says what it needs where a folder is none of Kafka's", async () => {
+it("explains what is expected if a directory is not a Kafka log directory", async () => {
   const parent = kafka.beside("");
-  await expect(run({}, [parent])).rejects.toThrow(/it has no meta.properties; did you mean .*kafka\?/);
+  await expect(run({}, [parent])).rejects.toThrow(/meta.properties is missing; did you mean .*kafka\?/);
   await run();
-  await expect(run({}, [data])).rejects.toThrow(/is a data folder of Chronik already/);
+  await expect(run({}, [data])).rejects.toThrow(/is already a Chronik data directory/);
 });
 
-/** What a member of the group gets, until nothing is left. */
-async function readOn(node: RunningKafka, groupId: string, topic: string): Promise<string[]> {
+/** Consumes as a member of the group until no records are left. */
+async function consumeRest(node: RunningKafka, groupId: string, topic: string): Promise<string[]> {
   const values: string[] = [];
   const client = new Kafka({ brokers: node.brokers, logLevel: logLevel.NOTHING });
   const consumer = client.consumer({ groupId, maxWaitTimeInMs: 100 });

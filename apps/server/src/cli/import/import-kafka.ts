@@ -1,3 +1,8 @@
+/**
+ * `chronik import`. Reads the source directories and prints a plan before anything is written. It then imports the
+ * logs, writes the metadata log and a cleanly closed WAL, and finishes the data directory last, so that an interrupted
+ * import never looks complete. Kafka's files are never modified.
+ */
 import { resolve } from "node:path";
 import { createInterface } from "node:readline/promises";
 import { kafkaBatchFraming } from "@chronik/broker";
@@ -17,18 +22,18 @@ import { readCoordinatorLogs } from "./coordinator-logs.ts";
 import { DESCRIBE_COMMAND, readDescribedConfigs } from "./described-configs.ts";
 import { FilePlacer } from "./file-placer.ts";
 import { type ImportedLogs, importLogs } from "./import-logs.ts";
-import { ImportRefused } from "./import-refused.ts";
-import type { KafkaFolder } from "./kafka-folder.ts";
+import { ImportRejectedError } from "./import-rejected-error.ts";
+import type { KafkaLogDir } from "./kafka-log-dir.ts";
 import { requireStopped, untilNextCheckpoint } from "./kafka-running.ts";
-import { openKafkaFolders, readKafkaSource } from "./kafka-source.ts";
+import { openKafkaLogDirs, readKafkaSource } from "./kafka-source.ts";
 import { Progress } from "./progress.ts";
+import { type ImportPlan, printPlan, printResult, sizesOf, sizeText } from "./report.ts";
 import { syncTree } from "./sync-tree.ts";
-import { freeBytes, isOnSameDevice, requireFree, requireOutside, TargetFolder } from "./target-folder.ts";
-import { type ImportPlan, sizesOf, sizeText, tellPlan, tellResult } from "./tell.ts";
+import { freeBytes, isOnSameDevice, requireFree, requireOutside, TargetDirectory } from "./target-directory.ts";
 import type { SuppliedConfigs } from "./topic-configs.ts";
 
 export interface ImportFlags {
-  /** The new data folder. */
+  /** The data directory to create. */
   readonly data?: string;
   readonly nodeId?: number;
   readonly without: readonly string[];
@@ -42,56 +47,56 @@ export interface ImportFlags {
   readonly acceptLoss?: true;
 }
 
-/** What is told before a question has to be out by then. */
+/** An output that can be flushed before the confirmation prompt. */
 type PlanOutput = Output & { flush?(): void };
 
 /**
- * `chronik import`: fills a new data folder with what a stopped broker of Apache Kafka has in its own. Returns the exit code.
+ * Imports the log directories of a stopped Apache Kafka broker into a new data directory. Returns the exit code.
  *
  * @param watch See {@link requireStopped}.
- * @throws UsageError, ImportRefused; the disk's error.
+ * @throws UsageError, ImportRejectedError, or the file system's error.
  */
 export async function importKafka(
   paths: readonly string[],
   flags: ImportFlags,
   output: PlanOutput,
-  watch: () => Promise<void> = watchForSigns,
+  watch: () => Promise<void> = watchForActivity,
 ): Promise<number> {
-  const folders = openKafkaFolders(paths);
-  const nodeId = flags.nodeId ?? Math.min(...folders.map((folder) => folder.nodeId));
+  const directories = openKafkaLogDirs(paths);
+  const nodeId = flags.nodeId ?? Math.min(...directories.map((directory) => directory.nodeId));
   const path = resolve(flags.data ?? `.chronik/node-${nodeId}`);
   requireOutside(
     path,
-    folders.map((folder) => folder.path),
+    directories.map((directory) => directory.path),
   );
   requireFree(path);
-  const supplied = readSuppliedConfigs(flags, folders);
-  await requireStopped(folders, watch);
-  const source = readKafkaSource(folders, flags.without);
+  const supplied = readSuppliedConfigs(flags, directories);
+  await requireStopped(directories, watch);
+  const source = readKafkaSource(directories, flags.without);
   const node = { nodeId, directoryId: drawKafkaUuid(), incarnation: nodeRandom.uuid() };
   const cluster = adoptMetadata(source, node, supplied);
   const replicas = source.topics.flatMap(({ partitions }) => partitions.flatMap(({ replica }) => replica ?? []));
   const coordinators = readCoordinatorLogs(replicas);
-  const links = !flags.copy && folders.every((folder) => isOnSameDevice(path, folder.path));
+  const links = !flags.copy && directories.every((directory) => isOnSameDevice(path, directory.path));
   const sizes = sizesOf(source, cluster, { copiesAll: !links });
   const plan = { source, cluster, coordinators, path, sizes, freeBytes: freeBytes(path), links, config: flags.config };
-  tellPlan(plan, output);
+  printPlan(plan, output);
   requireComplete(plan, flags);
   output.flush?.();
-  if (flags.dryRun || !(await isWanted(flags))) {
+  if (flags.dryRun || !(await confirm(flags))) {
     output.line("Nothing was written.");
     return flags.dryRun ? 0 : 1;
   }
   const clusterId = source.clusterId ?? drawKafkaUuid();
-  await fill(plan, { node, clusterId, acceptLoss: flags.acceptLoss === true }, output);
+  await writeDataDir(plan, { node, clusterId, acceptLoss: flags.acceptLoss === true }, output);
   return 0;
 }
 
 function readSuppliedConfigs(
   { topicConfigs = [], config }: ImportFlags,
-  folders: readonly KafkaFolder[],
+  directories: readonly KafkaLogDir[],
 ): SuppliedConfigs {
-  if (config !== undefined && folders.every(({ metadataFolder }) => metadataFolder === null)) {
+  if (config !== undefined && directories.every(({ metadataDir }) => metadataDir === null)) {
     throw new UsageError(
       `--config ${config} requires a KRaft metadata log, because ZooKeeper may override the file; ` +
         `use --topic-configs with the output of: ${DESCRIBE_COMMAND}`,
@@ -103,47 +108,47 @@ function readSuppliedConfigs(
   };
 }
 
-function watchForSigns(): Promise<void> {
-  note("Kafka was not stopped in order; this looks for some seconds whether it still runs");
+function watchForActivity(): Promise<void> {
+  note("Kafka was not shut down cleanly; waiting a few seconds to check whether it is still running");
   return untilNextCheckpoint();
 }
 
-/** @throws ImportRefused where something would be missing, and nobody has said that it may. */
+/** @throws ImportRejectedError if data would be missing and `--accept-loss` was not given. */
 function requireComplete({ source }: ImportPlan, { acceptLoss }: ImportFlags): void {
   const partitions = source.topics.flatMap((topic) => topic.partitions);
-  const incomplete = partitions.filter(({ replica, isBehind }) => replica === null || isBehind).length;
+  const incomplete = partitions.filter(({ replica, mayLackRecords }) => replica === null || mayLackRecords).length;
   if (acceptLoss || incomplete === 0) return;
-  throw new ImportRefused(
-    `${incomplete} of ${partitions.length} partitions are missing or incomplete in these folders. Name the folders of the other brokers, too; or go on ` +
-      "with what there is, with --accept-loss",
+  throw new ImportRejectedError(
+    `${incomplete} of ${partitions.length} partitions are missing or incomplete in these directories. Add the ` +
+      "directories of the other brokers, or import the available data with --accept-loss",
   );
 }
 
-async function isWanted({ yes }: ImportFlags): Promise<boolean> {
+async function confirm({ yes }: ImportFlags): Promise<boolean> {
   if (yes || !process.stdin.isTTY) return true;
   const terminal = createInterface({ input: process.stdin, output: process.stderr });
   try {
-    return /^y(es)?$/i.test((await terminal.question("Import it? [y/N] ")).trim());
+    return /^y(es)?$/i.test((await terminal.question("Start the import? [y/N] ")).trim());
   } finally {
     terminal.close();
   }
 }
 
-interface Filling {
+interface WriteOptions {
   readonly node: { readonly nodeId: number; readonly directoryId: string; readonly incarnation: string };
   readonly clusterId: string;
   readonly acceptLoss: boolean;
 }
 
-async function fill(plan: ImportPlan, filling: Filling, output: Output): Promise<void> {
+async function writeDataDir(plan: ImportPlan, options: WriteOptions, output: Output): Promise<void> {
   const { source, cluster, coordinators, path, links, sizes } = plan;
-  const { node, clusterId, acceptLoss } = filling;
-  const target = await TargetFolder.open(path);
+  const { node, clusterId, acceptLoss } = options;
+  const target = await TargetDirectory.open(path);
   let placer: FilePlacer;
   let imported: ImportedLogs;
   try {
     placer = new FilePlacer(path, { links });
-    if (!placer.clones) requireRoom(plan);
+    if (!placer.clones) requireFreeSpace(plan);
     const progress = new Progress(sizes.totalBytes);
     const onRead = (bytes: number) => progress.read(bytes);
     imported = await importLogs(source, { folder: path, placer, acceptLoss, coordinators, onRead });
@@ -153,36 +158,46 @@ async function fill(plan: ImportPlan, filling: Filling, output: Output): Promise
     throw withAdvice(error, path);
   }
   await target.finish({ clusterId, nodeId: node.nodeId, directoryId: node.directoryId });
-  tellResult({ plan, placer, imported, nodeId: node.nodeId }, output);
+  printResult({ plan, placer, imported, nodeId: node.nodeId }, output);
 }
 
-/** The metadata log, and a WAL that was closed in order: the first start finds nothing to recover. */
+/** Writes the metadata log and a cleanly closed WAL, so that the first start needs no recovery. */
 async function complete(
-  folder: string,
+  directory: string,
   { cluster, logs, incarnation }: { cluster: AdoptedCluster; logs: readonly AdoptedLog[]; incarnation: string },
 ): Promise<void> {
   const defer = (callback: () => void) => nodeTimers.defer(callback);
-  const at = { disk: nodeDisk, dataFolder: folder, defer, timers: nodeTimers };
+  const at = { disk: nodeDisk, dataFolder: directory, defer, timers: nodeTimers };
   await new Promise<void>((done, failed) => cluster.metadata.write(at, (error) => (error ? failed(error) : done())));
-  await syncTree(folder);
-  adoptLogs({ disk: nodeDisk, folder }, logs);
+  await syncTree(directory);
+  adoptLogs({ disk: nodeDisk, folder: directory }, logs);
   await new Promise<void>((done, failed) => {
     const wal = Wal.open({
-      ...{ disk: nodeDisk, folder, framing: kafkaBatchFraming, timers: nodeTimers, wallClock: nodeClock, defer },
+      ...{
+        disk: nodeDisk,
+        folder: directory,
+        framing: kafkaBatchFraming,
+        timers: nodeTimers,
+        wallClock: nodeClock,
+        defer,
+      },
       onFailure: (error: WalError) => failed(error),
     });
     wal.close((error) => (error ? failed(error) : done()), incarnation);
   });
 }
 
-function requireRoom({ sizes, freeBytes: free, path }: ImportPlan): void {
+function requireFreeSpace({ sizes, freeBytes: free, path }: ImportPlan): void {
   if (sizes.copiedBytesMax <= free) return;
-  const sentence = `up to ${sizeText(sizes.copiedBytesMax)} have to be copied, and there is room for ${sizeText(free)} where ${path} is`;
-  throw new ImportRefused(`${sentence}: make room, or name a folder on another disk with --data`);
+  const sentence =
+    `up to ${sizeText(sizes.copiedBytesMax)} must be copied, but only ` + `${sizeText(free)} is free for ${path}`;
+  throw new ImportRejectedError(`${sentence}: free some space, or choose a directory on another disk with --data`);
 }
 
 function withAdvice(error: unknown, path: string): unknown {
   if (!["ENOSPC", "EDQUOT"].includes(systemErrorCode(error) ?? "")) return error;
-  const sentence = `no space is left where ${path} is; what was written there is removed again, and Kafka's folder is as it was`;
-  return new ImportRefused(`${sentence}. Make room, or name a folder on another disk with --data`, { cause: error });
+  const sentence = `no space left for ${path}; the partial import was removed, and Kafka's directories are unchanged`;
+  return new ImportRejectedError(`${sentence}. Free some space, or choose a directory on another disk with --data`, {
+    cause: error,
+  });
 }

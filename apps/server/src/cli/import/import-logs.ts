@@ -1,18 +1,24 @@
 import { mkdirSync } from "node:fs";
 import { AdoptedProducers } from "@chronik/broker";
-import { type AdoptedLog, adoptedFolder, completeAdoptedLog, type LogIdentity, SegmentSurvey } from "@chronik/wal";
+import {
+  type AdoptedLog,
+  adoptedLogDirectory,
+  completeAdoptedLog,
+  type LogIdentity,
+  SegmentSurvey,
+} from "@chronik/wal";
 import { nodeClock } from "../../adapters/node-clock.ts";
 import { nodeDisk } from "../../adapters/node-disk.ts";
 import { segmentName } from "../storage/segment-names.ts";
 import type { CoordinatorFindings } from "./coordinator-logs.ts";
 import type { FilePlacer } from "./file-placer.ts";
 import type { KafkaSource } from "./kafka-source.ts";
-import { type EndedHere, LogImport, type LostEnd } from "./log-import.ts";
+import { type CompletedTransactions, LogImport, type LostTail } from "./log-import.ts";
 
 export interface ImportedLogs {
   readonly logs: readonly AdoptedLog[];
-  readonly lost: readonly LostEnd[];
-  readonly ended: EndedHere;
+  readonly lost: readonly LostTail[];
+  readonly ended: CompletedTransactions;
 }
 
 export interface LogsInit {
@@ -23,10 +29,10 @@ export interface LogsInit {
   readonly onRead: (bytes: number) => void;
 }
 
-/** Takes over all logs, one after the other. @throws ImportRefused as {@link LogImport} does. */
+/** Imports all logs sequentially. @throws ImportRejectedError as {@link LogImport} does. */
 export async function importLogs({ topics }: KafkaSource, init: LogsInit): Promise<ImportedLogs> {
   const logs: AdoptedLog[] = [];
-  const lost: LostEnd[] = [];
+  const lost: LostTail[] = [];
   const ended = { known: 0, unknown: 0 };
   for (const { name: topic, topicId, partitions } of topics) {
     for (const [partition, { replica }] of partitions.entries()) {
@@ -45,14 +51,14 @@ export async function importLogs({ topics }: KafkaSource, init: LogsInit): Promi
   return { logs, lost, ended };
 }
 
-/** For a partition that no folder has a replica of. */
-function makeEmptyLog(identity: LogIdentity, folder: string): AdoptedLog {
-  const home = adoptedFolder(folder, identity);
-  mkdirSync(home);
-  nodeDisk.open(`${home}/${segmentName(0)}`, "create").close();
-  const segment = new SegmentSurvey({ disk: nodeDisk, folder: home }, 0).finish(0);
+/** Creates an empty log for a partition that has no replica in any source directory. */
+function makeEmptyLog(identity: LogIdentity, directory: string): AdoptedLog {
+  const logDir = adoptedLogDirectory(directory, identity);
+  mkdirSync(logDir);
+  nodeDisk.open(`${logDir}/${segmentName(0)}`, "create").close();
+  const segment = new SegmentSurvey({ disk: nodeDisk, folder: logDir }, 0).finish(0);
   const log = { ...identity, logStartOffset: 0, epochs: [], segments: [segment] };
   const state = new AdoptedProducers().snapshot({ logStartOffset: 0, logEndOffset: 0 });
-  completeAdoptedLog({ disk: nodeDisk, folder }, log, state);
+  completeAdoptedLog({ disk: nodeDisk, folder: directory }, log, state);
   return log;
 }

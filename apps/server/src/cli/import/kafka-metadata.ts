@@ -2,7 +2,7 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { decodeRecords, isControlBatch, ProtocolError } from "@chronik/kafka-protocol";
 import { isSegmentName } from "../storage/segment-names.ts";
-import { ImportRefused } from "./import-refused.ts";
+import { ImportRejectedError } from "./import-rejected-error.ts";
 import type { LogEnd } from "./log-end.ts";
 import { decodeMetadataRecord, type MetadataRecord } from "./metadata-records.ts";
 import { SegmentReader } from "./segment-reader.ts";
@@ -11,7 +11,10 @@ type RecordOf<Kind extends MetadataRecord["kind"]> = Extract<MetadataRecord, { r
 
 export interface KafkaPartitionState {
   readonly replicas: readonly number[];
-  /** Those that have all that was acknowledged: the ISR and the ELR, or when all brokers have stopped the last that was one of them (KIP-966). */
+  /**
+   * Replicas that have all acknowledged records: the ISR and ELR, or the last known ELR once all brokers have stopped
+   * (KIP-966).
+   */
   readonly complete: readonly number[];
   readonly leaderEpoch: number;
 }
@@ -28,29 +31,29 @@ export interface KafkaTopic {
   readonly partitions: Map<number, KafkaPartitionState>;
 }
 
-/** Kafka's numbers of what has configurations. */
+/** Kafka's config resource types. */
 export const CONFIG_RESOURCE = { topic: 2, broker: 4, clientMetrics: 16, group: 32 } as const;
 
 /** The resource name of the defaults for all brokers. */
 export const ALL_BROKERS = "";
 
-/** There is a new leader only where this is not what a change says. */
+/** The `leader` of a partition change that keeps the current leader. */
 const SAME_LEADER = -2;
 
-/** What a cluster's metadata amounts to, record by record. */
+/** Cluster metadata, built by replaying a KRaft metadata log. */
 export class KafkaMetadata {
   readonly topics = new Map<string, KafkaTopic>();
   readonly acls = new Map<string, RecordOf<"acl">>();
   readonly scramCredentials = new Map<string, RecordOf<"scramCredential">>();
   readonly quotas = new Map<string, RecordOf<"clientQuota">>();
   readonly delegationTokens = new Set<string>();
-  /** By the kind of resource and its name, then by the names of configurations. */
+  /** Keyed by resource type and name, then by configuration name. */
   readonly configs = new Map<string, Map<string, string>>();
   nextProducerId = 0;
-  /** Of its log. */
+  /** The end of the metadata log. */
   end: LogEnd = { epoch: -1, endOffset: 0 };
   readonly #inSync = new Map<string, InSync>();
-  /** What of a transaction has come, which may not end. */
+  /** Records of the open metadata transaction, which may never be committed. */
   #open: MetadataRecord[] | null = null;
 
   take(record: MetadataRecord): void {
@@ -67,7 +70,7 @@ export class KafkaMetadata {
     return this.configs.get(configKey(CONFIG_RESOURCE[resource], name)) ?? new Map();
   }
 
-  /** The names of resources of one kind that have configurations. */
+  /** Returns the names of the resources of one type that have configurations. */
   configured(resource: keyof typeof CONFIG_RESOURCE): string[] {
     const prefix = configKey(CONFIG_RESOURCE[resource], "");
     return [...this.configs.keys()].filter((key) => key.startsWith(prefix)).map((key) => key.slice(prefix.length));
@@ -151,7 +154,7 @@ export class KafkaMetadata {
   }
 }
 
-/** Its bytes are views of what was read. */
+/** Copies the byte fields, which are views into the read buffer. */
 function copied(record: RecordOf<"scramCredential">): RecordOf<"scramCredential"> {
   const { salt, storedKey, serverKey } = record;
   return { ...record, salt: salt.slice(), storedKey: storedKey.slice(), serverKey: serverKey.slice() };
@@ -168,29 +171,32 @@ function configKey(resourceType: number, name: string): string {
 const SNAPSHOT = /^(\d{20})-(\d{10})\.checkpoint$/;
 
 /**
- * Reads the newest snapshot of a metadata log, and what comes after it. Its end may be cut off: what no majority has acknowledged counts for nobody.
+ * Reads the latest snapshot of a metadata log and the records after it. A torn tail is ignored, since records that no
+ * majority acknowledged were never committed.
  *
- * @throws ImportRefused where it is damaged, or of a version that is not known.
+ * @throws ImportRejectedError if the log is corrupt or has an unknown version.
  */
-export function readKafkaMetadata(folder: string): KafkaMetadata {
-  const names = readdirSync(folder).sort();
+export function readKafkaMetadata(directory: string): KafkaMetadata {
+  const names = readdirSync(directory).sort();
   const snapshot = names.findLast((name) => SNAPSHOT.test(name));
   const [, from = 0, epoch = -1] = SNAPSHOT.exec(snapshot ?? "")?.map(Number) ?? [];
   const metadata = new KafkaMetadata();
   try {
-    if (snapshot !== undefined && !readFile(join(folder, snapshot), 0, metadata)) {
-      throw new ProtocolError("INVALID_BATCH", `${snapshot} is damaged`);
+    if (snapshot !== undefined && !readFile(join(directory, snapshot), 0, metadata)) {
+      throw new ProtocolError("INVALID_BATCH", `${snapshot} is corrupt`);
     }
     metadata.end = { epoch, endOffset: from };
-    for (const name of names.filter(isSegmentName)) if (!readFile(join(folder, name), from, metadata)) break;
+    for (const name of names.filter(isSegmentName)) if (!readFile(join(directory, name), from, metadata)) break;
     return metadata;
   } catch (error) {
     if (!(error instanceof ProtocolError)) throw error;
-    throw new ImportRefused(`Kafka's metadata log in ${folder} cannot be read: ${error.message}`, { cause: error });
+    throw new ImportRejectedError(`cannot read Kafka's metadata log in ${directory}: ${error.message}`, {
+      cause: error,
+    });
   }
 }
 
-/** False where it ends with something that is no batch. */
+/** Returns false if the file ends with an invalid batch. */
 function readFile(path: string, fromOffset: number, metadata: KafkaMetadata): boolean {
   const reader = new SegmentReader(path);
   for (const { header, bytes } of reader) {

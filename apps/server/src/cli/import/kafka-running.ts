@@ -1,48 +1,55 @@
 import { existsSync, readdirSync, readFileSync, readlinkSync, realpathSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { ImportRefused } from "./import-refused.ts";
-import type { KafkaFolder } from "./kafka-folder.ts";
+import { ImportRejectedError } from "./import-rejected-error.ts";
+import type { KafkaLogDir } from "./kafka-log-dir.ts";
 
-/** A broker writes its high watermarks so often (`replica.high.watermark.checkpoint.interval.ms`), whether they have moved or not. */
+/**
+ * Interval at which a broker checkpoints high watermarks, changed or not
+ * (`replica.high.watermark.checkpoint.interval.ms`).
+ */
 const CHECKPOINT_MS = 5000;
-/** For a disk that is slow. */
+/** Allowance for a slow disk. */
 const MARGIN_MS = 2000;
 
-/** Waits until a broker that runs has written its high watermarks. */
+/** Waits long enough for a running broker to checkpoint its high watermarks. */
 export const untilNextCheckpoint = (): Promise<void> => sleep(CHECKPOINT_MS + MARGIN_MS);
 
 /**
- * Makes sure that no broker has these folders open.
+ * Checks that no broker is using these directories.
  *
- * Kafka locks its folder as Node.js cannot: the system's list of locks tells of it. Another machine, or another container, has a list of its own; so a
- * folder that was not left in order is watched for a moment.
+ * Node.js cannot take the kind of lock that Kafka uses, so this reads the system's lock table. That table omits other
+ * hosts and containers, so a directory without a clean shutdown marker is also watched for writes.
  *
- * @param watch Returns when a broker would have written something.
- * @throws ImportRefused
+ * @param watch Resolves once a running broker would have written something.
+ * @throws ImportRejectedError
  */
-export async function requireStopped(folders: readonly KafkaFolder[], watch: () => Promise<void>): Promise<void> {
-  for (const { path } of folders) {
+export async function requireStopped(directories: readonly KafkaLogDir[], watch: () => Promise<void>): Promise<void> {
+  for (const { path } of directories) {
     const pid = holderOf(join(path, ".lock"));
-    if (pid !== null) throw running(path, `process ${pid} has it open`);
+    if (pid !== null) throw running(path, `process ${pid} holds its lock`);
   }
-  const doubtful = folders.filter(({ isClean }) => !isClean).map(({ path }) => ({ path, before: stateOf(path) }));
+  const doubtful = directories.filter(({ isClean }) => !isClean).map(({ path }) => ({ path, before: stateOf(path) }));
   if (doubtful.length === 0) return;
   await watch();
-  for (const { path, before } of doubtful) if (stateOf(path) !== before) throw running(path, "somebody writes to it");
+  for (const { path, before } of doubtful)
+    if (stateOf(path) !== before) throw running(path, "its files are being written");
 }
 
-function running(path: string, evidence: string): ImportRefused {
-  return new ImportRefused(`Kafka runs in ${path}: ${evidence}. Stop the broker, and import then`);
+function running(path: string, evidence: string): ImportRejectedError {
+  return new ImportRejectedError(`Kafka is running in ${path}: ${evidence}. Stop the broker before importing`);
 }
 
-/** What changes with each checkpoint of a broker that runs: it writes the file anew. */
+/** Identifies the current checkpoint file, which a running broker replaces periodically. */
 function stateOf(path: string): string {
   const file = statSync(join(path, "replication-offset-checkpoint"), { throwIfNoEntry: false });
   return `${file?.ino} ${file?.mtimeMs}`;
 }
 
-/** The process that has locked a file, as Java does it; null where there is none, or the system does not say. */
+/**
+ * Returns the pid that holds a POSIX lock on the file (as Java takes), or null if there is none or it cannot be
+ * determined.
+ */
 function holderOf(file: string): number | null {
   const status = statSync(file, { throwIfNoEntry: false, bigint: true });
   if (status === undefined || !existsSync("/proc/locks")) return null;
@@ -60,12 +67,12 @@ function isDevice(dev: bigint, major: string, minor: string): boolean {
   return ofMajor === BigInt(`0x${major}`) && ofMinor === BigInt(`0x${minor}`);
 }
 
-/** Some file systems have another number for their device there. */
+/** Fallback for file systems that report a different device number in `/proc/locks`. */
 function hasOpen(pid: string, file: string): boolean {
-  const folder = `/proc/${pid}/fd`;
+  const directory = `/proc/${pid}/fd`;
   const path = realpathSync(file);
   try {
-    return readdirSync(folder).some((fd) => isLinkTo(join(folder, fd), path));
+    return readdirSync(directory).some((fd) => isLinkTo(join(directory, fd), path));
   } catch {
     // Another user's process.
     return false;

@@ -1,17 +1,17 @@
 import { randomBytes } from "node:crypto";
 import { realpathSync } from "node:fs";
 import { groupBy } from "../client/group-by.ts";
-import { ImportRefused } from "./import-refused.ts";
-import { type KafkaFolder, type KafkaReplica, readKafkaFolder, replicaName } from "./kafka-folder.ts";
+import { ImportRejectedError } from "./import-rejected-error.ts";
+import { type KafkaLogDir, type KafkaReplica, readKafkaLogDir, replicaName } from "./kafka-log-dir.ts";
 import { type KafkaMetadata, type KafkaPartitionState, type KafkaTopic, readKafkaMetadata } from "./kafka-metadata.ts";
 import { furthestReplica } from "./log-end.ts";
 
-/** A partition as it is to be taken over. */
+/** A partition to import. */
 export interface SourcePartition {
-  /** Null where none of the folders has one. */
+  /** Null if no directory contains a replica. */
   readonly replica: KafkaReplica | null;
-  /** Whether the replica may lack what was acknowledged, as far as the metadata says. */
-  readonly isBehind: boolean;
+  /** Whether, according to the metadata, the replica may lack acknowledged records. */
+  readonly mayLackRecords: boolean;
   readonly leaderEpoch: number;
 }
 
@@ -22,39 +22,44 @@ export interface SourceTopic {
   readonly replicationFactor: number;
 }
 
-/** All that the folders have of one cluster. */
+/** Everything that the source directories contain of one cluster. */
 export interface KafkaSource {
-  readonly folders: readonly KafkaFolder[];
+  readonly directories: readonly KafkaLogDir[];
   readonly clusterId: string | null;
-  /** Null where the folders hold no metadata log of KRaft's. */
+  /** Null if the directories contain no KRaft metadata log. */
   readonly metadata: KafkaMetadata | null;
   readonly topics: readonly SourceTopic[];
-  /** Replicas that the cluster does not know: their topics were deleted, or the partitions are elsewhere. */
+  /** Replicas unknown to the cluster, because their topics were deleted or their partitions moved. */
   readonly strays: readonly string[];
 }
 
-/** Nothing here could read it. */
+/** Never imported, because Chronik does not support share groups. */
 export const SHARE_GROUPS_TOPIC = "__share_group_state";
 
-/** @throws UsageError where one is no folder of Kafka's; ImportRefused where they do not belong together. */
-export function openKafkaFolders(paths: readonly string[]): KafkaFolder[] {
-  const folders = new Map(paths.map(readKafkaFolder).map((folder) => [realpathSync(folder.path), folder]));
-  const clusters = new Map([...folders.values()].map((folder) => [folder.clusterId, folder.path]));
+/**
+ * @throws UsageError if a path is not a Kafka log directory, or ImportRejectedError if they belong to different
+ * clusters.
+ */
+export function openKafkaLogDirs(paths: readonly string[]): KafkaLogDir[] {
+  const directories = new Map(paths.map(readKafkaLogDir).map((directory) => [realpathSync(directory.path), directory]));
+  const clusters = new Map([...directories.values()].map((directory) => [directory.clusterId, directory.path]));
   if (clusters.size > 1) {
     const named = Array.from(clusters, ([id, path]) => `${path} (${id ?? "unnamed"})`).join(" and ");
-    throw new ImportRefused(`these folders are of different clusters: ${named}. Import them one by one`);
+    throw new ImportRejectedError(
+      `these directories belong to different clusters: ${named}. Import each cluster separately`,
+    );
   }
-  return [...folders.values()];
+  return [...directories.values()];
 }
 
 /**
- * @param unwanted Names of topics to leave out.
- * @throws ImportRefused where the metadata log cannot be read.
+ * @param unwanted Names of topics to exclude.
+ * @throws ImportRejectedError if the metadata log cannot be read.
  */
-export function readKafkaSource(folders: readonly KafkaFolder[], unwanted: readonly string[]): KafkaSource {
+export function readKafkaSource(directories: readonly KafkaLogDir[], unwanted: readonly string[]): KafkaSource {
   const without = new Set([...unwanted, SHARE_GROUPS_TOPIC]);
-  const metadata = readNewestMetadata(folders);
-  const replicas = folders.flatMap((folder) => folder.replicas).filter(({ topic }) => !without.has(topic));
+  const metadata = readNewestMetadata(directories);
+  const replicas = directories.flatMap((directory) => directory.replicas).filter(({ topic }) => !without.has(topic));
   const known = metadata === null ? topicsOf(replicas) : [...metadata.topics.values()];
   const wanted = known.filter(({ name }) => !without.has(name)).sort((one, other) => (one.name < other.name ? -1 : 1));
   const ids = new Map(wanted.map(({ name, topicId }) => [name, topicId]));
@@ -62,12 +67,12 @@ export function readKafkaSource(folders: readonly KafkaFolder[], unwanted: reado
   const byName = groupBy(replicas.filter(isOf), replicaName);
   const strays = new Set(replicas.filter((replica) => !isOf(replica)).map(replicaName));
   const topics = wanted.map((topic) => sourceTopic(topic, byName));
-  return { folders, clusterId: folders[0]!.clusterId, metadata, topics, strays: [...strays] };
+  return { directories, clusterId: directories[0]!.clusterId, metadata, topics, strays: [...strays] };
 }
 
-/** The log that goes furthest has all that was committed: every broker has a copy. */
-function readNewestMetadata(folders: readonly KafkaFolder[]): KafkaMetadata | null {
-  const copies = folders.flatMap(({ metadataFolder }) => (metadataFolder === null ? [] : [metadataFolder]));
+/** Every broker has a copy of the metadata log. The most advanced copy contains all committed records. */
+function readNewestMetadata(directories: readonly KafkaLogDir[]): KafkaMetadata | null {
+  const copies = directories.flatMap(({ metadataDir }) => (metadataDir === null ? [] : [metadataDir]));
   let newest: KafkaMetadata | null = null;
   for (const copy of copies) {
     const metadata = readKafkaMetadata(copy);
@@ -92,21 +97,21 @@ function sourceTopic(
       const state = partitions.get(number);
       const replicas = byName.get(`${name}-${number}`) ?? [];
       const replica = furthestReplica(replicas);
-      const isBehind = state !== undefined && replicas.length > 0 && mayLack(replicas, state);
+      const mayLackRecords = state !== undefined && replicas.length > 0 && mayLack(replicas, state);
       const leaderEpoch = Math.max(0, state?.leaderEpoch ?? 0, replica?.epochs.at(-1)?.epoch ?? 0);
-      return { replica, isBehind, leaderEpoch };
+      return { replica, mayLackRecords, leaderEpoch };
     }),
     replicationFactor: Math.max(1, ...Array.from(partitions.values(), ({ replicas }) => replicas.length)),
   };
 }
 
-/** The furthest of all replicas has all that was acknowledged, and so has each one that was in sync. */
+/** All acknowledged records are present if an in-sync replica was found, or if all replicas were. */
 function mayLack(found: readonly KafkaReplica[], { replicas, complete }: KafkaPartitionState): boolean {
   const owners = new Set(found.map(({ owner }) => owner.nodeId));
   return !complete.some((node) => owners.has(node)) && !replicas.every((node) => owners.has(node));
 }
 
-/** What the names of folders tell, where there is no metadata log. */
+/** Derives topics from directory names if there is no metadata log. */
 function topicsOf(replicas: readonly KafkaReplica[]): KafkaTopic[] {
   return Array.from(
     groupBy(replicas, ({ topic }) => topic),

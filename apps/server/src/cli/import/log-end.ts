@@ -1,15 +1,18 @@
-import type { KafkaReplica } from "./kafka-folder.ts";
+import type { KafkaReplica } from "./kafka-log-dir.ts";
 import { neededSegments } from "./segment-files.ts";
 import { SegmentReader } from "./segment-reader.ts";
 
-/** How far a replica goes. */
+/** The end of a replica's log. */
 export interface LogEnd {
-  /** Of its last batch; −1 in an empty log. */
+  /** Leader epoch of the last batch, or −1 for an empty log. */
   readonly epoch: number;
   readonly endOffset: number;
 }
 
-/** The replica that goes furthest, by leader epoch and end offset: it has all that was acknowledged, if any of them does. */
+/**
+ * Returns the most advanced replica by leader epoch and end offset. If any replica has all acknowledged records, this
+ * one does.
+ */
 export function furthestReplica(replicas: readonly KafkaReplica[]): KafkaReplica | null {
   if (replicas.length < 2) return replicas[0] ?? null;
   const ended = replicas.map((replica) => ({ replica, end: endOf(replica) }));
@@ -20,7 +23,7 @@ export function furthestReplica(replicas: readonly KafkaReplica[]): KafkaReplica
 function endOf(replica: KafkaReplica): LogEnd {
   const { owner, recoveryPoint, epochs } = replica;
   if (!owner.isClean) return lastBatch(replica);
-  // A broker that ends in order has synced all.
+  // After a clean shutdown the recovery point is the log end offset.
   const epoch = epochs.findLast(({ startOffset }) => startOffset < recoveryPoint)?.epoch ?? -1;
   return { epoch, endOffset: recoveryPoint };
 }

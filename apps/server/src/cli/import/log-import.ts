@@ -8,31 +8,37 @@ import {
   readBatchHeader,
   stampPartitionLeaderEpoch,
 } from "@chronik/kafka-protocol";
-import { type AdoptedLog, adoptedFolder, completeAdoptedLog, type EpochStart, type LogIdentity } from "@chronik/wal";
+import {
+  type AdoptedLog,
+  adoptedLogDirectory,
+  completeAdoptedLog,
+  type EpochStart,
+  type LogIdentity,
+} from "@chronik/wal";
 import { nodeDisk } from "../../adapters/node-disk.ts";
-import { type CoordinatorFindings, fateOf } from "./coordinator-logs.ts";
+import { type CoordinatorFindings, outcomeOf } from "./coordinator-logs.ts";
 import type { FilePlacer } from "./file-placer.ts";
-import { ImportRefused } from "./import-refused.ts";
-import { type KafkaReplica, replicaName } from "./kafka-folder.ts";
+import { ImportRejectedError } from "./import-rejected-error.ts";
+import { type KafkaReplica, replicaName } from "./kafka-log-dir.ts";
 import { LogWriter } from "./log-writer.ts";
 import { neededSegments, type SegmentFile } from "./segment-files.ts";
 import { SegmentReader } from "./segment-reader.ts";
 
-/** What a log goes without. */
-export interface LostEnd {
+/** The tail of a log that was not imported. */
+export interface LostTail {
   readonly partition: string;
   readonly file: string;
   readonly position: number;
   readonly bytes: number;
-  /** `torn`: a broker that crashed has left it, as it would cut it off itself. */
+  /** `torn` means an incomplete write from a broker crash, which Kafka would also truncate. */
   readonly why: "torn" | "damaged";
 }
 
 export interface LogImportInit {
-  /** The data folder. */
+  /** The data directory. */
   readonly folder: string;
   readonly placer: FilePlacer;
-  /** Whether a log may end before damage. */
+  /** Whether a log may be truncated at a corrupt batch. */
   readonly acceptLoss: boolean;
   readonly coordinators: CoordinatorFindings;
   readonly nowMs: number;
@@ -41,54 +47,55 @@ export interface LogImportInit {
 
 export interface ImportedLog {
   readonly log: AdoptedLog;
-  readonly lost: LostEnd | null;
-  readonly ended: EndedHere;
+  readonly lost: LostTail | null;
+  readonly ended: CompletedTransactions;
 }
 
-/** How many transactions were ended that nobody would have ended. */
-export interface EndedHere {
-  /** As their producers were told. */
+/** Counts of transactions that the import completed because no coordinator would. */
+export interface CompletedTransactions {
+  /** Completed with the outcome that the coordinator had decided. */
   readonly known: number;
-  /** Aborted. */
+  /** Unknown to any coordinator, and aborted. */
   readonly unknown: number;
 }
 
-/** So much is read before others have their turn. */
-const TURN_BYTES = 16 * 1024 * 1024;
-/** What the header of a batch can say of its last offset. */
+/** Bytes read before yielding to the event loop. */
+const YIELD_BYTES = 16 * 1024 * 1024;
+/** The largest last offset delta that a batch header can hold. */
 const OFFSET_DELTA_MAX = 2 ** 31 - 1;
 
 /**
- * Takes over one log, batch by batch: every checksum is verified on the way.
+ * Imports one log batch by batch, verifying every checksum.
  *
- * Kafka's logs have gaps where compaction has removed records, and ours have none: batches without records stand there. And the leader epochs of ours only grow.
+ * Compaction leaves offset gaps in Kafka's logs. Chronik's logs are contiguous, so gaps are filled with empty batches.
+ * Leader epochs must not decrease either, so a batch with a lower epoch is restamped.
  */
 export class LogImport {
   readonly #replica: KafkaReplica;
   readonly #identity: LogIdentity;
   readonly #init: LogImportInit;
-  readonly #home: string;
+  readonly #logDir: string;
   readonly #writer: LogWriter;
   readonly #producers = new AdoptedProducers();
   readonly #epochs: EpochStart[] = [];
   #endOffset = 0;
-  #lost: LostEnd | null = null;
+  #lost: LostTail | null = null;
 
   constructor(replica: KafkaReplica, identity: LogIdentity, init: LogImportInit) {
     this.#replica = replica;
     this.#identity = identity;
     this.#init = init;
-    this.#home = adoptedFolder(init.folder, identity);
-    this.#writer = new LogWriter(this.#home, init.placer);
+    this.#logDir = adoptedLogDirectory(init.folder, identity);
+    this.#writer = new LogWriter(this.#logDir, init.placer);
   }
 
-  /** @throws ImportRefused where the log is damaged, or of an old format. */
+  /** @throws ImportRejectedError if the log is corrupt or uses an old message format. */
   async run(): Promise<ImportedLog> {
     const segments = neededSegments(this.#replica);
-    mkdirSync(this.#home);
+    mkdirSync(this.#logDir);
     this.#endOffset = segments[0]!.baseOffset;
     this.#beginProducers(segments[0]!);
-    let ended: EndedHere = { known: 0, unknown: 0 };
+    let ended: CompletedTransactions = { known: 0, unknown: 0 };
     try {
       for (const [at, segment] of segments.entries()) {
         const next = segments[at + 1];
@@ -106,21 +113,21 @@ export class LogImport {
     return { log: this.#complete(), lost: this.#lost, ended };
   }
 
-  /** False where the log ends in this segment, before its end. */
+  /** Returns false if the log is truncated within this segment. */
   async #read(segment: SegmentFile, later: readonly SegmentFile[]): Promise<boolean> {
     const reader = new SegmentReader(segment.path);
-    let told = 0;
+    let reported = 0;
     for (const { header, bytes } of reader) {
-      if (header.baseOffset < this.#endOffset) return this.#cut(reader, segment, later, header.sizeBytes);
+      if (header.baseOffset < this.#endOffset) return this.#truncate(reader, segment, later, header.sizeBytes);
       if (header.baseOffset > this.#endOffset) this.#fill(header.baseOffset, header.partitionLeaderEpoch);
       this.#take(header, bytes);
-      if (reader.position - told < TURN_BYTES) continue;
-      this.#init.onRead(reader.position - told);
-      told = reader.position;
+      if (reader.position - reported < YIELD_BYTES) continue;
+      this.#init.onRead(reader.position - reported);
+      reported = reader.position;
       await nextTurn();
     }
-    this.#init.onRead(reader.position - told);
-    return reader.badEnd === null || this.#cut(reader, segment, later, 0);
+    this.#init.onRead(reader.position - reported);
+    return reader.badEnd === null || this.#truncate(reader, segment, later, 0);
   }
 
   #take(header: BatchHeader, bytes: Uint8Array): void {
@@ -143,10 +150,10 @@ export class LogImport {
   }
 
   /**
-   * Batches without records up to an offset. They belong to the epoch before them, so that who has committed an offset among them does not take the log for one
-   * that was cut.
+   * Appends empty batches up to an offset. They get the preceding epoch, so that a consumer whose committed offset is
+   * in the gap does not detect a truncation.
    *
-   * @param nextEpoch Of the batch behind them, for the start of a log: there is no epoch before.
+   * @param nextEpoch Epoch of the following batch. Used at the start of a log, which has no preceding epoch.
    */
   #fill(toOffset: number, nextEpoch = 0): void {
     while (this.#endOffset < toOffset) {
@@ -163,7 +170,7 @@ export class LogImport {
 
   #append(batch: Uint8Array): void {
     const read = readBatchHeader(batch);
-    if (!read.ok) throw new Error(`a batch that was just made is none: ${read.problem}`);
+    if (!read.ok) throw new Error(`generated an invalid batch: ${read.problem}`);
     const { partitionLeaderEpoch: epoch, baseOffset: startOffset, lastOffsetDelta } = read.header;
     this.#writer.put(batch);
     if (epoch > this.#lastEpoch) this.#epochs.push({ epoch, startOffset });
@@ -171,23 +178,25 @@ export class LogImport {
     this.#endOffset = startOffset + lastOffsetDelta + 1;
   }
 
-  /** @param stepBack How far before the reader's position the log ends. */
-  #cut(reader: SegmentReader, { path }: SegmentFile, later: readonly SegmentFile[], stepBack: number): false {
+  /** @param stepBack Bytes between the truncation point and the reader's position. */
+  #truncate(reader: SegmentReader, { path }: SegmentFile, later: readonly SegmentFile[], stepBack: number): false {
     const { owner, recoveryPoint } = this.#replica;
     const position = reader.position - stepBack;
-    const place = `${path}, byte ${position}`;
+    const location = `${path}, byte ${position}`;
     if (reader.badEnd === "oldFormat") {
       const { topic } = this.#replica;
-      throw new ImportRefused(
-        `topic ${topic} has records in a format from before Kafka 0.11 (${place}), which cannot be taken over. Leave the topic out with ` +
-          `--without ${topic}, and copy it with a mirror tool; or let Kafka delete the old records first`,
+      throw new ImportRejectedError(
+        `topic ${topic} has records in a format older than Kafka 0.11 (${location}), which cannot be imported. ` +
+          `Exclude the topic with --without ${topic} and copy it with a mirroring tool, or let Kafka delete the ` +
+          "old records first",
       );
     }
     const isTorn = !owner.isClean && this.#endOffset >= recoveryPoint;
     if (!isTorn && !this.#init.acceptLoss) {
-      throw new ImportRefused(
-        `${replicaName(this.#replica)} is damaged: no whole batch starts where offset ${this.#endOffset} should (${place}). ` +
-          "Name the folder of another broker that has the partition, too; or go without what follows, with --accept-loss",
+      throw new ImportRejectedError(
+        `${replicaName(this.#replica)} is corrupt: no valid batch at offset ${this.#endOffset} (${location}). Add ` +
+          "the directory of another broker that has this partition, or drop the rest of the log with " +
+          "--accept-loss",
       );
     }
     const bytes = reader.sizeBytes - position + later.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
@@ -198,25 +207,25 @@ export class LogImport {
     return false;
   }
 
-  /** What Kafka knew of producers whose records are deleted. */
+  /** Loads Kafka's producer snapshot, which covers producers whose records were deleted. */
   #beginProducers({ path, baseOffset: endOffset }: SegmentFile): void {
     const file = path.replace(/log$/, "snapshot");
     if (statSync(file, { throwIfNoEntry: false }) === undefined) return;
     this.#producers.begin({ endOffset, bytes: readFileSync(file) });
   }
 
-  /** Writes the markers that no coordinator will write: consumers that read what is committed would wait for them for ever. */
-  #endTransactions(): EndedHere {
+  /** Writes the markers that no coordinator will write. Without them, read_committed consumers would block forever. */
+  #endTransactions(): CompletedTransactions {
     const count = { known: 0, unknown: 0 };
     for (const open of this.#producers.open()) {
-      const fate = fateOf(this.#init.coordinators, open, replicaName(this.#replica));
-      if (fate === "live") continue;
-      const { result, producerEpoch } = fate ?? { result: "abort", producerEpoch: open.producerEpoch };
-      const place = { baseOffset: this.#endOffset, partitionLeaderEpoch: Math.max(0, this.#lastEpoch) };
+      const outcome = outcomeOf(this.#init.coordinators, open, replicaName(this.#replica));
+      if (outcome === "live") continue;
+      const { result, producerEpoch } = outcome ?? { result: "abort", producerEpoch: open.producerEpoch };
+      const location = { baseOffset: this.#endOffset, partitionLeaderEpoch: Math.max(0, this.#lastEpoch) };
       const coordinatorEpoch = Math.max(0, open.coordinatorEpoch);
       const marker = { result, producerId: open.producerId, producerEpoch, coordinatorEpoch };
-      this.#append(encodeEndTxnMarker({ ...marker, ...place, timestamp: this.#init.nowMs }));
-      count[fate === null ? "unknown" : "known"]++;
+      this.#append(encodeEndTxnMarker({ ...marker, ...location, timestamp: this.#init.nowMs }));
+      count[outcome === null ? "unknown" : "known"]++;
     }
     return count;
   }

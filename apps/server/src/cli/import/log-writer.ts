@@ -6,37 +6,37 @@ import { nodeDisk } from "../../adapters/node-disk.ts";
 import { segmentName } from "../storage/segment-names.ts";
 import type { FilePlacer } from "./file-placer.ts";
 
-/** A segment of Kafka's. */
+/** A Kafka segment file. */
 export interface SourceSegment {
   readonly path: string;
   readonly baseOffset: number;
   /** See `FilePlacer.place`. */
   readonly mayShare: boolean;
-  /** When it was last written. */
+  /** Modification time. */
   readonly writtenMs: number;
 }
 
 const CHUNK_BYTES = 4 * 1024 * 1024;
-/** Offsets and positions within a segment have four bytes with a sign. */
+/** Relative offsets and positions within a segment are signed 32-bit integers. */
 const INT32_MAX = 2 ** 31 - 1;
 
 /**
- * Writes the segments of one log. As long as a segment has the same batches as Kafka's, nothing is written: the file is taken as it is. From the first difference
- * on it becomes a file of its own.
+ * Writes the segments of one log. A segment whose batches all match Kafka's is taken over as a whole file. At the first
+ * difference, the matching prefix is copied to a new file and writing continues there.
  */
 export class LogWriter {
-  /** Those that are finished. */
+  /** The finished segments. */
   readonly segments: SegmentState[] = [];
-  readonly #folder: string;
+  readonly #directory: string;
   readonly #placer: FilePlacer;
   #source: SourceSegment | null = null;
   #survey: SegmentSurvey | null = null;
-  /** Of the file of its own. */
+  /** Descriptor of the new file, once the segment has diverged. */
   #fd: number | null = null;
 
-  /** @param folder Of the log; it is there, and empty. */
-  constructor(folder: string, placer: FilePlacer) {
-    this.#folder = folder;
+  /** @param directory The log's directory, which must exist and be empty. */
+  constructor(directory: string, placer: FilePlacer) {
+    this.#directory = directory;
     this.#placer = placer;
   }
 
@@ -45,13 +45,13 @@ export class LogWriter {
     this.#survey = this.#newSurvey(source.baseOffset);
   }
 
-  /** The next batch, as it comes next in Kafka's file. */
+  /** Adds a batch that is also the next one in Kafka's file. */
   keep(batch: Uint8Array): void {
     if (this.#fd === null) this.#survey!.add(kafkaBatchFraming.frame(batch, 0)!);
     else this.#write(batch);
   }
 
-  /** The next batch, which Kafka's file does not have there. */
+  /** Adds a batch that differs from Kafka's file. */
   put(batch: Uint8Array): void {
     if (this.#fd === null) this.#diverge();
     this.#write(batch);
@@ -69,7 +69,7 @@ export class LogWriter {
     this.segments.push(survey.finish(writtenMs));
   }
 
-  /** For whoever gives up. */
+  /** Closes the current file. Call this when abandoning the import. */
   close(): void {
     if (this.#fd !== null) closeSync(this.#fd);
     this.#fd = null;
@@ -87,7 +87,7 @@ export class LogWriter {
     this.#survey!.add(frame);
   }
 
-  /** Copies what is the same so far. */
+  /** Copies the matching prefix to a new file. */
   #diverge(): void {
     const { path } = this.#source!;
     this.#fd = openSync(this.#path(this.#survey!), "wx");
@@ -96,7 +96,7 @@ export class LogWriter {
       const chunk = Buffer.allocUnsafe(Math.min(CHUNK_BYTES, this.#survey!.sizeBytes));
       for (let left = this.#survey!.sizeBytes; left > 0; ) {
         const count = readSync(from, chunk, 0, Math.min(left, chunk.length), null);
-        if (count === 0) throw new Error(`${path} has become shorter`);
+        if (count === 0) throw new Error(`${path} shrank during the import`);
         writeWhole(this.#fd, chunk.subarray(0, count));
         left -= count;
       }
@@ -106,11 +106,11 @@ export class LogWriter {
   }
 
   #newSurvey(baseOffset: number): SegmentSurvey {
-    return new SegmentSurvey({ disk: nodeDisk, folder: this.#folder }, baseOffset);
+    return new SegmentSurvey({ disk: nodeDisk, folder: this.#directory }, baseOffset);
   }
 
   #path({ baseOffset }: SegmentSurvey): string {
-    return join(this.#folder, segmentName(baseOffset));
+    return join(this.#directory, segmentName(baseOffset));
   }
 }
 

@@ -1,6 +1,6 @@
 /**
- * What KRaft's metadata log holds, as far as it is taken over; tagged fields that nothing is taken from are left out. The records of transactions in it
- * stand around others that count together or not at all (KIP-866).
+ * Codecs for the KRaft metadata records that the import uses. Unused tagged fields are omitted. Transaction records
+ * enclose groups of records that apply atomically (KIP-866).
  */
 import {
   array,
@@ -20,7 +20,7 @@ import {
 } from "@chronik/kafka-protocol";
 
 const ids = () => array({ of: int32() });
-/** Null where nothing has changed, or there was never anything. */
+/** A tagged list of broker ids, null if unchanged or never set. */
 function changedIds(tag: number) {
   return array({ of: int32(), nullable: true, default: null, tag });
 }
@@ -96,7 +96,7 @@ const removeDelegationToken = codec("RemoveDelegationTokenRecord", { tokenId: st
 const feature = codec("FeatureLevelRecord", { name: string(), featureLevel: int16() });
 const nothing = codec("TransactionRecord", {});
 
-/** By Kafka's numbers. */
+/** Keyed by Kafka's record type. */
 const KINDS = {
   2: ["topic", topic],
   3: ["partition", partition],
@@ -125,14 +125,14 @@ export type MetadataRecord = {
 
 type FieldsOf<Of> = Of extends Codec<infer F> ? Infer<F> : never;
 
-/** The only way in which records are framed. */
+/** The only frame version that exists. */
 const FRAME_VERSION = 1;
 
-/** Null for a record that nothing is taken over from. @throws ProtocolError where it cannot be read. */
+/** Returns null for record types that are not imported. @throws ProtocolError if the record is malformed. */
 export function decodeMetadataRecord(value: Uint8Array): MetadataRecord | null {
   const reader = new Reader(value);
   const frameVersion = reader.uvarint();
-  if (frameVersion !== FRAME_VERSION) throw new Error(`metadata records are framed as in version ${frameVersion}`);
+  if (frameVersion !== FRAME_VERSION) throw new Error(`unsupported metadata record frame version ${frameVersion}`);
   const known = KINDS[reader.uvarint() as keyof typeof KINDS];
   const version = reader.uvarint();
   if (known === undefined) return null;
@@ -140,7 +140,7 @@ export function decodeMetadataRecord(value: Uint8Array): MetadataRecord | null {
   return { kind, ...codec.read(reader, version) } as MetadataRecord;
 }
 
-/** Version 2 is the last of any of them that Kafka 4.4 has. */
+/** As of Kafka 4.4, none of these records has a version above 2. */
 function codec<F extends Fields>(name: string, fields: F): Codec<F> {
   return new Codec({ name, versions: "0-2", flexible: "0+", fields });
 }

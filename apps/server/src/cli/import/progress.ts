@@ -1,14 +1,14 @@
 import { nodeClock } from "../../adapters/node-clock.ts";
 import { note } from "../note.ts";
-import { sizeText } from "./tell.ts";
+import { sizeText } from "./report.ts";
 
 const EVERY_MS = 10_000;
 
-/** Tells from time to time how far a long import is. */
+/** Periodically reports the progress of a long import. */
 export class Progress {
   readonly #totalBytes: number;
   #readBytes = 0;
-  #toldMs = nodeClock.monotonicMs();
+  #reportedMs = nodeClock.monotonicMs();
 
   constructor(totalBytes: number) {
     this.#totalBytes = totalBytes;
@@ -17,8 +17,8 @@ export class Progress {
   read(bytes: number): void {
     this.#readBytes += bytes;
     const nowMs = nodeClock.monotonicMs();
-    if (nowMs - this.#toldMs < EVERY_MS) return;
-    this.#toldMs = nowMs;
+    if (nowMs - this.#reportedMs < EVERY_MS) return;
+    this.#reportedMs = nowMs;
     note(`read ${sizeText(this.#readBytes)} of ${sizeText(this.#totalBytes)}`);
   }
 }

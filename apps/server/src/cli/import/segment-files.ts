@@ -1,10 +1,10 @@
 import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { isSegmentName } from "../storage/segment-names.ts";
-import { ImportRefused } from "./import-refused.ts";
-import type { KafkaReplica } from "./kafka-folder.ts";
+import { ImportRejectedError } from "./import-rejected-error.ts";
+import type { KafkaReplica } from "./kafka-log-dir.ts";
 
-/** A segment of a log of Kafka's. */
+/** A segment of a Kafka log. */
 export interface SegmentFile {
   readonly path: string;
   readonly baseOffset: number;
@@ -12,12 +12,12 @@ export interface SegmentFile {
   readonly writtenMs: number;
 }
 
-/** Oldest first, without those whose records are all deleted. */
+/** Returns the segments oldest first, omitting those entirely below the log start offset. */
 export function neededSegments({ path, logStartOffset }: KafkaReplica): SegmentFile[] {
   const names = readdirSync(path).sort();
   if (names.some((name) => name.endsWith(".log.swap"))) {
-    throw new ImportRefused(
-      `Kafka was interrupted while it compacted ${path}. Start the broker, stop it in order, and import then`,
+    throw new ImportRejectedError(
+      `Kafka was interrupted while compacting ${path}. Start the broker and shut it down cleanly before importing`,
     );
   }
   const segments = names.filter(isSegmentName).map((name): SegmentFile => {
@@ -25,7 +25,8 @@ export function neededSegments({ path, logStartOffset }: KafkaReplica): SegmentF
     const times = { sizeBytes: size, writtenMs: Math.floor(mtimeMs) };
     return { path: join(path, name), baseOffset: Number.parseInt(name, 10), ...times };
   });
-  if (segments.length === 0) throw new ImportRefused(`${path} has no log segment, and Kafka leaves one at least`);
+  if (segments.length === 0)
+    throw new ImportRejectedError(`${path} has no log segment, although Kafka always keeps at least one`);
   const first = segments.findLastIndex(({ baseOffset }) => baseOffset <= (logStartOffset ?? 0));
   return segments.slice(Math.max(0, first));
 }

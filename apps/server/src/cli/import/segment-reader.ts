@@ -2,30 +2,33 @@ import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 import { crc32 } from "node:zlib";
 import { type BatchHeader, readBatchHeader, verifyBatchCrc } from "@chronik/kafka-protocol";
 
-/** A whole batch that is undamaged. */
+/** A complete, verified batch. */
 export interface ReadBatch {
   readonly header: BatchHeader;
   /** Valid until the next one is read. */
   readonly bytes: Uint8Array;
 }
 
-/** Why the batches of a file end before the file does. */
+/** Why reading stopped before the end of the file. */
 export type BadEnd = "damaged" | "oldFormat";
 
 const CHUNK_BYTES = 4 * 1024 * 1024;
-/** Where every format of Kafka's says which one it is. */
+/** Position of the magic byte, which is the same in all message formats. */
 const MAGIC_AT = 16;
 const LENGTH_AT = 8;
-/** In the old ones. */
+/** Position of the checksum in the old formats. */
 const CHECKSUM_AT = 12;
 const NOT_COUNTED_BYTES = 12;
 
-/** Reads the batches of a segment file one after the other, once, and verifies each. Closes the file when the loop over them ends, however it does. */
+/**
+ * Iterates once over the batches of a segment file and verifies each. Closes the file when iteration ends for any
+ * reason.
+ */
 export class SegmentReader implements Iterable<ReadBatch> {
   readonly #fd: number;
   readonly #sizeBytes: number;
   #buffer: Buffer;
-  /** Where in the file the buffer begins, and how much of it holds something. */
+  /** File position of the buffer's start. `#filled` is the number of valid bytes in it. */
   #bufferAt = 0;
   #filled = 0;
   #position = 0;
@@ -37,7 +40,7 @@ export class SegmentReader implements Iterable<ReadBatch> {
     this.#buffer = Buffer.allocUnsafe(Math.min(CHUNK_BYTES, this.#sizeBytes));
   }
 
-  /** In bytes from the start of the file: where the next batch starts, or should. */
+  /** File position at which the next batch is expected. */
   get position(): number {
     return this.#position;
   }
@@ -46,7 +49,7 @@ export class SegmentReader implements Iterable<ReadBatch> {
     return this.#sizeBytes;
   }
 
-  /** Set once there are no more batches; null where all of the file was batches. */
+  /** Set when iteration ends. Null if the whole file was valid. */
   get badEnd(): BadEnd | null {
     return this.#badEnd;
   }
@@ -61,13 +64,13 @@ export class SegmentReader implements Iterable<ReadBatch> {
 
   #next(): ReadBatch | null {
     if (this.#position >= this.#sizeBytes) return null;
-    const start = this.#look(MAGIC_AT + 1);
+    const start = this.#peek(MAGIC_AT + 1);
     if (start === null) return this.#end("damaged");
     const batchBytes = start.readInt32BE(LENGTH_AT) + NOT_COUNTED_BYTES;
-    const bytes = batchBytes > MAGIC_AT ? this.#look(batchBytes) : null;
+    const bytes = batchBytes > MAGIC_AT ? this.#peek(batchBytes) : null;
     if (bytes !== null && isOldFormat(bytes)) return this.#end("oldFormat");
     const read = bytes && readBatchHeader(bytes);
-    if (!bytes || !read?.ok || !makesSense(read.header) || !verifyBatchCrc(bytes)) return this.#end("damaged");
+    if (!bytes || !read?.ok || !isPlausible(read.header) || !verifyBatchCrc(bytes)) return this.#end("damaged");
     this.#position += batchBytes;
     return { header: read.header, bytes };
   }
@@ -77,8 +80,8 @@ export class SegmentReader implements Iterable<ReadBatch> {
     return null;
   }
 
-  /** So many bytes from the position on; null where the file ends before. */
-  #look(sizeBytes: number): Buffer | null {
+  /** Returns the next `sizeBytes` bytes without consuming them, or null if the file is too short. */
+  #peek(sizeBytes: number): Buffer | null {
     if (this.#position + sizeBytes > this.#sizeBytes) return null;
     let at = this.#position - this.#bufferAt;
     if (at + sizeBytes > this.#filled) {
@@ -93,20 +96,20 @@ export class SegmentReader implements Iterable<ReadBatch> {
     this.#bufferAt = this.#position;
     this.#filled = 0;
     while (this.#filled < this.#buffer.length) {
-      const room = this.#buffer.length - this.#filled;
-      const count = readSync(this.#fd, this.#buffer, this.#filled, room, this.#bufferAt + this.#filled);
+      const space = this.#buffer.length - this.#filled;
+      const count = readSync(this.#fd, this.#buffer, this.#filled, space, this.#bufferAt + this.#filled);
       if (count === 0) return;
       this.#filled += count;
     }
   }
 }
 
-/** Messages of magic 0 and 1 have their size where batches have it, and another checksum before that number. */
+/** Messages with magic 0 or 1 have their size at the same position as batches, but a CRC-32 before the magic byte. */
 function isOldFormat(message: Buffer): boolean {
   const magic = message[MAGIC_AT]!;
   return (magic === 0 || magic === 1) && message.readUInt32BE(CHECKSUM_AT) === crc32(message.subarray(MAGIC_AT));
 }
 
-function makesSense({ baseOffset, lastOffsetDelta }: BatchHeader): boolean {
+function isPlausible({ baseOffset, lastOffsetDelta }: BatchHeader): boolean {
   return baseOffset >= 0 && lastOffsetDelta >= 0;
 }

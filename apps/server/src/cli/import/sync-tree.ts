@@ -1,16 +1,16 @@
 import { open, readdir } from "node:fs/promises";
 import { join } from "node:path";
 
-/** More than there are threads for it, so that the disk never waits. */
+/** Exceeds the thread pool size, so that the disk stays busy. */
 const SYNCS_MAX = 16;
 
-/** Makes all that is in a folder durable. One after the other, thousands of small files would take minutes. */
-export async function syncTree(folder: string): Promise<void> {
-  const entries = await readdir(folder, { recursive: true, withFileTypes: true });
+/** Syncs everything in a directory concurrently. Syncing thousands of small files sequentially would take minutes. */
+export async function syncTree(directory: string): Promise<void> {
+  const entries = await readdir(directory, { recursive: true, withFileTypes: true });
   const paths = entries
     .filter((entry) => entry.isFile() || entry.isDirectory())
     .map((entry) => join(entry.parentPath, entry.name));
-  const left = [...paths, folder].values();
+  const left = [...paths, directory].values();
   await Promise.all(Array.from({ length: SYNCS_MAX }, () => syncEach(left)));
 }
 

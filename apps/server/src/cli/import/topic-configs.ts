@@ -8,7 +8,7 @@
 import { NODE_SYNONYMS, TOPIC_CONFIGS } from "@chronik/broker";
 import { CLEANUP_CONFIGS, type CleanupConfig } from "./broker-defaults.ts";
 import type { DescribedTopic } from "./described-configs.ts";
-import { ImportRefused } from "./import-refused.ts";
+import { ImportRejectedError } from "./import-rejected-error.ts";
 import { ALL_BROKERS, type KafkaMetadata } from "./kafka-metadata.ts";
 
 /** What the operator supplies in addition to the data directories. */
@@ -30,7 +30,7 @@ export interface ChosenConfigs {
 
 /**
  * @param metadata Null for a ZooKeeper-based broker.
- * @throws ImportRefused if a value that controls deletion is invalid, since dropping it would apply a default.
+ * @throws ImportRejectedError if a value that controls deletion is invalid, since dropping it would apply a default.
  */
 export function chooseTopicConfigs(
   topic: string,
@@ -50,7 +50,7 @@ export function chooseTopicConfigs(
     if (value === undefined) continue;
     const parsed = TOPIC_CONFIGS[name].parse(value);
     if (!parsed.ok) {
-      throw new ImportRefused(
+      throw new ImportRejectedError(
         `topic ${topic}: ${name}=${value} ${parsed.problem}; correct it, or skip the topic with --without ${topic}`,
       );
     }

@@ -1,63 +1,65 @@
 import { type Command, Option } from "commander";
 import { loadClientCommands } from "../load-client-commands.ts";
 import { addClientOptions } from "../options.ts";
-import { endingWithUsage, parseNumber, run } from "../run-command.ts";
+import { parseNumber, run, withUsageExit } from "../run-command.ts";
 import type { ChangeFlags, DemoteFlags, ListFlags } from "./member-commands.ts";
 import { type RecoverFlags, recoverMember } from "./recover.ts";
 
-/** `chronik member …`: who belongs to a running cluster. */
+/** Adds `chronik member`. */
 export function addMemberCommands(program: Command): void {
   const member = program
     .command("member")
-    .description("see and change who belongs to a running cluster")
+    .description("List and change the members of a cluster")
     .addHelpText("after", HELP);
   command(member, "list")
-    .description("the nodes, and their part in the metadata quorum")
-    .option("--json", "one JSON object a line")
+    .description("List nodes and their roles in the metadata quorum")
+    .option("--json", "Print one JSON object per line")
     .action((flags: ListFlags) => run(async (output) => (await loadClientCommands()).listMembers(flags, output)));
   command(member, "promote")
-    .argument("<node>", "its number (node.id)", parseNumber)
-    .description("give a node that has joined a vote in the metadata quorum; waits until it has caught up")
+    .argument("<node>", "Node id", parseNumber)
+    .description("Make a learner a voter in the metadata quorum, once it has caught up")
     .addOption(timeout())
-    .option("--json", "one JSON object")
+    .option("--json", "Print one JSON object")
     .action((node: number, flags: ChangeFlags) =>
       run(async (output) => (await loadClientCommands()).promoteMember(node, flags, output)),
     );
   command(member, "demote")
-    .argument("<node>", "its number (node.id)", parseNumber)
-    .description("take a node's vote away; it goes on as a broker")
-    .option("--json", "one JSON object")
+    .argument("<node>", "Node id", parseNumber)
+    .description("Make a voter a learner; it keeps serving as a broker")
+    .option("--json", "Print one JSON object")
     .action((node: number, flags: DemoteFlags) =>
       run(async (output) => (await loadClientCommands()).demoteMember(node, flags, output)),
     );
   command(member, "remove")
-    .argument("<node>", "its number (node.id)", parseNumber)
-    .description("have a node without partitions leave for good, whether it runs or not")
+    .argument("<node>", "Node id", parseNumber)
+    .description("Permanently remove a node that hosts no replicas, whether it is running or not")
     .addOption(timeout())
-    .option("--json", "one JSON object")
+    .option("--json", "Print one JSON object")
     .action((node: number, flags: ChangeFlags) =>
       run(async (output) => (await loadClientCommands()).removeMember(node, flags, output)),
     );
-  endingWithUsage(member.command("recover"))
+  withUsageExit(member.command("recover"))
     .description(
-      "go on from one stopped node, where a majority of the voters is gone for good; says first what that costs",
+      "Rebuild the quorum from one stopped node after losing a majority of voters (dry run unless --yes is given)",
     )
-    .argument("<folder>", "its data folder")
-    .option("--yes", "do it; else it is only said what would be lost")
-    .option("--json", "only print what another survivor is to be compared with")
-    .option("--compare <file...>", "what --json printed on other survivors: which one has the most?")
-    .option("--accept-loss", "go on from here, though another survivor has more")
-    .action((folder: string, flags: RecoverFlags) => run((output) => recoverMember(folder, flags, output)));
+    .argument("<directory>", "Data directory of the surviving node")
+    .option("--yes", "Perform the recovery")
+    .option("--json", "Print this node's log summary for --compare, and change nothing")
+    .option("--compare <file...>", "Compare with the --json output of other survivors to find the most complete one")
+    .option("--accept-loss", "Recover from this node even if another survivor has more data")
+    .action((directory: string, flags: RecoverFlags) => run((output) => recoverMember(directory, flags, output)));
 }
 
 const HELP = `
-A node joins when it is started with the raft ports of some others:
+To add a node, start it with the Raft addresses of existing nodes:
   chronik start --node-id 4 --cluster-id <id> --join host1:9192,host2:9192`;
 
 function command(parent: Command, words: string): Command {
-  return addClientOptions(endingWithUsage(parent.command(words)));
+  return addClientOptions(withUsageExit(parent.command(words)));
 }
 
 function timeout(): Option {
-  return new Option("--timeout <seconds>", "how long to wait").argParser(parseNumber).default(60);
+  return new Option("--timeout <seconds>", "Wait this long for the change to complete")
+    .argParser(parseNumber)
+    .default(60);
 }

@@ -11,7 +11,7 @@ import { formatAddress } from "../../config/endpoint.ts";
 import { ClientError } from "../client/client-error.ts";
 import type { Cluster } from "../client/cluster.ts";
 import { type ClusterFlags, withCluster } from "../client/with-cluster.ts";
-import { type Output, tell } from "../storage/output.ts";
+import { type Output, printOutcome } from "../storage/output.ts";
 import { table } from "../table.ts";
 import { type Member, readMembers } from "./members.ts";
 
@@ -26,7 +26,7 @@ export interface ChangeFlags extends ListFlags {
   readonly timeout: number;
 }
 
-/** So many partitions are named to who has to move them. */
+/** Maximum number of partitions listed in an error. */
 const NAMED_MAX = 20;
 const POLL_MS = 200;
 
@@ -45,11 +45,11 @@ export function promoteMember(nodeId: number, flags: ChangeFlags, output: Output
   return withCluster(flags, async (cluster) => {
     const { directoryId, role } = await findMember(cluster, nodeId);
     if (role === "leader" || role === "voter")
-      return said(output, flags, `node ${nodeId} is a voter already`, { nodeId, result: "unchanged" });
-    const wish = { clusterId: null, voterId: nodeId, voterDirectoryId: directoryId, listeners: [] };
-    await change(cluster, nodeId, addRaftVoter, { ...wish, timeoutMs: 10_000, ackWhenCommitted: false });
-    await until(cluster, { nodeId, flags, output, waitsFor: "to vote" }, (member) => member?.role !== "learner");
-    return said(output, flags, `node ${nodeId} is a voter now`, { nodeId, result: "promoted" });
+      return succeed(output, flags, `node ${nodeId} is already a voter`, { nodeId, result: "unchanged" });
+    const voter = { clusterId: null, voterId: nodeId, voterDirectoryId: directoryId, listeners: [] };
+    await change(cluster, nodeId, addRaftVoter, { ...voter, timeoutMs: 10_000, ackWhenCommitted: false });
+    await until(cluster, { nodeId, flags, output, waitsFor: "become a voter" }, (member) => member?.role !== "learner");
+    return succeed(output, flags, `node ${nodeId} is now a voter`, { nodeId, result: "promoted" });
   });
 }
 
@@ -57,29 +57,32 @@ export function promoteMember(nodeId: number, flags: ChangeFlags, output: Output
 export function demoteMember(nodeId: number, flags: DemoteFlags, output: Output): Promise<number> {
   return withCluster(flags, async (cluster) => {
     const { directoryId, role } = await findMember(cluster, nodeId);
-    if (role === "learner") return said(output, flags, `node ${nodeId} is no voter`, { nodeId, result: "unchanged" });
+    if (role === "learner")
+      return succeed(output, flags, `node ${nodeId} is not a voter`, { nodeId, result: "unchanged" });
     await change(cluster, nodeId, removeRaftVoter, { clusterId: null, voterId: nodeId, voterDirectoryId: directoryId });
-    return said(output, flags, `node ${nodeId} follows the metadata log and votes no longer`, {
+    return succeed(output, flags, `node ${nodeId} is now a learner`, {
       nodeId,
       result: "demoted",
     });
   });
 }
 
-/** `chronik member remove`: a node leaves the cluster for good. */
+/** `chronik member remove`: permanently removes a node. */
 export function removeMember(nodeId: number, flags: ChangeFlags, output: Output): Promise<number> {
   return withCluster(flags, async (cluster) => {
     const { partitions, others } = await findMember(cluster, nodeId);
     if (partitions.length > 0) {
       const named = partitions.slice(0, NAMED_MAX).join("\n  ");
       const more = partitions.length > NAMED_MAX ? `\n  … and ${partitions.length - NAMED_MAX} more` : "";
-      const message = `node ${nodeId} still has replicas of ${partitions.length} partitions; move them to other nodes first:\n  ${named}${more}`;
+      const message =
+        `node ${nodeId} still has replicas of ${partitions.length} partitions; move them to other nodes ` +
+        `first:\n  ${named}${more}`;
       throw new ClientError("REFUSED", message);
     }
-    // The node that leaves may stop before it has answered.
+    // Send the request through another node, because the removed node may stop before it responds.
     await change(cluster, nodeId, unregisterBroker, { brokerId: nodeId }, others);
-    await until(cluster, { nodeId, flags, output, waitsFor: "to leave" }, (member) => member === undefined);
-    return said(output, flags, `node ${nodeId} has left the cluster; its data folder will not be let in again`, {
+    await until(cluster, { nodeId, flags, output, waitsFor: "leave the cluster" }, (member) => member === undefined);
+    return succeed(output, flags, `node ${nodeId} has left the cluster; its data directory cannot be used to rejoin`, {
       nodeId,
       result: "removed",
     });
@@ -87,9 +90,9 @@ export function removeMember(nodeId: number, flags: ChangeFlags, output: Output)
 }
 
 /**
- * Asks for a change of a node.
+ * Sends a membership change request.
  *
- * @param via The nodes to ask first. Any is asked where none of them can be reached.
+ * @param via Nodes to try first. Any node is used if none of them is reachable.
  */
 async function change<Api extends typeof addRaftVoter | typeof removeRaftVoter | typeof unregisterBroker>(
   cluster: Cluster,
@@ -98,58 +101,61 @@ async function change<Api extends typeof addRaftVoter | typeof removeRaftVoter |
   body: RequestInputOf<Api>,
   via: readonly number[] = [],
 ): Promise<void> {
-  for (const whom of [...via, "any"] as const) {
+  for (const destination of [...via, "any"] as const) {
     try {
-      const { errorCode, errorMessage } = await cluster.ask(whom, api, body);
-      if (errorCode !== errorCodes.NONE) throw cluster.refusal(api, `node ${nodeId}`, errorCode, errorMessage);
+      const { errorCode, errorMessage } = await cluster.request(destination, api, body);
+      if (errorCode !== errorCodes.NONE) throw cluster.responseError(api, `node ${nodeId}`, errorCode, errorMessage);
       return;
     } catch (error) {
-      if (whom === "any" || (error as ClientError).code !== "UNREACHABLE") throw error;
+      if (destination === "any" || (error as ClientError).code !== "UNREACHABLE") throw error;
     }
   }
 }
 
-function said(output: Output, flags: ListFlags, line: string, result: object): number {
-  tell(output, flags, line, result);
+function succeed(output: Output, flags: ListFlags, line: string, result: object): number {
+  printOutcome(output, flags, line, result);
   return 0;
 }
 
-/** With the others that are up. */
+/** Returns the member and the ids of the other live nodes. */
 async function findMember(cluster: Cluster, nodeId: number): Promise<Member & { others: number[] }> {
   const members = await readMembers(cluster);
   const member = members.find((each) => each.nodeId === nodeId);
   const others = members.filter((each) => each.nodeId !== nodeId && each.state === "up").map((each) => each.nodeId);
   if (member !== undefined) return { ...member, others };
   const known = members.map((each) => each.nodeId).join(", ");
-  throw new ClientError("REFUSED", `there is no node ${nodeId} in this cluster; there are ${known}`);
+  throw new ClientError("REFUSED", `node ${nodeId} is not in this cluster (nodes: ${known})`);
 }
 
 interface Wait {
   readonly nodeId: number;
   readonly flags: ChangeFlags;
   readonly output: Output;
-  /** To end the sentence "node 4 did not come …". */
+  /** Completes the sentence "node 4 did not …". */
   readonly waitsFor: string;
 }
 
-/** Says how far the node is, whenever that changes. */
+/** Polls until the condition holds, printing the node's lag whenever it changes. */
 async function until(
   cluster: Cluster,
   { nodeId, flags, output, waitsFor }: Wait,
   holds: (member: Member | undefined) => boolean,
 ): Promise<void> {
   const deadlineMs = nodeClock.monotonicMs() + flags.timeout * 1000;
-  let saidBehind = 0;
+  let printedLag = 0;
   for (;;) {
     const member = (await readMembers(cluster)).find((each) => each.nodeId === nodeId);
     if (holds(member)) return;
     if (nodeClock.monotonicMs() > deadlineMs) {
-      const message = `node ${nodeId} did not come ${waitsFor} within ${flags.timeout} s; it may still do so: see chronik member list`;
+      const message =
+        `node ${nodeId} did not ${waitsFor} within ${flags.timeout} s; the change may still complete: ` +
+        "check chronik member list";
       throw new ClientError("TIMED_OUT", message);
     }
     const behind = member?.behind ?? 0;
-    if (behind !== saidBehind && !flags.json) output.line(`node ${nodeId} lacks ${behind} entries of the metadata log`);
-    saidBehind = behind;
+    if (behind !== printedLag && !flags.json)
+      output.line(`node ${nodeId} is ${behind} entries behind in the metadata log`);
+    printedLag = behind;
     await sleep(POLL_MS);
   }
 }

@@ -1,32 +1,32 @@
 import { describeCluster, describeQuorum, errorCodes, type ResponseOf } from "@chronik/kafka-protocol";
 import type { Address } from "../../config/endpoint.ts";
 import { ClientError } from "../client/client-error.ts";
-import { type Cluster, patiently } from "../client/cluster.ts";
-import type { AskOptions } from "../client/connection.ts";
+import { type Cluster, withRetries } from "../client/cluster.ts";
+import type { RequestOptions } from "../client/connection.ts";
 
 const QUORUM = { topics: [{ topicName: "__cluster_metadata", partitions: [{ partitionIndex: 0 }] }] };
 
-/** One node of a cluster, as all that is known of it taken together says. */
+/** A node, as combined from the quorum, broker and topic metadata. */
 export interface Member {
   readonly nodeId: number;
-  /** In the metadata quorum; `none` for a node that is registered and no member. */
+  /** Role in the metadata quorum. `none` means registered as a broker but not a quorum member. */
   readonly role: "leader" | "voter" | "learner" | "none";
-  /** Entries of the metadata log that it lacks. */
+  /** Lag in metadata log entries. */
   readonly behind: number;
   readonly directoryId: string;
-  /** Where clients reach it; null where it has not registered. */
+  /** The advertised address, or null if the node has not registered. */
   readonly address: Address | null;
   readonly state: "up" | "down" | "joining";
   /** The partitions that have a replica on it, as `topic-partition`. */
   readonly partitions: readonly string[];
 }
 
-/** While a leader is elected nobody knows how far the others are. */
+/** How long to wait for an election, during which replica lag is unknown. */
 const ELECTION_MS_MAX = 10_000;
 
-/** By node id. Waits for a leader where there is none. @throws ClientError */
+/** Returns the members sorted by node id, waiting for a leader if necessary. @throws ClientError */
 export function readMembers(cluster: Cluster): Promise<Member[]> {
-  return patiently(() => readMembersNow(cluster), { patienceMs: ELECTION_MS_MAX });
+  return withRetries(() => readMembersNow(cluster), { timeoutMs: ELECTION_MS_MAX });
 }
 
 async function readMembersNow(cluster: Cluster): Promise<Member[]> {
@@ -36,34 +36,35 @@ async function readMembersNow(cluster: Cluster): Promise<Member[]> {
   return membersOf(quorum, brokers).map((node) => ({ ...node, partitions: partitions.get(node.nodeId) ?? [] }));
 }
 
-/** What the leader of the metadata log says of it. */
+/** The quorum state as reported by its leader. */
 export type Quorum = ResponseOf<typeof describeQuorum>["topics"][number]["partitions"][number];
 export type Broker = ResponseOf<typeof describeCluster>["brokers"][number];
 
-/** @throws ClientError NOT_NOW where nobody leads; some servers do not answer then. */
-export async function readQuorum(cluster: Cluster, options?: AskOptions): Promise<Quorum> {
-  const answer = await cluster.ask("any", describeQuorum, QUORUM, options);
-  const quorum = answer.topics[0]?.partitions[0];
-  const errorCode = answer.errorCode || quorum?.errorCode;
+/** @throws ClientError NOT_NOW if there is no leader. Some servers do not respond at all in that case. */
+export async function readQuorum(cluster: Cluster, options?: RequestOptions): Promise<Quorum> {
+  const response = await cluster.request("any", describeQuorum, QUORUM, options);
+  const quorum = response.topics[0]?.partitions[0];
+  const errorCode = response.errorCode || quorum?.errorCode;
   if (errorCode)
-    throw cluster.refusal(
+    throw cluster.responseError(
       describeQuorum,
       "the metadata quorum",
       errorCode,
-      answer.errorMessage || quorum?.errorMessage,
+      response.errorMessage || quorum?.errorMessage,
     );
-  if (quorum === undefined) throw new ClientError("REFUSED", "the node says nothing of the metadata quorum");
+  if (quorum === undefined)
+    throw new ClientError("REFUSED", "the DescribeQuorum response does not include the metadata quorum");
   return quorum;
 }
 
-/** All that are registered, those that are down included. */
+/** Returns all registered brokers, including fenced ones. */
 export async function readBrokers(cluster: Cluster): Promise<readonly Broker[]> {
-  const described = await cluster.ask("any", describeCluster, { includeFencedBrokers: true });
+  const described = await cluster.request("any", describeCluster, { includeFencedBrokers: true });
   if (described.errorCode === errorCodes.NONE) return described.brokers;
-  throw cluster.refusal(describeCluster, "the nodes", described.errorCode, described.errorMessage);
+  throw cluster.responseError(describeCluster, "the nodes", described.errorCode, described.errorMessage);
 }
 
-/** By node id. @param quorum Null where nobody can tell who is in it. */
+/** Returns the members sorted by node id. @param quorum Null if the quorum state is unavailable. */
 export function membersOf(quorum: Quorum | null, described: readonly Broker[]): Omit<Member, "partitions">[] {
   const { currentVoters = [], observers = [], leaderId = -1, highWatermark = 0 } = quorum ?? {};
   const voters = new Set(currentVoters.map(({ replicaId }) => replicaId));

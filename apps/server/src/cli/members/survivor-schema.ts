@@ -2,7 +2,7 @@ import * as z from "zod/mini";
 
 const natural = z.int().check(z.minimum(0));
 
-/** A `SurvivorRecord`. */
+/** Schema of a `SurvivorRecord`. */
 export const survivorSchema = z.object({
   clusterId: z.string(),
   birth: z.nullable(z.string()),

@@ -1,4 +1,4 @@
-/** What was to be written is not as it must be. The message names the line and says what it must be like. */
+/** Invalid input to `chronik produce`. The message names the line and the expected format. */
 export class BadInput extends Error {
   override readonly name = "BadInput";
   readonly code = "BAD_INPUT";

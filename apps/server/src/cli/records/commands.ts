@@ -1,24 +1,28 @@
 import { type Command, Option } from "commander";
-import { PLACES } from "../client/place-names.ts";
+import { OFFSET_SPECS } from "../client/offset-spec.ts";
 import { loadClientCommands } from "../load-client-commands.ts";
-import { addClientOptions, collecting, parseCount, parsePair, toPlace } from "../options.ts";
-import { endingWithUsage, parseNumber, run } from "../run-command.ts";
+import { addClientOptions, collecting, parseCount, parsePair, toOffsetSpec } from "../options.ts";
+import { parseNumber, run, withUsageExit } from "../run-command.ts";
 import type { ConsumeFlags } from "./consume.ts";
 import type { ProduceFlags } from "./produce.ts";
 
 /** `chronik produce` and `chronik consume`. */
 export function addRecordCommands(program: Command): void {
-  addClientOptions(endingWithUsage(program.command("produce")))
-    .description("write records to a topic: each line of a file, of a pipe, or from the keyboard")
-    .argument("<topic>", "made where it is not there, if the cluster does that")
-    .argument("[file]", "default, and -: standard input")
-    .option("--key <key>", "the key of all records")
-    .option("--key-separator <text>", "each line is a key, this, and a value")
-    .option("--header <name=value>", "a header of all records; can be repeated", collecting(parsePair), [])
-    .option("--json", 'each line is an object like {"key": "k", "value": "v", "headers": {"name": "text"}}')
-    .option("--partition <number>", "where to; default: by the key, as with Kafka's own clients", parseNumber)
+  addClientOptions(withUsageExit(program.command("produce")))
+    .description("Write each line of a file or standard input to a topic as a record")
+    .argument("<topic>", "Topic name; created if missing and the cluster allows automatic creation")
+    .argument("[file]", "Input file (default or -: standard input)")
+    .option("--key <key>", "Use this key for all records")
+    .option("--key-separator <text>", "Split each line into a key and a value at this text")
+    .option("--header <name=value>", "Add a header to all records (repeatable)", collecting(parsePair), [])
+    .option("--json", 'Read each line as JSON, e.g. {"key": "k", "value": "v", "headers": {"name": "text"}}')
+    .option(
+      "--partition <number>",
+      "Write to this partition (default: chosen by key, as in Kafka's clients)",
+      parseNumber,
+    )
     .addOption(
-      new Option("--compression <codec>", "how to compress")
+      new Option("--compression <codec>", "Compress batches with this codec")
         .choices(["none", "gzip", "snappy", "lz4", "zstd"])
         .default("none"),
     )
@@ -26,27 +30,32 @@ export function addRecordCommands(program: Command): void {
     .action((topic: string, file: string | undefined, flags: ProduceFlags) =>
       run(async () => (await loadClientCommands()).produce(topic, file, flags)),
     );
-  addClientOptions(endingWithUsage(program.command("consume")))
-    .description("print the records of a topic, from the first one on, and end behind the last one")
+  addClientOptions(withUsageExit(program.command("consume")))
+    .description("Print the records of a topic and exit at the end of the log")
     .argument("<topic>")
-    .option("-f, --follow", "do not end: wait for new records")
+    .option("-f, --follow", "Keep waiting for new records")
     .addOption(
-      new Option("--from <place>", `where to begin: ${PLACES}`).argParser(toPlace).default({ kind: "start" }, "start"),
+      new Option("--from <position>", `Read from ${OFFSET_SPECS}`)
+        .argParser(toOffsetSpec)
+        .default({ kind: "start" }, "start"),
     )
-    .addOption(new Option("--from-beginning", "the same as --from start").hideHelp())
+    .addOption(new Option("--from-beginning", "Same as --from start").hideHelp())
     .addOption(
-      new Option("--last [count]", "only the last records")
+      new Option("--last [count]", "Print only the last records")
         .argParser(parseCount)
         .preset(10)
         .conflicts(["from", "group"]),
     )
-    .option("-n, --max-messages <count>", "end after so many records", parseCount)
-    .option("--group <name>", "read as a member of this group, and go on where it is; --from counts at its first time")
-    .option("--partition <number>", "only this one", parseNumber)
-    .option("--json", "an object a line, with key, headers, partition, offset and timestamp")
-    .option("--key-separator <text>", "print keys, this, and values")
+    .option("-n, --max-messages <count>", "Exit after this many records", parseCount)
+    .option(
+      "--group <name>",
+      "Consume as a member of this group; --from applies to partitions without a committed offset",
+    )
+    .option("--partition <number>", "Read only this partition", parseNumber)
+    .option("--json", "Print one JSON object per record, with key, headers, partition, offset and timestamp")
+    .option("--key-separator <text>", "Print each key before its value, separated by this text")
     .addOption(
-      new Option("--isolation-level <level>", "whether to print records of transactions that are open or were aborted")
+      new Option("--isolation-level <level>", "Choose whether records of open and aborted transactions are printed")
         .choices(["read_uncommitted", "read_committed"])
         .default("read_uncommitted"),
     )
@@ -58,18 +67,18 @@ export function addRecordCommands(program: Command): void {
 
 const PRODUCE_HELP = `
 Examples:
-  chronik produce orders                              type records, one a line; Ctrl-D ends
-  chronik produce orders orders.txt                   each line of a file
+  chronik produce orders                              Type one record per line; finish with Ctrl-D
+  chronik produce orders orders.txt                   Write each line of a file
   echo "17:shipped" | chronik produce orders --key-separator :
   chronik consume orders --json | chronik produce copy --json
 
-It ends with 0 when every record is acknowledged by all replicas in sync, else with 1.`;
+Exits with code 0 once all in-sync replicas have acknowledged every record, and with 1 otherwise.`;
 
 const CONSUME_HELP = `
 Examples:
-  chronik consume orders                              everything that there is
-  chronik consume orders --last                       the last ten records
-  chronik consume orders --last 1 --follow --json     the last one, and what comes
-  chronik consume orders --group billing              what the group has not read yet
+  chronik consume orders                              Print all records
+  chronik consume orders --last                       Print the last ten records
+  chronik consume orders --last 1 --follow --json     Print the last record and all new ones
+  chronik consume orders --group billing              Resume from the group's committed offsets
 
-A group's offsets are committed for what was printed, and for nothing else.`;
+With --group, offsets are committed only for records that were printed.`;

@@ -5,20 +5,20 @@ import type { Cluster } from "../client/cluster.ts";
 import { GroupMember } from "../client/group-member.ts";
 import { readCommitted } from "../client/group-offsets.ts";
 import type { IsolationLevel } from "../client/isolation.ts";
+import type { OffsetSpec } from "../client/offset-spec.ts";
 import { PartitionReader, type PartitionReaderOptions, type Position } from "../client/partition-reader.ts";
 import { EARLIEST, findOffsets, findPartitions, keyOf, LATEST, type TopicPartition } from "../client/partitions.ts";
-import { findPlace } from "../client/place.ts";
-import type { Place } from "../client/place-names.ts";
+import { resolveOffsets } from "../client/resolve-offsets.ts";
 import { type ClusterFlags, withCluster } from "../client/with-cluster.ts";
 import { note } from "../note.ts";
-import type { Ending } from "../run-command.ts";
+import type { ExitStatus } from "../run-command.ts";
 import { Interruption } from "./interruption.ts";
 import { readLastRecords } from "./last-records.ts";
-import { PatientOutput } from "./patient-output.ts";
+import { NonBlockingOutput } from "./non-blocking-output.ts";
 import { Printer } from "./printer.ts";
 
 export interface ConsumeFlags extends ClusterFlags {
-  readonly from: Place;
+  readonly from: OffsetSpec;
   readonly last?: number;
   readonly follow?: true;
   readonly group?: string;
@@ -33,23 +33,23 @@ export interface ConsumeFlags extends ClusterFlags {
 const COMMIT_MS = 1000;
 
 /** `chronik consume`: prints the records of a topic. */
-export function consume(topic: string, flags: ConsumeFlags): Promise<Ending> {
-  const output = new PatientOutput({ fd: nonBlocking(process.stdout) });
+export function consume(topic: string, flags: ConsumeFlags): Promise<ExitStatus> {
+  const output = new NonBlockingOutput({ fd: nonBlocking(process.stdout) });
   return printRecords(topic, flags, { output, interruption: new Interruption(), isTerminal: process.stdout.isTTY });
 }
 
 interface Destination {
-  readonly output: PatientOutput;
+  readonly output: NonBlockingOutput;
   readonly interruption: Interruption;
   readonly isTerminal?: boolean;
 }
 
-/** Prints until all is printed that was asked for, or the interruption comes. */
+/** Prints the requested records, or stops early on a signal. */
 export function printRecords(
   topic: string,
   flags: ConsumeFlags,
   { output, interruption, isTerminal = false }: Destination,
-): Promise<Ending> {
+): Promise<ExitStatus> {
   const printer = new Printer(output, {
     json: flags.json ?? false,
     keySeparator: flags.keySeparator ?? null,
@@ -87,7 +87,7 @@ class TopicConsumer {
     const partitions = await this.#partitions();
     const ends = await this.#ends(partitions);
     let starts: ReadonlyMap<string, number>;
-    if (flags.last === undefined) starts = await findPlace(cluster, partitions, flags.from);
+    if (flags.last === undefined) starts = await resolveOffsets(cluster, partitions, flags.from);
     else {
       const all = await findOffsets(cluster, partitions, EARLIEST);
       const options = { ...this.#reading, count: flags.last, starts: all, ends };
@@ -97,18 +97,18 @@ class TopicConsumer {
     await this.#read(this.#positions(partitions, starts, ends), () => false);
   }
 
-  /** Reads what the group gives to this member, and commits what was printed. */
+  /** Consumes the partitions assigned to this member and commits the offsets of printed records. */
   async readInGroup(group: string): Promise<void> {
     const { topic, interruption, printer } = this.#parts;
     await this.#partitions();
-    // With connections of its own, on which no fetch is in the way of a heartbeat.
-    const cluster = this.#parts.cluster.anew();
+    // Use separate connections so that a long fetch cannot delay a heartbeat.
+    const cluster = this.#parts.cluster.clone();
     const member = new GroupMember(cluster, { group, topics: [topic] });
     try {
       for (let isDone = false; !isDone && interruption.signal === null; ) {
         const assigned = await Promise.race([member.join(), interruption.asked]);
         if (!assigned) return;
-        if (assigned.length === 0) note(`group ${group} has no partition of ${topic} left for this member`);
+        if (assigned.length === 0) note(`group ${group} assigned no partition of ${topic} to this member`);
         const committed = new Map(
           (await readCommitted(cluster, group, assigned)).map((each) => [keyOf(each), each.offset]),
         );
@@ -124,9 +124,9 @@ class TopicConsumer {
   }
 
   /**
-   * Whether nothing more is to be read; false where the group shares its partitions anew.
+   * Returns true when consumption is finished, or false if the group is rebalancing.
    *
-   * @param committed What the group has of these partitions, by `keyOf`; kept up to date.
+   * @param committed The group's committed offsets by `keyOf`. Updated after each commit.
    */
   async #readAsMember(
     member: GroupMember,
@@ -158,13 +158,13 @@ class TopicConsumer {
       return isDone;
     } catch (error) {
       if (!(error instanceof ClientError) || !member.mustRejoin) throw error;
-      note(`${error.message}; another member reads again what was printed since the last commit`);
+      note(`${error.message}; records printed since the last commit will be redelivered to another member`);
       return false;
     }
   }
 
   /**
-   * Prints until all is read, or as much as was asked for, or the user has enough: true then. False where `isOver` says so before.
+   * Returns true at the end offsets, at the record limit or on a signal. Returns false if `isOver` becomes true first.
    */
   async #read(
     positions: readonly Position[],
@@ -178,7 +178,7 @@ class TopicConsumer {
       const records = await Promise.race([reader.next(), interruption.asked]);
       if (!records) break;
       await printer.print(records);
-      // Behind what has no record, too: the end of a transaction, say.
+      // Also advance past offsets without records, such as transaction markers.
       if (!printer.isFull) for (const position of positions) printer.printed.set(keyOf(position), position.offset);
       await onPrinted();
     }
@@ -191,7 +191,8 @@ class TopicConsumer {
     if (flags.partition === undefined) return partitions;
     const chosen = partitions.filter(({ partition }) => partition === flags.partition);
     if (chosen.length > 0) return chosen;
-    const message = `topic ${topic} has no partition ${flags.partition}; it has 0 to ${partitions.length - 1}`;
+    const message =
+      `topic ${topic} has no partition ${flags.partition}; its partitions are 0 ` + `to ${partitions.length - 1}`;
     throw new ClientError("REFUSED", message);
   }
 
@@ -199,22 +200,22 @@ class TopicConsumer {
     const { cluster, flags } = this.#parts;
     const ends = await findOffsets(cluster, partitions, LATEST);
     if (flags.isolationLevel === "read_uncommitted") return ends;
-    // Asked for later, so that what was written in between does not seem to wait.
+    // Fetch the last stable offsets second, so that records written in between do not look blocked.
     const committed = await findOffsets(cluster, partitions, LATEST, flags.isolationLevel);
     const waiting = partitions.map(keyOf).filter((key) => committed.get(key)! < ends.get(key)!);
     if (waiting.length > 0) {
-      note(`records of ${waiting.join(", ")} are not read yet: they wait until a transaction ends`);
+      note(`some records of ${waiting.join(", ")} are held back until an open transaction completes`);
     }
     return committed;
   }
 
-  /** Where the group goes on; where it has not been yet, as `--from` says. */
+  /** Returns the committed offsets, falling back to `--from` for partitions without one. */
   async #starts(
     partitions: readonly TopicPartition[],
     committed: ReadonlyMap<string, number>,
   ): Promise<ReadonlyMap<string, number>> {
     const others = partitions.filter((partition) => !committed.has(keyOf(partition)));
-    return new Map([...committed, ...(await findPlace(this.#parts.cluster, others, this.#parts.flags.from))]);
+    return new Map([...committed, ...(await resolveOffsets(this.#parts.cluster, others, this.#parts.flags.from))]);
   }
 
   #positions(

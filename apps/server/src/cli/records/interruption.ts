@@ -1,17 +1,17 @@
 const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 
-/** A signal that asks the command to end: it ends what it is at first. The second one ends the process at once. */
+/** Catches the first stop signal so that a command can finish its current work. A second signal kills the process. */
 export class Interruption {
-  /** The signal, once there was one: the process is to end by it, so that its shell knows. */
+  /** The received signal. The process must exit by it, so that the shell sees the interruption. */
   signal: NodeJS.Signals | null = null;
-  /** Resolves when it comes. */
+  /** Resolves when the signal arrives. */
   readonly asked: Promise<void>;
 
   constructor(source: NodeJS.EventEmitter = process) {
     this.asked = new Promise((resolve) => {
       const onSignal = (signal: NodeJS.Signals) => {
         this.signal = signal;
-        // The next one does what it does by default.
+        // Restore the default action for the next signal.
         for (const each of SIGNALS) source.off(each, onSignal);
         resolve();
       };

@@ -9,10 +9,10 @@ export interface LastRecordsOptions extends PartitionReaderOptions {
   readonly ends: ReadonlyMap<string, number>;
 }
 
-/** How much further back to look where offsets have no records: they were compacted away, or end transactions. */
+/** Factor by which to widen the search if offsets have no records because of compaction or transaction markers. */
 const FURTHER = 8;
 
-/** The newest records of all partitions together, the oldest first. */
+/** Returns the newest records across all partitions, oldest first. */
 export async function readLastRecords(
   cluster: Cluster,
   partitions: readonly TopicPartition[],
@@ -41,7 +41,7 @@ async function readTail(
   }
 }
 
-/** Takes from the ends of lists that are in the order of their partitions, which stays. */
+/** Merges the tails of the partitions by timestamp, preserving the order within each partition. */
 export function newestOf(tails: readonly (readonly ConsumedRecord[])[], count: number): ConsumedRecord[] {
   const rest = tails.map((tail) => [...tail]).filter((tail) => tail.length > 0);
   const newest: ConsumedRecord[] = [];

@@ -13,18 +13,18 @@ async function linesOf(chunks: readonly (string | Uint8Array)[]): Promise<string
   return lines;
 }
 
-it("gives back lines with their numbers, empty ones too, and a last one without an end", async () => {
+it("returns numbered lines, including empty ones and an unterminated last line", async () => {
   expect(await linesOf(["a\n\nb", "c\nd"])).toEqual(["1:a", "2:", "3:bc", "4:d"]);
   expect(await linesOf([])).toEqual([]);
   expect(await linesOf(["a\n"])).toEqual(["1:a"]);
 });
 
-it("takes files as Windows has them, and bytes that are no text", async () => {
+it("accepts Windows line endings and binary data", async () => {
   expect(await linesOf(["\ufeffa\r\nb\r", "\nc"])).toEqual(["1:a", "2:b", "3:c"]);
   expect(await linesOf([Uint8Array.of(0xff, 0, 10, 0xfe)])).toEqual(["1:\xff\0", "2:\xfe"]);
 });
 
-it("finds the same lines wherever the stream was cut", async () => {
+it("finds the same lines regardless of chunk boundaries", async () => {
   await assert(
     asyncProperty(array(constantFrom("a", "b", "\n", "\r\n")), array(nat(4)), async (parts, cuts) => {
       const text = parts.join("");

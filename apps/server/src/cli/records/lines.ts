@@ -1,22 +1,23 @@
 import { ClientError } from "../client/client-error.ts";
 
 export interface Line {
-  /** As it was read, without what ends it: any bytes are let through. */
+  /** The raw bytes without the line ending. */
   readonly bytes: Uint8Array;
-  /** From 1 on. */
+  /** Starts at 1. */
   readonly number: number;
 }
 
 const NEWLINE = 0x0a;
 const RETURN = 0x0d;
 const BYTE_ORDER_MARK = Uint8Array.of(0xef, 0xbb, 0xbf);
-/** No topic takes such a record: this is a file without lines. */
+/** No topic accepts a record this large, so the input is probably not line-oriented. */
 const LINE_BYTES_MAX = 1024 * 1024 * 1024;
 
 /**
- * The lines of a stream, as many together as are there: who types one line is not kept waiting for the next. The last one may lack its end. Lines may end as on Windows.
+ * Yields the lines of a stream as soon as they are complete, so interactive input is not delayed. Accepts CRLF and an
+ * unterminated last line.
  *
- * @throws ClientError where one line is larger than any record can be.
+ * @throws ClientError if a line is larger than any possible record.
  */
 export async function* readLines(input: AsyncIterable<Uint8Array>): AsyncGenerator<Line[], void, undefined> {
   let number = 0;

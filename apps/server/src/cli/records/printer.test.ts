@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { ConsumedRecord } from "../client/partition-reader.ts";
 import { OutputClosed } from "../storage/output.ts";
-import { PatientOutput } from "./patient-output.ts";
+import { NonBlockingOutput } from "./non-blocking-output.ts";
 import { Printer, type PrinterOptions } from "./printer.ts";
 
 const record = (partition: number, offset: number, value: string): ConsumedRecord => ({
@@ -9,8 +9,8 @@ const record = (partition: number, offset: number, value: string): ConsumedRecor
   value: Buffer.from(value),
 });
 
-/** Takes some bytes at a time, and now and then none. */
-function slowOutput(): { written: () => string; output: PatientOutput } {
+/** An output that accepts a few bytes at a time, and sometimes none. */
+function slowOutput(): { written: () => string; output: NonBlockingOutput } {
   let written = "";
   let calls = 0;
   const write = (_: number, bytes: Uint8Array) => {
@@ -18,12 +18,12 @@ function slowOutput(): { written: () => string; output: PatientOutput } {
     written += Buffer.from(bytes.subarray(0, 2)).toString();
     return Math.min(bytes.length, 2);
   };
-  return { written: () => written, output: new PatientOutput({ fd: 1, write }) };
+  return { written: () => written, output: new NonBlockingOutput({ fd: 1, write }) };
 }
 
 const options: PrinterOptions = { json: false, keySeparator: null, recordsMax: Number.POSITIVE_INFINITY };
 
-it("prints whole lines to a reader that is slow, and knows how far it has come", async () => {
+it("prints whole lines to a slow reader and tracks its position", async () => {
   const { written, output } = slowOutput();
   const printer = new Printer(output, { ...options, keySeparator: "=" });
   await printer.print([record(0, 4, "one"), record(1, 9, "two"), record(0, 5, "three")]);
@@ -34,7 +34,7 @@ it("prints whole lines to a reader that is slow, and knows how far it has come",
   ]);
 });
 
-it("prints no more than was asked for, and takes nothing else for printed", async () => {
+it("stops at the record limit and counts only printed records", async () => {
   const { written, output } = slowOutput();
   const printer = new Printer(output, { ...options, recordsMax: 2 });
   await printer.print([record(0, 0, "a")]);
@@ -44,11 +44,11 @@ it("prints no more than was asked for, and takes nothing else for printed", asyn
   expect([...printer.printed]).toEqual([["t-0", 2]]);
 });
 
-it("takes nothing for printed that nobody has taken", async () => {
+it("does not count records that could not be written", async () => {
   const write = () => {
     throw Object.assign(new Error("gone"), { code: "EPIPE" });
   };
-  const printer = new Printer(new PatientOutput({ fd: 1, write }), options);
+  const printer = new Printer(new NonBlockingOutput({ fd: 1, write }), options);
   await expect(printer.print([record(0, 0, "a")])).rejects.toThrow(OutputClosed);
   expect(printer.printed.size).toBe(0);
 });

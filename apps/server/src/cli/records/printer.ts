@@ -1,12 +1,12 @@
 import { escapeLine, escapeLines } from "../../adapters/terminal-text.ts";
 import type { ConsumedRecord } from "../client/partition-reader.ts";
 import { keyOf } from "../client/partitions.ts";
-import type { PatientOutput } from "./patient-output.ts";
+import type { NonBlockingOutput } from "./non-blocking-output.ts";
 import { recordToJson } from "./record-json.ts";
 
 export interface PrinterOptions {
   readonly json: boolean;
-  /** Given where keys are to be printed, before the values. */
+  /** If set, each key is printed before its value. */
   readonly keySeparator: string | null;
   readonly recordsMax: number;
   /** If true, control characters in keys and values are escaped. Pipes and files get the exact bytes. */
@@ -15,18 +15,18 @@ export interface PrinterOptions {
 
 const NEWLINE = Buffer.from("\n");
 const NOTHING = new Uint8Array(0);
-/** So much is put together for one write. */
+/** Bytes to accumulate per write. */
 const WRITE_BYTES = 256 * 1024;
 
-/** Prints records, a line for each, and remembers how far it has come in every partition. */
+/** Prints one line per record and tracks the printed position of each partition. */
 export class Printer {
-  readonly #output: PatientOutput;
+  readonly #output: NonBlockingOutput;
   readonly #options: PrinterOptions;
-  /** Behind the last printed record, by `keyOf`. */
+  /** The offset after the last printed record, by `keyOf`. */
   readonly printed = new Map<string, number>();
   #count = 0;
 
-  constructor(output: PatientOutput, options: PrinterOptions) {
+  constructor(output: NonBlockingOutput, options: PrinterOptions) {
     this.#output = output;
     this.#options = options;
   }
@@ -35,12 +35,12 @@ export class Printer {
     return this.#count;
   }
 
-  /** Whether as many were printed as were asked for. */
+  /** Whether the record limit has been reached. */
   get isFull(): boolean {
     return this.#count >= this.#options.recordsMax;
   }
 
-  /** As many as are still wanted. @throws OutputClosed where nobody reads them any more. */
+  /** Prints records up to the limit. @throws OutputClosed if the reader has closed the pipe. */
   async print(records: readonly ConsumedRecord[]): Promise<void> {
     const wanted = records.slice(0, this.#options.recordsMax - this.#count);
     let pending: ConsumedRecord[] = [];

@@ -6,7 +6,7 @@ import { systemErrorCode } from "../../error.ts";
 import { Producer } from "../client/producer.ts";
 import { type ClusterFlags, withCluster } from "../client/with-cluster.ts";
 import { note } from "../note.ts";
-import type { Ending } from "../run-command.ts";
+import type { ExitStatus } from "../run-command.ts";
 import { BadInput } from "./bad-input.ts";
 import { Interruption } from "./interruption.ts";
 import { readLines } from "./lines.ts";
@@ -19,11 +19,11 @@ export interface ProduceFlags extends ClusterFlags, RecordFlags {
 const READ_BYTES = 256 * 1024;
 
 /** `chronik produce`: writes each line of a file, or of standard input, as a record. */
-export async function produce(topic: string, file: string | undefined, flags: ProduceFlags): Promise<Ending> {
+export async function produce(topic: string, file: string | undefined, flags: ProduceFlags): Promise<ExitStatus> {
   const isStandard = file === undefined || file === "-";
   const input = isStandard ? stdin : await openFile(file);
   const onReady = () => {
-    if (isStandard && stdin.isTTY) note("each line is a record; Ctrl-D ends");
+    if (isStandard && stdin.isTTY) note("each line is a record; finish with Ctrl-D");
   };
   return writeLines(topic, flags, { input, interruption: new Interruption(), onReady });
 }
@@ -31,16 +31,16 @@ export async function produce(topic: string, file: string | undefined, flags: Pr
 export interface LinesInput {
   readonly input: AsyncIterable<Uint8Array>;
   readonly interruption: Interruption;
-  /** Told when the topic is there, before the first line is read. */
+  /** Called once the topic exists, before the first line is read. */
   readonly onReady?: () => void;
 }
 
-/** Resolves when every line is acknowledged, or, after an interruption, all that were read before it. */
+/** Resolves when every line is acknowledged. After a signal, waits only for the lines already read. */
 export function writeLines(
   topic: string,
   flags: ProduceFlags,
   { input, interruption, onReady }: LinesInput,
-): Promise<Ending> {
+): Promise<ExitStatus> {
   return withCluster(flags, async (cluster) => {
     const producer = await Producer.open(cluster, { topic, compression: flags.compression });
     onReady?.();
@@ -52,7 +52,7 @@ export function writeLines(
       const { records, problem } = parser.parse(read.value, nodeClock.nowMs());
       await producer.send(records);
       if (problem === null) continue;
-      // What came before it is written all the same, so that one can go on behind.
+      // Flush the preceding lines so that the user can resume at the invalid one.
       await producer.flush();
       throw problem;
     }
@@ -66,10 +66,10 @@ async function openFile(path: string): Promise<AsyncIterable<Uint8Array>> {
   try {
     const file = await open(path);
     if ((await file.stat()).isDirectory())
-      throw new BadInput(`${path} is a folder; name a file with a record in each line`);
+      throw new BadInput(`${path} is a directory; specify a file with one record per line`);
     return file.createReadStream({ highWaterMark: READ_BYTES });
   } catch (error) {
-    if (systemErrorCode(error) === "ENOENT") throw new BadInput(`there is no file ${path}`);
+    if (systemErrorCode(error) === "ENOENT") throw new BadInput(`${path} does not exist`);
     throw error;
   }
 }

@@ -6,8 +6,8 @@ import { BadInput } from "./bad-input.ts";
 const strict = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
 /**
- * A record as `consume --json` prints it, and `produce --json` takes it. What is not text stands in Base64, under another name: `valueBase64` in place
- * of `value`.
+ * Converts a record to the format that `consume --json` prints and `produce --json` reads. Bytes that are not UTF-8 are
+ * Base64-encoded under another name, such as `valueBase64`.
  */
 export function recordToJson({ topic, partition, offset, timestamp, key, value, headers }: ConsumedRecord): object {
   const named = headers.map((header) => ({ key: header.key, ...field("value", header.value) }));
@@ -23,7 +23,7 @@ function field(name: "key" | "value", bytes: Uint8Array | null): object {
   }
 }
 
-/** What a line of JSON says about a record; the rest comes from elsewhere. */
+/** The record fields given by a JSON line. The rest come from flags or defaults. */
 export interface JsonRecord extends Pick<ProducedRecord, "key" | "value" | "headers" | "partition"> {
   readonly timestamp: number | null;
 }
@@ -33,7 +33,7 @@ export function recordFromJson(line: Uint8Array, origin: string): JsonRecord {
   const fields = parseObject(line, origin);
   const unknown = Object.keys(fields).find((name) => !FIELDS.has(name));
   if (unknown !== undefined) {
-    throw new BadInput(`${origin}: a record has no "${unknown}"; it has ${[...FIELDS].slice(0, 5).join(", ")}`);
+    throw new BadInput(`${origin}: unknown field "${unknown}"; expected ${[...FIELDS].slice(0, 5).join(", ")}`);
   }
   const { partition, timestamp } = fields;
   return {
@@ -45,7 +45,7 @@ export function recordFromJson(line: Uint8Array, origin: string): JsonRecord {
   };
 }
 
-/** Topic and offset are let pass, so that what was consumed can be produced again. */
+/** `topic` and `offset` are accepted and ignored, so that the output of `consume` can be produced again. */
 const FIELDS: ReadonlySet<string> = new Set([
   ...["key", "value", "headers", "partition", "timestamp"],
   ...["keyBase64", "valueBase64", "topic", "offset"],
@@ -62,7 +62,7 @@ function parseObject(line: Uint8Array, origin: string): Record<string, unknown> 
   throw new BadInput(`${origin} is not a JSON object like {"key": "k", "value": "v", "headers": {"name": "text"}}`);
 }
 
-/** What is not a string is written as JSON. */
+/** Values other than strings are serialized as JSON. */
 function bytesOf(fields: Record<string, unknown>, name: "key" | "value", origin: string): Uint8Array | null {
   const base64 = fields[`${name}Base64`];
   if (base64 !== undefined) {
@@ -74,7 +74,7 @@ function bytesOf(fields: Record<string, unknown>, name: "key" | "value", origin:
   return Buffer.from(typeof plain === "string" ? plain : JSON.stringify(plain));
 }
 
-/** As they are printed, `[{"key": "name", "value": "text"}]`, or shorter: `{"name": "text"}`. */
+/** Accepts the printed form, `[{"key": "name", "value": "text"}]`, and the short form, `{"name": "text"}`. */
 function headersOf(headers: unknown, origin: string): RecordHeader[] {
   if (headers === undefined || headers === null) return [];
   if (typeof headers !== "object") throw new BadInput(`${origin}: headers must be an object like {"name": "text"}`);
@@ -83,7 +83,7 @@ function headersOf(headers: unknown, origin: string): RecordHeader[] {
   }
   return headers.map((header: Record<string, unknown> | null) => {
     const key = header?.key;
-    if (typeof key !== "string") throw new BadInput(`${origin}: a header must have a key that is a string`);
+    if (typeof key !== "string") throw new BadInput(`${origin}: a header must have a string key`);
     return { key, value: bytesOf(header!, "value", origin) };
   });
 }
@@ -91,5 +91,5 @@ function headersOf(headers: unknown, origin: string): RecordHeader[] {
 function wholeNumber(value: unknown, what: string): number | null {
   if (value === undefined || value === null) return null;
   if (Number.isSafeInteger(value) && (value as number) >= 0) return value as number;
-  throw new BadInput(`${what} must be a whole number`);
+  throw new BadInput(`${what} must be a non-negative integer`);
 }

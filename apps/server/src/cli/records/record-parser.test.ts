@@ -11,7 +11,7 @@ function parse(flags: Partial<RecordFlags>, ...lines: string[]) {
   return { records, shown, problem: problem as Error | null };
 }
 
-it("makes a value of each line, with the same key and headers for all", () => {
+it("uses each line as a value, with the same key and headers for all", () => {
   const { shown, records } = parse({ key: "k", header: [{ name: "h", value: "x" }], partition: 2 }, "a", "");
   expect(shown).toEqual([
     ["k", "a"],
@@ -29,7 +29,7 @@ it("splits keys from values at the first separator, and stops at a line without 
   expect(problem?.message).toBe('line 3 has no "::" between a key and a value (--key-separator)');
 });
 
-it("lets a line of JSON say more than the flags", () => {
+it("lets a JSON line override the flags", () => {
   const flags = { json: true, key: "k", header: [{ name: "h", value: "x" }] } as const;
   const { records, shown } = parse(flags, '{"key": "own", "timestamp": 5, "partition": 1}', '{"value": "v"}');
   expect(shown).toEqual([

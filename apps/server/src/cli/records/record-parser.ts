@@ -12,7 +12,7 @@ export interface RecordFlags {
   readonly partition?: number;
 }
 
-/** Makes records of lines, as the flags say. */
+/** Converts input lines to records according to the flags. */
 export class RecordParser {
   readonly #isJson: boolean;
   readonly #key: Uint8Array | null;
@@ -28,7 +28,7 @@ export class RecordParser {
     this.#separator = keySeparator === undefined ? null : Buffer.from(keySeparator);
   }
 
-  /** The records up to the first line that makes none; and why it does not. */
+  /** Returns the records before the first invalid line, and that line's error. */
   parse(lines: readonly Line[], nowMs: number): { readonly records: ProducedRecord[]; readonly problem: unknown } {
     const records: ProducedRecord[] = [];
     try {

@@ -4,7 +4,7 @@ import { watchParent } from "./parent-watch.ts";
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-it("notices once that the process has another parent", () => {
+it("reports a change of parent process once", () => {
   let parent = 17;
   const onGone = vi.fn();
   watchParent(onGone, { parentId: () => parent });

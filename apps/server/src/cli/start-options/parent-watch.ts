@@ -1,14 +1,16 @@
-const LOOK_MS = 500;
+const POLL_MS = 500;
 
 export interface ParentWatchOptions {
-  /** The id of the process that this one belongs to now. */
+  /** Returns the current parent pid. */
   readonly parentId?: () => number;
   readonly everyMs?: number;
 }
 
-/** Calls `onGone` once when the process that started this one has ended, however it ended: the system gives this one another parent then. */
+/**
+ * Calls `onGone` once when the parent process exits for any reason, which is detected by a change of the parent pid.
+ */
 export function watchParent(onGone: () => void, options: ParentWatchOptions = {}): void {
-  const { parentId = () => process.ppid, everyMs = LOOK_MS } = options;
+  const { parentId = () => process.ppid, everyMs = POLL_MS } = options;
   const parent = parentId();
   const timer = setInterval(() => {
     if (parentId() === parent) return;

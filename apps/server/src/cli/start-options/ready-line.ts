@@ -2,10 +2,12 @@ import { type Address, formatAddress, isWildcard, LOOPBACK } from "../../config/
 import type { NodeConfig } from "../../config/node-config.ts";
 import type { NodePorts } from "../../node/ready-message.ts";
 
-/** What `--print json` prints: everything that a test harness needs. */
+/** The output of `--print json`, for test harnesses. */
 export interface ReadyLine extends NodePorts {
-  /** Null where there is no admin listener. */
+  /** Null if there is no admin listener. */
   readonly adminUrl: string | null;
+  readonly dataDir: string;
+  /** @deprecated Use `dataDir`. */
   readonly dataFolder: string;
   readonly pid: number;
 }
@@ -13,7 +15,7 @@ export interface ReadyLine extends NodePorts {
 export function readyLine(ports: NodePorts, { adminListener, dataFolder }: NodeConfig, pid: number): string {
   const admin = adminListener && ports.admin && { host: adminListener.host, port: ports.admin };
   const adminUrl = admin ? `http://${formatAddress(fromHere(admin))}` : null;
-  return `${JSON.stringify({ ...ports, adminUrl, dataFolder, pid } satisfies ReadyLine)}\n`;
+  return `${JSON.stringify({ ...ports, adminUrl, dataDir: dataFolder, dataFolder, pid } satisfies ReadyLine)}\n`;
 }
 
 function fromHere({ host, port }: Address): Address {

@@ -19,7 +19,7 @@ it.each(["orders:0", "orders:x", "a/b", "a:1:1:compact:x", "retention.ms=5", "a,
   expect(() => parseTopics(text)).toThrow("must be name:partitions:replicas");
 });
 
-it("lets flags count more than the environment, and says all that is wrong", () => {
+it("prefers flags to the environment and reports all errors", () => {
   const topics = topicsAtStart(["a:2", "c"], { KAFKA_CREATE_TOPICS: "a:1,b:1" });
   expect(topics.map(({ name, partitions }) => [name, partitions])).toEqual([
     ["a", 2],

@@ -1,27 +1,27 @@
 import { ServerError } from "../../error.ts";
 
-/** A topic that a node is to make when it starts. */
+/** A topic to create at startup. */
 export interface TopicAtStart {
   readonly name: string;
-  /** Null: as many as the cluster gives to a topic of which nothing is said. */
+  /** Null for the cluster's default. */
   readonly partitions: number | null;
   readonly replicas: number | null;
   readonly configs: readonly { readonly name: string; readonly value: string }[];
 }
 
-/** In containers it stands for `--topic`. Images of Kafka have had it by this name, in this form. */
+/** The equivalent of `--topic` for containers. Kafka images have used the same name and format. */
 export const TOPICS_VARIABLE = "KAFKA_CREATE_TOPICS";
 
-const FORM = "name:partitions:replicas, and perhaps configurations behind it: orders:12:3,retention.ms=60000";
+const FORM = "name:partitions:replicas, optionally followed by settings: orders:12:3,retention.ms=60000";
 const NAME = /^[A-Za-z0-9._-]{1,249}$/;
-/** The only configuration that is a list: what follows it is part of it. */
+/** The only setting whose value is a comma-separated list. */
 const POLICY = "cleanup.policy";
 const POLICIES: ReadonlySet<string> = new Set(["compact", "delete"]);
 
 /**
- * The topics that flags and environment ask for; flags count more.
+ * Returns the topics requested by flags and the environment. Flags take precedence.
  *
- * @throws ServerError with a sentence for each that cannot be understood.
+ * @throws ServerError with one line per invalid entry.
  */
 export function topicsAtStart(
   flags: readonly string[],
@@ -44,12 +44,12 @@ export function topicsAtStart(
   return [...new Map(topics.map((topic) => [topic.name, topic])).values()];
 }
 
-/** Configurations may still follow. */
+/** A topic to which more settings may be appended. */
 interface TopicBegun extends TopicAtStart {
   readonly configs: { readonly name: string; value: string }[];
 }
 
-/** One or more of {@link FORM}, with commas or white space between them. @throws Error that says what is wrong */
+/** Parses one or more topics in {@link FORM}, separated by commas or whitespace. @throws Error if one is invalid. */
 export function parseTopics(text: string): TopicAtStart[] {
   const topics: TopicBegun[] = [];
   for (const part of text.split(/[\s,]+/).filter((each) => each !== "")) {

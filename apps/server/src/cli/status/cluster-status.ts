@@ -1,31 +1,33 @@
 import type { Address } from "../../config/endpoint.ts";
 import type { Member } from "../members/members.ts";
 
-/** How a cluster is, as `chronik status --json` prints it. */
+/** The output of `chronik status --json`. */
 export interface ClusterStatus {
+  readonly healthy: boolean;
+  /** @deprecated Use `healthy`. */
   readonly isWell: boolean;
-  /** Why it is not, one sentence each. */
+  /** Why the cluster is unhealthy, one sentence each. */
   readonly problems: readonly string[];
   readonly clusterId: string | null;
-  /** The node that leads the metadata log; null while nobody does, or nobody can tell. */
+  /** The leader of the metadata quorum, or null if there is none or it is unknown. */
   readonly metadataLeader: number | null;
   readonly nodes: readonly NodeStatus[];
   readonly partitions: PartitionsStatus;
-  /** Those that have committed offsets; null where they cannot be asked for. */
+  /** Groups with committed offsets, or null if they could not be read. */
   readonly groups: readonly GroupLag[] | null;
 }
 
 export interface NodeStatus extends Pick<Member, "nodeId" | "role" | "behind"> {
-  /** Where clients reach it. */
+  /** The advertised address. */
   readonly address: Address | null;
-  /** `silent`: the others take it for up, and it does not answer. */
+  /** `silent` means that the cluster considers the node up, but it does not respond. */
   readonly state: Member["state"] | "silent";
-  /** Null where it does not say. */
+  /** Null if the node does not report disk usage. */
   readonly disk: DiskStatus | null;
-  /** The replicas on it that are not in sync yet, where it is up. */
+  /** The out-of-sync replicas of a live node. */
   readonly catchingUp: {
     readonly partitions: number;
-    /** By how much they are smaller than those of their leaders: about what is still to be copied. */
+    /** Size difference from the leaders' replicas, which estimates the bytes left to copy. */
     readonly bytes: number;
   };
 }
@@ -36,18 +38,18 @@ export interface DiskStatus {
   readonly isFull: boolean;
 }
 
-/** Names like `orders-0`, the worst first. Who is in one list can be in the next one, too. */
+/** Partition names such as `orders-0`, worst first. A partition can appear in several lists. */
 export interface PartitionsStatus {
   readonly total: number;
-  /** They have no leader: nobody can read or write. */
+  /** Partitions without a leader, which can be neither read nor written. */
   readonly offline: readonly string[];
-  /** Producers with acks=all are refused. */
+  /** Partitions that reject writes with acks=all. */
   readonly belowMinInSync: readonly string[];
   readonly underReplicated: readonly string[];
 }
 
 export interface GroupLag {
   readonly group: string;
-  /** Records that it has still to read. */
+  /** Total consumer lag in records. */
   readonly lag: number;
 }

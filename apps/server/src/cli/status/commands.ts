@@ -1,29 +1,30 @@
 import type { Command } from "commander";
 import { loadClientCommands } from "../load-client-commands.ts";
 import { addClientOptions } from "../options.ts";
-import { endingWithUsage, parseNumber, run } from "../run-command.ts";
+import { parseNumber, run, withUsageExit } from "../run-command.ts";
 import type { StatusFlags } from "./status.ts";
 
 /** `chronik status`. */
 export function addStatusCommand(program: Command): void {
-  const command = endingWithUsage(program.command("status"))
-    .description("tell whether a cluster is well; ends with 0 where it is, else with 1")
+  const command = withUsageExit(program.command("status"))
+    .description("Show cluster health (exit code 0 if healthy, 1 if not)")
     .addOption(
       program
-        .createOption("--wait <seconds>", "wait so long at most until all is well")
+        .createOption("--wait <seconds>", "Wait up to this long for the cluster to become healthy")
         .argParser(parseNumber)
         .conflicts("watch"),
     )
-    .option("--watch", "go on, until Ctrl-C; in a pipe, print only what changes")
-    .option("--json", "one JSON object; with --watch one a line")
+    .option("--watch", "Refresh until Ctrl-C; in a pipe, print only changes")
+    .option("--json", "Print one JSON object (with --watch, one per line)")
     .addHelpText("after", HELP)
     .action((flags: StatusFlags) => run(async (output) => (await loadClientCommands()).showStatus(flags, output)));
   addClientOptions(command);
 }
 
 const HELP = `
-All is well when every node is up and has room on its disk, a node leads the metadata log, and every replica is in sync.
+A cluster is healthy if every node is up and has free disk space, the metadata quorum has a leader, and every replica
+is in sync.
 
 Examples:
-  chronik status --wait 300 && restart-the-next-node     for rolling restarts and upgrades
-  chronik status --json | jq -r '.problems[]'            why it is not well`;
+  chronik status --wait 300 && restart-the-next-node     Pace a rolling restart or upgrade
+  chronik status --json | jq -r '.problems[]'            List the current problems`;

@@ -2,16 +2,16 @@ import { describeConfigs } from "@chronik/kafka-protocol";
 import type { Cluster } from "../client/cluster.ts";
 import type { membersOf, Quorum } from "../members/members.ts";
 
-/** As a resource that has configurations. */
+/** Kafka's config resource type for brokers. */
 const BROKER = 4;
-/** Voters ask their leader several times a second. */
+/** Voters fetch from the leader several times per second. */
 const SILENCE_MS_MAX = 10_000;
 
 type Members = ReturnType<typeof membersOf>;
 
 /**
- * Clusters of Apache Kafka can have voters that are no brokers, and never will be: they are up where the leader hears of them. Here every node is both, and one that has not
- * registered is joining.
+ * Sets the state of Apache Kafka's dedicated controllers, which never register as brokers: they are up if they recently
+ * fetched from the leader. In Chronik every node has both roles, so an unregistered node is joining.
  */
 export async function markControllers(cluster: Cluster, members: Members, quorum: Quorum | null): Promise<Members> {
   const broker = members.find(({ address }) => address !== null);
@@ -22,16 +22,16 @@ export async function markControllers(cluster: Cluster, members: Members, quorum
     resourceName: String(broker.nodeId),
     configurationKeys: ["process.roles"],
   };
-  const { results } = await cluster.ask(broker.nodeId, describeConfigs, {
+  const { results } = await cluster.request(broker.nodeId, describeConfigs, {
     resources: [resource],
     includeSynonyms: false,
   });
   if (results[0]?.configs[0]?.value !== "broker") return members;
-  const heardMs = new Map(quorum.currentVoters.map((each) => [each.replicaId, each.lastFetchTimestamp]));
-  const nowMs = Math.max(...heardMs.values());
+  const lastFetchMs = new Map(quorum.currentVoters.map((each) => [each.replicaId, each.lastFetchTimestamp]));
+  const nowMs = Math.max(...lastFetchMs.values());
   return members.map((member) => {
     if (!others.includes(member)) return member;
-    const isHeard = nowMs - (heardMs.get(member.nodeId) ?? 0) < SILENCE_MS_MAX;
-    return { ...member, state: isHeard ? "up" : "down" };
+    const isRecent = nowMs - (lastFetchMs.get(member.nodeId) ?? 0) < SILENCE_MS_MAX;
+    return { ...member, state: isRecent ? "up" : "down" };
   });
 }

@@ -3,7 +3,7 @@ import { ClientError } from "../client/client-error.ts";
 import type { Cluster } from "../client/cluster.ts";
 import { groupBy } from "../client/group-by.ts";
 import { groupsOn } from "../client/groups.ts";
-import { askLeader, keyOf, LATEST, type TopicPartition } from "../client/partitions.ts";
+import { keyOf, LATEST, offsetsOnLeader, type TopicPartition } from "../client/partitions.ts";
 import { within } from "../client/within.ts";
 import type { GroupLag } from "./cluster-status.ts";
 import type { ReplicatedPartition } from "./replicas.ts";
@@ -13,11 +13,11 @@ interface Committed extends TopicPartition {
   readonly offset: number;
 }
 
-const ANSWER_MS_MAX = 5000;
+const TIMEOUT_MS = 5000;
 
 /**
- * How much groups lag behind, the most first. Three requests to each node, however many groups there are. Null where one of them fails, while leaders change, say: how
- * a cluster is does not depend on it.
+ * Returns each group's lag, largest first, using three requests per node regardless of the number of groups. Returns
+ * null if a request fails, for example during a leader change; health does not depend on lag.
  */
 export async function readGroupLags(
   cluster: Cluster,
@@ -26,12 +26,12 @@ export async function readGroupLags(
 ): Promise<readonly GroupLag[] | null> {
   try {
     const asked = Promise.all(nodes.map((node) => readCommittedOn(cluster, node)));
-    const committed = (await within(ANSWER_MS_MAX, asked)).flat();
-    const ends = await within(ANSWER_MS_MAX, readEnds(cluster, committed, partitions));
+    const committed = (await within(TIMEOUT_MS, asked)).flat();
+    const ends = await within(TIMEOUT_MS, readEnds(cluster, committed, partitions));
     const lags = Array.from(
       groupBy(committed, ({ group }) => group),
       ([group, own]) => {
-        // A partition that is gone, or offline, has no end.
+        // A deleted or offline partition has no end offset.
         const each = own.map((one) => Math.max(0, (ends.get(keyOf(one)) ?? one.offset) - one.offset));
         return { group, lag: each.reduce((sum, lag) => sum + lag, 0) };
       },
@@ -43,13 +43,13 @@ export async function readGroupLags(
   }
 }
 
-/** What the groups have committed that this node looks after. */
+/** Reads the committed offsets of the groups that a node coordinates. */
 async function readCommittedOn(cluster: Cluster, node: number): Promise<Committed[]> {
   const groups = (await groupsOn(cluster, node)).map(({ groupId }) => ({ groupId, topics: null }));
   if (groups.length === 0) return [];
-  // From version 10 on topics have ids in place of names.
-  const answer = await cluster.ask(node, offsetFetch, { groups, requireStable: false }, { versionMax: 9 });
-  return answer.groups.flatMap(({ groupId: group, topics }) =>
+  // Version 10 and later use topic ids instead of names.
+  const response = await cluster.request(node, offsetFetch, { groups, requireStable: false }, { versionMax: 9 });
+  return response.groups.flatMap(({ groupId: group, topics }) =>
     topics.flatMap(({ name: topic, partitions }) =>
       partitions.flatMap(({ partitionIndex: partition, committedOffset: offset }) => {
         return offset < 0 ? [] : [{ group, topic, partition, offset }];
@@ -65,8 +65,8 @@ async function readEnds(
 ): Promise<ReadonlyMap<string, number>> {
   const wanted = new Set(committed.map(keyOf));
   const led = partitions.filter((each) => each.leader !== null && wanted.has(keyOf(each)));
-  const question = { timestamp: LATEST, isolation: "read_uncommitted" } as const;
+  const query = { timestamp: LATEST, isolation: "read_uncommitted" } as const;
   const leaders = groupBy(led, ({ leader }) => leader!);
-  const found = await Promise.all([...leaders].map(([leader, own]) => askLeader(cluster, leader, own, question)));
+  const found = await Promise.all([...leaders].map(([leader, own]) => offsetsOnLeader(cluster, leader, own, query)));
   return new Map(found.flat());
 }

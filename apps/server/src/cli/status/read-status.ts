@@ -1,20 +1,20 @@
-import { type Cluster, mayPass, patiently } from "../client/cluster.ts";
+import { type Cluster, isRetriableError, withRetries } from "../client/cluster.ts";
 import { membersOf, readBrokers, readQuorum } from "../members/members.ts";
 import type { ClusterStatus, NodeStatus } from "./cluster-status.ts";
 import { markControllers } from "./controllers.ts";
-import { catchingUp, type Folders, readFolders } from "./folders.ts";
 import { readGroupLags } from "./group-lags.ts";
+import { catchingUp, type LogDirs, readLogDirs } from "./log-dirs.ts";
 import { problemsOf } from "./problems.ts";
-import { judgePartitions, partitionsOf, type ReplicatedPartition } from "./replicas.ts";
+import { classifyPartitions, partitionsOf, type ReplicatedPartition } from "./replicas.ts";
 
 const ANOTHER_NODE_MS = 1000;
-/** How long the node that is asked may wait for the one that leads the metadata log. */
+/** How long the queried node may wait for the metadata leader. */
 const LEADER_MS_MAX = 5000;
 
-/** Asks the cluster how it is. @throws ClientError where no node answers, or the client may not know. */
+/** Reads the cluster's status. @throws ClientError if no node responds or the client is not authorized. */
 export function readStatus(cluster: Cluster): Promise<ClusterStatus> {
-  // The node that is asked may be about to stop, and another one knows as much.
-  return patiently(() => readOnce(cluster), { patienceMs: ANOTHER_NODE_MS });
+  // The queried node may be shutting down, in which case another one is tried.
+  return withRetries(() => readOnce(cluster), { timeoutMs: ANOTHER_NODE_MS });
 }
 
 async function readOnce(cluster: Cluster): Promise<ClusterStatus> {
@@ -22,52 +22,54 @@ async function readOnce(cluster: Cluster): Promise<ClusterStatus> {
   const brokers = await readBrokers(cluster);
   const all = partitionsOf(described);
   const up = brokers.filter(({ isFenced }) => !isFenced).map(({ brokerId }) => brokerId);
-  const partitions = await judgePartitions(cluster, all);
-  // Together, since each of them takes its time over a node that does not answer. The first one comes last on its connection: nothing waits behind it.
-  const [quorum, ...answers] = await Promise.all([
-    readQuorum(cluster, { timeoutMs: LEADER_MS_MAX }).catch(nullWhereNobodyLeads),
-    ...up.map(async (id) => [id, await readFolders(cluster, id, all)] as const),
+  const partitions = await classifyPartitions(cluster, all);
+  // Run concurrently, because each request may wait for an unresponsive node. The quorum request is the last on its
+  // connection, so it delays no other.
+  const [quorum, ...responses] = await Promise.all([
+    readQuorum(cluster, { timeoutMs: LEADER_MS_MAX }).catch(nullIfLeaderless),
+    ...up.map(async (id) => [id, await readLogDirs(cluster, id, all)] as const),
   ]);
-  const folders: ReadonlyMap<number, Folders | null> = new Map(answers);
+  const logDirs: ReadonlyMap<number, LogDirs | null> = new Map(responses);
   const members = await markControllers(cluster, membersOf(quorum, brokers), quorum);
-  const isSomebodySilent = answers.some(([, answer]) => answer === null);
+  const hasSilentNode = responses.some(([, response]) => response === null);
   const status = {
     clusterId: described.clusterId,
     metadataLeader: quorum === null || quorum.leaderId < 0 ? null : quorum.leaderId,
-    nodes: members.map((member) => nodeStatus(member, all, folders)),
+    nodes: members.map((member) => nodeStatus(member, all, logDirs)),
     partitions,
-    groups: isSomebodySilent ? null : await readGroupLags(cluster, up, all),
+    groups: hasSilentNode ? null : await readGroupLags(cluster, up, all),
   };
   const problems = problemsOf(status);
-  return { isWell: problems.length === 0, problems, ...status };
+  const healthy = problems.length === 0;
+  return { healthy, isWell: healthy, problems, ...status };
 }
 
 function nodeStatus(
   { nodeId, role, behind, address, state }: Members[number],
   partitions: readonly ReplicatedPartition[],
-  folders: ReadonlyMap<number, Folders | null>,
+  logDirs: ReadonlyMap<number, LogDirs | null>,
 ): NodeStatus {
-  const answer = folders.get(nodeId);
+  const response = logDirs.get(nodeId);
   return {
     nodeId,
     role,
-    state: answer === null ? "silent" : state,
+    state: response === null ? "silent" : state,
     address,
     behind,
-    disk: answer?.disk ?? null,
-    catchingUp: state === "up" ? catchingUp(nodeId, partitions, folders) : { partitions: 0, bytes: 0 },
+    disk: response?.disk ?? null,
+    catchingUp: state === "up" ? catchingUp(nodeId, partitions, logDirs) : { partitions: 0, bytes: 0 },
   };
 }
 
-/** Of a cluster of which no node answers. */
+/** Returns the status of a cluster in which no node responds. */
 export function unreachable(error: Error): ClusterStatus {
   const partitions = { total: 0, offline: [], belowMinInSync: [], underReplicated: [] };
   const nothing = { clusterId: null, metadataLeader: null, nodes: [], partitions, groups: null };
-  return { isWell: false, problems: [error.message], ...nothing };
+  return { healthy: false, isWell: false, problems: [error.message], ...nothing };
 }
 
-function nullWhereNobodyLeads(error: unknown): null {
-  if (mayPass(error)) return null;
+function nullIfLeaderless(error: unknown): null {
+  if (isRetriableError(error)) return null;
   throw error;
 }
 

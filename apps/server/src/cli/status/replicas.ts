@@ -6,15 +6,15 @@ import type { PartitionsStatus } from "./cluster-status.ts";
 
 /** A partition and its replicas, by node id. */
 export interface ReplicatedPartition extends TopicPartition {
-  /** Of a topic that Kafka keeps for itself. */
+  /** Whether the topic is internal. */
   readonly isInternal: boolean;
-  /** Null where it is offline. */
+  /** Null if the partition is offline. */
   readonly leader: number | null;
   readonly replicas: readonly number[];
   readonly inSync: readonly number[];
 }
 
-/** In the order of their names. */
+/** Returns all partitions, sorted by topic and number. */
 export function partitionsOf({ topics }: MetadataResponse): ReplicatedPartition[] {
   const partitions = topics.flatMap(({ name, isInternal, partitions: own }) =>
     own.map(({ partitionIndex: partition, leaderId, replicaNodes: replicas, isrNodes: inSync }) => {
@@ -24,28 +24,28 @@ export function partitionsOf({ topics }: MetadataResponse): ReplicatedPartition[
   return partitions.sort((a, b) => (a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1));
 }
 
-/** The partitions that lack a replica in sync; asks what `min.insync.replicas` is for their topics only. */
-export async function judgePartitions(
+/** Finds the offline and under-replicated partitions. Fetches `min.insync.replicas` only for affected topics. */
+export async function classifyPartitions(
   cluster: Cluster,
   partitions: readonly ReplicatedPartition[],
 ): Promise<PartitionsStatus> {
   const offline = partitions.filter(({ leader }) => leader === null);
-  const lacking = partitions.filter(lacksReplicas);
-  const needed = new Map(await readMinInSync(cluster, [...new Set(lacking.map(({ topic }) => topic))]));
-  const below = lacking.filter(({ topic, replicas, inSync }) => {
-    // A topic with fewer replicas than that can at best have them all. Whoever may not see how many it wants still learns of those that are missing.
+  const underReplicated = partitions.filter(isUnderReplicated);
+  const needed = new Map(await readMinInSync(cluster, [...new Set(underReplicated.map(({ topic }) => topic))]));
+  const below = underReplicated.filter(({ topic, replicas, inSync }) => {
+    // The minimum is capped at the replica count. A client that may not read the setting still sees under-replication.
     return inSync.length < Math.min(needed.get(topic) ?? 1, replicas.length);
   });
   return {
     total: partitions.length,
     offline: worstFirst(offline),
     belowMinInSync: worstFirst(below),
-    underReplicated: worstFirst(lacking),
+    underReplicated: worstFirst(underReplicated),
   };
 }
 
-/** Whether it is led, and a replica is not in sync. */
-export function lacksReplicas({ leader, replicas, inSync }: ReplicatedPartition): boolean {
+/** Whether the partition has a leader and an out-of-sync replica. */
+export function isUnderReplicated({ leader, replicas, inSync }: ReplicatedPartition): boolean {
   return leader !== null && inSync.length < replicas.length;
 }
 

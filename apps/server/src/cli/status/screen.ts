@@ -1,6 +1,6 @@
 import { escapeLine } from "../../adapters/terminal-text.ts";
 
-/** What a terminal takes for commands. */
+/** ANSI escape sequences. */
 const OTHER_BUFFER = "\u001b[?1049h";
 const FIRST_BUFFER = "\u001b[?1049l";
 const HIDE_CURSOR = "\u001b[?25l";
@@ -15,7 +15,7 @@ interface Terminal {
   write(text: string): unknown;
 }
 
-/** Lines that are written over each other in a terminal, which has its former text back at the end. */
+/** Redraws lines in the terminal's alternate screen, and restores the previous contents on close. */
 export class Screen {
   readonly #terminal: Terminal;
 
@@ -24,7 +24,7 @@ export class Screen {
     terminal.write(OTHER_BUFFER + HIDE_CURSOR);
   }
 
-  /** In one piece, and without clearing first: nothing flickers. */
+  /** Draws with a single write and without clearing first, to avoid flicker. */
   show(lines: readonly string[]): void {
     const { columns = 80, rows = 24 } = this.#terminal;
     // A line that is as long as the terminal is wide would wrap, and push the others down.

@@ -1,23 +1,23 @@
 import type { ClusterStatus, GroupLag, NodeStatus, PartitionsStatus } from "./cluster-status.ts";
 import { counting, named } from "./problems.ts";
 
-/** One line of what `chronik status` prints for people. */
+/** One line of the human-readable output of `chronik status`. */
 export interface StatusLine {
   readonly title: string;
   readonly text: string;
-  /** Whoever follows the changes hears of it where this changes; what changes all the time is not in it. */
+  /** The text without volatile figures. `--watch` in a pipe prints the line when this changes. */
   readonly gist: string;
 }
 
 const GROUPS_MAX = 3;
 const TITLE_WIDTH = 13;
 
-/** Always the same lines, in the same order, but for a cluster that does not answer. */
+/** Returns the same lines in the same order every time, unless the cluster is unreachable. */
 export function statusLines(status: ClusterStatus): readonly StatusLine[] {
-  const { isWell, problems, clusterId, nodes, partitions } = status;
-  if (!isWell && nodes.length === 0) return [line("cluster", `NOT WELL: ${problems.join("; ")}`)];
+  const { healthy, problems, clusterId, nodes, partitions } = status;
+  if (!healthy && nodes.length === 0) return [line("cluster", `UNHEALTHY: ${problems.join("; ")}`)];
   return [
-    line("cluster", `${isWell ? "well" : "NOT WELL"}${clusterId === null ? "" : `, ${clusterId}`}`),
+    line("cluster", `${healthy ? "healthy" : "UNHEALTHY"}${clusterId === null ? "" : `, ${clusterId}`}`),
     line("nodes", nodesText(status)),
     line("partitions", partitionsText(partitions)),
     line("catching up", catchingUpText(nodes)),
@@ -34,7 +34,7 @@ function line(title: string, text: string): StatusLine {
   return { title, text, gist: text };
 }
 
-const STATES = { down: "is down", silent: "does not answer", joining: "is joining" } as const;
+const STATES = { down: "is down", silent: "is not responding", joining: "is joining" } as const;
 
 function nodesText({ nodes, metadataLeader }: ClusterStatus): string {
   const up = nodes.filter(({ state }) => state === "up").length;
@@ -43,8 +43,7 @@ function nodesText({ nodes, metadataLeader }: ClusterStatus): string {
     const lacks = state === "joining" && behind > 0 ? ` (${behind} entries behind)` : "";
     return [`node ${nodeId} ${STATES[state]}${lacks}`];
   });
-  const leader =
-    metadataLeader === null ? "NOBODY leads the metadata log" : `node ${metadataLeader} leads the metadata log`;
+  const leader = metadataLeader === null ? "NO metadata leader" : `node ${metadataLeader} is the metadata leader`;
   return [`${up === nodes.length ? "" : `${up} of `}${nodes.length} up`, ...others, leader].join(", ");
 }
 
@@ -62,9 +61,9 @@ function partitionsText({ total, offline, belowMinInSync, underReplicated }: Par
 function catchingUpText(nodes: readonly NodeStatus[]): string {
   const late = nodes.filter(({ catchingUp }) => catchingUp.partitions > 0);
   const each = late.map(({ nodeId, catchingUp: { partitions, bytes } }) => {
-    return `node ${nodeId} with ${counting(partitions, "partition")}, about ${formatBytes(bytes)} to go`;
+    return `node ${nodeId} with ${counting(partitions, "partition")}, about ${formatBytes(bytes)} remaining`;
   });
-  return each.join("; ") || "nobody";
+  return each.join("; ") || "none";
 }
 
 function disksText(nodes: readonly NodeStatus[]): string {
@@ -72,17 +71,17 @@ function disksText(nodes: readonly NodeStatus[]): string {
   const known = nodes.flatMap(({ nodeId, disk }) => (disk === null ? [] : [{ nodeId, ...disk }]));
   const [least] = known.sort((a, b) => a.freeBytes - b.freeBytes);
   if (full.length > 0) return `FULL on node ${full.join(", ")}`;
-  if (least === undefined) return "nobody says how full they are";
+  if (least === undefined) return "usage not reported";
   const percent = Math.floor((100 * least.freeBytes) / Math.max(1, least.totalBytes));
-  return `none is full; the least room is on node ${least.nodeId}: ${formatBytes(least.freeBytes)} (${percent}%)`;
+  return `none full; least free space on node ${least.nodeId}: ${formatBytes(least.freeBytes)} (${percent}%)`;
 }
 
 function groupsText(groups: readonly GroupLag[] | null): string {
-  if (groups === null) return "nobody can tell now";
+  if (groups === null) return "unavailable";
   const late = groups.filter(({ lag }) => lag > 0);
-  if (late.length === 0) return groups.length === 0 ? "none" : `${groups.length}, none lags behind`;
-  const worst = late.slice(0, GROUPS_MAX).map(({ group, lag }) => `${group} by ${lag}`);
-  return `${groups.length}, ${late.length} behind: ${worst.join(", ")}${late.length > GROUPS_MAX ? ", …" : ""}`;
+  if (late.length === 0) return groups.length === 0 ? "none" : `${groups.length}, no lag`;
+  const worst = late.slice(0, GROUPS_MAX).map(({ group, lag }) => `${group} (${lag})`);
+  return `${groups.length}, ${late.length} with lag: ${worst.join(", ")}${late.length > GROUPS_MAX ? ", …" : ""}`;
 }
 
 const UNITS = ["bytes", "KiB", "MiB", "GiB", "TiB", "PiB"];

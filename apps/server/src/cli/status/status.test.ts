@@ -1,7 +1,7 @@
 import { EventEmitter } from "node:events";
 import { errorCodes } from "@chronik/kafka-protocol";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
-import { RecordedOutput } from "../../../test/storage-folder.ts";
+import { RecordedOutput } from "../../../test/storage-directory.ts";
 import { startCluster } from "../../embedded/start.ts";
 import type { RunningCluster } from "../../embedded/types.ts";
 import type { Cluster } from "../client/cluster.ts";
@@ -11,7 +11,7 @@ import { membersOf, type Quorum } from "../members/members.ts";
 import { Interruption } from "../records/interruption.ts";
 import type { ClusterStatus, NodeStatus } from "./cluster-status.ts";
 import { markControllers } from "./controllers.ts";
-import { readFolders } from "./folders.ts";
+import { readLogDirs } from "./log-dirs.ts";
 import { problemsOf } from "./problems.ts";
 import { type StatusFlags, showStatus } from "./status.ts";
 import { formatBytes, statusLines } from "./status-lines.ts";
@@ -36,14 +36,15 @@ async function status(more: Partial<StatusFlags> = {}): Promise<{ code: unknown 
 }
 
 describe("chronik status", () => {
-  it("ends with 0 for a cluster that is well, and tells how far groups are", async () => {
+  it("exits with 0 for a healthy cluster and reports consumer lag", async () => {
     await withCluster(flags, (client) =>
       commitOffsets(client, { group: "billing", offsets: [{ topic: "strict", partition: 0, offset: 0 }] }),
     );
     await cluster.produce("strict", ["1", "2", "3"]);
-    const well = await status({ wait: 60 });
-    expect(well).toMatchObject({
+    const baseline = await status({ wait: 60 });
+    expect(baseline).toMatchObject({
       code: 0,
+      healthy: true,
       isWell: true,
       problems: [],
       metadataLeader: expect.any(Number),
@@ -61,40 +62,41 @@ describe("chronik status", () => {
       "disks",
       "groups",
     ]);
-    expect(output.text).toMatch(/^cluster: +well, .*\nnodes: +3 up, node \d leads the metadata log\n/);
+    expect(output.text).toMatch(/^cluster: +healthy, .*\nnodes: +3 up, node \d is the metadata leader\n/);
   });
 
-  it("ends with 1 while a node is down, names what lacks it, and with --wait ends with 0 when that is over", async () => {
+  it("exits with 1 and lists affected partitions while a node is down; --wait exits with 0 on recovery", async () => {
     const [, , third] = cluster.nodes;
     await third!.stop();
     const without = await status();
     expect(without).toMatchObject({
       code: 1,
+      healthy: false,
       isWell: false,
       problems: expect.arrayContaining(["node 3 is down", "1 partition below min.insync.replicas: strict-0"]),
       partitions: { offline: [], belowMinInSync: ["strict-0"] },
     });
-    // Those that Kafka keeps for itself come last.
+    // Internal topics come last.
     expect(without.partitions.underReplicated.slice(0, 4)).toEqual(["orders-0", "orders-1", "orders-2", "strict-0"]);
     expect(await status({ wait: 0 })).toMatchObject({ code: 1 });
-    const said = vi.spyOn(process.stderr, "write").mockReturnValue(true);
+    const stderr = vi.spyOn(process.stderr, "write").mockReturnValue(true);
     const waiting = status({ wait: 60 });
     await third!.start();
-    expect(await waiting).toMatchObject({ code: 0, isWell: true });
-    expect(said.mock.calls[0]).toEqual(["chronik: waiting: node 3 is down\n"]);
+    expect(await waiting).toMatchObject({ code: 0, healthy: true, isWell: true });
+    expect(stderr.mock.calls[0]).toEqual(["chronik: waiting: node 3 is down\n"]);
   });
 
-  it("does not take a node for up that does not answer", async () => {
+  it("does not report an unresponsive node as up", async () => {
     const [, , third] = cluster.nodes;
     third!.pause();
-    // The others may have noticed it first.
-    expect((await status()).problems).toContainEqual(expect.stringMatching(/^node 3 (does not answer at|is down)/));
+    // The other nodes may already have fenced it.
+    expect((await status()).problems).toContainEqual(expect.stringMatching(/^node 3 (is not responding at|is down)/));
     third!.resume();
     vi.spyOn(process.stderr, "write").mockReturnValue(true);
     expect(await status({ wait: 60 })).toMatchObject({ code: 0 });
   });
 
-  it("with --watch prints to a pipe only what changes, until a signal comes", async () => {
+  it("with --watch prints only changes to a pipe, until interrupted", async () => {
     const signals = new EventEmitter();
     const output = new RecordedOutput();
     const watcher = { interruption: new Interruption(signals), terminal: null, intervalMs: 1 };
@@ -111,12 +113,12 @@ describe("chronik status", () => {
     while (linesAbout("cluster").length < 3) await new Promise((resolve) => setImmediate(resolve));
     signals.emit("SIGINT", "SIGINT");
     expect(await watching).toBe("SIGINT");
-    expect(linesAbout("cluster").map((line) => line.includes("NOT WELL"))).toEqual([false, true, false]);
+    expect(linesAbout("cluster").map((line) => line.includes("UNHEALTHY"))).toEqual([false, true, false]);
     expect(linesAbout("disks")).toHaveLength(1);
     expect(output.lines.every((line) => /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ /.test(line))).toBe(true);
   });
 
-  it("with --watch leaves a terminal as it was, with the last status in it", async () => {
+  it("with --watch restores the terminal and prints the last status", async () => {
     const signals = new EventEmitter();
     const output = new RecordedOutput();
     let shown = "";
@@ -143,7 +145,7 @@ describe("chronik status", () => {
   });
 });
 
-describe("what makes a cluster not well", () => {
+describe("cluster problems", () => {
   const node: NodeStatus = {
     nodeId: 1,
     role: "leader",
@@ -154,32 +156,32 @@ describe("what makes a cluster not well", () => {
     catchingUp: { partitions: 0, bytes: 0 },
   };
   const partitions = { total: 9, offline: [], belowMinInSync: [], underReplicated: [] };
-  const well = { metadataLeader: 1, nodes: [node], partitions };
+  const baseline = { metadataLeader: 1, nodes: [node], partitions };
 
   it.each([
-    [{ metadataLeader: null }, "no node leads the metadata log: is a majority of the voters up?"],
-    [{ nodes: [{ ...node, state: "silent" as const }] }, "node 1 does not answer at a:1"],
+    [{ metadataLeader: null }, "the metadata quorum has no leader: is a majority of the voters up?"],
+    [{ nodes: [{ ...node, state: "silent" as const }] }, "node 1 is not responding at a:1"],
     [
       { nodes: [{ ...node, state: "joining" as const, behind: 7 }] },
-      "node 1 is joining, and lacks 7 entries of the metadata log",
+      "node 1 is joining and is 7 entries behind in the metadata log",
     ],
     [{ nodes: [{ ...node, disk: { ...node.disk!, isFull: true } }] }, "the disk of node 1 is full"],
     [{ partitions: { ...partitions, offline: ["a-0", "a-1"] } }, "2 partitions offline: a-0, a-1"],
   ])("%j", (wrong, problem) => {
-    expect(problemsOf(well)).toEqual([]);
-    expect(problemsOf({ ...well, ...wrong })).toEqual([problem]);
+    expect(problemsOf(baseline)).toEqual([]);
+    expect(problemsOf({ ...baseline, ...wrong })).toEqual([problem]);
   });
 
-  it("a disk is full where the next file of the journal has no room", async () => {
+  it("a disk is full if the next journal file does not fit", async () => {
     const read = (usableBytes: number) => {
       const results = [{ errorCode: errorCodes.NONE, logDir: "/data", topics: [], totalBytes: 1e12, usableBytes }];
-      const asked = { ask: async () => ({ errorCode: errorCodes.NONE, results }) };
-      return readFolders(asked as unknown as Cluster, 1, []);
+      const asked = { request: async () => ({ errorCode: errorCodes.NONE, results }) };
+      return readLogDirs(asked as unknown as Cluster, 1, []);
     };
     expect([(await read(2 ** 26))?.disk?.isFull, (await read(2 ** 26 - 1))?.disk?.isFull]).toEqual([false, true]);
   });
 
-  it("a voter that is no broker is up where the leader hears of it, in clusters of Apache Kafka that have such", async () => {
+  it("a dedicated Apache Kafka controller is up if it recently fetched from the leader", async () => {
     const voter = (replicaId: number, lastFetchTimestamp: number) => ({
       replicaId,
       lastFetchTimestamp,
@@ -194,7 +196,7 @@ describe("what makes a cluster not well", () => {
       { brokerId: 4, host: "a", port: 1, rack: null, isFenced: false },
     ]);
     const statesWith = async (roles: string) => {
-      const asked = { ask: async () => ({ results: [{ configs: [{ value: roles }] }] }) };
+      const asked = { request: async () => ({ results: [{ configs: [{ value: roles }] }] }) };
       const marked = await markControllers(asked as unknown as Cluster, members, quorum as unknown as Quorum);
       return marked.map(({ state }) => state);
     };
@@ -202,19 +204,24 @@ describe("what makes a cluster not well", () => {
     expect(await statesWith("broker,controller")).toEqual(["joining", "joining", "joining", "up"]);
   });
 
-  it("is said in a few lines", () => {
+  it("are summarized in a few lines", () => {
     const late = { ...node, nodeId: 2, catchingUp: { partitions: 4, bytes: 3 * 2 ** 30 } };
     const names = ["a-0", "a-1", "a-2", "a-3", "a-4", "a-5"];
     const groups = [5, 4, 3, 2, 0].map((lag) => ({ group: `g${lag}`, lag }));
-    const told = { ...well, nodes: [node, late], partitions: { ...partitions, underReplicated: names }, groups };
-    const lines = statusLines({ isWell: false, problems: ["…"], clusterId: "c1", ...told });
+    const observed = {
+      ...baseline,
+      nodes: [node, late],
+      partitions: { ...partitions, underReplicated: names },
+      groups,
+    };
+    const lines = statusLines({ healthy: false, isWell: false, problems: ["…"], clusterId: "c1", ...observed });
     expect(lines.map(({ text }) => text)).toEqual([
-      "NOT WELL, c1",
-      "2 up, node 1 leads the metadata log",
+      "UNHEALTHY, c1",
+      "2 up, node 1 is the metadata leader",
       "9, 6 under-replicated (a-0, a-1, a-2, a-3, a-4, …)",
-      "node 2 with 4 partitions, about 3.0 GiB to go",
-      "none is full; the least room is on node 1: 93 GiB (10%)",
-      "5, 4 behind: g5 by 5, g4 by 4, g3 by 3, …",
+      "node 2 with 4 partitions, about 3.0 GiB remaining",
+      "none full; least free space on node 1: 93 GiB (10%)",
+      "5, 4 with lag: g5 (5), g4 (4), g3 (3), …",
     ]);
     expect([0, 1023, 1024, 2 ** 60].map(formatBytes)).toEqual(["0 bytes", "1023 bytes", "1.0 KiB", "1024 PiB"]);
   });

@@ -1,16 +1,16 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { nodeClock } from "../../adapters/node-clock.ts";
 import { Interruption } from "../records/interruption.ts";
-import type { Ending } from "../run-command.ts";
+import type { ExitStatus } from "../run-command.ts";
 import type { Output } from "../storage/output.ts";
 import type { ClusterStatus } from "./cluster-status.ts";
 import { Screen } from "./screen.ts";
 import { formatLine, statusLines } from "./status-lines.ts";
 
-/** What {@link watch} has from the process. */
+/** The process facilities that {@link watch} uses. */
 export interface Watcher {
   readonly interruption: Interruption;
-  /** Null where the output is a pipe, a file, or a terminal that cannot move its cursor. */
+  /** Null if the output is a pipe, a file, or a terminal without cursor control. */
   readonly terminal: ConstructorParameters<typeof Screen>[0] | null;
   readonly intervalMs: number;
 }
@@ -23,23 +23,23 @@ function watcherOfProcess(): Watcher {
   return { interruption: new Interruption(), terminal, intervalMs: INTERVAL_MS };
 }
 
-/** Shows a status again and again, until a signal comes. */
+/** Shows the status repeatedly until a signal arrives. */
 export async function watch(
   read: () => Promise<ClusterStatus>,
   { json }: { readonly json?: true },
   output: Output & { flush?(): void },
   { interruption, terminal, intervalMs }: Watcher = watcherOfProcess(),
-): Promise<Ending> {
-  const follower = new Follower(output, json === true);
+): Promise<ExitStatus> {
+  const changes = new ChangePrinter(output, json === true);
   const screen = terminal === null || json ? null : new Screen(terminal);
   const show = (status: ClusterStatus) => {
-    if (screen === null) follower.tell(status);
-    else screen.show([...formatted(status), "", `${timeNow()}, every ${intervalMs / 1000} s; Ctrl-C ends`]);
+    if (screen === null) changes.print(status);
+    else screen.show([...formatted(status), "", `${timeNow()}, every ${intervalMs / 1000} s; press Ctrl-C to exit`]);
     output.flush?.();
   };
   let last: ClusterStatus | undefined;
   const ended = new AbortController();
-  const goOn = async () => {
+  const poll = async () => {
     while (!ended.signal.aborted) {
       const status = await read();
       if (ended.signal.aborted) return;
@@ -49,13 +49,13 @@ export async function watch(
     }
   };
   try {
-    // A node that does not answer must not hold up who wants to end it.
-    await Promise.race([goOn(), interruption.asked]);
+    // An unresponsive node must not delay the exit.
+    await Promise.race([poll(), interruption.asked]);
   } finally {
     ended.abort();
     screen?.close();
   }
-  // It stays in the terminal, where the screen is gone.
+  // Leave the last status visible after the alternate screen is closed.
   if (screen !== null && last !== undefined) for (const line of formatted(last)) output.line(line);
   return interruption.signal ?? 0;
 }
@@ -64,8 +64,8 @@ function formatted(status: ClusterStatus): string[] {
   return statusLines(status).map(formatLine);
 }
 
-/** Prints what has changed, a line each, with the time. */
-class Follower {
+/** Prints each changed line with a timestamp. */
+class ChangePrinter {
   readonly #output: Output;
   readonly #json: boolean;
   readonly #gists = new Map<string, string>();
@@ -75,7 +75,7 @@ class Follower {
     this.#json = json;
   }
 
-  tell(status: ClusterStatus): void {
+  print(status: ClusterStatus): void {
     const changed = statusLines(status).filter(({ title, gist }) => this.#gists.get(title) !== gist);
     for (const { title, gist } of changed) this.#gists.set(title, gist);
     if (!this.#json) for (const line of changed) this.#output.line(`${timeNow()} ${formatLine(line)}`);

@@ -14,14 +14,14 @@ import type { BatchReport } from "@chronik/wal";
 import { nodeDecompression } from "../../adapters/decompression.ts";
 import { escapeLine } from "../../adapters/terminal-text.ts";
 
-/** The header of a batch that the log's framing has accepted. */
+/** Returns the header of a batch that the log's framing has accepted. */
 export function headerOf({ bytes }: BatchReport): BatchHeader {
   const read = readBatchHeader(bytes);
-  if (!read.ok) throw new Error(`a batch without a header: ${read.problem}`);
+  if (!read.ok) throw new Error(`invalid batch header: ${read.problem}`);
   return read.header;
 }
 
-/** A batch in the words and the order of Kafka's own `kafka-dump-log`, so that what reads the one reads the other. */
+/** Formats a batch with the fields and order of `kafka-dump-log`, so that the same scripts can parse both. */
 export function batchLine({ frame, position, intact }: BatchReport, header: BatchHeader): string {
   const { attributes, baseTimestamp, maxTimestamp, producerId, producerEpoch } = header;
   const horizon = hasDeleteHorizon(attributes) ? `OptionalLong[${baseTimestamp}]` : "OptionalLong.empty";
@@ -62,19 +62,20 @@ export function batchData({ file, frame, position, intact, vouched }: BatchRepor
   };
 }
 
-/** The records of an undamaged batch; a text that says why where they cannot be decoded. */
+/** Returns the records of an intact batch, or an error message if they cannot be decoded. */
 export function recordsOf({ bytes }: BatchReport): readonly DecodedRecord[] | string {
   try {
     return decodeRecords(bytes, 0, { compression: nodeDecompression });
   } catch (error) {
-    return `the records cannot be decoded: ${(error as Error).message}`;
+    return `cannot decode the records: ${(error as Error).message}`;
   }
 }
 
 export function recordLine(record: DecodedRecord, header: BatchHeader): string {
   const { offset, timestamp, key, value, headers } = record;
   const parts = [
-    `| offset: ${offset} ${timestampType(header)}: ${timestamp} keySize: ${key?.length ?? -1} valueSize: ${value?.length ?? -1}`,
+    `| offset: ${offset} ${timestampType(header)}: ${timestamp} keySize: ${key?.length ?? -1} ` +
+      `valueSize: ${value?.length ?? -1}`,
     `sequence: ${sequenceOf(record, header)} headerKeys: [${headers.map((each) => each.key).join(",")}]`,
   ];
   if (key) parts.push(`key: ${readable(key)}`);
@@ -111,7 +112,7 @@ function lastSequence({ producerId, baseSequence, lastOffsetDelta }: BatchHeader
 
 const utf8 = new TextDecoder("utf-8", { fatal: true });
 
-/** UTF-8 text in quotes, with what a terminal would act on escaped; other bytes in base64. */
+/** Formats UTF-8 as quoted text with control characters escaped, and other bytes as Base64. */
 function readable(bytes: Uint8Array): string {
   try {
     return escapeLine(JSON.stringify(utf8.decode(bytes)));

@@ -2,7 +2,7 @@ import { basename } from "node:path";
 import { kafkaBatchFraming } from "@chronik/broker";
 import { inspectJournal, inspectWal, type JournalFrameReport, type JournalReport } from "@chronik/wal";
 import { nodeDisk } from "../../adapters/node-disk.ts";
-import { findJournals, type JournalPlace, type JournalRole } from "./folders.ts";
+import { findJournals, type JournalLocation, type JournalRole } from "./directories.ts";
 import { endText } from "./journal-end.ts";
 import { frameMeanings } from "./journal-text.ts";
 import type { Output } from "./output.ts";
@@ -15,16 +15,16 @@ export interface JournalDumpFlags {
   readonly json?: true;
 }
 
-/** Null: both. */
+/** Returns the selected journal, or null for both. */
 export function roleOf(flags: Pick<JournalDumpFlags, "raft" | "partitions">): JournalRole | null {
   if (flags.raft === flags.partitions) return null;
   return flags.raft ? "raft" : "partitions";
 }
 
 /** `chronik journal dump`: every group and frame. Returns the exit code. */
-export function dumpJournals(folder: string, flags: JournalDumpFlags, output: Output): number {
+export function dumpJournals(directory: string, flags: JournalDumpFlags, output: Output): number {
   let damaged = false;
-  for (const journal of findJournals(folder, roleOf(flags))) {
+  for (const journal of findJournals(directory, roleOf(flags))) {
     const dump = flags.json ? dumpJson : dumpText;
     const report = unlessGone(() => dump(journal, flags, output), flags, output);
     damaged ||= report !== null && report.damage !== null;
@@ -32,19 +32,20 @@ export function dumpJournals(folder: string, flags: JournalDumpFlags, output: Ou
   return damaged ? 1 : 0;
 }
 
-function dumpText(journal: JournalPlace, { from = 0 }: JournalDumpFlags, output: Output): JournalReport {
-  const { folder, role } = journal;
+function dumpText(journal: JournalLocation, { from = 0 }: JournalDumpFlags, output: Output): JournalReport {
+  const { folder: directory, role } = journal;
   const wal = storedWal(journal);
   const meaningOf = frameMeanings(role, wal);
-  output.line(`Dumping ${folder} (${role})`);
-  if (wal) output.line(`A start reads from sequence ${wal.replayFrom} on`);
+  output.line(`Dumping ${directory} (${role})`);
+  if (wal) output.line(`Recovery starts at sequence ${wal.replayFrom}`);
   const report = inspectJournal(
-    { disk: nodeDisk, folder },
+    { disk: nodeDisk, folder: directory },
     {
       group({ file, position, sizeBytes, firstSequence, frameCount, durableSequence, incarnation }) {
         if (firstSequence + frameCount <= from) return;
         output.line(
-          `group sequence: ${firstSequence} frames: ${frameCount} durable: ${durableSequence} incarnation: ${incarnation} size: ${sizeBytes} file: ${basename(file)} position: ${position}`,
+          `group sequence: ${firstSequence} frames: ${frameCount} durable: ${durableSequence} incarnation: ` +
+            `${incarnation} size: ${sizeBytes} file: ${basename(file)} position: ${position}`,
         );
       },
       frame(frame: JournalFrameReport) {
@@ -63,13 +64,13 @@ function dumpText(journal: JournalPlace, { from = 0 }: JournalDumpFlags, output:
   return report;
 }
 
-function dumpJson(journal: JournalPlace, { from = 0 }: JournalDumpFlags, output: Output): JournalReport {
-  const { folder, role } = journal;
+function dumpJson(journal: JournalLocation, { from = 0 }: JournalDumpFlags, output: Output): JournalReport {
+  const { folder: directory, role } = journal;
   const wal = storedWal(journal);
   const meaningOf = frameMeanings(role, wal);
-  output.json({ kind: "journal", folder, role, replayFrom: wal?.replayFrom ?? null });
+  output.json({ kind: "journal", directory, folder: directory, role, replayFrom: wal?.replayFrom ?? null });
   const report = inspectJournal(
-    { disk: nodeDisk, folder },
+    { disk: nodeDisk, folder: directory },
     {
       group(group) {
         if (group.firstSequence + group.frameCount > from) output.json({ kind: "group", ...group });
@@ -85,11 +86,21 @@ function dumpJson(journal: JournalPlace, { from = 0 }: JournalDumpFlags, output:
   for (const file of report.files) output.json({ kind: "file", ...file });
   const { end, damage, groups, frames, lastSequence } = report;
   const where = damage && { file: damage.file, position: damage.position, reason: damage.reason };
-  output.json({ kind: "end", folder, groups, frames, lastSequence, end, damage: where });
+  output.json({
+    kind: "end",
+    directory,
+    folder: directory,
+    groups,
+    frames,
+    lastSequence,
+    end,
+    corruption: where,
+    damage: where,
+  });
   return report;
 }
 
-/** What the checkpoint says, where there is one: it names the logs that frames belong to. */
-function storedWal({ role, dataFolder }: JournalPlace) {
+/** Reads the checkpoint, if any, which maps frames to partition logs. */
+function storedWal({ role, dataFolder }: JournalLocation) {
   return role === "partitions" && dataFolder !== null ? inspectWal(nodeDisk, dataFolder, kafkaBatchFraming) : null;
 }

@@ -1,15 +1,17 @@
 import type { JournalReport } from "@chronik/wal";
 
-/** How a journal ends, in one sentence, and what that means. */
+/** Describes the state of a journal's end and its consequences. */
 export function endText({ end, damage }: JournalReport): string {
-  if (damage)
-    return `DAMAGED at byte ${damage.position} of ${damage.file}: ${damage.reason}. A node does not start with it`;
+  if (damage) return `CORRUPT at byte ${damage.position} of ${damage.file}: ${damage.reason}. The node cannot start`;
   switch (end?.kind) {
     case "torn":
-      return `torn at byte ${end.position} of ${end.file}: the group from sequence ${end.firstSequence} on is not whole. It was never acknowledged; a start cuts it`;
+      return (
+        `torn at byte ${end.position} of ${end.file}: the group starting at sequence ${end.firstSequence} is ` +
+        "incomplete. It was never acknowledged and is truncated at startup"
+      );
     case "closed":
-      return "closed in order";
+      return "closed cleanly";
     default:
-      return "open: in use by a node, or left by one that did not stop in order. Nothing is wrong with that";
+      return "open: in use by a node, or left by an unclean shutdown. This is not an error";
   }
 }

@@ -1,16 +1,16 @@
 import { kafkaBatchFraming, type RaftEntries, type RaftFrame, RaftFrameReader } from "@chronik/broker";
 import { type JournalFrameReport, type StoredWal, type WalFrame, WalFrameReader } from "@chronik/wal";
-import type { JournalRole } from "./folders.ts";
+import type { JournalRole } from "./directories.ts";
 
-/** A frame of a journal, as text and as data. */
+/** A decoded journal frame, as text and as JSON. */
 export interface FrameMeaning {
   readonly text: string;
   readonly data: object;
-  /** Nobody of this version wrote it. */
+  /** Whether the frame has a format unknown to this version. */
   readonly unreadable: boolean;
 }
 
-/** Says what frames mean to whoever wrote them; to be asked about all of them, in their order. */
+/** Returns a stateful frame decoder, which must be called with every frame in order. */
 export function frameMeanings(role: JournalRole, wal: StoredWal | null): (frame: JournalFrameReport) => FrameMeaning {
   const raft = new RaftFrameReader();
   const partitions = new WalFrameReader(kafkaBatchFraming, wal?.names);
@@ -39,7 +39,9 @@ function walText(frame: WalFrame): string {
     case "append":
       return `append offsets: ${frame.baseOffset}..${frame.lastOffset} batches: ${frame.batches}`;
     case "replace":
-      return `replace the segments of offsets ${frame.baseOffset} to ${frame.endOffset - 1} by ${frame.sizeBytes} bytes`;
+      return (
+        `replace the segments of offsets ${frame.baseOffset} to ${frame.endOffset - 1} ` + `by ${frame.sizeBytes} bytes`
+      );
     case "quarantine":
       return `quarantine: ${frame.fault.place.file} at byte ${frame.fault.place.position}: ${frame.fault.reason}`;
     case "setAside":

@@ -2,12 +2,12 @@ import { kafkaBatchFraming } from "@chronik/broker";
 import { type BatchReport, inspectLog, type LogReport, type LogVisitor, type StoredWal } from "@chronik/wal";
 import { nodeDisk } from "../../adapters/node-disk.ts";
 import { batchData, batchLine, headerOf, recordData, recordLine, recordsOf } from "./batch-text.ts";
-import { findLogs, type LogPlace } from "./folders.ts";
-import { lookAgain } from "./look-again.ts";
+import { findLogs, type LogLocation } from "./directories.ts";
 import type { Output } from "./output.ts";
+import { scanUntilStable } from "./scan-until-stable.ts";
 import { unlessGone } from "./unless-gone.ts";
 
-/** Offsets from the first to the last, both included. */
+/** An inclusive range of offsets. */
 export interface OffsetRange {
   readonly from: number;
   readonly to: number;
@@ -21,12 +21,12 @@ export interface LogDumpFlags {
 }
 
 /** `chronik log dump`: segments, indexes and batches. Returns the exit code. */
-export async function dumpLogs(folder: string, flags: LogDumpFlags, output: Output): Promise<number> {
-  const { logs, wal } = await lookAgain(() => {
-    const result = findLogs(folder, flags.partition ?? null);
+export async function dumpLogs(directory: string, flags: LogDumpFlags, output: Output): Promise<number> {
+  const { logs, wal } = await scanUntilStable(() => {
+    const result = findLogs(directory, flags.partition ?? null);
     return { result, wrong: result.wal?.damage ? [result.wal.damage.message] : [] };
   });
-  if (wal?.damage) tellDamage(wal, flags, output);
+  if (wal?.damage) printCorruption(wal, flags, output);
   let damaged = wal?.damage != null;
   for (const log of logs) {
     const report = unlessGone(() => dumpLog(log, flags, output), flags, output);
@@ -35,28 +35,31 @@ export async function dumpLogs(folder: string, flags: LogDumpFlags, output: Outp
   return damaged ? 1 : 0;
 }
 
-function dumpLog(log: LogPlace, flags: LogDumpFlags, output: Output): LogReport {
-  const { folder, stored } = log;
-  tellLog(log, flags, output);
-  const asked = (batch: BatchReport) => {
+function dumpLog(log: LogLocation, flags: LogDumpFlags, output: Output): LogReport {
+  const { folder: directory, stored } = log;
+  printLogHeader(log, flags, output);
+  const isSelected = (batch: BatchReport) => {
     const { from, to } = flags.offsets ?? { from: 0, to: Number.POSITIVE_INFINITY };
     return batch.frame.lastOffset >= from && batch.frame.baseOffset <= to;
   };
-  const teller = flags.json ? jsonTeller(flags, output) : textTeller(flags, output);
+  const printer = flags.json ? jsonPrinter(flags, output) : textPrinter(flags, output);
   const visitor: LogVisitor = {
-    ...teller,
+    ...printer,
     batch: (batch) => {
-      if (asked(batch)) teller.batch(batch);
+      if (isSelected(batch)) printer.batch(batch);
     },
   };
-  const report = inspectLog({ disk: nodeDisk, framing: kafkaBatchFraming, folder, ...(stored && { stored }) }, visitor);
+  const report = inspectLog(
+    { disk: nodeDisk, framing: kafkaBatchFraming, folder: directory, ...(stored && { stored }) },
+    visitor,
+  );
   if (flags.json) output.json({ kind: "end", partition: log.name, ...report });
   return report;
 }
 
-type Teller = Required<LogVisitor>;
+type LogPrinter = Required<LogVisitor>;
 
-function textTeller(flags: LogDumpFlags, output: Output): Teller {
+function textPrinter(flags: LogDumpFlags, output: Output): LogPrinter {
   return {
     segment({ file, baseOffset, sizeBytes, offsetIndexEntries, timeIndexEntries }) {
       output.line(`Dumping ${file}`);
@@ -73,12 +76,12 @@ function textTeller(flags: LogDumpFlags, output: Output): Teller {
       else for (const record of records) output.line(recordLine(record, header));
     },
     finding({ severity, file, position, reason }) {
-      output.line(`${severity === "damage" ? "DAMAGED" : "note"}: byte ${position} of ${file}: ${reason}`);
+      output.line(`${severity === "damage" ? "CORRUPT" : "note"}: byte ${position} of ${file}: ${reason}`);
     },
   };
 }
 
-function jsonTeller(flags: LogDumpFlags, output: Output): Teller {
+function jsonPrinter(flags: LogDumpFlags, output: Output): LogPrinter {
   return {
     segment: (segment) => output.json({ kind: "segment", ...segment }),
     batch(batch) {
@@ -93,28 +96,42 @@ function jsonTeller(flags: LogDumpFlags, output: Output): Teller {
   };
 }
 
-function tellLog({ name, folder, stored }: LogPlace, { json }: LogDumpFlags, output: Output): void {
+function printLogHeader(
+  { name, folder: directory, stored }: LogLocation,
+  { json }: LogDumpFlags,
+  output: Output,
+): void {
   if (json) {
-    if (!stored) return output.json({ kind: "log", partition: name, folder });
+    if (!stored) return output.json({ kind: "log", partition: name, directory, folder: directory });
     const { topicId, logStartOffset, logEndOffset, vouched, fault } = stored;
     const offsets = { logStartOffset, logEndOffset, checkpointedEndOffset: vouched.endOffset };
-    return output.json({ kind: "log", partition: name, folder, topicId, ...offsets, epochs: vouched.epochs, fault });
+    return output.json({
+      kind: "log",
+      partition: name,
+      directory,
+      folder: directory,
+      topicId,
+      ...offsets,
+      epochs: vouched.epochs,
+      fault,
+    });
   }
-  output.line(`Partition ${name} (${folder})`);
-  if (!stored) return output.line("Nothing is known of it but what is in its folder");
+  output.line(`Partition ${name} (${directory})`);
+  if (!stored) return output.line("No checkpoint describes this log; showing only its files");
   const { topicId, logStartOffset, logEndOffset, vouched, fault } = stored;
   output.line(
-    `topic id: ${topicId} log start offset: ${logStartOffset} log end offset: ${logEndOffset} checkpointed up to: ${vouched.endOffset}`,
+    `topic id: ${topicId} log start offset: ${logStartOffset} log end offset: ${logEndOffset} checkpointed ` +
+      `up to: ${vouched.endOffset}`,
   );
   const epochs = vouched.epochs.map(({ epoch, startOffset }) => `${epoch} from ${startOffset}`);
   output.line(`leader epochs: ${epochs.join(", ") || "none"}`);
-  if (fault) output.line(`IN QUARANTINE since damage was found at byte ${fault.place.position} of ${fault.place.file}`);
+  if (fault) output.line(`QUARANTINED because of corruption at byte ${fault.place.position} of ${fault.place.file}`);
 }
 
-/** What is wrong with the folder as a whole. */
-export function tellDamage({ damage }: StoredWal, { json }: { readonly json?: true }, output: Output): void {
+/** Prints corruption that affects the whole data directory. */
+export function printCorruption({ damage }: StoredWal, { json }: { readonly json?: true }, output: Output): void {
   if (!damage) return;
   const { file, position, reason } = damage;
   if (json) output.json({ kind: "finding", severity: "damage", file, position, reason });
-  else output.line(`DAMAGED: byte ${position} of ${file}: ${reason}. A node does not start with it`);
+  else output.line(`CORRUPT: byte ${position} of ${file}: ${reason}. The node cannot start`);
 }

@@ -1,21 +1,26 @@
+/**
+ * `chronik log repair`. Truncating is safe only if this replica cannot become leader, since followers would truncate to
+ * match it. If it may be in the ISR or ELR, the log is quarantined instead, so that another replica takes over and
+ * refills it. Truncated bytes are kept in the `damaged` directory.
+ */
 import { kafkaBatchFraming, storedReplicas } from "@chronik/broker";
 import {
-  type CutPlan,
-  cutLog,
+  backUpTruncatedData,
   inspectWal,
-  keepCutOff,
-  planCut,
+  planTruncation,
   type StoredLog,
+  type TruncationPlan,
+  truncateLog,
   Wal,
   type WalError,
 } from "@chronik/wal";
 import { nodeClock } from "../../adapters/node-clock.ts";
 import { nodeDisk } from "../../adapters/node-disk.ts";
 import { nodeTimers } from "../../adapters/node-timers.ts";
-import { FolderLock } from "../../data-folder/folder-lock.ts";
-import { META_FILE, readMetaProperties } from "../../data-folder/meta-properties.ts";
+import { DirectoryLock } from "../../data-dir/directory-lock.ts";
+import { META_FILE, readMetaProperties } from "../../data-dir/meta-properties.ts";
 import { ServerError } from "../../error.ts";
-import { existingFolder, findLogs } from "./folders.ts";
+import { existingDirectory, findLogs } from "./directories.ts";
 import { listRetained, restoreLog } from "./log-restore.ts";
 import type { Output } from "./output.ts";
 import { UsageError } from "./usage-error.ts";
@@ -23,40 +28,40 @@ import { UsageError } from "./usage-error.ts";
 export interface LogRepairFlags {
   /** `<topic>-<partition>`. */
   readonly partition: string;
-  /** The log shall end there at most. */
+  /** Upper bound for the log end offset after the repair. */
   readonly to?: number;
   readonly yes?: true;
-  /** Cut, even where other replicas may lose the same records by it. */
+  /** Truncate even if other replicas may lose the same records as a result. */
   readonly acceptLoss?: true;
   readonly json?: true;
 }
 
-/** What was done, or would be with `--yes`. */
+/** What was done, or would be done with `--yes`. */
 type Result = "sound" | "wouldCut" | "cut" | "wouldQuarantine" | "quarantined" | "wouldRestore" | "restored";
 
-const NO_WORDS: Output = { line() {}, json() {} };
+const SILENT: Output = { line() {}, json() {} };
 
-/** Why the partition is not repaired; a sentence that says what to do instead. */
-export class RepairRefused extends Error {
-  override readonly name = "RepairRefused";
+/** The partition cannot be repaired. The message says what to do instead. */
+export class RepairRejectedError extends Error {
+  override readonly name = "RepairRejectedError";
   readonly code = "REPAIR_REFUSED";
 }
 
 /**
- * `chronik log repair`: cuts a damaged log of a node that is stopped, so that it ends before the first damage, and then
- * extends it from its retained copies. Without `yes` it only says what it would do. Returns the exit code.
+ * Truncates a stopped node's log at its first corruption, then extends it from any retained copies. Without `--yes`,
+ * only prints the plan. Returns the exit code.
  *
- * @throws UsageError, RepairRefused; the disk's error.
+ * @throws UsageError, RepairRejectedError, or the file system's error.
  */
 export async function repairLog(argument: string, flags: LogRepairFlags, output: Output): Promise<number> {
-  const folder = existingFolder(argument);
-  const meta = readMetaProperties(folder);
-  if (meta === null) throw new UsageError(`${folder} is no data folder: it has no ${META_FILE}`);
-  const lock = await lockFolder(folder);
+  const directory = existingDirectory(argument);
+  const meta = readMetaProperties(directory);
+  if (meta === null) throw new UsageError(`${directory} is not a data directory: ${META_FILE} is missing`);
+  const lock = await lockDirectory(directory);
   try {
-    const log = findLog(folder, flags.partition);
-    const plan = planCut({ disk: nodeDisk, framing: kafkaBatchFraming }, log, flags.to);
-    const result = await carryOut(folder, { nodeId: meta.nodeId, plan }, flags, flags.json ? NO_WORDS : output);
+    const log = findLog(directory, flags.partition);
+    const plan = planTruncation({ disk: nodeDisk, framing: kafkaBatchFraming }, log, flags.to);
+    const result = await carryOut(directory, { nodeId: meta.nodeId, plan }, flags, flags.json ? SILENT : output);
     if (flags.json) output.json(repairObject(flags.partition, result, plan));
     return 0;
   } finally {
@@ -64,7 +69,7 @@ export async function repairLog(argument: string, flags: LogRepairFlags, output:
   }
 }
 
-function repairObject(partition: string, result: Result, plan: CutPlan): object {
+function repairObject(partition: string, result: Result, plan: TruncationPlan): object {
   const { log, place, lost, lostOffsets, isEndLost } = plan;
   const lostBytes = lost.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
   const { logStartOffset, logEndOffset } = log;
@@ -73,6 +78,7 @@ function repairObject(partition: string, result: Result, plan: CutPlan): object 
     result,
     logStartOffset,
     logEndOffset,
+    truncateOffset: place.offset,
     cutOffset: place.offset,
     lostOffsets,
     lostBytes,
@@ -81,94 +87,98 @@ function repairObject(partition: string, result: Result, plan: CutPlan): object 
 }
 
 async function carryOut(
-  folder: string,
-  { nodeId, plan }: { nodeId: number; plan: CutPlan },
+  directory: string,
+  { nodeId, plan }: { nodeId: number; plan: TruncationPlan },
   flags: LogRepairFlags,
   output: Output,
 ): Promise<Result> {
-  const restores = flags.to === undefined && listRetained(folder, plan.log, output);
-  const restore = () => openAndClose(folder, (wal) => restoreLog(wal, plan.log, output));
-  if (isSound(plan, flags) && restores) {
+  const restores = flags.to === undefined && listRetained(directory, plan.log, output);
+  const restore = () => openAndClose(directory, (wal) => restoreLog(wal, plan.log, output));
+  if (isIntact(plan, flags) && restores) {
     if (flags.yes) await restore();
-    else output.line("Nothing was changed. With --yes the intact batches that continue the log are appended to it.");
+    else output.line("Dry run: nothing was changed. Add --yes to append the intact batches that continue the log.");
     return flags.yes ? "restored" : "wouldRestore";
   }
-  if (isSound(plan, flags)) {
-    output.line(`${flags.partition} is sound and in service: there is nothing to repair`);
+  if (isIntact(plan, flags)) {
+    output.line(`${flags.partition} is intact and in service: there is nothing to repair`);
     return "sound";
   }
-  tellPlan(plan, flags, output);
-  const leaders = possibleLeaders(folder, nodeId, plan, output);
+  printPlan(plan, flags, output);
+  const leaders = possibleLeaders(directory, nodeId, plan, output);
   if (leaders.includes(nodeId) && !(flags.yes && flags.acceptLoss)) {
-    return leaveToOthers(folder, { nodeId, leaders, plan }, flags, output);
+    return quarantineInstead(directory, { nodeId, leaders, plan }, flags, output);
   }
   if (!flags.yes) {
-    output.line("Nothing was changed. With --yes the log is cut.");
+    output.line("Dry run: nothing was changed. Add --yes to truncate the log.");
     return "wouldCut";
   }
-  await execute(folder, flags, output);
+  await execute(directory, flags, output);
   if (restores) await restore();
   return "cut";
 }
 
-async function lockFolder(folder: string): Promise<FolderLock> {
+async function lockDirectory(directory: string): Promise<DirectoryLock> {
   try {
-    return await FolderLock.acquire(folder);
+    return await DirectoryLock.acquire(directory);
   } catch (error) {
     if (!(error instanceof ServerError)) throw error;
-    throw new RepairRefused(
-      `a node runs in ${folder}, and only the log of one that is stopped can be repaired; stop it`,
-      {
-        cause: error,
-      },
-    );
+    throw new RepairRejectedError(`${directory} is in use by a running node; stop it before repairing a log`, {
+      cause: error,
+    });
   }
 }
 
-function findLog(folder: string, name: string): StoredLog {
-  const { logs, wal } = findLogs(folder, name);
+function findLog(directory: string, name: string): StoredLog {
+  const { logs, wal } = findLogs(directory, name);
   if (wal?.damage) {
     const { message } = wal.damage;
-    throw new RepairRefused(`${message}. No node starts with that, and no log of it can be repaired`);
+    throw new RepairRejectedError(`${message}. The node cannot start, and its logs cannot be repaired`);
   }
   const stored = logs[0]?.stored;
-  if (!stored) throw new RepairRefused(`the folder of ${name} belongs to no partition of this node; no start reads it`);
+  if (!stored)
+    throw new RepairRejectedError(
+      `the directory of ${name} belongs to no partition of this node and is ignored at startup`,
+    );
   return stored;
 }
 
-function isSound({ log, lost, lostOffsets, findings }: CutPlan, { to }: LogRepairFlags): boolean {
+function isIntact({ log, lost, lostOffsets, findings }: TruncationPlan, { to }: LogRepairFlags): boolean {
   if (log.fault !== null || findings.some(({ severity }) => severity === "damage")) return false;
-  // Of a node that was killed the journal holds what is not in the segments, and the next start writes it there.
+  // After a kill, the journal has records that the segments lack. Recovery writes them at the next start.
   if (log.journaled && to === undefined) return true;
   return lostOffsets === 0 && (lost.length === 0 || log.journaled);
 }
 
-/** The replicas in the ISR or the ELR, as far as this folder says; nobody where this node has the only one, or nothing would be lost. */
+/**
+ * Returns the ISR and ELR as stored in this data directory. Empty if this is the only replica or nothing would be lost.
+ */
 function possibleLeaders(
-  folder: string,
+  directory: string,
   nodeId: number,
-  { log, lostOffsets, isEndLost }: CutPlan,
+  { log, lostOffsets, isEndLost }: TruncationPlan,
   output: Output,
 ): readonly number[] {
   if (lostOffsets === 0 && !isEndLost) return [];
-  const known = storedReplicas(nodeDisk, folder, log);
+  const known = storedReplicas(nodeDisk, directory, log);
   const others = known?.replicas.filter((replica) => replica !== nodeId) ?? [];
   if (others.length === 0 || !known) return [];
   output.line(
-    `  Replicas are on nodes ${others.join(", ")}, too: this one fetches what it lacks from the leader when it starts.`,
+    `  Nodes ${others.join(", ")} also have replicas: this node fetches the missing records from ` +
+      "the leader when it starts.",
   );
   return known.mayLead;
 }
 
 /**
- * A replica that lacks what was acknowledged must not lead: the others would cut their logs to match. So it is not cut while it may be in the ISR or in the
- * ELR. Its node learns of the damage instead, where it has not met it yet, and gives the log up to the others with its next start.
+ * A replica that lacks acknowledged records must not lead, because the followers would truncate to match it. So a
+ * replica that may be in the ISR or ELR is not truncated. It is quarantined instead, which makes the node hand the
+ * partition over at its next start.
  *
- * @throws RepairRefused where that is all that can be done here.
+ * @throws RepairRejectedError if quarantining cannot help or has already happened.
  */
-async function leaveToOthers(
-  folder: string,
-  { nodeId, leaders, plan }: { nodeId: number; leaders: readonly number[]; plan: CutPlan },
+async function quarantineInstead(
+  directory: string,
+  { nodeId, leaders, plan }: { nodeId: number; leaders: readonly number[]; plan: TruncationPlan },
   flags: LogRepairFlags,
   output: Output,
 ): Promise<Result> {
@@ -176,43 +186,48 @@ async function leaveToOthers(
   const name = `${topic}-${partition}`;
   const others = leaders.filter((replica) => replica !== nodeId).join(", ");
   if (others === "") {
-    throw new RepairRefused(
-      `as far as this folder says, node ${nodeId} alone is in the ISR of ${name}, and stays there: the other replicas may lack records, and would cut their logs to match this one. ` +
-        "To continue with the longest intact log, start this node as it is, and run kafka-leader-election --election-type unclean " +
-        `--topic ${topic} --partition ${partition}; to go on with what is left here, cut with --yes --accept-loss`,
+    throw new RepairRejectedError(
+      `according to this data directory, node ${nodeId} is the only member of the ISR of ${name} and will ` +
+        "remain so: the other replicas may lack records, and would truncate their logs to match this one. To " +
+        "continue with the longest intact log, start this node as it is and run kafka-leader-election " +
+        `--election-type unclean --topic ${topic} --partition ${partition}; to continue with what is left here, ` +
+        "truncate with --yes --accept-loss",
     );
   }
-  const way = `start it while one of the nodes ${others} runs: that one leads, and fills this log again`;
+  const advice = `start it while one of the nodes ${others} is running, which then becomes leader and refills this log`;
   if (fault !== null) {
-    throw new RepairRefused(
-      `as far as this folder says, node ${nodeId} may be in the ISR of ${name}, or in its ELR: were it to lead with a log that is cut, ` +
-        `the others would cut theirs, and lose what they still hold. There is no need to cut: ${way}. ` +
-        "Where they are gone for good, cut with --yes --accept-loss",
+    throw new RepairRejectedError(
+      `according to this data directory, node ${nodeId} may be in the ISR of ${name} or in its ELR: if it ` +
+        "became leader with a truncated log, the other replicas would truncate theirs and lose records. There is " +
+        `no need to truncate: ${advice}. If those nodes are permanently lost, truncate with --yes --accept-loss`,
     );
   }
   if (!flags.yes) {
     output.line(
-      "Nothing was changed. With --yes the log is put into quarantine, and not cut: other replicas may have it all.",
+      "Dry run: nothing was changed. Add --yes to quarantine the log; it is not truncated because other " +
+        "replicas may be complete.",
     );
     return "wouldQuarantine";
   }
-  await openAndClose(folder, (wal) => meetDamage(wal, plan));
-  if (findLog(folder, flags.partition).fault === null) throw new Error(`${name} could not be put into quarantine`);
-  output.line(`${name} is in quarantine now. Nothing was cut, and node ${nodeId} knows of the damage: ${way}.`);
+  await openAndClose(directory, (wal) => triggerQuarantine(wal, plan));
+  if (findLog(directory, flags.partition).fault === null) throw new Error(`could not quarantine ${name}`);
+  output.line(
+    `${name} is now quarantined. Nothing was truncated, and node ${nodeId} has recorded the corruption: ${advice}.`,
+  );
   return "quarantined";
 }
 
-/** A log that is read where it is damaged goes into quarantine, and stays there over restarts. */
-function meetDamage(wal: Wal, { log, place }: CutPlan): void {
+/** Reads the corrupt offset, which quarantines the log persistently. */
+function triggerQuarantine(wal: Wal, { log, place }: TruncationPlan): void {
   try {
     wal.partition(log)?.read({ offset: place.offset, bytesMax: 1 });
   } catch {
-    // That is the damage. Whether it was noted is looked at afterwards.
+    // Expected. The caller checks that the fault was recorded.
   }
 }
 
-function tellPlan(
-  { log, place, lost, lostOffsets, lostIntactBatches, isEndLost, findings }: CutPlan,
+function printPlan(
+  { log, place, lost, lostOffsets, lostIntactBatches, isEndLost, findings }: TruncationPlan,
   flags: LogRepairFlags,
   output: Output,
 ): void {
@@ -221,58 +236,66 @@ function tellPlan(
   output.line(`${flags.partition}: ${offsets}`);
   if (log.fault) {
     const { place: at, reason } = log.fault;
-    output.line(`  in quarantine, because byte ${at.position} of ${at.file} was found damaged: ${reason}`);
+    output.line(`  quarantined because of corruption at byte ${at.position} of ${at.file}: ${reason}`);
   }
   for (const { severity, file, position, reason } of findings) {
-    if (severity === "damage") output.line(`  damaged: byte ${position} of ${file}: ${reason}`);
+    if (severity === "damage") output.line(`  corrupt: byte ${position} of ${file}: ${reason}`);
   }
   if (isEndLost) {
     output.line(
-      `  LOST: all offsets from ${log.logEndOffset} on. A start found them damaged, and kept their segments in a folder that ends with -stray.`,
+      `  LOST: all offsets from ${log.logEndOffset} on. Recovery found them corrupt and moved their segments ` +
+        "to a directory ending in -stray.",
     );
   }
   if (lostOffsets === 0) {
-    const what = isEndLost ? "What is left is undamaged" : "All of it is undamaged now";
-    output.line(`  ${what}; the quarantine would be lifted, and nothing cut.`);
+    const what = isEndLost ? "The remaining log is intact" : "The whole log is intact now";
+    output.line(`  ${what}; the quarantine would be lifted and nothing truncated.`);
     return;
   }
   const start = Math.min(log.logStartOffset, place.offset);
-  const left = place.offset > start ? `offsets ${start} to ${place.offset - 1} would be left` : "nothing would be left";
-  output.line(`  The log would be cut at offset ${place.offset}: ${left}.`);
+  const left = place.offset > start ? `offsets ${start} to ${place.offset - 1} would remain` : "nothing would remain";
+  output.line(`  The log would be truncated at offset ${place.offset}: ${left}.`);
   const bytes = lost.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
   output.line(
-    `  LOST: ${lostOffsets} offsets (${place.offset} to ${log.logEndOffset - 1}), ${bytes} bytes, ${lostIntactBatches} undamaged batches among them.`,
+    `  LOST: ${lostOffsets} offsets (${place.offset} to ${log.logEndOffset - 1}), ${bytes} bytes, including ` +
+      `${lostIntactBatches} intact batches.`,
   );
   if (log.journaled) {
     output.line(
-      "  The node was not stopped in order: what only the journal holds counts as lost here. Start and stop it first.",
+      "  The node was not shut down cleanly: records that are only in the journal count as lost " +
+        "here. Start and stop it first.",
     );
   }
-  output.line("  A log has no gaps: what follows on damage goes with it. The bytes are kept in the folder damaged.");
+  output.line(
+    "  A log cannot have gaps, so everything after the corruption is removed. The bytes are kept " +
+      'in the "damaged" directory.',
+  );
 }
 
-/** Brings the log to rest, cuts it, and lets recovery bring its files in line. */
-async function execute(folder: string, flags: LogRepairFlags, output: Output): Promise<void> {
-  await openAndClose(folder);
-  const log = findLog(folder, flags.partition);
-  const plan = planCut({ disk: nodeDisk, framing: kafkaBatchFraming }, log, flags.to);
-  const init = { disk: nodeDisk, folder, framing: kafkaBatchFraming };
-  for (const file of keepCutOff(init, plan)) output.line(`kept: ${file}`);
-  cutLog(init, plan);
-  await openAndClose(folder);
-  const after = inspectWal(nodeDisk, folder, kafkaBatchFraming).logs.find(({ folder: own }) => own === log.folder);
+/** Checkpoints the log, truncates it, and runs recovery again to make its files consistent. */
+async function execute(directory: string, flags: LogRepairFlags, output: Output): Promise<void> {
+  await openAndClose(directory);
+  const log = findLog(directory, flags.partition);
+  const plan = planTruncation({ disk: nodeDisk, framing: kafkaBatchFraming }, log, flags.to);
+  const init = { disk: nodeDisk, folder: directory, framing: kafkaBatchFraming };
+  for (const file of backUpTruncatedData(init, plan)) output.line(`kept: ${file}`);
+  truncateLog(init, plan);
+  await openAndClose(directory);
+  const after = inspectWal(nodeDisk, directory, kafkaBatchFraming).logs.find(({ folder: own }) => own === log.folder);
   if (after?.fault !== null || after.logEndOffset !== plan.place.offset) {
-    throw new Error(`${flags.partition} is not what it should be after the repair; verify it before a node starts`);
+    throw new Error(
+      `${flags.partition} is in an unexpected state after the repair; run chronik log verify before starting the node`,
+    );
   }
-  output.line(`${flags.partition} ends at offset ${plan.place.offset} now, and is in service with the next start.`);
+  output.line(`${flags.partition} now ends at offset ${plan.place.offset} and returns to service at the next start.`);
 }
 
-/** What a start and a clean stop of a node do to its logs: afterwards the journal holds nothing that the checkpoint does not. */
-function openAndClose(folder: string, meanwhile: (wal: Wal) => void | Promise<void> = () => {}): Promise<void> {
+/** Runs recovery and a clean shutdown on the WAL, after which the checkpoint covers the whole journal. */
+function openAndClose(directory: string, meanwhile: (wal: Wal) => void | Promise<void> = () => {}): Promise<void> {
   return new Promise((resolve, reject) => {
     const wal = Wal.open({
       disk: nodeDisk,
-      folder,
+      folder: directory,
       framing: kafkaBatchFraming,
       timers: nodeTimers,
       wallClock: nodeClock,

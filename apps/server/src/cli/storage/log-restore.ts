@@ -5,8 +5,8 @@ import { nodeTimers } from "../../adapters/node-timers.ts";
 import type { Output } from "./output.ts";
 
 /** Prints the retained copies of a log. Returns whether there are any. */
-export function listRetained(folder: string, log: StoredLog, output: Output): boolean {
-  const copies = inspectRetained({ disk: nodeDisk, folder, framing: kafkaBatchFraming }, log);
+export function listRetained(dataDir: string, log: StoredLog, output: Output): boolean {
+  const copies = inspectRetained({ disk: nodeDisk, folder: dataDir, framing: kafkaBatchFraming }, log);
   for (const { directory, firstOffset, manifest } of copies) {
     output.line(`retained copy: ${directory} has offsets ${firstOffset} to ${manifest.logEndOffset - 1}`);
   }

@@ -5,12 +5,12 @@ import { systemErrorCode } from "../../error.ts";
 /** Prints whole lines in order. Control characters are escaped, including line feeds. */
 export interface Output {
   line(text: string): void;
-  /** One object on a line of its own. */
+  /** Prints an object as one line of JSON. */
   json(value: object): void;
 }
 
-/** Tells one result: in words, or as an object where `--json` asks for it. */
-export function tell(output: Output, { json }: { readonly json?: true }, text: string, value: object): void {
+/** Prints a result as text, or as an object with `--json`. */
+export function printOutcome(output: Output, { json }: { readonly json?: true }, text: string, value: object): void {
   if (json) output.json(value);
   else output.line(text);
 }
@@ -18,14 +18,14 @@ export function tell(output: Output, { json }: { readonly json?: true }, text: s
 const BUFFER_BYTES_MAX = 64 * 1024;
 const RETRY_MS = 5;
 
-/** Whoever read the output is gone: there is nothing left to do. */
+/** The reader closed the output, so the command can stop. */
 export class OutputClosed extends Error {
   override readonly name = "OutputClosed";
 }
 
 /**
- * Writes to a file descriptor on the caller's turn: a dump of a large folder is made in one go, and must not pile up in
- * memory while its reader is slow.
+ * Writes synchronously to a file descriptor. Dumps run without yielding, so asynchronous output would pile up in memory
+ * behind a slow reader.
  */
 export class DescriptorOutput implements Output {
   readonly #fd: number;
@@ -44,7 +44,7 @@ export class DescriptorOutput implements Output {
     this.line(JSON.stringify(value));
   }
 
-  /** @throws OutputClosed where nobody reads any more. */
+  /** @throws OutputClosed if the reader has closed the pipe. */
   flush(): void {
     let bytes = Buffer.from(this.#buffered);
     this.#buffered = "";
@@ -56,9 +56,9 @@ export class DescriptorOutput implements Output {
       return writeSync(this.#fd, bytes);
     } catch (error) {
       const code = systemErrorCode(error);
-      if (code === "EPIPE") throw new OutputClosed("nobody reads the output any more", { cause: error });
+      if (code === "EPIPE") throw new OutputClosed("the output was closed", { cause: error });
       if (code !== "EAGAIN") throw error;
-      // The pipe is full, and somebody has made it not block.
+      // The pipe is full and was set to non-blocking mode elsewhere.
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, RETRY_MS);
       return 0;
     }

@@ -1,6 +1,6 @@
 const SEGMENT = /^\d{20}\.log$/;
 
-/** Kafka's name for the file of a segment that begins at an offset. */
+/** Returns Kafka's file name for the segment with this base offset. */
 export function segmentName(baseOffset: number): string {
   return `${String(baseOffset).padStart(20, "0")}.log`;
 }

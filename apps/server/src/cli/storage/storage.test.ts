@@ -12,30 +12,30 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { append, RecordedOutput, StorageFolder, TOPIC_ID } from "../../../test/storage-folder.ts";
-import { FolderLock } from "../../data-folder/folder-lock.ts";
+import { append, RecordedOutput, StorageDirectory, TOPIC_ID } from "../../../test/storage-directory.ts";
+import { DirectoryLock } from "../../data-dir/directory-lock.ts";
 import { dumpJournals } from "./journal-dump.ts";
 import { verifyJournals } from "./journal-verify.ts";
 import { dumpLogs } from "./log-dump.ts";
-import { type LogRepairFlags, RepairRefused, repairLog } from "./log-repair.ts";
+import { type LogRepairFlags, RepairRejectedError, repairLog } from "./log-repair.ts";
 import { verifyLogs } from "./log-verify.ts";
 import { UsageError } from "./usage-error.ts";
 
 const AT_ONCE = () => Promise.resolve();
 
-let data: StorageFolder;
+let data: StorageDirectory;
 let output: RecordedOutput;
 beforeEach(async () => {
-  data = await StorageFolder.make();
+  data = await StorageDirectory.make();
   output = new RecordedOutput();
 });
 afterEach(() => data.remove());
 
-const verify = (folder = data.path, flags = {}) => verifyLogs(folder, flags, output, AT_ONCE);
-const verifyJournal = (folder = data.path, flags = {}) => verifyJournals(folder, flags, output, AT_ONCE);
+const verify = (directory = data.path, flags = {}) => verifyLogs(directory, flags, output, AT_ONCE);
+const verifyJournal = (directory = data.path, flags = {}) => verifyJournals(directory, flags, output, AT_ONCE);
 
 describe("log dump", () => {
-  it("prints segments and batches in the words of kafka-dump-log", async () => {
+  it("prints segments and batches in the format of kafka-dump-log", async () => {
     expect(await dumpLogs(data.path, {}, output)).toBe(0);
     expect(output.lines.slice(0, 6)).toEqual([
       `Partition orders-0 (${data.path}/orders-0)`,
@@ -51,7 +51,7 @@ describe("log dump", () => {
     expect(output.lines.filter((line) => line.startsWith("baseOffset"))).toHaveLength(10);
   });
 
-  it("prints the batches of some offsets, and their records", async () => {
+  it("prints the batches and records of an offset range", async () => {
     expect(
       await dumpLogs(data.path, { partition: "orders-0", offsets: { from: 8, to: 8 }, records: true }, output),
     ).toBe(0);
@@ -62,7 +62,7 @@ describe("log dump", () => {
     );
   });
 
-  it("prints JSON, an object a line", async () => {
+  it("prints one JSON object per line", async () => {
     expect(await dumpLogs(data.path, { offsets: { from: 9, to: 9 }, records: true, json: true }, output)).toBe(0);
     expect(output.objects).toMatchObject([
       { kind: "log", partition: "orders-0", topicId: TOPIC_ID, logEndOffset: 10, checkpointedEndOffset: 10 },
@@ -74,7 +74,7 @@ describe("log dump", () => {
     ]);
   });
 
-  it("takes the folder of a partition, alone or in its data folder", async () => {
+  it("accepts a partition directory, standalone or inside a data directory", async () => {
     expect(await dumpLogs(join(data.path, "orders-0"), {}, output)).toBe(0);
     expect(output.text).toContain(TOPIC_ID);
     rmSync(join(data.path, "checkpoint"));
@@ -82,70 +82,70 @@ describe("log dump", () => {
     rmSync(join(data.path, "meta.properties"));
     output.lines.length = 0;
     expect(await dumpLogs(join(data.path, "orders-0"), {}, output)).toBe(0);
-    expect(output.text).toContain("Nothing is known of it but what is in its folder");
+    expect(output.text).toContain("No checkpoint describes this log; showing only its files");
     expect(output.lines.filter((line) => line.startsWith("baseOffset"))).toHaveLength(10);
   });
 
-  it("takes the folder that a start has kept something in", async () => {
+  it("accepts a directory that recovery has set aside", async () => {
     const aside = join(data.path, "orders-0.1-stray");
     cpSync(join(data.path, "orders-0"), aside, { recursive: true });
     expect(await dumpLogs(aside, {}, output)).toBe(0);
-    expect(output.text).toContain("Nothing is known of it but what is in its folder");
+    expect(output.text).toContain("No checkpoint describes this log; showing only its files");
     expect(output.lines.filter((line) => line.startsWith("baseOffset"))).toHaveLength(10);
   });
 
-  it("says where damage is, and ends with 1", async () => {
+  it("locates corruption and exits with 1", async () => {
     data.rot(data.segment(0), 350);
     expect(await dumpLogs(data.path, {}, output)).toBe(1);
     expect(output.lines).toContain(
-      `DAMAGED: byte 300 of ${data.segment(0)}: the checksum of the batch with offset 3 does not match`,
+      `CORRUPT: byte 300 of ${data.segment(0)}: the checksum of the batch with offset 3 does not match`,
     );
     expect(output.text).toMatch(/baseOffset: 3 .*isvalid: false/);
   });
 
   it.each([
-    ["no such folder", "nowhere", null, /there is no folder .*nowhere/],
-    ["no data folder", "..", null, /is neither a data folder nor that of a partition/],
+    ["no such directory", "nowhere", null, /directory .*nowhere does not exist/],
+    ["not a data directory", "..", null, /is neither a data directory nor a partition directory/],
     ["no such partition", ".", "orders-7", /has no partition orders-7; it has orders-0/],
-    ["another partition than the folder's", "orders-0", "other-0", /is the folder of orders-0/],
-  ])("refuses what makes no sense: %s", async (_, folder, partition, message) => {
+    ["a partition other than the directory's", "orders-0", "other-0", /is the directory of orders-0/],
+  ])("rejects invalid arguments: %s", async (_, directory, partition, message) => {
     const flags = partition === null ? {} : { partition };
-    await expect(dumpLogs(join(data.path, folder), flags, output)).rejects.toThrow(UsageError);
-    await expect(dumpLogs(join(data.path, folder), flags, output)).rejects.toThrow(message);
+    await expect(dumpLogs(join(data.path, directory), flags, output)).rejects.toThrow(UsageError);
+    await expect(dumpLogs(join(data.path, directory), flags, output)).rejects.toThrow(message);
   });
 });
 
 describe("log verify", () => {
-  it("ends with 0 where all is sound, while a node has the folder open, too", async () => {
+  it("exits with 0 if all logs are intact, even while a node is running", async () => {
     expect(await verify()).toBe(0);
     const wal = await data.openWal();
     append([...wal.partitions()][0]!, 10);
     await new Promise((resolve) => setImmediate(resolve));
     expect(await verify()).toBe(0);
-    expect(output.lines.at(-1)).toBe("1 logs are sound");
+    expect(output.lines.at(-1)).toBe("1 logs are intact");
     await new Promise((resolve) => wal.close(resolve));
   });
 
-  it("says what is damaged, and how far the log is undamaged", async () => {
+  it("reports corruption and the length of the intact prefix", async () => {
     data.rot(data.segment(7), 150);
     expect(await verify()).toBe(1);
     expect(output.lines).toEqual([
-      "orders-0: 2 segments, 10 batches, 1000 bytes: DAMAGED in 1 places",
-      `  DAMAGED: byte 100 of ${data.segment(7)}: the checksum of the batch with offset 8 does not match`,
-      "  undamaged up to offset 8",
-      "1 of 1 logs are damaged or in quarantine",
+      "orders-0: 2 segments, 10 batches, 1000 bytes: CORRUPT in 1 places",
+      `  CORRUPT: byte 100 of ${data.segment(7)}: the checksum of the batch with offset 8 does not match`,
+      "  intact up to offset 8",
+      "1 of 1 logs are corrupt or quarantined",
     ]);
   });
 
-  it("tells of a quarantine, and of notes that are no damage", async () => {
+  it("reports a quarantine, and notes that are not corruption", async () => {
     data.rot(data.segment(0), 350);
     await data.withWal((wal) => {
       expect(() => [...wal.partitions()][0]!.read({ offset: 3, bytesMax: 1 })).toThrow();
     });
     data.rot(data.segment(0), 350);
     expect(await verify()).toBe(1);
-    expect(output.lines[0]).toMatch(/sound, but IN QUARANTINE$/);
-    expect(output.lines[1]).toContain(`because byte 300 of ${data.segment(0)} was found damaged`);
+    expect(output.lines[0]).toMatch(/intact, but QUARANTINED$/);
+    expect(output.lines[1]).toContain(`because of corruption at byte 300 of ${data.segment(0)}`);
   });
 
   it("prints JSON", async () => {
@@ -165,15 +165,15 @@ describe("log verify", () => {
   it.each([
     ["checkpoint", () => join(data.path, "checkpoint")],
     ["journal", () => data.journal("journal")],
-  ])("reports a damaged %s", async (_, file) => {
+  ])("reports a corrupt %s", async (_, file) => {
     data.rot(file(), 60);
     expect(await verify()).toBe(1);
-    expect(output.lines[0]).toMatch(new RegExp(`^DAMAGED: byte \\d+ of ${file()}: .*A node does not start with it$`));
+    expect(output.lines[0]).toMatch(new RegExp(`^CORRUPT: byte \\d+ of ${file()}: .*The node cannot start$`));
   });
 });
 
 describe("journal dump", () => {
-  it("prints groups, and frames with their meaning", () => {
+  it("prints groups and decoded frames", () => {
     expect(dumpJournals(data.path, {}, output)).toBe(0);
     const file = "00000000000000000001.journal";
     expect(output.lines[0]).toBe(`Dumping ${data.path}/journal (partitions)`);
@@ -186,10 +186,10 @@ describe("journal dump", () => {
     expect(output.text).toMatch(/journal release below: \d+/);
     expect(output.text).toContain(`Dumping ${data.path}/raft (raft)`);
     expect(output.text).toMatch(/raft write entries: 1\.\.2 term: 1 bytes: \d+ hard state: term 1, vote 1, commit 2/);
-    expect(output.lines.filter((line) => line === "closed in order")).toHaveLength(2);
+    expect(output.lines.filter((line) => line === "closed cleanly")).toHaveLength(2);
   });
 
-  it("prints one journal, from a sequence number on", () => {
+  it("prints one journal starting at a sequence number", () => {
     expect(dumpJournals(data.path, { partitions: true, from: 12 }, output)).toBe(0);
     expect(output.text).not.toContain("(raft)");
     expect(output.lines.find((line) => line.startsWith("|"))).toMatch(/^\| sequence: 12 /);
@@ -198,7 +198,7 @@ describe("journal dump", () => {
     expect(output.lines[0]).toBe(`Dumping ${data.path}/raft (raft)`);
   });
 
-  it("prints JSON, an object a line", () => {
+  it("prints one JSON object per line", () => {
     expect(dumpJournals(data.path, { partitions: true, json: true }, output)).toBe(0);
     const frames = output.objects.filter(({ kind }) => kind === "frame");
     expect(frames[1]).toMatchObject({
@@ -208,24 +208,24 @@ describe("journal dump", () => {
     expect(output.objects.at(-1)).toMatchObject({ kind: "end", end: { kind: "closed" }, damage: null });
   });
 
-  it("refuses a folder without a journal", () => {
+  it("rejects a directory without a journal", () => {
     expect(() => dumpJournals(join(data.path, "orders-0"), {}, output)).toThrow(UsageError);
   });
 });
 
 describe("journal verify", () => {
-  it("ends with 0 where all is sound", async () => {
+  it("exits with 0 if all journals are intact", async () => {
     expect(await verifyJournal()).toBe(0);
     expect(output.lines).toEqual([
-      expect.stringMatching(/journal \(partitions\): \d files, \d+ groups, \d+ frames; closed in order$/),
-      expect.stringMatching(/raft \(raft\): \d files, 3 groups, 3 frames; closed in order$/),
+      expect.stringMatching(/journal \(partitions\): \d files, \d+ groups, \d+ frames; closed cleanly$/),
+      expect.stringMatching(/raft \(raft\): \d files, 3 groups, 3 frames; closed cleanly$/),
     ]);
   });
 
-  it("tells damage from a torn tail", async () => {
+  it("distinguishes corruption from a torn tail", async () => {
     data.rot(data.journal("raft"), 512 + 60);
     expect(await verifyJournal(data.path, { raft: true })).toBe(1);
-    expect(output.lines[0]).toContain(`DAMAGED at byte 512 of ${data.journal("raft")}`);
+    expect(output.lines[0]).toContain(`CORRUPT at byte 512 of ${data.journal("raft")}`);
     data.rot(data.journal("raft"), 512 + 60);
     data.rot(data.journal("raft"), 1024 + 60);
     output.lines.length = 0;
@@ -239,17 +239,17 @@ describe("journal verify", () => {
     expect(output.objects).toMatchObject([{ kind: "journal", role: "raft", damage: { position: 512 } }]);
   });
 
-  it("finds frames that nobody of this version wrote", async () => {
-    const folder = join(data.path, "strange");
-    await data.writeJournal(folder, [{ stream: 0, kind: 99, buffers: [Buffer.from("what")] }]);
+  it("finds frames with an unknown format", async () => {
+    const directory = join(data.path, "strange");
+    await data.writeJournal(directory, [{ stream: 0, kind: 99, buffers: [Buffer.from("what")] }]);
     for (const flags of [{ raft: true }, { partitions: true }]) {
       output.lines.length = 0;
-      expect(await verifyJournal(folder, flags)).toBe(1);
-      expect(output.text).toMatch(/DAMAGED: sequence 2 at byte 560 .* is nothing that this version writes/);
+      expect(await verifyJournal(directory, flags)).toBe(1);
+      expect(output.text).toMatch(/CORRUPT: sequence 2 at byte 560 .* has an unknown frame format/);
     }
   });
 
-  it("does not mind damage in what no start reads any more", async () => {
+  it("tolerates corruption in parts that recovery no longer reads", async () => {
     const first = data.journal("journal");
     const wal = await data.openWal();
     const log = [...wal.partitions()][0]!;
@@ -257,14 +257,14 @@ describe("journal verify", () => {
     await new Promise((resolve) => log.truncateTo(log.logEndOffset, resolve));
     const filled = readFileSync(first);
     await new Promise((resolve) => wal.close(resolve));
-    // As if the file had not been taken for another use yet.
+    // Simulate a file that has not been recycled yet.
     writeFileSync(first, filled);
     expect(await verifyJournal(data.path, { partitions: true })).toBe(0);
     expect(output.lines).toHaveLength(1);
     output.lines.length = 0;
     data.rot(first, 512 + 60);
     expect(await verifyJournal(data.path, { partitions: true })).toBe(0);
-    expect(output.lines[1]).toMatch(/^note: byte 512 of .* in a part that no start reads any more/);
+    expect(output.lines[1]).toMatch(/^note: byte 512 of .* in a part that recovery no longer reads/);
   });
 });
 
@@ -272,7 +272,7 @@ describe("log repair", () => {
   const repair = (flags: Partial<LogRepairFlags> = {}) => {
     return repairLog(data.path, { partition: "orders-0", ...flags }, output);
   };
-  /** The offsets that the log serves, as text; or why it does not. */
+  /** Returns the offsets that the log serves as text, or the error. */
   const served = async () => {
     let found = "";
     await data.withWal((wal) => {
@@ -282,7 +282,7 @@ describe("log repair", () => {
     });
     return found;
   };
-  const damageIt = async () => {
+  const corrupt = async () => {
     data.rot(data.segment(0), 350);
     await data.withWal((wal) => {
       expect(() => [...wal.partitions()][0]!.read({ offset: 3, bytesMax: 1 })).toThrow();
@@ -305,50 +305,50 @@ describe("log repair", () => {
     expect(await served()).toBe("2..8");
   });
 
-  it("has nothing to do for a sound log", async () => {
+  it("does nothing for an intact log", async () => {
     expect(await repair({ yes: true })).toBe(0);
-    expect(output.lines).toEqual(["orders-0 is sound and in service: there is nothing to repair"]);
+    expect(output.lines).toEqual(["orders-0 is intact and in service: there is nothing to repair"]);
   });
 
-  it("has nothing to do for a sound log of a node that was killed, whatever only the journal holds", async () => {
+  it("does nothing for an intact log of a killed node, even if some records are only in the journal", async () => {
     const wal = await data.openWal();
     const log = [...wal.partitions()][0]!;
     append(log, 10);
     await new Promise<void>((resolve) => log.truncateTo(11, () => resolve()));
     expect(await repair()).toBe(0);
-    expect(output.lines).toEqual(["orders-0 is sound and in service: there is nothing to repair"]);
+    expect(output.lines).toEqual(["orders-0 is intact and in service: there is nothing to repair"]);
     expect(await served()).toBe("0..11");
   });
 
   it("prints one JSON object with --json", async () => {
     await repair({ json: true });
-    await damageIt();
+    await corrupt();
     await repair({ json: true });
     await repair({ json: true, yes: true });
     const log = { partition: "orders-0", logStartOffset: 0, logEndOffset: 10, isEndLost: false };
     expect(output.objects).toEqual([
-      { ...log, result: "sound", cutOffset: 10, lostOffsets: 0, lostBytes: 0 },
-      { ...log, result: "wouldCut", cutOffset: 3, lostOffsets: 7, lostBytes: expect.any(Number) },
-      { ...log, result: "cut", cutOffset: 3, lostOffsets: 7, lostBytes: expect.any(Number) },
+      { ...log, result: "sound", truncateOffset: 10, cutOffset: 10, lostOffsets: 0, lostBytes: 0 },
+      { ...log, result: "wouldCut", truncateOffset: 3, cutOffset: 3, lostOffsets: 7, lostBytes: expect.any(Number) },
+      { ...log, result: "cut", truncateOffset: 3, cutOffset: 3, lostOffsets: 7, lostBytes: expect.any(Number) },
     ]);
   });
 
-  it("says what would be lost, and changes nothing without --yes", async () => {
-    await damageIt();
+  it("reports what would be lost and changes nothing without --yes", async () => {
+    await corrupt();
     const before = readFileSync(join(data.path, "checkpoint"));
     expect(await repair()).toBe(0);
-    expect(output.lines).toContain("  LOST: 7 offsets (3 to 9), 700 bytes, 6 undamaged batches among them.");
-    expect(output.lines.at(-1)).toBe("Nothing was changed. With --yes the log is cut.");
+    expect(output.lines).toContain("  LOST: 7 offsets (3 to 9), 700 bytes, including 6 intact batches.");
+    expect(output.lines.at(-1)).toBe("Dry run: nothing was changed. Add --yes to truncate the log.");
     expect(readFileSync(join(data.path, "checkpoint"))).toEqual(before);
     expect(existsSync(join(data.path, "damaged"))).toBe(false);
     expect(await served()).toBe("quarantined");
   });
 
-  it("cuts the log, keeps the bytes, and the next start serves what is left", async () => {
-    await damageIt();
+  it("truncates the log and keeps the removed bytes, and the next start serves the rest", async () => {
+    await corrupt();
     const lost = readFileSync(data.segment(0)).subarray(300);
     expect(await repair({ yes: true })).toBe(0);
-    expect(output.lines.at(-1)).toBe("orders-0 ends at offset 3 now, and is in service with the next start.");
+    expect(output.lines.at(-1)).toBe("orders-0 now ends at offset 3 and returns to service at the next start.");
     const kept = join(data.path, "damaged/orders-0");
     expect(readdirSync(kept)).toEqual(["00000000000000000000.log.300", "00000000000000000007.log.0"]);
     expect(readFileSync(join(kept, "00000000000000000000.log.300"))).toEqual(lost);
@@ -360,8 +360,8 @@ describe("log repair", () => {
     expect(await verifyJournal()).toBe(0);
   });
 
-  it("what was kept can be read as a segment of its own", async () => {
-    await damageIt();
+  it("keeps the removed bytes as a readable segment", async () => {
+    await corrupt();
     await repair({ yes: true });
     const rescue = join(data.path, "../rescue");
     mkdirSync(rescue);
@@ -373,37 +373,37 @@ describe("log repair", () => {
     expect(found).toEqual(["4", "5", "6"]);
   });
 
-  it("repairs a log that no node has seen to be damaged, and what only the journal holds goes, too", async () => {
+  it("repairs corruption that no node has detected, and also drops records that are only in the journal", async () => {
     const wal = await data.openWal();
     append([...wal.partitions()][0]!, 10);
     await new Promise((resolve) => wal.checkpoint(resolve));
     append([...wal.partitions()][0]!, 11);
     await new Promise<void>((resolve) => [...wal.partitions()][0]!.truncateTo(12, () => resolve()));
-    // As a kill leaves it: nothing is closed.
+    // Simulate a kill: nothing is closed.
     data.rot(data.segment(0), 350);
     expect(await repair({ yes: true })).toBe(0);
     expect(output.text).toContain("LOST: 9 offsets (3 to 11)");
     expect(await served()).toBe("0..3");
   });
 
-  it("cuts further down where that is asked for", async () => {
-    await damageIt();
+  it("truncates further with --to", async () => {
+    await corrupt();
     expect(await repair({ to: 2, yes: true })).toBe(0);
     expect(await served()).toBe("0..2");
   });
 
-  it("lifts the quarantine of a log that is whole again", async () => {
-    await damageIt();
+  it("lifts the quarantine of a log that is intact again", async () => {
+    await corrupt();
     data.rot(data.segment(0), 350);
     expect(await repair({ yes: true })).toBe(0);
-    expect(output.text).toContain("the quarantine would be lifted, and nothing cut");
+    expect(output.text).toContain("the quarantine would be lifted and nothing truncated");
     expect(await served()).toBe("0..10");
   });
 
-  it("refuses while a node has the folder", async () => {
-    await damageIt();
-    const lock = await FolderLock.acquire(data.path);
-    await expect(repair({ yes: true })).rejects.toThrow(/a node runs in .*; stop it$/);
+  it("is rejected while a node is using the directory", async () => {
+    await corrupt();
+    const lock = await DirectoryLock.acquire(data.path);
+    await expect(repair({ yes: true })).rejects.toThrow(/is in use by a running node; stop it before repairing a log$/);
     await lock.release();
     expect(await served()).toBe("quarantined");
   });
@@ -411,13 +411,13 @@ describe("log repair", () => {
   it.each([
     ["checkpoint", () => join(data.path, "checkpoint")],
     ["journal", () => data.journal("journal")],
-  ])("refuses where the %s is damaged", async (_, file) => {
+  ])("is rejected if the %s is corrupt", async (_, file) => {
     data.rot(file(), 60);
-    await expect(repair({ yes: true })).rejects.toThrow(RepairRefused);
-    await expect(repair({ yes: true })).rejects.toThrow(/No node starts with that/);
+    await expect(repair({ yes: true })).rejects.toThrow(RepairRejectedError);
+    await expect(repair({ yes: true })).rejects.toThrow(/The node cannot start/);
   });
 
-  it("refuses where there is no data folder, no such partition, or one that no start reads", async () => {
+  it("rejects a path that is not a data directory, an unknown partition and a stray partition", async () => {
     const empty = mkdtempSync(join(tmpdir(), "chronik-empty-"));
     await expect(repairLog(empty, { partition: "orders-0" }, output)).rejects.toThrow(UsageError);
     rmSync(empty, { recursive: true });
@@ -427,28 +427,28 @@ describe("log repair", () => {
     await expect(repair({ partition: "stray-0" })).rejects.toThrow(/belongs to no partition of this node/);
   });
 
-  it("cuts a replica that is out of the ISR without further ado", async () => {
+  it("truncates a replica outside the ISR without --accept-loss", async () => {
     data.remove();
-    data = await StorageFolder.make({ replicas: [1, 2, 3], fenced: [1] });
-    await damageIt();
+    data = await StorageDirectory.make({ replicas: [1, 2, 3], fenced: [1] });
+    await corrupt();
     expect(await repair({ yes: true })).toBe(0);
     expect(await served()).toBe("0..3");
   });
 
-  it("refuses to endanger the other replicas, unless that is asked for", async () => {
+  it("does not endanger the other replicas without --accept-loss", async () => {
     data.remove();
-    data = await StorageFolder.make({ replicas: [1, 2, 3] });
-    await damageIt();
+    data = await StorageDirectory.make({ replicas: [1, 2, 3] });
+    await corrupt();
     await expect(repair({ yes: true })).rejects.toThrow(/node 1 may be in the ISR of orders-0/);
-    expect(output.lines.at(-1)).toMatch(/^ {2}Replicas are on nodes 2, 3, too/);
+    expect(output.lines.at(-1)).toMatch(/^ {2}Nodes 2, 3 also have replicas/);
     expect(await served()).toBe("quarantined");
     expect(await repair({ yes: true, acceptLoss: true })).toBe(0);
     expect(await served()).toBe("0..3");
   });
 
-  it("counts what a start has found damaged and kept aside as lost, and does not endanger the other replicas", async () => {
+  it("counts segments that recovery set aside as lost, and does not endanger the other replicas", async () => {
     data.remove();
-    data = await StorageFolder.make({ replicas: [1, 2, 3] });
+    data = await StorageDirectory.make({ replicas: [1, 2, 3] });
     const wal = await data.openWal({ inPlace: true });
     const log = [...wal.partitions()][0]!;
     log.configure({ segmentBytesMax: 700 });
@@ -466,28 +466,28 @@ describe("log repair", () => {
     expect(await served()).toBe("quarantined");
     await expect(repair({ yes: true })).rejects.toThrow(/node 1 may be in the ISR of orders-0/);
     expect(output.text).toContain("LOST: all offsets from 11 on");
-    expect(output.text).not.toContain("undamaged now");
+    expect(output.text).not.toContain("intact now");
     expect(await repair({ yes: true, acceptLoss: true })).toBe(0);
     expect(await served()).toBe("0..11");
   });
 
-  it("lets a node know of damage that it has not met, so that its next start leaves the log to others", async () => {
+  it("quarantines undetected corruption, so that the next start hands the partition to other replicas", async () => {
     data.remove();
-    data = await StorageFolder.make({ replicas: [1, 2, 3] });
+    data = await StorageDirectory.make({ replicas: [1, 2, 3] });
     data.rot(data.segment(0), 350);
     expect(await repair()).toBe(0);
-    expect(output.lines.at(-1)).toMatch(/^Nothing was changed. With --yes the log is put into quarantine/);
+    expect(output.lines.at(-1)).toMatch(/^Dry run: nothing was changed. Add --yes to quarantine the log/);
     expect(await repair({ yes: true })).toBe(0);
-    expect(output.lines.at(-1)).toMatch(/in quarantine now.*: start it while one of the nodes 2, 3 runs/);
+    expect(output.lines.at(-1)).toMatch(/is now quarantined.*: start it while one of the nodes 2, 3 is running/);
     expect(await served()).toBe("quarantined");
   });
 
-  it("names the ways out where the only replica in sync is damaged", async () => {
+  it("explains the options if the only in-sync replica is corrupt", async () => {
     data.remove();
-    data = await StorageFolder.make({ replicas: [1, 2], fenced: [2] });
-    await damageIt();
+    data = await StorageDirectory.make({ replicas: [1, 2], fenced: [2] });
+    await corrupt();
     await expect(repair({ yes: true })).rejects.toThrow(
-      /node 1 alone is in the ISR .* --election-type unclean .* --yes --accept-loss/,
+      /node 1 is the only member of the ISR .* --election-type unclean .* --yes --accept-loss/,
     );
   });
 });

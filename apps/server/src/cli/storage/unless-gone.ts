@@ -1,7 +1,7 @@
-import { isGone } from "./look-again.ts";
 import type { Output } from "./output.ts";
+import { isGone } from "./scan-until-stable.ts";
 
-/** Null, and a note, where a file was renamed or removed while a dump was printed: a node that runs does that. */
+/** Runs a dump. If a running node renames or removes a file meanwhile, prints a note and returns null. */
 export function unlessGone<Report>(
   dump: () => Report,
   { json }: { readonly json?: true },
@@ -11,7 +11,7 @@ export function unlessGone<Report>(
     return dump();
   } catch (error) {
     if (!isGone(error)) throw error;
-    const reason = `the node has renamed or removed a file meanwhile (${(error as Error).message}): what follows in it is left out`;
+    const reason = `the node renamed or removed a file during the dump (${(error as Error).message}); the rest is omitted`;
     if (json) output.json({ kind: "note", reason });
     else output.line(`note: ${reason}`);
     return null;

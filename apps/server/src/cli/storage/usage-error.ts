@@ -1,4 +1,4 @@
-/** What was asked for makes no sense: the command ends with 2. The message says in one sentence what would. */
+/** Invalid arguments; the command exits with code 2. The message says in one sentence what is expected. */
 export class UsageError extends Error {
   override readonly name = "UsageError";
 }

@@ -6,16 +6,16 @@ import {
   incrementalAlterConfigs,
 } from "@chronik/kafka-protocol";
 import { ClientError } from "../client/client-error.ts";
-import { type Cluster, PATIENCE_MS, patiently } from "../client/cluster.ts";
+import { type Cluster, RETRY_TIMEOUT_MS, withRetries } from "../client/cluster.ts";
 import { Failures } from "../client/failures.ts";
 import { findLeaders, findPartitions, lookUpPartitions, unknownTopic } from "../client/partitions.ts";
 import { type ClusterFlags, withCluster } from "../client/with-cluster.ts";
-import { type Output, tell } from "../storage/output.ts";
+import { type Output, printOutcome } from "../storage/output.ts";
 import { UsageError } from "../storage/usage-error.ts";
 import { table } from "../table.ts";
 import { describeTopics, type TopicDescription } from "./topic-description.ts";
 
-/** `name=value`, as it was given. */
+/** A `name=value` argument. */
 export interface Configuration {
   readonly name: string;
   readonly value: string;
@@ -47,7 +47,7 @@ export interface AlterFlags extends DescribeFlags {
 const TOPIC = 2;
 const SET = 0;
 const DELETE = 1;
-/** The cluster's own setting. */
+/** Selects the cluster's default. */
 const DEFAULT = -1;
 
 /** `chronik topics list`. */
@@ -88,7 +88,7 @@ function linesOf({ topic, configs, partitions }: TopicDescription): string[] {
   });
   return [
     `topic ${topic}: ${partitions.length} partitions`,
-    `configurations of its own: ${own.join(", ") || "none"}`,
+    `configuration overrides: ${own.join(", ") || "none"}`,
     ...table(["PARTITION", "LEADER", "REPLICAS", "IN SYNC", "START", "END"], rows),
     "",
   ];
@@ -104,19 +104,22 @@ export function createTopicsCommand(names: readonly string[], flags: CreateFlags
       assignments: [],
       configs: flags.config,
     }));
-    const answer = await askController(cluster, (controller) =>
-      cluster.ask(controller, createTopics, { topics, timeoutMs: PATIENCE_MS, validateOnly: false }),
+    const response = await sendToController(cluster, (controller) =>
+      cluster.request(controller, createTopics, { topics, timeoutMs: RETRY_TIMEOUT_MS, validateOnly: false }),
     );
     const failures = new Failures();
-    for (const { name, errorCode, errorMessage } of answer.topics) {
+    for (const { name, errorCode, errorMessage } of response.topics) {
       const exists = errorCode === errorCodes.TOPIC_ALREADY_EXISTS;
       if (exists && flags.ifNotExists) {
-        tell(output, flags, `topic ${name} exists already, and stays as it is`, { topic: name, result: "exists" });
+        printOutcome(output, flags, `topic ${name} already exists and was not changed`, {
+          topic: name,
+          result: "exists",
+        });
       } else if (errorCode !== errorCodes.NONE)
-        failures.add(cluster.refusal(createTopics, `topic ${name}`, errorCode, errorMessage));
+        failures.add(cluster.responseError(createTopics, `topic ${name}`, errorCode, errorMessage));
       else {
-        await patiently(async () => findLeaders(cluster, await lookUpPartitions(cluster, name)));
-        tell(output, flags, `created topic ${name}`, { topic: name, result: "created" });
+        await withRetries(async () => findLeaders(cluster, await lookUpPartitions(cluster, name)));
+        printOutcome(output, flags, `created topic ${name}`, { topic: name, result: "created" });
       }
     }
     failures.end();
@@ -127,23 +130,28 @@ export function createTopicsCommand(names: readonly string[], flags: CreateFlags
 /** `chronik topics delete`. */
 export function deleteTopicsCommand(names: readonly string[], flags: DeleteFlags, output: Output): Promise<number> {
   return withCluster(flags, async (cluster) => {
-    const answer = await askController(cluster, (controller) => {
-      // From version 6 on topics can also be named by id.
-      return cluster.ask(controller, deleteTopics, { topicNames: names, timeoutMs: PATIENCE_MS }, { versionMax: 5 });
+    const response = await sendToController(cluster, (controller) => {
+      // Version 6 and later can also identify topics by id.
+      return cluster.request(
+        controller,
+        deleteTopics,
+        { topicNames: names, timeoutMs: RETRY_TIMEOUT_MS },
+        { versionMax: 5 },
+      );
     });
     const failures = new Failures();
-    for (const { name, errorCode, errorMessage } of answer.responses) {
+    for (const { name, errorCode, errorMessage } of response.responses) {
       if (errorCode === errorCodes.NONE) {
-        tell(output, flags, `deleted topic ${name}`, { topic: name, result: "deleted" });
+        printOutcome(output, flags, `deleted topic ${name}`, { topic: name, result: "deleted" });
       } else if (errorCode === errorCodes.UNKNOWN_TOPIC_OR_PARTITION) failures.add(unknownTopic(name!));
-      else failures.add(cluster.refusal(deleteTopics, `topic ${name}`, errorCode, errorMessage));
+      else failures.add(cluster.responseError(deleteTopics, `topic ${name}`, errorCode, errorMessage));
     }
     failures.end();
     return 0;
   });
 }
 
-/** `chronik topics alter`: more partitions, other configurations. */
+/** `chronik topics alter`. */
 export async function alterTopic(name: string, flags: AlterFlags, output: Output): Promise<number> {
   const { partitions, config, deleteConfig } = flags;
   const configs = [
@@ -151,24 +159,24 @@ export async function alterTopic(name: string, flags: AlterFlags, output: Output
     ...deleteConfig.map((each) => ({ name: each, value: null, configOperation: DELETE })),
   ];
   if (partitions === undefined && configs.length === 0) {
-    throw new UsageError("say what to change: --config name=value, --delete-config name, or --partitions");
+    throw new UsageError("specify what to change: --config name=value, --delete-config name, or --partitions");
   }
   return withCluster(flags, async (cluster) => {
     await findPartitions(cluster, name);
     if (configs.length > 0) {
       const resources = [{ resourceType: TOPIC, resourceName: name, configs }];
-      const { responses } = await cluster.ask("any", incrementalAlterConfigs, { resources, validateOnly: false });
+      const { responses } = await cluster.request("any", incrementalAlterConfigs, { resources, validateOnly: false });
       const { errorCode, errorMessage } = responses[0]!;
       if (errorCode !== errorCodes.NONE)
-        throw cluster.refusal(incrementalAlterConfigs, `topic ${name}`, errorCode, errorMessage);
+        throw cluster.responseError(incrementalAlterConfigs, `topic ${name}`, errorCode, errorMessage);
       const names = configs.map((each) => each.name);
       const changed = { topic: name, result: "altered", configs: names };
-      tell(output, flags, `changed ${names.join(", ")} of topic ${name}`, changed);
+      printOutcome(output, flags, `changed ${names.join(", ")} of topic ${name}`, changed);
     }
     if (partitions !== undefined) {
       await addPartitions(cluster, name, partitions);
       const changed = { topic: name, result: "altered", partitions };
-      tell(output, flags, `topic ${name} has ${partitions} partitions now`, changed);
+      printOutcome(output, flags, `topic ${name} now has ${partitions} partitions`, changed);
     }
     return 0;
   });
@@ -176,19 +184,21 @@ export async function alterTopic(name: string, flags: AlterFlags, output: Output
 
 async function addPartitions(cluster: Cluster, name: string, count: number): Promise<void> {
   const topics = [{ name, count, assignments: null }];
-  const { results } = await askController(cluster, (controller) =>
-    cluster.ask(controller, createPartitions, { topics, timeoutMs: PATIENCE_MS, validateOnly: false }),
+  const { results } = await sendToController(cluster, (controller) =>
+    cluster.request(controller, createPartitions, { topics, timeoutMs: RETRY_TIMEOUT_MS, validateOnly: false }),
   );
   const { errorCode, errorMessage } = results[0]!;
-  if (errorCode !== errorCodes.NONE) throw cluster.refusal(createPartitions, `topic ${name}`, errorCode, errorMessage);
+  if (errorCode !== errorCodes.NONE)
+    throw cluster.responseError(createPartitions, `topic ${name}`, errorCode, errorMessage);
 }
 
-/** Older clusters take such requests at one of their nodes only. */
-async function askController<Answer>(
+/** Older Kafka clusters accept these requests only on the controller. */
+async function sendToController<Response>(
   cluster: Cluster,
-  question: (controller: number) => Promise<Answer>,
-): Promise<Answer> {
+  send: (controller: number) => Promise<Response>,
+): Promise<Response> {
   const { controllerId } = await cluster.describe([]);
-  if (controllerId < 0) throw new ClientError("NOT_NOW", "the cluster has no controller now: is a majority of it up?");
-  return question(controllerId);
+  if (controllerId < 0)
+    throw new ClientError("NOT_NOW", "the cluster has no controller: is a majority of the voters up?");
+  return send(controllerId);
 }

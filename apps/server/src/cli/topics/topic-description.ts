@@ -4,14 +4,14 @@ import { EARLIEST, findOffsets, keyOf, LATEST } from "../client/partitions.ts";
 
 export interface TopicDescription {
   readonly topic: string;
-  /** Those that were set for this topic. */
+  /** The topic's configuration overrides. */
   readonly configs: readonly { readonly name: string; readonly value: string | null }[];
   readonly partitions: readonly {
     readonly partition: number;
     readonly leader: number | null;
     readonly replicas: readonly number[];
     readonly inSync: readonly number[];
-    /** Offsets of the first record and behind the last one; null where nobody leads the partition. */
+    /** Log start offset and end offset. Null if the partition has no leader. */
     readonly start: number | null;
     readonly end: number | null;
   }[];
@@ -49,11 +49,11 @@ async function readConfigs(
   names: readonly string[],
 ): Promise<Map<string, TopicDescription["configs"]>> {
   const resources = names.map((resourceName) => ({ resourceType: TOPIC, resourceName, configurationKeys: null }));
-  const { results } = await cluster.ask("any", describeConfigs, { resources, includeSynonyms: false });
+  const { results } = await cluster.request("any", describeConfigs, { resources, includeSynonyms: false });
   return new Map(
     results.map(({ resourceName, errorCode, errorMessage, configs }) => {
       if (errorCode !== errorCodes.NONE) {
-        throw cluster.refusal(describeConfigs, `topic ${resourceName}`, errorCode, errorMessage);
+        throw cluster.responseError(describeConfigs, `topic ${resourceName}`, errorCode, errorMessage);
       }
       const own = configs.filter(({ configSource }) => configSource === SET_FOR_TOPIC);
       return [resourceName, own.map(({ name, value }) => ({ name, value }))];

@@ -3,10 +3,10 @@ import { SessionCookie } from "./cookie.ts";
 
 const node = { clusterId: "orders", nodeId: 1 };
 
-it("is for this node alone, which may share its host with others", () => {
-  const [own, neighbour] = [new SessionCookie(node, false), new SessionCookie({ ...node, nodeId: 2 }, false)];
-  const header = `theme=dark; ${own.write("mine").split(";")[0]}; ${neighbour.write("theirs").split(";")[0]}`;
-  expect([own.read(header), neighbour.read(header), own.read("theme=dark"), own.read(undefined)]).toEqual([
+it("is specific to this node, which may share its host with others", () => {
+  const [own, neighbor] = [new SessionCookie(node, false), new SessionCookie({ ...node, nodeId: 2 }, false)];
+  const header = `theme=dark; ${own.write("mine").split(";")[0]}; ${neighbor.write("theirs").split(";")[0]}`;
+  expect([own.read(header), neighbor.read(header), own.read("theme=dark"), own.read(undefined)]).toEqual([
     "mine",
     "theirs",
     null,
@@ -14,7 +14,7 @@ it("is for this node alone, which may share its host with others", () => {
   ]);
 });
 
-it("is out of reach for scripts and other sites, and goes over HTTPS only where the node speaks it", () => {
+it("is HttpOnly and SameSite, and Secure if the node uses HTTPS", () => {
   expect(new SessionCookie(node, false).write("x")).toMatch(/=x; Path=\/; HttpOnly; SameSite=Strict$/);
   expect(new SessionCookie(node, true).write("x")).toMatch(/; SameSite=Strict; Secure$/);
 });

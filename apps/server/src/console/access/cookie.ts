@@ -1,18 +1,18 @@
 import { createHash } from "node:crypto";
 
-/** The browser's part of a session. */
+/** The cookie that holds a browser's session id. */
 export class SessionCookie {
   readonly #name: string;
   readonly #isSecure: boolean;
 
-  /** Browsers send the cookies of a host to all of its ports: nodes that share one have cookies of their own by what they are. */
+  /** Browsers send a host's cookies to all of its ports, so the name includes the cluster and node id. */
   constructor(node: { readonly clusterId: string; readonly nodeId: number }, isSecure: boolean) {
     const cluster = createHash("sha256").update(node.clusterId).digest("hex").slice(0, 8);
     this.#name = `chronik-${cluster}-${node.nodeId}`;
     this.#isSecure = isSecure;
   }
 
-  /** @param header The request's `cookie`. */
+  /** @param header The request's `cookie` header. */
   read(header: string | undefined): string | null {
     for (const part of header?.split(";") ?? []) {
       const [name, value] = part.trim().split("=");
@@ -21,7 +21,7 @@ export class SessionCookie {
     return null;
   }
 
-  /** For `set-cookie`. It lasts until the browser ends. */
+  /** Returns a `set-cookie` value that lasts until the browser is closed. */
   write(id: string): string {
     return `${this.#name}=${id}; Path=/; HttpOnly; SameSite=Strict${this.#isSecure ? "; Secure" : ""}`;
   }

@@ -16,7 +16,7 @@ function open(): Sessions {
 }
 afterEach(() => sessions.close());
 
-it("forgets who has not been there for half an hour, and who has been there for half a day", () => {
+it("expires a session after 30 idle minutes or 12 hours in total", () => {
   const id = open().begin({ hasToken: false, signIn: SIGN_IN }, null)!;
   for (let count = 0; count < 24; count++) {
     nowMs += 29 * MINUTE;
@@ -33,7 +33,7 @@ it("forgets who has not been there for half an hour, and who has been there for 
   expect(sessions.find(other).signIn).toBeNull();
 });
 
-it("who follows a topic is there", () => {
+it("keeps a session alive while it follows a topic", () => {
   const id = open().begin({ hasToken: true, signIn: null }, null)!;
   const release = sessions.hold(id);
   nowMs += 60 * MINUTE;
@@ -43,7 +43,7 @@ it("who follows a topic is there", () => {
   expect(sessions.find(id).hasToken).toBe(false);
 });
 
-it("gives another id to who shows more, and knows the one before no longer", () => {
+it("rotates the id when the session gains privileges, and invalidates the old one", () => {
   const before = open().begin({ hasToken: true, signIn: null }, null)!;
   const after = sessions.begin({ hasToken: true, signIn: SIGN_IN }, before)!;
   expect(after).not.toBe(before);
@@ -52,7 +52,7 @@ it("gives another id to who shows more, and knows the one before no longer", () 
   expect(sessions.isCsrfToken(sessions.csrfTokenOf(after), after)).toBe(true);
 });
 
-it("takes no id that it would not give", () => {
+it("rejects malformed ids", () => {
   open();
   for (const id of [null, "", "x", "a".repeat(31), `${"a".repeat(31)};`]) expect(Sessions.idOf(id)).not.toBe(id);
   const own = Sessions.idOf(null);

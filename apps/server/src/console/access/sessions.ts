@@ -2,24 +2,24 @@ import { createHmac, randomBytes, timingSafeEqual } from "node:crypto";
 import type { SignIn } from "@chronik/console/api";
 import { nodeClock } from "../../adapters/node-clock.ts";
 
-/** What a browser has shown. */
+/** The credentials that a browser has presented. */
 export interface Session {
-  /** Whether it has the token of the admin port. */
+  /** Whether it presented the admin or console token. */
   readonly hasToken: boolean;
   readonly signIn: SignIn | null;
   /** Whether the user of `signIn` has been deleted, which ends the session. */
   readonly isUserDeleted?: () => boolean;
 }
 
-interface Kept extends Session {
+interface StoredSession extends Session {
   readonly beganMs: number;
   usedMs: number;
-  /** Requests that are under way: whoever follows a topic is there. */
+  /** Requests in flight. A session that follows a topic is not idle. */
   openCount: number;
 }
 
 export interface SessionsOptions {
-  /** Called with the id when one is over. */
+  /** Called with the id of a session that has ended. */
   readonly onEnd: (id: string) => void;
   /** Default: the node's clock. */
   readonly nowMs?: () => number;
@@ -27,83 +27,87 @@ export interface SessionsOptions {
 
 export const SESSIONS_MAX = 32;
 const IDLE_MS_MAX = 30 * 60_000;
-/** A page that is left open asks again and again. */
+/** An absolute limit is needed because an open page polls and never becomes idle. */
 const AGE_MS_MAX = 12 * 3_600_000;
-const LOOK_INTERVAL_MS = 60_000;
+const EXPIRY_INTERVAL_MS = 60_000;
 const ID_BYTES = 24;
 const ID = /^[\w-]{32}$/;
-const NOTHING: Session = { hasToken: false, signIn: null };
+const ANONYMOUS: Session = { hasToken: false, signIn: null };
 
 /**
- * The sessions of browsers. Only those are kept that have something to keep; the others are an id in a cookie, so that no number of visitors takes a place
- * from anybody.
+ * Browser sessions. Only sessions with credentials are stored. Anonymous ones are just an id in a cookie, so anonymous
+ * visitors cannot exhaust the limit.
  */
 export class Sessions {
   readonly #options: SessionsOptions;
   readonly #nowMs: () => number;
-  readonly #kept = new Map<string, Kept>();
-  /** Tokens of sessions are made with it, and die with the node. */
+  readonly #stored = new Map<string, StoredSession>();
+  /** Signs CSRF tokens, which therefore become invalid when the node restarts. */
   readonly #key = randomBytes(32);
-  readonly #look: NodeJS.Timeout;
+  readonly #expiryTimer: NodeJS.Timeout;
 
   constructor(options: SessionsOptions) {
     this.#options = options;
     this.#nowMs = options.nowMs ?? nodeClock.monotonicMs;
-    // Passwords do not stay because nobody else comes.
-    this.#look = setInterval(() => this.#endOld(), LOOK_INTERVAL_MS).unref();
+    // Expire on a timer too, so that passwords leave memory even if no more requests arrive.
+    this.#expiryTimer = setInterval(() => this.#expire(), EXPIRY_INTERVAL_MS).unref();
   }
 
   close(): void {
-    clearInterval(this.#look);
-    this.#kept.clear();
+    clearInterval(this.#expiryTimer);
+    this.#stored.clear();
   }
 
-  /** @param id As the browser sends it; it may be anything. */
+  /** @param id The untrusted id from the cookie. */
   find(id: string | null): Session {
-    this.#endOld();
-    const kept = id === null ? undefined : this.#kept.get(id);
-    if (kept === undefined) return NOTHING;
-    kept.usedMs = this.#nowMs();
-    return kept;
+    this.#expire();
+    const stored = id === null ? undefined : this.#stored.get(id);
+    if (stored === undefined) return ANONYMOUS;
+    stored.usedMs = this.#nowMs();
+    return stored;
   }
 
-  /** A request of the session has begun. @returns To be called when it is over. */
+  /**
+   * Marks a request of the session as in flight.
+   *
+   * @returns A function to call when the request ends.
+   */
   hold(id: string | null): () => void {
-    const kept = id === null ? undefined : this.#kept.get(id);
-    if (kept === undefined) return () => {};
-    kept.openCount++;
+    const stored = id === null ? undefined : this.#stored.get(id);
+    if (stored === undefined) return () => {};
+    stored.openCount++;
     return () => {
-      kept.openCount--;
-      kept.usedMs = this.#nowMs();
+      stored.openCount--;
+      stored.usedMs = this.#nowMs();
     };
   }
 
-  /** An id for a browser that has none, or none that can be one. */
+  /** Returns the given id if it is well formed, or a new one. */
   static idOf(given: string | null): string {
     return given !== null && ID.test(given) ? given : newId();
   }
 
   /**
-   * Keeps what a browser has shown under an id that nobody can know from before.
+   * Stores a session under a fresh id, which prevents session fixation.
    *
-   * @param before Its id until then, which ends.
-   * @returns Null where as many are kept as there can be.
+   * @param before The previous id, which is invalidated.
+   * @returns The new id, or null if the session limit is reached.
    */
   begin(session: Session, before: string | null): string | null {
-    this.#endOld();
+    this.#expire();
     if (before !== null) this.end(before);
-    if (this.#kept.size >= SESSIONS_MAX) return null;
+    if (this.#stored.size >= SESSIONS_MAX) return null;
     const id = newId();
     const nowMs = this.#nowMs();
-    this.#kept.set(id, { ...session, beganMs: nowMs, usedMs: nowMs, openCount: 0 });
+    this.#stored.set(id, { ...session, beganMs: nowMs, usedMs: nowMs, openCount: 0 });
     return id;
   }
 
   end(id: string): void {
-    if (this.#kept.delete(id)) this.#options.onEnd(id);
+    if (this.#stored.delete(id)) this.#options.onEnd(id);
   }
 
-  /** What a page of this node knows, and that of somebody else cannot read. */
+  /** Returns the session's CSRF token, which pages of other sites cannot read. */
   csrfTokenOf(id: string): string {
     return createHmac("sha256", this.#key).update(id).digest("base64url");
   }
@@ -114,9 +118,9 @@ export class Sessions {
     return shown.length === wanted.length && timingSafeEqual(shown, wanted);
   }
 
-  #endOld(): void {
+  #expire(): void {
     const nowMs = this.#nowMs();
-    for (const [id, { beganMs, usedMs, openCount, signIn, isUserDeleted }] of this.#kept) {
+    for (const [id, { beganMs, usedMs, openCount, signIn, isUserDeleted }] of this.#stored) {
       const isIdle = openCount === 0 && nowMs - usedMs > IDLE_MS_MAX;
       const isRevoked = signIn !== null && isUserDeleted?.() === true;
       if (isIdle || isRevoked || nowMs - beganMs > AGE_MS_MAX) this.end(id);

@@ -1,13 +1,13 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Session } from "./sessions.ts";
 
-/** One request of a browser, as far as it is known who asks. */
+/** A browser request together with its session. */
 export interface Visit {
   readonly request: IncomingMessage;
   readonly response: ServerResponse;
-  /** Behind `/api`, with the query. */
+  /** The path after `/api`, including the query. */
   readonly url: string;
-  /** Of the session; null where the browser has sent none. */
+  /** The session id, or null if the browser sent none. */
   readonly id: string | null;
   readonly session: Session;
 }

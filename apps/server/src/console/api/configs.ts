@@ -1,12 +1,12 @@
 import type { ConfigEntry } from "@chronik/console/api";
 import { describeConfigs, errorCodes } from "@chronik/kafka-protocol";
-import type { Cluster, Whom } from "../../cli/client/cluster.ts";
-import { type Question, RequestError } from "./question.ts";
+import type { Cluster, Destination } from "../../cli/client/cluster.ts";
+import { type ApiRequest, RequestError } from "./api-request.ts";
 
 const TOPIC = 2;
 const BROKER = 4;
 
-/** By Kafka's numbers. */
+/** Keyed by Kafka's ConfigSource ids. */
 const SOURCES: Readonly<Record<number, ConfigEntry["source"]>> = {
   1: "topic",
   2: "dynamic",
@@ -16,8 +16,8 @@ const SOURCES: Readonly<Record<number, ConfigEntry["source"]>> = {
 };
 
 /** `GET configs/broker/<id>` */
-export async function readBrokerConfigs({ cluster }: Question, [id]: readonly string[]): Promise<ConfigEntry[]> {
-  if (!/^\d{1,10}$/.test(id!)) throw new RequestError(400, "a node goes by its number: /api/configs/broker/1");
+export async function readBrokerConfigs({ cluster }: ApiRequest, [id]: readonly string[]): Promise<ConfigEntry[]> {
+  if (!/^\d{1,10}$/.test(id!)) throw new RequestError(400, "the node id must be a number, as in /api/configs/broker/1");
   return readConfigs(cluster, { whom: Number(id), type: BROKER, name: id!, what: `node ${id}` });
 }
 
@@ -27,13 +27,13 @@ export function readTopicConfigs(cluster: Cluster, name: string): Promise<Config
 
 async function readConfigs(
   cluster: Cluster,
-  { whom, type, name, what }: { whom: Whom; type: number; name: string; what: string },
+  { whom: target, type, name, what }: { whom: Destination; type: number; name: string; what: string },
 ): Promise<ConfigEntry[]> {
   const resources = [{ resourceType: type, resourceName: name, configurationKeys: null }];
   const body = { resources, includeSynonyms: false, includeDocumentation: true };
-  const found = (await cluster.ask(whom, describeConfigs, body)).results[0]!;
+  const found = (await cluster.request(target, describeConfigs, body)).results[0]!;
   if (found.errorCode !== errorCodes.NONE) {
-    throw cluster.refusal(describeConfigs, what, found.errorCode, found.errorMessage);
+    throw cluster.responseError(describeConfigs, what, found.errorCode, found.errorMessage);
   }
   return found.configs
     .map(({ name: config, value, isSensitive, configSource, documentation }) => ({

@@ -1,20 +1,20 @@
 import type { ApiError } from "@chronik/console/api";
 import { errorCodes } from "@chronik/kafka-protocol";
 import { ClientError } from "../../cli/client/client-error.ts";
-import { RequestError } from "./question.ts";
+import { RequestError } from "./api-request.ts";
 
 export interface Failure {
   readonly status: number;
   readonly body: ApiError;
 }
 
-/** The cluster may do it in a moment, and nobody waits for that any more. */
-export class OutOfPatience extends Error {
-  override readonly name = "OutOfPatience";
+/** A retriable error persisted until the retry timeout. */
+export class RetryTimeout extends Error {
+  override readonly name = "RetryTimeout";
   override readonly cause: unknown;
 
   constructor(cause: unknown) {
-    super("the cluster takes too long");
+    super("the cluster did not respond in time");
     this.cause = cause;
   }
 }
@@ -41,20 +41,20 @@ const STATUS: Readonly<Record<ClientError["code"], number>> = {
   REFUSED: 409,
 };
 
-/** Why a question has no answer, for the viewer; null for what is a fault of this program. */
-export function failureOf(error: unknown, hasSignedIn: boolean): Failure | null {
-  if (error instanceof OutOfPatience) return failureOf(error.cause, hasSignedIn);
-  if (error instanceof RequestError) return { status: error.status, body: { error: sentence(error.message) } };
+/** Converts an error into a response for the viewer. Returns null for internal errors. */
+export function failureOf(error: unknown, isAuthenticated: boolean): Failure | null {
+  if (error instanceof RetryTimeout) return failureOf(error.cause, isAuthenticated);
+  if (error instanceof RequestError) return { status: error.status, body: { error: withPeriod(error.message) } };
   if (!(error instanceof ClientError)) return null;
   const { code, kafkaCode, message, cause } = error;
   if (kafkaCode !== null && DENIALS.has(kafkaCode)) {
-    return { status: 403, body: { error: sentence(message), signIn: hasSignedIn } };
+    return { status: 403, body: { error: withPeriod(message), signIn: isAuthenticated } };
   }
   if (kafkaCode === errorCodes.SASL_AUTHENTICATION_FAILED) {
     const why = cause instanceof Error ? cause.message : message;
-    return { status: 401, body: { error: sentence(`the node does not let you in: ${why}`), signIn: true } };
+    return { status: 401, body: { error: withPeriod(`authentication failed: ${why}`), signIn: true } };
   }
-  return { status: statusOf(code, kafkaCode), body: { error: sentence(withoutFlags(message)) } };
+  return { status: statusOf(code, kafkaCode), body: { error: withPeriod(withoutFlags(message)) } };
 }
 
 function statusOf(code: ClientError["code"], kafkaCode: number | null): number {
@@ -62,7 +62,7 @@ function statusOf(code: ClientError["code"], kafkaCode: number | null): number {
   return kafkaCode !== null && TOO_LARGE.has(kafkaCode) ? 413 : STATUS[code];
 }
 
-/** The client speaks to users of the command line, too: what it says about flags and files helps nobody in a browser. */
+/** Removes the parts of a client error that refer to CLI flags and commands, which do not apply in a browser. */
 function withoutFlags(message: string): string {
   return message
     .split(/(?<=[^;]); /)
@@ -70,6 +70,6 @@ function withoutFlags(message: string): string {
     .join("; ");
 }
 
-function sentence(words: string): string {
-  return /[.?!]$/.test(words) ? words : `${words}.`;
+function withPeriod(text: string): string {
+  return /[.?!]$/.test(text) ? text : `${text}.`;
 }

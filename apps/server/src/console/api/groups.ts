@@ -5,26 +5,26 @@ import { groupBy } from "../../cli/client/group-by.ts";
 import { findGroups } from "../../cli/client/groups.ts";
 import { keyOf, LATEST, type TopicPartition } from "../../cli/client/partitions.ts";
 import { findGroup, type GroupMemberDescription } from "../../cli/groups/group-description.ts";
+import { type ApiRequest, pageIn, paginate, RequestError } from "./api-request.ts";
 import { type FoundOffset, lookUpOffsets } from "./offsets.ts";
-import { cut, pageIn, type Question, RequestError } from "./question.ts";
 
 const GROUPS_MAX = 100;
 const OFFSETS_MAX = 1000;
 const OFFSETS_TOPIC = "__consumer_offsets";
 
 /** `GET groups` */
-export async function listAllGroups({ cluster, query }: Question): Promise<GroupList> {
+export async function listAllGroups({ cluster, query }: ApiRequest): Promise<GroupList> {
   const page = pageIn(query, GROUPS_MAX);
   const search = (query.get("search") ?? "").toLowerCase();
   const groups = (await findGroups(cluster)).filter(({ groupId }) => groupId.toLowerCase().includes(search));
-  const shown = cut(groups, page).map(({ groupId, groupType, groupState }) => {
+  const shown = paginate(groups, page).map(({ groupId, groupType, groupState }) => {
     return { groupId, type: groupType || "classic", state: groupState };
   });
   return { total: groups.length, groups: shown };
 }
 
 /** `GET groups/<id>` */
-export async function readGroup({ cluster, query }: Question, [groupId]: readonly string[]): Promise<GroupDetails> {
+export async function readGroup({ cluster, query }: ApiRequest, [groupId]: readonly string[]): Promise<GroupDetails> {
   const page = pageIn(query, OFFSETS_MAX);
   const unknown = new RequestError(404, `there is no group ${groupId!.slice(0, 200)}`);
   if (await hasNoOffsetsTopic(cluster)) throw unknown;
@@ -58,13 +58,13 @@ export async function readGroup({ cluster, query }: Question, [groupId]: readonl
           return { topic, partitions: own.map(({ partition }) => partition).sort((a, b) => a - b) };
         }),
     })),
-    offsets: cut(offsets, page).map(({ offset, end, lag, ...each }) => {
+    offsets: paginate(offsets, page).map(({ offset, end, lag, ...each }) => {
       return { ...each, committed: String(offset), end: end?.toString() ?? null, lag: lag?.toString() ?? null };
     }),
   };
 }
 
-/** Whoever asks for the coordinator of a group has the cluster make the topic, which is not for those who only look. */
+/** Looking up a coordinator creates the offsets topic, and viewing a page must not have that side effect. */
 async function hasNoOffsetsTopic(cluster: Cluster): Promise<boolean> {
   const { topics } = await cluster.describe([OFFSETS_TOPIC]);
   return topics[0]?.errorCode === errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
@@ -84,11 +84,14 @@ function ownersOf(members: readonly GroupMemberDescription[]): ReadonlyMap<strin
   return new Map(members.flatMap(({ member, partitions }) => partitions.map((each) => [keyOf(each), member] as const)));
 }
 
-/** None for topics that are gone. */
-async function endsOf(cluster: Cluster, places: readonly TopicPartition[]): Promise<ReadonlyMap<string, FoundOffset>> {
-  if (places.length === 0) return new Map();
-  const wanted = new Set(places.map(keyOf));
-  const { topics } = await cluster.describe([...new Set(places.map(({ topic }) => topic))]);
+/** Returns the end offsets. Deleted topics are omitted. */
+async function endsOf(
+  cluster: Cluster,
+  partitionsToCheck: readonly TopicPartition[],
+): Promise<ReadonlyMap<string, FoundOffset>> {
+  if (partitionsToCheck.length === 0) return new Map();
+  const wanted = new Set(partitionsToCheck.map(keyOf));
+  const { topics } = await cluster.describe([...new Set(partitionsToCheck.map(({ topic }) => topic))]);
   const led = topics.flatMap(({ name, partitions }) =>
     partitions.map(({ partitionIndex, leaderId }) => ({ topic: name!, partition: partitionIndex, leaderId })),
   );

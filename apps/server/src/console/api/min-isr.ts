@@ -4,12 +4,18 @@ import { readMinInSync } from "../../cli/client/min-in-sync.ts";
 
 const KEPT_MS = 60_000;
 
-/** How many replicas topics want in sync. Kept for a while: where a node is down, every topic may be asked about, by everybody who looks. */
+/**
+ * Caches each topic's `min.insync.replicas` briefly. While a node is down, every viewer may need it for every topic.
+ */
 export class MinIsr {
   #known = new Map<string, number>();
   #sinceMs = Number.NEGATIVE_INFINITY;
 
-  /** By topic. @param byDefault For topics whose configurations the viewer may not see. */
+  /**
+   * Returns a lookup by topic.
+   *
+   * @param byDefault The value for topics whose configuration the viewer may not describe.
+   */
   async of(cluster: Cluster, topics: readonly string[], byDefault: number): Promise<(topic: string) => number> {
     if (nodeClock.monotonicMs() - this.#sinceMs > KEPT_MS) {
       this.#known = new Map();

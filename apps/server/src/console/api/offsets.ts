@@ -2,55 +2,58 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import type { Cluster } from "../../cli/client/cluster.ts";
 import { groupBy } from "../../cli/client/group-by.ts";
 import {
-  askOffsets,
   keyOf,
-  type OffsetAnswer,
-  type OffsetQuestion,
+  type OffsetQuery,
+  type OffsetResult,
+  requestOffsets,
   type TopicPartition,
 } from "../../cli/client/partitions.ts";
 
-/** For {@link lookUpOffsets}: the record with the latest time. */
+/** For {@link lookUpOffsets}: selects the record with the largest timestamp. */
 export const NEWEST_TIME = -3;
 
-/** A broker looks these up at once, and does nothing else meanwhile. */
+/** A broker looks up all partitions of a request synchronously, so keep requests small. */
 const PARTITIONS_AT_ONCE = 100;
 
-/** A partition and who leads it, by the metadata. */
+/** A partition and its leader, according to the metadata. */
 export interface LedPartition extends TopicPartition {
-  /** Below 0: nobody. */
+  /** Negative if there is no leader. */
   readonly leaderId: number;
 }
 
-export type FoundOffset = Pick<OffsetAnswer, "offset" | "timestamp">;
+export type FoundOffset = Pick<OffsetResult, "offset" | "timestamp">;
 
-/** Offsets by `keyOf`. Partitions that nobody leads, or whose leader does not say, are left out: whoever looks at a page does not wait for them. */
+/**
+ * Returns offsets keyed by `keyOf`. Omits partitions that have no leader or whose leader fails, so that a page never
+ * waits for them.
+ */
 export async function lookUpOffsets(
   cluster: Cluster,
   partitions: readonly LedPartition[],
-  { timestamp, isolation = "read_uncommitted" }: Pick<OffsetQuestion, "timestamp"> & Partial<OffsetQuestion>,
+  { timestamp, isolation = "read_uncommitted" }: Pick<OffsetQuery, "timestamp"> & Partial<OffsetQuery>,
 ): Promise<ReadonlyMap<string, FoundOffset>> {
   const led = groupBy(
     partitions.filter(({ leaderId }) => leaderId >= 0),
     ({ leaderId }) => leaderId,
   );
-  const question = { timestamp, isolation };
-  const answers = await Promise.allSettled(
-    Array.from(led, ([leader, own]) => askInTurn(cluster, leader, own, question)),
+  const query = { timestamp, isolation };
+  const results = await Promise.allSettled(
+    Array.from(led, ([leader, own]) => listInBatches(cluster, leader, own, query)),
   );
-  const found = answers.flatMap((answer) => (answer.status === "fulfilled" ? answer.value : []));
+  const found = results.flatMap((result) => (result.status === "fulfilled" ? result.value : []));
   return new Map(found.filter(({ errorCode }) => errorCode === errorCodes.NONE).map((each) => [keyOf(each), each]));
 }
 
-/** A few partitions after the other. */
-async function askInTurn(
+/** Requests the offsets in sequential batches. */
+async function listInBatches(
   cluster: Cluster,
   leader: number,
   partitions: readonly TopicPartition[],
-  question: OffsetQuestion,
-): Promise<OffsetAnswer[]> {
-  const found: OffsetAnswer[] = [];
+  query: OffsetQuery,
+): Promise<OffsetResult[]> {
+  const found: OffsetResult[] = [];
   for (let at = 0; at < partitions.length; at += PARTITIONS_AT_ONCE) {
-    found.push(...(await askOffsets(cluster, leader, partitions.slice(at, at + PARTITIONS_AT_ONCE), question)));
+    found.push(...(await requestOffsets(cluster, leader, partitions.slice(at, at + PARTITIONS_AT_ONCE), query)));
   }
   return found;
 }

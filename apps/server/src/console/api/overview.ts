@@ -1,18 +1,18 @@
 import type { Overview } from "@chronik/console/api";
 import { describeCluster, errorCodes } from "@chronik/kafka-protocol";
+import type { ApiRequest } from "./api-request.ts";
 import { type DescribedTopic, isOffline, isUnderReplicated } from "./described-topic.ts";
-import type { Question } from "./question.ts";
 
 const CONTROLLER_UNKNOWN = -1;
 
-/** `GET overview`, of what the viewer may see. */
-export async function readOverview({ cluster, facts, minIsr }: Question): Promise<Overview> {
+/** `GET overview`, limited to what the viewer may describe. */
+export async function readOverview({ cluster, facts, minIsr }: ApiRequest): Promise<Overview> {
   const [described, { topics }] = await Promise.all([
-    cluster.ask("any", describeCluster, { includeFencedBrokers: true }),
+    cluster.request("any", describeCluster, { includeFencedBrokers: true }),
     cluster.describe(null),
   ]);
   if (described.errorCode !== errorCodes.NONE) {
-    throw cluster.refusal(describeCluster, "the cluster", described.errorCode, described.errorMessage);
+    throw cluster.responseError(describeCluster, "the cluster", described.errorCode, described.errorMessage);
   }
   const seen = topics.filter(({ errorCode }) => errorCode === errorCodes.NONE);
   const partitions = seen.flatMap((topic) => topic.partitions);
@@ -49,9 +49,9 @@ function stateOf(isFenced: boolean, isFull: boolean): Overview["nodes"][number][
   return isFenced ? "fenced" : "online";
 }
 
-/** Only topics with replicas out of sync are asked about: no partition needs more in sync than it has. */
+/** Only topics with under-replicated partitions need a lookup, because the minimum is capped at the replica count. */
 async function countUnderMinIsr(
-  { cluster, facts, minIsr }: Pick<Question, "cluster" | "facts" | "minIsr">,
+  { cluster, facts, minIsr }: Pick<ApiRequest, "cluster" | "facts" | "minIsr">,
   topics: readonly DescribedTopic[],
 ): Promise<number> {
   const doubtful = topics.filter(({ partitions }) => partitions.some(isUnderReplicated));

@@ -4,8 +4,8 @@ import * as z from "zod/mini";
 import { ClientError } from "../../cli/client/client-error.ts";
 import { partitionOf as partitionForKey } from "../../cli/client/partitioner.ts";
 import { parseJson } from "../body.ts";
+import { type ApiRequest, RequestError } from "./api-request.ts";
 import { type DescribedTopic, describeTopic, isOffline, partitionOf } from "./described-topic.ts";
-import { type Question, RequestError } from "./question.ts";
 
 const RECORD = z.strictObject({
   partition: z.optional(z.int().check(z.minimum(0))),
@@ -17,12 +17,12 @@ const RECORD = z.strictObject({
 const TIMEOUT_MS = 10_000;
 
 /** `POST topics/<name>/records` */
-export async function produceRecord({ cluster, body }: Question, [name]: readonly string[]): Promise<Produced> {
+export async function produceRecord({ cluster, body }: ApiRequest, [name]: readonly string[]): Promise<Produced> {
   const given = RECORD.safeParse(parseJson(body));
   if (!given.success) {
     const where = given.error.issues[0]!.path.join(".");
-    const form = '{"key": "…" or null, "value": "…" or null}, perhaps with "partition" and "headers"';
-    throw new RequestError(400, `the record must be JSON like ${form}${where === "" ? "" : `; ${where} is wrong`}`);
+    const form = '{"key": "…" or null, "value": "…" or null}, optionally with "partition" and "headers"';
+    throw new RequestError(400, `the record must be JSON like ${form}${where === "" ? "" : `; ${where} is invalid`}`);
   }
   const { key, value, headers = {}, partition } = given.data;
   const keyBytes = bytesOf(key);
@@ -35,17 +35,17 @@ export async function produceRecord({ cluster, body }: Question, [name]: readonl
   };
   const partitionData = [{ index: chosen.partitionIndex, records: encodeBatch({ records: [record] }) }];
   const request = { acks: -1, timeoutMs: TIMEOUT_MS, topicData: [{ name: name!, partitionData }] };
-  // From version 13 on topics have ids in place of names.
-  const answer = await cluster.ask(chosen.leaderId, produce, request, { versionMax: 12 });
-  const { errorCode, errorMessage, baseOffset } = answer.responses[0]!.partitionResponses[0]!;
+  // Version 13 and later identify topics by id.
+  const response = await cluster.request(chosen.leaderId, produce, request, { versionMax: 12 });
+  const { errorCode, errorMessage, baseOffset } = response.responses[0]!.partitionResponses[0]!;
   if (errorCode !== errorCodes.NONE) {
     const place = { topic: name!, partition: chosen.partitionIndex };
-    throw cluster.refusal(produce, place, errorCode, errorMessage);
+    throw cluster.responseError(produce, place, errorCode, errorMessage);
   }
   return { partition: chosen.partitionIndex, offset: String(baseOffset) };
 }
 
-/** As Kafka's producers choose: by the key; without one, any that has a leader. */
+/** Partitions by key, as Kafka's producers do. Without a key, picks any partition that has a leader. */
 function choosePartition(topic: DescribedTopic, wanted: number | null, key: Uint8Array | null) {
   const online = topic.partitions.filter((each) => !isOffline(each));
   const byKey = key === null ? null : partitionForKey(key, topic.partitions.length);
@@ -53,7 +53,7 @@ function choosePartition(topic: DescribedTopic, wanted: number | null, key: Uint
   const chosen = number === null ? online[Math.floor(Math.random() * online.length)] : partitionOf(topic, number);
   if (chosen !== undefined && !isOffline(chosen)) return chosen;
   const which = chosen === undefined ? `topic ${topic.name}` : `${topic.name}-${chosen.partitionIndex}`;
-  throw new ClientError("NOT_NOW", `${which} has no leader now: is a node down?`);
+  throw new ClientError("NOT_NOW", `${which} currently has no leader; a node may be down`);
 }
 
 function bytesOf(text: string | null): Uint8Array | null {

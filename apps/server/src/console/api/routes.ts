@@ -1,29 +1,29 @@
 import type { Job } from "../thread/messages.ts";
+import { type ApiRequest, RequestError } from "./api-request.ts";
 import { readBrokerConfigs } from "./configs.ts";
 import { listAllGroups, readGroup } from "./groups.ts";
 import { readOverview } from "./overview.ts";
 import { produceRecord } from "./produce.ts";
-import { type Question, RequestError } from "./question.ts";
 import { downloadContent } from "./records/download.ts";
 import { followTopic } from "./records/follow.ts";
 import { readRecords } from "./records/records.ts";
-import { signInAsViewer } from "./sign-in.ts";
+import { authenticateViewer } from "./sign-in.ts";
 import { readTopic } from "./topic-details.ts";
 import { listTopicNames } from "./topic-names.ts";
 import { listTopics } from "./topics.ts";
 
-/** @param names What stands in the places of `*` in the path. */
-type Handler = (question: Question, names: readonly string[]) => Promise<unknown>;
+/** @param names The path segments that match `*`. */
+type Handler = (request: ApiRequest, names: readonly string[]) => Promise<unknown>;
 
 interface Route {
   readonly method: string;
-  /** Behind `/api/`. */
+  /** The segments after `/api/`. */
   readonly path: readonly string[];
   readonly handler: Handler;
 }
 
 const ROUTES: readonly Route[] = [
-  route("POST session", signInAsViewer),
+  route("POST session", authenticateViewer),
   route("GET overview", readOverview),
   route("GET topic-names", listTopicNames),
   route("GET topics", listTopics),
@@ -37,23 +37,27 @@ const ROUTES: readonly Route[] = [
   route("GET groups/*", readGroup),
 ];
 
-function route(words: string, handler: Handler): Route {
-  const [method, path] = words.split(" ") as [string, string];
+function route(definition: string, handler: Handler): Route {
+  const [method, path] = definition.split(" ") as [string, string];
   return { method, path: path.split("/"), handler };
 }
 
-/** @throws RequestError where there is no such path, or it does not take the method. */
-export async function answerTo({ method, url }: Pick<Job, "method" | "url">, question: Question): Promise<unknown> {
+/**
+ * Routes a request to its handler.
+ *
+ * @throws RequestError if the path is unknown or does not support the method.
+ */
+export async function dispatch({ method, url }: Pick<Job, "method" | "url">, request: ApiRequest): Promise<unknown> {
   const path = url.split("?")[0]!;
   const parts = path.split("/").slice(1).map(decode);
-  const there = ROUTES.filter((each) => fits(each, parts));
-  const chosen = there.find((each) => each.method === method);
+  const matching = ROUTES.filter((each) => fits(each, parts));
+  const chosen = matching.find((each) => each.method === method);
   if (chosen !== undefined) {
     const names = parts.filter((_, at) => chosen.path[at] === "*");
-    return chosen.handler(question, names);
+    return chosen.handler(request, names);
   }
-  if (there.length === 0) throw new RequestError(404, `there is no /api${path.slice(0, 200)}`);
-  throw new RequestError(405, `only ${there.map((each) => each.method).join(" and ")} is allowed there`);
+  if (matching.length === 0) throw new RequestError(404, `unknown path /api${path.slice(0, 200)}`);
+  throw new RequestError(405, `this path allows only ${matching.map((each) => each.method).join(" and ")}`);
 }
 
 function fits({ path }: Route, parts: readonly string[]): boolean {
@@ -64,6 +68,9 @@ function decode(part: string): string {
   try {
     return decodeURIComponent(part);
   } catch {
-    throw new RequestError(400, `"${part.slice(0, 200)}" is no part of a URL: % stands before two hexadecimal digits`);
+    throw new RequestError(
+      400,
+      `"${part.slice(0, 200)}" is not valid URL encoding: % must be followed by two hexadecimal digits`,
+    );
   }
 }

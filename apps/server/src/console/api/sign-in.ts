@@ -1,7 +1,7 @@
-import type { Question } from "./question.ts";
+import type { ApiRequest } from "./api-request.ts";
 
-/** Whether the node lets the viewer in. What it answers counts for nothing, and that it does for everything. */
-export async function signInAsViewer({ cluster }: Question): Promise<null> {
+/** Verifies the viewer's credentials. Only the success of the request matters, not its result. */
+export async function authenticateViewer({ cluster }: ApiRequest): Promise<null> {
   await cluster.describe([]);
   return null;
 }

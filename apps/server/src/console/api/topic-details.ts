@@ -3,18 +3,18 @@ import { errorCodes, uuidToBase64 } from "@chronik/kafka-protocol";
 import { ClientError } from "../../cli/client/client-error.ts";
 import type { Cluster } from "../../cli/client/cluster.ts";
 import { EARLIEST, keyOf, LATEST } from "../../cli/client/partitions.ts";
+import { type ApiRequest, pageIn, paginate } from "./api-request.ts";
 import { readTopicConfigs } from "./configs.ts";
 import { describeTopic } from "./described-topic.ts";
 import { lookUpOffsets } from "./offsets.ts";
-import { cut, pageIn, type Question } from "./question.ts";
 
 const PARTITIONS_MAX = 1000;
 
 /** `GET topics/<name>` */
-export async function readTopic({ cluster, query }: Question, [name]: readonly string[]): Promise<TopicDetails> {
+export async function readTopic({ cluster, query }: ApiRequest, [name]: readonly string[]): Promise<TopicDetails> {
   const page = pageIn(query, PARTITIONS_MAX);
   const { topicId, partitions } = await describeTopic(cluster, name!);
-  const shown = cut(partitions, page).map((each) => ({ ...each, topic: name!, partition: each.partitionIndex }));
+  const shown = paginate(partitions, page).map((each) => ({ ...each, topic: name!, partition: each.partitionIndex }));
   const [starts, ends, configs] = await Promise.all([
     lookUpOffsets(cluster, shown, { timestamp: EARLIEST }),
     lookUpOffsets(cluster, shown, { timestamp: LATEST }),

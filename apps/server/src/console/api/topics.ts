@@ -1,18 +1,18 @@
 import type { TopicList } from "@chronik/console/api";
 import { errorCodes } from "@chronik/kafka-protocol";
+import { type ApiRequest, pageIn, paginate } from "./api-request.ts";
 import { type DescribedTopic, isOffline, isUnderReplicated } from "./described-topic.ts";
-import { cut, pageIn, type Question } from "./question.ts";
 
 const TOPICS_MAX = 100;
 
 /** `GET topics` */
-export async function listTopics({ cluster, query }: Question): Promise<TopicList> {
+export async function listTopics({ cluster, query }: ApiRequest): Promise<TopicList> {
   const page = pageIn(query, TOPICS_MAX);
   const search = (query.get("search") ?? "").toLowerCase();
   const topics = (await cluster.describe(null)).topics
     .filter(({ name, errorCode }) => errorCode === errorCodes.NONE && name!.toLowerCase().includes(search))
     .sort((a, b) => (a.name! < b.name! ? -1 : 1));
-  return { total: topics.length, topics: cut(topics, page).map(summaryOf) };
+  return { total: topics.length, topics: paginate(topics, page).map(summaryOf) };
 }
 
 function summaryOf({ name, isInternal, partitions }: DescribedTopic): TopicList["topics"][number] {

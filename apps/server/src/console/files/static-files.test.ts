@@ -5,31 +5,31 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { answerFile, isPagePath } from "./static-files.ts";
+import { isPagePath, serveFile } from "./static-files.ts";
 
-let folder: string;
+let directory: string;
 let server: Server;
 let url: string;
 
 beforeAll(async () => {
-  folder = mkdtempSync(join(tmpdir(), "page-"));
-  mkdirSync(join(folder, "console", "inner"), { recursive: true });
-  writeFileSync(join(folder, "secret.txt"), "secret");
-  writeFileSync(join(folder, "console", ".hidden"), "secret");
-  writeFileSync(join(folder, "console", "index.html"), "<!doctype html>");
-  writeFileSync(join(folder, "console", "console.js"), "let a;");
-  writeFileSync(join(folder, "console", "app-5KQ2XW3A.css"), "a {}");
-  const files = pathToFileURL(`${folder}/console/`);
-  server = createServer((asked, response) => void answerFile(asked, response, files));
+  directory = mkdtempSync(join(tmpdir(), "page-"));
+  mkdirSync(join(directory, "console", "inner"), { recursive: true });
+  writeFileSync(join(directory, "secret.txt"), "secret");
+  writeFileSync(join(directory, "console", ".hidden"), "secret");
+  writeFileSync(join(directory, "console", "index.html"), "<!doctype html>");
+  writeFileSync(join(directory, "console", "console.js"), "let a;");
+  writeFileSync(join(directory, "console", "app-5KQ2XW3A.css"), "a {}");
+  const files = pathToFileURL(`${directory}/console/`);
+  server = createServer((asked, response) => void serveFile(asked, response, files));
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
 });
 afterAll(() => {
   server.close();
-  rmSync(folder, { recursive: true });
+  rmSync(directory, { recursive: true });
 });
 
-it("has the page at / and in its folder, for browsers that take files for what they are", async () => {
+it("serves the page at / and /console/ with the correct content types", async () => {
   for (const path of ["/", "/console", "/console/", "/console/index.html"]) {
     const response = await fetch(url + path);
     expect([path, response.status, await response.text()]).toEqual([path, 200, "<!doctype html>"]);
@@ -42,20 +42,20 @@ it("has the page at / and in its folder, for browsers that take files for what t
   expect((await fetch(`${url}/console/console.js`)).headers.get("content-type")).toBe("text/javascript; charset=utf-8");
 });
 
-it("lets browsers keep what has a hash in its name, and ask whether the rest has changed", async () => {
+it("caches hashed files forever and revalidates the others", async () => {
   const hashed = await fetch(`${url}/console/app-5KQ2XW3A.css`);
   expect(hashed.headers.get("cache-control")).toBe("public, max-age=31536000, immutable");
   const script = await fetch(`${url}/console/console.js`);
   expect(script.headers.get("cache-control")).toBe("no-cache");
   const etag = script.headers.get("etag")!;
   expect((await fetch(`${url}/console/console.js`, { headers: { "if-none-match": etag } })).status).toBe(304);
-  writeFileSync(join(folder, "console", "console.js"), "let b;");
+  writeFileSync(join(directory, "console", "console.js"), "let b;");
   const changed = await fetch(`${url}/console/console.js`, { headers: { "if-none-match": etag } });
   expect([changed.status, await changed.text()]).toEqual([200, "let b;"]);
 });
 
-it("has nothing else: no folder, no hidden file, nothing beside the page", async () => {
-  // As it is: `fetch` would resolve the dots.
+it("serves no directories, hidden files or files outside the page's directory", async () => {
+  // Sends the raw path, because `fetch` would resolve the dots.
   const statusOf = (path: string) =>
     new Promise((resolve) => request(url, { path }, (response) => resolve(response.resume().statusCode)).end());
   const paths = ["/console/../secret.txt", "/console/%2e%2e/secret.txt", "/console/..%2fsecret.txt", "/console/inner"];

@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { extname } from "node:path";
 import { systemErrorCode } from "../../error.ts";
-import { PAGE_HEADERS } from "../answers.ts";
+import { PAGE_HEADERS } from "../responses.ts";
 
 const INDEX = "index.html";
 const PREFIX = "/console/";
@@ -19,39 +19,39 @@ const TYPES: Readonly<Record<string, string>> = {
   ".txt": "text/plain; charset=utf-8",
 };
 
-/** No folder, and nothing hidden. */
+/** Excludes directories and hidden files. */
 const FILE_NAME = /^[\w-][\w.-]*$/;
-/** As builds write it: `app-5KQ2XW3A.js`. */
+/** A content hash in the name, as in `app-5KQ2XW3A.js`. */
 const HAS_HASH = /[.-](?=\w*\d)\w{8,}\.\w+$/;
 
-/** Whether a path is one of the page's. */
+/** Returns whether the path belongs to the page or its assets. */
 export function isPagePath(path: string): boolean {
   return path === "/" || path === "/console" || path.startsWith(PREFIX);
 }
 
-/** Answers with a file of the page. What the page calls a path of its own, in place of a file, is the page. */
-export async function answerFile(request: IncomingMessage, response: ServerResponse, folder: URL): Promise<void> {
+/** Serves a static file. Unknown paths that accept HTML get the page itself, for client-side routing. */
+export async function serveFile(request: IncomingMessage, response: ServerResponse, directory: URL): Promise<void> {
   if (request.method !== "GET" && request.method !== "HEAD") {
     response.setHeader("allow", "GET, HEAD");
-    return say(response, 405, "only GET is allowed here");
+    return sendText(response, 405, "only GET is allowed here");
   }
   const path = request.url!.split("?")[0]!;
   const name = path.startsWith(PREFIX) && path !== PREFIX ? path.slice(PREFIX.length) : INDEX;
-  const file = await fileAt(folder, name);
+  const file = await fileAt(directory, name);
   if (file !== null) return send(request, response, { name, bytes: file });
-  const page = request.headers.accept?.includes("text/html") ? await fileAt(folder, INDEX) : null;
+  const page = request.headers.accept?.includes("text/html") ? await fileAt(directory, INDEX) : null;
   if (page !== null) return send(request, response, { name: INDEX, bytes: page });
   if (name === INDEX) {
-    const words = "this installation has no console: its files are missing beside the server (dist/console)";
-    return say(response, 404, `${words}; npm run build makes them`);
+    const message = "this installation has no console: dist/console is missing";
+    return sendText(response, 404, `${message}; run npm run build to create it`);
   }
-  say(response, 404, "the console has no such file");
+  sendText(response, 404, "the console has no such file");
 }
 
-async function fileAt(folder: URL, name: string): Promise<Buffer | null> {
+async function fileAt(directory: URL, name: string): Promise<Buffer | null> {
   if (!FILE_NAME.test(name)) return null;
   try {
-    return await readFile(new URL(name, folder));
+    return await readFile(new URL(name, directory));
   } catch (error) {
     if (["ENOENT", "EISDIR"].includes(systemErrorCode(error) ?? "")) return null;
     throw error;
@@ -78,8 +78,8 @@ function send(
   response.end(request.method === "HEAD" ? undefined : bytes);
 }
 
-function say(response: ServerResponse, status: number, words: string): void {
+function sendText(response: ServerResponse, status: number, message: string): void {
   response
     .writeHead(status, { ...PAGE_HEADERS, "content-type": "text/plain; charset=utf-8", "cache-control": "no-store" })
-    .end(`${words}\n`);
+    .end(`${message}\n`);
 }

@@ -1,12 +1,12 @@
 import type { Session } from "@chronik/console/api";
 
-export interface Answer {
+export interface Reply {
   readonly status: number;
-  // biome-ignore lint/suspicious/noExplicitAny: each route answers with something else, which tests compare as it is.
+  // biome-ignore lint/suspicious/noExplicitAny: each route returns a different shape, which tests compare directly.
   readonly body: any;
 }
 
-/** As the page asks: it keeps the cookie, and sends the session's token back. */
+/** Sends requests as the page does: keeps the cookie and returns the CSRF token. */
 export class Browser {
   readonly #url: string;
   #cookie = "";
@@ -20,17 +20,17 @@ export class Browser {
     return this.#cookie;
   }
 
-  async get(path: string, headers: Record<string, string> = {}): Promise<Answer> {
+  async get(path: string, headers: Record<string, string> = {}): Promise<Reply> {
     return this.#read(await this.fetch(path, { headers }));
   }
 
-  async send(method: string, path: string, body?: unknown, headers: Record<string, string> = {}): Promise<Answer> {
+  async send(method: string, path: string, body?: unknown, headers: Record<string, string> = {}): Promise<Reply> {
     const text = typeof body === "string" ? body : JSON.stringify(body);
     const all = { "x-chronik-console": this.#csrfToken, ...headers };
     return this.#read(await this.fetch(path, { method, headers: all, ...(body !== undefined && { body: text }) }));
   }
 
-  /** Loads the page, as far as the session goes. */
+  /** Fetches the session, as the page does on load. */
   async open(): Promise<Session> {
     return (await this.get("/api/session")).body;
   }
@@ -43,7 +43,7 @@ export class Browser {
     return response;
   }
 
-  async #read(response: Response): Promise<Answer> {
+  async #read(response: Response): Promise<Reply> {
     const text = await response.text();
     const isJson = response.headers.get("content-type")?.startsWith("application/json");
     const body = isJson ? JSON.parse(text) : text;

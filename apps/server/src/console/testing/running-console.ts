@@ -11,19 +11,19 @@ import { Browser } from "./browser.ts";
 import { configOf, serveConsole } from "./serve-console.ts";
 
 export interface TestConsoleOptions {
-  /** Beside those that every test node has. */
+  /** In addition to the settings of every test node. */
   readonly configs?: Readonly<Record<string, string>>;
-  /** What the first listener for clients shows, where it encrypts. */
+  /** The certificate of the first client listener, if it uses TLS. */
   readonly certificate?: string;
   readonly timeline?: ConsoleOptions["timeline"];
 }
 
-/** A node in this process, and a console of it on an admin port of its own. */
+/** An in-process node with a console on a separate admin port. */
 export class TestConsole {
   readonly url: string;
-  /** Of the first listener for clients. */
+  /** The port of the first client listener. */
   readonly port: number;
-  /** What the broker has counted. */
+  /** The broker's counters. */
   readonly stats: BrokerNode["stats"];
   readonly #stops: readonly (() => void | Promise<void>)[];
   readonly #clusters: Cluster[] = [];
@@ -39,9 +39,9 @@ export class TestConsole {
   }
 
   static async start({ configs = {}, certificate, timeline }: TestConsoleOptions = {}): Promise<TestConsole> {
-    const folder = mkdtempSync(join(tmpdir(), "console-"));
+    const directory = mkdtempSync(join(tmpdir(), "console-"));
     const settings = {
-      "log.dirs": folder,
+      "log.dirs": directory,
       listeners: "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
       "offsets.topic.num.partitions": "2",
       "transaction.state.log.num.partitions": "2",
@@ -67,7 +67,7 @@ export class TestConsole {
     return new TestConsole({ url: served.url, port, stats: broker!.stats }, [
       () => served.close(),
       () => node.stop(),
-      () => rmSync(folder, { recursive: true }),
+      () => rmSync(directory, { recursive: true }),
     ]);
   }
 

@@ -16,7 +16,7 @@ export interface ServedConsoleOptions {
   /** By listener. */
   readonly ports: Readonly<Record<string, number>>;
   readonly broker: ConsoleNodeOptions["broker"];
-  /** What listeners for clients show, where they encrypt. */
+  /** The certificate of the client listeners, if they use TLS. */
   readonly certificate?: string | undefined;
   readonly timeline?: ConsoleOptions["timeline"];
 }
@@ -26,10 +26,10 @@ export interface ServedConsole {
   close(): Promise<void>;
 }
 
-/** A console on an admin port of its own, without a page. Its thread is this one: what is built has another. */
+/** Serves the console API on its own admin port, without the page. Jobs run on this thread instead of a worker. */
 export async function serveConsole(options: ServedConsoleOptions): Promise<ServedConsole> {
   const { config, ports, broker, certificate, timeline } = options;
-  const progress = { isReady: true, words: "ready" };
+  const progress = { isReady: true, description: "ready" };
   const node = new ConsoleNode({
     config,
     clusterId: "test",
@@ -41,7 +41,7 @@ export async function serveConsole(options: ServedConsoleOptions): Promise<Serve
     nowMs: nodeClock.monotonicMs,
   });
   const served = new Console({ node, files: pathToFileURL("/no-page/"), startThread: threadHere, timeline });
-  const open = [(...visit: Parameters<Console["answers"]>) => served.answers(...visit)];
+  const open = [(...visit: Parameters<Console["handle"]>) => served.handle(...visit)];
   const source = { progress, status: () => ({}), open, token: config.access.adminToken };
   const admin = await AdminServer.open({ host: "127.0.0.1", port: 0 }, source);
   return {
@@ -55,7 +55,7 @@ export async function serveConsole(options: ServedConsoleOptions): Promise<Serve
 
 export function configOf(settings: Readonly<Record<string, string>>): NodeConfig {
   const flags = Object.entries(settings).map(([name, value]) => ({ name, value, origin: "test" }));
-  return loadConfig({ file: undefined, environment: {}, overrides: [], flags, workingFolder: process.cwd() }).config;
+  return loadConfig({ file: undefined, environment: {}, overrides: [], flags, workingDir: process.cwd() }).config;
 }
 
 function threadHere(): ThreadPort {

@@ -2,37 +2,37 @@ import { X509Certificate } from "node:crypto";
 import { checkServerIdentity, createSecureContext, rootCertificates } from "node:tls";
 import type { SignIn } from "@chronik/console/api";
 import type { ClientSettings, TlsSettings } from "../../cli/client/client-settings.ts";
-import type { ClientSignIn } from "../../cli/client/sign-in/exchange.ts";
-import { plain } from "../../cli/client/sign-in/plain.ts";
-import { scram } from "../../cli/client/sign-in/scram.ts";
-import type { Entrance, Viewer } from "./messages.ts";
+import type { SaslClient } from "../../cli/client/sasl/exchange.ts";
+import { plain } from "../../cli/client/sasl/plain.ts";
+import { scram } from "../../cli/client/sasl/scram.ts";
+import type { ConsoleEndpoint, Viewer } from "./messages.ts";
 
-/** As ACLs, quotas and logs see the console, beside the user. */
+/** The client id under which the console appears in quotas and logs. */
 const CLIENT_ID = "chronik-console";
-/** Whoever looks at a page does not wait for longer. */
-const ANSWER_MS_MAX = 15_000;
+/** A person viewing a page does not wait longer than this. */
+const RESPONSE_MS_MAX = 15_000;
 
-export function clientSettings({ tls }: Entrance, { signIn }: Viewer): ClientSettings {
+export function clientSettings({ tls }: ConsoleEndpoint, { signIn }: Viewer): ClientSettings {
   return {
     clientId: CLIENT_ID,
-    answerMsMax: ANSWER_MS_MAX,
+    requestTimeoutMs: RESPONSE_MS_MAX,
     tls: tls && tlsSettings(tls),
-    signIn: signIn && signInAs(signIn),
+    sasl: signIn && signInAs(signIn),
   };
 }
 
-function signInAs({ mechanism, ...password }: SignIn): ClientSignIn {
+function signInAs({ mechanism, ...password }: SignIn): SaslClient {
   return mechanism === "PLAIN" ? plain(password) : scram({ mechanism, ...password });
 }
 
-/** The node's own certificate proves who it is by whatever name it is reached; other nodes have theirs for their hosts. */
-function tlsSettings({ certificate, authorities }: NonNullable<Entrance["tls"]>): TlsSettings {
+/** The node's own certificate is trusted under any host name. Other nodes must pass host name verification. */
+function tlsSettings({ certificate, authorities }: NonNullable<ConsoleEndpoint["tls"]>): TlsSettings {
   const own = new X509Certificate(certificate).fingerprint256;
   const others = authorities.length > 0 ? authorities : rootCertificates;
   return {
     context: createSecureContext({ ca: [certificate, ...others], allowPartialTrustChain: true }),
-    checksHost: true,
+    verifiesHost: true,
     checkIdentity: (host, shown) => (shown.fingerprint256 === own ? undefined : checkServerIdentity(host, shown)),
-    showsCertificate: false,
+    presentsCertificate: false,
   };
 }

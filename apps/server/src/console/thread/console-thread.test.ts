@@ -1,6 +1,6 @@
 import { Worker } from "node:worker_threads";
 import { afterEach, expect, it, vi } from "vitest";
-import { type AnswerSink, ConsoleThread } from "./console-thread.ts";
+import { ConsoleThread, type ResponseSink } from "./console-thread.ts";
 import type { Job } from "./messages.ts";
 
 const WAIT = { timeout: 60_000 };
@@ -11,11 +11,11 @@ const logger = { debug: warn, info: warn, warn, error: warn };
 let thread: ConsoleThread | undefined;
 afterEach(() => thread?.close());
 
-function sink(): AnswerSink {
+function sink(): ResponseSink {
   return { head: vi.fn(), chunk: vi.fn(), end: vi.fn(), failed: vi.fn() };
 }
 
-it("says so where the thread ends, and has another one for the next job", async () => {
+it("reports a thread failure and starts a new thread for the next job", async () => {
   const start = vi.fn(() => {
     const code = `require("node:worker_threads").parentPort.on("message", () => { throw new Error("no memory") })`;
     return new Worker(code, { eval: true });
@@ -29,7 +29,7 @@ it("says so where the thread ends, and has another one for the next job", async 
   }
 });
 
-it("hears nothing more of a job that nobody waits for", async () => {
+it("ignores messages for a canceled job", async () => {
   const code = `
     const { parentPort } = require("node:worker_threads");
     parentPort.on("message", ({ kind, job, id }) => {

@@ -2,13 +2,13 @@ import { Worker } from "node:worker_threads";
 import type { Logger } from "@chronik/broker";
 import type { FromThread, Job, ToThread } from "./messages.ts";
 
-/** Gets the answer to one job. */
-export interface AnswerSink {
+/** Receives the response to one job. */
+export interface ResponseSink {
   head(status: number, headers: Readonly<Record<string, string>>): void;
-  /** @param next To be called when there is room for more. */
+  /** @param next Call when ready for the next chunk. */
   chunk(bytes: Uint8Array, next: () => void): void;
   end(isComplete: boolean): void;
-  /** The thread has ended, and says no more. */
+  /** The thread has failed. No more calls follow. */
   failed(error: Error): void;
 }
 
@@ -16,21 +16,21 @@ export type ThreadPort = Pick<Worker, "postMessage" | "on" | "terminate" | "unre
 
 export interface ConsoleThreadOptions {
   readonly logger: Logger;
-  /** Default: the built worker beside this file. */
+  /** Default: the built worker next to this file. */
   readonly start?: () => ThreadPort;
 }
 
-/** Without work for so long the thread ends, and gives its memory back. */
+/** The thread is terminated after this idle time to free its memory. */
 const IDLE_MS = 10 * 60_000;
 
 /**
- * Asks the cluster for the console, on a thread of its own: whatever a viewer looks at, however large, the node's event loop only passes on. The thread is
- * started when somebody looks, and again where it has ended.
+ * Runs the console's cluster queries on a worker thread, so that the node's event loop only forwards bytes, however
+ * large the data is. The thread is started on demand and restarted after a failure.
  */
 export class ConsoleThread {
   readonly #logger: Logger;
   readonly #start: () => ThreadPort;
-  readonly #sinks = new Map<number, AnswerSink>();
+  readonly #sinks = new Map<number, ResponseSink>();
   #thread: ThreadPort | null = null;
   #lastId = 0;
   #idle: NodeJS.Timeout | undefined;
@@ -40,21 +40,21 @@ export class ConsoleThread {
     this.#start = start ?? (() => new Worker(new URL("./console-worker.js", import.meta.url)));
   }
 
-  /** @returns Ends the work: the sink hears nothing more. */
-  run(job: Omit<Job, "id">, sink: AnswerSink): () => void {
+  /** @returns A function that cancels the job. The sink receives no further calls. */
+  run(job: Omit<Job, "id">, sink: ResponseSink): () => void {
     const id = ++this.#lastId;
     clearTimeout(this.#idle);
     this.#sinks.set(id, sink);
-    this.#thread ??= this.#begin();
-    this.#say({ kind: "job", job: { ...job, id } });
+    this.#thread ??= this.#spawn();
+    this.#post({ kind: "job", job: { ...job, id } });
     return () => {
-      if (this.#done(id)) this.#say({ kind: "cancel", id });
+      if (this.#done(id)) this.#post({ kind: "cancel", id });
     };
   }
 
-  /** Ends the connections of a viewer, and what goes on for it. */
+  /** Cancels a viewer's jobs and closes the viewer's connections. */
   forget(viewer: string): void {
-    this.#say({ kind: "forget", viewer });
+    this.#post({ kind: "forget", viewer });
   }
 
   async close(): Promise<void> {
@@ -65,20 +65,20 @@ export class ConsoleThread {
     await thread?.terminate();
   }
 
-  #begin(): ThreadPort {
+  #spawn(): ThreadPort {
     const thread = this.#start();
-    // The node may end while it works: nothing is lost with it.
+    // The thread must not keep the process alive. Abandoning its work loses no data.
     thread.unref();
-    thread.on("message", (message: FromThread) => this.#hear(message));
-    thread.on("error", (error) => this.#lost(thread, error));
+    thread.on("message", (message: FromThread) => this.#onMessage(message));
+    thread.on("error", (error) => this.#onThreadError(thread, error));
     return thread;
   }
 
-  #say(message: ToThread): void {
+  #post(message: ToThread): void {
     this.#thread?.postMessage(message);
   }
 
-  #hear(message: FromThread): void {
+  #onMessage(message: FromThread): void {
     if (message.kind === "fault") {
       const { request, error } = message;
       return this.#logger.error("a request to the console failed", { request, error });
@@ -87,7 +87,7 @@ export class ConsoleThread {
     const sink = this.#sinks.get(id);
     if (sink === undefined) return;
     if (message.kind === "head") sink.head(message.status, message.headers);
-    else if (message.kind === "chunk") sink.chunk(message.bytes, () => this.#say({ kind: "next", id }));
+    else if (message.kind === "chunk") sink.chunk(message.bytes, () => this.#post({ kind: "next", id }));
     else {
       this.#done(id);
       sink.end(message.isComplete);
@@ -100,7 +100,7 @@ export class ConsoleThread {
     return wasThere;
   }
 
-  #lost(thread: ThreadPort, error: Error): void {
+  #onThreadError(thread: ThreadPort, error: Error): void {
     if (thread !== this.#thread) return;
     this.#thread = null;
     this.#logger.warn("the console's thread failed; the next request starts another one", { error: error.message });

@@ -1,48 +1,48 @@
 import type { MessagePort } from "node:worker_threads";
 import { Cluster } from "../../cli/client/cluster.ts";
+import { type ApiRequest, StreamedResponse } from "../api/api-request.ts";
 import { failureOf } from "../api/failure.ts";
 import { MinIsr } from "../api/min-isr.ts";
-import { Places } from "../api/places.ts";
-import { type Question, StreamedAnswer } from "../api/question.ts";
-import { answerTo } from "../api/routes.ts";
+import { dispatch } from "../api/routes.ts";
+import { Semaphore } from "../api/semaphore.ts";
+import { abortable } from "./abortable.ts";
 import type { FromThread, Job, ToThread } from "./messages.ts";
-import { QuestionCluster } from "./question-cluster.ts";
-import { untilGone } from "./until-gone.ts";
+import { RequestScopedCluster } from "./request-scoped-cluster.ts";
 import { ViewerClusters } from "./viewer-clusters.ts";
 
-/** A job that is under way. */
+/** A job in progress. */
 interface Running {
   readonly viewer: string;
   readonly gone: AbortController;
-  /** Called when there is room for the next chunk. */
+  /** Called when the node is ready for the next chunk. */
   next: () => void;
 }
 
-/** Whoever looks at a page loads it again sooner than a program gives up. */
-const PATIENCE_MS = 10_000;
+/** The retry timeout. A person reloads a page sooner than a program gives up. */
+const RETRY_TIMEOUT_MS = 10_000;
 
 const JSON_HEADERS = { "content-type": "application/json; charset=utf-8" };
 
-/** Does what comes over the port, for as long as that is open. */
+/** Runs the jobs that arrive on the port until it closes. */
 export function serveJobs(port: Pick<MessagePort, "on" | "postMessage">): void {
   const server = new JobServer((message, transfer) => port.postMessage(message, transfer));
-  port.on("message", (message: ToThread) => server.hear(message));
+  port.on("message", (message: ToThread) => server.onMessage(message));
 }
 
-type Say = (message: FromThread, transfer?: ArrayBuffer[]) => void;
+type Post = (message: FromThread, transfer?: ArrayBuffer[]) => void;
 
 class JobServer {
-  readonly #say: Say;
+  readonly #post: Post;
   readonly #running = new Map<number, Running>();
   readonly #clusters = new ViewerClusters();
   readonly #minIsr = new MinIsr();
-  readonly #places = { lists: new Places(4), downloads: new Places(4) };
+  readonly #limits = { lists: new Semaphore(4), downloads: new Semaphore(4) };
 
-  constructor(say: Say) {
-    this.#say = say;
+  constructor(post: Post) {
+    this.#post = post;
   }
 
-  hear(message: ToThread): void {
+  onMessage(message: ToThread): void {
     if (message.kind === "job") void this.#run(message.job);
     else if (message.kind === "next") this.#running.get(message.id)?.next();
     else if (message.kind === "cancel") this.#running.get(message.id)?.gone.abort();
@@ -60,34 +60,34 @@ class JobServer {
     const own: Cluster[] = [];
     let hasBegun = false;
     try {
-      const answer = await answerTo(job, this.#question(job, signal, own));
+      const result = await dispatch(job, this.#requestOf(job, signal, own));
       hasBegun = true;
-      if (answer instanceof StreamedAnswer) await this.#stream(job, answer, running);
-      else this.#answer(job, 200, answer);
+      if (result instanceof StreamedResponse) await this.#stream(job, result, running);
+      else this.#respond(job, 200, result);
     } catch (error) {
-      if (hasBegun) this.#say({ kind: "end", id, isComplete: false });
+      if (hasBegun) this.#post({ kind: "end", id, isComplete: false });
       else if (!signal.aborted) this.#fail(job, error);
-      else this.#answer(job, 401, { error: "You have signed out.", signIn: true });
+      else this.#respond(job, 401, { error: "You have signed out.", signIn: true });
     } finally {
       for (const cluster of own) cluster.close();
       this.#running.delete(id);
     }
   }
 
-  #question(job: Job, signal: AbortSignal, own: Cluster[]): Question {
-    const { cluster, settings } = this.#clusters.accessOf(job.viewer, job.entrance);
-    const limits = { ownNode: job.entrance.nodeId, signal };
+  #requestOf(job: Job, signal: AbortSignal, own: Cluster[]): ApiRequest {
+    const { cluster, settings } = this.#clusters.accessOf(job.viewer, job.endpoint);
+    const limits = { ownNode: job.endpoint.nodeId, signal };
     return {
-      cluster: new QuestionCluster(cluster, settings, { ...limits, patienceMs: PATIENCE_MS }),
+      cluster: new RequestScopedCluster(cluster, settings, { ...limits, timeoutMs: RETRY_TIMEOUT_MS }),
       ownCluster: () => {
-        const made = new Cluster([job.entrance], settings);
+        const made = new Cluster([job.endpoint], settings);
         own.push(made);
-        return new QuestionCluster(made, settings, { ...limits, patienceMs: Number.POSITIVE_INFINITY });
+        return new RequestScopedCluster(made, settings, { ...limits, timeoutMs: Number.POSITIVE_INFINITY });
       },
       query: new URLSearchParams(job.url.split("?")[1]),
       body: job.body,
       facts: job.facts,
-      places: this.#places,
+      limits: this.#limits,
       minIsr: this.#minIsr,
       signal,
     };
@@ -95,31 +95,31 @@ class JobServer {
 
   #fail(job: Job, error: unknown): void {
     const failure = failureOf(error, job.viewer.signIn !== null);
-    if (failure !== null) return this.#answer(job, failure.status, failure.body);
-    this.#say({ kind: "fault", request: `${job.method} ${job.url.split("?")[0]}`, error: error as Error });
-    this.#answer(job, 500, { error: "The node failed at this, by a fault of its own: its log says more." });
+    if (failure !== null) return this.#respond(job, failure.status, failure.body);
+    this.#post({ kind: "fault", request: `${job.method} ${job.url.split("?")[0]}`, error: error as Error });
+    this.#respond(job, 500, { error: "Internal error. See the node's log for details." });
   }
 
-  #answer({ id }: Job, status: number, body: unknown): void {
-    // Its own memory, which goes over to the other side.
+  #respond({ id }: Job, status: number, body: unknown): void {
+    // A dedicated buffer, so that it can be transferred.
     const bytes = new TextEncoder().encode(JSON.stringify(body));
-    this.#say({ kind: "head", id, status, headers: JSON_HEADERS });
-    this.#say({ kind: "chunk", id, bytes }, [bytes.buffer as ArrayBuffer]);
-    this.#say({ kind: "end", id, isComplete: true });
+    this.#post({ kind: "head", id, status, headers: JSON_HEADERS });
+    this.#post({ kind: "chunk", id, bytes }, [bytes.buffer as ArrayBuffer]);
+    this.#post({ kind: "end", id, isComplete: true });
   }
 
-  /** Each chunk waits until the one before is on its way. */
-  async #stream({ id }: Job, { headers, chunks }: StreamedAnswer, running: Running): Promise<void> {
-    this.#say({ kind: "head", id, status: 200, headers });
+  /** Sends each chunk only after the previous one has been accepted. */
+  async #stream({ id }: Job, { headers, chunks }: StreamedResponse, running: Running): Promise<void> {
+    this.#post({ kind: "head", id, status: 200, headers });
     for await (const chunk of chunks) {
-      const room = new Promise<void>((resolve) => {
+      const accepted = new Promise<void>((resolve) => {
         running.next = resolve;
       });
-      // It may be a view of something far larger, which would go over as a whole.
+      // Copy the chunk, because it may be a view of a much larger buffer.
       const bytes = new Uint8Array(chunk);
-      this.#say({ kind: "chunk", id, bytes }, [bytes.buffer]);
-      await untilGone(running.gone.signal, room);
+      this.#post({ kind: "chunk", id, bytes }, [bytes.buffer]);
+      await abortable(running.gone.signal, accepted);
     }
-    this.#say({ kind: "end", id, isComplete: true });
+    this.#post({ kind: "end", id, isComplete: true });
   }
 }

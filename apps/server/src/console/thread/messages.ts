@@ -1,35 +1,35 @@
-/** What the node and the console's thread say to each other. Plain data. */
+/** The messages between the node and the console's thread. Plain data only. */
 import type { Overview, SignIn } from "@chronik/console/api";
 
-/** Who asks. */
+/** The identity behind a request. */
 export interface Viewer {
-  /** Of the browser's session; empty for all who need not sign in. */
+  /** The browser's session id. Empty for all anonymous viewers. */
   readonly id: string;
-  /** Null: the listener asks for no user. */
+  /** Null if the listener requires no authentication. */
   readonly signIn: SignIn | null;
 }
 
 /** The listener through which the console reaches the cluster. */
-export interface Entrance {
-  /** Whose it is. */
+export interface ConsoleEndpoint {
+  /** The node that owns the listener. */
   readonly nodeId: number;
   readonly host: string;
   readonly port: number;
-  /** Null: plain text. Certificates are PEM texts. */
+  /** Null for plaintext. Certificates are in PEM format. */
   readonly tls: {
-    /** The listener's own. */
+    /** The listener's own certificate. */
     readonly certificate: string;
-    /** Who vouches for the other nodes. */
+    /** The CAs that are trusted for other nodes. */
     readonly authorities: readonly string[];
   } | null;
 }
 
-/** What the node knows of itself, and no client can ask for. */
+/** Node state that is not available through the Kafka protocol. */
 export interface NodeFacts {
   readonly rates: Overview["rates"];
-  /** The nodes without which the cluster does for want of room on their disks. */
+  /** The nodes that are out of service because their disks are full. */
   readonly fullNodes: readonly number[];
-  /** Of topics that have none of their own. */
+  /** The default for topics that do not set their own. */
   readonly minInsyncReplicas: number;
 }
 
@@ -37,19 +37,19 @@ export interface NodeFacts {
 export interface Job {
   readonly id: number;
   readonly method: string;
-  /** Behind `/api`, with the query. */
+  /** The path after `/api`, including the query. */
   readonly url: string;
   readonly body: Uint8Array;
   readonly viewer: Viewer;
-  readonly entrance: Entrance;
+  readonly endpoint: ConsoleEndpoint;
   readonly facts: NodeFacts;
 }
 
 export type ToThread =
   | { readonly kind: "job"; readonly job: Job }
-  /** The last chunk is on its way: the next one may come. */
+  /** The previous chunk was accepted, so the next one may be sent. */
   | { readonly kind: "next"; readonly id: number }
-  /** Nobody waits for the answer any more. */
+  /** The browser is no longer waiting for the response. */
   | { readonly kind: "cancel"; readonly id: number }
   /** The session is over. */
   | { readonly kind: "forget"; readonly viewer: string };
@@ -62,7 +62,7 @@ export type FromThread =
       readonly headers: Readonly<Record<string, string>>;
     }
   | { readonly kind: "chunk"; readonly id: number; readonly bytes: Uint8Array }
-  /** Incomplete where it failed in the middle. */
+  /** `isComplete` is false if the response failed midway. */
   | { readonly kind: "end"; readonly id: number; readonly isComplete: boolean }
-  /** For the node's log: a fault of this program. */
+  /** An internal error, for the node's log. */
   | { readonly kind: "fault"; readonly request: string; readonly error: Error };

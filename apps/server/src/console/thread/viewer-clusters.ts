@@ -1,37 +1,37 @@
 import type { ClientSettings } from "../../cli/client/client-settings.ts";
 import { Cluster } from "../../cli/client/cluster.ts";
 import { clientSettings } from "./client-settings.ts";
-import type { Entrance, Viewer } from "./messages.ts";
+import type { ConsoleEndpoint, Viewer } from "./messages.ts";
 
-/** How a viewer reaches the cluster. */
+/** A viewer's client and its settings. */
 export interface Access {
   readonly cluster: Cluster;
   readonly settings: ClientSettings;
 }
 
 interface Known extends Access {
-  /** What it was made of. */
+  /** The credentials and endpoint that the client was created with. */
   readonly key: string;
   timer: NodeJS.Timeout;
 }
 
-/** Connections that nobody uses for so long are closed. */
+/** Connections are closed after this idle time. */
 const IDLE_MS = 60_000;
 
-/** The connections of those who look, so that not every click signs in again. */
+/** Caches one client per viewer, so that each click does not authenticate again. */
 export class ViewerClusters {
   readonly #known = new Map<string, Known>();
 
-  accessOf(viewer: Viewer, entrance: Entrance): Access {
-    const key = JSON.stringify([viewer.signIn, entrance]);
+  accessOf(viewer: Viewer, endpoint: ConsoleEndpoint): Access {
+    const key = JSON.stringify([viewer.signIn, endpoint]);
     const known = this.#known.get(viewer.id);
     if (known?.key === key) {
       known.timer.refresh();
       return known;
     }
     this.forget(viewer.id);
-    const settings = clientSettings(entrance, viewer);
-    const cluster = new Cluster([entrance], settings);
+    const settings = clientSettings(endpoint, viewer);
+    const cluster = new Cluster([endpoint], settings);
     const timer = setTimeout(() => this.forget(viewer.id), IDLE_MS).unref();
     const made = { key, settings, cluster, timer };
     this.#known.set(viewer.id, made);

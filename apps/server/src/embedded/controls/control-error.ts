@@ -1,14 +1,14 @@
 export type ControlErrorCode =
   | "INVALID_ARGUMENT"
-  /** After `close()`, or while the nodes that it would take are stopped or paused. */
+  /** After `close()`, or while the required nodes are stopped or paused. */
   | "NOT_RUNNING"
-  /** Kafka says no, and may say yes a moment later. */
+  /** Kafka returned a retriable error. */
   | "NOT_NOW"
-  /** Kafka says no. */
+  /** Kafka returned a non-retriable error. */
   | "REFUSED"
   | "TIMED_OUT";
 
-/** What a test wants cannot be done. The message says why in one sentence. */
+/** A test control failed. The message gives the reason in one sentence. */
 export class ControlError extends Error {
   override readonly name = "KafkaControlError";
   readonly code: ControlErrorCode;

@@ -2,12 +2,12 @@ import type { BrokerNode, ClientConnection, ClientSession, Endpoint, PeerConnect
 import type { Broker } from "../../node/broker.ts";
 import type { Gate } from "./gate.ts";
 
-/** A broker that everything reaches through a gate. */
+/** Wraps a broker so that all incoming events pass through a {@link Gate}, which lets tests pause the node. */
 export class ControlledBroker implements Broker {
   readonly #node: BrokerNode;
   readonly #gate: Gate;
   readonly #onShutdown: () => void;
-  /** Where clients are told to connect to; empty until it is registered. */
+  /** The advertised endpoints. Empty until the broker has registered. */
   endpoints: readonly Endpoint[] = [];
 
   constructor({ node, gate, onShutdown }: { node: BrokerNode; gate: Gate; onShutdown: () => void }) {
@@ -64,8 +64,8 @@ export class ControlledBroker implements Broker {
     this.#gate.pass(() => this.#node.onPeerConnection(event));
   }
 
-  onQuestion(question: Uint8Array, answer: (bytes: Uint8Array) => void): void {
-    this.#gate.pass(() => this.#node.onQuestion(question, answer));
+  onQuestion(request: Uint8Array, respond: (bytes: Uint8Array) => void): void {
+    this.#gate.pass(() => this.#node.onQuestion(request, respond));
   }
 
   whenLeaderKnown(callback: () => void): () => void {
@@ -94,7 +94,7 @@ export class ControlledBroker implements Broker {
     this.#node.checkpoint(done);
   }
 
-  /** A node that stands still could not hand anything over. */
+  /** Opens the gate first, because a paused node could not hand over its leaderships. */
   shutdown(...how: Parameters<BrokerNode["shutdown"]>): void {
     this.#onShutdown();
     this.#gate.open();

@@ -10,19 +10,19 @@ import type {
 } from "../types.ts";
 import { ControlError, invalid } from "./control-error.ts";
 import { createTopic } from "./create-topic.ts";
-import { missingTo, untilGroupsSettled } from "./group-progress.ts";
+import { describeUnconsumed, untilGroupsSettled } from "./group-progress.ts";
 import { expectOptions } from "./known-options.ts";
 import { wholeNumber } from "./named.ts";
-import { patiently, pause } from "./patience.ts";
 import { produceRecords } from "./produce-records.ts";
 import { readRecords } from "./read-records.ts";
+import { pause, withRetries } from "./retry.ts";
 import type { Testbed } from "./testbed.ts";
 import { partitionsOf } from "./topic-partitions.ts";
 import { visible } from "./visible.ts";
 
 const CONSUMED_MS_MAX = 30_000;
 
-/** What a test can have done to the nodes that run in this process. */
+/** Implements the test controls for the nodes in this process. */
 export class Controls implements KafkaControls {
   readonly #testbed: Testbed;
 
@@ -37,7 +37,7 @@ export class Controls implements KafkaControls {
     if (options.records) await this.produce(options.name, options.records);
   }
 
-  /** At a start: topics that are there already stay as they are. */
+  /** Creates the topics of the start options. Existing topics are left unchanged. */
   async createMissingTopics(topics: readonly (string | TopicOptions)[]): Promise<void> {
     if (!Array.isArray(topics)) throw invalid('topics must be a list: ["orders"]');
     for (const topic of topics.map(optionsOf)) {
@@ -72,8 +72,13 @@ export class Controls implements KafkaControls {
     this.#open.faults.disconnect(api, which);
   }
 
+  dropNextResponse(api: string, which?: NextRequests): void {
+    this.#open.faults.dropResponse(api, which);
+  }
+
+  /** @deprecated Use `dropNextResponse`. */
   loseNextAnswer(api: string, which?: NextRequests): void {
-    this.#open.faults.loseAnswer(api, which);
+    this.dropNextResponse(api, which);
   }
 
   resetFaults(): void {
@@ -84,7 +89,7 @@ export class Controls implements KafkaControls {
     const { nodes, signal, time } = this.#testbed;
     signal.throwIfAborted();
     await time.skip(wholeNumber("ms", ms, 0));
-    await patiently(signal, () => untilGroupsSettled(nodes));
+    await withRetries(signal, () => untilGroupsSettled(nodes));
   }
 
   async untilConsumed(group: string, options: { topic?: string; timeoutMs?: number } = {}): Promise<void> {
@@ -93,12 +98,12 @@ export class Controls implements KafkaControls {
     const { topic, timeoutMs = CONSUMED_MS_MAX } = options;
     const endMs = performance.now() + wholeNumber("timeoutMs", timeoutMs, 0);
     for (;;) {
-      const missing = await missingTo(nodes, group, topic).catch(whyNot);
+      const missing = await describeUnconsumed(nodes, group, topic).catch(transientReason);
       signal.throwIfAborted();
       if (missing === null) return;
       if (performance.now() >= endMs) {
-        const sentence = `group ${group} has not read everything within ${timeoutMs} ms: ${missing}`;
-        throw new ControlError("TIMED_OUT", sentence);
+        const message = `group ${group} did not consume all records within ${timeoutMs} ms: ${missing}`;
+        throw new ControlError("TIMED_OUT", message);
       }
       await pause(signal);
     }
@@ -109,7 +114,7 @@ export class Controls implements KafkaControls {
     return this.#testbed.log.select(filter);
   }
 
-  /** @throws ControlError once it is closed. */
+  /** @throws ControlError after `close()`. */
   get #open(): Testbed {
     this.#testbed.signal.throwIfAborted();
     return this.#testbed;
@@ -135,8 +140,8 @@ function optionsOf(topic: string | TopicOptions): TopicOptions {
   return options;
 }
 
-/** That Kafka says "not now", or no node answers, may be over soon. */
-function whyNot(error: unknown): string {
+/** Returns the message of a transient error and rethrows any other error. */
+function transientReason(error: unknown): string {
   if (error instanceof ControlError && (error.code === "NOT_NOW" || error.code === "NOT_RUNNING")) return error.message;
   throw error;
 }

@@ -1,20 +1,20 @@
 import { createTopics } from "@chronik/kafka-protocol";
 import type { TopicOptions } from "../types.ts";
+import type { LocalNodes } from "./local-nodes.ts";
 import { wholeNumber } from "./named.ts";
-import type { OwnNodes } from "./own-nodes.ts";
-import { expectNoError, patiently } from "./patience.ts";
+import { expectNoError, withRetries } from "./retry.ts";
 import { partitionsOf } from "./topic-partitions.ts";
 
 const TIMEOUT_MS = 30_000;
-/** Kafka's own word for it. */
+/** Kafka's value for "use the broker default". */
 const DEFAULT = -1;
 
 /**
- * Resolves when every node that answers knows the topic, and who leads it.
+ * Creates a topic. Resolves when every responsive node knows the topic and its leaders.
  *
- * @throws ControlError where Kafka does not take it.
+ * @throws ControlError if Kafka rejects the topic.
  */
-export async function createTopic(nodes: OwnNodes, topic: TopicOptions, signal: AbortSignal): Promise<void> {
+export async function createTopic(nodes: LocalNodes, topic: TopicOptions, signal: AbortSignal): Promise<void> {
   const { name, partitions, replicationFactor, configs = {} } = topic;
   const wanted = {
     name,
@@ -22,9 +22,9 @@ export async function createTopic(nodes: OwnNodes, topic: TopicOptions, signal: 
     replicationFactor: countOf("replicationFactor", replicationFactor),
     configs: Object.entries(configs).map(([config, value]) => ({ name: config, value: String(value) })),
   };
-  const answer = await nodes.askAny(createTopics, { topics: [wanted], timeoutMs: TIMEOUT_MS });
-  for (const each of answer.topics) expectNoError(`topic ${name} cannot be created`, each);
-  for (const nodeId of nodes.answering) await patiently(signal, () => partitionsOf(nodes, name, nodeId));
+  const response = await nodes.askAny(createTopics, { topics: [wanted], timeoutMs: TIMEOUT_MS });
+  for (const each of response.topics) expectNoError(`topic ${name} cannot be created`, each);
+  for (const nodeId of nodes.responsive) await withRetries(signal, () => partitionsOf(nodes, name, nodeId));
 }
 
 function countOf(what: string, count: number = DEFAULT): number {

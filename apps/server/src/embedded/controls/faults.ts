@@ -2,13 +2,13 @@ import type { InterceptedRequest } from "@chronik/broker";
 import { type AnyApi, metadata } from "@chronik/kafka-protocol";
 import type { NextRequests } from "../types.ts";
 import { invalid } from "./control-error.ts";
-import { errorAnswer } from "./error-answer.ts";
+import { errorResponse } from "./error-response.ts";
 import { expectOptions } from "./known-options.ts";
 import { apiNamed, errorNamed, wholeNumber } from "./named.ts";
-import { fits } from "./request-filter.ts";
+import { matchesFilter } from "./request-filter.ts";
 
-/** What becomes of a request. `answer` is to be called in place of the request's own `respond`. */
-export type Effect = (request: InterceptedRequest, answer: (response: unknown) => void) => void;
+/** Applies a fault to a request. Must call `respond` instead of the request's own `respond`. */
+export type Effect = (request: InterceptedRequest, respond: (response: unknown) => void) => void;
 
 interface Fault {
   readonly api: AnyApi;
@@ -17,26 +17,26 @@ interface Fault {
   left: number;
 }
 
-/** Node's timers hold no longer delay. */
+/** The maximum delay of a Node.js timer. */
 const DELAY_MS_MAX = 2 ** 31 - 1;
 
-/** What is to go wrong with the next requests, in the order in which it was asked for. */
+/** The queue of pending faults. Each request takes the first fault that matches it. */
 export class Faults {
   #waiting: Fault[] = [];
   readonly #delayed = new Set<NodeJS.Timeout>();
 
   fail(api: string, error: string | number, which: NextRequests = {}): void {
     const code = errorNamed(error);
-    this.#add(api, which, (request, answer) => failWith(code, request, answer));
+    this.#add(api, which, (request, respond) => failWith(code, request, respond));
   }
 
   delay(api: string, delayMs: number, which: NextRequests = {}): void {
-    if (wholeNumber("delayMs", delayMs, 0) > DELAY_MS_MAX) throw invalid(`delayMs must be ${DELAY_MS_MAX} at most`);
-    this.#add(api, which, (request, answer) => {
+    if (wholeNumber("delayMs", delayMs, 0) > DELAY_MS_MAX) throw invalid(`delayMs must be at most ${DELAY_MS_MAX}`);
+    this.#add(api, which, (request, respond) => {
       request.handle((response) => {
         const timer = setTimeout(() => {
           this.#delayed.delete(timer);
-          answer(response);
+          respond(response);
         }, delayMs);
         this.#delayed.add(timer);
       });
@@ -47,27 +47,27 @@ export class Faults {
     this.#add(api, which, ({ context }) => context.close("disconnectNext() was called"));
   }
 
-  loseAnswer(api: string, which: NextRequests = {}): void {
-    this.#add(api, which, (request) => request.handle(() => request.context.close("loseNextAnswer() was called")));
+  dropResponse(api: string, which: NextRequests = {}): void {
+    this.#add(api, which, (request) => request.handle(() => request.context.close("dropNextResponse() was called")));
   }
 
   reset(): void {
     this.#waiting = [];
   }
 
-  /** Answers that are delayed are not sent any more. */
+  /** Also discards delayed responses. */
   close(): void {
     this.reset();
     for (const timer of this.#delayed) clearTimeout(timer);
     this.#delayed.clear();
   }
 
-  /** What is to become of this request; undefined where it is handled as ever. */
+  /** Returns the fault to apply to this request, or undefined if it is handled normally. */
   take(request: InterceptedRequest): Effect | undefined {
     if (this.#waiting.length === 0) return undefined;
     const fault = this.#waiting.find(
       ({ api, which }) =>
-        api.key === request.api.key && fits(which, { ...request, clientId: request.context.clientId }),
+        api.key === request.api.key && matchesFilter(which, { ...request, clientId: request.context.clientId }),
     );
     if (fault === undefined) return undefined;
     if (--fault.left === 0) this.#waiting = this.#waiting.filter((each) => each !== fault);
@@ -75,27 +75,30 @@ export class Faults {
   }
 
   #add(api: string, which: NextRequests, effect: Effect): void {
-    expectOptions("a request to come", which);
+    expectOptions("a request filter", which);
     const { times = 1 } = which;
     const left = times === Number.POSITIVE_INFINITY ? times : wholeNumber("times", times, 1);
     this.#waiting.push({ api: apiNamed(api), which, effect, left });
   }
 }
 
-function failWith(code: number, request: InterceptedRequest, answer: (response: unknown) => void): void {
+function failWith(code: number, request: InterceptedRequest, respond: (response: unknown) => void): void {
   const { api, body, context } = request;
-  if (isUnanswered(body)) return context.close("a request that gets no answer failed, since failNext() was called");
-  const failed = errorAnswer(api, context.apiVersion, body, code);
-  if (api.key !== metadata.key) return answer(failed);
+  if (expectsNoResponse(body)) return context.close("failNext() failed a request that expects no response");
+  const failed = errorResponse(api, context.apiVersion, body, code);
+  if (api.key !== metadata.key) return respond(failed);
   (body as { allowAutoTopicCreation: boolean }).allowAutoTopicCreation = false;
-  // Clients go on to ask the nodes that the answer names.
+  // Keep the broker list, because clients send their next requests to those nodes.
   request.handle((response) => {
     const { topics } = response as { readonly topics: readonly object[] };
-    answer({ ...(response as object), topics: topics.map((topic) => ({ ...topic, errorCode: code, partitions: [] })) });
+    respond({
+      ...(response as object),
+      topics: topics.map((topic) => ({ ...topic, errorCode: code, partitions: [] })),
+    });
   });
 }
 
 /** Produce with acks=0. */
-function isUnanswered(body: unknown): boolean {
+function expectsNoResponse(body: unknown): boolean {
   return (body as { readonly acks?: number }).acks === 0;
 }

@@ -1,36 +1,37 @@
 import type { InterceptedRequest } from "@chronik/broker";
 import { errorCodes, findCoordinator } from "@chronik/kafka-protocol";
-import { errorIn } from "./error-answer.ts";
+import { errorIn } from "./error-response.ts";
 import { untilCoordinated } from "./group-progress.ts";
-import type { OwnNodes } from "./own-nodes.ts";
-import { patiently } from "./patience.ts";
+import type { LocalNodes } from "./local-nodes.ts";
+import { withRetries } from "./retry.ts";
 
 const WAIT_MS_MAX = 10_000;
 
 /**
- * Whoever looks for the first group of a cluster hears that nobody coordinates it, since `__consumer_offsets` is only made then, and asks again a while
- * later. That is a third of a second of each test that has a cluster of its own: here the answer waits until there is a coordinator.
+ * Holds back a FindCoordinator response until a coordinator exists. The first request in a cluster triggers the
+ * creation of `__consumer_offsets` and fails, and the client's retry backoff would add a third of a second to every
+ * test that starts its own cluster.
  *
- * @returns Whether the request is handled here.
+ * @returns Whether this function handles the request.
  */
 export function awaitsCoordinator(
   request: InterceptedRequest,
-  answer: (response: unknown) => void,
-  testbed: { readonly nodes: OwnNodes; readonly signal: AbortSignal },
+  respond: (response: unknown) => void,
+  testbed: { readonly nodes: LocalNodes; readonly signal: AbortSignal },
 ): boolean {
   if (request.api.key !== findCoordinator.key) return false;
   request.handle((response) => {
-    if (firstError(response) !== errorCodes.COORDINATOR_NOT_AVAILABLE) return answer(response);
+    if (firstError(response) !== errorCodes.COORDINATOR_NOT_AVAILABLE) return respond(response);
     untilFound(request, testbed).then(
-      () => request.handle(answer),
-      // It stays as it is: too few nodes are up, say.
-      () => answer(response),
+      () => request.handle(respond),
+      // Send the original error, for example if too few nodes are up.
+      () => respond(response),
     );
   });
   return true;
 }
 
-/** Where the topic is missing, nobody coordinates any of the groups: the first tells it of all. */
+/** If the offsets topic is missing, no group has a coordinator, so checking the first one is enough. */
 function firstError(response: unknown): number {
   const { coordinators } = response as { readonly coordinators?: readonly unknown[] };
   return errorIn(findCoordinator, coordinators === undefined ? response : { coordinators: coordinators.slice(0, 1) });
@@ -38,10 +39,10 @@ function firstError(response: unknown): number {
 
 async function untilFound(
   { body }: InterceptedRequest,
-  { nodes, signal }: { readonly nodes: OwnNodes; readonly signal: AbortSignal },
+  { nodes, signal }: { readonly nodes: LocalNodes; readonly signal: AbortSignal },
 ): Promise<void> {
   const { key, coordinatorKeys = [] } = body as { readonly key?: string; readonly coordinatorKeys?: readonly string[] };
   const groups = coordinatorKeys.length > 0 ? coordinatorKeys : [key ?? ""];
   const inTime = AbortSignal.any([signal, AbortSignal.timeout(WAIT_MS_MAX)]);
-  for (const group of new Set(groups)) await patiently(inTime, () => untilCoordinated(nodes, group));
+  for (const group of new Set(groups)) await withRetries(inTime, () => untilCoordinated(nodes, group));
 }

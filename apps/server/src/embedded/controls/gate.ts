@@ -1,6 +1,6 @@
 import type { Timers } from "@chronik/broker";
 
-/** What happens to a node passes here. While the gate is closed it waits, and then goes on in its order. */
+/** All events for a node pass through the gate. While it is closed they are queued, and later delivered in order. */
 export class Gate {
   #waiting: (() => void)[] | null = null;
 
@@ -13,7 +13,7 @@ export class Gate {
   }
 
   open(): void {
-    // What comes meanwhile has to come after it.
+    // Events that arrive while draining must queue behind the earlier ones.
     for (let next = this.#waiting?.shift(); next !== undefined; next = this.#waiting?.shift()) next();
     this.#waiting = null;
   }

@@ -1,24 +1,24 @@
 import { describeGroups, findCoordinator, listGroups, offsetFetch } from "@chronik/kafka-protocol";
-import type { OwnNodes } from "./own-nodes.ts";
-import { expectNoError } from "./patience.ts";
+import type { LocalNodes } from "./local-nodes.ts";
+import { expectNoError } from "./retry.ts";
 import { readableParts } from "./topic-offsets.ts";
 import { partitionsOf } from "./topic-partitions.ts";
 import { hasUnreadRecords } from "./unread-records.ts";
 
-/** The last version that names topics. */
+/** The last version that identifies topics by name. */
 const OFFSET_FETCH_VERSION = 9;
 
 /**
- * What a consumer group has not read yet, in words; null where it has read everything.
+ * Describes what a consumer group has not consumed yet, or returns null if it has consumed everything.
  *
- * @param topic Default: those that its members are subscribed to, and those that it has committed offsets of.
+ * @param topic Default: the topics that its members subscribe to or that it has committed offsets for.
  */
-export async function missingTo(nodes: OwnNodes, group: string, topic?: string): Promise<string | null> {
+export async function describeUnconsumed(nodes: LocalNodes, group: string, topic?: string): Promise<string | null> {
   const coordinator = await coordinatorOf(nodes, group);
   const committed = await committedBy(nodes, group, coordinator);
   const subscribed = topic === undefined ? await subscribedBy(nodes, group, coordinator) : [topic];
   const topics = new Set([...subscribed, ...(topic === undefined ? committed.keys() : [])]);
-  if (topics.size === 0) return "it has no members, and has committed nothing";
+  if (topics.size === 0) return "it has no members and no committed offsets";
   const missing: string[] = [];
   for (const each of topics) {
     for (const part of await readableParts(nodes, await partitionsOf(nodes, each))) {
@@ -33,36 +33,36 @@ export async function missingTo(nodes: OwnNodes, group: string, topic?: string):
   return missing.length === 0 ? null : `it has committed ${missing.join(", ")}`;
 }
 
-/** Resolves when everything is stored that has changed in groups so far: what is answered shows it. */
-export async function untilGroupsSettled(nodes: OwnNodes): Promise<void> {
-  for (const nodeId of nodes.answering) {
+/** Resolves when all changes to groups so far are stored and visible in responses. */
+export async function untilGroupsSettled(nodes: LocalNodes): Promise<void> {
+  for (const nodeId of nodes.responsive) {
     const { groups } = await nodes.ask(nodeId, listGroups, {});
     for (const { groupId } of groups) await committedBy(nodes, groupId, nodeId);
   }
 }
 
-/** @throws ControlError NOT_NOW where nobody coordinates the group yet. */
-export async function untilCoordinated(nodes: OwnNodes, group: string): Promise<void> {
+/** @throws ControlError NOT_NOW if the group has no coordinator yet. */
+export async function untilCoordinated(nodes: LocalNodes, group: string): Promise<void> {
   await committedBy(nodes, group, await coordinatorOf(nodes, group));
 }
 
-async function coordinatorOf(nodes: OwnNodes, group: string): Promise<number> {
-  const answer = await nodes.askAny(findCoordinator, { keyType: 0, coordinatorKeys: [group] });
-  const found = answer.coordinators[0]!;
+async function coordinatorOf(nodes: LocalNodes, group: string): Promise<number> {
+  const response = await nodes.askAny(findCoordinator, { keyType: 0, coordinatorKeys: [group] });
+  const found = response.coordinators[0]!;
   expectNoError(`group ${group} has no coordinator`, found);
   return found.nodeId;
 }
 
-/** By topic and partition. */
+/** Returns the committed offsets by topic and partition. */
 async function committedBy(
-  nodes: OwnNodes,
+  nodes: LocalNodes,
   groupId: string,
   coordinator: number,
 ): Promise<ReadonlyMap<string, ReadonlyMap<number, number>>> {
   const body = { groups: [{ groupId, topics: null }], requireStable: true };
-  const answer = await nodes.ask(coordinator, offsetFetch, body, OFFSET_FETCH_VERSION);
-  const found = answer.groups[0]!;
-  expectNoError(`the offsets of group ${groupId} are not known`, found);
+  const response = await nodes.ask(coordinator, offsetFetch, body, OFFSET_FETCH_VERSION);
+  const found = response.groups[0]!;
+  expectNoError(`cannot fetch the offsets of group ${groupId}`, found);
   return new Map(
     found.topics.map(({ name, partitions }) => [
       name,
@@ -71,17 +71,17 @@ async function committedBy(
   );
 }
 
-/** The topics of its members, as far as they are consumers. */
-async function subscribedBy(nodes: OwnNodes, group: string, coordinator: number): Promise<ReadonlySet<string>> {
-  const answer = await nodes.ask(coordinator, describeGroups, { groups: [group] });
-  const found = answer.groups[0]!;
+/** Returns the topics that the members subscribe to. Empty if the group does not use the consumer protocol. */
+async function subscribedBy(nodes: LocalNodes, group: string, coordinator: number): Promise<ReadonlySet<string>> {
+  const response = await nodes.ask(coordinator, describeGroups, { groups: [group] });
+  const found = response.groups[0]!;
   if (found.protocolType !== "consumer") return new Set();
   return new Set(found.members.flatMap(({ memberMetadata }) => topicsIn(memberMetadata)));
 }
 
 /**
- * The topics of a `ConsumerProtocolSubscription`. They come first in every version, and nothing else is read: `@platformatic/kafka` leaves out fields that
- * the version has which it names.
+ * Reads the topics of a `ConsumerProtocolSubscription`, which come first in every version. Nothing else is parsed,
+ * because `@platformatic/kafka` omits fields of the version that it declares.
  */
 function topicsIn(subscription: Uint8Array): string[] {
   if (subscription.length === 0) return [];

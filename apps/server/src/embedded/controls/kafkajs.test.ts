@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { startNode } from "../start.ts";
 import type { RunningNode } from "../types.ts";
 
-/** A real client, as a test's author has it in the code that is tested. */
+/** Tests the controls with a real client, as an application under test would use it. */
 let kafka: RunningNode;
 let client: Kafka;
 const consumers: Consumer[] = [];
@@ -19,12 +19,12 @@ afterAll(async () => {
   await kafka.close();
 });
 
-async function consume(groupId: string, topic: string, heard: (string | undefined)[]): Promise<Consumer> {
+async function consume(groupId: string, topic: string, received: (string | undefined)[]): Promise<Consumer> {
   const consumer = client.consumer({ groupId, heartbeatInterval: 50, maxWaitTimeInMs: 50 });
   consumers.push(consumer);
   await consumer.connect();
   await consumer.subscribe({ topic, fromBeginning: true });
-  await consumer.run({ eachMessage: async ({ message }) => void heard.push(message.value?.toString()) });
+  await consumer.run({ eachMessage: async ({ message }) => void received.push(message.value?.toString()) });
   return consumer;
 }
 
@@ -32,7 +32,7 @@ test("a producer's retry makes no duplicate", async () => {
   const producer = client.producer({ idempotent: true });
   await producer.connect();
   await producer.send({ topic: "orders", messages: [{ value: "1" }] });
-  kafka.loseNextAnswer("Produce", { topic: "orders" });
+  kafka.dropNextResponse("Produce", { topic: "orders" });
   kafka.failNext("Produce", "NOT_LEADER_OR_FOLLOWER", { topic: "orders" });
   await producer.send({ topic: "orders", messages: [{ value: "2" }] });
   await producer.disconnect();
@@ -41,26 +41,26 @@ test("a producer's retry makes no duplicate", async () => {
   expect(sent.map(({ error }) => error)).toEqual(["NONE", null, "NOT_LEADER_OR_FOLLOWER", "NONE"]);
 });
 
-test("a consumer survives a rebalance, and one that it slept through", async () => {
-  const heard: (string | undefined)[] = [];
-  await consume("billing", "payments", heard);
+test("a consumer survives a rebalance, including one that it missed", async () => {
+  const received: (string | undefined)[] = [];
+  await consume("billing", "payments", received);
   await kafka.produce("payments", ["1", "2"]);
   await kafka.untilConsumed("billing", { timeoutMs: 60_000 });
-  await consume("billing", "payments", heard);
+  await consume("billing", "payments", received);
   await kafka.produce("payments", ["3", "4"]);
   await kafka.untilConsumed("billing", { timeoutMs: 60_000 });
   await kafka.advanceTime(60_000);
   await kafka.produce("payments", ["5", "6"]);
   await kafka.untilConsumed("billing", { timeoutMs: 60_000 });
-  expect(new Set(heard)).toEqual(new Set(["1", "2", "3", "4", "5", "6"]));
-  // Also the very first one, for which the coordinator had to be made.
+  expect(new Set(received)).toEqual(new Set(["1", "2", "3", "4", "5", "6"]));
+  // Including the first request, which had to wait for the coordinator to be created.
   expect(new Set(kafka.requests({ api: "FindCoordinator" }).map(({ error }) => error))).toEqual(new Set(["NONE"]));
 });
 
-test("a group has read everything though a transaction's end is behind it, and not while a transaction is open", async () => {
+test("untilConsumed ignores a trailing transaction marker, but waits for an open transaction", async () => {
   await kafka.createTopic("bills");
-  const heard: (string | undefined)[] = [];
-  await consume("archive", "bills", heard);
+  const received: (string | undefined)[] = [];
+  await consume("archive", "bills", received);
   const producer = client.producer({ transactionalId: "copier", idempotent: true, maxInFlightRequests: 1 });
   await producer.connect();
   const write = async (value: string) => {
@@ -79,9 +79,9 @@ test("a group has read everything though a transaction's end is behind it, and n
   await expect(kafka.records("bills", { isolationLevel: "commited" as never })).rejects.toThrow(
     "must be read_uncommitted or",
   );
-  await expect(kafka.untilConsumed("archive", { timeoutMs: 200 })).rejects.toThrow("has not read everything");
+  await expect(kafka.untilConsumed("archive", { timeoutMs: 200 })).rejects.toThrow("did not consume all records");
   await open.commit();
   await kafka.untilConsumed("archive", { timeoutMs: 60_000 });
-  expect(heard).toEqual(["committed", "open at first"]);
+  expect(received).toEqual(["committed", "open at first"]);
   await producer.disconnect();
 });

@@ -2,10 +2,13 @@ import type { ClusterOptions, KafkaControls, NextRequests, NodeOptions, RecordFi
 import { invalid } from "./control-error.ts";
 import { visible } from "./visible.ts";
 
-/** All names that there are, or the compiler complains. */
+/** Makes the compiler check that every option is listed. */
 type Names<Options> = Readonly<Record<keyof Options, true>>;
 
-const START = { configs: true, logger: true, topics: true, memory: true, dataFolder: true } as const;
+/** Accepted, but not suggested in error messages. */
+const DEPRECATED = ["dataFolder"];
+
+const START = { configs: true, logger: true, topics: true, memory: true, dataDir: true, dataFolder: true } as const;
 const NODE: Names<NodeOptions> = { ...START, port: true };
 const CLUSTER: Names<ClusterOptions> = { ...START, nodes: true };
 const TOPIC: Names<TopicOptions> = {
@@ -26,29 +29,33 @@ const CONSUMED: Names<NonNullable<Parameters<KafkaControls["untilConsumed"]>[1]>
 
 const READ: Names<NonNullable<Parameters<KafkaControls["records"]>[1]>> = { isolationLevel: true };
 
-/** By who takes them. */
+/** Keyed by the function or object that takes the options. */
 const OPTIONS = {
   "startNode()": NODE,
   "startCluster()": CLUSTER,
   "a topic": TOPIC,
   "a record": RECORD,
-  "a request to come": NEXT,
+  "a request filter": NEXT,
   "records()": READ,
   "requests()": REQUESTS,
   "untilConsumed()": CONSUMED,
 } as const;
 
 /**
- * For programs that no compiler checks: a misspelled option would have no effect, and nobody would say so.
+ * Validates option names for untyped callers. A misspelled option would otherwise be ignored silently.
  *
- * @throws ControlError where it is no object, or has something else.
+ * @throws ControlError if `options` is not an object or has an unknown key.
  */
-export function expectOptions(taker: keyof typeof OPTIONS, options: unknown): void {
-  const known: Readonly<Record<string, true>> = OPTIONS[taker];
+export function expectOptions(owner: keyof typeof OPTIONS, options: unknown): void {
+  const known: Readonly<Record<string, true>> = OPTIONS[owner];
+  const listed = () =>
+    Object.keys(known)
+      .filter((name) => !DEPRECATED.includes(name))
+      .join(", ");
   if (typeof options !== "object" || options === null || Array.isArray(options))
-    throw invalid(`${taker} takes an object, with any of ${Object.keys(known).join(", ")}; not ${visible(options)}`);
+    throw invalid(`${owner} takes an object, with any of ${listed()}; not ${visible(options)}`);
   for (const name in options) {
     if (!Object.hasOwn(known, name))
-      throw invalid(`${taker} has no option ${visible(name)}; there are ${Object.keys(known).join(", ")}`);
+      throw invalid(`${owner} has no option ${visible(name)}; valid options: ${listed()}`);
   }
 }

@@ -4,30 +4,30 @@ import { visible } from "./visible.ts";
 
 const byName = new Map([...apis.values()].map((api) => [api.name.toLowerCase(), api]));
 
-/** @throws ControlError where Kafka has no such API. */
+/** @throws ControlError if Kafka has no such API. */
 export function apiNamed(name: string): AnyApi {
   const api = byName.get(String(name).toLowerCase());
   if (api !== undefined) return api;
   const alike = [...byName.values()].filter((each) => each.name.toLowerCase().includes(String(name).toLowerCase()));
   const known = alike.length > 0 ? alike : [...byName.values()];
-  throw invalid(`there is no API ${JSON.stringify(name)}; there are ${known.map((each) => each.name).join(", ")}`);
+  throw invalid(`unknown API ${JSON.stringify(name)}; supported APIs: ${known.map((each) => each.name).join(", ")}`);
 }
 
-/** @throws ControlError where Kafka has no such error, or it is none. */
+/** @throws ControlError if Kafka has no such error, or if it is NONE. */
 export function errorNamed(error: string | number): number {
   const code = typeof error === "number" ? error : errorCodes[String(error).toUpperCase() as keyof typeof errorCodes];
   if (code !== undefined && code !== errorCodes.NONE && errorInfo(code) !== null) return code;
-  const example = "NOT_LEADER_OR_FOLLOWER, which is 6";
-  throw invalid(`there is no error ${JSON.stringify(error)}; errors are those of Kafka's protocol, like ${example}`);
+  const example = "NOT_LEADER_OR_FOLLOWER or 6";
+  throw invalid(`unknown error ${JSON.stringify(error)}; use a Kafka error name or code, such as ${example}`);
 }
 
-/** "NONE" is the name of 0. */
+/** Returns "NONE" for 0. */
 export function nameOfError(code: number): string {
   return errorInfo(code)?.name ?? String(code);
 }
 
-/** @throws ControlError where it is none. */
+/** @throws ControlError unless the value is an integer of at least `min`. */
 export function wholeNumber(what: string, value: number, min: number): number {
   if (Number.isSafeInteger(value) && value >= min) return value;
-  throw invalid(`${what} must be a whole number from ${min} on, not ${visible(value)}`);
+  throw invalid(`${what} must be an integer of at least ${min}, not ${visible(value)}`);
 }

@@ -3,28 +3,28 @@ import { partitionOf } from "../../cli/client/partitioner.ts";
 import type { RecordFields, RecordToProduce } from "../types.ts";
 import { invalid } from "./control-error.ts";
 import { expectOptions } from "./known-options.ts";
+import type { LocalNodes } from "./local-nodes.ts";
 import { wholeNumber } from "./named.ts";
-import type { OwnNodes } from "./own-nodes.ts";
-import { expectNoError, patiently } from "./patience.ts";
+import { expectNoError, withRetries } from "./retry.ts";
 import { partitionsOf } from "./topic-partitions.ts";
 import { visible } from "./visible.ts";
 
-/** The last version that names topics. */
+/** The last version that identifies topics by name. */
 const VERSION = 12;
 const TIMEOUT_MS = 30_000;
-/** Kafka takes a megabyte in one batch by default. */
+/** Kafka's default batch size limit is 1 MB. */
 const BATCH_BYTES_MAX = 512 * 1024;
 const RECORD_BYTES = 32;
 
 type Bytes = Uint8Array | null;
 
-/** Resolves when all records are in the topic, in their order within each partition. */
+/** Resolves when all records are written. Preserves their order within each partition. */
 export async function produceRecords(
-  { nodes, signal }: { readonly nodes: OwnNodes; readonly signal: AbortSignal },
+  { nodes, signal }: { readonly nodes: LocalNodes; readonly signal: AbortSignal },
   topic: string,
   records: readonly RecordToProduce[],
 ): Promise<void> {
-  const count = (await patiently(signal, () => partitionsOf(nodes, topic))).length;
+  const count = (await withRetries(signal, () => partitionsOf(nodes, topic))).length;
   const byPartition = new Map<number, RecordInput[]>();
   let withoutKey = 0;
   for (const record of records) {
@@ -32,27 +32,27 @@ export async function produceRecords(
     const input = encode(fields);
     const partition = fields.partition ?? (input.key === null ? withoutKey++ % count : partitionOf(input.key, count));
     if (wholeNumber("partition", partition, 0) >= count)
-      throw invalid(`topic ${topic} has no partition ${partition}: it has ${count}, from 0 on`);
+      throw invalid(`topic ${topic} has no partition ${partition}: it has ${count}, numbered from 0`);
     const inputs = byPartition.get(partition);
     if (inputs === undefined) byPartition.set(partition, [input]);
     else inputs.push(input);
   }
-  // A batch that is sent again is written once.
-  const producer = await patiently(signal, () => identify(nodes));
+  // Use an idempotent producer so that retries create no duplicates.
+  const producer = await withRetries(signal, () => identify(nodes));
   for (const [partition, inputs] of byPartition) {
     let baseSequence = 0;
     for (const batch of batchesOf(inputs)) {
       const bytes = encodeBatch({ records: batch, ...producer, baseSequence });
-      await patiently(signal, () => append(nodes, { topic, partition, bytes }));
+      await withRetries(signal, () => append(nodes, { topic, partition, bytes }));
       baseSequence += batch.length;
     }
   }
 }
 
-async function identify(nodes: OwnNodes): Promise<{ readonly producerId: number; readonly producerEpoch: number }> {
-  const answer = await nodes.askAny(initProducerId, { transactionalId: null, transactionTimeoutMs: TIMEOUT_MS });
-  expectNoError("there is no id for a producer", answer);
-  return answer;
+async function identify(nodes: LocalNodes): Promise<{ readonly producerId: number; readonly producerEpoch: number }> {
+  const response = await nodes.askAny(initProducerId, { transactionalId: null, transactionTimeoutMs: TIMEOUT_MS });
+  expectNoError("cannot obtain a producer id", response);
+  return response;
 }
 
 interface Append {
@@ -61,13 +61,13 @@ interface Append {
   readonly bytes: Uint8Array;
 }
 
-async function append(nodes: OwnNodes, { topic, partition, bytes }: Append): Promise<void> {
+async function append(nodes: LocalNodes, { topic, partition, bytes }: Append): Promise<void> {
   const { leader } = (await partitionsOf(nodes, topic))[partition]!;
-  // The node stamps its offsets into the batch.
+  // Copy the batch, because the node writes the offsets into it.
   const partitionData = [{ index: partition, records: bytes.slice() }];
   const body = { acks: -1, timeoutMs: TIMEOUT_MS, topicData: [{ name: topic, partitionData }] };
-  const answer = await nodes.ask(leader, produce, body, VERSION);
-  expectNoError(`records for ${topic}-${partition} are not taken`, answer.responses[0]!.partitionResponses[0]!);
+  const response = await nodes.ask(leader, produce, body, VERSION);
+  expectNoError(`cannot produce to ${topic}-${partition}`, response.responses[0]!.partitionResponses[0]!);
 }
 
 function* batchesOf(records: readonly RecordInput[]): Generator<readonly RecordInput[]> {
@@ -89,8 +89,8 @@ function* batchesOf(records: readonly RecordInput[]): Generator<readonly RecordI
 function fieldsOf(record: RecordToProduce): RecordFields {
   if (typeof record === "string" || record instanceof Uint8Array) return { value: record };
   if (typeof record !== "object" || record === null || Array.isArray(record))
-    throw invalid(`a record must be text, bytes, or like { key: "a", value: "1" }; not ${visible(record)}`);
-  // Messages of clients have more fields than are used here. Without a value, one of them may be meant to be it.
+    throw invalid(`a record must be text, bytes, or an object like { key: "a", value: "1" }; got ${visible(record)}`);
+  // Client messages have extra fields, which are allowed. Without `value`, an unknown field may be a misspelling of it.
   if (!("value" in record)) expectOptions("a record", record);
   return record;
 }

@@ -3,24 +3,24 @@ import { nodeDecompression } from "../../adapters/decompression.ts";
 import { AbortedTransactions } from "../../cli/client/aborted-transactions.ts";
 import { ISOLATION, type IsolationLevel } from "../../cli/client/isolation.ts";
 import type { StoredRecord } from "../types.ts";
-import type { OwnNodes } from "./own-nodes.ts";
-import { expectNoError, patiently } from "./patience.ts";
+import type { LocalNodes } from "./local-nodes.ts";
+import { expectNoError, withRetries } from "./retry.ts";
 import type { Testbed } from "./testbed.ts";
 import { type ReadablePart, readableParts } from "./topic-offsets.ts";
-import { type PartitionPlace, partitionsOf } from "./topic-partitions.ts";
+import { type PartitionLocation, partitionsOf } from "./topic-partitions.ts";
 
-/** The last version that names topics. */
+/** The last version that identifies topics by name. */
 const VERSION = 12;
 const BYTES_MAX = 8 * 1024 * 1024;
 const WAIT_MS = 500;
 
-/** Everything that consumers with this isolation level could read now, by partition and offset. */
+/** Reads all records that are visible at this isolation level, ordered by partition and offset. */
 export function readRecords(
   { nodes, signal }: Pick<Testbed, "nodes" | "signal">,
   topic: string,
   isolation: IsolationLevel,
 ): Promise<StoredRecord[]> {
-  return patiently(signal, async () => {
+  return withRetries(signal, async () => {
     const records: StoredRecord[] = [];
     for (const part of await readableParts(nodes, await partitionsOf(nodes, topic), isolation)) {
       for (const record of await readPart(nodes, part, isolation)) records.push(record);
@@ -29,7 +29,7 @@ export function readRecords(
   });
 }
 
-async function readPart(nodes: OwnNodes, part: ReadablePart, isolation: IsolationLevel): Promise<StoredRecord[]> {
+async function readPart(nodes: LocalNodes, part: ReadablePart, isolation: IsolationLevel): Promise<StoredRecord[]> {
   const { partition, start, end } = part;
   const records: StoredRecord[] = [];
   let offset = start;
@@ -44,14 +44,14 @@ async function readPart(nodes: OwnNodes, part: ReadablePart, isolation: Isolatio
 }
 
 async function readSome(
-  nodes: OwnNodes,
-  { topic, partition, leader }: PartitionPlace,
+  nodes: LocalNodes,
+  { topic, partition, leader }: PartitionLocation,
   { fetchOffset, isolation }: { readonly fetchOffset: number; readonly isolation: IsolationLevel },
 ): Promise<{ decoded: readonly DecodedRecord[]; nextOffset: number }> {
   const partitions = [{ partition, fetchOffset, partitionMaxBytes: BYTES_MAX }];
   const limits = { maxWaitMs: WAIT_MS, minBytes: 1, maxBytes: BYTES_MAX, isolationLevel: ISOLATION[isolation] };
-  const answer = await nodes.ask(leader, fetch, { ...limits, topics: [{ topic, partitions }] }, VERSION);
-  const found = answer.responses[0]!.partitions[0]!;
+  const response = await nodes.ask(leader, fetch, { ...limits, topics: [{ topic, partitions }] }, VERSION);
+  const found = response.responses[0]!.partitions[0]!;
   expectNoError(`partition ${topic}-${partition} cannot be read`, found);
   const bytes = found.records ?? new Uint8Array();
   const aborted = new AbortedTransactions(found.abortedTransactions ?? []);
@@ -65,7 +65,7 @@ async function readSome(
   return { decoded, nextOffset };
 }
 
-/** Its bytes are not among what is printed or compared. */
+/** The raw bytes are getters, so they are left out when a record is printed or compared. */
 class ReadRecord implements StoredRecord {
   readonly partition: number;
   readonly offset: number;

@@ -1,29 +1,29 @@
 import type { RequestFilter } from "../types.ts";
 
-/** Where requests have the names of topics. */
+/** Request fields that hold topic names. */
 const TOPIC_FIELDS = new Set(["topic", "name", "topicName", "topicNames", "resourceName"]);
 
-/** What is looked at of a request. */
+/** The parts of a request that filters inspect. */
 export interface FilteredRequest {
   readonly clientId: string | null;
   readonly body: unknown;
   readonly topicName: TopicName;
 }
 
-/** The name of a topic by its id. */
+/** Resolves a topic id to its name. */
 export type TopicName = (topicId: string) => string | undefined;
 
-/** Whether a request is one of those that are meant. */
-export function fits({ topic, clientId }: RequestFilter, request: FilteredRequest): boolean {
+/** Returns whether a request matches the filter. */
+export function matchesFilter({ topic, clientId }: RequestFilter, request: FilteredRequest): boolean {
   if (clientId !== undefined && request.clientId !== clientId) return false;
-  return topic === undefined || names(request.body, topic, request.topicName);
+  return topic === undefined || mentionsTopic(request.body, topic, request.topicName);
 }
 
-function names(part: unknown, topic: string, topicName: TopicName): boolean {
+function mentionsTopic(part: unknown, topic: string, topicName: TopicName): boolean {
   if (typeof part !== "object" || part === null || ArrayBuffer.isView(part)) return false;
   return Object.entries(part).some(([field, value]) => {
     if (field === "topicId") return topicName(value) === topic;
     if (TOPIC_FIELDS.has(field) && (value === topic || (Array.isArray(value) && value.includes(topic)))) return true;
-    return names(value, topic, topicName);
+    return mentionsTopic(value, topic, topicName);
   });
 }

@@ -2,17 +2,20 @@ import type { InterceptedRequest } from "@chronik/broker";
 import type { AnyApi } from "@chronik/kafka-protocol";
 import type { ReceivedRequest, RequestFilter } from "../types.ts";
 import { apiNamed } from "./named.ts";
-import { fits, type TopicName } from "./request-filter.ts";
+import { matchesFilter, type TopicName } from "./request-filter.ts";
 
 const REQUESTS_MAX = 10_000;
 const BYTES_MAX = 32 * 1024 * 1024;
 
-/** The last requests of clients, each with a copy of its bytes: what it was decoded to has views of memory that the node goes on using. */
+/**
+ * The most recent client requests. Each is stored re-encoded, because the decoded body has views of memory that the
+ * node reuses.
+ */
 export class RequestLog {
   #entries: Entry[] = [];
   #bytes = 0;
 
-  /** To be called before the request is handled. */
+  /** Call before the request is handled. */
   add(nodeId: number, request: InterceptedRequest): Entry {
     const entry = new Entry(nodeId, request);
     this.#entries.push(entry);
@@ -26,7 +29,7 @@ export class RequestLog {
     return this.#entries.filter((entry) => (name === undefined || entry.api === name) && entry.fits(filter));
   }
 
-  /** A tenth at a time, so that not each request moves all others. */
+  /** Evicts a tenth at a time to amortize the cost of shifting the array. */
   #shorten(): void {
     let count = 0;
     while (this.#entries.length - count > 0.9 * REQUESTS_MAX || this.#bytes > 0.9 * BYTES_MAX) {
@@ -65,8 +68,8 @@ export class Entry implements ReceivedRequest {
   }
 
   fits(filter: RequestFilter): boolean {
-    // Decoded only where it matters.
+    // Decode only if the filter needs the body.
     const body = filter.topic === undefined ? {} : this.body;
-    return fits(filter, { clientId: this.clientId, body, topicName: this.#topicName });
+    return matchesFilter(filter, { clientId: this.clientId, body, topicName: this.#topicName });
   }
 }

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { SkippedTime } from "./skipped-time.ts";
 
-/** Time that passes when the test says so. */
+/** A clock that the test advances manually. */
 class ManualTime {
   nowMs = 1000;
   readonly clock = { monotonicMs: () => this.nowMs, nowMs: () => this.nowMs };
@@ -25,14 +25,14 @@ class ManualTime {
   }
 }
 
-/** It ends with the next millisecond. */
+/** A skip completes at the next millisecond. */
 async function skip(time: SkippedTime, real: ManualTime, ms: number): Promise<void> {
   const skipping = time.skip(ms);
   real.pass(1);
   await skipping;
 }
 
-test("timers fire in their order, each at its time, and the others as much sooner", async () => {
+test("a skip fires due timers in order, each at its time, and brings the others forward", async () => {
   const real = new ManualTime();
   const time = new SkippedTime(real);
   const fired: [string, number][] = [];
@@ -58,7 +58,7 @@ test("timers fire in their order, each at its time, and the others as much soone
   expect(fired.at(-1)).toEqual(["later", 500]);
 });
 
-test("records are as old as the time since they were written, with what was skipped since", async () => {
+test("a record's age is the elapsed time plus the time skipped since it was written", async () => {
   const steps = fc.array(fc.record({ passMs: fc.nat(1000), skipMs: fc.nat(1000) }), { maxLength: 6 });
   const stamped = fc.array(fc.nat(8000), { minLength: 1 });
   await fc.assert(

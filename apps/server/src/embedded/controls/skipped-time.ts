@@ -1,9 +1,9 @@
 import type { ClientTime, Clock, Timers } from "@chronik/broker";
 import type { TimerHandle } from "@chronik/wal";
 
-/** A timer that has not fired. */
-interface Waiting {
-  /** By the monotonic clock, with what has been skipped by then. */
+/** A pending timer. */
+interface PendingTimer {
+  /** Monotonic time plus skipped time. */
   readonly dueMs: number;
   readonly callback: () => void;
   timer: TimerHandle;
@@ -11,18 +11,19 @@ interface Waiting {
 
 interface Skip {
   readonly ms: number;
-  /** What was stamped earlier is older by as much. */
+  /** Records with an earlier timestamp age by `ms`. */
   readonly beforeMs: number;
 }
 
-/** How long a skip waits for the next moment. Where it does not come, a test has stopped the clock, or put it back. */
-const STANDSTILL_MS_MAX = 100;
+/** How long a skip waits for the wall clock to tick. It may never tick if the test has frozen or rewound it. */
+const TICK_WAIT_MS_MAX = 100;
 
 /**
- * The time of clients, shared by the nodes of a cluster, of which a test can skip as much as it likes. The nodes themselves, and what they say to each other,
- * stay in the present, so that nobody is taken for dead.
+ * The client-facing time of a cluster, which tests can advance. Timers between nodes stay on real time, so that no node
+ * is considered dead after a skip.
  *
- * Records keep the timestamps of their producers, whose clocks nobody moves: what was skipped makes those older that were there before, and no others.
+ * Records keep the timestamps of their producers, whose clocks do not move. A skip therefore ages only the records that
+ * existed before it.
  */
 export class SkippedTime implements ClientTime {
   skippedMs = 0;
@@ -30,8 +31,8 @@ export class SkippedTime implements ClientTime {
   readonly looks: Timers;
   readonly #clock: Clock;
   readonly #real: Timers;
-  readonly #waiting = new Set<Waiting>();
-  readonly #looks = new Set<Waiting>();
+  readonly #waiting = new Set<PendingTimer>();
+  readonly #checks = new Set<PendingTimer>();
   #skips: readonly Skip[] = [];
 
   constructor({ clock, timers }: { readonly clock: Clock; readonly timers: Timers }) {
@@ -39,7 +40,7 @@ export class SkippedTime implements ClientTime {
     this.#real = timers;
     const defer = (callback: () => void) => timers.defer(callback);
     this.timers = { defer, set: (delayMs, callback) => this.#set(this.#waiting, delayMs, callback) };
-    this.looks = { defer, set: (delayMs, callback) => this.#set(this.#looks, delayMs, callback) };
+    this.looks = { defer, set: (delayMs, callback) => this.#set(this.#checks, delayMs, callback) };
   }
 
   recordsNowMs(nowMs: number, ageMs: number): number {
@@ -52,7 +53,7 @@ export class SkippedTime implements ClientTime {
     return latestMs;
   }
 
-  /** The same time, of which others can be skipped from now on. */
+  /** Returns a copy that can be advanced independently. */
   fork(): SkippedTime {
     const copy = new SkippedTime({ clock: this.#clock, timers: this.#real });
     copy.skippedMs = this.skippedMs;
@@ -60,7 +61,7 @@ export class SkippedTime implements ClientTime {
     return copy;
   }
 
-  /** Resolves when what is stamped from now on is later than all that was there before. */
+  /** Advances the time. Resolves once new timestamps are later than all existing ones. */
   async skip(ms: number): Promise<void> {
     const beforeMs = this.#clock.nowMs() + 1;
     this.#skips = [...this.#skips, { ms, beforeMs }];
@@ -71,21 +72,21 @@ export class SkippedTime implements ClientTime {
     }
     this.skippedMs = Math.max(this.skippedMs, untilMs);
     for (const waiting of this.#waiting) this.#arm(this.#waiting, waiting);
-    for (const look of [...this.#looks]) this.#fire(this.#looks, look);
-    const patientUntilMs = this.#clock.monotonicMs() + STANDSTILL_MS_MAX;
-    const isSameMoment = () => this.#clock.nowMs() < beforeMs && this.#clock.monotonicMs() < patientUntilMs;
-    while (this.#isLooking || isSameMoment()) {
+    for (const check of [...this.#checks]) this.#fire(this.#checks, check);
+    const deadlineMs = this.#clock.monotonicMs() + TICK_WAIT_MS_MAX;
+    const isSameMoment = () => this.#clock.nowMs() < beforeMs && this.#clock.monotonicMs() < deadlineMs;
+    while (this.#isChecking || isSameMoment()) {
       await new Promise<void>((resolve) => void this.#real.set(1, resolve));
     }
   }
 
-  /** Whoever has much to look at goes on in later turns. */
-  get #isLooking(): boolean {
-    return [...this.#looks].some(({ dueMs }) => dueMs <= this.#nowMs());
+  /** Whether a periodic check is still running. A large check continues over several event loop turns. */
+  get #isChecking(): boolean {
+    return [...this.#checks].some(({ dueMs }) => dueMs <= this.#nowMs());
   }
 
-  #set(among: Set<Waiting>, delayMs: number, callback: () => void): TimerHandle {
-    const waiting: Waiting = { dueMs: this.#nowMs() + delayMs, callback, timer: { cancel() {} } };
+  #set(among: Set<PendingTimer>, delayMs: number, callback: () => void): TimerHandle {
+    const waiting: PendingTimer = { dueMs: this.#nowMs() + delayMs, callback, timer: { cancel() {} } };
     among.add(waiting);
     this.#arm(among, waiting);
     return {
@@ -96,20 +97,20 @@ export class SkippedTime implements ClientTime {
     };
   }
 
-  #arm(among: Set<Waiting>, waiting: Waiting): void {
+  #arm(among: Set<PendingTimer>, waiting: PendingTimer): void {
     waiting.timer.cancel();
     waiting.timer = this.#real.set(Math.max(0, waiting.dueMs - this.#nowMs()), () => this.#fire(among, waiting));
   }
 
-  #fire(among: Set<Waiting>, waiting: Waiting): void {
+  #fire(among: Set<PendingTimer>, waiting: PendingTimer): void {
     if (!among.delete(waiting)) return;
     waiting.timer.cancel();
     waiting.callback();
   }
 
-  #firstDue(skippedMs: number): Waiting | undefined {
+  #firstDue(skippedMs: number): PendingTimer | undefined {
     const endMs = this.#clock.monotonicMs() + skippedMs;
-    let first: Waiting | undefined;
+    let first: PendingTimer | undefined;
     for (const waiting of this.#waiting) {
       if (waiting.dueMs <= endMs && waiting.dueMs < (first?.dueMs ?? Number.POSITIVE_INFINITY)) first = waiting;
     }

@@ -26,7 +26,7 @@ beforeAll(async () => {
 });
 afterAll(() => kafka.close());
 
-/** Resolves when the topic for groups is there. */
+/** Resolves when the offsets topic exists. */
 async function untilCoordinated(): Promise<void> {
   const ask = () => client.ask(findCoordinator, { keyType: 0, coordinatorKeys: ["any"] });
   while ((await ask()).coordinators[0]!.errorCode !== errorCodes.NONE);
@@ -34,7 +34,7 @@ async function untilCoordinated(): Promise<void> {
 
 const valuesOf = async (topic: string) => (await kafka.records(topic)).map(({ value }) => value);
 
-test("records are deleted when they are older than their topic keeps them, and new ones are new", async () => {
+test("deletes records past their retention time, but not records written afterwards", async () => {
   await kafka.produce("orders", ["1"]);
   await kafka.advanceTime(4 * DAY_MS);
   expect(await valuesOf("orders")).toEqual(["1"]);
@@ -47,7 +47,7 @@ test("records are deleted when they are older than their topic keeps them, and n
   expect(await valuesOf("orders")).toEqual([]);
 });
 
-test("a record that was written right before is older, and one that is written right after is not", async () => {
+test("ages a record written just before the skip, but not one written just after", async () => {
   for (let round = 0; round < 20; round++) {
     await kafka.produce("short", [`${round}`]);
     await kafka.advanceTime(HOUR_MS + 1);
@@ -58,13 +58,13 @@ test("a record that was written right before is older, and one that is written r
   }
 });
 
-/** The members of a group, once a node coordinates it. */
+/** Returns the number of members once the group has a coordinator. */
 async function membersOf(group: string): Promise<number> {
   const { groups } = await client.ask(describeGroups, { groups: [group] });
   return groups[0]!.members.length;
 }
 
-test("a member of a group that is not heard of is out", async () => {
+test("expires a group member that sends no heartbeats", async () => {
   const join = {
     groupId: "billing",
     sessionTimeoutMs: HOUR_MS / 2,
@@ -74,9 +74,9 @@ test("a member of a group that is not heard of is out", async () => {
   const protocols = [{ name: "test", metadata: new Uint8Array() }];
   let memberId = "";
   for (let error = -1; error !== errorCodes.NONE; ) {
-    const answer = await client.ask(joinGroup, { ...join, protocols, memberId });
-    error = answer.errorCode;
-    memberId = answer.memberId;
+    const response = await client.ask(joinGroup, { ...join, protocols, memberId });
+    error = response.errorCode;
+    memberId = response.memberId;
   }
   await kafka.advanceTime(HOUR_MS / 3);
   expect(await membersOf("billing")).toBe(1);
@@ -84,7 +84,7 @@ test("a member of a group that is not heard of is out", async () => {
   expect(await membersOf("billing")).toBe(0);
 });
 
-test("it is said what a group has not read, and committed offsets expire", async () => {
+test("reports what a group has not consumed, and expires committed offsets", async () => {
   await kafka.produce("read", ["1", "2", "3"]);
   await kafka.createTopic({ name: "unread", records: ["1"] });
   const until = (topic?: string) => kafka.untilConsumed("reader", { timeoutMs: 0, ...(topic && { topic }) });
@@ -92,21 +92,21 @@ test("it is said what a group has not read, and committed offsets expire", async
   const commit = async (committedOffset: number) => {
     const partitions = [{ partitionIndex: 0, committedOffset }];
     const body = { groupId: "reader", topics: [{ topicId: topics[0]!.topicId, partitions }] };
-    // Nobody may coordinate the group yet.
+    // The group may not have a coordinator yet.
     while ((await client.ask(offsetCommit, body)).topics[0]!.partitions[0]!.errorCode !== errorCodes.NONE);
   };
   await commit(1);
   await expect(until()).rejects.toThrow(
-    "group reader has not read everything within 0 ms: it has committed read-0 up to offset 1 of 3",
+    "group reader did not consume all records within 0 ms: it has committed read-0 up to offset 1 of 3",
   );
   await expect(until("unread")).rejects.toThrow("it has committed nothing of unread-0, which has 1 records");
   await commit(3);
   await until();
   await kafka.advanceTime(8 * DAY_MS);
-  await expect(until()).rejects.toThrow("it has no members, and has committed nothing");
+  await expect(until()).rejects.toThrow("it has no members and no committed offsets");
 });
 
-test("what makes no sense is said in one sentence", async () => {
-  await expect(kafka.advanceTime(-1)).rejects.toThrow("ms must be a whole number from 0 on, not -1");
+test("rejects invalid arguments", async () => {
+  await expect(kafka.advanceTime(-1)).rejects.toThrow("ms must be an integer of at least 0, not -1");
   await expect(kafka.untilConsumed("reader", { topic: "raed" })).rejects.toThrow("there is no topic raed");
 });

@@ -1,47 +1,47 @@
 import { listOffsets } from "@chronik/kafka-protocol";
 import { ISOLATION, type IsolationLevel } from "../../cli/client/isolation.ts";
-import type { OwnNodes } from "./own-nodes.ts";
-import { expectNoError } from "./patience.ts";
-import type { PartitionPlace } from "./topic-partitions.ts";
+import type { LocalNodes } from "./local-nodes.ts";
+import { expectNoError } from "./retry.ts";
+import type { PartitionLocation } from "./topic-partitions.ts";
 
 const EARLIEST = -2;
 const LATEST = -1;
 
-/** What consumers could read of a partition: from `start` to before `end`. */
-export interface ReadablePart extends PartitionPlace {
+/** The readable offset range of a partition: `start` inclusive, `end` exclusive. */
+export interface ReadablePart extends PartitionLocation {
   readonly start: number;
   readonly end: number;
 }
 
-/** The same partitions of a topic, in their order. */
+/** Returns the readable range of each partition, in the same order. */
 export async function readableParts(
-  nodes: OwnNodes,
-  places: readonly PartitionPlace[],
+  nodes: LocalNodes,
+  locations: readonly PartitionLocation[],
   isolation: IsolationLevel = "read_uncommitted",
 ): Promise<ReadablePart[]> {
-  const starts = await lookUp(nodes, places, { timestamp: EARLIEST, isolation });
-  const ends = await lookUp(nodes, places, { timestamp: LATEST, isolation });
-  return places.map((place) => ({ ...place, start: starts.get(place)!, end: ends.get(place)! }));
+  const starts = await lookUp(nodes, locations, { timestamp: EARLIEST, isolation });
+  const ends = await lookUp(nodes, locations, { timestamp: LATEST, isolation });
+  return locations.map((location) => ({ ...location, start: starts.get(location)!, end: ends.get(location)! }));
 }
 
 async function lookUp(
-  nodes: OwnNodes,
-  places: readonly PartitionPlace[],
+  nodes: LocalNodes,
+  locations: readonly PartitionLocation[],
   { timestamp, isolation }: { readonly timestamp: number; readonly isolation: IsolationLevel },
-): Promise<ReadonlyMap<PartitionPlace, number>> {
-  const offsets = new Map<PartitionPlace, number>();
-  for (const leader of new Set(places.map((place) => place.leader))) {
-    const led = places.filter((place) => place.leader === leader);
+): Promise<ReadonlyMap<PartitionLocation, number>> {
+  const offsets = new Map<PartitionLocation, number>();
+  for (const leader of new Set(locations.map((location) => location.leader))) {
+    const led = locations.filter((location) => location.leader === leader);
     const partitions = led.map(({ partition }) => ({ partitionIndex: partition, timestamp }));
-    const answer = await nodes.ask(leader, listOffsets, {
+    const response = await nodes.ask(leader, listOffsets, {
       replicaId: -1,
       isolationLevel: ISOLATION[isolation],
       topics: [{ name: led[0]!.topic, partitions }],
     });
-    for (const [at, place] of led.entries()) {
-      const found = answer.topics[0]!.partitions[at]!;
-      expectNoError(`the offsets of ${place.topic}-${place.partition} are not known`, found);
-      offsets.set(place, found.offset);
+    for (const [at, location] of led.entries()) {
+      const found = response.topics[0]!.partitions[at]!;
+      expectNoError(`cannot list the offsets of ${location.topic}-${location.partition}`, found);
+      offsets.set(location, found.offset);
     }
   }
   return offsets;

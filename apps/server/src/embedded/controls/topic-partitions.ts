@@ -1,25 +1,25 @@
 import { errorCodes, metadata } from "@chronik/kafka-protocol";
 import { ControlError } from "./control-error.ts";
-import type { OwnNodes } from "./own-nodes.ts";
-import { expectNoError } from "./patience.ts";
+import type { LocalNodes } from "./local-nodes.ts";
+import { expectNoError } from "./retry.ts";
 
-export interface PartitionPlace {
+export interface PartitionLocation {
   readonly topic: string;
   readonly partition: number;
-  /** Its node id. */
+  /** The leader's node id. */
   readonly leader: number;
 }
 
 /**
- * The partitions of a topic, by number, with their leaders.
+ * Returns the partitions of a topic in order, with their leaders.
  *
- * @throws ControlError where there is no such topic, or a partition of it has no leader.
+ * @throws ControlError if the topic does not exist or a partition has no leader.
  */
-export async function partitionsOf(nodes: OwnNodes, topic: string, nodeId?: number): Promise<PartitionPlace[]> {
+export async function partitionsOf(nodes: LocalNodes, topic: string, nodeId?: number): Promise<PartitionLocation[]> {
   const body = { topics: [{ name: topic }], allowAutoTopicCreation: false };
-  const answer = await (nodeId === undefined ? nodes.askAny(metadata, body) : nodes.ask(nodeId, metadata, body));
-  const [found] = answer.topics;
-  // A client would wait for it; whoever sets up a test has mistyped it.
+  const response = await (nodeId === undefined ? nodes.askAny(metadata, body) : nodes.ask(nodeId, metadata, body));
+  const [found] = response.topics;
+  // A client would retry, but in a test setup a missing topic is a typo.
   if (found === undefined || found.errorCode === errorCodes.UNKNOWN_TOPIC_OR_PARTITION)
     throw new ControlError("REFUSED", `there is no topic ${topic}`);
   expectNoError(`topic ${topic}`, found);

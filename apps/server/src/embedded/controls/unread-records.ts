@@ -1,39 +1,40 @@
 import { fetch, isControlBatch, readBatches } from "@chronik/kafka-protocol";
 import { AbortedTransactions } from "../../cli/client/aborted-transactions.ts";
 import { ISOLATION } from "../../cli/client/isolation.ts";
-import type { OwnNodes } from "./own-nodes.ts";
-import { expectNoError } from "./patience.ts";
+import type { LocalNodes } from "./local-nodes.ts";
+import { expectNoError } from "./retry.ts";
 import type { ReadablePart } from "./topic-offsets.ts";
 
-/** The last version that names topics. */
+/** The last version that identifies topics by name. */
 const VERSION = 12;
-/** The first batch says it, mostly. */
+/** The first batch usually decides the result. */
 const BYTES_MAX = 64 * 1024;
 
 /**
- * Whether a partition has records from this offset on that consumers of committed records get, or may get yet. Some clients commit the offset behind the last
- * record that they got: neither the end of a transaction nor aborted records move it.
+ * Returns whether the partition has records from this offset on that a read_committed consumer receives, now or later.
+ * Some clients commit the offset after the last record they received, so transaction markers and aborted records must
+ * not count.
  */
 export async function hasUnreadRecords(
-  nodes: OwnNodes,
+  nodes: LocalNodes,
   { topic, partition, leader, end }: ReadablePart,
   from: number,
 ): Promise<boolean> {
   for (let offset = from; offset < end; ) {
     const partitions = [{ partition, fetchOffset: offset, partitionMaxBytes: BYTES_MAX }];
     const limits = { maxWaitMs: 0, minBytes: 0, maxBytes: BYTES_MAX, isolationLevel: ISOLATION.read_committed };
-    const answer = await nodes.ask(leader, fetch, { ...limits, topics: [{ topic, partitions }] }, VERSION);
-    const found = answer.responses[0]!.partitions[0]!;
+    const response = await nodes.ask(leader, fetch, { ...limits, topics: [{ topic, partitions }] }, VERSION);
+    const found = response.responses[0]!.partitions[0]!;
     expectNoError(`partition ${topic}-${partition} cannot be read`, found);
     const aborted = new AbortedTransactions(found.abortedTransactions ?? []);
     const before = offset;
     for (const { header } of readBatches(found.records ?? new Uint8Array())) {
-      // First, since it has to see all of them.
+      // Call this first, because it must see every batch.
       const isAborted = aborted.has(header);
       if (!isAborted && !isControlBatch(header.attributes)) return true;
       offset = header.baseOffset + header.lastOffsetDelta + 1;
     }
-    // What follows belongs to an open transaction, or is behind one.
+    // The rest is part of an open transaction, or follows one.
     if (offset === before) return true;
   }
   return false;

@@ -21,7 +21,7 @@ function contents(file: DiskFile): Buffer {
   return bytes;
 }
 
-test("a file of zeroes takes no memory, and what is removed or cut gives its memory back", () => {
+test("a file of zeros uses no memory, and removing or truncating a file frees its memory", () => {
   const disk = new MemoryDisk();
   const file = disk.open("/file", "create");
   file.write([new Uint8Array(8 * MiB)], 0);
@@ -35,7 +35,7 @@ test("a file of zeroes takes no memory, and what is removed or cut gives its mem
   expect(disk.heldBytes).toBe(0);
 });
 
-test("what is read of zeroes is zero whatever was in the target", () => {
+test("reading a hole overwrites the target with zeros", () => {
   const file = new MemoryDisk().open("/file", "create");
   file.write([Uint8Array.of(1)], 0);
   file.truncate(200_000);
@@ -44,7 +44,7 @@ test("what is read of zeroes is zero whatever was in the target", () => {
   expect(target.findLastIndex((byte) => byte !== 0)).toBe(0);
 });
 
-test("a copy has everything, and neither sees what the other does from then on", () => {
+test("a copy has all data and is independent afterwards", () => {
   const disk = new MemoryDisk();
   disk.makeFolder("/a/b");
   const file = disk.open("/a/b/file", "create");
@@ -63,7 +63,7 @@ test("a copy has everything, and neither sees what the other does from then on",
   expect(disk.list("/a")).toEqual(["b", "c"]);
 });
 
-/** What a file does in one step, on it and on a buffer that shows what has to be in it. */
+/** Applies one random operation to a file and to a model buffer. */
 function change(file: DiskFile, model: Uint8Array, random: SeededRandom): Uint8Array {
   if (random.below(5) === 0) {
     const sizeBytes = random.below(300_000);
@@ -79,7 +79,7 @@ function change(file: DiskFile, model: Uint8Array, random: SeededRandom): Uint8A
   return grown;
 }
 
-test("files and their copies hold what was written to them, whatever it was", () => {
+test("files and their copies match the model after random operations", () => {
   for (let seed = 1; seed <= 10; seed++) {
     const random = new SeededRandom(seed);
     const first = new MemoryDisk();

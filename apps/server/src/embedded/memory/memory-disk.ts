@@ -1,41 +1,41 @@
 import type { Disk, DiskFile } from "@chronik/wal";
-import { MemoryFolder, systemError } from "./memory-folder.ts";
+import { MemoryDirectory, systemError } from "./memory-directory.ts";
 import { SharedBytes } from "./shared-bytes.ts";
 
-/** A disk that is gone with the process. What is written is as safe as it gets, so that every sync is done on the next turn. */
+/** An in-memory disk. There is nothing to flush, so every sync completes on the next event loop turn. */
 export class MemoryDisk implements Disk {
-  readonly #root: MemoryFolder;
+  readonly #root: MemoryDirectory;
 
-  constructor(root = new MemoryFolder()) {
+  constructor(root = new MemoryDirectory()) {
     this.#root = root;
   }
 
-  /** All that is on it now, independent from then on. Takes no time to speak of: the two share their bytes until one of them writes. */
+  /** Returns an independent copy-on-write snapshot. */
   copy(): MemoryDisk {
     return new MemoryDisk(this.#root.copy());
   }
 
-  /** Gives back what its files take. Copies keep what they have. */
+  /** Frees the memory of all files. Copies are unaffected. */
   clear(): void {
     this.#root.entries.clear();
   }
 
-  /** What its files take, shared or not. */
+  /** Memory used by its files, including shared chunks. */
   get heldBytes(): number {
     return this.#root.heldBytes;
   }
 
   open(path: string, mode: "create" | "open" | "read"): DiskFile {
-    const { folder, name } = this.#root.locate(path, "open");
-    const found = folder.entries.get(name);
+    const { directory, name } = this.#root.locate(path, "open");
+    const found = directory.entries.get(name);
     if (mode === "create") {
       if (found !== undefined) throw systemError("EEXIST", "open", path);
       const bytes = new SharedBytes();
-      folder.entries.set(name, bytes);
+      directory.entries.set(name, bytes);
       return new MemoryFile(bytes, { writable: true });
     }
     if (found === undefined) throw systemError("ENOENT", "open", path);
-    if (found instanceof MemoryFolder) throw systemError("EISDIR", "open", path);
+    if (found instanceof MemoryDirectory) throw systemError("EISDIR", "open", path);
     return new MemoryFile(found, { writable: mode === "open" });
   }
 
@@ -44,9 +44,9 @@ export class MemoryDisk implements Disk {
   }
 
   list(path: string): string[] {
-    const folder = this.#root.find(path);
-    if (folder instanceof SharedBytes) throw systemError("ENOTDIR", "scandir", path);
-    return folder === undefined ? [] : [...folder.entries.keys()].sort();
+    const directory = this.#root.find(path);
+    if (directory instanceof SharedBytes) throw systemError("ENOTDIR", "scandir", path);
+    return directory === undefined ? [] : [...directory.entries.keys()].sort();
   }
 
   makeFolder(path: string): void {
@@ -56,22 +56,22 @@ export class MemoryDisk implements Disk {
   rename(from: string, to: string): void {
     const source = this.#root.locate(from, "rename");
     const target = this.#root.locate(to, "rename");
-    const entry = source.folder.entries.get(source.name);
+    const entry = source.directory.entries.get(source.name);
     if (entry === undefined) throw systemError("ENOENT", "rename", from);
-    const replaced = target.folder.entries.get(target.name);
+    const replaced = target.directory.entries.get(target.name);
     if (replaced === entry) return;
-    if (replaced instanceof MemoryFolder) {
+    if (replaced instanceof MemoryDirectory) {
       if (entry instanceof SharedBytes) throw systemError("EISDIR", "rename", to);
       if (replaced.entries.size > 0) throw systemError("ENOTEMPTY", "rename", to);
-    } else if (replaced !== undefined && entry instanceof MemoryFolder) throw systemError("ENOTDIR", "rename", to);
-    source.folder.entries.delete(source.name);
-    target.folder.entries.set(target.name, entry);
+    } else if (replaced !== undefined && entry instanceof MemoryDirectory) throw systemError("ENOTDIR", "rename", to);
+    source.directory.entries.delete(source.name);
+    target.directory.entries.set(target.name, entry);
   }
 
   remove(path: string): void {
     if (!this.exists(path)) return;
-    const { folder, name } = this.#root.locate(path, "rm");
-    folder.entries.delete(name);
+    const { directory, name } = this.#root.locate(path, "rm");
+    directory.entries.delete(name);
   }
 
   syncFolder(path: string, done: (error: Error | null) => void): void {
@@ -84,7 +84,7 @@ export class MemoryDisk implements Disk {
   }
 }
 
-/** An open file. Lives on where its name is gone. */
+/** An open file. Stays usable after it is unlinked. */
 class MemoryFile implements DiskFile {
   /** Null once it is closed. */
   #bytes: SharedBytes | null;

@@ -10,10 +10,10 @@ afterEach(async () => {
   for (const member of started.splice(0)) await member.stop();
 });
 
-const dataFolder = "/memory/node-1";
+const dataDir = "/memory/node-1";
 
 async function start(machine: MemoryMachine) {
-  const configs = nodeConfigs({ nodeId: 1, port: 0, raftPort: 0, dataFolder });
+  const configs = nodeConfigs({ nodeId: 1, port: 0, raftPort: 0, dataDir });
   const member = new Member({ configs, logger: silentLogger, machine });
   started.push(member);
   const { listeners } = await member.start();
@@ -21,7 +21,7 @@ async function start(machine: MemoryMachine) {
   return { member, using: <Result>(work: (user: KafkaUser) => Promise<Result>) => KafkaUser.of({ brokers }, work) };
 }
 
-test("a node that is stopped has its data when it starts on the same machine again", async () => {
+test("a stopped node keeps its data when it restarts on the same machine", async () => {
   const machine = memoryMachine();
   const { member, using } = await start(machine);
   await using((user) => user.write("orders", "one"));
@@ -36,20 +36,20 @@ test("a node that is stopped has its data when it starts on the same machine aga
 test("two nodes cannot run on one machine", async () => {
   const machine = memoryMachine();
   await start(machine);
-  await expect(start(machine)).rejects.toThrow(`the data folder ${dataFolder} is in use by this node`);
+  await expect(start(machine)).rejects.toThrow(`the data directory ${dataDir} is in use by this node`);
 });
 
-test("a folder that has forgotten something gets another id, and keeps it", async () => {
+test("a directory that lost data gets a new id and keeps it", async () => {
   const machine = memoryMachine();
-  const options = { path: dataFolder, nodeId: 1, clusterId: null };
-  const folder = await machine.openFolder(options);
-  expect(folder.isNew).toBe(true);
-  const renewed = machine.renewFolder(folder, { keepsLogs: true });
-  expect(renewed.directoryId).not.toBe(folder.directoryId);
+  const options = { path: dataDir, nodeId: 1, clusterId: null };
+  const directory = await machine.openDirectory(options);
+  expect(directory.isNew).toBe(true);
+  const renewed = machine.renewDirectory(directory, { keepsLogs: true });
+  expect(renewed.directoryId).not.toBe(directory.directoryId);
   await renewed.release();
   const { clusterId, directoryId } = renewed;
-  const earlierDirectoryIds = [folder.directoryId];
-  expect(await machine.openFolder(options)).toMatchObject({
+  const earlierDirectoryIds = [directory.directoryId];
+  expect(await machine.openDirectory(options)).toMatchObject({
     isNew: false,
     clusterId,
     directoryId,

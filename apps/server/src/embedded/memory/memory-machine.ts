@@ -1,29 +1,31 @@
 import { drawKafkaUuid } from "@chronik/broker/node";
-import { type DataFolder, type DataFolderOptions, withNewDirectoryId } from "../../data-folder/data-folder.ts";
-import { inUse } from "../../data-folder/in-use.ts";
-import type { MetaProperties } from "../../data-folder/meta-properties.ts";
+import { type DataDir, type DataDirOptions, withNewDirectoryId } from "../../data-dir/data-dir.ts";
+import { inUse } from "../../data-dir/in-use.ts";
+import type { MetaProperties } from "../../data-dir/meta-properties.ts";
 import { type Machine, thisComputer } from "../../node/machine.ts";
 import { MemoryDisk } from "./memory-disk.ts";
 
 const MiB = 1024 * 1024;
 
-/** Small files: after a crash, as a fork is one, they are read to their ends. */
+/** Use small files, because crash recovery reads them to the end, and every fork starts like a crashed node. */
 const JOURNAL = { firstFileBytes: 256 * 1024, nextFileBytesMin: 256 * 1024, readyFilesMax: 1 };
 
 const STORAGE: Machine["storage"] = {
   journal: JOURNAL,
   raftJournal: JOURNAL,
-  // What was appended lately is there twice, until the journal may forget it.
+  // Recent appends are held twice until a checkpoint releases the journal's copy.
   wal: { checkpointBytes: 4 * MiB, recentBytes: Number.POSITIVE_INFINITY },
 };
 
-/** A computer for one node, whose data folder is in memory: it is there for as long as this object, however often the node starts on it. */
+/**
+ * A machine for one node with an in-memory data directory. The data survives restarts and lives as long as this object.
+ */
 export interface MemoryMachine extends Machine {
-  /** Of the cluster that the node belongs to; null before its first start. */
+  /** The id of the node's cluster, or null before its first start. */
   readonly clusterId: string | null;
-  /** Another one, with all data as it is now. */
+  /** Returns a new machine with a snapshot of the data. */
   copy(): MemoryMachine;
-  /** Forgets everything. */
+  /** Deletes all data. */
   clear(): void;
 }
 
@@ -31,7 +33,7 @@ export function memoryMachine(disk = new MemoryDisk(), known: MetaProperties | n
   let meta = known;
   let isHeld = false;
 
-  async function openFolder({ path, nodeId, clusterId }: DataFolderOptions): Promise<DataFolder> {
+  async function openDirectory({ path, nodeId, clusterId }: DataDirOptions): Promise<DataDir> {
     if (isHeld) throw inUse(path, "this node");
     isHeld = true;
     const isNew = meta === null;
@@ -39,16 +41,16 @@ export function memoryMachine(disk = new MemoryDisk(), known: MetaProperties | n
     const release = async () => {
       isHeld = false;
     };
-    // Nobody else can take it.
+    // No other process can take the directory, so there is no lock to check.
     return { ...meta, path, isNew, requireHeld: () => {}, release };
   }
 
   return {
     ...thisComputer,
     storage: STORAGE,
-    openFolder,
-    renewFolder(folder, forgotten) {
-      const renewed = withNewDirectoryId(folder, forgotten);
+    openDirectory,
+    renewDirectory(directory, forgotten) {
+      const renewed = withNewDirectoryId(directory, forgotten);
       const { clusterId, nodeId, directoryId, earlierDirectoryIds } = renewed;
       meta = { clusterId, nodeId, directoryId, ...(earlierDirectoryIds && { earlierDirectoryIds }) };
       return renewed;

@@ -1,5 +1,5 @@
 import type { Lifetime } from "../../node/lifetime.ts";
-import type { NodePlace, Storage } from "../storage.ts";
+import type { Storage, StorageLocation } from "../storage.ts";
 import { type MemoryMachine, memoryMachine } from "./memory-machine.ts";
 
 export class MemoryStorage implements Storage {
@@ -13,7 +13,7 @@ export class MemoryStorage implements Storage {
     return MemoryStorage.#open(lifetime, new Map(nodeIds.map((nodeId) => [nodeId, memoryMachine()])));
   }
 
-  /** Its memory is given back at the end of the lifetime, though somebody may still hold this object. */
+  /** Frees the memory when the lifetime ends, even if this object is still referenced. */
   static #open(lifetime: Lifetime, machines: ReadonlyMap<number, MemoryMachine>): Promise<MemoryStorage> {
     return lifetime.start(
       () => new MemoryStorage(machines),
@@ -28,12 +28,12 @@ export class MemoryStorage implements Storage {
     return first?.clusterId ?? null;
   }
 
-  placeOf(nodeId: number): NodePlace {
-    return { machine: this.#machines.get(nodeId)!, dataFolder: `/memory/node-${nodeId}` };
+  locationOf(nodeId: number): StorageLocation {
+    return { machine: this.#machines.get(nodeId)!, dataDir: `/memory/node-${nodeId}` };
   }
 
   copy(lifetime: Lifetime): Promise<MemoryStorage> {
-    // On one turn, like everything that nodes write to memory: all is from the same moment.
+    // Copy within one event loop turn, so that the snapshot is consistent across nodes.
     const copies = [...this.#machines].map(([nodeId, machine]) => [nodeId, machine.copy()] as const);
     return MemoryStorage.#open(lifetime, new Map(copies));
   }

@@ -1,29 +1,26 @@
-/** What is copied at most when somebody writes to bytes that he shares. */
+/** The unit of copy-on-write. */
 const CHUNK_BYTES = 64 * 1024;
 const CHUNK_BYTES_MIN = 512;
 
 interface Chunk {
-  /** As far as anybody has written; the rest reads as zeroes. */
+  /** May be shorter than a full chunk. The rest reads as zeros. */
   readonly bytes: Uint8Array;
-  /** Who may write to them. */
+  /** Only the owner may write in place. */
   readonly owner: object;
 }
 
-/**
- * What a file holds. Copies share their bytes until one of them is written to. What nobody wrote takes no memory, nor do zeroes that a file is made
- * with.
- */
+/** The contents of an in-memory file, with copy-on-write chunks. Holes and preallocated zeros use no memory. */
 export class SharedBytes {
   #chunks: (Chunk | undefined)[] = [];
   #sizeBytes = 0;
-  /** Another one after each copy: neither of the two owns what was there before. */
+  /** Replaced on each copy, so that neither side owns the existing chunks. */
   #owner: object = {};
 
   get sizeBytes(): number {
     return this.#sizeBytes;
   }
 
-  /** What is in memory for it, shared or not. */
+  /** Memory in use, including shared chunks. */
   get heldBytes(): number {
     return this.#chunks.reduce((sum, chunk) => sum + (chunk?.bytes.length ?? 0), 0);
   }
@@ -36,7 +33,7 @@ export class SharedBytes {
     return copy;
   }
 
-  /** Returns the bytes read: fewer than `target` takes only at the end. */
+  /** Returns the number of bytes read, which is less than `target.length` only at the end of the file. */
   read(target: Uint8Array, position: number): number {
     const sizeBytes = Math.max(0, Math.min(target.length, this.#sizeBytes - position));
     for (let done = 0; done < sizeBytes; ) {
@@ -59,7 +56,7 @@ export class SharedBytes {
     if (bytes.length > 0) this.#sizeBytes = Math.max(this.#sizeBytes, position + bytes.length);
   }
 
-  /** Cuts, or adds zeroes. */
+  /** Truncates the file or extends it with zeros. */
   resize(sizeBytes: number): void {
     if (sizeBytes < this.#sizeBytes) {
       const { at, start } = partOf(sizeBytes, 0);
@@ -70,7 +67,7 @@ export class SharedBytes {
     this.#sizeBytes = sizeBytes;
   }
 
-  /** The bytes of a chunk, at least up to `endBytes`, for this one alone. */
+  /** Returns an unshared buffer for a chunk that is at least `endBytes` long. */
   #writable(at: number, endBytes: number): Uint8Array {
     const chunk = this.#chunks[at];
     const heldBytes = chunk?.bytes.length ?? 0;
@@ -83,13 +80,13 @@ export class SharedBytes {
   }
 }
 
-/** Which chunk a position is in, where in it, and how many of `sizeBytes` from there on. */
+/** Returns the chunk index of a position, the offset within it, and how many of `sizeBytes` fit in that chunk. */
 function partOf(position: number, sizeBytes: number): { at: number; start: number; count: number } {
   const start = position % CHUNK_BYTES;
   return { at: (position - start) / CHUNK_BYTES, start, count: Math.min(CHUNK_BYTES - start, sizeBytes) };
 }
 
-/** Small files stay small, and appending to a chunk copies it a few times at most. */
+/** Grows geometrically, so that small files stay small and appends copy a chunk only a few times. */
 function grown(heldBytes: number, endBytes: number): number {
   return Math.min(CHUNK_BYTES, Math.max(endBytes, heldBytes * 4, CHUNK_BYTES_MIN));
 }

@@ -44,7 +44,9 @@ export function resolveNodePolicy(settings: NodePrincipalSettings, trust: Listen
   const { listener, nodePrincipals, superUsers, hasMappingRules, voterHosts } = settings;
   const own = principalOf(new X509Certificate(trust.controller.context.cert as string).raw, trust.controller);
   const invalid = (problem: string): NodePolicy => ({ kind: "invalid", problem });
-  const listNodes = `set ${NODE_PRINCIPALS} on every node to the principals of all node certificates, separated by semicolons (this node is ${own})`;
+  const listNodes =
+    `set ${NODE_PRINCIPALS} on every node to the principals of all node certificates, separated by ` +
+    `semicolons (this node is ${own})`;
 
   if (nodePrincipals.length > 0 && !nodePrincipals.includes(ANY)) {
     if (nodePrincipals.includes(own)) return { kind: "listed", setting: NODE_PRINCIPALS, principals: nodePrincipals };
@@ -54,8 +56,9 @@ export function resolveNodePolicy(settings: NodePrincipalSettings, trust: Listen
   const sharing = [...trust.clients].filter(([, rules]) => sharesCa(rules, trust.controller));
   const mutualTls = sharing.find(([, rules]) => rules.clientAuth !== "none")?.[0];
   const sharedCa = (client: string) =>
-    `client certificates could be accepted as nodes, because listeners ${client} and ${listener} trust the same CA: ` +
-    `${listNodes}, or set listener.name.${listener.toLowerCase()}.ssl.truststore.location to a CA that signs only node certificates`;
+    `client certificates could be accepted as nodes, because listeners ${client} and ${listener} trust the ` +
+    `same CA: ${listNodes}, or set listener.name.${listener.toLowerCase()}.ssl.truststore.location to a CA ` +
+    "that signs only node certificates";
   if (nodePrincipals.includes(ANY)) return mutualTls === undefined ? { kind: "trusted" } : invalid(sharedCa(mutualTls));
 
   // As in Kafka, super.users can name the nodes. Without mapping rules, a certificate's principal contains "=".
@@ -72,8 +75,8 @@ export function resolveNodePolicy(settings: NodePrincipalSettings, trust: Listen
   if (mutualTls !== undefined) return invalid(sharedCa(mutualTls));
   if (certificateUsers.length > 0) {
     return invalid(
-      `${SUPER_USERS} includes ${certificateUsers[0]} but not this node, so it is unclear whether it lists the nodes: ` +
-        `${listNodes}, or to ${ANY} if the CA of listener ${listener} signs only node certificates`,
+      `${SUPER_USERS} includes ${certificateUsers[0]} but not this node, so it is unclear whether it lists the ` +
+        `nodes: ${listNodes}, or to ${ANY} if the CA of listener ${listener} signs only node certificates`,
     );
   }
   // A listener that requests no certificates is only a hint that clients have some. An operator who sets super.users

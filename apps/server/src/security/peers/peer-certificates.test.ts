@@ -3,12 +3,12 @@ import { TcpPeerNetwork } from "@chronik/transport-tcp";
 import { afterEach, expect, test, vi } from "vitest";
 import { nodeClock } from "../../adapters/node-clock.ts";
 import { loadConfig } from "../../config/load.ts";
-import { openGate } from "../gate.ts";
+import { openListenerGuard } from "../listener-guard.ts";
 import { type Holder, issue } from "../tls/testing/certificates.ts";
 import { openPeerSecurity } from "./peer-security.ts";
 
 const authority = issue({ subject: ["CN=authority"], isAuthority: true });
-const stranger = issue({ subject: ["CN=elsewhere"], isAuthority: true });
+const untrustedCa = issue({ subject: ["CN=elsewhere"], isAuthority: true });
 const [node, client] = ["CN=node", "CN=client"].map((name) => issue({ subject: [name], issuer: authority })) as [
   Holder,
   Holder,
@@ -39,7 +39,7 @@ function configOf({ holder, trusts = authority, superUsers, more = [] }: Given) 
     ...(superUsers === undefined ? [] : [`super.users=${superUsers}`]),
     ...more,
   ];
-  const { config } = loadConfig({ file: undefined, environment: {}, overrides, flags: [], workingFolder: "/" });
+  const { config } = loadConfig({ file: undefined, environment: {}, overrides, flags: [], workingDir: "/" });
   return config;
 }
 
@@ -48,7 +48,9 @@ async function start(nodeId: number, given: Given) {
   const note = (message: string) => void lines.push(message);
   const logger: Logger = { debug: note, info: note, warn: note, error: note };
   const config = configOf(given);
-  const gates = await Promise.all(config.clientListeners.map((each) => openGate(each, { clock: nodeClock, logger })));
+  const gates = await Promise.all(
+    config.clientListeners.map((each) => openListenerGuard(each, { clock: nodeClock, logger })),
+  );
   closing.push(
     ...gates.map(
       ({ tls }) =>
@@ -72,7 +74,7 @@ async function start(nodeId: number, given: Given) {
   return { network, gates, lines, port: (await network.listen()).port };
 }
 
-/** Node 1 dials node 2, which has the certificate of a node. */
+/** Node 1 connects to node 2, which has a node certificate. */
 async function dial(one: Given, two: Given) {
   const [a, b] = [await start(1, one), await start(2, two)];
   b.network.setPeers(new Map([[1, { host: "localhost", port: a.port }]]));
@@ -81,38 +83,38 @@ async function dial(one: Given, two: Given) {
   return [a, b] as const;
 }
 
-const said = (lines: readonly string[], words: RegExp) =>
+const logged = (lines: readonly string[], words: RegExp) =>
   vi.waitFor(() => expect(lines.join("\n")).toMatch(words), 20_000);
 
-test("nodes with certificates of the authority that both trust connect", async () => {
+test("nodes connect with certificates from a CA that both trust", async () => {
   const superUsers = "User:CN=other,O=Orders; User:CN=node";
   const [a] = await dial({ holder: node, superUsers }, { holder: node, superUsers });
-  await said(a.lines, /connected to node 2/);
+  await logged(a.lines, /connected to node 2/);
 });
 
-test("certificates take the place of a secret, one node after the other", async () => {
+test("a rolling restart replaces the secret with certificates", async () => {
   const secret = "chronik.cluster.secret=the-secret-of-before";
   const without = ["listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT", secret];
   const both = { holder: node, more: [secret] };
   const [a] = await dial(both, { holder: node, more: without });
   expect(a.lines.join()).toMatch(/remove one of them when all nodes have been restarted with both/);
-  await said(a.lines, /connected to node 2/);
+  await logged(a.lines, /connected to node 2/);
   const [b] = await dial({ holder: node, more: without }, both);
-  await said(b.lines, /connected to node 2/);
+  await logged(b.lines, /connected to node 2/);
   const [c] = await dial(both, { holder: node });
-  await said(c.lines, /connected to node 2/);
+  await logged(c.lines, /connected to node 2/);
 });
 
-test("a client's certificate does not make anybody a node where super.users names the nodes", async () => {
+test("a client certificate is not accepted as a node if super.users lists the nodes", async () => {
   const [a, b] = await dial({ holder: client }, { holder: node, superUsers: "User:CN=node" });
-  await said(b.lines, /refused a connection from .*User:CN=client is not in super.users/);
-  await said(a.lines, /it does not trust this node's certificate/);
+  await logged(b.lines, /refused a connection from .*User:CN=client is not in super.users/);
+  await logged(a.lines, /it does not trust this node's certificate/);
 });
 
-test("a certificate of somebody else's authority is turned away", async () => {
-  const foreign = issue({ subject: ["CN=node"], issuer: stranger });
+test("a certificate from an untrusted CA is rejected", async () => {
+  const foreign = issue({ subject: ["CN=node"], issuer: untrustedCa });
   const [, b] = await dial({ holder: foreign }, { holder: node });
-  await said(b.lines, /refused a connection from .*its certificate is not trusted/);
+  await logged(b.lines, /refused a connection from .*its certificate is not trusted/);
 });
 
 const NODES = "chronik.cluster.node.principals";
@@ -130,21 +132,21 @@ function clientListener(ca: Holder, clientAuth = "required"): readonly string[] 
 
 test.each<[string, Omit<Given, "holder">]>([
   ["a SASL super user", { superUsers: "User:admin" }],
-  ["a SASL super user and a separate client CA", { superUsers: "User:admin", more: clientListener(stranger) }],
+  ["a SASL super user and a separate client CA", { superUsers: "User:admin", more: clientListener(untrustedCa) }],
   ["a certificate super user and User:*", { superUsers: "User:CN=ops", more: [`${NODES}=User:*`] }],
   ["a shared CA and nodes in super.users", { superUsers: "User:admin;User:CN=node", more: clientListener(authority) }],
 ])("nodes connect with %s", async (_, given) => {
   const [a] = await dial({ holder: node, ...given }, { holder: node, ...given });
-  await said(a.lines, /connected to node 2/);
+  await logged(a.lines, /connected to node 2/);
 });
 
 test("a super user's client certificate from a shared CA is not accepted as a node", async () => {
   const more = [...clientListener(authority), `${NODES}=User:CN=node`];
   const given = { holder: node, superUsers: "User:CN=client", more };
   const [, b] = await dial({ holder: client }, given);
-  await said(b.lines, /refused a connection from .*User:CN=client is not in chronik.cluster.node.principals/);
+  await logged(b.lines, /refused a connection from .*User:CN=client is not in chronik.cluster.node.principals/);
   const [c] = await dial(given, given);
-  await said(c.lines, /connected to node 2/);
+  await logged(c.lines, /connected to node 2/);
 });
 
 const intermediate = issue({ subject: ["CN=intermediate"], issuer: authority, isAuthority: true });
@@ -167,7 +169,7 @@ test.each<[string, Omit<Given, "holder">]>([
 });
 
 test("a client listener rejects a new truststore that shares the CA of the nodes", async () => {
-  const { listener, tls } = (await start(1, { holder: node, more: clientListener(stranger) })).gates[0]!;
+  const { listener, tls } = (await start(1, { holder: node, more: clientListener(untrustedCa) })).gates[0]!;
   const { settings } = listener.security;
   expect(await tls!.check(settings)).toBeNull();
   const shared = new Map([...settings, ["ssl.truststore.certificates", authority.certificate]]);

@@ -2,7 +2,7 @@ import type { Logger } from "@chronik/broker";
 import type { PeerCertificates } from "@chronik/transport-tcp";
 import type { NodeConfig } from "../../config/node-config.ts";
 import { ServerError } from "../../error.ts";
-import type { Gate } from "../gate.ts";
+import type { ListenerGuard } from "../listener-guard.ts";
 import type { HandshakeRules } from "../tls/client-handshakes.ts";
 import { ListenerTls } from "../tls/listener-tls.ts";
 import {
@@ -20,20 +20,20 @@ const TRUSTSTORE = ["ssl.truststore.location", "ssl.truststore.certificates"] as
  * Loads the certificates of the controller listener.
  *
  * @param gates The client listeners, whose truststores show whether clients share a CA with the nodes.
- * @throws ServerError that says what to change.
+ * @throws ServerError if the TLS settings are invalid or unsafe.
  */
 export async function openPeerCertificates(
   config: NodeConfig,
-  gates: readonly Gate[],
+  gates: readonly ListenerGuard[],
   logger: Logger,
 ): Promise<{ readonly certificates: PeerCertificates; readonly close: () => void }> {
   const { raftSecurity: security } = config;
   const { settings } = security;
   const listener = config.broker.nodeConfigs.get("controller.listener.names")?.value ?? "CONTROLLER";
   if (!TRUSTSTORE.some((name) => settings.get(name))) {
-    const words =
-      "must be set, with the authority of the nodes' certificates; otherwise anybody's certificate would do";
-    throw new ServerError("INVALID_CONFIGURATION", `listener ${listener}: ${TRUSTSTORE[0]}: ${words}`);
+    const message =
+      "must be set to the CA of the node certificates; otherwise any publicly trusted certificate would be accepted";
+    throw new ServerError("INVALID_CONFIGURATION", `listener ${listener}: ${TRUSTSTORE[0]}: ${message}`);
   }
   const tls = await ListenerTls.open({ listener, security, logger });
   const clients = gates.flatMap((gate) => (gate.tls === undefined ? [] : [[gate.listener.name, gate.tls] as const]));

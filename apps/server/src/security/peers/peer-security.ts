@@ -1,24 +1,28 @@
 import type { Logger } from "@chronik/broker";
 import { clusterKey, type Sockets, secureSockets } from "@chronik/transport-tcp";
 import type { NodeConfig } from "../../config/node-config.ts";
-import type { Gate } from "../gate.ts";
+import type { ListenerGuard } from "../listener-guard.ts";
 import { openPeerCertificates } from "./peer-certificates.ts";
 
 const SECRET = "chronik.cluster.secret";
 const CERTIFICATE = "the certificate (listener.name.controller.ssl.*)";
 
-/** How a node connects with others. */
+/** The transport security between nodes. */
 export interface PeerSecurity {
-  /** Undefined: in the clear. */
+  /** Undefined for plaintext. */
   readonly sockets: Sockets | undefined;
   close?(): void;
 }
 
-/** Takes about 0.1 s for each secret. @throws ServerError that says what to change. */
+/**
+ * Sets up authentication and encryption between nodes. Key derivation takes about 0.1 s per secret.
+ *
+ * @throws ServerError if the security settings are invalid.
+ */
 export async function openPeerSecurity(options: {
   readonly config: NodeConfig;
   /** The client listeners. */
-  readonly gates: readonly Gate[];
+  readonly gates: readonly ListenerGuard[];
   readonly clusterId: string;
   readonly logger: Logger;
 }): Promise<PeerSecurity> {
@@ -34,7 +38,8 @@ export async function openPeerSecurity(options: {
     return { sockets: secureSockets({ credentials: { certificates }, credentialName: CERTIFICATE, plaintext }), close };
   }
   logger.info(
-    `nodes may show a certificate or have ${SECRET}: remove one of them when all nodes have been restarted with both`,
+    `nodes may authenticate with a certificate or with ${SECRET}: remove one of them when all nodes ` +
+      "have been restarted with both",
   );
   const credentialName = `${CERTIFICATE} or ${SECRET}`;
   return { sockets: secureSockets({ credentials: { keys, certificates }, credentialName, plaintext }), close };

@@ -1,14 +1,17 @@
 import { textOf } from "./mechanism.ts";
 import { authorizationId } from "./sasl-name.ts";
 
-/** What a client says first with OAUTHBEARER (RFC 7628, section 3.1). */
+/** The initial client response of OAUTHBEARER (RFC 7628, section 3.1). */
 export interface BearerMessage {
-  /** Empty where it does not ask to be somebody else. */
+  /** The authorization id, or an empty string if there is none. */
   readonly actsAs: string;
   readonly token: string;
 }
 
-/** Null where it is none. `n,,^Aauth=Bearer token^Aname=value^A^A`, where `^A` is a byte of 1, and what is named is for others. */
+/**
+ * Parses `n,,^Aauth=Bearer token^Aname=value^A^A`, where `^A` is the byte 0x01. Extensions are ignored. Returns null if
+ * the message is malformed.
+ */
 export function readBearerMessage(message: Uint8Array): BearerMessage | null {
   const parts = textOf(message)?.split("\x01") ?? [];
   const [header, ...pairs] = parts;

@@ -1,22 +1,22 @@
-import type { Clock, Credentials, Logger, SignInExchange, SignInStep } from "@chronik/broker";
+import type { Clock, Credentials, Logger, SaslExchange, SaslStep } from "@chronik/broker";
 import { visible } from "../../config/visible.ts";
 
-/** A way to sign in, as one listener has it. */
-export type Mechanism = (credentials: Credentials) => SignInExchange;
+/** A SASL mechanism as configured for one listener. Starts an exchange. */
+export type Mechanism = (credentials: Credentials) => SaslExchange;
 
-export interface SignInTools {
+export interface AuthenticatorTools {
   readonly clock: Clock;
   readonly logger: Logger;
-  /** Whether keys are fetched that tokens are checked with, before the first client comes. Default: yes. */
+  /** Whether to prefetch the OAUTHBEARER signing keys before the first client connects. Default: true. */
   readonly fetchesKeys?: boolean;
 }
 
-/** The same for unknown users as for wrong passwords: nobody is to find out who there is. */
-export const WRONG = "the user name or the password is wrong";
+/** Used for both unknown users and wrong passwords, to prevent user enumeration. */
+export const INVALID_CREDENTIALS = "the user name or the password is wrong";
 
 const NAME_CHARACTERS_MAX = 64;
 
-/** A name that a client says, for the log: as long and as odd as a stranger likes. */
+/** Quotes, escapes and truncates an untrusted name for the log. */
 export function quoted(name: string): string {
   const characters = [...name.slice(0, 2 * NAME_CHARACTERS_MAX)];
   const isLong = characters.length > NAME_CHARACTERS_MAX;
@@ -24,20 +24,20 @@ export function quoted(name: string): string {
   return `"${visible(shown)}${isLong ? "…" : ""}"`;
 }
 
-/** @param mechanism In whose messages something is wrong; what they say may be secret. */
-export function malformed(mechanism: string): SignInStep {
-  return { kind: "refused", reason: `this is no message of ${mechanism}` };
+/** Rejects a malformed message without quoting it, because it may contain secrets. */
+export function malformed(mechanism: string): SaslStep {
+  return { kind: "refused", reason: `malformed ${mechanism} message` };
 }
 
-/** As in Kafka, nobody can act as somebody else. */
-export function actsAsAnother(user: string): SignInStep {
-  const reason = "a client can act only as the user who signs in: it must leave the authorization id out";
-  return { kind: "refused", reason, log: `user ${quoted(user)} asked for another authorization id` };
+/** As in Kafka, impersonation is not allowed. */
+export function actsAsAnother(user: string): SaslStep {
+  const reason = "the authorization id must be empty or equal to the authenticated user";
+  return { kind: "refused", reason, log: `user ${quoted(user)} requested a different authorization id` };
 }
 
 const utf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
-/** Null where it is not UTF-8. */
+/** Returns null if the message is not valid UTF-8. */
 export function textOf(message: Uint8Array): string | null {
   try {
     return utf8.decode(message);

@@ -1,21 +1,21 @@
-import type { SignInExchange, SignInStep } from "@chronik/broker";
+import type { SaslExchange, SaslStep } from "@chronik/broker";
 import { readBearerMessage } from "./bearer-message.ts";
 import { actsAsAnother, type Mechanism, malformed } from "./mechanism.ts";
 import { KeysMissingError } from "./signing-keys.ts";
 import { checkToken, TokenError, type TokenRules } from "./token-check.ts";
 
 const MECHANISM = "OAUTHBEARER";
-/** As RFC 7628 has it. A client answers that with one more message, and only then is it refused. */
+/** The error challenge of RFC 7628. The client replies with one more message and is rejected only then. */
 const INVALID_TOKEN = '{"status":"invalid_token"}';
 
-type Done = (step: SignInStep) => void;
+type Done = (step: SaslStep) => void;
 
-/** A signed token of somebody whom the node trusts (RFC 7628). */
+/** OAUTHBEARER: authenticates with a JWT signed by a trusted issuer (RFC 7628). */
 export function oauthBearer(rules: TokenRules): Mechanism {
   return () => new BearerExchange(rules);
 }
 
-class BearerExchange implements SignInExchange {
+class BearerExchange implements SaslExchange {
   readonly #rules: TokenRules;
   #hasFailed = false;
 
@@ -25,18 +25,18 @@ class BearerExchange implements SignInExchange {
 
   next(message: Uint8Array, done: Done): void {
     if (this.#hasFailed) return done({ kind: "refused", reason: INVALID_TOKEN });
-    const said = readBearerMessage(message);
-    if (said === null) return done(malformed(MECHANISM));
-    checkToken(said.token, this.#rules).then(
+    const initial = readBearerMessage(message);
+    if (initial === null) return done(malformed(MECHANISM));
+    checkToken(initial.token, this.#rules).then(
       ({ user, endsAtMs }) => {
-        if (said.actsAs !== "" && said.actsAs !== user) return done(actsAsAnother(user));
+        if (initial.actsAs !== "" && initial.actsAs !== user) return done(actsAsAnother(user));
         done({ kind: "signedIn", answer: new Uint8Array(0), principal: `User:${user}`, endsAtMs });
       },
-      (error: Error) => done(this.#refuse(error)),
+      (error: Error) => done(this.#reject(error)),
     );
   }
 
-  #refuse(error: Error): SignInStep {
+  #reject(error: Error): SaslStep {
     if (error instanceof TokenError) {
       this.#hasFailed = true;
       return {

@@ -1,39 +1,47 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { logged, NOW_MS, PLAIN_USERS, say, scramSignIn, signInWith, Users } from "./testing/guest.ts";
+import {
+  authenticateByScram,
+  authenticatorWith,
+  logged,
+  NOW_MS,
+  PLAIN_USERS,
+  send,
+  Users,
+} from "./testing/sasl-client.ts";
 
 const AWKWARD = 'a,b="c" ü=2C=3D';
 const SCRAM = ["SCRAM-SHA-256", "SCRAM-SHA-512"] as const;
 const users = new Users();
 for (const mechanism of SCRAM) users.add(mechanism, "alice", "wonder").add(mechanism, AWKWARD, "ß");
 
-const signIn = signInWith({
+const signIn = authenticatorWith({
   "sasl.enabled.mechanisms": `PLAIN, ${SCRAM.join(",")}`,
   "plain.sasl.jaas.config": PLAIN_USERS,
 });
-const plain = (message: string | Uint8Array) => say(signIn.begin("PLAIN", users), message);
+const plain = (message: string | Uint8Array) => send(signIn.begin("PLAIN", users), message);
 
 describe("PLAIN", () => {
   it.each([
     ["alice", "wonder"],
     ["müller", "grün"],
     ['a,b"c', "x"],
-  ])("lets %s in", async (user, password) => {
+  ])("authenticates %s", async (user, password) => {
     const inside = { kind: "signedIn", principal: `User:${user}` };
     expect(await plain(`\0${user}\0${password}`)).toMatchObject(inside);
     expect(await plain(`${user}\0${user}\0${password}`)).toMatchObject(inside);
   });
 
   it.each([
-    ["\0alice\0wander", 'wrong password of user "alice"'],
-    ["\0bob\0wonder", 'there is no user "bob"'],
-    ["bob\0alice\0wonder", 'user "alice" asked for another authorization id'],
+    ["\0alice\0wander", 'wrong password for user "alice"'],
+    ["\0bob\0wonder", 'unknown user "bob"'],
+    ["bob\0alice\0wonder", 'user "alice" requested a different authorization id'],
     ["\0alice\0", "the password is empty"],
     ["\0\0wonder", "the user name is empty"],
-    ["alice\0wonder", "this is no message of PLAIN"],
-    ["\0alice\0wonder\0", "this is no message of PLAIN"],
-    [`\0${"x".repeat(5000)}\0wonder`, `there is no user "${"x".repeat(64)}…"`],
-    ['\0a"\n\u202e\0wonder', 'there is no user "a\\"\\u000a\\u202e"'],
+    ["alice\0wonder", "malformed PLAIN message"],
+    ["\0alice\0wonder\0", "malformed PLAIN message"],
+    [`\0${"x".repeat(5000)}\0wonder`, `unknown user "${"x".repeat(64)}…"`],
+    ['\0a"\n\u202e\0wonder', 'unknown user "a\\"\\u000a\\u202e"'],
   ])("refuses %j", async (message, log) => {
     const step = await plain(message);
     expect(step.kind).toBe("refused");
@@ -41,26 +49,27 @@ describe("PLAIN", () => {
     expect(JSON.stringify(step)).not.toContain("wonder");
   });
 
-  it("says the same to clients whose user is unknown and whose password is wrong", async () => {
+  it("gives clients the same error for an unknown user and a wrong password", async () => {
     const reasons = await Promise.all(["\0alice\0x", "\0bob\0x"].map(plain));
     expect(new Set(reasons.map((step) => step.kind === "refused" && step.reason)).size).toBe(1);
   });
 });
 
 describe.each(SCRAM)("%s", (mechanism) => {
-  const scram = (client: Parameters<typeof scramSignIn>[3]) => scramSignIn(signIn, mechanism, users, client);
+  const scram = (client: Parameters<typeof authenticateByScram>[3]) =>
+    authenticateByScram(signIn, mechanism, users, client);
 
-  it("lets users in, whatever their names", async () => {
+  it("authenticates users with any characters in their names", async () => {
     expect(await scram({ user: "alice", password: "wonder" })).toMatchObject({ principal: "User:alice" });
     expect(await scram({ user: AWKWARD, password: "ß" })).toMatchObject({ principal: `User:${AWKWARD}` });
   });
 
-  it("lets in old versions of librdkafka, which say their part of the nonce twice", async () => {
+  it("accepts old versions of librdkafka, which repeat their part of the nonce", async () => {
     const client = { user: "alice", password: "wonder", beforeNonce: "fyko+d2lbbFgONRv9qkxdawL" };
     expect(await scram(client)).toMatchObject({ principal: "User:alice" });
   });
 
-  it("lets in who has a delegation token, as its owner, until the token ends", async () => {
+  it("authenticates a delegation token as its owner until it expires", async () => {
     const token = { owner: "User:bob", hmac: "c2VjcmV0", expiresAtMs: NOW_MS + 1000 };
     users.tokens.set("id", token);
     const client = { user: "id", password: token.hmac, extensions: ",tokenauth=true" };
@@ -73,13 +82,13 @@ describe.each(SCRAM)("%s", (mechanism) => {
     expect(await scram(client)).toMatchObject(inside);
     expect(await scram(client)).toMatchObject(inside);
     const step = await scram({ ...client, password: "x" });
-    expect(logged(step)).toBe('wrong password of delegation token "id"');
-    expect(logged(await scram({ ...client, user: "alice" }))).toMatch(/there is no delegation token "alice"/);
+    expect(logged(step)).toBe('wrong password for delegation token "id"');
+    expect(logged(await scram({ ...client, user: "alice" }))).toMatch(/unknown delegation token "alice"/);
   });
 
-  it("asks an unknown user for a proof, with the same salt each time, and then says what it says to others", async () => {
+  it("challenges an unknown user with a stable salt, then fails like a wrong password", async () => {
     const first = async (user: string) => {
-      const step = await say(signIn.begin(mechanism, users), `n,,n=${user},r=abc`);
+      const step = await send(signIn.begin(mechanism, users), `n,,n=${user},r=abc`);
       return (
         step.kind === "goesOn" &&
         Buffer.from(step.answer)
@@ -90,25 +99,25 @@ describe.each(SCRAM)("%s", (mechanism) => {
     expect(await first("nobody")).toMatch(/^,s=[\w+/=]{32,36},i=4096$/);
     expect(await first("nobody")).toBe(await first("nobody"));
     expect(await first("nobody")).not.toBe(await first("none"));
-    const refusals = [await scram({ user: "nobody", password: "x" }), await scram({ user: "alice", password: "x" })];
-    expect(refusals.map(logged)).toEqual([
-      `there is no user "nobody" for ${mechanism}`,
-      'wrong password of user "alice"',
+    const rejections = [await scram({ user: "nobody", password: "x" }), await scram({ user: "alice", password: "x" })];
+    expect(rejections.map(logged)).toEqual([
+      `unknown user "nobody" for ${mechanism}`,
+      'wrong password for user "alice"',
     ]);
-    expect(new Set(refusals.map((step) => step.kind === "refused" && step.reason)).size).toBe(1);
+    expect(new Set(rejections.map((step) => step.kind === "refused" && step.reason)).size).toBe(1);
   });
 
-  it.each([0, 4095])("refuses a password that is stored with %d iterations", async (iterations) => {
+  it.each([0, 4095])("rejects a password that is stored with %d iterations", async (iterations) => {
     const weak = new Users().add(mechanism, "carol", "x", iterations);
-    const step = await scramSignIn(signIn, mechanism, weak, { user: "carol", password: "x" });
+    const step = await authenticateByScram(signIn, mechanism, weak, { user: "carol", password: "x" });
     expect(logged(step)).toMatch(`"carol" is stored with ${iterations} iterations: set it again`);
   });
 
   it.each<[string, (final: string) => string, RegExp]>([
     ["another nonce", (final) => final.replace("r=f", "r=x"), /the nonce is not/],
     ["a part of the nonce", (final) => final.replace(/.,p=/, ",p="), /the nonce is not/],
-    ["a short proof", (final) => final.replace(/p=.*/, "p=AAAA"), /no message/],
-    ["no proof", (final) => final.replace(/,p=.*/, ""), /no message/],
+    ["a short proof", (final) => final.replace(/p=.*/, "p=AAAA"), /malformed/],
+    ["no proof", (final) => final.replace(/,p=.*/, ""), /malformed/],
     ["another proof", (final) => final.replace(/p=..../, "p=AAAA"), /wrong password/],
     ["an extension that it did not sign", (final) => final.replace(",p=", ",x=y,p="), /wrong password/],
   ])("refuses %s", async (_what, spoil, log) => {
@@ -128,11 +137,11 @@ describe.each(SCRAM)("%s", (mechanism) => {
     "n,,n=a=b,r=a",
     "n,,n=,r=a",
   ])("refuses %j", async (message) => {
-    expect(logged(await say(signIn.begin(mechanism, users), message))).toBe(`this is no message of ${mechanism}`);
+    expect(logged(await send(signIn.begin(mechanism, users), message))).toBe(`malformed ${mechanism} message`);
   });
 });
 
-it("ends with a refusal or a question, whatever bytes come, and however a message is cut", async () => {
+it("rejects or challenges on arbitrary or truncated input", async () => {
   const whole = ["\0alice\0wonder", "n,,n=alice,r=abc", "c=biws,r=abc,p=AAAA"].map((text) => Buffer.from(text));
   const cut = fc.tuple(fc.constantFrom(...whole), fc.nat(20)).map(([message, length]) => message.subarray(0, length));
   const large = fc
@@ -142,7 +151,7 @@ it("ends with a refusal or a question, whatever bytes come, and however a messag
   const property = fc.asyncProperty(fc.constantFrom(...signIn.mechanisms), messages, async (mechanism, given) => {
     const exchange = signIn.begin(mechanism, users);
     for (const message of given) {
-      const step = await say(exchange, message);
+      const step = await send(exchange, message);
       if (step.kind === "signedIn") expect(Buffer.from(message)).toEqual(whole[0]);
       if (step.kind !== "goesOn") return;
     }

@@ -1,8 +1,8 @@
 import { ServerError } from "../../error.ts";
 
 /**
- * The settings of one listener, as one mechanism has them: `<mechanism>.<name>`, in small letters, counts more than the plain name. Kafka puts
- * `listener.name.<listener>.` before both.
+ * A listener's settings as seen by one mechanism: the lowercase `<mechanism>.<name>` overrides the plain name. In
+ * Kafka's configuration, both follow `listener.name.<listener>.`.
  */
 export class SaslSettings {
   readonly #settings: ReadonlyMap<string, string>;
@@ -13,12 +13,12 @@ export class SaslSettings {
     this.#prefix = mechanism === undefined ? "" : `${mechanism.toLowerCase()}.`;
   }
 
-  /** Null where it is not set, or empty. */
+  /** Returns null if the setting is missing or empty. */
   text(name: string): string | null {
     return (this.own(name) ?? this.#settings.get(name)?.trim()) || null;
   }
 
-  /** Set for this mechanism alone. */
+  /** Returns only a value that is set for this mechanism. */
   own(name: string): string | null {
     return this.#settings.get(`${this.#prefix}${name}`)?.trim() || null;
   }
@@ -28,16 +28,16 @@ export class SaslSettings {
     return [...new Set(items)].filter((item) => item !== "");
   }
 
-  /** A whole number from 0 on. */
+  /** Parses a non-negative integer. */
   number(name: string, standard: number): number {
     const text = this.text(name);
     if (text === null) return standard;
     const value = Number(text);
     if (/^\d+$/.test(text) && Number.isSafeInteger(value)) return value;
-    throw this.problem(name, "it must be a whole number from 0 on");
+    throw this.problem(name, "must be a non-negative integer");
   }
 
-  /** @param problem Without the value, which may be secret. */
+  /** @param problem Must not include the value, which may be secret. */
   problem(name: string, problem: string): ServerError {
     return new ServerError("INVALID_CONFIGURATION", `${this.#prefix}${name}: ${problem}`);
   }

@@ -5,17 +5,17 @@ import type { DelegationTokenSecret, ScramCredential } from "@chronik/broker";
 export type ScramMechanism = "SCRAM-SHA-256" | "SCRAM-SHA-512";
 
 const HASHES = { "SCRAM-SHA-256": { name: "sha256", bytes: 32 }, "SCRAM-SHA-512": { name: "sha512", bytes: 64 } };
-/** What Kafka's tools take where nobody says. */
+/** The default of Kafka's tools. */
 const ITERATIONS = 4096;
 const TOKENS_KEPT_MAX = 1000;
 const derive = promisify(pbkdf2);
 
-/** Credentials that are not in the metadata, for one mechanism. */
+/** Creates the SCRAM credentials that are not stored in the metadata: for unknown users and for delegation tokens. */
 export class ScramKeys {
   readonly hashName: string;
   readonly #hashBytes: number;
   readonly #secret = randomBytes(32);
-  /** By their passwords. */
+  /** Keyed by the token's HMAC. */
   readonly #tokens = new Map<string, Promise<ScramCredential>>();
 
   constructor(mechanism: ScramMechanism) {
@@ -24,14 +24,17 @@ export class ScramKeys {
     this.#hashBytes = bytes;
   }
 
-  /** What nobody knows the password of. One name has the same salt each time, of the form that Kafka's tools draw. */
-  ofNobody(user: string): ScramCredential {
+  /**
+   * Returns a dummy credential that no password matches. The salt is stable per name and looks like those of Kafka's
+   * tools.
+   */
+  ofUnknownUser(user: string): ScramCredential {
     const digest = createHmac("sha256", this.#secret).update(user).digest("hex");
     const salt = Buffer.from((BigInt(`0x${digest}`) >> 126n).toString(36));
     return { salt, iterations: ITERATIONS, storedKey: randomBytes(this.#hashBytes), serverKey: this.#secret };
   }
 
-  /** Thousands of rounds, on another thread, and once for each token. */
+  /** Derives a token's credential on the thread pool and caches it, because that takes thousands of iterations. */
   ofToken({ hmac }: DelegationTokenSecret): Promise<ScramCredential> {
     const known = this.#tokens.get(hmac);
     if (known !== undefined) return known;

@@ -1,26 +1,26 @@
 import { textOf } from "./mechanism.ts";
 import { authorizationId, fromSaslName } from "./sasl-name.ts";
 
-/** What a client says first: `n,,n=user,r=nonce`. */
+/** The client-first message: `n,,n=user,r=nonce`. */
 export interface ClientFirst {
-  /** Empty where it does not ask to be somebody else. */
+  /** The authorization id, or an empty string if there is none. */
   readonly actsAs: string;
   readonly user: string;
   readonly nonce: string;
   /** The name is the id of a delegation token, and the password its HMAC (KIP-48). */
   readonly isToken: boolean;
-  /** Without the header. */
+  /** The message without its GS2 header. */
   readonly bare: string;
 }
 
-/** What a client says last: `c=biws,r=nonce,p=proof`. */
+/** The client-final message: `c=biws,r=nonce,p=proof`. */
 export interface ClientFinal {
   readonly nonce: string;
   readonly proof: Uint8Array;
   readonly withoutProof: string;
 }
 
-/** Null where it is none. Extensions but that for tokens are let pass, as in Kafka. */
+/** Returns null if the message is malformed. As in Kafka, extensions other than `tokenauth` are ignored. */
 export function readClientFirst(message: Uint8Array): ClientFirst | null {
   const [, header, bare] = /^([^,]*,[^,]*),(.*)$/s.exec(textOf(message) ?? "") ?? [];
   if (header === undefined || bare === undefined) return null;
@@ -28,10 +28,13 @@ export function readClientFirst(message: Uint8Array): ClientFirst | null {
   const [name, nonce, ...extensions] = bare.split(",");
   const user = name!.startsWith("n=") ? fromSaslName(name!.slice(2)) : null;
   if (actsAs === null || user === null || !isNonce(nonce) || !extensions.every(isExtension)) return null;
-  return { actsAs, user, nonce: nonce.slice(2), isToken: extensions.some(saysToken), bare };
+  return { actsAs, user, nonce: nonce.slice(2), isToken: extensions.some(isTokenAuth), bare };
 }
 
-/** Null where it is none. That the channel binding is what the header was is not looked at: there is none, and nobody can act as another. */
+/**
+ * Returns null if the message is malformed. The channel binding is not compared with the header, because neither
+ * channel binding nor impersonation is supported.
+ */
 export function readClientFinal(message: Uint8Array): ClientFinal | null {
   const text = textOf(message) ?? "";
   const end = text.lastIndexOf(",p=");
@@ -51,6 +54,6 @@ function isExtension(attribute: string): boolean {
   return /^[A-Za-z]+=./s.test(attribute);
 }
 
-function saysToken(attribute: string): boolean {
+function isTokenAuth(attribute: string): boolean {
   return attribute.toLowerCase() === "tokenauth=true";
 }

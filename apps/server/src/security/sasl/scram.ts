@@ -1,39 +1,39 @@
 import { createHash, createHmac, randomBytes, timingSafeEqual } from "node:crypto";
-import type { Credentials, ScramCredential, SignInExchange, SignInStep } from "@chronik/broker";
-import { actsAsAnother, type Mechanism, malformed, quoted, WRONG } from "./mechanism.ts";
+import type { Credentials, SaslExchange, SaslStep, ScramCredential } from "@chronik/broker";
+import { actsAsAnother, INVALID_CREDENTIALS, type Mechanism, malformed, quoted } from "./mechanism.ts";
 import { ScramKeys, type ScramMechanism } from "./scram-keys.ts";
 import { type ClientFirst, readClientFinal, readClientFirst } from "./scram-messages.ts";
 
-/** As in Kafka: with fewer rounds a stolen credential gives its password away too soon. */
+/** As in Kafka. With fewer iterations, a stolen credential is too easy to brute-force. */
 const ITERATIONS_MIN = 4096;
 const NONCE_BYTES = 18;
 
-type Done = (step: SignInStep) => void;
+type Done = (step: SaslStep) => void;
 
-/** Whom a client says to be, and what it has to know. */
+/** The identity that a client claims, and the credential that it must prove. */
 interface Claim {
   readonly first: ClientFirst;
   readonly credential: ScramCredential;
-  /** Null where there is nobody of that name: no proof is right then. */
-  readonly insider: Omit<SignInStep & { kind: "signedIn" }, "answer" | "kind"> | null;
+  /** Null for an unknown user, in which case every proof is rejected. */
+  readonly identity: Omit<SaslStep & { kind: "signedIn" }, "answer" | "kind"> | null;
 }
 
 /**
- * A password that the node does not know, and the client does not send (RFC 5802).
+ * SCRAM: the client proves that it knows a password, which it never sends and the node never stores (RFC 5802).
  *
- * Who is unknown is asked for a proof like everybody else. To check one takes three hashes, however many rounds the password was hashed: the client has
- * to do these.
+ * Unknown users are challenged like any other. Verifying a proof takes three hashes regardless of the iteration count,
+ * because the client does the iterations.
  */
 export function scram(mechanism: ScramMechanism): Mechanism {
   const keys = new ScramKeys(mechanism);
   return (credentials) => new ScramExchange(mechanism, { keys, credentials });
 }
 
-class ScramExchange implements SignInExchange {
+class ScramExchange implements SaslExchange {
   readonly #mechanism: ScramMechanism;
   readonly #keys: ScramKeys;
   readonly #credentials: Credentials;
-  /** Null until the client has said who it is. */
+  /** Null until the client-first message has arrived. */
   #claim: Claim | null = null;
   #challenge = "";
   #nonce = "";
@@ -52,32 +52,40 @@ class ScramExchange implements SignInExchange {
     if (actsAs !== "" && actsAs !== user) return done(actsAsAnother(user));
     if (first.isToken) return this.#findToken(first, done);
     const credential = this.#credentials.scram(this.#mechanism, user);
-    const insider = credential && { principal: `User:${user}` };
-    done(this.#ask({ first, credential: credential ?? this.#keys.ofNobody(user), insider: insider ?? null }));
+    const identity = credential && { principal: `User:${user}` };
+    done(
+      this.#sendChallenge({
+        first,
+        credential: credential ?? this.#keys.ofUnknownUser(user),
+        identity: identity ?? null,
+      }),
+    );
   }
 
   #findToken(first: ClientFirst, done: Done): void {
     const token = this.#credentials.delegationToken(first.user);
     if (token === undefined) {
-      return done(this.#ask({ first, credential: this.#keys.ofNobody(first.user), insider: null }));
+      return done(this.#sendChallenge({ first, credential: this.#keys.ofUnknownUser(first.user), identity: null }));
     }
-    const insider = {
+    const identity = {
       principal: token.owner,
       endsAtMs: token.expiresAtMs,
       hasDelegationToken: true,
       delegationTokenId: first.user,
     } as const;
     this.#keys.ofToken(token).then(
-      (credential) => done(this.#ask({ first, credential, insider })),
+      (credential) => done(this.#sendChallenge({ first, credential, identity })),
       (error: Error) => done({ kind: "refused", reason: error.message, mayRetry: true }),
     );
   }
 
-  #ask(claim: Claim): SignInStep {
+  #sendChallenge(claim: Claim): SaslStep {
     const { salt, iterations } = claim.credential;
     if (iterations < ITERATIONS_MIN) {
-      const log = `the password of user ${quoted(claim.first.user)} is stored with ${iterations} iterations: set it again, with ${ITERATIONS_MIN} or more`;
-      return { kind: "refused", reason: WRONG, log };
+      const log =
+        `the password of user ${quoted(claim.first.user)} is stored with ${iterations} iterations: set it again, ` +
+        `with ${ITERATIONS_MIN} or more`;
+      return { kind: "refused", reason: INVALID_CREDENTIALS, log };
     }
     this.#claim = claim;
     this.#nonce = claim.first.nonce + randomBytes(NONCE_BYTES).toString("base64");
@@ -85,12 +93,12 @@ class ScramExchange implements SignInExchange {
     return { kind: "goesOn", answer: Buffer.from(this.#challenge) };
   }
 
-  #check({ first, credential, insider }: Claim, message: Uint8Array): SignInStep {
+  #check({ first, credential, identity }: Claim, message: Uint8Array): SaslStep {
     const final = readClientFinal(message);
     if (final === null) return malformed(this.#mechanism);
-    // librdkafka before 2.6.1 puts its own part in front once more. The proof is about this nonce all the same.
+    // librdkafka before 2.6.1 prepends its own part of the nonce again. The proof still covers this nonce.
     if (!final.nonce.endsWith(this.#nonce)) {
-      return { kind: "refused", reason: "the nonce is not the one that the client got" };
+      return { kind: "refused", reason: "the nonce is not the one that the server sent" };
     }
     const signed = `${first.bare},${this.#challenge},${final.withoutProof}`;
     const { storedKey, serverKey } = credential;
@@ -99,12 +107,12 @@ class ScramExchange implements SignInExchange {
     if (final.proof.byteLength !== clientKey.byteLength) return malformed(this.#mechanism);
     for (const [at, byte] of final.proof.entries()) clientKey[at]! ^= byte;
     const isRight = timingSafeEqual(createHash(hash).update(clientKey).digest(), storedKey);
-    if (!isRight || insider === null) {
+    if (!isRight || identity === null) {
       const who = `${first.isToken ? "delegation token" : "user"} ${quoted(first.user)}`;
-      const log = insider === null ? `there is no ${who} for ${this.#mechanism}` : `wrong password of ${who}`;
-      return { kind: "refused", reason: WRONG, log };
+      const log = identity === null ? `unknown ${who} for ${this.#mechanism}` : `wrong password for ${who}`;
+      return { kind: "refused", reason: INVALID_CREDENTIALS, log };
     }
     const proof = createHmac(hash, serverKey).update(signed).digest("base64");
-    return { kind: "signedIn", answer: Buffer.from(`v=${proof}`), ...insider };
+    return { kind: "signedIn", answer: Buffer.from(`v=${proof}`), ...identity };
   }
 }

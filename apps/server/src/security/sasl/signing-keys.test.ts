@@ -8,15 +8,15 @@ import { SigningKeys } from "./signing-keys.ts";
 
 const HOUR_MS = 3_600_000;
 const find = (kid: string) => keys.find({ alg: "ES256", kid });
-let folder: string;
+let directory: string;
 let file: string;
 let nowMs: number;
 let keys: SigningKeys;
 let warnings: string[];
 
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), "chronik-keys-"));
-  file = join(folder, "keys.json");
+  directory = mkdtempSync(join(tmpdir(), "chronik-keys-"));
+  file = join(directory, "keys.json");
   nowMs = 1e6;
   warnings = [];
   keys = new SigningKeys({
@@ -28,7 +28,7 @@ beforeEach(() => {
   });
 });
 
-afterEach(() => rmSync(folder, { recursive: true }));
+afterEach(() => rmSync(directory, { recursive: true }));
 
 async function publish(...kids: string[]): Promise<void> {
   const { publicKey } = await generateKeyPair("ES256");
@@ -36,7 +36,7 @@ async function publish(...kids: string[]): Promise<void> {
   writeFileSync(file, JSON.stringify({ keys: kids.map((kid) => ({ ...jwk, kid })) }));
 }
 
-it("looks for a key that a token names, but not for each token that names an odd one", async () => {
+it("refetches for an unknown key id, but rate-limits that", async () => {
   await publish("old");
   await find("old");
   await publish("old", "new");
@@ -45,7 +45,7 @@ it("looks for a key that a token names, but not for each token that names an odd
   await find("new");
 });
 
-it("goes on with old keys for a day where there are no new ones, and then without any", async () => {
+it("keeps using stale keys for a day if fetching fails, then rejects all tokens", async () => {
   await publish("old");
   await find("old");
   rmSync(file);
@@ -56,7 +56,7 @@ it("goes on with old keys for a day where there are no new ones, and then withou
   await expect(find("old")).rejects.toMatchObject({ code: "KEYS_MISSING" });
 });
 
-it("leaves a server alone that has failed, for longer each time", async () => {
+it("backs off exponentially after a failed fetch", async () => {
   for (const pauseMs of [100, 200, 400, 800, 1000, 1000]) {
     await expect(find("a")).rejects.toMatchObject({ code: "KEYS_MISSING" });
     const { length } = warnings;

@@ -4,22 +4,25 @@ import type { CryptoKey, JWSHeaderParameters } from "jose";
 
 const FETCH_MS_MAX = 10_000;
 const BYTES_MAX = 1024 * 1024;
-/** How long keys count that cannot be fetched again: whoever cuts the node off must not keep a withdrawn key alive for ever. */
+/**
+ * How long stale keys stay valid if fetching fails. An attacker who blocks the endpoint must not keep a revoked key
+ * alive forever.
+ */
 const STALE_MS_MAX = 24 * 3_600_000;
-/** At most so often does a token with an unknown key make the node look for new ones. */
+/** Minimum interval between fetches that tokens with unknown key ids trigger. */
 const UNKNOWN_KEY_PAUSE_MS = 10_000;
 
 export interface SigningKeysOptions {
-  /** `https:`, `file:`, or `http:` to this machine. */
+  /** `https:`, `file:`, or `http:` on loopback. */
   readonly url: URL;
   readonly refreshMs: number;
-  /** How long to leave a server alone that does not answer: twice as long each time. */
+  /** Exponential backoff after a failed fetch. */
   readonly retry: { readonly backoffMs: number; readonly backoffMsMax: number };
   readonly clock: Clock;
   readonly logger: Logger;
 }
 
-/** There are no keys to check a token with, which is not the client's fault. */
+/** No signing keys are available. This is not the client's fault. */
 export class KeysMissingError extends Error {
   override readonly name = "KeysMissingError";
   readonly code = "KEYS_MISSING";
@@ -29,15 +32,16 @@ export class KeysMissingError extends Error {
 type KeySet = (header: JWSHeaderParameters) => Promise<CryptoKey>;
 
 /**
- * The public keys of whoever signs tokens (JWKS). Without keys no token is right.
+ * The token issuer's public keys (JWKS). Without keys, no token is accepted.
  *
- * They are fetched anew where they are old, or where a token names another one. Old ones go on being used until the new ones are there.
+ * The keys are refetched when they are old or a token names an unknown one. The old keys stay in use until the new ones
+ * arrive.
  */
 export class SigningKeys {
   readonly #options: SigningKeysOptions;
   #keys: KeySet | null = null;
   #fetchedAtMs = Number.NEGATIVE_INFINITY;
-  #lookedAtMs = Number.NEGATIVE_INFINITY;
+  #attemptedAtMs = Number.NEGATIVE_INFINITY;
   #failures = 0;
   #fetching: Promise<KeySet> | null = null;
 
@@ -45,19 +49,19 @@ export class SigningKeys {
     this.#options = options;
   }
 
-  /** Fetches them now, so that the first client need not wait. Why that fails is logged. */
+  /** Prefetches the keys so that the first client does not wait. Failures are logged. */
   prepare(): void {
     this.#fetch().catch(() => {});
   }
 
-  /** For `jwtVerify`. */
+  /** The key resolver for `jwtVerify`. */
   readonly find = async (header: JWSHeaderParameters): Promise<CryptoKey> => {
     const keys = await this.#current();
     try {
       return await keys(header);
     } catch (error) {
       const isUnknown = (error as { code?: unknown }).code === "ERR_JWKS_NO_MATCHING_KEY";
-      if (!isUnknown || this.#options.clock.monotonicMs() - this.#lookedAtMs < UNKNOWN_KEY_PAUSE_MS) throw error;
+      if (!isUnknown || this.#options.clock.monotonicMs() - this.#attemptedAtMs < UNKNOWN_KEY_PAUSE_MS) throw error;
     }
     return (await this.#fetch())(header);
   };
@@ -74,8 +78,9 @@ export class SigningKeys {
     if (this.#fetching !== null) return this.#fetching;
     const { clock, retry } = this.#options;
     const pauseMs = this.#failures && Math.min(retry.backoffMsMax, retry.backoffMs * 2 ** (this.#failures - 1));
-    if (clock.monotonicMs() - this.#lookedAtMs < pauseMs) return Promise.reject(new KeysMissingError(this.#sentence));
-    this.#lookedAtMs = clock.monotonicMs();
+    if (clock.monotonicMs() - this.#attemptedAtMs < pauseMs)
+      return Promise.reject(new KeysMissingError(this.#errorMessage));
+    this.#attemptedAtMs = clock.monotonicMs();
     this.#fetching = this.#load().finally(() => {
       this.#fetching = null;
     });
@@ -94,31 +99,31 @@ export class SigningKeys {
       return keys;
     } catch (error) {
       this.#failures++;
-      logger.warn(this.#sentence, { url: url.href, reason: reasonOf(error as Error) });
-      throw new KeysMissingError(this.#sentence);
+      logger.warn(this.#errorMessage, { url: url.href, reason: reasonOf(error as Error) });
+      throw new KeysMissingError(this.#errorMessage);
     }
   }
 
-  get #sentence(): string {
-    return "the keys that tokens are checked with cannot be fetched (sasl.oauthbearer.jwks.endpoint.url)";
+  get #errorMessage(): string {
+    return "cannot fetch the token signing keys (sasl.oauthbearer.jwks.endpoint.url)";
   }
 }
 
-/** Nobody is followed elsewhere: keys come from where the configuration says. */
+/** Does not follow redirects, so keys come only from the configured URL. */
 async function download(url: URL): Promise<string> {
   const response = await fetch(url, { redirect: "error", signal: AbortSignal.timeout(FETCH_MS_MAX) });
-  if (response.status !== 200) throw new Error(`the server answers with status ${response.status}`);
+  if (response.status !== 200) throw new Error(`the server responded with status ${response.status}`);
   const chunks: Uint8Array[] = [];
   let bytes = 0;
   for await (const chunk of response.body ?? []) {
     bytes += chunk.byteLength;
-    if (bytes > BYTES_MAX) throw new Error(`the server sends more than ${BYTES_MAX} bytes`);
+    if (bytes > BYTES_MAX) throw new Error(`the response exceeds ${BYTES_MAX} bytes`);
     chunks.push(chunk);
   }
   return Buffer.concat(chunks).toString("utf8");
 }
 
-/** `fetch` says "fetch failed", and keeps the reason behind it. */
+/** `fetch` reports only "fetch failed" and puts the reason in `cause`. */
 function reasonOf({ message, cause }: Error): string {
   return cause instanceof Error ? `${message}: ${cause.message || (cause as { code?: string }).code}` : message;
 }

@@ -2,7 +2,9 @@ import type { Clock } from "@chronik/broker";
 import type { JWTPayload } from "jose";
 import type { SigningKeys } from "./signing-keys.ts";
 
-/** Whose keys are public. With others, who checks a token could make one, and with `none` everybody can. */
+/**
+ * Asymmetric algorithms only. With a symmetric one the verifier could forge tokens, and with `none` any client could.
+ */
 const ALGORITHMS = [
   "RS256",
   "RS384",
@@ -20,7 +22,7 @@ const ALGORITHMS = [
 export interface TokenRules {
   readonly keys: Pick<SigningKeys, "find">;
   readonly clock: Clock;
-  /** Any of them will do; empty where it does not matter. */
+  /** A token must have one of them. Empty disables the check. */
   readonly audiences: readonly string[];
   readonly issuer: string | null;
   readonly clockSkewSeconds: number;
@@ -28,20 +30,24 @@ export interface TokenRules {
   readonly subClaim: string;
 }
 
-/** What a token says that is right. */
+/** The claims of a valid token. */
 export interface CheckedToken {
   readonly user: string;
   readonly endsAtMs: number;
 }
 
-/** Why one is not. */
+/** The reason why a token is invalid. */
 export class TokenError extends Error {
   override readonly name = "TokenError";
   readonly code = "INVALID_TOKEN";
   readonly retriable = false;
 }
 
-/** @throws TokenError; KeysMissingError where it cannot be told. */
+/**
+ * Verifies a token.
+ *
+ * @throws TokenError if it is invalid, or KeysMissingError if it cannot be verified.
+ */
 export async function checkToken(token: string, rules: TokenRules): Promise<CheckedToken> {
   const { errors } = await import("jose");
   try {
@@ -50,7 +56,7 @@ export async function checkToken(token: string, rules: TokenRules): Promise<Chec
     return { user: userOf(payload, rules.subClaim), endsAtMs: payload.exp! * 1000 };
   } catch (error) {
     if (!(error instanceof errors.JOSEError)) throw error;
-    throw new TokenError(sentenceOf(error));
+    throw new TokenError(messageOf(error));
   }
 }
 
@@ -84,20 +90,20 @@ async function verified(token: string, rules: TokenRules): Promise<JWTPayload> {
 function userOf(payload: JWTPayload, claim: string): string {
   const user = payload[claim];
   if (typeof user === "string" && user.trim() !== "") return user.trim();
-  throw new TokenError(`its claim ${claim} has no user's name`);
+  throw new TokenError(`its claim ${claim} contains no user name`);
 }
 
-/** A token need not have any, but as in Kafka those that it has make sense. */
+/** Scopes are optional but, as in Kafka, must be non-empty and unique. */
 function checkScopes(claim: unknown, name: string): void {
   if (typeof claim !== "string" && !Array.isArray(claim)) return;
   const scopes = [claim].flat();
   const isClear = scopes.every((scope) => typeof scope === "string" && scope.trim() !== "");
   if (!isClear || new Set(scopes).size < scopes.length)
-    throw new TokenError(`its claim ${name} has an empty scope, or one twice`);
+    throw new TokenError(`its claim ${name} has an empty scope or a duplicate`);
 }
 
-function sentenceOf({ code, message }: { readonly code: string; readonly message: string }): string {
+function messageOf({ code, message }: { readonly code: string; readonly message: string }): string {
   if (code === "ERR_JWT_EXPIRED") return "it has expired";
-  if (code === "ERR_JWKS_NO_MATCHING_KEY") return "it is signed with a key that is not among the known ones";
+  if (code === "ERR_JWKS_NO_MATCHING_KEY") return "it is signed with an unknown key";
   return message;
 }

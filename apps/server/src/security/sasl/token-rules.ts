@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import type { SignInTools } from "./mechanism.ts";
+import type { AuthenticatorTools } from "./mechanism.ts";
 import type { SaslSettings } from "./sasl-settings.ts";
 import { SigningKeys } from "./signing-keys.ts";
 import type { TokenRules } from "./token-check.ts";
@@ -10,14 +10,14 @@ const HANDLER = "OAuthBearerValidatorCallbackHandler";
 const HOUR_MS = 3_600_000;
 
 /**
- * By what tokens are judged.
+ * Builds the token validation rules from the settings.
  *
- * Kafka's list of URLs that may be fetched, a property of Java, has no counterpart: it is for programs that take settings from strangers, and these come from
- * the node's own configuration.
+ * Kafka's allowlist of URLs, a Java system property, has no counterpart. It protects programs that accept untrusted
+ * settings, whereas these come from the node's own configuration.
  *
- * @throws ServerError that says what to change.
+ * @throws ServerError if a setting is invalid.
  */
-export function tokenRules(settings: SaslSettings, tools: SignInTools): TokenRules {
+export function tokenRules(settings: SaslSettings, tools: AuthenticatorTools): TokenRules {
   checkHandler(settings);
   const keys = new SigningKeys({
     ...tools,
@@ -49,7 +49,7 @@ export function tokenRules(settings: SaslSettings, tools: SignInTools): TokenRul
  * An identity provider signs the tokens of many applications, and often of many tenants, with the same keys. A valid
  * signature alone therefore does not show that a token was issued for this cluster (RFC 7519, section 4.1.3).
  */
-function requireOptOut(claim: "audience" | "issuer", settings: SaslSettings, { logger }: SignInTools): void {
+function requireOptOut(claim: "audience" | "issuer", settings: SaslSettings, { logger }: AuthenticatorTools): void {
   const expected = `sasl.oauthbearer.expected.${claim}`;
   const optOut = `sasl.oauthbearer.allow.unverified.${claim}`;
   if (settings.text(optOut)?.toLowerCase() !== "true") {
@@ -64,22 +64,22 @@ function checkHandler(settings: SaslSettings): void {
   if (name === undefined || name === HANDLER) return;
   const problem =
     name === "OAuthBearerUnsecuredValidatorCallbackHandler"
-      ? "it lets everybody in under any name, since its tokens are not signed"
+      ? "it accepts unsigned tokens, so any client could authenticate as any user"
       : "Java classes cannot be loaded";
-  throw settings.problem(HANDLER_SETTING, `${problem}: leave it out, and set ${URL_SETTING}`);
+  throw settings.problem(HANDLER_SETTING, `${problem}: remove it and set ${URL_SETTING}`);
 }
 
 function keysUrl(settings: SaslSettings): URL {
   const text = settings.text(URL_SETTING);
-  const advice = "set it to the https: or file: URL of the keys that tokens are signed with (JWKS)";
+  const advice = "set it to the https: or file: URL of the token signing keys (JWKS)";
   if (text === null) throw settings.problem(URL_SETTING, advice);
   const url = URL.canParse(text) ? new URL(text) : null;
-  if (url === null) throw settings.problem(URL_SETTING, `this is no URL: ${advice}`);
+  if (url === null) throw settings.problem(URL_SETTING, `not a URL: ${advice}`);
   if (url.username !== "" || url.password !== "")
-    throw settings.problem(URL_SETTING, "it must not have a password in it");
+    throw settings.problem(URL_SETTING, "the URL must not contain a user name or password");
   if (url.protocol === "file:") checkFile(url, settings);
   else if (url.protocol !== "https:" && !(url.protocol === "http:" && isLoopback(url.hostname))) {
-    throw settings.problem(URL_SETTING, `others could change the keys on their way: ${advice}`);
+    throw settings.problem(URL_SETTING, `the keys could be modified in transit: ${advice}`);
   }
   return url;
 }
@@ -89,7 +89,7 @@ function checkFile(url: URL, settings: SaslSettings): void {
     const { keys } = JSON.parse(readFileSync(url, "utf8"));
     if (Array.isArray(keys) && keys.length > 0) return;
   } catch (error) {
-    // A message of JSON.parse would show a part of the file.
+    // Do not report the message of JSON.parse, which quotes the file.
     const code = (error as NodeJS.ErrnoException).code;
     if (code !== undefined) throw settings.problem(URL_SETTING, `the file cannot be read (${code})`);
   }

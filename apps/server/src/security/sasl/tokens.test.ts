@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { exportJWK, generateKeyPair, SignJWT } from "jose";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { logged, NOW_MS, say, signInWith, Users } from "./testing/guest.ts";
+import { authenticatorWith, logged, NOW_MS, send, Users } from "./testing/sasl-client.ts";
 
 const NOW = NOW_MS / 1000;
 const CLAIMS = { sub: "alice", aud: "kafka", iss: "https://issuer", iat: NOW - 10, exp: NOW + 600, scope: "read" };
@@ -14,14 +14,14 @@ const INVALID = { kind: "goesOn", answer: Buffer.from('{"status":"invalid_token"
 const users = new Users();
 
 type KeyPair = Awaited<ReturnType<typeof generateKeyPair>>;
-let folder: string;
+let directory: string;
 let known: KeyPair;
 let other: KeyPair;
 let settings: Record<string, string>;
 
 beforeAll(async () => {
   [known, other] = await Promise.all([generateKeyPair("ES256"), generateKeyPair("ES256")]);
-  folder = mkdtempSync(join(tmpdir(), "chronik-keys-"));
+  directory = mkdtempSync(join(tmpdir(), "chronik-keys-"));
   settings = {
     "sasl.enabled.mechanisms": "OAUTHBEARER",
     "sasl.oauthbearer.jwks.endpoint.url": await keyFile("keys.json", known),
@@ -30,15 +30,15 @@ beforeAll(async () => {
   };
 });
 
-afterAll(() => rmSync(folder, { recursive: true }));
+afterAll(() => rmSync(directory, { recursive: true }));
 
 async function keySet({ publicKey }: KeyPair, kid = "1"): Promise<string> {
   return JSON.stringify({ keys: [{ ...(await exportJWK(publicKey)), kid }] });
 }
 
 async function keyFile(name: string, pair: KeyPair): Promise<string> {
-  writeFileSync(join(folder, name), await keySet(pair));
-  return pathToFileURL(join(folder, name)).href;
+  writeFileSync(join(directory, name), await keySet(pair));
+  return pathToFileURL(join(directory, name)).href;
 }
 
 function token(claims: Record<string, unknown> = {}, { pair = known, kid = "1" } = {}): Promise<string> {
@@ -48,8 +48,8 @@ function token(claims: Record<string, unknown> = {}, { pair = known, kid = "1" }
 const messageWith = (jwt: string, actsAs = "") => `n,${actsAs},\x01auth=Bearer ${jwt}\x01\x01`;
 
 async function signInBy(message: string, own: Record<string, string> = {}) {
-  const exchange = signInWith({ ...settings, ...own }).begin("OAUTHBEARER", users);
-  return { exchange, step: await say(exchange, message) };
+  const exchange = authenticatorWith({ ...settings, ...own }).begin("OAUTHBEARER", users);
+  return { exchange, step: await send(exchange, message) };
 }
 
 describe.each([
@@ -61,14 +61,14 @@ describe.each([
     (await signInBy(messageWith(await token(claims)), own)).step;
 
   it.each([{}, { [optOut]: "false" }])("is a configuration error with %j", (own) => {
-    const create = () => signInWith({ ...settings, [expected]: "", ...own });
+    const create = () => authenticatorWith({ ...settings, [expected]: "", ...own });
     expect(create).toThrow(new RegExp(`expected.${claim}: OAUTHBEARER requires .* ${optOut}=true`));
   });
 
   it("skips only that check after an opt-out, and logs a warning", async () => {
     const own = { [expected]: "", [optOut]: "true" };
     const warnings: string[] = [];
-    signInWith({ ...settings, ...own }, { warn: (message) => void warnings.push(message) });
+    authenticatorWith({ ...settings, ...own }, { warn: (message) => void warnings.push(message) });
     expect(warnings).toEqual([expect.stringContaining(`accepts tokens with any ${claim}`)]);
     expect(await outcome(foreignClaim, own)).toMatchObject({ kind: "signedIn" });
     expect(await outcome(otherForeignClaim, own)).toMatchObject(INVALID);
@@ -80,7 +80,7 @@ describe.each([
 });
 
 describe("OAUTHBEARER", () => {
-  it("lets in whom a signed token names, until it ends", async () => {
+  it("authenticates the subject of a signed token until it expires", async () => {
     const inside = { kind: "signedIn", principal: "User:alice", endsAtMs: CLAIMS.exp * 1000 };
     expect((await signInBy(messageWith(await token()))).step).toMatchObject(inside);
     expect((await signInBy(messageWith(await token(), "a=alice"))).step).toMatchObject(inside);
@@ -88,7 +88,7 @@ describe("OAUTHBEARER", () => {
     expect((await signInBy(extended)).step).toMatchObject(inside);
   });
 
-  it("finds the user and the scope where the settings say", async () => {
+  it("reads the user and scope from the configured claims", async () => {
     const own = { "sasl.oauthbearer.sub.claim.name": "email", "sasl.oauthbearer.scope.claim.name": "scp" };
     const { step } = await signInBy(messageWith(await token({ email: "a@b", scp: ["x", "y"] })), own);
     expect(step).toMatchObject({ principal: "User:a@b" });
@@ -96,52 +96,52 @@ describe("OAUTHBEARER", () => {
 
   it.each<[string, () => Promise<string>, RegExp]>([
     ["an expired token", () => token({ exp: NOW - 31 }), /it has expired/],
-    ["a token without an end", () => token({ exp: undefined }), /missing required "exp" claim/],
+    ["a token without an expiry", () => token({ exp: undefined }), /missing required "exp" claim/],
     ["a token from the future", () => token({ nbf: NOW + 31 }), /"nbf" claim/],
-    ["a token for others", () => token({ aud: "mail" }), /unexpected "aud" claim/],
+    ["a token for another audience", () => token({ aud: "mail" }), /unexpected "aud" claim/],
     ["a token of another issuer", () => token({ iss: "https://other" }), /unexpected "iss" claim/],
-    ["a token of nobody", () => token({ sub: " " }), /its claim sub has no user's name/],
+    ["a token without a subject", () => token({ sub: " " }), /its claim sub contains no user name/],
     ["a token with an empty scope", () => token({ scope: "" }), /empty scope/],
-    ["a token that somebody else has signed", () => token({}, { pair: other }), /signature verification failed/],
-    ["a token with an unknown key", () => token({}, { kid: "2" }), /a key that is not among the known ones/],
-    ["a token that nobody has signed", unsigned, /"alg"/],
+    ["a token signed with the wrong key", () => token({}, { pair: other }), /signature verification failed/],
+    ["a token with an unknown key", () => token({}, { kid: "2" }), /signed with an unknown key/],
+    ["an unsigned token", unsigned, /"alg"/],
     ["a token that is signed with the public key", signedWithSecret, /"alg"/],
     ["half a token", async () => (await token()).slice(0, 60), /not valid/],
-  ])("refuses %s in its own words, and then in Kafka's", async (_what, make, log) => {
+  ])("rejects %s, logging the reason and sending Kafka's error", async (_what, make, log) => {
     const jwt = await make();
     const { exchange, step } = await signInBy(messageWith(jwt));
     expect(step).toMatchObject(INVALID);
     expect(logged(step)).toMatch(log);
     expect(logged(step)).not.toContain(jwt.slice(0, 20));
-    expect(await say(exchange, "\x01")).toEqual({ kind: "refused", reason: '{"status":"invalid_token"}' });
+    expect(await send(exchange, "\x01")).toEqual({ kind: "refused", reason: '{"status":"invalid_token"}' });
   });
 
-  it("tries each key where a token does not name its own", async () => {
+  it("tries each key if a token has no key id", async () => {
     const sets = await Promise.all([other, known].map(async (pair) => JSON.parse(await keySet(pair, "")).keys[0]));
-    writeFileSync(join(folder, "two.json"), JSON.stringify({ keys: sets }));
-    const own = { "sasl.oauthbearer.jwks.endpoint.url": pathToFileURL(join(folder, "two.json")).href };
+    writeFileSync(join(directory, "two.json"), JSON.stringify({ keys: sets }));
+    const own = { "sasl.oauthbearer.jwks.endpoint.url": pathToFileURL(join(directory, "two.json")).href };
     const nameless = (pair: KeyPair) => new SignJWT(CLAIMS).setProtectedHeader({ alg: "ES256" }).sign(pair.privateKey);
     expect((await signInBy(messageWith(await nameless(known)), own)).step.kind).toBe("signedIn");
     const { step } = await signInBy(messageWith(await nameless(await generateKeyPair("ES256"))), own);
     expect(logged(step)).toMatch(/signature verification failed/);
   });
 
-  it("takes a token that has expired no longer ago than clocks may differ", async () => {
+  it("accepts a token that expired within the allowed clock skew", async () => {
     expect((await signInBy(messageWith(await token({ exp: NOW - 29 })))).step.kind).toBe("signedIn");
   });
 
-  it("lets nobody act as somebody else", async () => {
+  it("rejects impersonation", async () => {
     const { step } = await signInBy(messageWith(await token(), "a=bob"));
-    expect(logged(step)).toBe('user "alice" asked for another authorization id');
+    expect(logged(step)).toBe('user "alice" requested a different authorization id');
   });
 
-  it("refuses messages that make no sense, however they are cut", async () => {
+  it("rejects malformed and truncated messages", async () => {
     const whole = messageWith(await token());
     const cuts = Array.from({ length: whole.length }, (_, length) => whole.slice(0, length));
     const odd = ["n,,\x01\x01", `${whole}\x01`, whole.replace("Bearer", "Basic"), messageWith("a b"), "\x01"];
     for (const message of [...cuts, ...odd]) {
-      const step = await say(signInWith(settings).begin("OAUTHBEARER", users), message);
-      expect(logged(step), JSON.stringify(message)).toBe("this is no message of OAUTHBEARER");
+      const step = await send(authenticatorWith(settings).begin("OAUTHBEARER", users), message);
+      expect(logged(step), JSON.stringify(message)).toBe("malformed OAUTHBEARER message");
     }
     expect((await signInBy(messageWith("x".repeat(500_000)))).step).toMatchObject(INVALID);
   });
@@ -155,7 +155,7 @@ async function unsigned(): Promise<string> {
   return `${encoded({ alg: "none" })}.${encoded(CLAIMS)}.`;
 }
 
-/** Whoever takes a public key for a secret would believe this. */
+/** A verifier that treats the public key as an HMAC secret would accept this token. */
 async function signedWithSecret(): Promise<string> {
   const secret = Buffer.from(await keySet(known));
   return new SignJWT(CLAIMS).setProtectedHeader({ alg: "HS256", kid: "1" }).sign(secret);
@@ -164,13 +164,13 @@ async function signedWithSecret(): Promise<string> {
 describe("keys from a server", () => {
   let server: Server;
   let url: string;
-  let answer: { status: number; body: string };
-  let asked = 0;
+  let reply: { status: number; body: string };
+  let fetchCount = 0;
 
   beforeAll(async () => {
     server = createServer((_request, response) => {
-      asked++;
-      response.writeHead(answer.status, { location: "/elsewhere" }).end(answer.body);
+      fetchCount++;
+      response.writeHead(reply.status, { location: "/elsewhere" }).end(reply.body);
     });
     await new Promise<void>((done) => server.listen(0, "127.0.0.1", done));
     url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/keys`;
@@ -179,26 +179,30 @@ describe("keys from a server", () => {
   afterAll(() => new Promise((done) => server.close(done)));
 
   it("are fetched once for many clients", async () => {
-    answer = { status: 200, body: await keySet(known) };
-    asked = 0;
-    const signIn = signInWith({ ...settings, "sasl.oauthbearer.jwks.endpoint.url": url });
+    reply = { status: 200, body: await keySet(known) };
+    fetchCount = 0;
+    const signIn = authenticatorWith({ ...settings, "sasl.oauthbearer.jwks.endpoint.url": url });
     const message = messageWith(await token());
-    const steps = await Promise.all([1, 2, 3].map(() => say(signIn.begin("OAUTHBEARER", users), message)));
-    expect([steps.map(({ kind }) => kind), asked]).toEqual([["signedIn", "signedIn", "signedIn"], 1]);
+    const steps = await Promise.all([1, 2, 3].map(() => send(signIn.begin("OAUTHBEARER", users), message)));
+    expect([steps.map(({ kind }) => kind), fetchCount]).toEqual([["signedIn", "signedIn", "signedIn"], 1]);
   });
 
   it.each([
     ["refuses", 500, ""],
-    ["sends one elsewhere", 302, ""],
-    ["sends something else", 200, "<html>"],
-    ["never stops", 200, "x".repeat(1024 * 1024 + 1)],
-  ])("let nobody in where the server %s, and clients may try again", async (_what, status, body) => {
-    answer = { status, body };
+    ["redirects", 302, ""],
+    ["sends something other than keys", 200, "<html>"],
+    ["sends too much", 200, "x".repeat(1024 * 1024 + 1)],
+  ])("cause a retriable rejection if the server %s", async (_what, status, body) => {
+    reply = { status, body };
     const warnings: string[] = [];
     const logger = { warn: (message: string) => void warnings.push(message) };
-    const signIn = signInWith({ ...settings, "sasl.oauthbearer.jwks.endpoint.url": url }, logger);
-    const step = await say(signIn.begin("OAUTHBEARER", users), messageWith(await token()));
-    expect(step).toMatchObject({ kind: "refused", mayRetry: true, reason: expect.stringMatching(/cannot be fetched/) });
-    expect(warnings).toEqual([expect.stringMatching(/cannot be fetched/)]);
+    const signIn = authenticatorWith({ ...settings, "sasl.oauthbearer.jwks.endpoint.url": url }, logger);
+    const step = await send(signIn.begin("OAUTHBEARER", users), messageWith(await token()));
+    expect(step).toMatchObject({
+      kind: "refused",
+      mayRetry: true,
+      reason: expect.stringMatching(/cannot fetch the token signing keys/),
+    });
+    expect(warnings).toEqual([expect.stringMatching(/cannot fetch the token signing keys/)]);
   });
 });

@@ -1,15 +1,15 @@
 import { Kafka, logLevel, type SASLOptions } from "kafkajs";
 import { expect, it } from "vitest";
 import { startNode } from "../../embedded/start.ts";
-import { PLAIN_USERS } from "./testing/guest.ts";
+import { PLAIN_USERS } from "./testing/sasl-client.ts";
 
-it("lets KafkaJS in on a SASL listener, with the right password alone", async () => {
+it("authenticates KafkaJS on a SASL listener only with the right password", async () => {
   const kafka = await startNode({
     configs: {
       "listener.security.protocol.map": "PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT",
       "sasl.enabled.mechanisms": "PLAIN,SCRAM-SHA-256",
       "listener.name.plaintext.plain.sasl.jaas.config": PLAIN_USERS,
-      "chronik.founding.users": "SCRAM-SHA-256=[name=admin,password=pencil]",
+      "chronik.bootstrap.users": "SCRAM-SHA-256=[name=admin,password=pencil]",
     },
   });
   const topicsFor = async (sasl: SASLOptions) => {

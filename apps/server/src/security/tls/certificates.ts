@@ -4,12 +4,15 @@ const CERTIFICATE = /-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----/g
 const REVOCATIONS = /-----BEGIN X509 CRL-----[^-]*-----END X509 CRL-----/g;
 const PRIVATE_KEY = /-----BEGIN ([A-Z0-9]+ )*PRIVATE KEY-----.*?-----END ([A-Z0-9]+ )*PRIVATE KEY-----/gs;
 
-/** All certificates in a PEM text, whatever stands between them. Values on one line, with spaces for line ends, are read, too. */
+/**
+ * Returns all certificates in a PEM text, ignoring anything between them. Also accepts single-line values with spaces
+ * instead of line breaks.
+ */
 export function certificatesIn(pem: string): X509Certificate[] {
   return [...pem.matchAll(CERTIFICATE)].map(([text]) => new X509Certificate(inLines(text)));
 }
 
-/** The lists of revoked certificates in a PEM text, as PEM texts. */
+/** Returns the certificate revocation lists in a PEM text, as PEM. */
 export function revocationsIn(pem: string): string[] {
   return [...pem.matchAll(REVOCATIONS)].map(([text]) => inLines(text));
 }
@@ -19,14 +22,14 @@ export function privateKeysIn(pem: string): string[] {
   return [...pem.matchAll(PRIVATE_KEY)].map(([text]) => inLines(text));
 }
 
-/** OpenSSL wants the marks on lines of their own; what is between them may have headers, which stay as they are. */
+/** OpenSSL requires the BEGIN and END markers on their own lines. A body with headers keeps its line breaks. */
 function inLines(pem: string): string {
   const [, begin, body, end] = /^(-+BEGIN [^-]+-+)(.*?)(-+END [^-]+-+)$/s.exec(pem)!;
   const hasHeaders = body!.includes(":");
   return `${begin}\n${hasHeaders ? body!.trim() : body!.trim().split(/\s+/).join("\n")}\n${end}\n`;
 }
 
-/** The certificate for a key, then those of the authorities that vouch for it, one for the other, as far as they are there. */
+/** Builds the chain from a leaf certificate through as many of its issuers as are available. */
 export function chainFrom(leaf: X509Certificate, others: readonly X509Certificate[]): X509Certificate[] {
   const chain = [leaf];
   for (;;) {
@@ -37,10 +40,10 @@ export function chainFrom(leaf: X509Certificate, others: readonly X509Certificat
   }
 }
 
-/** Why a certificate does not hold now, to complete "its certificate …"; undefined where it does. */
-export function whyNotNow({ validFrom, validTo }: X509Certificate, nowMs = Date.now()): string | undefined {
+/** Checks the validity period. Returns a problem that completes "its certificate …", or undefined. */
+export function validityProblem({ validFrom, validTo }: X509Certificate, nowMs = Date.now()): string | undefined {
   if (Date.parse(validTo) < nowMs) return `expired on ${dayOf(validTo)}`;
-  if (Date.parse(validFrom) > nowMs) return `does not hold before ${dayOf(validFrom)}`;
+  if (Date.parse(validFrom) > nowMs) return `is not valid before ${dayOf(validFrom)}`;
   return undefined;
 }
 
@@ -49,21 +52,25 @@ function dayOf(text: string): string {
 }
 
 /**
- * Why a certificate may not take the place of another one while a node runs, as in Kafka: clients may know the node by its names. Undefined where it may.
+ * Returns why a certificate must not replace another at runtime, or undefined if it may. As in Kafka, the names must
+ * stay the same, because clients may rely on them.
  *
- * @param settings With `ssl.allow.dn.changes` and `ssl.allow.san.changes`.
+ * @param settings Supplies `ssl.allow.dn.changes` and `ssl.allow.san.changes`.
  */
-export function whyNotSuccessor(
+export function replacementProblem(
   before: X509Certificate,
   after: X509Certificate,
   settings: ReadonlyMap<string, string>,
 ): string | undefined {
   if (before.subject !== after.subject && settings.get("ssl.allow.dn.changes") !== "true") {
-    return `the new certificate is for ${onOneLine(after)}, and not for ${onOneLine(before)}; ssl.allow.dn.changes=true allows that`;
+    return (
+      `the new certificate is for ${onOneLine(after)} instead of ${onOneLine(before)}; set ` +
+      "ssl.allow.dn.changes=true to allow this"
+    );
   }
   const lost = namesOf(before).find((name) => !namesOf(after).includes(name));
   if (lost === undefined || settings.get("ssl.allow.san.changes") === "true") return undefined;
-  return `the new certificate lacks the name ${lost}; ssl.allow.san.changes=true allows that`;
+  return `the new certificate lacks the name ${lost}; set ssl.allow.san.changes=true to allow this`;
 }
 
 function namesOf({ subjectAltName }: X509Certificate): readonly string[] {

@@ -25,7 +25,7 @@ afterEach(() => {
   for (const close of closing.splice(0)) close();
 });
 
-/** A listener that keeps how each handshake went. */
+/** A listener that records the outcome of each handshake. */
 async function listen(rules: Partial<HandshakeRules> = {}) {
   const handshakes = new ClientHandshakes({ ...RULES, ...rules });
   const outcomes: HandshakeOutcome[] = [];
@@ -59,7 +59,7 @@ function client(port: number, options: ConnectionOptions = {}): TLSSocket {
   return socket.on("error", () => {});
 }
 
-/** How the client is told, and whether it had taken the handshake for done by then. */
+/** Returns the client's error, and whether it had considered the handshake complete. */
 async function failureOf(socket: TLSSocket): Promise<{ code: string; isSecured: boolean }> {
   let isSecured = false;
   socket.once("secureConnect", () => {
@@ -73,12 +73,12 @@ const shows = (holder: { key: string; certificate: string }) => ({ key: holder.k
 
 async function echo(socket: Socket, text: string): Promise<string> {
   socket.write(text);
-  const [answer] = await once(socket, "data");
-  return String(answer);
+  const [response] = await once(socket, "data");
+  return String(response);
 }
 
 describe("a client without a certificate", () => {
-  it("is let in as nobody in particular where none is required", async () => {
+  it("is accepted anonymously if none is required", async () => {
     for (const clientAuth of ["none", "requested"] as const) {
       const { port, next } = await listen({ clientAuth });
       expect(await echo(client(port), "hello")).toBe("hello");
@@ -86,7 +86,7 @@ describe("a client without a certificate", () => {
     }
   });
 
-  it.each(VERSIONS)("is refused with an alert where one is required, by %s", async (version) => {
+  it.each(VERSIONS)("is rejected with an alert if one is required, with %s", async (version) => {
     const { port, next } = await listen({ clientAuth: "required" });
     const { code, isSecured } = await failureOf(client(port, { maxVersion: version }));
     expect(code).toMatch(version === "TLSv1.2" ? /ALERT_BAD_CERTIFICATE/ : /ALERT/);
@@ -96,7 +96,7 @@ describe("a client without a certificate", () => {
 });
 
 describe("a client's certificate", () => {
-  it.each(VERSIONS)("gives it its name, by %s, and again in a session that goes on", async (version) => {
+  it.each(VERSIONS)("determines its principal with %s, also in a resumed session", async (version) => {
     const { port, next } = await listen({ clientAuth: "required" });
     const first = client(port, { ...shows(alice), maxVersion: version });
     const [session] = await Promise.all([once(first, "session"), echo(first, "a")]).then(([[one]]) => [one]);
@@ -106,13 +106,13 @@ describe("a client's certificate", () => {
     for (const _ of [1, 2]) expect(await next()).toMatchObject({ principal: "User:CN=alice,O=Größe\\, Inc" });
   });
 
-  const stranger = issue({ subject: ["CN=other authority"], isAuthority: true });
+  const untrustedCa = issue({ subject: ["CN=other authority"], isAuthority: true });
   it.each([
     ["has expired", issue({ subject: ["CN=old"], issuer: authority, fromDay: -3, toDay: -2 }), "has expired"],
-    ["does not hold yet", issue({ subject: ["CN=new"], issuer: authority, fromDay: 2, toDay: 3 }), "does not hold yet"],
-    ["signs itself", issue({ subject: ["CN=me"] }), "signed by itself"],
-    ["is of an unknown authority", issue({ subject: ["CN=him"], issuer: stranger }), "authority that is not in"],
-  ])("that %s is refused with an alert", async (_, holder, words) => {
+    ["is not yet valid", issue({ subject: ["CN=new"], issuer: authority, fromDay: 2, toDay: 3 }), "is not yet valid"],
+    ["is self-signed", issue({ subject: ["CN=me"] }), "self-signed"],
+    ["is from an unknown CA", issue({ subject: ["CN=him"], issuer: untrustedCa }), "CA that is not in"],
+  ])("that %s is rejected with an alert", async (_, holder, words) => {
     for (const clientAuth of ["required", "requested"] as const) {
       for (const maxVersion of VERSIONS) {
         const { port, next } = await listen({ clientAuth });
@@ -124,14 +124,14 @@ describe("a client's certificate", () => {
     }
   });
 
-  it("is trusted where it is in the truststore itself, as in Java", async () => {
+  it("is trusted if it is itself in the truststore, as in Java", async () => {
     const context = { ...RULES.context, ca: alice.certificate, allowPartialTrustChain: true };
     const { port, next } = await listen({ clientAuth: "required", context });
     expect(await echo(client(port, shows(alice)), "a")).toBe("a");
     expect(await next()).toMatchObject({ principal: expect.stringContaining("alice") });
   });
 
-  it("that was revoked is refused, and others of its authority are not", async () => {
+  it("is rejected if revoked, while others from its CA are accepted", async () => {
     const at = (name: string) => fileURLToPath(new URL(`./testing/stores/${name}.pem`, import.meta.url));
     const optionsFor = (keyStore: string) =>
       readTlsOptions(
@@ -150,22 +150,22 @@ describe("a client's certificate", () => {
     expect(await next()).toEqual({ refused: "the client's certificate was revoked" });
   });
 
-  it("has to fit a rule", async () => {
+  it("must match a mapping rule", async () => {
     const { port, next } = await listen({ clientAuth: "required", principalRules: parsePrincipalRules("RULE:x/y/") });
     client(port, shows(alice));
     expect(await next()).toEqual({
-      refused: expect.stringMatching(/^no rule of ssl.principal.mapping.rules fits CN=alice/),
+      refused: expect.stringMatching(/^no rule of ssl.principal.mapping.rules matches CN=alice/),
     });
   });
 });
 
-describe("what is no handshake", () => {
-  it("is named: plain text, a client that distrusts the node, and one that is gone", async () => {
+describe("a failed handshake", () => {
+  it("is diagnosed for plaintext, for a client that distrusts the node, and for a disconnect", async () => {
     const { port, next } = await listen();
     connect(port, "127.0.0.1")
       .on("error", () => {})
       .write("\0\0\0\x10\0\x12");
-    expect(await next()).toEqual({ refused: expect.stringContaining("plain text") });
+    expect(await next()).toEqual({ refused: expect.stringContaining("plaintext") });
     client(port, { ca: issue({ subject: ["CN=x"] }).certificate });
     expect(await next()).toEqual({ refused: expect.stringContaining("accept this node's certificate") });
     connect(port, "127.0.0.1").end();
@@ -187,11 +187,11 @@ it("a client that stops in the middle of the handshake is disconnected after 30 
   const outcome = next();
   while (vi.getTimerCount() === 0) await new Promise<void>((resolve) => setImmediate(resolve));
   vi.advanceTimersByTime(30_000);
-  expect(await outcome).toEqual({ refused: "the TLS handshake took too long" });
+  expect(await outcome).toEqual({ refused: "the TLS handshake timed out" });
   await closed;
 });
 
-it("new certificates hold for those who come from then on, and broken ones change nothing", async () => {
+it("new certificates apply to new connections, and invalid ones change nothing", async () => {
   const { port, next, handshakes } = await listen();
   const before = client(port);
   await echo(before, "a");

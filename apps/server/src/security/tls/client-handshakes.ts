@@ -2,82 +2,100 @@ import type { Socket } from "node:net";
 import { createServer, type SecureContextOptions, type Server, type TLSSocket } from "node:tls";
 import { rawSocketOf, sendAlert, useSecureContext } from "@chronik/transport-tcp";
 import { subjectOf } from "./distinguished-name.ts";
-import { certificateFault, handshakeFault, NO_CERTIFICATE, NOT_TLS, TOO_SLOW, WENT_AWAY } from "./handshake-failure.ts";
+import {
+  certificateFault,
+  DISCONNECTED,
+  handshakeFault,
+  NO_CERTIFICATE,
+  NOT_TLS,
+  TOO_SLOW,
+} from "./handshake-failure.ts";
 import type { PrincipalRules } from "./principal-rules.ts";
 
 export interface HandshakeRules {
   readonly context: SecureContextOptions;
   readonly clientAuth: "none" | "requested" | "required";
-  /** Null where certificates give clients no name. */
+  /** Null if certificates do not determine the principal. */
   readonly principalRules: PrincipalRules | null;
 }
 
-/** Null: the client went away without a word, as those do that only look whether somebody listens. */
+/** A null reason means that the client disconnected without sending anything, as port probes do. */
 export type HandshakeOutcome = SecuredClient | { readonly refused: string | null };
 
 export interface SecuredClient {
-  /** Nothing is read from it until it is resumed. */
+  /** Paused until the caller resumes it. */
   readonly socket: TLSSocket;
-  /** Who the client is by its certificate, e.g. `User:CN=alice`. */
+  /** The principal from the client's certificate, such as `User:CN=alice`. */
   readonly principal: string | undefined;
 }
 
 interface Handshake {
   readonly done: (outcome: HandshakeOutcome) => void;
-  readonly patience: NodeJS.Timeout;
+  readonly timeout: NodeJS.Timeout;
 }
 
-/** From the first moment to the last. With half-done handshakes clients could hold places. */
+/** Time limit for the whole handshake, so that clients cannot hold connections with incomplete ones. */
 const HANDSHAKE_MS_MAX = 30_000;
-/** The costly half of a handshake is one signature, of a millisecond or so. A burst of them takes no more than this of each turn of the event loop. */
+/**
+ * The expensive part of a handshake is one signature of about a millisecond. A burst of handshakes gets at most this
+ * much of each event loop turn.
+ */
 const TURN_MS_MAX = 5;
-/** How every TLS client begins. */
+/** The first byte that every TLS client sends. */
 const HANDSHAKE_RECORD = 0x16;
-const LAST_WORDS_MS_MAX = 1000;
-/** Alerts of TLS, as Java sends them. */
+const LINGER_MS_MAX = 1000;
+/** TLS alert codes, as Java sends them. */
 const BAD_CERTIFICATE = 42;
 const CERTIFICATE_UNKNOWN = 46;
 
-/** Makes encrypted connections of those that a listener has accepted. */
+/** Performs the TLS handshakes for the sockets that a listener has accepted, and verifies client certificates. */
 export class ClientHandshakes {
   readonly #open = new Map<Socket, Handshake>();
-  /** Those that have sent something, and are not begun. */
+  /** Sockets that have sent data and are waiting for their handshake to start. */
   readonly #ready = new Set<Socket>();
   #isBusy = false;
   #rules: HandshakeRules;
   #server: Server;
 
-  /** @throws Error where OpenSSL does not take the certificate or the ciphers. */
+  /** @throws Error if OpenSSL rejects the certificate or the ciphers. */
   constructor(rules: HandshakeRules) {
     this.#rules = rules;
     this.#server = this.#makeServer(rules);
   }
 
-  /** From now on. Clients that are in stay, and none comes in by a session of before. @throws as the constructor does; then all stays as it is. */
+  /**
+   * Applies new rules to future handshakes. Existing connections stay open, but earlier sessions cannot be resumed.
+   *
+   * @throws Error like the constructor, in which case nothing changes.
+   */
   change(rules: HandshakeRules): void {
     this.#server = this.#makeServer(rules);
     this.#rules = rules;
   }
 
-  /** Calls back once, later. Where the client is refused, its socket is closed. @param socket Nothing has been read from it. */
+  /**
+   * Starts a handshake and calls `done` once, asynchronously. Closes the socket if the client is rejected.
+   *
+   * @param socket A socket from which nothing has been read.
+   */
   begin(socket: Socket, done: Handshake["done"]): void {
-    const patience = setTimeout(() => this.#refuse(socket, TOO_SLOW), HANDSHAKE_MS_MAX).unref();
-    this.#open.set(socket, { done, patience });
+    const timeout = setTimeout(() => this.#reject(socket, TOO_SLOW), HANDSHAKE_MS_MAX).unref();
+    this.#open.set(socket, { done, timeout });
     socket.on("error", ignore);
-    // Clients that do not accept a certificate may leave without an alert.
-    socket.once("close", () => this.#refuse(socket, socket.bytesRead > 0 ? WENT_AWAY : null));
+    // A client that rejects the certificate may disconnect without an alert.
+    socket.once("close", () => this.#reject(socket, socket.bytesRead > 0 ? DISCONNECTED : null));
     socket.once("readable", () => this.#receive(socket));
   }
 
-  /** Ends all that are not done. */
+  /** Aborts all pending handshakes. */
   close(): void {
-    for (const socket of this.#open.keys()) this.#refuse(socket, null);
+    for (const socket of this.#open.keys()) this.#reject(socket, null);
   }
 
   #receive(socket: Socket): void {
     const bytes: Buffer | null = socket.read();
     if (bytes === null || bytes[0] !== HANDSHAKE_RECORD) {
-      this.#refuse(socket, bytes === null ? null : NOT_TLS);
+      this.#reject(socket, bytes === null ? null : NOT_TLS);
       return;
     }
     socket.unshift(bytes);
@@ -85,7 +103,7 @@ export class ClientHandshakes {
     if (!this.#isBusy) this.#work();
   }
 
-  /** One after the other, for a while; then whatever else is to be done has its turn. */
+  /** Starts handshakes one at a time until the time slice is used up, then yields to the event loop. */
   #work(): void {
     this.#isBusy = true;
     const startMs = performance.now();
@@ -99,28 +117,28 @@ export class ClientHandshakes {
       }
       this.#ready.delete(socket);
       this.#server.emit("connection", socket);
-      // Node.js answers the client on the next tick, which comes before this one.
+      // Node.js responds to the client in a tick that is queued before this one.
       process.nextTick(next);
     };
     next();
   }
 
   #makeServer({ context, clientAuth }: HandshakeRules): Server {
-    // Certificates are judged here, since Node.js would close the connection without telling the client why.
+    // Certificates are verified here, because Node.js would close the connection without sending an alert.
     const asksForCertificate = { requestCert: clientAuth !== "none", rejectUnauthorized: false };
     const options = { ...context, ...asksForCertificate, pauseOnConnect: true, handshakeTimeout: 0 };
     const server = createServer(options);
-    // Without a name, no client with a certificate could go on with a session.
+    // Without a session id context, clients with certificates cannot resume sessions.
     useSecureContext(server, { ...context, sessionIdContext: "chronik" });
-    server.on("secureConnection", (secured) => this.#judge(secured));
+    server.on("secureConnection", (secured) => this.#verify(secured));
     server.on("tlsClientError", (error, secured) => {
       const socket = rawSocketOf(secured, this.#open.keys());
-      if (socket !== undefined) this.#refuse(socket, handshakeFault(error));
+      if (socket !== undefined) this.#reject(socket, handshakeFault(error));
     });
     return server;
   }
 
-  #judge(secured: TLSSocket): void {
+  #verify(secured: TLSSocket): void {
     const socket = rawSocketOf(secured, this.#open.keys());
     if (socket === undefined || !this.#open.has(socket)) {
       secured.destroy();
@@ -128,23 +146,23 @@ export class ClientHandshakes {
     }
     const { clientAuth, principalRules } = this.#rules;
     const certificate = clientAuth === "none" ? undefined : secured.getPeerX509Certificate();
-    const refuse = (reason: string, alert = CERTIFICATE_UNKNOWN) => {
-      tellOfRefusal(secured, socket, alert);
+    const reject = (reason: string, alert = CERTIFICATE_UNKNOWN) => {
+      sendRejectionAlert(secured, socket, alert);
       this.#settle(socket, { refused: reason });
     };
     if (certificate === undefined) {
-      if (clientAuth === "required") return refuse(NO_CERTIFICATE, BAD_CERTIFICATE);
+      if (clientAuth === "required") return reject(NO_CERTIFICATE, BAD_CERTIFICATE);
       return this.#settle(socket, { socket: secured, principal: undefined });
     }
-    if (!secured.authorized) return refuse(certificateFault(String(secured.authorizationError)));
+    if (!secured.authorized) return reject(certificateFault(String(secured.authorizationError)));
     if (principalRules === null) return this.#settle(socket, { socket: secured, principal: undefined });
     const name = subjectOf(certificate.raw);
     const user = principalRules(name);
-    if (user === undefined) return refuse(`no rule of ssl.principal.mapping.rules fits ${name}`);
+    if (user === undefined) return reject(`no rule of ssl.principal.mapping.rules matches ${name}`);
     this.#settle(socket, { socket: secured, principal: `User:${user}` });
   }
 
-  #refuse(socket: Socket, reason: string | null): void {
+  #reject(socket: Socket, reason: string | null): void {
     this.#settle(socket, { refused: reason });
     socket.destroy();
   }
@@ -154,23 +172,24 @@ export class ClientHandshakes {
     if (handshake === undefined) return;
     this.#open.delete(socket);
     this.#ready.delete(socket);
-    clearTimeout(handshake.patience);
+    clearTimeout(handshake.timeout);
     handshake.done(outcome);
   }
 }
 
 /**
- * Closes the connection with an alert, without which clients take it for a fault of the network, and come again for ever.
+ * Closes the connection with an alert. Without one, clients assume a network error and retry forever.
  *
- * By TLS 1.2 the client is still waiting for the end of the handshake, which Node.js sends when this turn is over. An alert before it has to be in the clear, and ends the
- * handshake. A later one would be no failed handshake to Java. By TLS 1.3, and in a session that goes on, the client is through.
+ * With TLS 1.2, the client is still waiting for the end of the handshake, which Node.js sends after this turn. An alert
+ * before that must be unencrypted and aborts the handshake; Java would not treat a later one as a handshake failure.
+ * With TLS 1.3 or a resumed session, the client has already completed the handshake.
  */
-function tellOfRefusal(secured: TLSSocket, socket: Socket, alert: number): void {
+function sendRejectionAlert(secured: TLSSocket, socket: Socket, alert: number): void {
   secured.on("error", ignore);
   secured.resume();
   if (secured.getProtocol() === "TLSv1.3" || secured.isSessionReused()) sendAlert(secured);
   else socket.write(Buffer.from([0x15, 3, 3, 0, 2, 2, alert]));
-  setTimeout(() => secured.destroy(), LAST_WORDS_MS_MAX).unref();
+  setTimeout(() => secured.destroy(), LINGER_MS_MAX).unref();
 }
 
 function ignore(): void {}

@@ -1,14 +1,20 @@
-/** Names in certificates, as Java writes them and Kafka's ACLs have them: `CN=alice,O=Example\, Inc`. */
+/** Formats certificate names as Java does, which is the form used in Kafka ACLs: `CN=alice,O=Example\, Inc`. */
 
-/** The distinguished name of whom a certificate is for. @param certificate In DER, as Node.js has checked it. */
+/**
+ * Returns the distinguished name of a certificate's subject.
+ *
+ * @param certificate DER-encoded and already validated by Node.js.
+ */
 export function subjectOf(certificate: Uint8Array): string {
   const [signed] = parts(one(certificate));
-  // A version, which may be missing, the serial number, the algorithm, who issued it, for how long, and for whom.
+  // The fields are: version (optional), serial number, algorithm, issuer, validity, subject.
   const fields = parts(signed!);
   return nameOf(fields[fields[0]!.tag === VERSION ? 5 : 4]!);
 }
 
-/** RFC 2253 as Java's `X500Principal.getName()` has it: the last part first, and in hexadecimal what that RFC has no word for. */
+/**
+ * RFC 2253 as in Java's `X500Principal.getName()`: last component first, with attributes that have no keyword in hex.
+ */
 function nameOf(name: Value): string {
   const relative = parts(name).map((set) => parts(set).map(attribute).join("+"));
   return relative.reverse().join(",");
@@ -34,7 +40,10 @@ const WORDS: ReadonlyMap<string, string> = new Map([
   ["0.9.2342.19200300.100.1.25", "DC"],
 ]);
 
-/** Java takes all of them for UTF-8, which only the first is: others have signs of replacement then, and ACLs were written with these. */
+/**
+ * Java decodes every string type as UTF-8, producing replacement characters for the others. Existing ACLs contain
+ * those, so this does the same.
+ */
 function escaped(bytes: Uint8Array): string {
   const text = Buffer.from(bytes)
     .toString()
@@ -43,9 +52,9 @@ function escaped(bytes: Uint8Array): string {
   return text.replace(/^[ \r]+|[ \r]+$/g, (spaces) => spaces.replace(/./gs, "\\$&"));
 }
 
-/** DER's tags. */
+/** DER tags. */
 const VERSION = 0xa0;
-/** Of UTF8String, PrintableString, T61String, IA5String, GeneralString, UniversalString, BMPString. */
+/** UTF8String, PrintableString, T61String, IA5String, GeneralString, UniversalString, BMPString. */
 const STRINGS: ReadonlySet<number> = new Set([0x0c, 0x13, 0x14, 0x16, 0x1b, 0x1c, 0x1e]);
 
 interface Value {
@@ -60,7 +69,7 @@ function parts({ content }: Value): Value[] {
   return values;
 }
 
-/** The first value in DER. No certificate has tags of more than a byte where a name is looked for. */
+/** Parses the first DER value. The certificate fields read here never have multi-byte tags. */
 function one(bytes: Uint8Array): Value {
   const first = bytes[1] ?? 0;
   const lengthBytes = first < 0x80 ? 0 : first & 0x7f;

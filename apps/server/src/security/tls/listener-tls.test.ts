@@ -13,19 +13,19 @@ const authority = issue({ subject: ["CN=authority"], isAuthority: true });
 const first = issue({ subject: ["CN=node"], issuer: authority });
 const second = issue({ subject: ["CN=node"], issuer: authority });
 
-let folder: string;
+let directory: string;
 let lines: string[];
 const closing: (() => void)[] = [];
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), "chronik-tls-"));
+  directory = mkdtempSync(join(tmpdir(), "chronik-tls-"));
   lines = [];
-  closing.push(() => rmSync(folder, { recursive: true }));
+  closing.push(() => rmSync(directory, { recursive: true }));
 });
 afterEach(() => {
   for (const close of closing.splice(0).reverse()) close();
 });
 
-const file = (name: string) => join(folder, name);
+const file = (name: string) => join(directory, name);
 const write = (name: string, { key, certificate }: Holder) => writeFileSync(file(name), key + certificate);
 
 async function open(settings: Readonly<Record<string, string>> = {}) {
@@ -33,7 +33,7 @@ async function open(settings: Readonly<Record<string, string>> = {}) {
   const logger: Logger = { debug: note, info: note, warn: note, error: note };
   const all = new Map(Object.entries({ "ssl.keystore.location": file("keystore.pem"), ...settings }));
   const security = { protocol: "SSL", settings: all } as const;
-  const tls = await ListenerTls.open({ listener: "SSL", security, logger, lookIntervalMs: 10 });
+  const tls = await ListenerTls.open({ listener: "SSL", security, logger, pollIntervalMs: 10 });
   closing.push(() => tls.close());
   const server = createServer({ pauseOnConnect: true }, (socket) => tls.handshakes.begin(socket, () => {}));
   await once(server.listen(0, "127.0.0.1"), "listening");
@@ -51,13 +51,13 @@ async function open(settings: Readonly<Record<string, string>> = {}) {
 
 const pem = ({ certificate }: Holder) => certificate.replaceAll("\r", "");
 
-it("shows another certificate when the file has one, and keeps the last good one", async () => {
+it("reloads a changed certificate file, and keeps the last valid one", async () => {
   write("keystore.pem", first);
   const { shown } = await open();
   expect(await shown()).toBe(pem(first));
   writeFileSync(file("keystore.pem"), second.key);
   await vi.waitFor(() =>
-    expect(lines.join()).toMatch(/keeps the certificates that it has: .*there is no certificate in it/),
+    expect(lines.join()).toMatch(/keeps its current certificates: .*there is no certificate in it/),
   );
   expect(await shown()).toBe(pem(first));
   write("keystore.pem", second);
@@ -65,20 +65,20 @@ it("shows another certificate when the file has one, and keeps the last good one
   expect(lines.filter((line) => line.includes("no certificate"))).toHaveLength(1);
 });
 
-it("takes no certificate for somebody else, unless it may", async () => {
+it("rejects a certificate with another subject unless that is allowed", async () => {
   write("keystore.pem", first);
   const { tls, settings, shown } = await open();
   const other = issue({ subject: ["CN=other"], issuer: authority });
   write("other.pem", other);
   const changed = new Map([...settings, ["ssl.keystore.location", file("other.pem")]]);
-  expect(await tls.check(changed)).toMatch(/^listener SSL: the new certificate is for CN=other, and not for CN=node; /);
+  expect(await tls.check(changed)).toMatch(/^listener SSL: the new certificate is for CN=other instead of CN=node; /);
   await tls.reload(changed);
   expect(await shown()).toBe(pem(first));
   await tls.reload(changed.set("ssl.allow.dn.changes", "true"));
   expect(await shown()).toBe(pem(other));
 });
 
-it("says which setting is missing or wrong", async () => {
+it("names the missing or invalid setting", async () => {
   await expect(open()).rejects.toThrow(
     `listener SSL: ssl.keystore.location=${file("keystore.pem")}: there is no such file`,
   );
@@ -87,7 +87,9 @@ it("says which setting is missing or wrong", async () => {
   );
   write("keystore.pem", first);
   await expect(open({ "ssl.cipher.suites": "TLS_X" })).rejects.toThrow("listener SSL: ssl.cipher.suites: TLS_X is no");
-  await expect(open({ "ssl.enabled.protocols": "SSLv3" })).rejects.toThrow("ssl.enabled.protocols: SSLv3 is none of");
+  await expect(open({ "ssl.enabled.protocols": "SSLv3" })).rejects.toThrow(
+    "ssl.enabled.protocols: SSLv3 is not one of",
+  );
   write("keystore.pem", issue({ subject: ["CN=old"], fromDay: -3, toDay: -2 }));
   await open({ "ssl.cipher.suites": "TLS_AES_128_GCM_SHA256,TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256" });
   expect(lines.join()).toMatch(/^listener SSL: ssl.keystore.location=.*: its certificate expired on /);

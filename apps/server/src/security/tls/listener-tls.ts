@@ -3,7 +3,7 @@ import { createSecureContext } from "node:tls";
 import type { Logger } from "@chronik/broker";
 import type { ListenerSecurity } from "../../config/listener-security.ts";
 import { ServerError } from "../../error.ts";
-import { whyNotSuccessor } from "./certificates.ts";
+import { replacementProblem } from "./certificates.ts";
 import { ClientHandshakes, type HandshakeRules } from "./client-handshakes.ts";
 import { parsePrincipalRules } from "./principal-rules.ts";
 import type { KeyStore, StoreSettings, StoreTools } from "./stores.ts";
@@ -14,30 +14,33 @@ export interface ListenerTlsOptions {
   readonly security: ListenerSecurity;
   readonly logger: Logger;
   readonly tools?: StoreTools;
-  /** Default: {@link LOOK_INTERVAL_MS}. */
-  readonly lookIntervalMs?: number;
+  /** Default: {@link POLL_INTERVAL_MS}. */
+  readonly pollIntervalMs?: number;
 }
 
-/** How often files are looked at for whether they have changed. */
-const LOOK_INTERVAL_MS = 10_000;
+/** Interval between checks for changed store files. */
+const POLL_INTERVAL_MS = 10_000;
 
 interface Loaded {
   readonly rules: HandshakeRules;
   readonly keyStore: KeyStore;
-  /** What each file looked like before it was read. */
+  /** The version of each file from just before it was read. */
   readonly versions: ReadonlyMap<string, string>;
 }
 
-/** TLS on one listener. Its certificates are read again when their files change; where they are broken then, those of before stay. */
+/**
+ * The TLS state of one listener. Reloads the certificates when their files change, and keeps the current ones if the
+ * new ones are invalid.
+ */
 export class ListenerTls {
   readonly handshakes: ClientHandshakes;
   readonly #options: ListenerTlsOptions;
-  readonly #look: NodeJS.Timeout;
+  readonly #pollTimer: NodeJS.Timeout;
   #settings: StoreSettings;
   #loaded: Loaded;
-  #isLooking = false;
+  #isPolling = false;
   #validate: ((rules: HandshakeRules) => string | undefined) | undefined;
-  /** One after the other. */
+  /** Serializes reloads. */
   #work: Promise<void> = Promise.resolve();
 
   private constructor(options: ListenerTlsOptions, loaded: Loaded) {
@@ -45,10 +48,10 @@ export class ListenerTls {
     this.#settings = options.security.settings;
     this.#loaded = loaded;
     this.handshakes = new ClientHandshakes(loaded.rules);
-    this.#look = setInterval(() => void this.#reloadChanged(), options.lookIntervalMs ?? LOOK_INTERVAL_MS).unref();
+    this.#pollTimer = setInterval(() => void this.#reloadChanged(), options.pollIntervalMs ?? POLL_INTERVAL_MS).unref();
   }
 
-  /** @throws ServerError that says what to change. */
+  /** @throws ServerError if the TLS settings or stores are invalid. */
   static async open(options: ListenerTlsOptions): Promise<ListenerTls> {
     try {
       const loaded = await load(options, options.security.settings);
@@ -61,7 +64,7 @@ export class ListenerTls {
     }
   }
 
-  /** As they are now. */
+  /** The rules currently in effect. */
   get rules(): HandshakeRules {
     return this.#loaded.rules;
   }
@@ -71,7 +74,7 @@ export class ListenerTls {
     this.#validate = validate;
   }
 
-  /** Why the certificates cannot be those that the settings name; null where they can. Nothing changes. */
+  /** Validates new settings without applying them. Returns the problem, or null. */
   async check(settings: StoreSettings): Promise<string | null> {
     try {
       await this.#successor(settings);
@@ -81,36 +84,44 @@ export class ListenerTls {
     }
   }
 
-  /** Reads the certificates anew, whether their files have changed or not. @param settings As they are from now on. */
+  /**
+   * Reloads the certificates, whether or not their files have changed.
+   *
+   * @param settings The new settings.
+   */
   reload(settings: StoreSettings): Promise<void> {
     this.#work = this.#work.then(() => this.#reload(settings));
     return this.#work;
   }
 
   close(): void {
-    clearInterval(this.#look);
+    clearInterval(this.#pollTimer);
     this.handshakes.close();
   }
 
   async #reloadChanged(): Promise<void> {
-    // Slow disks: the look before is not over.
-    if (this.#isLooking) return;
-    this.#isLooking = true;
+    // On a slow disk, the previous check may still be running.
+    if (this.#isPolling) return;
+    this.#isPolling = true;
     await this.#work;
     const { versions } = this.#loaded;
     const now = await versionsOf([...versions.keys()]);
     if ([...versions].some(([file, version]) => now.get(file) !== version)) await this.reload(this.#settings);
-    this.#isLooking = false;
+    this.#isPolling = false;
   }
 
-  /** @throws Error that says why it cannot take the place of what there is. */
+  /**
+   * Loads and validates a replacement.
+   *
+   * @throws Error if it cannot replace the current certificates.
+   */
   async #successor(settings: StoreSettings): Promise<Loaded> {
     const loaded = await load(this.#options, settings);
     const [before, after] = [this.#loaded.keyStore.chain[0]!, loaded.keyStore.chain[0]!];
     const fault =
-      loaded.keyStore.warnings[0] ?? whyNotSuccessor(before, after, settings) ?? this.#validate?.(loaded.rules);
+      loaded.keyStore.warnings[0] ?? replacementProblem(before, after, settings) ?? this.#validate?.(loaded.rules);
     if (fault !== undefined) throw new Error(fault);
-    // Whatever is left to object to, OpenSSL does here.
+    // Let OpenSSL report any remaining problem.
     createSecureContext(loaded.rules.context);
     return loaded;
   }
@@ -118,7 +129,7 @@ export class ListenerTls {
   async #reload(settings: StoreSettings): Promise<void> {
     const { listener, logger } = this.#options;
     const before = this.#loaded;
-    // Seen now, so that a broken file is spoken of once, and looked at again when it changes.
+    // Record the versions now, so that a broken file is reported once and retried only when it changes.
     const versions = await versionsOf([...before.versions.keys()]);
     try {
       const loaded = await this.#successor(settings);
@@ -126,11 +137,11 @@ export class ListenerTls {
       this.#loaded = loaded;
       this.#settings = settings;
       const [old, { fingerprint256, validTo }] = [before.keyStore.chain[0]!, loaded.keyStore.chain[0]!];
-      if (fingerprint256 === old.fingerprint256) logger.debug("certificates were read again", { listener });
-      else logger.info("the listener has another certificate", { listener, validTo });
+      if (fingerprint256 === old.fingerprint256) logger.debug("certificates reloaded", { listener });
+      else logger.info("listener certificate changed", { listener, validTo });
     } catch (error) {
       this.#loaded = { ...before, versions };
-      logger.error(`listener ${listener} keeps the certificates that it has: ${(error as Error).message}`);
+      logger.error(`listener ${listener} keeps its current certificates: ${(error as Error).message}`);
     }
   }
 }
@@ -140,17 +151,17 @@ async function load({ security, tools }: ListenerTlsOptions, settings: StoreSett
   const versions = await versionsOf(files);
   const { context, keyStore } = await readTlsOptions(settings, tools);
   if (keyStore === undefined) {
-    const sentence = "ssl.keystore.location: must be set, or ssl.keystore.key: TLS needs a certificate";
-    throw new ServerError("INVALID_CONFIGURATION", sentence);
+    const message = "ssl.keystore.location: must be set, or ssl.keystore.key: TLS needs a certificate";
+    throw new ServerError("INVALID_CONFIGURATION", message);
   }
   const clientAuth = (settings.get("ssl.client.auth") || "none") as HandshakeRules["clientAuth"];
   const principalRules = parsePrincipalRules(settings.get("ssl.principal.mapping.rules") || "DEFAULT");
-  // Where clients sign in, they are whom they sign in as.
+  // On SASL listeners, the principal comes from SASL.
   const rules = { context, clientAuth, principalRules: security.protocol === "SSL" ? principalRules : null };
   return { rules, keyStore, versions };
 }
 
-/** What tells a file from one that was put in its place, or written over it. */
+/** Returns a version for each file that changes when the file is replaced or overwritten. */
 async function versionsOf(files: readonly string[]): Promise<Map<string, string>> {
   const versions = new Map<string, string>();
   for (const file of files) {

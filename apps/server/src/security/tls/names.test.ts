@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { subjectOf } from "./distinguished-name.ts";
 import { parsePrincipalRules } from "./principal-rules.ts";
 
-describe("subjectOf writes names as Java does", () => {
-  // What Java 17 made of certificates that OpenSSL had issued for these names.
+describe("subjectOf formats names as Java does", () => {
+  // The output of Java 17 for certificates that OpenSSL issued with these names.
   it.each([
     [
       'OU=Q \\"A\\"\\ ,O=Größe\\, Inc,L=München,ST=Bayern,C=DE',
@@ -50,7 +50,7 @@ describe("ssl.principal.mapping.rules", () => {
     ["RULE:O=a\\/b/x\\/\\$1/", "O=a/b", "x/$1"],
     ["RULE:(?i)cn=(.*)/$1/", "CN=a", "a"],
     ["RULE:CN=a/x/", "CN=ab", undefined],
-  ])("%s makes of %s the user %s", (rules, name, user) => expect(parsePrincipalRules(rules)(name)).toBe(user));
+  ])("%s maps %s to the user %s", (rules, name, user) => expect(parsePrincipalRules(rules)(name)).toBe(user));
 
   it.each(["RULE:a/b", "default", "RULE:a/b/X", "RULE:(/b/", "DEFAULT DEFAULT"])("refuses %s", (rules) => {
     expect(() => parsePrincipalRules(rules)).toThrow(/^ssl.principal.mapping.rules: /);

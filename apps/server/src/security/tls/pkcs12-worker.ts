@@ -1,4 +1,4 @@
-// The other side of `readPkcs12`.
+// The worker thread of `readPkcs12`.
 import { parentPort, workerData } from "node:worker_threads";
 import { openPkcs12 } from "./pkcs12.ts";
 

@@ -1,6 +1,6 @@
 import forge from "node-forge";
 
-/** What is in a PKCS12 file, in DER. */
+/** The contents of a PKCS12 file, DER-encoded. */
 export interface Pkcs12Contents {
   /** PKCS #8. */
   readonly keys: readonly Uint8Array[];
@@ -8,9 +8,10 @@ export interface Pkcs12Contents {
 }
 
 /**
- * Opens a file of OpenSSL's or Java's, with keys or without. It takes up to a second of pure computing, so nodes do it on another thread.
+ * Opens a PKCS12 file from OpenSSL or Java, with or without keys. This takes up to a second of CPU time, so nodes call
+ * it on a worker thread.
  *
- * @throws Error where it is none, or the password is wrong.
+ * @throws Error if the file is not PKCS12 or the password is wrong.
  */
 export function openPkcs12(bytes: Uint8Array, password: string): Pkcs12Contents {
   const file = forge.asn1.fromDer(Buffer.from(bytes).toString("latin1"));
@@ -21,7 +22,7 @@ export function openPkcs12(bytes: Uint8Array, password: string): Pkcs12Contents 
   };
 }
 
-/** Only keys of RSA are more to the library than ASN.1. */
+/** The library parses only RSA keys and returns others as raw ASN.1. */
 function keyOf({ key, asn1 }: forge.pkcs12.Bag): Uint8Array[] {
   if (key) return [derOf(forge.pki.wrapRsaPrivateKey(forge.pki.privateKeyToAsn1(key)))];
   return asn1 ? [derOf(asn1)] : [];

@@ -1,15 +1,15 @@
 import { ServerError } from "../../error.ts";
 
-/** A user's name for the distinguished name in a certificate; undefined where no rule fits it. */
+/** Maps a certificate's distinguished name to a user name. Returns undefined if no rule matches. */
 export type PrincipalRules = (distinguishedName: string) => string | undefined;
 
 const RULE = /(DEFAULT)|RULE:((?:\\.|[^\\/])*)\/((?:\\.|[^\\/])*)\/([LU]?)/y;
 
 /**
- * Reads `ssl.principal.mapping.rules`: `DEFAULT`, and `RULE:pattern/replacement/` with L or U behind it for small or capital letters. A pattern has to fit the whole
- * name; the first that does counts.
+ * Parses `ssl.principal.mapping.rules`: `DEFAULT`, or `RULE:pattern/replacement/` optionally followed by L or U for
+ * lowercase or uppercase. A pattern must match the whole name, and the first matching rule applies.
  *
- * @throws ServerError, one sentence that names the setting.
+ * @throws ServerError if a rule is invalid.
  */
 export function parsePrincipalRules(text: string): PrincipalRules {
   const rules = [...split(text)];
@@ -47,19 +47,21 @@ function replacing(pattern: string, replacement: string, letters: string): Princ
   };
 }
 
-/** Java's expressions may begin with (?i), which JavaScript has as a flag. */
+/** Java patterns may contain (?i), which is a flag in JavaScript. */
 function compiled(pattern: string, flags: string): RegExp {
   const ignoresCase = pattern.includes("(?i)");
   try {
     return new RegExp(pattern.replace("(?i)", ""), `${flags}${ignoresCase ? "i" : ""}`);
   } catch (cause) {
-    throw problem(`"${pattern}" is no regular expression of JavaScript`, cause);
+    throw problem(`"${pattern}" is not a valid JavaScript regular expression`, cause);
   }
 }
 
-/** Java's replacements: $1 to $99 stand for groups as far as there are so many, and a backslash makes a letter of what follows. */
+/**
+ * Applies Java's replacement syntax: $1 to $99 refer to groups that exist, and a backslash escapes the next character.
+ */
 function filled(replacement: string, found: readonly unknown[]): string {
-  // The whole, the groups, where it begins, and the name.
+  // The replacer's arguments are the match, the groups, the offset and the input.
   const groups = found.slice(
     0,
     found.findIndex((each) => typeof each === "number"),
@@ -74,6 +76,6 @@ function filled(replacement: string, found: readonly unknown[]): string {
   });
 }
 
-function problem(words: string, cause?: unknown): ServerError {
-  return new ServerError("INVALID_CONFIGURATION", `ssl.principal.mapping.rules: ${words}`, { cause });
+function problem(message: string, cause?: unknown): ServerError {
+  return new ServerError("INVALID_CONFIGURATION", `ssl.principal.mapping.rules: ${message}`, { cause });
 }

@@ -1,53 +1,53 @@
 /**
- * Kafka's keystores and truststores: `ssl.keystore.*` and `ssl.truststore.*` of a listener, of a client's properties, or of whoever else has such settings.
- * PEM files, PEM texts in the settings, and PKCS12 files.
+ * Reads Kafka's keystore and truststore settings (`ssl.keystore.*` and `ssl.truststore.*`) for listeners and clients.
+ * Supports PEM files, inline PEM and PKCS12 files.
  */
 import { createPrivateKey, type KeyObject, X509Certificate } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { ServerError, systemErrorCode } from "../../error.ts";
-import { certificatesIn, chainFrom, privateKeysIn, revocationsIn, whyNotNow } from "./certificates.ts";
+import { certificatesIn, chainFrom, privateKeysIn, revocationsIn, validityProblem } from "./certificates.ts";
 import { type ReadPkcs12, readPkcs12 } from "./read-pkcs12.ts";
 
-/** What one shows to prove who one is. */
+/** A private key with its certificate chain. */
 export interface KeyStore {
   readonly key: KeyObject;
-  /** The certificate for the key, then those of authorities above it. */
+  /** The leaf certificate, followed by its issuers. */
   readonly chain: readonly X509Certificate[];
-  /** Where it was read from; null for PEM texts. */
+  /** The source file, or null for inline PEM. */
   readonly file: string | null;
-  /** One sentence each: what others will refuse, such as an expired certificate. */
+  /** Problems that will make peers reject it, such as an expired certificate. */
   readonly warnings: readonly string[];
 }
 
-/** Whose certificates count. */
+/** The trusted certificates. */
 export interface TrustStore {
   readonly certificates: readonly X509Certificate[];
-  /** Lists of revoked certificates that a PEM file has beside them, as PEM texts. With one, each authority needs its own. */
+  /** Certificate revocation lists from the same PEM source. If there is one, every CA needs its own. */
   readonly revocations: readonly string[];
   readonly file: string | null;
 }
 
-/** Names as in Kafka, without a prefix. Empty values count as none. */
+/** Kafka setting names without a prefix. Empty values count as unset. */
 export type StoreSettings = ReadonlyMap<string, string>;
 
 export interface StoreTools {
-  /** Default: on another thread, which only what was built has. */
+  /** Default: a worker thread, which is available only in the built package. */
   readonly readPkcs12?: ReadPkcs12;
 }
 
 /**
- * Undefined where the settings name none.
+ * Returns undefined if no keystore is configured.
  *
- * @throws ServerError, one sentence that names the setting.
+ * @throws ServerError that names the invalid setting.
  */
 export async function readKeyStore(settings: StoreSettings, tools: StoreTools = {}): Promise<KeyStore | undefined> {
   const location = settings.get("ssl.keystore.location") || null;
   const key = settings.get("ssl.keystore.key");
   const chain = settings.get("ssl.keystore.certificate.chain");
   if (key || chain) {
-    if (location !== null) throw problem("ssl.keystore.location", "the key is in ssl.keystore.key, too; remove one");
-    if (!key) throw problem("ssl.keystore.key", "must be set beside ssl.keystore.certificate.chain");
-    if (!chain) throw problem("ssl.keystore.certificate.chain", "must be set beside ssl.keystore.key");
+    if (location !== null) throw problem("ssl.keystore.location", "ssl.keystore.key is also set; remove one");
+    if (!key) throw problem("ssl.keystore.key", "must be set together with ssl.keystore.certificate.chain");
+    if (!chain) throw problem("ssl.keystore.certificate.chain", "must be set together with ssl.keystore.key");
     const found = fromPem(`${key}\n${chain}`, settings, "ssl.keystore.key");
     return joined(found, null, "ssl.keystore.certificate.chain");
   }
@@ -61,16 +61,16 @@ export async function readKeyStore(settings: StoreSettings, tools: StoreTools = 
 }
 
 /**
- * Undefined where the settings name none: then those authorities count that Node.js trusts.
+ * Returns undefined if no truststore is configured, in which case the CAs of Node.js apply.
  *
- * @throws ServerError, one sentence that names the setting.
+ * @throws ServerError that names the invalid setting.
  */
 export async function readTrustStore(settings: StoreSettings, tools: StoreTools = {}): Promise<TrustStore | undefined> {
   const location = settings.get("ssl.truststore.location") || null;
   const texts = settings.get("ssl.truststore.certificates");
   if (texts) {
     if (location === null) return trusted(texts, null, "ssl.truststore.certificates");
-    throw problem("ssl.truststore.location", "there are certificates in ssl.truststore.certificates, too; remove one");
+    throw problem("ssl.truststore.location", "ssl.truststore.certificates is also set; remove one");
   }
   if (location === null) return undefined;
   const setting = `ssl.truststore.location=${location}`;
@@ -92,8 +92,8 @@ async function read(location: string, setting: string): Promise<Buffer> {
   } catch (error) {
     const reasons: Readonly<Record<string, string>> = {
       ENOENT: "there is no such file",
-      EACCES: "this user may not read the file",
-      EISDIR: "it is a folder, not a file",
+      EACCES: "permission denied",
+      EISDIR: "it is a directory, not a file",
     };
     throw problem(setting, reasons[systemErrorCode(error) ?? ""] ?? (error as Error).message);
   }
@@ -114,7 +114,7 @@ function openKey(pem: string, password: string | undefined, setting: string): Ke
   try {
     return createPrivateKey(isEncrypted ? { key: pem, passphrase: password! } : pem);
   } catch (cause) {
-    if (isEncrypted) throw problem("ssl.key.password", `it does not open the key of ${setting}`, cause);
+    if (isEncrypted) throw problem("ssl.key.password", `cannot decrypt the key of ${setting}`, cause);
     throw problem(setting, "the private key cannot be read", cause);
   }
 }
@@ -140,7 +140,7 @@ async function fromPkcs12(
   const setting = `${which}.location=${location}`;
   const password = from.settings.get(`${which}.password`) ?? "";
   if (JAVA_FORMATS.includes(bytes.toString("hex", 0, 4))) throw problem(setting, toConvert(location));
-  // A sequence in DER.
+  // PKCS12 starts with a DER SEQUENCE.
   if (bytes[0] !== 0x30) throw problem(setting, "the file is neither PEM nor PKCS12");
   try {
     const { keys, certificates } = await (tools.readPkcs12 ?? readPkcs12)(bytes, password);
@@ -153,12 +153,12 @@ async function fromPkcs12(
     if (!/password|decrypt|MAC could not/i.test(message)) {
       throw problem(setting, `the file cannot be read as PKCS12 (${message})`, cause);
     }
-    const words = password === "" ? "must be set: the file has a password" : `it is not the password of ${location}`;
-    throw problem(`${which}.password`, words, cause);
+    const reason = password === "" ? "must be set: the file has a password" : `wrong password for ${location}`;
+    throw problem(`${which}.password`, reason, cause);
   }
 }
 
-/** How JKS and JCEKS files begin. */
+/** The magic numbers of JKS and JCEKS files. */
 const JAVA_FORMATS: readonly string[] = ["feedfeed", "cececece"];
 
 function toConvert(location: string): string {
@@ -167,14 +167,14 @@ function toConvert(location: string): string {
   return `JKS files are not supported; convert it: ${command}`;
 }
 
-/** The first key that has a certificate, with all that belongs to it. */
+/** Returns the first key that has a certificate, with its chain. */
 function joined({ keys, certificates }: Found, file: string | null, setting: string): KeyStore {
   if (keys.length === 0) throw problem(setting, "there is no private key in it");
   if (certificates.length === 0) throw problem(setting, "there is no certificate in it");
   for (const key of keys) {
     const leaf = certificates.find((certificate) => certificate.checkPrivateKey(key));
     if (leaf === undefined) continue;
-    const fault = whyNotNow(leaf);
+    const fault = validityProblem(leaf);
     const warnings = fault === undefined ? [] : [`${setting}: its certificate ${fault}`];
     return { key, chain: chainFrom(leaf, certificates), file, warnings };
   }
@@ -187,6 +187,6 @@ function trusted(pem: string, file: string | null, setting: string): TrustStore 
   return { certificates, revocations: revocationsIn(pem), file };
 }
 
-function problem(setting: string, words: string, cause?: unknown): ServerError {
-  return new ServerError("INVALID_CONFIGURATION", `${setting}: ${words}`, { cause });
+function problem(setting: string, reason: string, cause?: unknown): ServerError {
+  return new ServerError("INVALID_CONFIGURATION", `${setting}: ${reason}`, { cause });
 }

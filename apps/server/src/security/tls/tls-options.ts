@@ -1,4 +1,4 @@
-/** What `ssl.*` settings mean to `node:tls`, for either side of a connection. */
+/** The `node:tls` options that correspond to the `ssl.*` settings, for clients and servers. */
 import { getCiphers, type SecureContextOptions, type SecureVersion } from "node:tls";
 import { ServerError } from "../../error.ts";
 import { type KeyStore, readKeyStore, readTrustStore, type StoreSettings, type StoreTools } from "./stores.ts";
@@ -6,13 +6,13 @@ import { type KeyStore, readKeyStore, readTrustStore, type StoreSettings, type S
 export interface TlsOptions {
   /** For `tls.connect`, `tls.createServer` and `tls.createSecureContext`. */
   readonly context: SecureContextOptions;
-  /** Undefined: there is no certificate to show. */
+  /** Undefined if there is no certificate to present. */
   readonly keyStore: KeyStore | undefined;
-  /** That were read. */
+  /** The store files that were read. */
   readonly files: readonly string[];
 }
 
-/** @throws ServerError, one sentence that names the setting. */
+/** @throws ServerError that names the invalid setting. */
 export async function readTlsOptions(settings: StoreSettings, tools: StoreTools = {}): Promise<TlsOptions> {
   const [versions, ciphers] = [versionsOf(settings), ciphersOf(settings)];
   const keyStore = await readKeyStore(settings, tools);
@@ -27,7 +27,7 @@ export async function readTlsOptions(settings: StoreSettings, tools: StoreTools 
     ...(trustStore !== undefined && {
       ca: trustStore.certificates.map(String),
       ...(trustStore.revocations.length > 0 && { crl: [...trustStore.revocations] }),
-      // As in Java, whatever is in a truststore is trusted, and not only what signs itself.
+      // As in Java, every certificate in a truststore is a trust anchor, not only self-signed ones.
       allowPartialTrustChain: true,
     }),
   };
@@ -41,7 +41,7 @@ function versionsOf(settings: StoreSettings): Pick<SecureContextOptions, "minVer
   const name = "ssl.enabled.protocols";
   const enabled = listOf(settings.get(name) || "TLSv1.2,TLSv1.3");
   const unknown = enabled.find((version) => !VERSIONS.some((one) => one === version));
-  if (unknown !== undefined) throw problem(name, `${unknown} is none of ${VERSIONS.join(", ")}`);
+  if (unknown !== undefined) throw problem(name, `${unknown} is not one of ${VERSIONS.join(", ")}`);
   const highest = VERSIONS.indexOf(settings.get("ssl.protocol") as SecureVersion);
   const allowed = VERSIONS.filter((one, at) => enabled.includes(one) && (highest === -1 || at <= highest));
   const [minVersion, maxVersion] = [allowed[0], allowed.at(-1)];
@@ -60,12 +60,15 @@ function ciphersOf(settings: StoreSettings): string | null {
     .map((suite) => {
       const cipher = opensslName(suite);
       if (known.has(cipher.toUpperCase())) return cipher;
-      throw problem(name, `${suite} is no cipher suite that this Node.js has`);
+      throw problem(name, `${suite} is not a cipher suite that this version of Node.js supports`);
     })
     .join(":");
 }
 
-/** Java has the names of the standard: `TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256` is `ECDHE-RSA-AES128-GCM-SHA256`. Those of TLS 1.3 are the same in both. */
+/**
+ * Converts an IANA name, as Java uses, to OpenSSL's: `TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256` becomes
+ * `ECDHE-RSA-AES128-GCM-SHA256`. TLS 1.3 names are the same in both.
+ */
 function opensslName(suite: string): string {
   const [, exchange, cipher] = /^(?:TLS|SSL)_(.+)_WITH_(.+)$/.exec(suite) ?? [];
   if (exchange === undefined || cipher === undefined) return suite;
@@ -84,6 +87,6 @@ function listOf(text: string): string[] {
     .filter((item) => item !== "");
 }
 
-function problem(setting: string, words: string): ServerError {
-  return new ServerError("INVALID_CONFIGURATION", `${setting}: ${words}`);
+function problem(setting: string, message: string): ServerError {
+  return new ServerError("INVALID_CONFIGURATION", `${setting}: ${message}`);
 }

@@ -1,13 +1,13 @@
 import type { Metric, MetricSource } from "@chronik/broker";
 import type { Attributes, BatchObservableResult, Meter } from "@opentelemetry/api";
-import { asked } from "../asked.ts";
+import { refreshSource } from "../refresh-source.ts";
 
-/** So many pieces of preparation are done on one turn of the event loop. */
+/** Number of preparation steps per event loop turn. */
 const PIECES_PER_TURN = 20;
 
 /**
- * Exports through a meter what `/metrics` has, under the same names: read when the meter collects. Left out are histograms, which have to be recorded one by
- * one there, and what has a number for each partition: the SDK keeps only some thousand.
+ * Exports the metrics of `/metrics` through an OpenTelemetry meter, under the same names. Omits histograms, which the
+ * SDK must record value by value, and per-partition metrics, because the SDK keeps only a few thousand series.
  */
 export function observeMetrics(source: MetricSource, meter: Meter): void {
   const observed = source.metrics.filter(isObserved).map((metric) => {
@@ -19,7 +19,7 @@ export function observeMetrics(source: MetricSource, meter: Meter): void {
     return { metric, observable };
   });
   const observe = async (result: BatchObservableResult<Attributes>): Promise<void> => {
-    await asked(source);
+    await refreshSource(source);
     let pieces = 0;
     for (const _ of source.prepare()) {
       if (++pieces % PIECES_PER_TURN === 0) await new Promise((resolve) => setImmediate(resolve));

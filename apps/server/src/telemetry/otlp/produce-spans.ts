@@ -2,7 +2,10 @@ import { performance } from "node:perf_hooks";
 import type { ProduceTrace, TracedBatch } from "@chronik/broker";
 import { type Attributes, ROOT_CONTEXT, SpanKind, SpanStatusCode, type Tracer, trace } from "@opentelemetry/api";
 
-/** A span for the request, and below it for each batch: `append`, `sync` on this node's disk and `replicate` to the disks of all in-sync replicas. */
+/**
+ * Emits a span for the request, with child spans for each batch: `append`, `sync` (to this node's disk) and `replicate`
+ * (to the disks of all in-sync replicas).
+ */
 export function sendProduceSpans(tracer: Tracer, { clientId, acks, beganMs, answeredMs, batches }: ProduceTrace): void {
   const attributes: Attributes = {
     "messaging.system": "kafka",
@@ -18,7 +21,7 @@ export function sendProduceSpans(tracer: Tracer, { clientId, acks, beganMs, answ
   const parent = trace.setSpan(ROOT_CONTEXT, request);
   const step = (name: string, batch: TracedBatch, fromMs: number, toMs: number | null) => {
     const span = tracer.startSpan(name, { startTime: sinceEpoch(fromMs), attributes: attributesOf(batch) }, parent);
-    if (toMs === null) span.setStatus({ code: SpanStatusCode.ERROR, message: "not done, or not in time" });
+    if (toMs === null) span.setStatus({ code: SpanStatusCode.ERROR, message: "failed or timed out" });
     span.end(sinceEpoch(toMs ?? fromMs));
   };
   if (request.isRecording()) {

@@ -1,4 +1,4 @@
-/** OpenTelemetry's own SDK. Bundled into a file of its own, which is read only where it is wanted. */
+/** The OpenTelemetry SDK. Bundled separately, so that it is loaded only if needed. */
 import type { ProduceTrace } from "@chronik/broker";
 import { DiagLogLevel, diag, type Meter, metrics, trace } from "@opentelemetry/api";
 import { defaultResource, envDetector, hostDetector, resourceFromAttributes } from "@opentelemetry/resources";
@@ -8,34 +8,34 @@ import type { Signals } from "./wanted.ts";
 
 export interface SdkOptions {
   readonly signals: Signals;
-  /** What `OTEL_RESOURCE_ATTRIBUTES` does not say of the node. */
+  /** Resource attributes that apply unless `OTEL_RESOURCE_ATTRIBUTES` overrides them. */
   readonly attributes: Readonly<Record<string, string>>;
-  /** Something could not be sent, or a variable makes no sense. */
+  /** Called if an export fails or a variable is invalid. */
   readonly warn: (reason: string) => void;
 }
 
 export interface Sdk {
   readonly meter: Meter;
-  /** As a span, with one for each step. */
+  /** Emits a span for the request and one for each step. */
   sendTrace(trace: ProduceTrace): void;
-  /** Sends what is left. */
+  /** Flushes pending data. */
   shutdown(): Promise<void>;
 }
 
 const NAME = "chronik";
 
-/** All that is not said here is said by the variables `OTEL_*`. */
+/** Starts the SDK. All other configuration comes from the `OTEL_*` variables. */
 export function startSdk({ signals, attributes, warn }: SdkOptions): Sdk {
   const { OTEL_LOG_LEVEL: level, OTEL_NODE_RESOURCE_DETECTORS: detectors } = process.env;
-  // Where a level is set, the SDK writes to the console by itself.
+  // If a log level is set, the SDK writes to the console itself.
   if (level === undefined) diag.setLogger(loggerOf(warn), { logLevel: DiagLogLevel.WARN });
   const sdk = new NodeSDK({
     resource: defaultResource().merge(resourceFromAttributes(attributes)),
-    // By default it would send the command line, and with it secrets that may stand there.
+    // The default detectors would export the command line, which may contain secrets.
     ...(detectors === undefined && { resourceDetectors: [envDetector, hostDetector] }),
     ...(!signals.metrics && { metricReaders: [] }),
     ...(!signals.traces && { spanProcessors: [] }),
-    // Logs go where the node writes them.
+    // Logs are not exported.
     logRecordProcessors: [],
   });
   sdk.start();
@@ -53,7 +53,7 @@ function loggerOf(warn: (reason: string) => void) {
   return { error: say, warn: say, info: nothing, debug: nothing, verbose: nothing };
 }
 
-/** Errors come as JSON, with their stacks. */
+/** Errors arrive as JSON with a stack trace. */
 function reasonIn(message: string): string {
   try {
     const { message: reason, code } = JSON.parse(message) as { readonly message?: string; readonly code?: string };

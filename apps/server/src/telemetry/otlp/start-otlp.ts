@@ -16,24 +16,27 @@ export interface OtlpOptions {
   readonly logger: Logger;
 }
 
-/** Sends what is left. */
+/** Flushes pending telemetry. */
 export type EndOtlp = () => Promise<void>;
 
-/** For so long the end of the process waits for whoever receives the telemetry. */
-const LAST_WORDS_MS_MAX = 2000;
+/** How long process exit waits for the collector. */
+const FLUSH_MS_MAX = 2000;
 
-/** Sends a node's metrics and traces by OTLP where the variables `OTEL_*` ask for it. For a node that has started. */
+/** Exports a started node's metrics and traces over OTLP if the `OTEL_*` variables request it. */
 export async function startOtlp(options: OtlpOptions): Promise<EndOtlp> {
   const signals = wantedSignals(options.environment);
   if (!signals.metrics && !signals.traces) return async () => {};
   try {
     const shutdown = await start(signals, options);
-    const patience = () => new Promise<void>((resolve) => void setTimeout(resolve, LAST_WORDS_MS_MAX));
-    return () => Promise.race([shutdown().catch(() => {}), patience()]);
+    const timeout = () => new Promise<void>((resolve) => void setTimeout(resolve, FLUSH_MS_MAX));
+    return () => Promise.race([shutdown().catch(() => {}), timeout()]);
   } catch (error) {
-    options.logger.warn("OpenTelemetry cannot start, and sends no metrics or traces: check the variables OTEL_*", {
-      reason: (error as Error).message,
-    });
+    options.logger.warn(
+      "OpenTelemetry cannot start, so no metrics or traces are exported; check the OTEL_* variables",
+      {
+        reason: (error as Error).message,
+      },
+    );
     return async () => {};
   }
 }
@@ -48,13 +51,13 @@ async function start(signals: Signals, { telemetry, config, logger }: OtlpOption
       "service.version": readVersion(),
       "service.instance.id": String(config.nodeId),
     },
-    warn: (reason) => budget.warn("OpenTelemetry reports a problem; see the variables OTEL_*", { reason }),
+    warn: (reason) => budget.warn("OpenTelemetry reported a problem; check the OTEL_* variables", { reason }),
   });
   const { broker, network } = telemetry.parts();
   if (broker?.stats !== undefined) observeBroker({ stats: broker.stats, status: () => broker.status() }, meter);
   if (network !== undefined) observePeerNetwork(network, meter);
   for (const source of telemetry.sources()) observeMetrics(source, meter);
   if (signals.traces) telemetry.traces.start(sendTrace);
-  logger.info("telemetry is sent by OpenTelemetry", { ...signals });
+  logger.info("exporting telemetry with OpenTelemetry", { ...signals });
   return shutdown;
 }

@@ -13,7 +13,7 @@ it.each([
   [{ OTEL_EXPORTER_OTLP_METRICS_ENDPOINT: "http://127.0.0.1:4318/v1/metrics" }, "metrics"],
   [{ OTEL_TRACES_EXPORTER: "otlp" }, "traces"],
   [{ OTEL_METRICS_EXPORTER: "console,otlp" }, "metrics"],
-])("%o asks for %s", (environment, wanted) => {
+])("%o enables %s", (environment, wanted) => {
   const signals = wantedSignals(environment);
   const names = Object.entries(signals).flatMap(([name, isWanted]) => (isWanted ? name : []));
   expect(names.join(" ") || "nothing").toBe(wanted);

@@ -1,14 +1,14 @@
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** What is to be sent. */
+/** The signals to export. */
 export interface Signals {
   readonly metrics: boolean;
   readonly traces: boolean;
 }
 
 /**
- * What the variables of OpenTelemetry ask for. By its specification all would be sent to this machine where nothing is set; here nothing is, and nobody who
- * has them set for other programs hears of a node what it did not ask for.
+ * Returns the signals that the OpenTelemetry variables enable. The specification defaults to exporting everything to
+ * localhost. Here, a signal is exported only if an exporter or endpoint is set explicitly.
  */
 export function wantedSignals(environment: Environment): Signals {
   const value = (name: string) => environment[`OTEL_${name}`]?.trim() ?? "";

@@ -1,6 +1,6 @@
 import type { Clock, Timers } from "@chronik/broker";
 
-/** A clock whose timers fire when it is told so, however late. */
+/** A clock whose timer fires only when the test advances it, possibly late. */
 export class ManualTimers implements Clock, Timers {
   ms = 5000;
   #due: (() => void) | null = null;

@@ -8,7 +8,7 @@ import { FakeLogger, FakeMetadata } from "./testing/fake-metadata.ts";
 
 const { sessionTimeoutMs, disconnectedTimeoutMs } = CONTROLLER_DEFAULTS;
 
-/** Node 1 is the controller's; nodes 2 and 3 are registered, connected and heard from all the time. */
+/** The controller runs on node 1. Nodes 2 and 3 are registered, connected and responsive. */
 function setup() {
   const time = new VirtualTime();
   const metadata = new FakeMetadata();
@@ -30,7 +30,7 @@ function setup() {
     logger,
   });
   new RaftTicker({ clock: time, timers: time, tick: () => controller.tick() }).start();
-  /** Nothing comes from the node from now on. */
+  /** Makes the node unresponsive. */
   const silence = (nodeId: NodeId) => lastHeardMs.set(nodeId, time.monotonicMs());
   const fencing = () => metadata.proposed.map((command) => ("nodeId" in command ? command.nodeId : null));
   return { time, metadata, controller, logger, lastHeardMs, brokenAtMs, silence, fencing };
@@ -53,7 +53,7 @@ describe("Controller", () => {
     expect(metadata.proposed).toEqual([]);
   });
 
-  it("fences a node sooner whose connection is down", () => {
+  it("fences a disconnected node sooner", () => {
     const { time, controller, brokenAtMs, silence, fencing } = setup();
     controller.start(7);
     time.advance(5000);
@@ -66,7 +66,7 @@ describe("Controller", () => {
     expect(fencing()).toEqual([3, 2]);
   });
 
-  it("fences a node at once whose connection this process saw break before it became controller", () => {
+  it("immediately fences a node that disconnected before this node became controller", () => {
     const { time, controller, brokenAtMs, silence, fencing } = setup();
     silence(3);
     brokenAtMs.set(3, time.monotonicMs());
@@ -86,7 +86,7 @@ describe("Controller", () => {
     expect(fencing()).toEqual([]);
   });
 
-  it("gives each node its full grace from its own election on", () => {
+  it("gives each node a full session timeout after the election", () => {
     const { time, controller, silence, fencing } = setup();
     silence(2);
     time.advance(60_000);
@@ -97,7 +97,7 @@ describe("Controller", () => {
     expect(fencing()).toEqual([2]);
   });
 
-  it("gives a node that has registered anew its full grace", () => {
+  it("restarts the session timeout when a node re-registers", () => {
     const { time, metadata, controller, silence, fencing } = setup();
     controller.start(7);
     time.advance(5000);
@@ -110,13 +110,13 @@ describe("Controller", () => {
     expect(fencing()).toEqual([2]);
   });
 
-  it("fences nobody for a silence in which it stood still itself", () => {
+  it("does not count its own stall against other nodes", () => {
     const { time, controller, silence, logger, lastHeardMs, fencing } = setup();
     controller.start(7);
     time.advance(5000);
     silence(2);
     silence(3);
-    time.standStill(30_000);
+    time.stall(30_000);
     expect(fencing()).toEqual([]);
     expect(logger.lines.at(-1)).toContain("was paused");
     lastHeardMs.set(2, time.monotonicMs());
@@ -127,7 +127,7 @@ describe("Controller", () => {
     expect(fencing()).toEqual([3]);
   });
 
-  it("counts a silence on after each of its own pauses, and does not begin anew", () => {
+  it("resumes the session timeout after a stall instead of restarting it", () => {
     const { time, controller, silence, fencing } = setup();
     controller.start(7);
     time.advance(5000);
@@ -136,13 +136,13 @@ describe("Controller", () => {
     while (fencing().length === 0) {
       time.advance(100);
       runningMs += 100;
-      time.standStill(400);
+      time.stall(400);
       expect(runningMs).toBeLessThan(2 * sessionTimeoutMs);
     }
     expect(runningMs).toBeGreaterThanOrEqual(sessionTimeoutMs - 100);
   });
 
-  it("never fences its own node, nor one that is fenced", () => {
+  it("never fences its own node or an already fenced node", () => {
     const { time, metadata, controller, silence, fencing } = setup();
     metadata.cluster.fence(2);
     silence(1);
@@ -152,7 +152,7 @@ describe("Controller", () => {
     expect(fencing()).toEqual([]);
   });
 
-  it("tries again where fencing failed", () => {
+  it("retries a failed fencing", () => {
     const { time, metadata, controller, logger, silence, fencing } = setup();
     silence(2);
     controller.start(7);
@@ -177,7 +177,7 @@ describe("Controller", () => {
     expect(fencing()).toEqual([]);
   });
 
-  it("is not confused by an answer to a fencing of an earlier term", () => {
+  it("ignores the result of a fencing from an earlier term", () => {
     const { time, metadata, controller, silence, fencing } = setup();
     silence(2);
     controller.start(7);

@@ -1,15 +1,15 @@
 /**
- * Fences nodes that have fallen silent. Runs on the Raft leader only, and only proposes: what is to become of the partitions is
- * decided where the command is applied, the same on every node.
+ * Fences unresponsive nodes. Runs only on the Raft leader and only proposes commands: partition changes are computed
+ * deterministically on every node when the command is applied.
  *
  * Invariants:
- * - It acts between `start` and `stop` only, and never on its own node: a leader that is cut off loses its office by Raft.
- * - At most one fencing of a node is under way.
- * - A node's silence counts from the start of this controller or the last change of the node's registration on, whichever is
- *   later. A connection that this process saw break counts from then on, whoever was controller.
- * - Time in which this process itself stood still and could hear nobody does not count.
+ * - It acts only between `start` and `stop`, and never fences its own node: Raft deposes an isolated leader.
+ * - At most one fencing per node is in flight.
+ * - A session timeout starts no earlier than this controller's start or the node's last registration change. A
+ *   disconnect counts from when this process observed it, even under another controller.
+ * - Time during which this process was stalled does not count.
  *
- * Fencing by mistake costs a change of leaders and no data; {@link Registration} brings the node back.
+ * A mistaken fencing costs a leader change but no data; {@link Registration} unfences the node.
  */
 import type { NodeId } from "@chronik/raft-core";
 import type { CommandResult } from "../../metadata/command.ts";
@@ -19,13 +19,13 @@ import type { Clock, Logger } from "../../ports.ts";
 import type { Liveness } from "./ports.ts";
 
 export interface ControllerSettings {
-  /** A registered node that is silent for so long is fenced (`broker.session.timeout.ms`). Default 1000. */
+  /** A node that is silent for this long is fenced (`broker.session.timeout.ms`). Default 1000. */
   readonly sessionTimeoutMs: number;
-  /** The same for a node whose connection has broken and not come back, which has most likely died. Default 200. */
+  /** Shorter timeout for a disconnected node, which has most likely crashed. Default 200. */
   readonly disconnectedTimeoutMs: number;
-  /** A look that comes later than this after the one before it shows that this process stood still. Default 250. */
+  /** A gap this long between two ticks means that this process was stalled. Default 250. */
   readonly standstillMs: number;
-  /** How long one fencing is tried before it is proposed anew. Default 2000. */
+  /** Timeout of one fencing proposal. Default 2000. */
   readonly proposalTimeoutMs: number;
 }
 
@@ -45,16 +45,16 @@ export interface ControllerOptions {
   readonly settings?: Partial<ControllerSettings>;
 }
 
-/** Pauses are forgotten after so many session timeouts: a silence that reaches back further is long enough without. */
+/** Number of session timeouts for which a pause is remembered. An older silence exceeds the timeout anyway. */
 const PAUSES_KEPT_SESSIONS = 10;
 
-/** A time without a look, by the monotonic clock. */
+/** An interval without ticks, on the monotonic clock. */
 interface Pause {
   readonly fromMs: number;
   readonly toMs: number;
 }
 
-/** A registration as it was first seen, and since when. */
+/** A registration and the time at which it was first seen. */
 interface Watched {
   readonly node: NodeRegistration;
   readonly sinceMs: number;
@@ -64,14 +64,16 @@ export class Controller {
   readonly #options: ControllerOptions;
   readonly #settings: ControllerSettings;
   readonly #watched = new Map<NodeId, Watched>();
-  /** Nodes whose fencing is under way; a new set for every start, so that late answers to an earlier one change nothing. */
+  /**
+   * Nodes with a fencing in flight. Replaced on each start, so that late results from an earlier term have no effect.
+   */
   #fencing = new Set<NodeId>();
   #running = false;
   #startedMs = 0;
-  #lastLookMs = 0;
-  /** At the last look there was nobody whose silence could have been meant. */
+  #lastTickMs = 0;
+  /** Whether this was the only node at the last tick. */
   #wasAlone = false;
-  /** When this process stood still lately. Each takes a while and only recent ones matter, so they are few. */
+  /** Recent stalls of this process. The list stays short because each stall has a minimum length. */
   #pauses: Pause[] = [];
 
   constructor(options: ControllerOptions) {
@@ -83,18 +85,18 @@ export class Controller {
     return this.#running;
   }
 
-  /** This node leads the Raft group in `term`, and has applied all that came before. */
+  /** Called once this node leads the Raft group in `term` and has applied all earlier entries. */
   start(term: number): void {
     this.stop();
     const nowMs = this.#options.clock.monotonicMs();
-    this.#lastLookMs = nowMs;
+    this.#lastTickMs = nowMs;
     this.#startedMs = nowMs;
     this.#wasAlone = false;
     this.#running = true;
     this.#options.logger.info("controller started", { term });
   }
 
-  /** This node no longer leads the Raft group. */
+  /** Called when this node loses Raft leadership. */
   stop(): void {
     if (!this.#running) return;
     this.#running = false;
@@ -104,11 +106,11 @@ export class Controller {
     this.#options.logger.info("controller stopped");
   }
 
-  /** Looks at who is silent. To be called with every tick of Raft: a timer of its own would wake an idle node twice as often. */
+  /** Checks for unresponsive nodes. Driven by the Raft tick: a separate timer would double an idle node's wake-ups. */
   tick(): void {
     if (!this.#running) return;
     const nowMs = this.#options.clock.monotonicMs();
-    if (this.#wasAlone) this.#lastLookMs = nowMs;
+    if (this.#wasAlone) this.#lastTickMs = nowMs;
     this.#wasAlone = isOnlyNode(this.#options.metadata.image, this.#options.nodeId);
     if (this.#wasAlone) return;
     this.#notePause(nowMs);
@@ -125,11 +127,11 @@ export class Controller {
 
   #notePause(nowMs: number): void {
     const { standstillMs, sessionTimeoutMs } = this.#settings;
-    const pause = { fromMs: this.#lastLookMs, toMs: nowMs };
-    this.#lastLookMs = nowMs;
+    const pause = { fromMs: this.#lastTickMs, toMs: nowMs };
+    this.#lastTickMs = nowMs;
     if (pause.toMs - pause.fromMs < standstillMs) return;
     this.#pauses = this.#pauses.filter(({ toMs }) => nowMs - toMs < PAUSES_KEPT_SESSIONS * sessionTimeoutMs);
-    SIMULATION: globalThis.chronikSometimes?.("the controller has stood still");
+    SIMULATION: globalThis.chronikSometimes?.("the controller has stalled");
     this.#pauses.push(pause);
     this.#options.logger.warn("the controller was paused; broker sessions are extended by this time", {
       pausedMs: Math.round(pause.toMs - pause.fromMs),
@@ -153,7 +155,7 @@ export class Controller {
     return disconnectedMs === null ? 0 : this.#awakeMs(nowMs - disconnectedMs, nowMs);
   }
 
-  /** The time since then in which this process did not stand still. */
+  /** Time elapsed since `fromMs`, excluding stalls of this process. */
   #awakeMs(fromMs: number, nowMs: number): number {
     const pausedMs = this.#pauses.map((pause) => Math.max(0, pause.toMs - Math.max(pause.fromMs, fromMs)));
     return nowMs - fromMs - pausedMs.reduce((sum, paused) => sum + paused, 0);

@@ -5,7 +5,7 @@ import { VirtualTime } from "../../metadata/testing/virtual-time.ts";
 import { DiskReport } from "./disk-report.ts";
 import { FakeLogger, FakeMetadata } from "./testing/fake-metadata.ts";
 
-/** Node 1 of two, with a partition on both that it leads. */
+/** Node 1 of two, leading a partition that is replicated on both. */
 function setup() {
   const metadata = new FakeMetadata();
   metadata.cluster.register(1, 2).topicOn(1, 2);
@@ -27,8 +27,8 @@ function setup() {
   return { metadata, time, logger, report, said };
 }
 
-describe("what a node says of its disk", () => {
-  it("is said at once when it is full, and after a second with room", () => {
+describe("disk state reports", () => {
+  it("reports a full disk immediately, and free space after one second", () => {
     const { metadata, time, logger, report, said } = setup();
     report.changed(true);
     expect(metadata.proposed).toEqual(said(true));
@@ -44,7 +44,7 @@ describe("what a node says of its disk", () => {
     expect(logger.lines.at(-1)).toMatch(/^info the disk has free space again/);
   });
 
-  it("is said less and less often where the disk fills again and again", () => {
+  it("backs off if the disk fills repeatedly", () => {
     const { metadata, time, report } = setup();
     const waits: number[] = [];
     for (let turn = 0; turn < 9; turn++) {
@@ -65,7 +65,7 @@ describe("what a node says of its disk", () => {
     expect(metadata.proposed).toHaveLength(1);
   });
 
-  it("is not said where the disk is full again before the cluster has heard of room", () => {
+  it("does not report free space if the disk fills again first", () => {
     const { metadata, time, report } = setup();
     report.changed(true);
     metadata.commit();
@@ -78,7 +78,7 @@ describe("what a node says of its disk", () => {
     expect(metadata.proposed).toEqual([]);
   });
 
-  it("names the partitions that nobody else can lead", () => {
+  it("logs the partitions that no other node can lead", () => {
     const { metadata, logger, report } = setup();
     metadata.cluster.fence(2);
     report.changed(true);
@@ -86,7 +86,7 @@ describe("what a node says of its disk", () => {
     expect(logger.lines).toEqual([expect.stringMatching(/^error the disk is full, and no other in-sync replica/)]);
   });
 
-  it("is said again where it came to nothing, and by nobody once another process is registered", () => {
+  it("retries a failed report unless another process has registered", () => {
     const { metadata, time, report, said } = setup();
     report.changed(true);
     metadata.refuse(errorCodes.REQUEST_TIMED_OUT);
@@ -98,7 +98,7 @@ describe("what a node says of its disk", () => {
     expect(metadata.proposed).toEqual([]);
   });
 
-  it("waits until all nodes can read it", () => {
+  it("waits until all nodes support the command", () => {
     const { metadata, report, said } = setup();
     const { image } = metadata.cluster;
     metadata.cluster.image = { ...image, featureLevel: LEVELS.keepsCopies };
@@ -108,7 +108,7 @@ describe("what a node says of its disk", () => {
     expect(metadata.proposed).toEqual(said(true));
   });
 
-  it("is nothing after the node has stopped", () => {
+  it("reports nothing after stop", () => {
     const { metadata, time, report } = setup();
     report.changed(true);
     metadata.commit();

@@ -6,13 +6,15 @@ import { LEVELS } from "../../metadata/feature-level.ts";
 import type { Metadata } from "../../metadata/ports.ts";
 import type { Clock, Logger, Timers } from "../../ports.ts";
 
-/** How long the disk must have had room before the node comes back; doubles each time that it is full again soon after. */
-const ROOM_MS_MIN = 1000;
-const ROOM_MS_MAX = 60_000;
-/** A disk that had room for so long begins anew. */
-const CALM_MS = 10 * 60_000;
-/** Before a proposal that came to nothing is made again. */
-const TELL_AGAIN_MS = 1000;
+/**
+ * How long the disk must have free space before the node rejoins. Doubles each time the disk fills again soon after.
+ */
+const REJOIN_DELAY_MS_MIN = 1000;
+const REJOIN_DELAY_MS_MAX = 60_000;
+/** The backoff resets after the disk has had free space for this long. */
+const BACKOFF_RESET_MS = 10 * 60_000;
+/** Delay before a failed proposal is retried. */
+const RETRY_MS = 1000;
 const PROPOSAL_TIMEOUT_MS = 5000;
 
 export interface DiskReportOptions {
@@ -22,77 +24,77 @@ export interface DiskReportOptions {
   readonly clock: Clock;
   readonly timers: Timers;
   readonly logger: Logger;
-  /** How many partitions this node leads now. */
+  /** Number of partitions that this node currently leads. */
   readonly ledCount: () => number;
 }
 
 /**
- * Tells the metadata whether this node's disk is full, so that replicas with room lead instead, and no producer waits for this one. What there is
- * to say is compared with what the image says: a new registration, which forgets it, or the upgrade of the last node needs nothing of its own.
+ * Records in the metadata whether this node's disk is full, so that leadership moves to replicas with free space and
+ * producers do not wait for this one. It reconciles the local state with the image, so a re-registration (which clears
+ * the flag) or a completed upgrade needs no special handling.
  *
  * Invariants:
- * - At most one proposal is under way.
- * - A full disk is told at once, and room only after a while without a refusal: a disk that fills again and again must not make the cluster
- *   change leaders and ISRs all the time.
+ * - At most one proposal is in flight.
+ * - A full disk is reported immediately, free space only after a delay: a disk that fills repeatedly must not cause
+ *   constant leader and ISR changes.
  */
 export class DiskReport {
   readonly #options: DiskReportOptions;
   readonly #unsubscribe: () => void;
-  /** What the image is to say. */
+  /** The value that the image should have. */
   #diskFull = false;
-  #roomMs = ROOM_MS_MIN;
-  /** When the image was last to say that there is room again. */
-  #backMs = Number.NEGATIVE_INFINITY;
+  #rejoinDelayMs = REJOIN_DELAY_MS_MIN;
+  /** When the desired value last changed to "not full". */
+  #rejoinedMs = Number.NEGATIVE_INFINITY;
   #proposing = false;
-  #roomTimer: TimerHandle | null = null;
-  #tellTimer: TimerHandle | null = null;
+  #rejoinTimer: TimerHandle | null = null;
+  #retryTimer: TimerHandle | null = null;
   #stopped = false;
 
   constructor(options: DiskReportOptions) {
     this.#options = options;
-    this.#unsubscribe = options.metadata.onChange(() => this.#tell());
+    this.#unsubscribe = options.metadata.onChange(() => this.#report());
   }
 
-  /** The disk is full, or has room again. */
+  /** Called when the disk becomes full or has free space again. */
   changed(diskFull: boolean): void {
     if (this.#stopped) return;
-    this.#roomTimer?.cancel();
+    this.#rejoinTimer?.cancel();
     if (!diskFull) {
-      this.#roomTimer = this.#options.timers.set(this.#roomMs, () => this.#comeBack());
+      this.#rejoinTimer = this.#options.timers.set(this.#rejoinDelayMs, () => this.#rejoin());
       return;
     }
-    if (!this.#diskFull) this.#spaceOut();
+    if (!this.#diskFull) this.#backOff();
     this.#diskFull = true;
-    this.#tell();
+    this.#report();
   }
 
-  /** Says nothing more. */
   stop(): void {
     this.#stopped = true;
     this.#unsubscribe();
-    this.#roomTimer?.cancel();
-    this.#tellTimer?.cancel();
+    this.#rejoinTimer?.cancel();
+    this.#retryTimer?.cancel();
   }
 
-  #spaceOut(): void {
-    const isCalm = this.#options.clock.monotonicMs() - this.#backMs >= CALM_MS;
-    this.#roomMs = isCalm ? ROOM_MS_MIN : Math.min(2 * this.#roomMs, ROOM_MS_MAX);
+  #backOff(): void {
+    const isStable = this.#options.clock.monotonicMs() - this.#rejoinedMs >= BACKOFF_RESET_MS;
+    this.#rejoinDelayMs = isStable ? REJOIN_DELAY_MS_MIN : Math.min(2 * this.#rejoinDelayMs, REJOIN_DELAY_MS_MAX);
   }
 
-  #comeBack(): void {
+  #rejoin(): void {
     this.#diskFull = false;
-    this.#backMs = this.#options.clock.monotonicMs();
-    this.#tell();
+    this.#rejoinedMs = this.#options.clock.monotonicMs();
+    this.#report();
   }
 
-  #tell(): void {
-    if (this.#stopped || this.#proposing || this.#tellTimer !== null) return;
+  #report(): void {
+    if (this.#stopped || this.#proposing || this.#retryTimer !== null) return;
     const { nodeId, incarnation, metadata } = this.#options;
     const { nodes, featureLevel } = metadata.image;
     const node = nodes.get(nodeId);
     if (node?.incarnation !== incarnation || featureLevel < LEVELS.accidents) return;
-    const { nodeEpoch, diskFull: said = false } = node;
-    if (said === this.#diskFull) return;
+    const { nodeEpoch, diskFull: reported = false } = node;
+    if (reported === this.#diskFull) return;
     this.#proposing = true;
     const command: SetDiskFull = { kind: "setDiskFull", nodeId, nodeEpoch, diskFull: this.#diskFull };
     metadata.propose(command, { timeoutMs: PROPOSAL_TIMEOUT_MS }, (result) => this.#decided(command, result));
@@ -103,15 +105,15 @@ export class DiskReport {
     if (this.#stopped) return;
     if (error === errorCodes.NONE) {
       this.#log(diskFull);
-      return this.#tell();
+      return this.#report();
     }
-    // Another process has the node's registration, and speaks for the disk now.
+    // Another process has registered as this node and now reports the disk state.
     if (error === errorCodes.STALE_BROKER_EPOCH) return;
     const { logger, timers } = this.#options;
     logger.warn("cannot report to the controller whether the disk is full; retrying", { error, reason: message });
-    this.#tellTimer = timers.set(TELL_AGAIN_MS, () => {
-      this.#tellTimer = null;
-      this.#tell();
+    this.#retryTimer = timers.set(RETRY_MS, () => {
+      this.#retryTimer = null;
+      this.#report();
     });
   }
 

@@ -6,7 +6,7 @@ import { FakeLogger, FakeMetadata } from "./testing/fake-metadata.ts";
 
 const HOUR_MS = 3_600_000;
 
-it("removes what has expired, and what is left of a token that was renewed when it was gone", () => {
+it("removes expired tokens, and the remains of a token renewed after its deletion", () => {
   const time = new VirtualTime();
   const metadata = new FakeMetadata();
   const issuedAtMs = time.nowMs();
@@ -34,7 +34,7 @@ it("removes what has expired, and what is left of a token that was renewed when 
   expired.start();
   time.advance(HOUR_MS);
   metadata.commit();
-  // Whoever has renewed the second one just now is not to lose it.
+  // The second token may just have been renewed, so it must stay.
   expect(left()).toEqual(["t1", "t2"]);
   time.advance(HOUR_MS);
   metadata.commit();

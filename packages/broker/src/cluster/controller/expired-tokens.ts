@@ -1,12 +1,12 @@
 import type { TimerHandle } from "@chronik/wal";
-import { delegationToken, delegationTokenIds, isOver, removeToken } from "../../metadata/delegation-tokens.ts";
+import { delegationToken, delegationTokenIds, isExpired, removeToken } from "../../metadata/delegation-tokens.ts";
 import type { Metadata } from "../../metadata/ports.ts";
 import type { Clock, Logger, Timers } from "../../ports.ts";
 
-/** As Kafka's controller removes at a time. */
+/** Same batch size as Kafka's controller. */
 const REMOVED_MAX = 1000;
 const PROPOSAL_TIMEOUT_MS = 10_000;
-/** So long a token stays that has expired: somebody may have renewed it just before. */
+/** How long an expired token is kept, in case a client renewed it just before it expired. */
 const GRACE_MS = 60_000;
 
 export interface ExpiredTokensOptions {
@@ -14,7 +14,7 @@ export interface ExpiredTokensOptions {
   readonly clock: Clock;
   readonly timers: Timers;
   readonly logger: Logger;
-  /** How often it looks; undefined where there are no delegation tokens. */
+  /** Check interval; undefined if delegation tokens are disabled. */
   readonly intervalMs: number | undefined;
 }
 
@@ -51,7 +51,7 @@ export class ExpiredTokens {
     const expired: string[] = [];
     for (const tokenId of delegationTokenIds(metadata.image)) {
       const token = delegationToken(metadata.image, tokenId);
-      if (token === undefined || isOver(token, latestMs)) expired.push(tokenId);
+      if (token === undefined || isExpired(token, latestMs)) expired.push(tokenId);
       if (expired.length === REMOVED_MAX) break;
     }
     if (expired.length === 0) return;

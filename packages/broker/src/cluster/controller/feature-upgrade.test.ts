@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { FEATURE_LEVEL, UNSAID_LEVEL } from "../../metadata/feature-level.ts";
+import { FEATURE_LEVEL, IMPLICIT_LEVEL } from "../../metadata/feature-level.ts";
 import { EMPTY_IMAGE } from "../../metadata/image.ts";
 import { VirtualTime } from "../../metadata/testing/virtual-time.ts";
 import { FeatureUpgrade } from "./feature-upgrade.ts";
 import { FakeLogger, FakeMetadata } from "./testing/fake-metadata.ts";
 
-/** A cluster that agreed on nothing yet, seen from node 1. */
+/** A cluster at feature level 0, seen from node 1. */
 function setup(levels: Record<number, number>) {
   const time = new VirtualTime();
   const metadata = new FakeMetadata();
@@ -25,8 +25,8 @@ function setup(levels: Record<number, number>) {
 const AGREEMENT = { kind: "setFeatureLevel", level: FEATURE_LEVEL };
 
 describe("FeatureUpgrade", () => {
-  it("has the cluster agree once the last node can read more", () => {
-    const { time, metadata, upgrade, levels } = setup({ 2: FEATURE_LEVEL, 3: UNSAID_LEVEL });
+  it("raises the feature level once the last node supports it", () => {
+    const { time, metadata, upgrade, levels } = setup({ 2: FEATURE_LEVEL, 3: IMPLICIT_LEVEL });
     upgrade.start();
     time.advance(10_000);
     expect(metadata.proposed).toEqual([]);
@@ -39,7 +39,7 @@ describe("FeatureUpgrade", () => {
     expect(metadata.image.featureLevel).toBe(FEATURE_LEVEL);
   });
 
-  it.each([2, 3])("waits for node %i, registered or not, while it is away", (away) => {
+  it.each([2, 3])("waits for node %i, registered or not, while it is offline", (away) => {
     const { time, metadata, upgrade, levels } = setup({ 2: FEATURE_LEVEL, 3: FEATURE_LEVEL });
     delete levels[away];
     upgrade.start();
@@ -55,7 +55,7 @@ describe("FeatureUpgrade", () => {
     expect(metadata.proposed).toEqual([]);
   });
 
-  it("tries again where it was refused, and not once it is stopped", () => {
+  it("retries a rejected proposal until it is stopped", () => {
     const { time, metadata, upgrade } = setup({ 2: FEATURE_LEVEL, 3: FEATURE_LEVEL });
     upgrade.start();
     metadata.refuse(7);

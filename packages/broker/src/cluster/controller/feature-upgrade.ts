@@ -1,8 +1,9 @@
 /**
- * Ends a rolling upgrade: when every node can read more than the cluster has agreed on, has it agree on that. Runs on the Raft leader only.
+ * Finalizes a rolling upgrade: raises the cluster's feature level once every node supports a higher one. Runs only on
+ * the Raft leader.
  *
- * A node that is down holds the agreement up, since nobody knows which version it will come back with. There is no way back from an
- * agreement; until there is one, every node can still return to the version it had.
+ * An offline node blocks the upgrade, because the version that it will restart with is unknown. Raising the level is
+ * irreversible; until then, every node can be downgraded.
  */
 import type { NodeId } from "@chronik/raft-core";
 import type { TimerHandle } from "@chronik/wal";
@@ -16,9 +17,9 @@ const PROPOSAL_TIMEOUT_MS = 5000;
 export interface FeatureUpgradeOptions {
   readonly nodeId: NodeId;
   readonly metadata: Metadata;
-  /** Every node that reads the metadata log, this one perhaps among them. */
+  /** All nodes that read the metadata log, possibly including this one. */
   readonly members: () => Iterable<NodeId>;
-  /** What another node can read; undefined while it is away. */
+  /** The feature level that another node supports; undefined while it is offline. */
   readonly levelOf: (nodeId: NodeId) => number | undefined;
   readonly timers: Timers;
   readonly logger: Logger;
@@ -32,10 +33,10 @@ export class FeatureUpgrade {
     this.#options = options;
   }
 
-  /** This node leads the Raft group. */
+  /** Called when this node becomes the Raft leader. */
   start(): void {
     this.stop();
-    this.#look();
+    this.#check();
   }
 
   stop(): void {
@@ -43,17 +44,17 @@ export class FeatureUpgrade {
     this.#timer = null;
   }
 
-  /** Looks until there is nothing left to agree on. */
-  #look(): void {
+  /** Checks periodically until the cluster is at this version's feature level. */
+  #check(): void {
     const { metadata, timers } = this.#options;
     if (metadata.image.featureLevel >= FEATURE_LEVEL) return;
-    const level = this.#common();
-    if (level > metadata.image.featureLevel) this.#agree(level);
-    this.#timer = timers.set(CHECK_INTERVAL_MS, () => this.#look());
+    const level = this.#commonLevel();
+    if (level > metadata.image.featureLevel) this.#raiseLevel(level);
+    this.#timer = timers.set(CHECK_INTERVAL_MS, () => this.#check());
   }
 
-  /** What everybody can read; 0 where nobody has registered yet, since the first who does so decides. */
-  #common(): number {
+  /** The highest level that all nodes support; 0 before the first registration, which sets the level itself. */
+  #commonLevel(): number {
     const { nodeId, members, metadata, levelOf } = this.#options;
     if (metadata.image.nodes.size === 0) return 0;
     let level = FEATURE_LEVEL;
@@ -63,7 +64,7 @@ export class FeatureUpgrade {
     return level;
   }
 
-  #agree(level: number): void {
+  #raiseLevel(level: number): void {
     const { metadata, logger } = this.#options;
     const fields = { featureLevel: level };
     metadata.propose({ kind: "setFeatureLevel", level }, { timeoutMs: PROPOSAL_TIMEOUT_MS }, ({ error, message }) => {

@@ -6,7 +6,7 @@ import { FakeLogger, FakeMetadata } from "./testing/fake-metadata.ts";
 
 const INTERVAL_MS = 5000;
 
-/** Three nodes and three partitions, each led by another one; then node 1 is away, and comes back into every ISR. */
+/** Three nodes that each lead one partition. Node 1 then goes offline and rejoins every ISR. */
 function setup(intervalMs: number | null = INTERVAL_MS) {
   const time = new VirtualTime();
   const metadata = new FakeMetadata();
@@ -45,7 +45,7 @@ describe("LeaderBalance", () => {
     expect(metadata.proposed).toEqual([]);
   });
 
-  it("has one proposal under way, and looks again once it is answered", () => {
+  it("has one proposal in flight and checks again after its result", () => {
     const { time, metadata, logger, balance, leaveAndReturn } = setup();
     leaveAndReturn();
     balance.start();
@@ -57,7 +57,7 @@ describe("LeaderBalance", () => {
     expect(metadata.proposed).toHaveLength(1);
   });
 
-  it("does nothing once it is stopped, nor where it is switched off", () => {
+  it("does nothing when stopped or disabled", () => {
     const { time, metadata, balance, leaveAndReturn } = setup();
     leaveAndReturn();
     balance.start();

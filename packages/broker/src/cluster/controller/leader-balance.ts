@@ -1,10 +1,10 @@
 /**
- * Gives leadership back to preferred leaders, as they come back into the ISR. Runs on the Raft leader only, and only proposes: a
- * preferred leader that is not in sync any more when the command is applied stays what it is.
+ * Returns leadership to preferred leaders as they rejoin the ISR. Runs only on the Raft leader and only proposes: a
+ * preferred leader that is out of sync by the time the command is applied is not elected.
  *
  * Invariants:
- * - It acts between `start` and `stop` only. At most one proposal is under way.
- * - A look moves at most {@link ELECTIONS_MAX} leaderships: clients look each of them up anew.
+ * - It acts only between `start` and `stop`, with at most one proposal in flight.
+ * - One check moves at most {@link ELECTIONS_MAX} leaders, because each move makes clients refresh their metadata.
  */
 import type { TimerHandle } from "@chronik/wal";
 import { awaitsPreferredLeader } from "../../metadata/apply/elect-leaders.ts";
@@ -13,7 +13,7 @@ import type { MetadataImage } from "../../metadata/image.ts";
 import type { Metadata } from "../../metadata/ports.ts";
 import type { Logger, Timers } from "../../ports.ts";
 
-/** As Kafka's controller does at a time. */
+/** Same batch size as Kafka's controller. */
 const ELECTIONS_MAX = 1000;
 const PROPOSAL_TIMEOUT_MS = 10_000;
 
@@ -21,7 +21,7 @@ export interface LeaderBalanceOptions {
   readonly metadata: Metadata;
   readonly timers: Timers;
   readonly logger: Logger;
-  /** How often it looks; null for never (`auto.leader.rebalance.enable`). */
+  /** Check interval; null if `auto.leader.rebalance.enable` is false. */
   readonly intervalMs: number | null;
 }
 
@@ -33,13 +33,13 @@ export class LeaderBalance {
     this.#options = options;
   }
 
-  /** This node leads the Raft group, and has applied all that came before. */
+  /** Called once this node leads the Raft group and has applied all earlier entries. */
   start(): void {
     this.stop();
     this.#schedule();
   }
 
-  /** This node no longer leads the Raft group. */
+  /** Called when this node loses Raft leadership. */
   stop(): void {
     this.#timer?.cancel();
     this.#timer = null;
@@ -48,20 +48,20 @@ export class LeaderBalance {
   #schedule(): void {
     const { intervalMs, timers } = this.#options;
     if (intervalMs === null) return;
-    const timer = timers.set(intervalMs, () => this.#look(timer));
+    const timer = timers.set(intervalMs, () => this.#check(timer));
     this.#timer = timer;
   }
 
-  #look(timer: TimerHandle): void {
+  #check(timer: TimerHandle): void {
     const { metadata } = this.#options;
     const partitions = partitionsToMove(metadata.image);
-    const goOn = () => {
+    const scheduleNext = () => {
       if (this.#timer === timer) this.#schedule();
     };
-    if (partitions.length === 0) return goOn();
+    if (partitions.length === 0) return scheduleNext();
     metadata.propose({ kind: "electLeaders", partitions }, { timeoutMs: PROPOSAL_TIMEOUT_MS }, (result) => {
       this.#report(partitions, result);
-      goOn();
+      scheduleNext();
     });
   }
 
@@ -75,13 +75,13 @@ export class LeaderBalance {
 
 function partitionsToMove(image: MetadataImage): TopicPartitions[] {
   const found: TopicPartitions[] = [];
-  let room = ELECTIONS_MAX;
+  let remaining = ELECTIONS_MAX;
   for (const { topicId, partitions } of image.topics.values()) {
-    const awaiting = partitions.filter((partition) => awaitsPreferredLeader(image, partition)).slice(0, room);
+    const awaiting = partitions.filter((partition) => awaitsPreferredLeader(image, partition)).slice(0, remaining);
     if (awaiting.length === 0) continue;
-    room -= awaiting.length;
+    remaining -= awaiting.length;
     found.push({ topicId, partitions: awaiting.map(({ partition }) => partition) });
-    if (room === 0) break;
+    if (remaining === 0) break;
   }
   return found;
 }

@@ -1,9 +1,9 @@
 import type { NodeId } from "@chronik/raft-core";
 
-/** What this node has heard of the others. Of a node that was never heard of, the silence lasts since this process began. */
+/** Liveness of the other nodes. A node that has never sent anything counts as silent since this process started. */
 export interface Liveness {
-  /** As of now, milliseconds since anything last came from a node. To be asked once for all nodes. */
+  /** Takes one snapshot for all nodes: the milliseconds since each node's last message. */
   silences(): (nodeId: NodeId) => number;
-  /** Milliseconds since its connection broke; null while one is up, and of a node that this process never was connected with. */
+  /** Milliseconds since the node disconnected; null if it is connected or has never been. */
   disconnectedMs(nodeId: NodeId): number | null;
 }

@@ -15,9 +15,9 @@ const { retryDelayMsMin, retryDelayMsMax, calmMs } = REGISTRATION_DEFAULTS;
 
 interface Past {
   readonly failed?: readonly TopicPartitions[];
-  /** The life that stopped in order. */
+  /** The incarnation that shut down cleanly. */
   readonly stopped?: string;
-  /** The first node of its machine, where it is not that itself. */
+  /** The first node on its machine, if that is another node. */
   readonly machine?: number;
 }
 
@@ -51,7 +51,7 @@ function setup({ failed = [], stopped, machine }: Past = {}) {
     hasVote: () => votes.includes(1),
     onRemoved: () => events.push("removed"),
   });
-  /** Registers, and has that committed. */
+  /** Registers and commits the registration. */
   const registered = (): void => {
     registration.register(ENDPOINTS, () => events.push("registered"));
     time.endTurn();
@@ -62,7 +62,7 @@ function setup({ failed = [], stopped, machine }: Past = {}) {
 }
 
 describe("register", () => {
-  it("proposes this process life and calls back when the image shows it", () => {
+  it("proposes this incarnation and calls back when the image shows it", () => {
     const { time, metadata, registration, events } = setup();
     registration.register(ENDPOINTS, () => events.push("registered"));
     expect(metadata.proposed).toEqual([]);
@@ -89,7 +89,7 @@ describe("register", () => {
     ["1-first", undefined],
     ["another", UNSYNCED],
     [undefined, UNSYNCED],
-  ])("names what may be lost unless the life that was registered stopped in order: %s did", (stopped, unsynced) => {
+  ])("lists unsynced replicas unless the registered incarnation shut down cleanly: %s did", (stopped, unsynced) => {
     const { time, metadata, registration } = setup(stopped === undefined ? {} : { stopped });
     metadata.cluster.register(1);
     registration.register(ENDPOINTS, () => {});
@@ -99,7 +99,7 @@ describe("register", () => {
     expect(command?.kind === "registerNode" ? command.unsynced : null).toEqual(unsynced);
   });
 
-  it("waits, on a machine with other nodes, until the cluster can read that there are some", () => {
+  it("waits until the cluster supports shared machines if it shares one", () => {
     const { time, metadata, logger, registration, events } = setup({ machine: 7 });
     metadata.cluster.image = { ...metadata.cluster.image, featureLevel: LEVELS.access };
     metadata.cluster.register(7);
@@ -119,7 +119,7 @@ describe("register", () => {
     expect(metadata.cluster.node(1).machine).toBe(7);
   });
 
-  it("has a new cluster agree on all that this version can do first", () => {
+  it("first raises a new cluster to this version's feature level", () => {
     const { time, metadata, registration, events } = setup();
     metadata.cluster.image = EMPTY_IMAGE;
     registration.register(ENDPOINTS, () => events.push("registered"));
@@ -132,7 +132,7 @@ describe("register", () => {
     expect(events).toEqual(["registered"]);
   });
 
-  it("says in an older cluster what that can read, and the rest when all can", () => {
+  it("sends only supported fields to an older cluster, and the rest after the upgrade", () => {
     const { time, metadata, registration, events } = setup();
     metadata.cluster.image = EMPTY_IMAGE;
     metadata.cluster.register(2);
@@ -153,14 +153,14 @@ describe("register", () => {
     expect(metadata.cluster.node(1)).toMatchObject({ nodeEpoch, minInsyncReplicas: 2 });
   });
 
-  it("names the replicas that cannot be used", () => {
+  it("lists failed replicas", () => {
     const { metadata, registered } = setup({ failed: FIRST_PARTITION });
     metadata.cluster.register(1, 2).topicOn(1, 2);
     registered();
     expect(metadata.cluster.state).toBe("2@1 [2] failed 1");
   });
 
-  it("takes the place of the process before it", () => {
+  it("replaces the previous incarnation", () => {
     const { metadata, registered, events } = setup();
     metadata.cluster.register(1);
     registered();
@@ -168,7 +168,7 @@ describe("register", () => {
     expect(metadata.cluster.node(1)).toMatchObject({ incarnation: "life", nodeEpoch: 2 });
   });
 
-  it("tries again, less and less often, until it succeeds", () => {
+  it("retries with backoff until it succeeds", () => {
     const { time, metadata, registration, events, logger } = setup();
     registration.register(ENDPOINTS, () => events.push("registered"));
     time.endTurn();
@@ -187,7 +187,7 @@ describe("register", () => {
     expect(events).toEqual(["registered"]);
   });
 
-  it("looks at the image anew where it was overtaken", () => {
+  it("rereads the image after losing a race", () => {
     const { time, metadata, registration, events } = setup();
     registration.register(ENDPOINTS, () => events.push("registered"));
     time.endTurn();
@@ -201,7 +201,7 @@ describe("register", () => {
     expect(events).toEqual(["registered"]);
   });
 
-  it("is content with a registration whose answer was lost", () => {
+  it("accepts a registration whose result was lost", () => {
     const { time, metadata, registration, events } = setup();
     registration.register(ENDPOINTS, () => events.push("registered"));
     time.endTurn();
@@ -229,7 +229,7 @@ describe("a registered node", () => {
     expect(metadata.proposed).toEqual([]);
   });
 
-  it("does so less and less often where it is fenced again and again", () => {
+  it("backs off if it is fenced repeatedly", () => {
     const { time, metadata, registered } = setup();
     registered();
     const attemptsMs: number[] = [];
@@ -246,7 +246,7 @@ describe("a registered node", () => {
     ]);
   });
 
-  it("stops when a later process has taken its place", () => {
+  it("stops when a later process has replaced it", () => {
     const { time, metadata, registered, replaced } = setup();
     registered();
     metadata.change((cluster) => cluster.restart(1));
@@ -284,7 +284,7 @@ describe("leave", () => {
     expect(time.timerCount).toBe(0);
   });
 
-  it("waits no longer than it was told", () => {
+  it("gives up after the timeout", () => {
     const { time, metadata, registration, registered, events } = setup();
     registered();
     registration.leave({ timeoutMs: 5000 }, (left) => events.push(`left ${left}`));
@@ -314,7 +314,7 @@ describe("leave", () => {
     expect(fenced.metadata.proposed).toEqual([]);
   });
 
-  it("waits for a registration that is under way, and undoes it", () => {
+  it("waits for an in-flight registration and undoes it", () => {
     const { time, metadata, registration, events } = setup();
     registration.register(ENDPOINTS, () => events.push("registered"));
     time.endTurn();
@@ -329,7 +329,7 @@ describe("leave", () => {
     expect(events).toEqual(["left true"]);
   });
 
-  it("does not wait for the spacing of earlier attempts", () => {
+  it("ignores the backoff of earlier attempts", () => {
     const { time, metadata, registration, events } = setup();
     registration.register(ENDPOINTS, () => events.push("registered"));
     time.endTurn();
@@ -345,7 +345,7 @@ describe("leave", () => {
 });
 
 describe("stop", () => {
-  it("ends everything in silence", () => {
+  it("cancels everything without calling back", () => {
     const { time, metadata, registration, events } = setup();
     registration.register(ENDPOINTS, () => events.push("registered"));
     time.endTurn();
@@ -360,8 +360,8 @@ describe("stop", () => {
   });
 });
 
-describe("where other nodes reach the node", () => {
-  it("is told once the cluster can read it, by the same process", () => {
+describe("the node's controller address", () => {
+  it("is registered by the same process once the cluster supports it", () => {
     const { time, metadata, registered } = setup();
     metadata.cluster.register(2);
     metadata.cluster.image = { ...metadata.cluster.image, featureLevel: 2 };

@@ -1,23 +1,22 @@
 /**
- * This process's place among the registered nodes. It compares what the metadata image says of its node with what it wants, in or
- * out, and proposes whatever is missing, one proposal at a time, until the image agrees:
+ * Keeps this process registered. Compares the node's entry in the metadata image with the desired state ("in" or "out")
+ * and proposes one command at a time until they match:
  *
- * - in, and the node is not registered, or an earlier process is: register
- * - in, and nobody is: a new cluster, which begins with all that this version can do
- * - in, registered at a time when older nodes could not have read all of it: say the rest
- * - in, but fenced: unfence, since whoever can read this is alive
- * - out, but not fenced: fence, so that everything moves away before the process stops (controlled shutdown)
+ * - in, but not registered, or registered by an earlier incarnation: register
+ * - in, and no node is registered: raise the new cluster to this version's feature level
+ * - in, but registered at a lower feature level: register again with the newer fields
+ * - in, but fenced: unfence, since a node that can read the image is alive
+ * - out, but not fenced: fence, so that leadership moves before the process stops (controlled shutdown)
  *
- * A node that shares its machine with another one waits until the cluster can read that: before, both could get replicas of one partition.
+ * A node that shares a machine with another waits until the feature level supports that. Otherwise both could get
+ * replicas of the same partition.
  *
- * Attempts that follow each other closely are spaced out more and more: a node that is too slow to stay must not make the
- * cluster elect leaders all the time.
+ * Attempts back off exponentially, so that a node too slow to stay unfenced does not cause constant elections.
  *
  * Invariants:
- * - At most one proposal is under way.
- * - A node that was removed from the cluster never registers again with the same data folder, and has to stop.
- * - A process that has seen its own registration and then another one's in its place never registers again: a later process has
- *   taken over the node, and this one has to stop.
+ * - At most one proposal is in flight.
+ * - A node that was removed from the cluster never registers again with the same data directory, and must stop.
+ * - A process whose registration was replaced by a later process never registers again, and must stop.
  */
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
@@ -37,13 +36,13 @@ import type { Address, Clock, Logger, Timers } from "../../ports.ts";
 import { ReplacedError } from "./replaced-error.ts";
 
 export interface RegistrationSettings {
-  /** How long one proposal is tried before the image is looked at anew. Default 5000. */
+  /** Timeout of one proposal, after which the image is checked again. Default 5000. */
   readonly proposalTimeoutMs: number;
-  /** Before the second of two attempts; doubles with every further one. Default 100. */
+  /** Initial backoff between attempts; doubles each time. Default 100. */
   readonly retryDelayMsMin: number;
   /** Default 2000. */
   readonly retryDelayMsMax: number;
-  /** After so long without need of an attempt the delay is the smallest again. Default 10,000. */
+  /** The backoff resets after this long without an attempt. Default 10,000. */
   readonly calmMs: number;
 }
 
@@ -56,26 +55,26 @@ export const REGISTRATION_DEFAULTS: RegistrationSettings = {
 
 export interface RegistrationOptions {
   readonly nodeId: NodeId;
-  /** This process life. */
+  /** Identifies this run of the process. */
   readonly incarnation: string;
-  /** The data folder. Another one than last time means that everything the node held is lost. */
+  /** Identifies the data directory. A changed id means that the node has lost all its data. */
   readonly directoryId: string;
   readonly rack: string | null;
   /** See `NodeRegistration.machine`. */
   readonly machine?: NodeId;
   /** The node's default of `min.insync.replicas`. */
   readonly minInsyncReplicas: number;
-  /** Where other nodes reach this one. */
+  /** The address at which other nodes reach this one. */
   readonly controller: Address;
-  /** The process life that closed the data folder in order, if that was the last one; else null. */
+  /** The previous incarnation, if it shut down cleanly; otherwise null. */
   readonly stoppedIncarnation: string | null;
-  /** How often the data folder has been opened; 0 where that is not known. */
+  /** Number of times the data directory has been opened; 0 if unknown. */
   readonly directoryStarts: number;
-  /** What the folder was called before it forgot a part of the metadata log. */
+  /** Ids that the directory had before it lost part of the metadata log. */
   readonly earlierDirectoryIds: readonly string[];
-  /** The replicas that may lack what an earlier life has acknowledged, if that has crashed. */
+  /** Replicas that may lack acknowledged records if an earlier incarnation crashed. */
   readonly unsyncedReplicas: () => readonly UnsyncedReplica[];
-  /** The replicas whose logs cannot be used, as of now. */
+  /** Replicas whose logs are currently unusable. */
   readonly failedReplicas: () => readonly TopicPartitions[];
   readonly metadata: Metadata;
   readonly clock: Clock;
@@ -83,14 +82,14 @@ export interface RegistrationOptions {
   readonly logger: Logger;
   /** Another process has registered as this node; this one must stop. Called at most once. */
   readonly onReplaced: (error: ReplacedError) => void;
-  /** Whether the node may still be needed to decide something, also that it is to go. */
+  /** Whether the quorum may still need this node's vote, including for its own removal. */
   readonly hasVote: () => boolean;
   /** The node was removed from the cluster; this process must stop. Called at most once. */
   readonly onRemoved: () => void;
   readonly settings?: Partial<RegistrationSettings>;
 }
 
-type Wish =
+type DesiredState =
   | { readonly kind: "none" }
   | { readonly kind: "in"; readonly endpoints: readonly Endpoint[] }
   | { readonly kind: "out" };
@@ -99,11 +98,11 @@ export class Registration {
   readonly #options: RegistrationOptions;
   readonly #settings: RegistrationSettings;
   readonly #unsubscribe: () => void;
-  #wish: Wish = { kind: "none" };
-  /** Called when the image agrees with the wish. */
+  #desired: DesiredState = { kind: "none" };
+  /** Called when the image matches the desired state. */
   #fulfilled: (() => void) | null = null;
   #seenOwn = false;
-  #saysWait = true;
+  #shouldLogWait = true;
   #proposing = false;
   #retry: TimerHandle | null = null;
   #leaveDeadline: TimerHandle | null = null;
@@ -118,16 +117,17 @@ export class Registration {
   }
 
   /**
-   * Registers this process, tries until it succeeds, and keeps the node unfenced from then on. `done` is called once, never from
-   * inside this call, when the image shows the registration; not at all after `leave`, `stop` or a replacement.
+   * Registers this process, tries until it succeeds, and keeps the node unfenced from then on. `done` is called once,
+   * never from inside this call, when the image shows the registration; not at all after `leave`, `stop` or a
+   * replacement.
    */
   register(endpoints: readonly Endpoint[], done: () => void): void {
     this.#want({ kind: "in", endpoints }, done);
   }
 
   /**
-   * Gives up everything that this node leads. `done` is called once, never from inside this call, when the image shows it
-   * (`true`) or after `timeoutMs` (`false`).
+   * Gives up all leadership. Calls `done` once, asynchronously: with `true` when the image shows the node as fenced, or
+   * with `false` after `timeoutMs`.
    */
   leave({ timeoutMs }: { readonly timeoutMs: number }, done: (left: boolean) => void): void {
     this.#leaveDeadline = this.#options.timers.set(timeoutMs, () => {
@@ -140,35 +140,35 @@ export class Registration {
     });
   }
 
-  /** Proposes nothing more, and calls nobody. */
+  /** Stops proposing and drops pending callbacks. */
   stop(): void {
     this.#unsubscribe();
-    this.#wish = { kind: "none" };
+    this.#desired = { kind: "none" };
     this.#fulfilled = null;
     this.#retry?.cancel();
     this.#leaveDeadline?.cancel();
   }
 
-  #want(wish: Wish, fulfilled: () => void): void {
-    this.#wish = wish;
+  #want(desired: DesiredState, fulfilled: () => void): void {
+    this.#desired = desired;
     this.#fulfilled = fulfilled;
-    // What came before the new wish does not hold it up.
+    // Earlier backoff does not delay a new desired state.
     this.#retry?.cancel();
     this.#retry = null;
     this.#earliestMs = Number.NEGATIVE_INFINITY;
     this.#reconcileLater();
   }
 
-  /** When the turn's work is done, the rest of the node has acted on the image too. */
+  /** Deferred so that the rest of the node has acted on the image first. */
   #reconcileLater(): void {
     this.#options.timers.defer(() => this.#reconcile());
   }
 
   #reconcile(): void {
-    if (this.#wish.kind === "none") return;
+    if (this.#desired.kind === "none") return;
     const { nodeId, incarnation, metadata, onRemoved } = this.#options;
-    if (this.#wish.kind === "in" && isRemoved(metadata.image, this.#options)) {
-      if (this.#options.hasVote()) return this.#lookAgain();
+    if (this.#desired.kind === "in" && isRemoved(metadata.image, this.#options)) {
+      if (this.#options.hasVote()) return this.#recheckLater();
       this.stop();
       onRemoved();
       return;
@@ -182,52 +182,52 @@ export class Registration {
     }
     if (this.#proposing || this.#retry !== null || this.#mustWait()) return;
     const command = this.#missing(node, own);
-    if (command === null) this.#fulfil();
+    if (command === null) this.#fulfill();
     else this.#attempt(command);
   }
 
   #mustWait(): boolean {
     const { machine, metadata, logger, nodeId } = this.#options;
     const { featureLevel, nodes } = metadata.image;
-    if (this.#wish.kind !== "in" || machine === undefined || featureLevel >= LEVELS.machines) return false;
-    if (nodes.size > 0 && this.#saysWait) {
+    if (this.#desired.kind !== "in" || machine === undefined || featureLevel >= LEVELS.machines) return false;
+    if (nodes.size > 0 && this.#shouldLogWait) {
       const message = "a node that shares a machine waits until all nodes of the cluster are upgraded to this version";
       logger.warn(message, { node: nodeId, machine });
-      this.#saysWait = false;
+      this.#shouldLogWait = false;
     }
     return true;
   }
 
-  /** What has to be proposed for the image to agree with the wish; null where it does. */
+  /** The command that brings the image closer to the desired state; null if they match. */
   #missing(node: NodeRegistration | undefined, own: boolean): MetadataCommand | null {
     const { featureLevel, nodes } = this.#options.metadata.image;
-    if (this.#wish.kind === "in" && nodes.size === 0 && featureLevel < FEATURE_LEVEL) {
+    if (this.#desired.kind === "in" && nodes.size === 0 && featureLevel < FEATURE_LEVEL) {
       return { kind: "setFeatureLevel", level: FEATURE_LEVEL };
     }
     const { nodeId, incarnation, directoryId, rack, machine, minInsyncReplicas } = this.#options;
-    const saysAll = featureLevel >= LEVELS.operations;
-    if (this.#wish.kind === "in" && (!own || this.#hasMoreToSay(node))) {
-      const { endpoints } = this.#wish;
+    const supportsAllFields = featureLevel >= LEVELS.operations;
+    if (this.#desired.kind === "in" && (!own || this.#lacksNewerFields(node))) {
+      const { endpoints } = this.#desired;
       const identity = { nodeId, incarnation, directoryId, previousNodeEpoch: node?.nodeEpoch ?? 0, endpoints, rack };
       const failed = this.#options.failedReplicas();
-      const said = saysAll && { minInsyncReplicas, controller: this.#options.controller };
+      const newerFields = supportsAllFields && { minInsyncReplicas, controller: this.#options.controller };
       const place = machine !== undefined && { machine };
-      return { kind: "registerNode", ...identity, ...place, failed, ...this.#memory(node), ...said };
+      return { kind: "registerNode", ...identity, ...place, failed, ...this.#directoryState(node), ...newerFields };
     }
-    if (node === undefined || !own || node.fenced === (this.#wish.kind === "out")) return null;
-    return { kind: this.#wish.kind === "out" ? "fenceNode" : "unfenceNode", nodeId, nodeEpoch: node.nodeEpoch };
+    if (node === undefined || !own || node.fenced === (this.#desired.kind === "out")) return null;
+    return { kind: this.#desired.kind === "out" ? "fenceNode" : "unfenceNode", nodeId, nodeEpoch: node.nodeEpoch };
   }
 
-  /** Whether the cluster can read more of this node now than it could when it registered. */
-  #hasMoreToSay(node: NodeRegistration | undefined): boolean {
+  /** Whether the feature level now allows fields that the registration lacks. */
+  #lacksNewerFields(node: NodeRegistration | undefined): boolean {
     const { featureLevel } = this.#options.metadata.image;
-    if (featureLevel >= LEVELS.operations && !hasSaidAll(node)) return true;
+    if (featureLevel >= LEVELS.operations && !hasAllFields(node)) return true;
     const { directoryStarts } = this.#options;
     return featureLevel >= LEVELS.accidents && directoryStarts > 0 && node?.directoryStarts === undefined;
   }
 
-  /** What the data folder still has of what the node once knew. */
-  #memory(node: NodeRegistration | undefined): Partial<RegisterNode> {
+  /** The registration fields that describe what survived in the data directory. */
+  #directoryState(node: NodeRegistration | undefined): Partial<RegisterNode> {
     const { metadata, stoppedIncarnation, directoryStarts, earlierDirectoryIds } = this.#options;
     const unsynced = this.#unsyncedSince(node);
     const older = unsynced.length > 0 ? { unsynced } : {};
@@ -241,8 +241,8 @@ export class Registration {
   }
 
   /**
-   * What the life that was registered last may have lost. That a later one, which never got so far, has stopped in order says nothing of
-   * it (KIP-966 compares broker epochs for that).
+   * Replicas for which the last registered incarnation may have lost data. A clean shutdown of a later incarnation that
+   * never registered proves nothing about it (KIP-966 compares broker epochs for the same reason).
    */
   #unsyncedSince(node: NodeRegistration | undefined): readonly UnsyncedReplica[] {
     const { incarnation, stoppedIncarnation, unsyncedReplicas } = this.#options;
@@ -256,27 +256,27 @@ export class Registration {
       this.#retryIn(this.#earliestMs - nowMs);
       return;
     }
-    // The registration itself is to follow at once.
-    if (command.kind !== "setFeatureLevel") this.#spaceOut(nowMs);
+    // The registration must follow without backoff.
+    if (command.kind !== "setFeatureLevel") this.#backOff(nowMs);
     this.#proposing = true;
     if (command.kind === "unfenceNode") {
-      SIMULATION: globalThis.chronikSometimes?.("a fenced node asks to be let in again");
+      SIMULATION: globalThis.chronikSometimes?.("a fenced node requests to be unfenced");
     }
     this.#options.metadata.propose(command, { timeoutMs: this.#settings.proposalTimeoutMs }, (result) => {
       this.#proposing = false;
-      if (this.#wish.kind !== "none") this.#report(command, result);
+      if (this.#desired.kind !== "none") this.#report(command, result);
       this.#reconcile();
     });
   }
 
-  #spaceOut(nowMs: number): void {
+  #backOff(nowMs: number): void {
     const { retryDelayMsMin, retryDelayMsMax, calmMs } = this.#settings;
     const calm = nowMs - this.#earliestMs >= calmMs;
     this.#delayMs = calm ? retryDelayMsMin : Math.min(2 * this.#delayMs, retryDelayMsMax);
     this.#earliestMs = nowMs + this.#delayMs;
   }
 
-  #lookAgain(): void {
+  #recheckLater(): void {
     if (this.#retry === null) this.#retryIn(this.#settings.retryDelayMsMin);
   }
 
@@ -287,7 +287,7 @@ export class Registration {
     });
   }
 
-  #fulfil(): void {
+  #fulfill(): void {
     const fulfilled = this.#fulfilled;
     this.#fulfilled = null;
     fulfilled?.();
@@ -303,13 +303,13 @@ export class Registration {
   #report(command: MetadataCommand, { error, message }: CommandResult): void {
     const { logger, nodeId } = this.#options;
     const fields = { node: nodeId, command: command.kind, error, reason: message };
-    // A stale epoch is the usual race of a restarted node with its own past: the image that settles it is on its way.
+    // A stale epoch is normal when a restarted node races with its previous incarnation; the next image resolves it.
     const usual = error === errorCodes.NONE || error === errorCodes.STALE_BROKER_EPOCH;
     if (usual) logger.debug("registration changed", fields);
     else logger.warn("broker registration failed; retrying", fields);
   }
 }
 
-function hasSaidAll(node: NodeRegistration | undefined): boolean {
+function hasAllFields(node: NodeRegistration | undefined): boolean {
   return node?.minInsyncReplicas !== undefined && node.controller !== undefined;
 }

@@ -5,7 +5,7 @@ export class ReplacedError extends Error {
   override readonly name = "ReplacedError";
   readonly code = "NODE_REPLACED";
   readonly retriable = false;
-  /** The process life that has the node now. */
+  /** The incarnation that replaced this one. */
   readonly replacedBy: string;
 
   constructor(details: { readonly nodeId: NodeId; readonly incarnation: string; readonly replacedBy: string }) {

@@ -20,19 +20,19 @@ function setup(topic: Parameters<typeof createTopic>[0]) {
   const random = new SeededRandom(1);
   const growth = new ReplicaGrowth({ metadata, timers: time, random, logger, offsetsTopicReplicationFactor: 3 });
   growth.start();
-  /** Which replicas it has proposed, by partition. */
-  const look = () => {
+  /** Runs one check and returns the proposed replicas by partition. */
+  const check = () => {
     time.advance(INTERVAL_MS);
     return metadata.proposed.flatMap(targets);
   };
-  /** The leader takes all replicas into the ISR. */
+  /** Adds all replicas to the ISR. */
   const catchUp = () => {
     for (const { partition, leader, leaderEpoch, partitionEpoch, replicas } of cluster.topic(topic?.name).partitions) {
       const isr = replicas.map((nodeId) => ({ nodeId, nodeEpoch: cluster.node(nodeId).nodeEpoch }));
       cluster.do({ kind: "changeIsr", topicId: TOPIC_ID, partition, leader, leaderEpoch, partitionEpoch, isr });
     }
   };
-  return { metadata, cluster, logger, growth, look, catchUp };
+  return { metadata, cluster, logger, growth, look: check, catchUp };
 }
 
 function targets(command: MetadataCommand) {
@@ -43,83 +43,83 @@ const SMALL = { replicationFactor: 3, replicationFactorMin: 1 };
 const OFFSETS = { name: "__consumer_offsets" };
 
 describe("ReplicaGrowth", () => {
-  it("gives a topic further replicas as nodes come, until it has what it is to have", () => {
-    const { metadata, cluster, logger, look, catchUp } = setup(SMALL);
-    expect(look()).toEqual([]);
+  it("adds replicas as nodes join, up to the desired replication factor", () => {
+    const { metadata, cluster, logger, look: check, catchUp } = setup(SMALL);
+    expect(check()).toEqual([]);
     cluster.register(2);
     // Each of the two is to lead one of them.
-    expect(look()).toEqual([
+    expect(check()).toEqual([
       [1, 2],
       [2, 1],
     ]);
-    expect(look()).toHaveLength(2);
+    expect(check()).toHaveLength(2);
     metadata.commit();
     expect(logger.lines).toEqual(["info adding replicas to partitions that had fewer than their replication factor"]);
     cluster.register(3, 4);
-    expect(look()).toEqual([]);
+    expect(check()).toEqual([]);
     catchUp();
-    const [first, second] = look().map((target) => target?.filter((nodeId) => nodeId > 2));
+    const [first, second] = check().map((target) => target?.filter((nodeId) => nodeId > 2));
     // Each new node gets its share.
     expect([first, second].sort()).toEqual([[3], [4]]);
     metadata.commit();
     catchUp();
-    expect(look()).toEqual([]);
+    expect(check()).toEqual([]);
   });
 
   it("gives no machine a second replica of a partition", () => {
-    const { metadata, cluster, look, catchUp } = setup(SMALL);
+    const { metadata, cluster, look: check, catchUp } = setup(SMALL);
     for (const nodeId of [2, 3]) cluster.do(registerNode(nodeId, { machine: 1 }));
-    expect(look()).toEqual([]);
+    expect(check()).toEqual([]);
     cluster.register(4);
     cluster.do(registerNode(5, { machine: 4 }));
-    const added = look().map((target) => target?.filter((nodeId) => nodeId !== 1));
+    const added = check().map((target) => target?.filter((nodeId) => nodeId !== 1));
     // Both nodes of the new machine get their share.
     expect(added.sort()).toEqual([[4], [5]]);
     metadata.commit();
     catchUp();
-    expect(look()).toEqual([]);
+    expect(check()).toEqual([]);
   });
 
-  it("takes no node that is down, or whose disk is full", () => {
-    const { cluster, look } = setup(SMALL);
+  it("skips nodes that are down or whose disk is full", () => {
+    const { cluster, look: check } = setup(SMALL);
     cluster.register(2, 3, 4).fence(2);
     cluster.do({ kind: "setDiskFull", nodeId: 4, nodeEpoch: cluster.node(4).nodeEpoch, diskFull: true });
-    expect(look()).toEqual([
+    expect(check()).toEqual([
       [1, 3],
       [3, 1],
     ]);
   });
 
-  it("leaves other topics alone, and the offsets topic where somebody has reassigned it", () => {
+  it("ignores other topics, and a manually reassigned offsets topic", () => {
     const user = setup({});
     user.cluster.register(2, 3);
     expect(user.look()).toEqual([]);
-    const { cluster, look } = setup(OFFSETS);
+    const { cluster, look: check } = setup(OFFSETS);
     cluster.register(2, 3);
     const reassignments = [{ topicId: TOPIC_ID, partition: 1, target: [1] }];
     cluster.do({ kind: "alterReassignments", reassignments, keepsReplicationFactor: false });
-    expect(look().map((target) => target?.length)).toEqual([3]);
+    expect(check().map((target) => target?.length)).toEqual([3]);
   });
 
-  it("waits until the cluster has agreed on it", () => {
-    const { cluster, look } = setup(OFFSETS);
+  it("waits for the required feature level", () => {
+    const { cluster, look: check } = setup(OFFSETS);
     const { image } = cluster;
     cluster.image = { ...image, featureLevel: LEVELS.keepsCopies };
     cluster.register(2, 3);
-    expect(look()).toEqual([]);
+    expect(check()).toEqual([]);
     cluster.image = { ...cluster.image, featureLevel: LEVELS.accidents };
-    expect(look()).toHaveLength(2);
+    expect(check()).toHaveLength(2);
   });
 
-  it("tries again what was not decided, and does nothing once it is stopped", () => {
-    const { metadata, cluster, logger, growth, look } = setup(SMALL);
+  it("retries a failed proposal, and does nothing once it is stopped", () => {
+    const { metadata, cluster, logger, growth, look: check } = setup(SMALL);
     cluster.register(2);
-    look();
+    check();
     metadata.refuse(7);
     expect(logger.lines).toEqual(["warn adding replicas failed; retrying"]);
-    expect(look()).toHaveLength(2);
+    expect(check()).toHaveLength(2);
     growth.stop();
     metadata.refuse(7);
-    expect(look()).toEqual([]);
+    expect(check()).toEqual([]);
   });
 });

@@ -1,13 +1,13 @@
 /**
- * Gives partitions the replicas that there were no nodes for when they were made. Runs on the Raft leader only, and only proposes: where
- * somebody has reassigned a partition by the time the command is applied, that stands.
+ * Adds replicas to partitions that were created when the cluster had too few nodes for their replication factor. Runs
+ * only on the Raft leader and only proposes: a manual reassignment that is applied first wins.
  *
  * Invariants:
- * - It acts between `start` and `stop` only. At most one proposal is under way.
- * - It takes no replica away, and leaves alone what is being reassigned.
- * - New replicas go to live nodes that have room: one that is down, or whose disk is full, would hold up the rest.
- * - They go to machines that have none of the partition: a second one there would cost as much, and keep nothing.
- * - What grows gets preferred leaders on all of its nodes: where a cluster began with one, that one led everything.
+ * - It acts only between `start` and `stop`, with at most one proposal in flight.
+ * - It never removes a replica and skips partitions that are being reassigned.
+ * - New replicas go to live nodes with free space; any other node would block the reassignment.
+ * - New replicas go to machines without one: a second replica on a machine adds cost but no durability.
+ * - Preferred leaders are spread over all nodes; otherwise the cluster's first node would lead everything.
  */
 import type { NodeId } from "@chronik/raft-core";
 import type { TimerHandle } from "@chronik/wal";
@@ -21,7 +21,7 @@ import type { Logger, Random, Timers } from "../../ports.ts";
 
 const CHECK_INTERVAL_MS = 1000;
 const PROPOSAL_TIMEOUT_MS = 10_000;
-/** Every node applies a command in one turn of its event loop. */
+/** Bounded because a command is applied in a single event loop turn. */
 const PARTITIONS_MAX = 1000;
 
 export interface ReplicaGrowthOptions {
@@ -29,27 +29,27 @@ export interface ReplicaGrowthOptions {
   readonly timers: Timers;
   readonly random: Pick<Random, "below">;
   readonly logger: Logger;
-  /** Of `__consumer_offsets` where it was made before the metadata said how many replicas they are to have. */
+  /** Used for a `__consumer_offsets` topic that was created before the metadata recorded desired replica counts. */
   readonly offsetsTopicReplicationFactor: number;
 }
 
 export class ReplicaGrowth {
   readonly #options: ReplicaGrowthOptions;
   #timer: TimerHandle | null = null;
-  /** Where nothing was to be done: nor is there until topics or nodes change. */
+  /** The topics and nodes at the last check that found no work. There is none until they change. */
   #settled: Pick<MetadataImage, "topics" | "nodes"> | null = null;
 
   constructor(options: ReplicaGrowthOptions) {
     this.#options = options;
   }
 
-  /** This node leads the Raft group, and has applied all that came before. */
+  /** Called once this node leads the Raft group and has applied all earlier entries. */
   start(): void {
     this.stop();
     this.#schedule();
   }
 
-  /** This node no longer leads the Raft group. */
+  /** Called when this node loses Raft leadership. */
   stop(): void {
     this.#timer?.cancel();
     this.#timer = null;
@@ -57,11 +57,11 @@ export class ReplicaGrowth {
   }
 
   #schedule(): void {
-    const timer = this.#options.timers.set(CHECK_INTERVAL_MS, () => this.#look(timer));
+    const timer = this.#options.timers.set(CHECK_INTERVAL_MS, () => this.#check(timer));
     this.#timer = timer;
   }
 
-  #look(timer: TimerHandle): void {
+  #check(timer: TimerHandle): void {
     const { metadata, logger } = this.#options;
     const { image } = metadata;
     const reassignments = this.#additions(image);
@@ -110,7 +110,7 @@ export class ReplicaGrowth {
   }
 }
 
-/** Puts that replica first whose node was put first the fewest times. */
+/** Returns a function that moves the replica least often chosen as preferred leader to the front. */
 function spreadLeaders(): (replicas: readonly NodeId[]) => readonly NodeId[] {
   const led = new Map<NodeId, number>();
   const ledBy = (nodeId: NodeId) => led.get(nodeId) ?? 0;

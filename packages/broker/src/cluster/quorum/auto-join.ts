@@ -13,8 +13,8 @@ export interface AutoJoinOptions {
 }
 
 /**
- * `controller.quorum.auto.join.enable`: a registered node asks for a vote of its own, once for the life of its data folder. So an operator who
- * takes the vote away has the last word.
+ * Implements `controller.quorum.auto.join.enable`: a registered node asks to become a voter. It asks only once per data
+ * directory, so that an operator's later demotion is final.
  */
 export class AutoJoin {
   readonly #options: AutoJoinOptions;
@@ -24,7 +24,7 @@ export class AutoJoin {
     this.#options = options;
   }
 
-  /** The node is registered. Tries until it has been asked for. */
+  /** Called once the node is registered. Retries until the request is recorded. */
   start(): void {
     const { nodeId, directoryId, metadata, isVoter, timers } = this.#options;
     if (isVoter() || metadata.image.seats.get(nodeId)?.directoryId === directoryId) return;

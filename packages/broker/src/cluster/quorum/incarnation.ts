@@ -1,9 +1,9 @@
-/** Hexadecimal digits of which a number can hold every value exactly: 52 bits. */
+/** Number of hexadecimal digits that fit exactly in a number: 52 bits. */
 const DIGITS = 13;
 
 /**
- * A process life as the network between nodes names it: a number, the first 52 bits of the UUID that the metadata log knows it
- * by. Two lives of one node have the same one only by a chance of 1 in 2^52.
+ * Converts an incarnation UUID to the number used on peer connections: its first 52 bits. Two incarnations of a node
+ * collide with a probability of 1 in 2^52.
  */
 export function connectionIncarnation(incarnation: string): number {
   return Number.parseInt(incarnation.slice(0, DIGITS), 16);

@@ -1,10 +1,10 @@
 import { type Configuration, isVoter, type NodeId } from "@chronik/raft-core";
 import type { Logger } from "../../ports.ts";
-import { nodesText } from "./founding.ts";
+import { nodesText } from "./cluster-bootstrap.ts";
 
 /**
- * Says, once for each further one, that voters came back with empty data folders and that those left are no majority: nobody can let them in
- * again then, and only people can decide to go on without.
+ * Logs an error when so many voters have returned with empty data directories that the rest are not a majority. They
+ * cannot be readmitted then, and an operator must decide whether to continue without their data.
  */
 export class LostVoters {
   readonly #lost = new Set<NodeId>();
@@ -14,17 +14,18 @@ export class LostVoters {
     this.#logger = logger;
   }
 
-  /** The node came back so, and nobody leads. */
+  /** Called when a node returns with an empty directory while there is no leader. */
   found(node: NodeId, configuration: Configuration): void {
     const { voters } = configuration;
     if (this.#lost.has(node) || !isVoter(configuration, node)) return;
     this.#lost.add(node);
     const lost = voters.filter((voter) => this.#lost.has(voter));
-    // Of two, the one that kept its folder may still be elected.
+    // With two voters, the one with an intact directory can still be elected.
     if (voters.length === 2 || 2 * (voters.length - lost.length) > voters.length) return;
     this.#logger.error(
-      `${nodesText(lost)} came back with empty data folders, and the other voters of ${voters.join(", ")} are no majority: no leader can be elected. ` +
-        "If the old folders are gone for good, stop this node and run chronik member recover on its data folder",
+      `${nodesText(lost)} came back with empty data directories, and the other voters of ${voters.join(", ")} ` +
+        "are not a majority: no leader can be elected. If the old directories are permanently lost, stop this " +
+        "node and run chronik member recover on its data directory",
       { nodes: lost },
     );
   }

@@ -5,12 +5,14 @@ import { canSpare, nextStep, type QuorumView } from "./next-step.ts";
 
 const COMMIT = 1000;
 
-/** Node 1 leads; all that are connected have the log and answer. Folders are `disk-<id>`, as they register in {@link TestCluster}. */
+/**
+ * Node 1 leads. Connected nodes are responsive and caught up. Directory ids are `disk-<id>`, as in {@link TestCluster}.
+ */
 class Scene {
   readonly cluster = new TestCluster();
   voters: NodeId[] = [1, 2, 3];
   learners: NodeId[] = [];
-  /** Behind in the log. */
+  /** Nodes whose log lags. */
   behind: NodeId[] = [];
   readonly connected = new Map<NodeId, string>();
   readonly identities = new Map<NodeId, string>();
@@ -44,7 +46,7 @@ class Scene {
     return { self: 1, raft, image, connected, unregisteredMs: () => unregisteredMs };
   }
 
-  /** In words: `addLearner 4`, `seat 3 voter`; empty where there is nothing to do. */
+  /** The next step as text, such as `addLearner 4` or `seat 3 voter`; empty if there is none. */
   get next(): string {
     const step = nextStep(this.view);
     if (step === null) return "";
@@ -60,18 +62,18 @@ class Scene {
 }
 
 describe("the next step", () => {
-  it("is none where everything is as it should be", () => {
+  it("is null if the quorum is in its desired state", () => {
     expect(new Scene(1, 2, 3).next).toBe("");
   });
 
-  it("writes down the folders of the founders that are there, and have registered with them", () => {
+  it("records the directory ids of connected, registered initial voters", () => {
     const scene = new Scene(1, 2, 3);
     scene.identities.clear();
     scene.connect(3, "other");
     expect(scene.next).toBe("addVoter 1 disk-1, addVoter 2 disk-2");
   });
 
-  it("lets in who comes as a learner, and makes it a voter when that is wished, and it has registered and caught up", () => {
+  it("adds a new node as a learner, and promotes it on request once it has registered and caught up", () => {
     const scene = new Scene(1, 2, 3);
     scene.connect(4);
     expect(scene.next).toBe("addLearner 4 disk-4");
@@ -89,7 +91,7 @@ describe("the next step", () => {
     expect(scene.next).toBe("");
   });
 
-  it("takes away a vote that is to go, unless the others that answer could not decide", () => {
+  it("demotes a voter unless the remaining responsive voters would lack a majority", () => {
     const scene = new Scene(1, 2, 3);
     scene.cluster.do({ kind: "seatNode", nodeId: 3, directoryId: "disk-3", role: "learner" });
     expect(scene.next).toBe("addLearner 3");
@@ -98,7 +100,7 @@ describe("the next step", () => {
     expect(scene.next).toBe("");
   });
 
-  it("replaces a voter that comes back with another folder, and remembers first that it voted", () => {
+  it("replaces a voter that returns with another directory, recording its desired role first", () => {
     const scene = new Scene(1, 2, 3);
     scene.connect(3, "new");
     expect(scene.next).toBe("seat 3 voter new");
@@ -114,7 +116,7 @@ describe("the next step", () => {
     expect(scene.next).toBe("addVoter 3");
   });
 
-  it("makes a voter again of who comes back with another folder after a recovery of the quorum took its vote", () => {
+  it("promotes a former voter that returns with another directory after a quorum recovery", () => {
     const scene = new Scene(1, 2, 3);
     scene.voters = [1, 2];
     scene.learners = [3];
@@ -126,7 +128,7 @@ describe("the next step", () => {
     expect(scene.next).toBe("");
   });
 
-  it("does not replace a voter while the others that answer are no majority without it", () => {
+  it("does not replace a voter while the other responsive voters are not a majority", () => {
     const scene = new Scene(1, 2, 3);
     scene.connected.delete(2);
     scene.connect(3, "new");
@@ -134,7 +136,7 @@ describe("the next step", () => {
     expect(scene.next).toBe("");
   });
 
-  it("lets go who was removed: its vote first, then the node, when it has had time to hear of it; and keeps it out", () => {
+  it("demotes a removed node, drops it after a grace period, and keeps it out", () => {
     const scene = new Scene(1, 2, 3);
     scene.cluster.do({ kind: "unregisterNode", nodeId: 3, nodeEpoch: scene.cluster.node(3).nodeEpoch });
     expect(scene.next).toBe("addLearner 3");
@@ -153,14 +155,14 @@ describe("the next step", () => {
     expect(scene.next).toBe("addLearner 3 new");
   });
 
-  it("ignores the old folder of a node that has been removed, while its new one is a member", () => {
+  it("ignores the old directory of a removed node while its new one is a member", () => {
     const scene = new Scene(1, 2, 3);
     scene.cluster.do({ kind: "unregisterNode", nodeId: 3, nodeEpoch: scene.cluster.node(3).nodeEpoch });
     scene.identities.set(3, "new");
     expect(scene.next).toBe("");
   });
 
-  it("forgets a learner that never registered and is gone for long", () => {
+  it("drops a long-disconnected learner that never registered", () => {
     const scene = new Scene(1, 2, 3);
     scene.learners = [4];
     scene.identities.set(4, "disk-4");

@@ -1,57 +1,58 @@
 /**
- * What the leader of the metadata log has to do next for its quorum to be as it should. A pure function of what it sees: whoever leads
- * next goes on from there, and nothing is remembered.
+ * Computes the leader's next step toward the desired metadata quorum. It is a pure function of the current state, so a
+ * new leader simply continues.
  *
- * One step at a time, of one voter at most, so that the majorities before and after it overlap:
+ * Each step changes at most one voter, so that the majorities before and after it overlap:
  *
- * - Members that founded the cluster are written down with the data folders that they have.
- * - A node that talks to this one, and is no member, becomes a learner: it gets the log and counts nowhere.
- * - A learner that is to be a voter becomes one when it has the log and has registered.
- * - A member that has come back with another data folder has forgotten its votes. It leaves, and begins again as a learner with that folder;
- *   a voter is then to be one again. Its folder is written down before it leaves, so that this is not forgotten either.
- * - A learner that was to be a voter with another folder still is: after `chronik member recover` all others come back so.
- * - A node that was removed from the cluster loses its vote first, and leaves when it has stopped, or has had the time to. It must not stop
- *   before: until then it may be needed to decide that it goes.
+ * - The directory ids of the initial voters are recorded.
+ * - A connected node that is not a member becomes a learner: it receives the log but does not vote.
+ * - A learner whose desired role is voter is promoted once it has registered and caught up.
+ * - A member that returns with another data directory has forgotten its votes. It is removed and re-added as a learner.
+ *   For a voter, the desired role and new directory are recorded first, so that it is promoted again.
+ * - A learner keeps its desired voter role across a directory change; after `chronik member recover`, all other nodes
+ *   return that way.
+ * - A node that was removed from the cluster is demoted first, and dropped once it has stopped or had time to. It must
+ *   not stop earlier, because its vote may be needed to commit its own demotion.
  *
- * Invariant: no step takes a voter away where the others that answer are no majority of what remains.
+ * Invariant: no step removes a voter unless the responsive voters form a majority of those that remain.
  */
 import { identityOf, isVoter, type MemberChange, membersOf, type NodeId, type Status } from "@chronik/raft-core";
 import { isRemoved } from "../../metadata/apply/seat-node.ts";
 import type { SeatNode } from "../../metadata/command.ts";
-import type { MetadataImage, Seat } from "../../metadata/image.ts";
-import { folderOf } from "./folder-of.ts";
+import type { DesiredRole, MetadataImage } from "../../metadata/image.ts";
+import { directoryOf } from "./directory-of.ts";
 
-/** A learner that lacks no more entries than this of what is committed takes part without holding up anybody. */
+/** A learner within this many entries of the commit index can vote without delaying commits. */
 const CAUGHT_UP_ENTRIES = 100;
-/** A node that is removed should hear it from the log, and stop by itself. */
-const FAREWELL_MS = 1000;
-/** A learner that never registered and is gone did not want to join after all. */
+/** Time for a removed node to learn of its removal from the log and stop. */
+const REMOVAL_GRACE_MS = 1000;
+/** A disconnected learner that never registered is dropped after this time. */
 const GIVE_UP_MS = 10_000;
 
 export interface QuorumView {
   readonly self: NodeId;
-  /** Of this node, which leads. */
+  /** The status of this node, the leader. */
   readonly raft: Pick<Status, "configuration" | "commit" | "peers">;
   readonly image: MetadataImage;
-  /** The data folders of this node, and of those that talk to it. */
+  /** The directory ids of this node and its connected peers. */
   readonly connected: ReadonlyMap<NodeId, string>;
-  /** For how long this leader has seen the member without a registration. */
+  /** How long this leader has seen the member without a registration. */
   unregisteredMs(node: NodeId): number;
 }
 
 export type QuorumStep =
-  /** `what` happens, and `why`, in words. */
+  /** `what` and `why` describe the step for the log. */
   | { readonly kind: "change"; readonly changes: readonly MemberChange[]; readonly what: string; readonly why: string }
   | { readonly kind: "propose"; readonly command: SeatNode; readonly what: string; readonly why: string };
 
-/** Null where all is as it should be, or has to wait. */
+/** Returns null if there is nothing to do, or nothing that can be done yet. */
 export function nextStep(view: QuorumView): QuorumStep | null {
   const { configuration } = view.raft;
   const members = membersOf(configuration);
-  const founders = unnamedFounders(view);
-  if (founders.length > 0) {
-    const what = `the directory ids of nodes ${founders.map(({ node }) => node).join(", ")} are stored`;
-    return { kind: "change", changes: founders, what, why: "they are the first voters of the cluster" };
+  const initialVoters = votersWithoutDirectoryId(view);
+  if (initialVoters.length > 0) {
+    const what = `the directory ids of nodes ${initialVoters.map(({ node }) => node).join(", ")} are stored`;
+    return { kind: "change", changes: initialVoters, what, why: "they are the first voters of the cluster" };
   }
   for (const node of members) {
     const step = stepOfMember(view, node);
@@ -65,8 +66,8 @@ export function nextStep(view: QuorumView): QuorumStep | null {
   return null;
 }
 
-/** Who founded the cluster, and registered with the folder that it has now. */
-function unnamedFounders({ raft, image, connected }: QuorumView): MemberChange[] {
+/** Initial voters that registered with their current directory, and whose id the configuration still lacks. */
+function votersWithoutDirectoryId({ raft, image, connected }: QuorumView): MemberChange[] {
   const { configuration } = raft;
   return membersOf(configuration).flatMap((node): MemberChange[] => {
     const identity = connected.get(node);
@@ -80,7 +81,7 @@ function change(only: MemberChange, what: string, why: string): QuorumStep {
   return { kind: "change", changes: [only], what, why };
 }
 
-/** Whether the voters that answer could still decide without this one. */
+/** Whether the responsive voters would form a majority without this node. */
 export function canSpare({ self, raft }: Pick<QuorumView, "self" | "raft">, node: NodeId): boolean {
   const others = raft.configuration.voters.filter((voter) => voter !== node);
   const answering = others.filter((voter) => voter === self || raft.peers.get(voter)?.recentActive === true);
@@ -89,33 +90,33 @@ export function canSpare({ self, raft }: Pick<QuorumView, "self" | "raft">, node
 
 function stepOfMember(view: QuorumView, node: NodeId): QuorumStep | null {
   const { image, connected, raft } = view;
-  const folder = folderOf(raft.configuration, image, node);
-  const seat = image.seats.get(node);
-  const presentFolder = connected.get(node);
-  if (seat !== undefined && (folder === undefined || folder === seat.directoryId)) {
-    const step = stepToSeat(view, seat);
+  const directory = directoryOf(raft.configuration, image, node);
+  const desired = image.seats.get(node);
+  const presentDirectory = connected.get(node);
+  if (desired !== undefined && (directory === undefined || directory === desired.directoryId)) {
+    const step = stepToDesiredRole(view, desired);
     if (step !== null) return step;
   }
-  if (folder !== undefined && presentFolder !== undefined && presentFolder !== folder) {
-    return stepOfReturned(view, node, presentFolder);
+  if (directory !== undefined && presentDirectory !== undefined && presentDirectory !== directory) {
+    return stepOfReturned(view, node, presentDirectory);
   }
   if (
-    seat?.role === "voter" &&
-    presentFolder !== undefined &&
-    presentFolder === folder &&
-    seat.directoryId !== folder
+    desired?.role === "voter" &&
+    presentDirectory !== undefined &&
+    presentDirectory === directory &&
+    desired.directoryId !== directory
   ) {
-    return toVoteAgain(node, folder, "it was a voter with its earlier data folder");
+    return toVoteAgain(node, directory, "it was a voter with its earlier data directory");
   }
-  if (isVoter(raft.configuration, node) || image.nodes.has(node) || presentFolder !== undefined) return null;
+  if (isVoter(raft.configuration, node) || image.nodes.has(node) || presentDirectory !== undefined) return null;
   return view.unregisteredMs(node) < GIVE_UP_MS ? null : removal(view, node, "it disconnected without registering");
 }
 
-function stepToSeat(view: QuorumView, { nodeId: node, role }: Seat): QuorumStep | null {
+function stepToDesiredRole(view: QuorumView, { nodeId: node, role }: DesiredRole): QuorumStep | null {
   const { configuration } = view.raft;
   const votes = isVoter(configuration, node);
   if (role === "removed" && !votes) {
-    if (view.connected.has(node) && view.unregisteredMs(node) < FAREWELL_MS) return null;
+    if (view.connected.has(node) && view.unregisteredMs(node) < REMOVAL_GRACE_MS) return null;
     return removal(view, node, "it was removed from the cluster");
   }
   if (role !== "voter" && votes && canSpare(view, node)) {
@@ -129,7 +130,7 @@ function stepToSeat(view: QuorumView, { nodeId: node, role }: Seat): QuorumStep 
 function stepOfReturned(view: QuorumView, node: NodeId, directoryId: string): QuorumStep | null {
   const { image, raft } = view;
   if (isRemoved(image, { nodeId: node, directoryId })) return null;
-  const why = "it has come back with another data folder";
+  const why = "it has come back with another data directory";
   const isKept = image.seats.get(node)?.directoryId === directoryId;
   if (isVoter(raft.configuration, node) && !isKept) {
     return toVoteAgain(node, directoryId, why);
@@ -148,11 +149,11 @@ function toVoteAgain(nodeId: NodeId, directoryId: string, why: string): QuorumSt
   return { kind: "propose", command, what: `node ${nodeId} becomes a voter again`, why };
 }
 
-/** Its log is there, and it has registered with the folder that is a member. */
+/** Whether the learner has caught up and has registered with the directory in the configuration. */
 function isReady({ image, raft }: QuorumView, node: NodeId): boolean {
   const peer = raft.peers.get(node);
   const registered = image.nodes.get(node);
   if (peer === undefined || registered === undefined || registered.fenced) return false;
-  if (registered.directoryId !== folderOf(raft.configuration, image, node)) return false;
+  if (registered.directoryId !== directoryOf(raft.configuration, image, node)) return false;
   return peer.recentActive && peer.state === "replicate" && peer.match + CAUGHT_UP_ENTRIES >= raft.commit;
 }

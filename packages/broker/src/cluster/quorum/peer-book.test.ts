@@ -36,13 +36,13 @@ beforeEach(() => {
   });
 });
 
-describe("the network is told", () => {
-  it("of the other members, where the configuration says they are, once", () => {
+describe("the peers passed to the network", () => {
+  it("include the other members at their configured addresses, set only once", () => {
     for (let turn = 0; turn < 3; turn++) book.update(members([1, 2, 3]), cluster.image);
     expect(told).toEqual(["2@static2 3@static3"]);
   });
 
-  it("of the address in an introduction, also after the node has registered with it", () => {
+  it("use the address in an introduction, also after the node has registered with it", () => {
     cluster.do(registerNode(2, { controller: at("registered2") }));
     book.introduced(3, at("introduced3"));
     book.update(members([1, 2, 3]), cluster.image);
@@ -52,7 +52,7 @@ describe("the network is told", () => {
     expect(told).toEqual(["2@static2 3@introduced3", "2@moved2 3@introduced3"]);
   });
 
-  it("of a member that is no longer registered, where it was", () => {
+  it("keep the last address of a member that is no longer registered", () => {
     cluster.register(2);
     cluster.do(registerNode(4, { controller: at("four") }));
     book.update(members([2, 4]), cluster.image);
@@ -62,7 +62,7 @@ describe("the network is told", () => {
     expect(told).toEqual(["2@static2 4@four", "2@static2"]);
   });
 
-  it("of who wants to join, for as long as it may still do so", () => {
+  it("include a joining node until its introduction expires", () => {
     book.introduced(4, at("four"));
     book.update(members([1, 2]), cluster.image);
     time.advance(10_001);
@@ -71,9 +71,9 @@ describe("the network is told", () => {
     expect(told).toEqual(["2@static2 4@four", "2@static2"]);
   });
 
-  it("of who has let this node in, whether its log knows them or not, until they are removed", () => {
+  it("include nodes that admitted this one, even if its log lacks them, until they are removed", () => {
     const addresses = new Map([4, 5].map((node) => [node, at(`heard${node}`)]));
-    book.letInBy(5, addresses);
+    book.onAdmitted(5, addresses);
     book.update(members([1, 2]), cluster.image);
     expect([...book.known.keys()].sort()).toEqual([2, 4, 5]);
     cluster.register(2, 5);
@@ -108,9 +108,9 @@ describe("a registered address", () => {
 
   it("overrides the configured address once a peer reports the same address", () => {
     cluster.do(registerNode(3, { controller: at("moved3") }));
-    book.letInBy(2, new Map([[3, at("other3")]]));
+    book.onAdmitted(2, new Map([[3, at("other3")]]));
     update();
-    book.letInBy(2, new Map([[3, at("moved3")]]));
+    book.onAdmitted(2, new Map([[3, at("moved3")]]));
     update();
     expect(told).toEqual(["2@static2 3@static3", "2@static2 3@moved3"]);
   });
@@ -137,7 +137,7 @@ describe("a registered address", () => {
     );
     update();
     expect(unconfirmed()).toEqual([4]);
-    book.letInBy(2, new Map([[4, at("stored4")]]));
+    book.onAdmitted(2, new Map([[4, at("stored4")]]));
     update();
     expect(told).toEqual(["2@static2 3@static3", "2@static2 3@static3 4@stored4"]);
     expect(unconfirmed()).toEqual([]);

@@ -1,14 +1,14 @@
 /**
- * Who the other nodes are, and where: what the peer network is told, whenever it changes.
+ * Tracks the other nodes and their addresses, and passes every change to the peer network.
  *
  * The peers are the members of the Raft configuration, the registered nodes, and nodes that have introduced themselves.
  * The address of a peer is the first of these that exists:
  *
- * 1. the address in its introduction
- * 2. the address in its registration, if confirmed
- * 3. the address in `controller.quorum.voters`
- * 4. the address in its registration, unless this node has moved
- * 5. the address that another node reported
+ * - the address in its introduction
+ * - the address in its registration, if confirmed
+ * - the address in `controller.quorum.voters`
+ * - the address in its registration, unless this node has moved
+ * - the address that another node reported
  *
  * Registrations are stored in the data directory, so in a copy of a cluster they point to the original. A registered
  * address is therefore confirmed only by a running process: the node itself, or a peer that uses the same address.
@@ -18,7 +18,7 @@ import type { MetadataImage, NodeRegistration } from "../../metadata/image.ts";
 import type { Address, Clock, PeerNetwork } from "../../ports.ts";
 import { connectionIncarnation } from "./incarnation.ts";
 
-/** Who introduced itself and did not join is forgotten after this. */
+/** An introduction expires after this time unless the node has joined. */
 const INTRODUCTION_MS_MAX = 10_000;
 
 export interface PeerBookOptions {
@@ -36,23 +36,23 @@ export interface PeerBookOptions {
 export class PeerBook {
   readonly #options: PeerBookOptions;
   readonly #introduced = new Map<NodeId, { readonly address: Address; readonly atMs: number }>();
-  readonly #heardOf = new Map<NodeId, Address>();
+  readonly #reported = new Map<NodeId, Address>();
   /**
-   * Who knows this node, since it has introduced itself. They are peers though its log may not know them: it joins, or the cluster
-   * consists of others by now than when it was last there.
+   * Nodes that accepted this node's introduction. They are peers even if the local log lacks them, because this node is
+   * joining or the membership changed while it was offline.
    */
-  readonly #letInBy = new Set<NodeId>();
+  readonly #admittedBy = new Set<NodeId>();
   readonly #confirmed = new Map<NodeId, Address>();
-  #told: ReadonlyMap<NodeId, Address> = new Map();
+  #peers: ReadonlyMap<NodeId, Address> = new Map();
   #hasMoved = false;
 
   constructor(options: PeerBookOptions) {
     this.#options = options;
   }
 
-  /** Every other node that this one knows a place for. */
+  /** All other nodes whose address is known. */
   get peers(): ReadonlyMap<NodeId, Address> {
-    return this.#told;
+    return this.#peers;
   }
 
   /** Whether this node was registered at another address before: it has moved, or it runs on a copy of the data. */
@@ -68,41 +68,41 @@ export class PeerBook {
     );
   }
 
-  /** The node has said where it is. Counts from the next {@link update} on. */
+  /** Records the address in an introduction. Takes effect at the next {@link update}. */
   introduced(node: NodeId, address: Address): void {
     this.#introduced.set(node, { address, atMs: this.#options.clock.monotonicMs() });
   }
 
-  /** A node knows this one from now on, and has said where it and others are. Counts from the next {@link update} on. */
-  letInBy(node: NodeId, addresses: ReadonlyMap<NodeId, Address>): void {
-    this.#letInBy.add(node);
-    for (const [other, address] of addresses) this.#heardOf.set(other, address);
+  /** Records that a node admitted this one, and the addresses it reported. Takes effect at the next {@link update}. */
+  onAdmitted(node: NodeId, addresses: ReadonlyMap<NodeId, Address>): void {
+    this.#admittedBy.add(node);
+    for (const [other, address] of addresses) this.#reported.set(other, address);
   }
 
-  /** Where anybody might be. */
+  /** All candidate addresses. */
   get known(): ReadonlyMap<NodeId, Address> {
-    return new Map([...this.#heardOf, ...this.#told]);
+    return new Map([...this.#reported, ...this.#peers]);
   }
 
-  /** Tells the network where anything has changed. */
+  /** Recomputes the peers and notifies the network if they changed. */
   update(configuration: Configuration, image: MetadataImage): void {
     this.#confirm(image);
     this.#forget(configuration);
     const members = membersOf(configuration);
-    // Where no log has said who the members are, the founders are those to ask.
+    // Until the log has a configuration, use the initial voters.
     const nodes = new Set([
       ...(members.length > 0 ? members : this.#options.voters.keys()),
       ...image.nodes.keys(),
       ...this.#introduced.keys(),
     ]);
-    for (const node of this.#letInBy) if (image.seats.get(node)?.role !== "removed") nodes.add(node);
+    for (const node of this.#admittedBy) if (image.seats.get(node)?.role !== "removed") nodes.add(node);
     const peers = new Map<NodeId, Address>();
     for (const node of nodes) {
       const address = this.#addressOf(node, image);
       if (node !== this.#options.self && address !== undefined) peers.set(node, address);
     }
-    if (isSame(peers, this.#told)) return;
-    this.#told = peers;
+    if (isSame(peers, this.#peers)) return;
+    this.#peers = peers;
     this.#options.network.setPeers(peers);
   }
 
@@ -112,9 +112,9 @@ export class PeerBook {
       this.#introduced.get(node)?.address ??
       (registered !== undefined && this.#isTrusted(node, registered) ? registered : undefined) ??
       this.#options.voters.get(node) ??
-      this.#heardOf.get(node) ??
+      this.#reported.get(node) ??
       // Its registration may be gone while its vote is still needed.
-      (registered === undefined ? this.#told.get(node) : undefined)
+      (registered === undefined ? this.#peers.get(node) : undefined)
     );
   }
 
@@ -136,7 +136,7 @@ export class PeerBook {
       const isConnected = connectedIncarnation(nodeId) === connectionIncarnation(incarnation);
       const isFirstHand = isConnected || isSameAddress(controller, this.#introduced.get(nodeId)?.address);
       if (isFirstHand) this.#introduced.delete(nodeId);
-      if (isFirstHand || isSameAddress(controller, this.#heardOf.get(nodeId))) this.#confirmed.set(nodeId, controller);
+      if (isFirstHand || isSameAddress(controller, this.#reported.get(nodeId))) this.#confirmed.set(nodeId, controller);
     }
   }
 

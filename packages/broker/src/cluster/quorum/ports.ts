@@ -1,24 +1,24 @@
 import type { TopicImage } from "../../metadata/image.ts";
 
-/** Where a producer goes on after all that was acknowledged to it. */
+/** The sequence that follows a producer's last acknowledged batch. */
 export interface NextSequence {
   readonly producerEpoch: number;
   readonly nextSequence: number;
 }
 
-/** A producer, and the partition of a topic that has the name of one that is gone. */
+/** A producer and a partition of a topic that reuses a deleted topic's name. */
 export interface ProducerOfTopic {
-  /** Of the topic that there is now. */
+  /** The id of the current topic. */
   readonly topicId: string;
   readonly topic: string;
   readonly partition: number;
   readonly producerId: number;
 }
 
-/** What this node knows of producers that had written to topics which are deleted. Other nodes ask for it. */
-export interface ProducerAnswers {
-  /** Null where the producer is not known; undefined where this node has yet to hear of the topic, and of the end of the one before. */
-  answer(
+/** Looks up, for other nodes, the producers that wrote to deleted topics. */
+export interface FormerProducerLookup {
+  /** Returns null for an unknown producer, and undefined if this node has not yet seen the topic being recreated. */
+  lookUp(
     producer: ProducerOfTopic,
     topics: { get(topicId: string): TopicImage | undefined },
   ): NextSequence | null | undefined;

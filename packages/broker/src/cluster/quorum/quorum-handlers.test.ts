@@ -12,7 +12,7 @@ import { SimNode } from "../../testing/sim-node.ts";
 
 let client: SimClient;
 
-/** A node that is a cluster of its own; what takes several nodes is in the simulator's tests. */
+/** A single-node cluster. Multi-node cases are in the simulator's tests. */
 beforeEach(() => {
   const sim = new SimNode({ seed: 3 });
   sim.start();
@@ -22,7 +22,7 @@ beforeEach(() => {
 const asked = (topicName: string) => ({ topics: [{ topicName, partitions: [{ partitionIndex: 0 }] }] });
 
 describe("DescribeQuorum", () => {
-  it("shows the voter with its folder, where it is, and how far", () => {
+  it("shows the voter's directory id, endpoint and progress", () => {
     const { topics, nodes } = client.ask(describeQuorum, asked("__cluster_metadata"), { version: 2 })!;
     const partition = topics[0]!.partitions[0]!;
     expect(partition).toMatchObject({ errorCode: errorCodes.NONE, leaderId: 1, observers: [] });
@@ -33,13 +33,13 @@ describe("DescribeQuorum", () => {
     expect(nodes).toEqual([{ nodeId: 1, listeners: [{ name: "CONTROLLER", host: "localhost", port: 9192 }] }]);
   });
 
-  it("knows no other log", () => {
+  it("rejects other topics", () => {
     const { topics } = client.ask(describeQuorum, asked("t"))!;
     expect(topics[0]!.partitions[0]!.errorCode).toBe(errorCodes.UNKNOWN_TOPIC_OR_PARTITION);
   });
 });
 
-function folder(): string {
+function directory(): string {
   const { topics } = client.ask(describeQuorum, asked("__cluster_metadata"), { version: 2 })!;
   return topics[0]!.partitions[0]!.currentVoters[0]!.replicaDirectoryId;
 }
@@ -48,18 +48,18 @@ describe("AddRaftVoter", () => {
   const add = (body: { voterId: number; voterDirectoryId: string; clusterId?: string }) =>
     client.ask(addRaftVoter, { clusterId: null, timeoutMs: 1000, listeners: [], ...body })!.errorCode;
 
-  it("is refused for who has not joined, has another folder, votes already, or is told of another cluster", () => {
+  it("rejects an unknown node, a wrong directory id, an existing voter and a wrong cluster id", () => {
     expect(add({ voterId: 2, voterDirectoryId: ZERO_UUID })).toBe(errorCodes.INVALID_REQUEST);
     expect(add({ voterId: 1, voterDirectoryId: ZERO_UUID })).toBe(errorCodes.INVALID_REQUEST);
-    expect(add({ voterId: 1, voterDirectoryId: folder() })).toBe(errorCodes.DUPLICATE_VOTER);
-    const elsewhere = { voterId: 1, voterDirectoryId: folder(), clusterId: "other" };
+    expect(add({ voterId: 1, voterDirectoryId: directory() })).toBe(errorCodes.DUPLICATE_VOTER);
+    const elsewhere = { voterId: 1, voterDirectoryId: directory(), clusterId: "other" };
     expect(add(elsewhere)).toBe(errorCodes.INCONSISTENT_CLUSTER_ID);
   });
 });
 
 describe("RemoveRaftVoter and UnregisterBroker", () => {
-  it("do not let the last voter go, and say why", () => {
-    const voter = { clusterId: null, voterId: 1, voterDirectoryId: folder() };
+  it("reject removing the last voter, with a reason", () => {
+    const voter = { clusterId: null, voterId: 1, voterDirectoryId: directory() };
     const needed = {
       errorCode: errorCodes.INVALID_REQUEST,
       errorMessage: "the metadata quorum needs node 1: without it, there would be no voter left",
@@ -68,9 +68,9 @@ describe("RemoveRaftVoter and UnregisterBroker", () => {
     expect(client.ask(unregisterBroker, { brokerId: 1 })).toMatchObject(needed);
   });
 
-  it("are refused for who is not there", () => {
-    const stranger = { clusterId: null, voterId: 1, voterDirectoryId: ZERO_UUID };
-    expect(client.ask(removeRaftVoter, stranger)!.errorCode).toBe(errorCodes.VOTER_NOT_FOUND);
+  it("reject an unknown node", () => {
+    const unknownNode = { clusterId: null, voterId: 1, voterDirectoryId: ZERO_UUID };
+    expect(client.ask(removeRaftVoter, unknownNode)!.errorCode).toBe(errorCodes.VOTER_NOT_FOUND);
     expect(client.ask(unregisterBroker, { brokerId: 7 })!.errorCode).toBe(errorCodes.BROKER_ID_NOT_REGISTERED);
   });
 });

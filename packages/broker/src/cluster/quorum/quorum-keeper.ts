@@ -1,8 +1,9 @@
 /**
- * Makes the metadata quorum what it should be: learners of those who come, voters of those who are to vote, and members no more of those
- * who left. Runs on the Raft leader only; what comes next is decided by {@link nextStep}.
+ * Drives the metadata quorum toward its desired state: adds learners, promotes and demotes voters, and drops removed
+ * nodes. Runs only on the Raft leader; {@link nextStep} chooses each step.
  *
- * Invariant: at most one step is under way, a change of members or a command; Raft itself takes no change before the last one is committed.
+ * Invariant: at most one step (a membership change or a command) is in flight. Raft itself rejects a membership change
+ * until the previous one is committed.
  */
 import type { MessageLoop, NodeId } from "@chronik/raft-core";
 import { membersOf } from "@chronik/raft-core";
@@ -12,10 +13,10 @@ import type { Metadata } from "../../metadata/ports.ts";
 import type { Clock, Logger, Timers } from "../../ports.ts";
 import { nextStep, type QuorumStep } from "./next-step.ts";
 
-const LOOK_INTERVAL_MS = 200;
-/** While there is nobody else. */
+const CHECK_INTERVAL_MS = 200;
+/** Check interval for a single node. */
 const ALONE_INTERVAL_MS = 1000;
-/** After a step, until nothing is left to do: a voter that is being replaced is one less to lose. */
+/** Short interval between consecutive steps, because fault tolerance is reduced while a voter is being replaced. */
 const NEXT_STEP_MS = 20;
 const PROPOSAL_TIMEOUT_MS = 5000;
 
@@ -23,7 +24,7 @@ export interface QuorumKeeperOptions {
   readonly self: NodeId;
   readonly loop: Pick<MessageLoop, "status" | "changeMembership">;
   readonly metadata: Metadata;
-  /** The data folders of this node, and of those that talk to it and say theirs. */
+  /** The directory ids of this node and its connected peers. */
   readonly connected: () => ReadonlyMap<NodeId, string>;
   readonly clock: Clock;
   readonly timers: Timers;
@@ -41,10 +42,10 @@ export class QuorumKeeper {
     this.#options = options;
   }
 
-  /** This node leads the Raft group, and has applied all that came before. */
+  /** Called once this node leads the Raft group and has applied all earlier entries. */
   start(): void {
     this.stop();
-    this.#schedule(LOOK_INTERVAL_MS);
+    this.#schedule(CHECK_INTERVAL_MS);
   }
 
   stop(): void {
@@ -54,31 +55,31 @@ export class QuorumKeeper {
     this.#unregisteredSinceMs.clear();
   }
 
-  /** Another node talks to this one. */
-  somebodyCame(): void {
+  /** Leaves the slow single-node interval. */
+  onPeerConnected(): void {
     if (this.#isAlone) this.start();
   }
 
   #schedule(delayMs: number): void {
     this.#timer = this.#options.timers.set(delayMs, () => {
-      const isBusy = this.#look();
+      const isBusy = this.#check();
       // A step may have ended this node's leadership.
       if (this.#timer === null) return;
-      this.#isAlone = !isBusy && this.#hasNobody();
-      this.#schedule(isBusy ? NEXT_STEP_MS : this.#isAlone ? ALONE_INTERVAL_MS : LOOK_INTERVAL_MS);
+      this.#isAlone = !isBusy && this.#isOnlyNode();
+      this.#schedule(isBusy ? NEXT_STEP_MS : this.#isAlone ? ALONE_INTERVAL_MS : CHECK_INTERVAL_MS);
     });
   }
 
-  #hasNobody(): boolean {
+  #isOnlyNode(): boolean {
     const { loop, connected } = this.#options;
     return membersOf(loop.status().configuration).length === 1 && connected().size === 1;
   }
 
-  /** Whether something is under way. */
-  #look(): boolean {
+  /** Returns whether a step is in flight. */
+  #check(): boolean {
     const { self, loop, metadata, connected, clock } = this.#options;
     const { image } = metadata;
-    // Before that, there may be nodes that could not read what is written here.
+    // Below this level, some nodes may be unable to read these entries.
     if (image.featureLevel < LEVELS.operations) return false;
     const raft = loop.status();
     if (this.#proposing || raft.configurationIndex > raft.commit || raft.configuration.votersOutgoing.length > 0) {
@@ -88,7 +89,7 @@ export class QuorumKeeper {
     const nowMs = clock.monotonicMs();
     const unregisteredMs = (node: NodeId) => nowMs - (this.#unregisteredSinceMs.get(node) ?? nowMs);
     const step = nextStep({ self, raft, image, connected: connected(), unregisteredMs });
-    if (step !== null) this.#take(step);
+    if (step !== null) this.#execute(step);
     return step !== null;
   }
 
@@ -103,7 +104,7 @@ export class QuorumKeeper {
     }
   }
 
-  #take(step: QuorumStep): void {
+  #execute(step: QuorumStep): void {
     const { loop, logger, metadata } = this.#options;
     if (step.kind === "change") {
       const result = loop.changeMembership(step.changes);

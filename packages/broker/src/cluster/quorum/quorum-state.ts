@@ -1,11 +1,11 @@
 import type { NodeId, Status } from "@chronik/raft-core";
 import { TICK_MS } from "../raft/raft-ticker.ts";
 
-/** How far the members of the metadata quorum are, as its leader sees it. */
+/** Replication progress of the metadata quorum, as seen by its leader. */
 export interface QuorumState {
   readonly leader: NodeId;
   readonly term: number;
-  /** Offsets here are Kafka's: one more than the index of the last entry. */
+  /** A Kafka-style offset: the index of the last entry plus one. */
   readonly highWatermark: number;
   readonly members: readonly MemberState[];
 }
@@ -13,13 +13,13 @@ export interface QuorumState {
 export interface MemberState {
   readonly nodeId: NodeId;
   readonly logEndOffset: number;
-  /** By the wall clock; −1 where it was not heard since this leader was elected. */
+  /** Wall-clock time of the last contact; −1 if there was none since this leader's election. */
   readonly lastHeardMs: number;
-  /** The same, where it has the whole log; −1 where it has not. */
+  /** The same time if the member has the whole log; otherwise −1. */
   readonly lastCaughtUpMs: number;
 }
 
-/** Of a leader's status. `nowMs` by the wall clock. */
+/** Derives the state from a leader's Raft status. `nowMs` is wall-clock time. */
 export function quorumStateOf(raft: Status, nowMs: number): QuorumState {
   const own = { nodeId: raft.id, logEndOffset: raft.lastIndex + 1, lastHeardMs: nowMs, lastCaughtUpMs: nowMs };
   const others = Array.from(raft.peers, ([nodeId, { match, ticksSinceContact }]): MemberState => {

@@ -1,8 +1,8 @@
 /**
- * This node's part in who the members of the metadata quorum are: whose word counts, where the others are, and, on the leader, what has to
- * change.
+ * This node's view of metadata quorum membership: which peers are trusted, where they are, and (on the leader) what has
+ * to change.
  *
- * Invariant: what is known of the configuration here is the one in force, the last in the log of Raft.
+ * Invariant: the configuration held here is the effective one, the last in the Raft log.
  */
 import {
   type Configuration,
@@ -22,30 +22,30 @@ import type { Metadata } from "../../metadata/ports.ts";
 import { NO_NODE } from "../../metadata/raft-id.ts";
 import type { Address, BrokerPorts } from "../../ports.ts";
 import { AutoJoin } from "./auto-join.ts";
+import { ClusterBootstrap } from "./cluster-bootstrap.ts";
 import { ClusterFinder } from "./cluster-finder.ts";
-import { folderOf, isHeard, isOutdated, type KnownFolder } from "./folder-of.ts";
-import { Founding } from "./founding.ts";
+import { directoryOf, isOutdated, isTrusted, type KnownDirectory } from "./directory-of.ts";
 import { connectionIncarnation } from "./incarnation.ts";
 import { LostVoters } from "./lost-voters.ts";
-import { MemoryCheck } from "./memory-check.ts";
-import { birthMark, OtherCluster } from "./other-cluster.ts";
+import { numericInstanceId, OtherCluster } from "./other-cluster.ts";
 import { PeerBook } from "./peer-book.ts";
 import type { PeerConnections } from "./peer-connections.ts";
 import {
-  decodePeerQuestion,
-  decodeQuorumAnswer,
-  encodeClockAnswer,
-  encodeIntroductionAnswer,
-  encodePeerQuestion,
-  encodeProducerAnswer,
-  encodeQuorumAnswer,
+  decodePeerRequest,
+  decodeQuorumResponse,
+  encodeClockResponse,
+  encodeIntroductionResponse,
+  encodePeerRequest,
+  encodeProducerResponse,
+  encodeQuorumResponse,
   type Introduction,
   type Knowledge,
-  type Refusal,
-} from "./peer-questions.ts";
-import type { ProducerAnswers } from "./ports.ts";
+  type Rejection,
+} from "./peer-requests.ts";
+import type { FormerProducerLookup } from "./ports.ts";
 import { QuorumKeeper } from "./quorum-keeper.ts";
 import { type QuorumState, quorumStateOf } from "./quorum-state.ts";
+import { StaleStateCheck } from "./stale-state-check.ts";
 
 export interface QuorumInit {
   readonly options: BrokerOptions;
@@ -53,24 +53,24 @@ export interface QuorumInit {
   readonly connections: PeerConnections;
   readonly metadata: Metadata;
   readonly loop: MessageLoop;
-  readonly formerProducers: ProducerAnswers;
-  /** The log is empty: this node has to ask the other founders before it is one. */
-  readonly foundsLater: boolean;
-  /** The process before did not stop in order. */
+  readonly formerProducers: FormerProducerLookup;
+  /** Whether the log is empty, so that this node must query the other initial voters before it bootstraps. */
+  readonly bootstrapsLater: boolean;
+  /** Whether the previous process did not shut down cleanly. */
   readonly hasCrashed: boolean;
-  /** What the log said of nodes when this one started. */
-  readonly logged: ReadonlyMap<NodeId, KnownFolder>;
+  /** The registrations in the log at startup. */
+  readonly logged: ReadonlyMap<NodeId, KnownDirectory>;
   /** The last entry of this node's log. */
   readonly logEnd: () => LogEnd;
-  /** How often this node has opened its data folder; 0 where it does not know. */
+  /** Number of times this node has opened its data directory; 0 if unknown. */
   readonly directoryStarts: number;
-  /** The cluster knows a newer state of this node's data folder. */
+  /** Called when the cluster knows a newer state of this node's data directory. */
   readonly onOutdated: () => void;
-  /** This node was removed from the cluster. */
+  /** Called when this node has been removed from the cluster. */
   readonly onRemoved: () => void;
 }
 
-const OF_LEADERS: readonly Message["kind"][] = ["appendRequest", "heartbeatRequest", "installSnapshotRequest"];
+const LEADER_MESSAGES: readonly Message["kind"][] = ["appendRequest", "heartbeatRequest", "installSnapshotRequest"];
 
 export class Quorum {
   readonly keeper: QuorumKeeper;
@@ -80,9 +80,9 @@ export class Quorum {
   readonly #finder: ClusterFinder;
   readonly #otherCluster: OtherCluster;
   readonly #lostVoters: LostVoters;
-  readonly #memoryCheck: MemoryCheck;
-  /** Null where the log has something to go on from, or there is nobody to ask. */
-  readonly #founding: Founding | null;
+  readonly #staleStateCheck: StaleStateCheck;
+  /** Null if the log is not empty or there are no other initial voters. */
+  readonly #bootstrap: ClusterBootstrap | null;
   #configuration: Configuration;
   #onAddressesConfirmed: (() => void) | null = null;
 
@@ -96,7 +96,7 @@ export class Quorum {
       self: nodeId,
       address: peering.address,
       voters: peering.voters,
-      connectedIncarnation: (node) => connections.speaker(node)?.incarnation,
+      connectedIncarnation: (node) => connections.identity(node)?.incarnation,
       network,
       clock,
     });
@@ -104,33 +104,33 @@ export class Quorum {
     this.#lostVoters = new LostVoters(logger);
     const self = { nodeId, directoryId, directoryStarts: init.directoryStarts, address: peering.address };
     const incarnation = connectionIncarnation(options.incarnation);
-    const introduction = (founds: boolean): Introduction => {
-      return { kind: "introduction", ...self, incarnation, founds, birth: this.#otherCluster.birth };
+    const introduction = (bootstraps: boolean): Introduction => {
+      return { kind: "introduction", ...self, incarnation, bootstraps, birth: this.#otherCluster.birth };
     };
     const { voters } = peering;
     const configured = [...voters].flatMap(([node, address]) => (node === nodeId ? [] : [address]));
-    this.#founding = !init.foundsLater
+    this.#bootstrap = !init.bootstrapsLater
       ? null
-      : new Founding({ introduction: () => introduction(true), voters, loop, network, clock, timers, logger });
+      : new ClusterBootstrap({ introduction: () => introduction(true), voters, loop, network, clock, timers, logger });
     this.#finder = new ClusterFinder({
       introduction: () => introduction(false),
-      // Where all nodes have moved, only the configuration says where to.
+      // If all nodes have moved, only the configured addresses are current.
       addresses: () => [...peering.bootstrapServers, ...this.#book.known.values(), ...configured],
-      hasMembers: () => this.#configuration.voters.length > 0 || this.#founding?.isUndecided === true,
+      hasMembers: () => this.#configuration.voters.length > 0 || this.#bootstrap?.isUndecided === true,
       leaderIsKnown: () => loop.status().leader !== NO_NODE,
       hasUnconfirmedAddresses: () => this.#book.unconfirmed(metadata.image).length > 0,
-      letInBy: ({ nodeId: other, nodes }) => {
-        this.#book.letInBy(other, nodes);
+      onAdmitted: ({ nodeId: other, nodes }) => {
+        this.#book.onAdmitted(other, nodes);
         this.#update();
       },
-      onApart: (other) => this.#otherCluster.found(other, connections.folder(other)),
+      onOtherCluster: (other) => this.#otherCluster.found(other, connections.directoryIdOf(other)),
       onOutdated: init.onOutdated,
       onRemoved: init.onRemoved,
       network,
       timers,
       logger,
     });
-    this.#memoryCheck = new MemoryCheck({
+    this.#staleStateCheck = new StaleStateCheck({
       introduction: () => introduction(false),
       configuration: () => this.#configuration,
       addressOf: (node) => this.#book.peers.get(node),
@@ -142,7 +142,9 @@ export class Quorum {
       ...{ loop, network, clock, timers },
     });
     const connected = () => {
-      const own = [...connections.folders()].filter(([node, folder]) => !this.#otherCluster.has(node, folder));
+      const own = [...connections.directoryIds()].filter(
+        ([node, directory]) => !this.#otherCluster.has(node, directory),
+      );
       return new Map([...own, [nodeId, directoryId]]);
     };
     this.keeper = new QuorumKeeper({ self: nodeId, loop, metadata, connected, clock, timers, logger });
@@ -150,7 +152,7 @@ export class Quorum {
     metadata.onChange(() => this.#update());
   }
 
-  /** The configuration in force. */
+  /** The effective configuration. */
   get configuration(): Configuration {
     return this.#configuration;
   }
@@ -159,7 +161,7 @@ export class Quorum {
     return isVoter(this.#configuration, node);
   }
 
-  /** Whether this node's own metadata says that its data folder is an older copy. */
+  /** Whether the local metadata shows that this node's data directory is an older copy. */
   get isOutdated(): boolean {
     const { options, metadata, directoryStarts } = this.#init;
     const { nodeId, directoryId } = options;
@@ -167,32 +169,32 @@ export class Quorum {
     return isOutdated(metadata.image.nodes, nodeId, { incarnation, directoryId, directoryStarts });
   }
 
-  /** Whether this node votes, or does not know for sure that it does not. */
+  /** Whether this node is a voter, or may still be one because the configuration is uncommitted. */
   hasVote(): boolean {
     const { loop, options } = this.#init;
     return this.isVoter(options.nodeId) || !isCommitted(loop.status());
   }
 
-  /** Where other nodes reach this member; undefined where it is not known. */
+  /** The controller address of a member, if known. */
   addressOf(node: NodeId): Address | undefined {
     const { nodeId, peering } = this.#init.options;
     return node === nodeId ? peering.address : this.#book.peers.get(node);
   }
 
-  /** The network can be told of peers, and asked. */
+  /** Called once the peer network is usable. */
   start(): void {
     this.#update();
     this.#logUnconfirmedAddresses();
-    this.#founding?.start();
+    this.#bootstrap?.start();
     this.#finder.start();
-    this.#memoryCheck.start();
+    this.#staleStateCheck.start();
   }
 
   stop(): void {
     this.#onAddressesConfirmed = null;
-    this.#founding?.stop();
+    this.#bootstrap?.stop();
     this.#finder.stop();
-    this.#memoryCheck.stop();
+    this.#staleStateCheck.stop();
     this.#otherCluster.stop();
     this.keeper.stop();
     this.autoJoin.stop();
@@ -200,7 +202,7 @@ export class Quorum {
 
   /** Handles a new incoming Raft connection. */
   onPeerConnected(): void {
-    this.keeper.somebodyCame();
+    this.keeper.onPeerConnected();
     if (this.#init.loop.running) this.#update();
   }
 
@@ -227,65 +229,66 @@ export class Quorum {
     );
   }
 
-  /** Another configuration is in force. */
+  /** Called when another configuration takes effect. */
   configured(configuration: Configuration): void {
     this.#configuration = configuration;
     this.#update();
   }
 
-  /** Whether a message of Raft counts; `birth` is that of the cluster that it comes from. */
+  /** Whether to accept a Raft message. `birth` is the sender's cluster instance id. */
   isHeard({ kind, from: node }: Pick<Message, "kind" | "from">, birth: number): boolean {
     if (this.#otherCluster.isApart(birth)) {
-      this.#otherCluster.found(node, this.#init.connections.folder(node));
+      this.#otherCluster.found(node, this.#init.connections.directoryIdOf(node));
       return false;
     }
-    const leads = OF_LEADERS.includes(kind) && birth !== 0 && birth === this.#otherCluster.birth;
+    const leads = LEADER_MESSAGES.includes(kind) && birth !== 0 && birth === this.#otherCluster.birth;
     const heard = this.#isMember(node, leads);
     if (!heard) {
-      SIMULATION: globalThis.chronikSometimes?.("a node with another folder is not heard");
+      SIMULATION: globalThis.chronikSometimes?.("a node with another data directory is ignored");
     }
     return heard;
   }
 
-  /** Whether the node speaks with the data folder that is a member, or leads the cluster with another one. */
+  /** Whether the node presents the member's data directory, or leads the cluster with another one. */
   #isMember(node: NodeId, leads = false): boolean {
     const { connections, metadata, loop } = this.#init;
     const isSettled = () => isCommitted(loop.status());
     const { logged } = this.#init;
     const isBehind = (learner: NodeId) =>
-      connections.folder(learner) === identityOf(this.#configuration, learner) && this.#memoryCheck.isBehind(learner);
+      connections.directoryIdOf(learner) === identityOf(this.#configuration, learner) &&
+      this.#staleStateCheck.isBehind(learner);
     const quorum = { configuration: this.#configuration, image: metadata.image, logged, isSettled, isBehind };
-    return isHeard(quorum, { node, speaker: connections.speaker(node), leads });
+    return isTrusted(quorum, { node, identity: connections.identity(node), leads });
   }
 
-  /** Somebody asks who need not be a peer. Not answered before the start: nothing is known then. */
-  asked(bytes: Uint8Array, answer: (bytes: Uint8Array) => void): void {
+  /** Handles a peer request, possibly from a non-member. Requests before the start get no response. */
+  asked(bytes: Uint8Array, respond: (bytes: Uint8Array) => void): void {
     if (!this.#init.loop.running) return;
-    const question = this.#read(() => decodePeerQuestion(bytes));
-    if (question?.kind === "introduction") answer(this.#introduced(question));
-    if (question?.kind === "clock") answer(encodeClockAnswer(this.#init.ports.clock.nowMs()));
-    if (question?.kind === "producer") {
+    const request = this.#read(() => decodePeerRequest(bytes));
+    if (request?.kind === "introduction") respond(this.#introduced(request));
+    if (request?.kind === "clock") respond(encodeClockResponse(this.#init.ports.clock.nowMs()));
+    if (request?.kind === "producer") {
       const { formerProducers, metadata } = this.#init;
-      answer(encodeProducerAnswer(formerProducers.answer(question, metadata.image.topics)));
+      respond(encodeProducerResponse(formerProducers.lookUp(request, metadata.image.topics)));
     }
-    if (question?.kind === "quorum") {
+    if (request?.kind === "quorum") {
       const state = this.#ownState();
-      if (state !== null) answer(encodeQuorumAnswer(state));
+      if (state !== null) respond(encodeQuorumResponse(state));
     }
   }
 
-  /** How far each member is, which the leader knows; null where it does not say. `done` is called once, maybe at once. */
+  /** Gets each member's progress from the leader; null on failure. Calls `done` once, possibly synchronously. */
   state(done: (state: QuorumState | null) => void): void {
     const { loop, ports } = this.#init;
     const own = this.#ownState();
     const leader = this.#book.peers.get(loop.status().leader);
     if (own !== null || leader === undefined) return done(own);
-    ports.network.ask(leader, encodePeerQuestion({ kind: "quorum" }), (result) => {
-      done(result instanceof Error ? null : this.#read(() => decodeQuorumAnswer(result)));
+    ports.network.ask(leader, encodePeerRequest({ kind: "quorum" }), (result) => {
+      done(result instanceof Error ? null : this.#read(() => decodeQuorumResponse(result)));
     });
   }
 
-  /** Null where the bytes make no sense: they come from outside, and are nobody's fault here. */
+  /** Logs and returns null for malformed input, which comes from outside and must not be fatal. */
   #read<T>(decode: () => T): T | null {
     try {
       return decode();
@@ -302,10 +305,10 @@ export class Quorum {
 
   #introduced(introduction: Introduction): Uint8Array {
     const { nodeId, peering } = this.#init.options;
-    const refusal = this.#refusal(introduction);
-    const knowledge = introduction.founds ? this.#knowledge(introduction) : null;
-    if (introduction.founds) this.#founding?.askedBy(introduction.nodeId);
-    if (refusal === null) {
+    const rejection = this.#rejection(introduction);
+    const knowledge = introduction.bootstraps ? this.#knowledge(introduction) : null;
+    if (introduction.bootstraps) this.#bootstrap?.askedBy(introduction.nodeId);
+    if (rejection === null) {
       SIMULATION: globalThis.chronikSometimes?.("a node introduces itself to the cluster");
       this.#book.introduced(introduction.nodeId, introduction.address);
       this.#update();
@@ -313,23 +316,23 @@ export class Quorum {
     const nodes = new Map<NodeId, Address>([...this.#book.peers, [nodeId, peering.address]]);
     nodes.delete(introduction.nodeId);
     const raft = { term: this.#init.loop.basicStatus().term, ...this.#init.logEnd() };
-    return encodeIntroductionAnswer({ refusal, nodeId, nodes, knowledge, raft });
+    return encodeIntroductionResponse({ rejection, nodeId, nodes, knowledge, raft });
   }
 
-  /** What there is already, for a founder whose log is empty. */
+  /** What to report to an initial voter whose log is empty. */
   #knowledge({ nodeId }: Introduction): Knowledge {
     const { loop, metadata } = this.#init;
     const { lastIndex, leader } = loop.basicStatus();
     if (lastIndex === 0) return "nothing";
     const { voters } = this.#configuration;
     const isOpen = voters.length === 0 || this.isVoter(nodeId);
-    // Who registered had a log, whatever its folder was.
-    if (isOpen && folderOf(this.#configuration, metadata.image, nodeId) === undefined) return "open";
+    // A node that has registered once had a log, whatever its directory.
+    if (isOpen && directoryOf(this.#configuration, metadata.image, nodeId) === undefined) return "open";
     if (leader === NO_NODE) this.#lostVoters.found(nodeId, this.#configuration);
     return "closed";
   }
 
-  #refusal(introduction: Introduction): Refusal | null {
+  #rejection(introduction: Introduction): Rejection | null {
     const { nodeId, directoryId, birth } = introduction;
     const { metadata, logged } = this.#init;
     if (this.#otherCluster.isApart(birth)) {
@@ -338,7 +341,7 @@ export class Quorum {
     }
     const isMember = membersOf(this.#configuration).includes(nodeId);
     if (!isMember && isRemoved(metadata.image, { nodeId, directoryId })) return "removed";
-    // Where nobody has registered there is no cluster yet.
+    // There is no cluster until a node has registered.
     if (metadata.image.nodes.size > 0 && metadata.image.featureLevel < levelToJoin(nodeId)) return "upgrade";
     if (isOutdated(metadata.image.nodes, nodeId, introduction)) return "outdated";
     if (isOutdated(logged, nodeId, introduction)) return "outdated";
@@ -351,7 +354,7 @@ export class Quorum {
     const running =
       nodeId === options.nodeId
         ? { directoryId: options.directoryId, incarnation: connectionIncarnation(options.incarnation) }
-        : connections.speaker(nodeId);
+        : connections.identity(nodeId);
     if (running === undefined) return false;
     // Older releases send no incarnation.
     if (incarnation === 0) return running.directoryId !== undefined && running.directoryId !== directoryId;
@@ -360,7 +363,7 @@ export class Quorum {
 
   #update(): void {
     const { metadata, ports } = this.#init;
-    const birth = birthMark(metadata.image.birth);
+    const birth = numericInstanceId(metadata.image.birth);
     if (birth !== this.#otherCluster.birth) {
       this.#otherCluster.birth = birth;
       ports.network.setBirth?.(birth);
@@ -377,7 +380,7 @@ export class Quorum {
   }
 }
 
-/** What all nodes must be able to read before this one is let in. */
+/** The feature level that the cluster needs before this node can join. */
 function levelToJoin(nodeId: NodeId): number {
   return nodeId === 0 ? LEVELS.nodeZero : LEVELS.operations;
 }

@@ -36,7 +36,7 @@ describe("LeaderWatch", () => {
     expect(state.campaigns).toBe(1);
   });
 
-  it("does nothing when the connection is back in time, or another leader is known by then", () => {
+  it("does nothing if the connection returns in time or another leader is known by then", () => {
     const back = fixture();
     back.lose(2);
     back.state.hears.add(2);
@@ -50,7 +50,7 @@ describe("LeaderWatch", () => {
     expect([replaced.state.leader, replaced.state.campaigns]).toEqual([3, 0]);
   });
 
-  it("does not care for the connection of a follower", () => {
+  it("ignores a follower's disconnect", () => {
     const { turns, state, lose } = fixture();
     lose(3);
     turns.advance(1000);

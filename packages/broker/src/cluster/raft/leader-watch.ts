@@ -3,29 +3,28 @@ import type { TimerHandle } from "@chronik/wal";
 import { NO_NODE } from "../../metadata/raft-id.ts";
 import type { Random, Timers } from "../../ports.ts";
 
-/** How long a broken connection may take to come back before the leader is taken for gone. */
+/** Time that the leader has to reconnect before it is presumed dead. */
 const FORGET_AFTER_MS = 60;
-/** Candidates start this far apart at most, so that they rarely meet; the first leaves the other time to forget the leader too. */
+/** Random spread that avoids split votes. The base delay lets the other voters forget the leader too. */
 const CAMPAIGN_SPREAD_MS = 150;
 const CAMPAIGN_AFTER_MS = 100;
 
 export interface LeaderWatchOptions {
   readonly timers: Timers;
   readonly random: Random;
-  /** Whether the node talks to this one. */
+  /** Whether the node is connected. */
   readonly hears: (node: NodeId) => boolean;
-  /** Who leads, as far as this node knows. */
+  /** The leader known to this node. */
   readonly leader: () => NodeId;
   readonly forgetLeader: () => void;
   readonly campaign: () => void;
 }
 
 /**
- * Replaces a leader that has died sooner than its silence would: a process that is killed closes its connections at once, and an
- * election timeout is many times longer.
+ * Speeds up failover: a killed leader's connections close immediately, long before the election timeout.
  *
- * Only a hint: it begins with a pre-vote, which nobody grants who still hears the leader. So a connection that broke between
- * two nodes that live disturbs nobody.
+ * This is only a hint. The campaign starts with a pre-vote, which nodes that still hear from the leader reject, so a
+ * broken connection between two live nodes causes no election.
  */
 export class LeaderWatch {
   readonly #options: LeaderWatchOptions;
@@ -35,7 +34,7 @@ export class LeaderWatch {
     this.#options = options;
   }
 
-  /** The connection by which the node talked to this one broke. */
+  /** Called when the incoming connection from a node closes. */
   connectionBroke(node: NodeId): void {
     const { timers, random, hears, leader, forgetLeader, campaign } = this.#options;
     if (node !== leader()) return;

@@ -3,22 +3,22 @@ import { describe, expect, it } from "vitest";
 import type { Logger } from "../../ports.ts";
 import { hasForgotten, NodeMemory, type RaftMemory } from "./node-memory.ts";
 
-const FOLDER = "/data";
+const DIRECTORY = "/data";
 const END: RaftMemory = { term: 4, vote: 2, lastTerm: 4, lastIndex: 90 };
 
 function world() {
   const scheduler = new SimScheduler(new SeededRandom(1));
   const disk = new SimDisk(scheduler);
-  disk.makeFolder(FOLDER);
+  disk.makeFolder(DIRECTORY);
   const warnings: string[] = [];
   const silent = () => undefined;
   const logger: Logger = { debug: silent, info: silent, warn: (message) => warnings.push(message), error: silent };
-  const open = (directoryId = "disk") => new NodeMemory({ disk, dataFolder: FOLDER, directoryId, logger });
+  const open = (directoryId = "disk") => new NodeMemory({ disk, dataFolder: DIRECTORY, directoryId, logger });
   return { scheduler, disk, warnings, open };
 }
 
 describe("NodeMemory", () => {
-  it("counts starts, and keeps what was noted last, over power cuts", () => {
+  it("keeps the start count and the last record across power failures", () => {
     const { scheduler, disk, open } = world();
     const first = open();
     expect([first.starts, first.raft]).toEqual([1, null]);
@@ -32,7 +32,7 @@ describe("NodeMemory", () => {
     expect(open().raft).toEqual(expect.objectContaining(END));
   });
 
-  it("forgets the Raft log of another directory id, and goes on counting", () => {
+  it("discards the Raft state of another directory id, but keeps counting starts", () => {
     const { scheduler, open } = world();
     open().note(END);
     scheduler.drain();
@@ -40,14 +40,14 @@ describe("NodeMemory", () => {
     expect([renewed.starts, renewed.raft]).toEqual([2, null]);
   });
 
-  it("goes by the slot that is whole", () => {
+  it("uses the intact slot", () => {
     const { scheduler, disk, open } = world();
     const memory = open();
     memory.note(END);
     scheduler.drain();
     memory.note({ ...END, term: 5 });
     scheduler.drain();
-    const file = disk.open(`${FOLDER}/memory`, "open");
+    const file = disk.open(`${DIRECTORY}/memory`, "open");
     const bytes = new Uint8Array(file.size());
     file.read(bytes, 0);
     const torn = new TextDecoder().decode(bytes).indexOf('"term":5');
@@ -64,8 +64,8 @@ describe("hasForgotten", () => {
   });
 
   it.each<[string, Partial<RaftMemory>, boolean]>([
-    ["all of it", {}, false],
-    ["more than that", { term: 5, vote: 0, lastTerm: 5, lastIndex: 40 }, false],
+    ["the same state", {}, false],
+    ["a newer state", { term: 5, vote: 0, lastTerm: 5, lastIndex: 40 }, false],
     ["fewer entries", { lastIndex: 89 }, true],
     ["entries of an earlier term", { lastTerm: 3, lastIndex: 200 }, true],
     ["an earlier term", { term: 3 }, true],

@@ -1,20 +1,20 @@
 /**
- * What a node writes down beside its Raft log, to notice later that its data folder has forgotten something: the end of that log, or, after an older
- * copy of the folder was put back, everything since. A voter that has forgotten must not vote as if it remembered.
+ * A record kept beside the Raft log to detect that the data directory has lost state: the end of the log or, after an
+ * older copy was restored, everything since. A voter that has lost state must not vote as if it had not.
  *
- * A small file that is written in place, so that it needs no room on a full disk. It has two slots, of which the older one is written next; each holds
- * its record twice, so that one that was torn shows.
+ * The file is small and overwritten in place, so it works on a full disk. It has two slots that are written
+ * alternately, and each slot holds its record twice so that torn writes are detected.
  *
- * Invariant: what it says of the Raft log was durable there before. So a log that ends earlier has lost its end.
+ * Invariant: the recorded Raft state was already durable in the log, so a shorter log has lost its end.
  */
 import type { LogReader } from "@chronik/raft-core";
 import type { Disk, DiskFile } from "@chronik/wal";
 import type { Logger } from "../../ports.ts";
 
-/** How far a Raft log goes, and for whom the node has voted. */
+/** The end of a Raft log and the node's vote. */
 export interface RaftMemory {
   readonly term: number;
-  /** 0 for nobody. */
+  /** 0 for no vote. */
   readonly vote: number;
   readonly lastTerm: number;
   readonly lastIndex: number;
@@ -29,7 +29,7 @@ interface NodeRecord extends RaftMemory {
 export interface NodeMemoryInit {
   readonly disk: Disk;
   readonly dataFolder: string;
-  /** What was written down under another one does not count any more. */
+  /** A record with another directory id is ignored. */
   readonly directoryId: string;
   readonly logger: Logger;
 }
@@ -40,7 +40,7 @@ const SLOT_BYTES = 2 * LINE_BYTES;
 const NOTHING: RaftMemory = { term: 0, vote: 0, lastTerm: 0, lastIndex: 0 };
 
 export class NodeMemory {
-  /** What was written down before this start; null where nothing was, or under another directory id. */
+  /** The state recorded before this start; null if there is none for this directory id. */
   readonly raft: RaftMemory | null;
   readonly #logger: Logger;
   readonly #directoryId: string;
@@ -51,7 +51,10 @@ export class NodeMemory {
   #writing = false;
   #closing = false;
 
-  /** Reads the file, and counts this start in it, durably. Synchronous: for start-up. Where the disk has no room the node does without. */
+  /**
+   * Reads the file and durably counts this start. Synchronous, for startup. On a full disk the node runs without the
+   * file.
+   */
   constructor({ disk, dataFolder, directoryId, logger }: NodeMemoryInit) {
     const path = `${dataFolder}/${FILE}`;
     this.#logger = logger;
@@ -71,12 +74,12 @@ export class NodeMemory {
     }
   }
 
-  /** How often the folder was opened, this time included; 0 where that could not be written down. */
+  /** Number of times the directory has been opened, including this one; 0 if the count could not be written. */
   get starts(): number {
     return this.#file === null ? 0 : this.#starts;
   }
 
-  /** So much of the Raft log is durable. */
+  /** Records that the Raft log is durable up to this state. */
   note(memory: RaftMemory): void {
     this.#next = memory;
     if (!this.#writing) this.#writeNext();
@@ -117,10 +120,10 @@ export class NodeMemory {
     this.#file!.write(fillsAll ? [slot, slot] : [slot], fillsAll ? 0 : (sequence % 2) * SLOT_BYTES);
   }
 
-  /** Without it the node works as well. It only notices less. */
+  /** The node works without the file, but cannot detect lost state. */
   #giveUp(error: Error): void {
     const message =
-      "cannot write the file that detects lost data: this node would not notice that its data folder lost files";
+      "cannot write the file that detects lost data: this node would not notice that its data directory lost files";
     this.#logger.warn(message, { file: FILE, reason: error.message });
     this.#release();
   }
@@ -136,7 +139,7 @@ export class NodeMemory {
   }
 }
 
-/** Whether the log lacks what was durable in it once, or the vote that the node gave last. */
+/** Whether the log lacks entries or a vote that were once durable. */
 export function hasForgotten(log: Pick<LogReader, "hardState" | "lastIndex" | "term">, memory: RaftMemory): boolean {
   const { term, vote } = log.hardState();
   if (term < memory.term || (term === memory.term && memory.vote !== 0 && vote !== memory.vote)) return true;
@@ -144,7 +147,7 @@ export function hasForgotten(log: Pick<LogReader, "hardState" | "lastIndex" | "t
   return lastTerm < memory.lastTerm || (lastTerm === memory.lastTerm && log.lastIndex() < memory.lastIndex);
 }
 
-/** The newest record that is whole; null where there is none. */
+/** Returns the newest intact record, or null. */
 function read(disk: Disk, path: string): NodeRecord | null {
   const bytes = new Uint8Array(2 * SLOT_BYTES);
   const file = disk.open(path, "read");
@@ -163,7 +166,7 @@ function recordOf(line: string): NodeRecord[] {
     const record = JSON.parse(line) as NodeRecord;
     return Number.isSafeInteger(record.sequence) && Number.isSafeInteger(record.starts) ? [record] : [];
   } catch {
-    // Never written, or damaged: the other slot says what it can.
+    // Never written, or corrupt: fall back to the other slot.
     return [];
   }
 }

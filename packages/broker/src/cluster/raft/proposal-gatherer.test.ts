@@ -18,7 +18,7 @@ function setup() {
   return { time, sizes, state, gatherer };
 }
 
-it("proposes together what comes on one turn, in order", () => {
+it("batches the proposals of one event loop turn, in order", () => {
   const { time, sizes, gatherer } = setup();
   for (const size of [1, 2, 3]) expect(gatherer.propose(new Uint8Array(size))).toEqual({ ok: true });
   expect(sizes).toEqual([]);
@@ -29,7 +29,7 @@ it("proposes together what comes on one turn, in order", () => {
   expect(sizes).toEqual([[1, 2, 3], [4]]);
 });
 
-it("does not let a turn grow beyond a megabyte, and a proposal more", () => {
+it("limits a batch to one megabyte plus one proposal", () => {
   const { time, sizes, gatherer } = setup();
   for (let count = 0; count < 5; count++) gatherer.propose(new Uint8Array(400_000));
   expect(sizes).toEqual([[400_000, 400_000, 400_000]]);
@@ -37,7 +37,7 @@ it("does not let a turn grow beyond a megabyte, and a proposal more", () => {
   expect(sizes[1]).toEqual([400_000, 400_000]);
 });
 
-it("refuses at once where nobody leads, so that its proposer tries again soon", () => {
+it("rejects immediately without a leader, so that the proposer retries soon", () => {
   const { time, sizes, state, gatherer } = setup();
   state.leader = NO_NODE;
   expect(gatherer.propose(new Uint8Array(1))).toEqual({ ok: false, reason: "noLeader" });

@@ -3,20 +3,20 @@ import type { ProposalSink } from "../../metadata/ports.ts";
 import { NO_NODE } from "../../metadata/raft-id.ts";
 import type { Timers } from "../../ports.ts";
 
-/** Goes out at once. One message takes many times that, and so does one write of the Raft log. */
+/** A batch of this size is sent immediately. It is well below the limits of a message and of a Raft log write. */
 const BYTES_MAX = 1024 * 1024;
 
-/** Raft, as far as proposals need it. */
+/** The part of Raft that proposals need. */
 export interface Proposing {
   basicStatus(): { readonly leader: NodeId };
   propose(data: readonly Uint8Array[]): ProposeResult | { readonly ok: false };
 }
 
 /**
- * Hands what is proposed on one turn to Raft together. A node that comes back may change the ISR of a thousand partitions: that is
- * one message to the leader, one write there and one message to each follower, not a thousand of each.
+ * Batches the proposals of one event loop turn. A returning node may change the ISR of a thousand partitions; batched,
+ * that takes one message to the leader, one write and one message to each follower.
  *
- * What Raft refuses then is lost, as it may be on its way to the leader; its proposer sends it again.
+ * A batch that Raft rejects is dropped, as it could be in transit, and its proposers retry.
  */
 export class ProposalGatherer implements ProposalSink {
   readonly #timers: Timers;
@@ -28,7 +28,7 @@ export class ProposalGatherer implements ProposalSink {
     this.#timers = timers;
   }
 
-  /** Until then nobody leads, as far as proposers hear. Raft needs the metadata log, which needs this. */
+  /** Connects Raft late, because Raft needs the metadata log, which needs this. Until then proposers see no leader. */
   connect(raft: Proposing): void {
     this.#raft = raft;
   }

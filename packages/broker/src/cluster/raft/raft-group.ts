@@ -15,8 +15,8 @@ import {
 import { nodeIdOf, raftIdOf } from "../../metadata/raft-id.ts";
 
 /**
- * The Raft group of the metadata log, in which nodes go by their ids in Kafka, from 0 on: the one place where they are handed to raft-core and taken
- * back. Where raft-core says `NO_NODE` this says the one of `metadata/raft-id.ts`.
+ * The metadata log's Raft group, addressed by Kafka node ids (which start at 0). This is the only place that converts
+ * to and from raft-core ids, including `NO_NODE` (see `metadata/raft-id.ts`).
  */
 export class RaftGroup extends MessageLoop {
   readonly #configurationListeners: ((configuration: Configuration) => void)[];
@@ -36,7 +36,7 @@ export class RaftGroup extends MessageLoop {
     this.#configurationListeners = listeners;
   }
 
-  /** Calls back whenever another configuration is in force. */
+  /** Calls the listener whenever another configuration takes effect. */
   onConfiguration(listener: (configuration: Configuration) => void): void {
     this.#configurationListeners.push(listener);
   }
@@ -54,8 +54,8 @@ export class RaftGroup extends MessageLoop {
     return super.changeMembership(inRaftIds, transition);
   }
 
-  override setFounders(voters: readonly NodeId[]): boolean {
-    return super.setFounders(voters.map(raftIdOf));
+  override setInitialVoters(voters: readonly NodeId[]): boolean {
+    return super.setInitialVoters(voters.map(raftIdOf));
   }
 
   override reportUnreachable(node: NodeId): void {
@@ -79,7 +79,7 @@ export class RaftGroup extends MessageLoop {
   }
 }
 
-/** The same object for all nodes that go by their own ids, which are nearly all. */
+/** Converts the ids of a message. Avoids a copy in the common case that neither changes. */
 function between(message: Message, idOf: (id: NodeId) => NodeId): Message {
   const from = idOf(message.from);
   const to = idOf(message.to);
@@ -91,7 +91,7 @@ function withNodeIds<Known extends Leadership>(known: Known): Known {
   return leader === known.leader ? known : { ...known, leader };
 }
 
-/** As Raft has it in its log, with its lists in the order of Kafka's ids. */
+/** Converts a configuration from the Raft log to sorted Kafka node ids. */
 export function configurationInNodeIds(configuration: Configuration): Configuration {
   const { voters, votersOutgoing, learners, learnersNext, witnesses, identities } = configuration;
   const lists = {
@@ -106,7 +106,7 @@ export function configurationInNodeIds(configuration: Configuration): Configurat
   return { ...configuration, ...lists, identities: named.sort((a, b) => a.node - b.node) };
 }
 
-/** Ascending. */
+/** Converts to Kafka node ids in ascending order. */
 export function inNodeIds(raftIds: readonly NodeId[]): readonly NodeId[] {
   return raftIds.map(nodeIdOf).sort((a, b) => a - b);
 }

@@ -1,6 +1,6 @@
 /*
- * Random writes go to a log on a simulated disk, which is crashed at every boundary; see `RaftLogWorld` and `CrashExplorer`.
- * `npm run wal:crash` does more of it.
+ * Random writes go to a log on a simulated disk, which is crashed at every boundary; see `RaftLogWorld` and
+ * `CrashExplorer`. `npm run wal:crash` does more of it.
  *
  * CHRONIK_CRASH_STATES sets how many crash states are tried.
  */
@@ -13,7 +13,7 @@ const WRITES = 60;
 const POLICY = { draws: 0, kills: 0.1, nested: [0.01, 0.01], goOn: 0.1, full: 0.05 };
 
 describe("DurableRaftLog", () => {
-  it("keeps what it acknowledged, and no half of a write, wherever the power is cut", () => {
+  it("keeps acknowledged writes and exposes no partial write after a power failure at any point", () => {
     const reached = nothingReached();
     let states = 0;
     let seed = FIRST_SEED;

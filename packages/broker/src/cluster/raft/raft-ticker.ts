@@ -1,28 +1,27 @@
 import type { TimerHandle } from "@chronik/wal";
 import type { Clock, Timers } from "../../ports.ts";
 
-/** How long a tick of Raft is. */
+/** Duration of a Raft tick. */
 export const TICK_MS = 50;
-/** How often a node looks that is alone. */
+/** Tick interval of a single node. */
 const ALONE_MS = 1000;
 
-/** Ticks that are later than this are left out. */
+/** Ticks that are later than this are skipped. */
 const CATCH_UP_MS_MAX = 2 * TICK_MS;
 
 export interface RaftTickerOptions {
   readonly clock: Clock;
   readonly timers: Timers;
   readonly tick: () => void;
-  /** Whether there is nobody who could fall silent, or notice that this node does. {@link RaftTicker.wake} says when that may have changed. Default: never. */
+  /** Whether the node has no peers. Call {@link RaftTicker.wake} when that may have changed. Default: false. */
   readonly isAlone?: () => boolean;
 }
 
 /**
  * Turns the monotonic clock into ticks.
  *
- * A process that stood still (SIGSTOP, a long collection of garbage) catches up on a bounded number of ticks only: it must
- * first hear what waits in its sockets before it believes that everyone else has gone. A node that is alone has ticks only now and then, so that it costs
- * next to nothing while nobody uses it.
+ * After a stall (SIGSTOP, a long GC pause) only a bounded number of ticks is replayed: the process must read its
+ * sockets before it concludes that its peers are down. A single node ticks rarely, so that it is cheap when idle.
  */
 export class RaftTicker {
   readonly #clock: Clock;
@@ -51,7 +50,7 @@ export class RaftTicker {
     this.#sleeps = false;
   }
 
-  /** Somebody may have come: then there are ticks again at once. */
+  /** Resumes normal ticks if the node is no longer alone. */
   wake(): void {
     if (!this.#sleeps || this.#isAlone()) return;
     this.stop();
@@ -63,7 +62,7 @@ export class RaftTicker {
     const delayMs = this.#sleeps ? ALONE_MS : Math.max(0, this.#nextMs - this.#clock.monotonicMs());
     this.#timer = this.#timers.set(delayMs, () => {
       const lateMs = this.#clock.monotonicMs() - this.#nextMs;
-      // One tick a turn, also when several are due: what has arrived meanwhile is heard in between.
+      // One tick per event loop turn, even if several are due, so that messages are processed in between.
       this.#nextMs += lateMs > CATCH_UP_MS_MAX ? lateMs : TICK_MS;
       this.#schedule();
       this.#tick();

@@ -1,6 +1,6 @@
 import type { ClientTime, Clock } from "../../ports.ts";
 
-/** By which records grow old: the cluster's time, or what clients are to take it for. */
+/** The time that determines record age: cluster time, or the simulated client time if there is one. */
 export function recordsTime(
   time: { nowMs(): number },
   clientTime: ClientTime | undefined,
@@ -8,7 +8,7 @@ export function recordsTime(
   return clientTime === undefined ? time : { nowMs: (ageMs) => clientTime.recordsNowMs(time.nowMs(), ageMs) };
 }
 
-/** The clock as it would be if the time that was skipped had passed. */
+/** Returns a clock that includes the skipped time. */
 export function skippingClock(clock: Clock, time: Pick<ClientTime, "skippedMs">): Clock {
   return {
     monotonicMs: () => clock.monotonicMs() + time.skippedMs,

@@ -1,25 +1,25 @@
 /**
- * Asks the other nodes of the cluster what time it is, every so often, and tells {@link ClusterClock}. An answer is as exact as its way was short:
- * it is taken for the time in the middle between question and answer.
+ * Periodically asks the other nodes for their wall clock and passes the readings to {@link ClusterClock}. A reading is
+ * attributed to the midpoint of its round trip, so a shorter round trip is more accurate.
  */
 import type { NodeId } from "@chronik/raft-core";
 import type { TimerHandle } from "@chronik/wal";
 import type { Address, PeerNetwork, Timers } from "../../ports.ts";
-import { decodeClockAnswer, encodePeerQuestion } from "../quorum/peer-questions.ts";
+import { decodeClockResponse, encodePeerRequest } from "../quorum/peer-requests.ts";
 import type { ClusterClock } from "./cluster-clock.ts";
 
-/** Once the time is known. */
+/** Interval once a majority agrees on the time. */
 const INTERVAL_MS = 30_000;
-/** Until then, growing: nodes of older versions do not answer. */
+/** Initial interval. It backs off, because older versions never respond. */
 const FIRST_INTERVAL_MS = 1000;
-/** What took longer says too little. */
+/** A reading with a longer round trip is too inaccurate to use. */
 const ROUND_TRIP_MS_MAX = 10_000;
 
 export interface ClockExchangeOptions {
   readonly clock: ClusterClock;
   /** The other nodes of the cluster. */
   readonly others: () => readonly NodeId[];
-  /** Undefined where it is not known. */
+  /** Returns undefined if the address is unknown. */
   readonly addressOf: (node: NodeId) => Address | undefined;
   readonly network: Pick<PeerNetwork, "ask">;
   readonly timers: Timers;
@@ -49,7 +49,7 @@ export class ClockExchange {
     this.#timer = null;
   }
 
-  /** `done` once a majority agrees, or when all have answered or will not; at once where there are no others. */
+  /** Calls `done` once a majority agrees or all requests have completed; immediately if there are no other nodes. */
   ask(done: (isSettled: boolean) => void): void {
     const { clock, others, addressOf } = this.#options;
     const nodes = others();
@@ -57,21 +57,21 @@ export class ClockExchange {
       clock.alone();
       return done(true);
     }
-    const heard = { leadsMs: [] as number[], memberCount: nodes.length + 1 };
+    const readings = { leadsMs: [] as number[], memberCount: nodes.length + 1 };
     const addresses = nodes.flatMap((node) => addressOf(node) ?? []);
     let open = addresses.length;
     let isOver = false;
     const end = () => {
-      const isSettled = clock.isSettledBy(heard);
+      const isSettled = clock.isSettledBy(readings);
       if (isOver || (open > 0 && !isSettled)) return;
       isOver = true;
-      clock.heard(heard);
+      clock.heard(readings);
       done(isSettled);
     };
     for (const address of addresses) {
       this.#askOne(address, (leadMs) => {
         open--;
-        if (leadMs !== null) heard.leadsMs.push(leadMs);
+        if (leadMs !== null) readings.leadsMs.push(leadMs);
         end();
       });
     }
@@ -80,12 +80,12 @@ export class ClockExchange {
 
   #askOne(address: Address, done: (leadMs: number | null) => void): void {
     const { clock, network } = this.#options;
-    const askedMs = clock.monotonicMs();
-    network.ask(address, encodePeerQuestion({ kind: "clock" }), (answer) => {
-      const answeredMs = clock.monotonicMs();
-      const wallMs = answer instanceof Error ? null : decodeClockAnswer(answer);
-      if (wallMs === null || answeredMs - askedMs > ROUND_TRIP_MS_MAX) return done(null);
-      done(wallMs - (askedMs + answeredMs) / 2);
+    const sentMs = clock.monotonicMs();
+    network.ask(address, encodePeerRequest({ kind: "clock" }), (response) => {
+      const receivedMs = clock.monotonicMs();
+      const wallMs = response instanceof Error ? null : decodeClockResponse(response);
+      if (wallMs === null || receivedMs - sentMs > ROUND_TRIP_MS_MAX) return done(null);
+      done(wallMs - (sentMs + receivedMs) / 2);
     });
   }
 }

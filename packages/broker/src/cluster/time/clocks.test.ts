@@ -2,7 +2,7 @@ import type { NodeId } from "@chronik/raft-core";
 import { describe, expect, it } from "vitest";
 import { RecordingLogger } from "../../testing/recording-connection.ts";
 import { ManualTurns } from "../../testing/turns.ts";
-import { decodePeerQuestion, encodeClockAnswer } from "../quorum/peer-questions.ts";
+import { decodePeerRequest, encodeClockResponse } from "../quorum/peer-requests.ts";
 import { ClockExchange } from "./clock-exchange.ts";
 import { ClusterClock } from "./cluster-clock.ts";
 
@@ -11,7 +11,7 @@ const DAY_MS = 24 * HOUR_MS;
 const TRUE_MS = 1000 * DAY_MS;
 const ROUND_TRIP_MS = 20;
 
-/** Node 1, whose clock and whose peers' clocks are off by so much; null for a node that does not answer. */
+/** Node 1 and its peers, with the given clock skews; null for a node that does not respond. */
 function cluster(ownSkewMs: number, ...others: (number | null)[]) {
   const turns = new ManualTurns();
   const logger = new RecordingLogger();
@@ -26,12 +26,13 @@ function cluster(ownSkewMs: number, ...others: (number | null)[]) {
     others: () => members.others,
     addressOf: (node) => ({ host: "node", port: node }),
     network: {
-      ask: ({ port }, question, done) => {
-        expect(decodePeerQuestion(question)).toEqual({ kind: "clock" });
+      ask: ({ port }, request, done) => {
+        expect(decodePeerRequest(request)).toEqual({ kind: "clock" });
         turns.set(ROUND_TRIP_MS / 2, () => {
           const skewMs = skews[port - 1]!;
-          const answer = skewMs === null ? new Error("no answer") : encodeClockAnswer(TRUE_MS + turns.nowMs + skewMs);
-          turns.set(ROUND_TRIP_MS / 2, () => done(answer));
+          const response =
+            skewMs === null ? new Error("no response") : encodeClockResponse(TRUE_MS + turns.nowMs + skewMs);
+          turns.set(ROUND_TRIP_MS / 2, () => done(response));
         });
       },
     },
@@ -39,10 +40,10 @@ function cluster(ownSkewMs: number, ...others: (number | null)[]) {
   });
   exchange.start();
   turns.advance(1000 + ROUND_TRIP_MS);
-  /** How far off what the node goes by is, and whether records may be deleted by it. */
+  /** The error of the node's effective time, and whether retention may rely on it. */
   const state = () => [clock.nowMs() - TRUE_MS - turns.nowMs, clock.isTrusted];
-  const said = () => logger.lines.splice(0).map(({ level, message }) => `${level}: ${message}`);
-  return { turns, skews, members, clock, state, said };
+  const logged = () => logger.lines.splice(0).map(({ level, message }) => `${level}: ${message}`);
+  return { turns, skews, members, clock, state, said: logged };
 }
 
 describe("a node whose clock differs from most others' by more than a minute", () => {
@@ -50,33 +51,33 @@ describe("a node whose clock differs from most others' by more than a minute", (
     [400 * DAY_MS, "400 days ahead of"],
     [-400 * DAY_MS, "400 days behind"],
     [90_000, "90 seconds ahead of"],
-  ])("goes by their time, deletes nothing, and says so once: %i ms", (skewMs, difference) => {
-    const { turns, skews, state, said } = cluster(skewMs, 0, 0);
+  ])("uses their time, deletes nothing, and logs once: %i ms", (skewMs, difference) => {
+    const { turns, skews, state, said: logged } = cluster(skewMs, 0, 0);
     expect(state()).toEqual([0, false]);
-    expect(said()).toEqual([expect.stringContaining(`error: the clock of this machine is wrong: ${difference}`)]);
+    expect(logged()).toEqual([expect.stringContaining(`error: the clock of this machine is wrong: ${difference}`)]);
     turns.advance(HOUR_MS);
-    expect(said()).toEqual([]);
+    expect(logged()).toEqual([]);
     skews[0] = 0;
     expect(state()).toEqual([0, true]);
     turns.advance(60_000);
-    expect(said()).toEqual([expect.stringContaining("info: the clock of this machine agrees with the other nodes")]);
+    expect(logged()).toEqual([expect.stringContaining("info: the clock of this machine agrees with the other nodes")]);
   });
 
-  it("notices a jump at once, though it asks rarely", () => {
+  it("detects a jump immediately, between polls", () => {
     const { skews, state } = cluster(0, 0, null);
     expect(state()).toEqual([0, true]);
     skews[0] = 400 * DAY_MS;
     expect(state()).toEqual([0, false]);
   });
 
-  it("is not reported again and again when it differs by a minute, more or less", () => {
-    const { turns, skews, said } = cluster(60_100, 0, 0);
-    expect(said()).toHaveLength(1);
-    for (let look = 0; look < 10; look++) {
-      skews[0] = look % 2 === 0 ? 59_900 : 60_100;
+  it("is not logged repeatedly when the difference hovers around a minute", () => {
+    const { turns, skews, said: logged } = cluster(60_100, 0, 0);
+    expect(logged()).toHaveLength(1);
+    for (let poll = 0; poll < 10; poll++) {
+      skews[0] = poll % 2 === 0 ? 59_900 : 60_100;
       turns.advance(60_000);
     }
-    expect(said()).toEqual([]);
+    expect(logged()).toEqual([]);
   });
 });
 
@@ -86,46 +87,46 @@ it("trusts a clock that most others agree with, whatever the rest say", () => {
     [null, 30_000],
     [400 * DAY_MS, 0, -400 * DAY_MS, 0],
   ]) {
-    const { state, said } = cluster(0, ...others);
+    const { state, said: logged } = cluster(0, ...others);
     expect(state()).toEqual([0, true]);
-    expect(said()).toEqual([]);
+    expect(logged()).toEqual([]);
   }
 });
 
-it("follows most others when all their clocks are put right", () => {
-  const { turns, skews, state, said } = cluster(0, 0, 0);
+it("follows the majority when all their clocks are corrected", () => {
+  const { turns, skews, state, said: logged } = cluster(0, 0, 0);
   skews.fill(-DAY_MS);
   turns.advance(60_000);
   expect(state()).toEqual([-DAY_MS, true]);
-  expect(said()).toEqual([]);
+  expect(logged()).toEqual([]);
 });
 
-describe("where no majority agrees", () => {
-  it("nothing is deleted, and the latest clock counts, since what is stamped too early would be deleted too early", () => {
+describe("without an agreeing majority", () => {
+  it("nothing is deleted, and the latest clock wins so that records do not expire early", () => {
     for (const [own, other] of [
       [0, -400 * DAY_MS],
       [-400 * DAY_MS, 0],
     ] as const) {
-      const { turns, skews, state, said } = cluster(own, other);
+      const { turns, skews, state, said: logged } = cluster(own, other);
       turns.advance(HOUR_MS);
       expect(state()).toEqual([0, false]);
-      expect(said()).toEqual([expect.stringContaining("error: the clocks of the nodes differ")]);
+      expect(logged()).toEqual([expect.stringContaining("error: the clocks of the nodes differ")]);
       skews.fill(0);
       turns.advance(60_000);
       expect(state()).toEqual([0, true]);
     }
   });
 
-  it("a node goes on by what was agreed on before, when another comes back with a wrong clock", () => {
-    const { turns, skews, state, said } = cluster(0, 0);
+  it("a node keeps the last agreed time when another returns with a wrong clock", () => {
+    const { turns, skews, state, said: logged } = cluster(0, 0);
     skews[1] = 400 * DAY_MS;
     turns.advance(HOUR_MS);
     expect(state()).toEqual([0, true]);
-    expect(said()).toEqual([]);
+    expect(logged()).toEqual([]);
   });
 });
 
-it("relies on its own clock where there are no others, and after an hour where none answers", () => {
+it("trusts its own clock if it is alone, or after an hour without responses", () => {
   const alone = cluster(5 * DAY_MS);
   expect(alone.state()).toEqual([5 * DAY_MS, true]);
   alone.members.others = [2];

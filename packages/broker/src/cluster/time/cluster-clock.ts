@@ -1,45 +1,47 @@
 import type { Clock, Logger } from "../../ports.ts";
 
-/** Clocks that differ by no more agree. */
+/** Clocks within this difference agree. */
 const DIFFERENCE_MS_MAX = 60_000;
-/** These agree beyond doubt. A clock that was wrong has to: else one at the limit would be reported again and again. */
+/**
+ * Stricter limit for a clock that was wrong. The hysteresis keeps a borderline clock from being reported repeatedly.
+ */
 const SMALL_DIFFERENCE_MS_MAX = DIFFERENCE_MS_MAX / 2;
-/** A node that has others, and hears no clock of a majority, relies on its own only after this time. */
+/** A node that gets no readings from a majority trusts its own clock only after this time. */
 const SILENCE_MS_MAX = 3_600_000;
-const UNTIL_THEN = "until that is set right this node deletes no records or committed offsets by age";
+const UNTIL_THEN = "until this is fixed, this node deletes no records or committed offsets by age";
 
 /** A clock that knows whether others agree with it. */
-export interface JudgedClock extends Clock {
-  /** Whether what would be gone for good may be decided by {@link nowMs}. */
+export interface VerifiedClock extends Clock {
+  /** Whether irreversible deletions may be based on {@link nowMs}. */
   readonly isTrusted: boolean;
 }
 
-/** What wall clocks say, each as the milliseconds that it is ahead of this process's monotonic clock. */
-export interface HeardClocks {
+/** Wall-clock readings, each as its lead in milliseconds over this process's monotonic clock. */
+export interface ClockReadings {
   readonly leadsMs: readonly number[];
-  /** Nodes of the cluster, with those that were not heard. */
+  /** Number of nodes in the cluster, including those that did not respond. */
   readonly memberCount: number;
 }
 
 /**
- * The wall clock of this machine for as long as most nodes of the cluster agree with it, and their time where they do not (ADR 14).
+ * Returns this machine's wall clock while a majority agrees with it, and the majority's time otherwise (ADR 14).
  *
- * What most nodes have agreed on last goes on by the monotonic clock, so a wall clock that is set is noticed at the next look, whether
- * others can be asked at that moment or not. Before there was any agreement, and while those that are heard differ, the latest clock counts: a
- * record that is stamped too early would be deleted too early.
+ * The last agreed time is extrapolated with the monotonic clock, so a jump of the wall clock is detected on the next
+ * read, even if no peer is reachable. Before the first agreement, if the readings differ, the latest clock wins: a
+ * record with too early a timestamp would be deleted too early.
  */
-export class ClusterClock implements JudgedClock {
+export class ClusterClock implements VerifiedClock {
   readonly #clock: Clock;
   readonly #logger: Logger;
   #hasOthers: () => boolean = () => true;
   readonly #startMs: number;
-  /** By how much the time that counts is ahead of the monotonic clock; null where only the own clock is known. */
+  /** Lead of the effective time over the monotonic clock; null if only the local clock is known. */
   #leadMs: number | null = null;
   #isAgreed = false;
   #fault: "wrong" | "disputed" | null = null;
 
   constructor(options: {
-    /** The machine's own. */
+    /** The local clock. */
     readonly clock: Clock;
     readonly logger: Logger;
   }) {
@@ -49,7 +51,7 @@ export class ClusterClock implements JudgedClock {
     this.#startMs = clock.monotonicMs();
   }
 
-  /** @param hasOthers Whether other nodes belong to the cluster now. Until this is said there may be some. */
+  /** @param hasOthers Whether the cluster currently has other nodes. Assumed true until this is called. */
   compareWithOthers(hasOthers: () => boolean): void {
     this.#hasOthers = hasOthers;
   }
@@ -71,15 +73,15 @@ export class ClusterClock implements JudgedClock {
     return this.#isAgreed && Math.abs(this.#aheadMs(this.#leadMs)) <= this.#differenceMsMax;
   }
 
-  /** The node is all of its cluster: there is nobody to compare its clock with. */
+  /** Called when this is the only node, so that there is no clock to compare with. */
   alone(): void {
     this.#leadMs = null;
     this.#isAgreed = false;
-    this.#judge();
+    this.#updateFault();
   }
 
-  /** What the clocks of other nodes say now. What fewer than a majority say, this node's included, changes nothing. */
-  heard({ leadsMs, memberCount }: HeardClocks): void {
+  /** Applies new readings. They are ignored unless, with this node, they come from a majority. */
+  heard({ leadsMs, memberCount }: ClockReadings): void {
     const all = [...leadsMs, this.#aheadMs(0)];
     if (all.length <= memberCount / 2) return;
     const agreed = agreedLead({ leadsMs: all, memberCount }, DIFFERENCE_MS_MAX);
@@ -87,11 +89,11 @@ export class ClusterClock implements JudgedClock {
       this.#leadMs = agreed;
       this.#isAgreed = true;
     } else if (!this.#isAgreed) this.#leadMs = Math.max(...all);
-    this.#judge();
+    this.#updateFault();
   }
 
-  /** Whether these clocks, with this node's, are enough to know the time, whatever others would say. */
-  isSettledBy({ leadsMs, memberCount }: HeardClocks): boolean {
+  /** Whether these readings and the local clock already form an agreeing majority. */
+  isSettledBy({ leadsMs, memberCount }: ClockReadings): boolean {
     return agreedLead({ leadsMs: [...leadsMs, this.#aheadMs(0)], memberCount }, SMALL_DIFFERENCE_MS_MAX) !== null;
   }
 
@@ -99,13 +101,13 @@ export class ClusterClock implements JudgedClock {
     return this.#fault === null ? DIFFERENCE_MS_MAX : SMALL_DIFFERENCE_MS_MAX;
   }
 
-  /** By how much the machine's clock is ahead of one with this lead. */
+  /** How far the local wall clock is ahead of a clock with this lead. */
   #aheadMs(leadMs: number): number {
     return this.#clock.nowMs() - this.#clock.monotonicMs() - leadMs;
   }
 
-  /** Says once when something is wrong, and once when that is over. */
-  #judge(): void {
+  /** Logs once when a fault begins and once when it ends. */
+  #updateFault(): void {
     const before = this.#fault;
     const isRight = this.#leadMs === null || this.isTrusted;
     this.#fault = isRight ? null : this.#isAgreed ? "wrong" : "disputed";
@@ -115,7 +117,7 @@ export class ClusterClock implements JudgedClock {
       this.#logger.info("the clock of this machine agrees with the other nodes again");
     } else if (this.#fault === "wrong") {
       SIMULATION: globalThis.chronikSometimes?.("the clock of a node is wrong");
-      const difference = `${inWords(aheadMs)} ${aheadMs > 0 ? "ahead of" : "behind"} the other nodes`;
+      const difference = `${formatDuration(aheadMs)} ${aheadMs > 0 ? "ahead of" : "behind"} the other nodes`;
       this.#logger.error(`the clock of this machine is wrong: ${difference}; ${UNTIL_THEN}`, { aheadMs });
     } else {
       this.#logger.error(`the clocks of the nodes differ, and no majority of them agrees; ${UNTIL_THEN}`, { aheadMs });
@@ -123,8 +125,8 @@ export class ClusterClock implements JudgedClock {
   }
 }
 
-/** The middle of the closest clocks that are a majority of all; null where no majority agrees. */
-function agreedLead({ leadsMs, memberCount }: HeardClocks, differenceMsMax: number): number | null {
+/** The median of the tightest majority of readings; null if no majority agrees. */
+function agreedLead({ leadsMs, memberCount }: ClockReadings, differenceMsMax: number): number | null {
   const sorted = leadsMs.toSorted((a, b) => a - b);
   const majority = Math.floor(memberCount / 2) + 1;
   let closestMs = differenceMsMax;
@@ -144,7 +146,7 @@ const UNITS = [
   ["minutes", 60_000],
 ] as const;
 
-function inWords(ms: number): string {
+function formatDuration(ms: number): string {
   const [unit, unitMs] = UNITS.find(([, unitMs]) => Math.abs(ms) >= 2 * unitMs) ?? ["seconds", 1000];
   return `${Math.round(Math.abs(ms) / unitMs)} ${unit}`;
 }

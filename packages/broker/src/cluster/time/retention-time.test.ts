@@ -8,7 +8,7 @@ function started() {
   const time = { wallMs: START_MS, monotonicMs: 5.5 };
   const clock = { nowMs: () => time.wallMs, monotonicMs: () => time.monotonicMs, isTrusted: true };
   const retention = new RetentionTime(clock);
-  /** Lets time pass, with a look every five minutes; what counts then, since the start. */
+  /** Advances time, reading it every five minutes. Returns the retention time elapsed since the start. */
   const pass = (ms: number) => {
     for (let left = ms; left > 0; left -= 300_000) {
       const step = Math.min(left, 300_000);
@@ -21,7 +21,7 @@ function started() {
   return { time, clock, pass };
 }
 
-it("goes with the wall clock, though that is corrected a little all the time", () => {
+it("follows the wall clock through small corrections", () => {
   const { time, pass } = started();
   for (let hour = 1; hour <= 10; hour++) {
     time.wallMs += 30_000;
@@ -29,7 +29,7 @@ it("goes with the wall clock, though that is corrected a little all the time", (
   }
 });
 
-it("does not go forward with a jump that is taken back", () => {
+it("ignores a forward jump that is reverted", () => {
   const { time, pass } = started();
   time.wallMs += 8760 * HOUR_MS;
   expect(pass(HOUR_MS / 2)).toBe(HOUR_MS / 2);
@@ -37,14 +37,14 @@ it("does not go forward with a jump that is taken back", () => {
   expect(pass(HOUR_MS)).toBe(1.5 * HOUR_MS);
 });
 
-it("believes a jump forward after an hour: the clock may have been wrong before", () => {
+it("accepts a forward jump after an hour, since the clock may have been wrong before", () => {
   const { time, pass } = started();
   time.wallMs += 100 * HOUR_MS;
   expect(pass(0.9 * HOUR_MS)).toBe(0.9 * HOUR_MS);
   expect(pass(0.2 * HOUR_MS)).toBe(101.1 * HOUR_MS);
 });
 
-it("waits anew where the clock jumps again", () => {
+it("restarts the wait if the clock jumps again", () => {
   const { time, pass } = started();
   time.wallMs += 100 * HOUR_MS;
   pass(0.9 * HOUR_MS);
@@ -53,13 +53,13 @@ it("waits anew where the clock jumps again", () => {
   expect(pass(0.2 * HOUR_MS)).toBe(202 * HOUR_MS);
 });
 
-it("goes back at once, and is never later than the wall clock", () => {
+it("follows a backward jump immediately, and is never later than the wall clock", () => {
   const { time, pass } = started();
   time.wallMs -= 10 * HOUR_MS;
   expect(pass(HOUR_MS)).toBe(-9 * HOUR_MS);
 });
 
-it("makes nothing old by a clock that is not trusted", () => {
+it("expires nothing while the clock is not trusted", () => {
   const { clock, pass } = started();
   clock.isTrusted = false;
   expect(pass(HOUR_MS)).toBe(Number.NEGATIVE_INFINITY);

@@ -11,13 +11,13 @@ const request = (changed: Partial<AddPartitionsRequest> = {}): AddPartitionsRequ
   ...changed,
 });
 
-/** Node 1 asks; the only partition of `__transaction_state` is led by `coordinator`. */
+/** Node 1 sends the requests; `coordinator` leads the only partition of `__transaction_state`. */
 function setup({ coordinator = 2 } = {}) {
   const world = new DeliveryWorld();
   const topicId = "00000000000000000000000000000002";
   world.cluster.do(createTopic({ name: "__transaction_state", topicId, assignments: [[coordinator]], internal: true }));
   const asked: string[] = [];
-  /** The error of each partition, by its number. */
+  /** Error code by partition. */
   const errors: Record<number, number> = {};
   world.transactions = {
     addPartitions: ({ transactionalId, partitions }, done) => {
@@ -27,34 +27,31 @@ function setup({ coordinator = 2 } = {}) {
   };
   const image = () => world.cluster.image;
   const partitions = new TransactionPartitions({ self: 1, image, local: world.transactions, peers: world.peers });
-  const answers: unknown[] = [];
+  const results: unknown[] = [];
   const add = (changed: Partial<AddPartitionsRequest> = {}) =>
-    partitions.addPartitions(request(changed), (said) => void answers.push(said));
-  return { world, asked, errors, add, answers };
+    partitions.addPartitions(request(changed), (said) => void results.push(said));
+  return { world, asked, errors, add, results };
 }
 
 const at = (...partitions: number[]) => ({
   partitions: partitions.map((partition) => ({ topic: "orders", partition })),
 });
 
-it.each([1, 2])(
-  "what is asked at the same time goes to the coordinator together, here or elsewhere: node %i",
-  (node) => {
-    const { world, asked, errors, add, answers } = setup({ coordinator: node });
-    errors[1] = errorCodes.INVALID_TXN_STATE;
-    add(at(0));
-    add(at(1, 2));
-    add({ ...at(0), transactionalId: "u" });
-    expect(answers).toEqual([]);
-    world.turns.advance(3);
-    expect(answers).toEqual([[0], [errorCodes.INVALID_TXN_STATE, 0], [0]]);
-    expect(asked).toEqual(["t: 0,1,2", "u: 0"]);
-    expect(world.asked).toHaveLength(node === 1 ? 0 : 1);
-  },
-);
+it.each([1, 2])("concurrent requests reach the local or remote coordinator as one: node %i", (node) => {
+  const { world, asked, errors, add, results } = setup({ coordinator: node });
+  errors[1] = errorCodes.INVALID_TXN_STATE;
+  add(at(0));
+  add(at(1, 2));
+  add({ ...at(0), transactionalId: "u" });
+  expect(results).toEqual([]);
+  world.turns.advance(3);
+  expect(results).toEqual([[0], [errorCodes.INVALID_TXN_STATE, 0], [0]]);
+  expect(asked).toEqual(["t: 0,1,2", "u: 0"]);
+  expect(world.asked).toHaveLength(node === 1 ? 0 : 1);
+});
 
-it("a coordinator adds to a transaction once at a time", () => {
-  const { world, asked, add, answers } = setup();
+it("keeps one request per transaction in flight", () => {
+  const { world, asked, add, results } = setup();
   add(at(0));
   world.turns.endTurn();
   add(at(1));
@@ -64,23 +61,23 @@ it("a coordinator adds to a transaction once at a time", () => {
   expect(asked).toEqual(["t: 0"]);
   world.turns.advance(10);
   expect(asked).toEqual(["t: 0", "t: 1,2"]);
-  expect(answers).toEqual([[0], [0], [0]]);
+  expect(results).toEqual([[0], [0], [0]]);
 });
 
-it("where there is no coordinator, or it does not answer, each partition has an error that clients retry", () => {
-  const { world, add, answers } = setup();
+it("returns retriable errors if the coordinator is missing or does not respond", () => {
+  const { world, add, results } = setup();
   world.fate = () => "answerLost";
   add(at(0, 1));
   world.turns.advance(5000);
-  expect(answers).toEqual([[errorCodes.NETWORK_EXCEPTION, errorCodes.NETWORK_EXCEPTION]]);
+  expect(results).toEqual([[errorCodes.NETWORK_EXCEPTION, errorCodes.NETWORK_EXCEPTION]]);
   world.cluster.fence(2);
   add();
   world.turns.advance(1);
-  expect(answers[1]).toEqual([errorCodes.COORDINATOR_NOT_AVAILABLE]);
+  expect(results[1]).toEqual([errorCodes.COORDINATOR_NOT_AVAILABLE]);
 });
 
-it("one transaction that takes long does not hold up the others of its message", () => {
-  const { world, add, answers } = setup();
+it("a slow transaction does not block the others in its batch", () => {
+  const { world, add, results } = setup();
   const { transactions } = world;
   world.transactions = {
     addPartitions: (asked, done) => {
@@ -90,15 +87,15 @@ it("one transaction that takes long does not hold up the others of its message",
   add({ transactionalId: "stuck" });
   add();
   world.turns.advance(1100);
-  expect(answers).toEqual([[errorCodes.NETWORK_EXCEPTION], [0]]);
+  expect(results).toEqual([[errorCodes.NETWORK_EXCEPTION], [0]]);
 });
 
-it("a coordinator that has not heard of a topic does not add it, since it would take it for a deleted one later", () => {
-  const { world, asked, add, answers } = setup();
+it("a coordinator does not add an unknown topic, which it would later treat as deleted", () => {
+  const { world, asked, add, results } = setup();
   add(at(0, 77, 1));
   add({ ...at(77), transactionalId: "u" });
   world.turns.advance(10);
   const unknown = errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
-  expect(answers).toEqual([[0, unknown, 0], [unknown]]);
+  expect(results).toEqual([[0, unknown, 0], [unknown]]);
   expect(asked).toEqual(["t: 0,1"]);
 });

@@ -3,15 +3,15 @@ import type { NodeId } from "@chronik/raft-core";
 import { type MetadataImage, NO_LEADER, topicNamed } from "../../metadata/image.ts";
 import { isInternalTopic, TRANSACTIONS_TOPIC } from "../../metadata/internal-topics.ts";
 import { partitionOfKey } from "../runtime/partition-of-key.ts";
-import { GatheredQuestions, type PeerQuestions, takeForOneQuestion } from "./gathered-questions.ts";
+import { PeerRequestBatcher, type PeerRequestPorts, takeBatch } from "./peer-request-batcher.ts";
 import type { AddPartitions, AddPartitionsRequest } from "./ports.ts";
 
 export interface TransactionPartitionsOptions {
   readonly self: NodeId;
   readonly image: () => MetadataImage;
-  /** The transactions that this node coordinates. */
+  /** The local transaction coordinators. */
   readonly local: AddPartitions;
-  readonly peers: PeerQuestions;
+  readonly peers: PeerRequestPorts;
 }
 
 interface Waiting {
@@ -20,25 +20,25 @@ interface Waiting {
 }
 
 /**
- * Asks the coordinator of a transaction, on whichever node it is.
+ * Routes AddPartitions requests to the transaction's coordinator, local or remote.
  *
- * Invariant: one question at a time for each transaction; what is asked meanwhile goes together with the next one. A coordinator refuses to add
- * partitions while it is adding others.
+ * Invariant: at most one request per transaction is in flight, because a coordinator rejects concurrent additions.
+ * Requests that arrive meanwhile are merged into the next one.
  */
 export class TransactionPartitions implements AddPartitions {
   readonly #options: TransactionPartitionsOptions;
-  readonly #questions: GatheredQuestions<AddPartitionsRequest>;
-  /** By transaction, what is asked next. */
+  readonly #batcher: PeerRequestBatcher<AddPartitionsRequest>;
+  /** Queued requests by transaction. */
   readonly #waiting = new Map<string, Waiting[]>();
 
   constructor(options: TransactionPartitionsOptions) {
     this.#options = options;
-    this.#questions = new GatheredQuestions(options.peers, (requests) => ({ kind: "partitions", requests }));
+    this.#batcher = new PeerRequestBatcher(options.peers, (requests) => ({ kind: "partitions", requests }));
   }
 
   /**
-   * `done` is called once, never from inside this call, with what the coordinator says of each partition. COORDINATOR_NOT_AVAILABLE where there is none,
-   * and NETWORK_EXCEPTION where it did not answer: it may have done what it was asked then.
+   * Calls `done` once, asynchronously, with an error code per partition. COORDINATOR_NOT_AVAILABLE means there is no
+   * coordinator. NETWORK_EXCEPTION means it did not respond, and may have applied the request.
    */
   addPartitions(request: AddPartitionsRequest, done: (errors: readonly number[]) => void): void {
     const key = transactionOf(request);
@@ -48,7 +48,7 @@ export class TransactionPartitions implements AddPartitions {
       return;
     }
     this.#waiting.set(key, [{ request, done }]);
-    // What else this turn brings for the transaction goes with it.
+    // Deferred so that requests from the same event loop turn are merged.
     this.#options.peers.timers.defer(() => this.#next(key));
   }
 
@@ -58,7 +58,7 @@ export class TransactionPartitions implements AddPartitions {
       this.#waiting.delete(key);
       return;
     }
-    const together = takeForOneQuestion(waiting, ({ request }) => request);
+    const together = takeBatch(waiting, ({ request }) => request);
     const partitions = together.flatMap(({ request }) => request.partitions);
     this.#ask({ ...together[0]!.request, partitions }, (errors) => {
       let at = 0;
@@ -77,22 +77,22 @@ export class TransactionPartitions implements AddPartitions {
     if (coordinator === self) return local.addPartitions(request, done);
     const failed = (error: number) => done(request.partitions.map(() => error));
     if (coordinator === NO_LEADER) return failed(errorCodes.COORDINATOR_NOT_AVAILABLE);
-    this.#questions.ask(coordinator, request, (errors) => {
+    this.#batcher.ask(coordinator, request, (errors) => {
       if (errors !== null) return done(errors);
-      SIMULATION: globalThis.chronikSometimes?.("a transaction's coordinator does not answer a leader");
+      SIMULATION: globalThis.chronikSometimes?.("a transaction coordinator does not respond to a leader");
       failed(errorCodes.NETWORK_EXCEPTION);
     });
   }
 
   #coordinator(transactionalId: string): NodeId {
     const topic = topicNamed(this.#options.image(), TRANSACTIONS_TOPIC);
-    // One of that name that clients have made is not it.
+    // A client-created topic with this name is not the transaction log.
     if (topic === undefined || !isInternalTopic(topic)) return NO_LEADER;
     return topic.partitions[partitionOfKey(transactionalId, topic.partitions.length)]!.leader;
   }
 }
 
-/** What differs here cannot be asked together. */
+/** Requests can be merged only if this key is equal. */
 function transactionOf({ transactionalId, producerId, producerEpoch, ...how }: AddPartitionsRequest): string {
   return [producerId, producerEpoch, how.verifyOnly, how.transactionVersion, transactionalId].join();
 }

@@ -1,22 +1,25 @@
 import type { Timers } from "../../ports.ts";
 
 /**
- * After this time whoever asks hears what is done: others may be asking with the same question. Markers that are late are asked for again, and not written
- * twice for it.
+ * Time after which partial results are returned, so that a slow item does not block its batch. Late markers are
+ * retried, and the retry does not write them twice.
  */
-const ANSWER_MS = 1000;
+const TIMEOUT_MS = 1000;
 
 export interface CollectOptions {
   readonly timers: Timers;
   readonly count: number;
-  /** What those have that are not there in time. */
+  /** Error code for items that do not complete in time. */
   readonly late: number;
   readonly timeoutMs?: number;
 }
 
-/** Calls `done` once, with an error for each of `count`: when the returned function has been called for all of them, or after a while. */
+/**
+ * Collects `count` error codes through the returned function. Calls `done` once, when all have arrived or the timeout
+ * expires.
+ */
 export function collectErrors(
-  { timers, count, late, timeoutMs = ANSWER_MS }: CollectOptions,
+  { timers, count, late, timeoutMs = TIMEOUT_MS }: CollectOptions,
   done: (errors: readonly number[]) => void,
 ): (index: number, error: number) => void {
   const errors = new Array<number>(count).fill(late);

@@ -3,11 +3,11 @@ import { type MetadataImage, topicNamed } from "../../metadata/image.ts";
 import type { AddPartitions, AddPartitionsRequest, TopicPartition } from "./ports.ts";
 
 /**
- * The coordinators of this node, asked only for partitions that it knows. They add all that they are asked for or nothing, and here several requests may
- * be asked as one.
+ * Filters out unknown partitions before calling the local coordinators. A coordinator adds all partitions or none, and
+ * one call may merge several client requests.
  *
- * A topic that this node has not heard of yet would also be taken for a deleted one when the transaction ends: its marker would never be written, and
- * consumers would wait for it for ever.
+ * A topic that this node does not know yet would also be treated as deleted when the transaction ends: its marker would
+ * never be written, and consumers would wait forever.
  */
 export class KnownPartitions implements AddPartitions {
   readonly #image: () => MetadataImage;
@@ -22,12 +22,12 @@ export class KnownPartitions implements AddPartitions {
     const isKnown = request.partitions.map((at) => this.#isKnown(at));
     if (!isKnown.includes(false)) return this.#coordinators.addPartitions(request, done);
     const partitions = request.partitions.filter((_, index) => isKnown[index]);
-    const answer = (errors: readonly number[]) => {
+    const respond = (errors: readonly number[]) => {
       let next = 0;
       done(isKnown.map((known) => (known ? errors[next++]! : errorCodes.UNKNOWN_TOPIC_OR_PARTITION)));
     };
-    if (partitions.length === 0) answer([]);
-    else this.#coordinators.addPartitions({ ...request, partitions }, answer);
+    if (partitions.length === 0) respond([]);
+    else this.#coordinators.addPartitions({ ...request, partitions }, respond);
   }
 
   #isKnown({ topic, partition }: TopicPartition): boolean {

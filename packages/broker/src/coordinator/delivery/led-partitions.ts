@@ -11,12 +11,15 @@ export interface LedPartitionsOptions {
   readonly image: () => MetadataImage;
   readonly replica: (topicId: TopicId, partition: number) => Partition | undefined;
   readonly groups: {
-    /** As `Partition.endTransaction`, for a partition of `__consumer_offsets`. */
+    /** Like `Partition.endTransaction`, for a partition of `__consumer_offsets`. */
     endTransaction(partition: number, end: TransactionEnd, done: (error: number) => void): void;
   };
 }
 
-/** Writes markers into the partitions that this node leads: through the groups' coordinator where they hold offsets. */
+/**
+ * Writes markers to the partitions that this node leads. Markers for `__consumer_offsets` go through the group
+ * coordinator.
+ */
 export class LedPartitions implements EndTransaction {
   readonly #options: LedPartitionsOptions;
 
@@ -24,7 +27,7 @@ export class LedPartitions implements EndTransaction {
     this.#options = options;
   }
 
-  /** Undefined where this node does not lead the partition. */
+  /** Returns undefined if this node does not lead the partition. */
   leadingEpoch(at: TopicPartition): number | undefined {
     return this.replica(at)?.leadingEpoch;
   }
@@ -55,7 +58,7 @@ export class LedPartitions implements EndTransaction {
   }
 }
 
-/** To whoever ends a transaction, a groups' coordinator that is not ready is a partition without a leader. */
+/** Reports an unavailable group coordinator to the transaction coordinator as a partition without a leader. */
 function forCoordinator(error: number): number {
   switch (error) {
     case errorCodes.COORDINATOR_NOT_AVAILABLE:

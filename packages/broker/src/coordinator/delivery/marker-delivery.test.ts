@@ -9,7 +9,7 @@ const end = (producerId = 7): TransactionEnd => {
 };
 const orders = (...partitions: number[]) => partitions.map((partition) => ({ topic: "orders", partition }));
 
-/** Has markers delivered; `outcomes` is what the coordinator heard, by producer. */
+/** `outcomes` records the delivery result by producer. */
 function setup() {
   const world = new DeliveryWorld();
   const delivery = world.markerDelivery();
@@ -22,7 +22,7 @@ function setup() {
   return { world, outcomes, deliver, ...world };
 }
 
-it("each partition's leader writes the marker, and all that ends at the same time goes to a node in one message", () => {
+it("each leader writes its markers, and concurrent markers for a node share one request", () => {
   const { world, outcomes, deliver } = setup();
   deliver([0, 1, 2], 7);
   deliver([1, 2], 8);
@@ -35,7 +35,7 @@ it("each partition's leader writes the marker, and all that ends at the same tim
   expect(world.asked.map(({ to }) => to)).toEqual([2, 3]);
 });
 
-it("what has more partitions than fit a question goes in several", () => {
+it("splits a transaction with too many partitions into several requests", () => {
   const { world, outcomes, deliver } = setup();
   for (let producerId = 0; producerId < 5; producerId++) deliver(new Array(1000).fill(1), producerId);
   world.turns.advance(2);
@@ -43,7 +43,7 @@ it("what has more partitions than fit a question goes in several", () => {
   expect(world.asked).toHaveLength(3);
 });
 
-it.each(["questionLost", "answerLost"] as const)("the marker is asked for again: %s", (fate) => {
+it.each(["questionLost", "answerLost"] as const)("retries the marker: %s", (fate) => {
   const { world, outcomes, deliver } = setup();
   world.fate = () => (world.asked.length === 1 ? fate : "arrives");
   deliver([1]);
@@ -54,7 +54,7 @@ it.each(["questionLost", "answerLost"] as const)("the marker is asked for again:
   expect(world.markersOf(7)).toHaveLength(fate === "questionLost" ? 1 : 2);
 });
 
-it("a marker finds the partition's next leader, also where there is none for a while", () => {
+it("delivers the marker to the next leader, even after a period without one", () => {
   const { world, outcomes, deliver } = setup();
   const { cluster } = world;
   world.fate = (to) => (to === 2 ? "questionLost" : "arrives");
@@ -75,7 +75,7 @@ it("a marker finds the partition's next leader, also where there is none for a w
   expect(outcomes).toEqual({ 7: 0, 8: 0 });
 });
 
-it("a marker for an earlier leadership is not written, since the transaction may be over", () => {
+it("does not write a marker for an earlier leader epoch, since the transaction may have ended", () => {
   const { world, outcomes, deliver } = setup();
   const { cluster } = world;
   world.fate = () => (world.asked.length === 1 ? { lateMs: 20_000 } : "arrives");
@@ -94,7 +94,7 @@ it("a marker for an earlier leadership is not written, since the transaction may
   expect(world.markersOf(7)).toEqual(["3: orders-1"]);
 });
 
-it("a marker that comes after the one that was sent in its place is not written", () => {
+it("does not write a delayed marker that arrives after its retry", () => {
   const { world, outcomes, deliver } = setup();
   world.fate = () => (world.asked.length === 1 ? { lateMs: 20_000 } : "arrives");
   deliver([1]);
@@ -104,7 +104,7 @@ it("a marker that comes after the one that was sent in its place is not written"
   expect(world.markersOf(7)).toEqual(["2: orders-1"]);
 });
 
-it("a marker that waits for replicas holds up no other, and is not written again meanwhile", () => {
+it("a marker waiting for replication blocks no other marker and is not written twice", () => {
   const { world, outcomes, deliver } = setup();
   world.error = (_, __, { producerId }) => (producerId === 7 ? null : errorCodes.NONE);
   deliver([1], 7);
@@ -119,7 +119,7 @@ it("a marker that waits for replicas holds up no other, and is not written again
   expect(world.markersOf(7)).toHaveLength(1);
 });
 
-it("partitions of deleted topics are passed over", () => {
+it("skips partitions of deleted topics", () => {
   const { world, outcomes, deliver } = setup();
   world.error = () => errorCodes.NOT_LEADER_OR_FOLLOWER;
   deliver([0, 1, 99]);
@@ -147,7 +147,7 @@ it("delivers the marker to the other partitions if one has a later producer epoc
 });
 
 it.each([errorCodes.TRANSACTION_COORDINATOR_FENCED])(
-  "error %i ends the delivery, since somebody else decides about the transaction",
+  "error %i ends the delivery, because the transaction was fenced",
   (error) => {
     const { world, outcomes, deliver } = setup();
     world.error = (node) => (node === 2 ? error : errorCodes.NOT_ENOUGH_REPLICAS);
@@ -158,7 +158,7 @@ it.each([errorCodes.TRANSACTION_COORDINATOR_FENCED])(
   },
 );
 
-it("who gives up hears nothing more, and leaves nothing behind", () => {
+it("a canceled delivery makes no callback and leaves no state", () => {
   const { world, outcomes, deliver } = setup();
   world.error = () => errorCodes.NOT_ENOUGH_REPLICAS;
   const giveUp = deliver([0, 1]);

@@ -3,48 +3,52 @@ import type { NodeId } from "@chronik/raft-core";
 import type { TimerHandle } from "@chronik/wal";
 import { type MetadataImage, NO_LEADER, topicNamed } from "../../metadata/image.ts";
 import type { TransactionEnd } from "../../partition/transaction-end.ts";
-import { GatheredQuestions, PARTITIONS_MAX, type PeerQuestions } from "./gathered-questions.ts";
+import { PARTITIONS_MAX, PeerRequestBatcher, type PeerRequestPorts } from "./peer-request-batcher.ts";
+import type { LedPartition, Markers } from "./peer-transaction-requests.ts";
 import type { EndTransaction, MarkerPosition, MarkerWritten, TopicPartition } from "./ports.ts";
-import type { LedPartition, Markers } from "./transaction-questions.ts";
 
 const RETRY_MS_MIN = 20;
 const RETRY_MS_MAX = 500;
-/** A new leader is found within a second or two. After so many attempts, about 10 s, an operator has to know. */
-const ATTEMPTS_TO_TELL = 24;
+/** Number of attempts, about 10 s, after which the delay is logged. A leader election takes only a second or two. */
+const ATTEMPTS_BEFORE_WARNING = 24;
 
 export interface MarkerDeliveryOptions {
   readonly self: NodeId;
-  /** Names this process life. */
+  /** Identifies this process incarnation. */
   readonly incarnation: string;
   readonly image: () => MetadataImage;
-  /** For the partitions that this node leads. */
+  /** Writes markers to the partitions that this node leads. */
   readonly local: EndTransaction;
   readonly endPosition: (at: TopicPartition) => MarkerPosition | undefined;
-  readonly peers: PeerQuestions;
+  readonly peers: PeerRequestPorts;
 }
 
-/** Has the markers of transactions written by whoever leads their partitions. What ends at the same time goes to a node in one message. */
+/**
+ * Sends transaction markers to partition leaders and retries with exponential backoff. Concurrent markers for the same
+ * node are batched into one request.
+ */
 export class MarkerDelivery {
   readonly #options: MarkerDeliveryOptions;
-  readonly #questions: GatheredQuestions<Markers>;
-  /** Partitions that markers have been waiting for, and of which the log says so. */
-  readonly #told = new Set<string>();
+  readonly #batcher: PeerRequestBatcher<Markers>;
+  /** Partitions for which a delayed marker has already been logged. */
+  readonly #warned = new Set<string>();
 
   constructor(options: MarkerDeliveryOptions) {
     this.#options = options;
     const { incarnation } = options;
-    this.#questions = new GatheredQuestions(options.peers, (markers, number) => {
+    this.#batcher = new PeerRequestBatcher(options.peers, (markers, number) => {
       return { kind: "markers", incarnation, ...number, markers };
     });
   }
 
   /**
-   * Has the end of a transaction written into each partition, again and again until each has answered; partitions of deleted topics count as answered.
+   * Writes a marker to each partition, retrying until all have acknowledged it. Partitions of deleted topics count as
+   * acknowledged.
    *
-   * @param done Called once, never from inside this call: with 0; with INVALID_PRODUCER_EPOCH if some partitions have a
-   * later producer epoch and all others have the marker; or with TRANSACTION_COORDINATOR_FENCED if another coordinator
-   * has taken over.
-   * @returns Gives up: `done` is not called any more.
+   * @param done Called once, asynchronously: with 0; with INVALID_PRODUCER_EPOCH if some partitions have a later
+   * producer epoch and all others have the marker; or with TRANSACTION_COORDINATOR_FENCED if another coordinator has
+   * taken over.
+   * @returns A function that cancels the delivery; `done` is then not called.
    */
   deliver(
     end: TransactionEnd,
@@ -54,15 +58,15 @@ export class MarkerDelivery {
   ): () => void {
     const delivery = new Delivery({
       ...{ end, partitions, done, written, timers: this.#options.peers.timers },
-      send: (to, answered) => this.#send(end, to, answered),
-      waitsLong: (at, error) => this.#tell(end, at, error),
+      send: (to, onResult) => this.#send(end, to, onResult),
+      waitsLong: (at, error) => this.#warn(end, at, error),
     });
     delivery.start();
     return () => delivery.stop();
   }
 
-  /** Asks each partition's leader. `answered` is called once for each partition, never from inside this call. */
-  #send(end: TransactionEnd, to: readonly TopicPartition[], answered: Answered): void {
+  /** Sends the marker to each partition's leader. Calls the callback once per partition, asynchronously. */
+  #send(end: TransactionEnd, to: readonly TopicPartition[], onResult: ResultCallback): void {
     const { self, local, endPosition, peers } = this.#options;
     const image = this.#options.image();
     const byLeader = new Map<NodeId, Target[]>();
@@ -71,50 +75,50 @@ export class MarkerDelivery {
       const partition = topic?.partitions[at.partition];
       if (topic === undefined || partition === undefined) {
         SIMULATION: globalThis.chronikSometimes?.("a transaction ends whose topic is deleted");
-        peers.timers.defer(() => answered(at, errorCodes.NONE));
+        peers.timers.defer(() => onResult(at, errorCodes.NONE));
       } else if (partition.leader === NO_LEADER) {
-        peers.timers.defer(() => answered(at, errorCodes.LEADER_NOT_AVAILABLE));
+        peers.timers.defer(() => onResult(at, errorCodes.LEADER_NOT_AVAILABLE));
       } else if (partition.leader === self) {
         const position = endPosition(at);
-        local.endTransaction(at, end, (error) => this.#answered(at, error, position, answered));
+        local.endTransaction(at, end, (error) => this.#onResult(at, error, position, onResult));
       } else {
         const led = byLeader.get(partition.leader) ?? [];
         byLeader.set(partition.leader, led);
         led.push({ ...at, topicId: topic.topicId, leaderEpoch: partition.leaderEpoch });
       }
     }
-    for (const [leader, led] of byLeader) this.#ask(leader, end, led, answered);
+    for (const [leader, led] of byLeader) this.#ask(leader, end, led, onResult);
   }
 
-  #ask(leader: NodeId, end: TransactionEnd, partitions: readonly Target[], answered: Answered): void {
+  #ask(leader: NodeId, end: TransactionEnd, partitions: readonly Target[], onResult: ResultCallback): void {
     for (let from = 0; from < partitions.length; from += PARTITIONS_MAX) {
       const part = partitions.slice(from, from + PARTITIONS_MAX);
-      this.#questions.ask(leader, { end, partitions: part }, (errors, logEndOffsets) => {
+      this.#batcher.ask(leader, { end, partitions: part }, (errors, logEndOffsets) => {
         if (errors === null) {
-          SIMULATION: globalThis.chronikSometimes?.("the answer to a transaction's markers is lost");
+          SIMULATION: globalThis.chronikSometimes?.("the response to a marker request is lost");
         }
         for (const [index, at] of part.entries()) {
           const offset = logEndOffsets[index];
           const position =
             offset === undefined ? undefined : { topicId: at.topicId, leaderEpoch: at.leaderEpoch, offset };
-          this.#answered(at, errors?.[index] ?? errorCodes.NETWORK_EXCEPTION, position, answered);
+          this.#onResult(at, errors?.[index] ?? errorCodes.NETWORK_EXCEPTION, position, onResult);
         }
       });
     }
   }
 
-  #answered(at: TopicPartition, error: number, position: MarkerPosition | undefined, answered: Answered): void {
-    if (error === errorCodes.NONE && this.#told.size > 0) this.#told.delete(nameOf(at));
-    answered(at, error, position);
+  #onResult(at: TopicPartition, error: number, position: MarkerPosition | undefined, onResult: ResultCallback): void {
+    if (error === errorCodes.NONE && this.#warned.size > 0) this.#warned.delete(nameOf(at));
+    onResult(at, error, position);
   }
 
-  #tell({ producerId }: TransactionEnd, at: TopicPartition, error: number): void {
+  #warn({ producerId }: TransactionEnd, at: TopicPartition, error: number): void {
     const partition = nameOf(at);
-    if (this.#told.has(partition)) return;
-    this.#told.add(partition);
+    if (this.#warned.has(partition)) return;
+    this.#warned.add(partition);
     const reason = errorInfo(error)?.name ?? error;
     this.#options.peers.logger.warn(
-      "the end of a transaction cannot be written; its consumers wait, and this node tries again",
+      "cannot write a transaction marker, retrying; read_committed consumers are blocked",
       {
         ...{ partition, producerId, reason },
       },
@@ -122,7 +126,7 @@ export class MarkerDelivery {
   }
 }
 
-type Answered = (at: TopicPartition, error: number, position?: MarkerPosition) => void;
+type ResultCallback = (at: TopicPartition, error: number, position?: MarkerPosition) => void;
 type Target = LedPartition & Pick<MarkerPosition, "topicId">;
 
 interface DeliveryOptions {
@@ -130,15 +134,15 @@ interface DeliveryOptions {
   readonly partitions: readonly TopicPartition[];
   readonly done: (error: number) => void;
   readonly written: MarkerWritten | undefined;
-  readonly timers: PeerQuestions["timers"];
-  readonly send: (to: readonly TopicPartition[], answered: Answered) => void;
+  readonly timers: PeerRequestPorts["timers"];
+  readonly send: (to: readonly TopicPartition[], onResult: ResultCallback) => void;
   readonly waitsLong: (at: TopicPartition, error: number) => void;
 }
 
-/** The end of one transaction. Each of its partitions has answered, is being asked, or waits to be asked again. */
+/** Delivery of one transaction's markers. Each partition is acknowledged, in flight, or waiting for a retry. */
 class Delivery {
   readonly #options: DeliveryOptions;
-  /** How many have not answered. */
+  /** Number of partitions that have not acknowledged the marker. */
   #open: number;
   #waiting: TopicPartition[] = [];
   #attempts = 0;
@@ -163,21 +167,21 @@ class Delivery {
   }
 
   #send(to: readonly TopicPartition[]): void {
-    this.#options.send(to, (at, error, position) => this.#answered(at, error, position));
+    this.#options.send(to, (at, error, position) => this.#onResult(at, error, position));
   }
 
-  #answered(at: TopicPartition, error: number, position: MarkerPosition | undefined): void {
+  #onResult(at: TopicPartition, error: number, position: MarkerPosition | undefined): void {
     if (this.#isOver) return;
     if (error === errorCodes.TRANSACTION_COORDINATOR_FENCED) return this.#end(error);
     // A partition with a later producer epoch never accepts this marker. The other partitions still need it.
     if (error === errorCodes.INVALID_PRODUCER_EPOCH) this.#result = error;
-    else if (error !== errorCodes.NONE) return this.#askAgain(at, error);
+    else if (error !== errorCodes.NONE) return this.#retry(at, error);
     else if (position !== undefined) this.#options.written?.(at, position);
     if (--this.#open === 0) this.#end(this.#result);
   }
 
-  #askAgain(at: TopicPartition, error: number): void {
-    if (this.#attempts >= ATTEMPTS_TO_TELL) this.#options.waitsLong(at, error);
+  #retry(at: TopicPartition, error: number): void {
+    if (this.#attempts >= ATTEMPTS_BEFORE_WARNING) this.#options.waitsLong(at, error);
     this.#waiting.push(at);
     this.#timer ??= this.#options.timers.set(this.#delayMs(), () => {
       this.#timer = null;

@@ -2,46 +2,46 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import type { TransactionEnd } from "../../partition/transaction-end.ts";
 import type { Timers } from "../../ports.ts";
 import { collectErrors } from "./collect-errors.ts";
+import type { LedPartition, MarkersRequest } from "./peer-transaction-requests.ts";
 import type { EndTransaction, TopicPartition } from "./ports.ts";
-import type { LedPartition, MarkersQuestion } from "./transaction-questions.ts";
 
-/** Process lives remembered; only the latest of each node asks. */
+/** Number of incarnations remembered. Only the latest one of each node sends requests. */
 const INCARNATIONS_MAX = 1000;
 
 export interface MarkerReceiverOptions {
   readonly timers: Timers;
   readonly local: EndTransaction;
-  /** The epoch that this node leads a partition in; undefined where it does not. */
+  /** Returns the leader epoch, or undefined if this node does not lead the partition. */
   readonly leadingEpoch: (at: TopicPartition) => number | undefined;
 }
 
 /**
- * Writes the markers that coordinators on other nodes ask for.
+ * Writes the markers sent by remote coordinators.
  *
- * Invariant: what its coordinator has given up is not written any more once this node has heard so. A marker that comes late, when the producer has begun
- * its next transaction, would end that one: before `transaction.version` 2 both have the same epoch.
+ * Invariant: once this node knows that a coordinator abandoned a request, it does not write that request's markers. A
+ * delayed marker would end the producer's next transaction, which has the same epoch before `transaction.version` 2.
  */
 export class MarkerReceiver {
   readonly #options: MarkerReceiverOptions;
-  /** By incarnation: below which number its questions are void. */
+  /** By incarnation: requests with a lower sequence number are stale. */
   readonly #firstOpen = new Map<string, number>();
-  /** Who waits for markers that are being written. */
+  /** Callbacks waiting for markers that are being written. */
   readonly #writing = new Map<string, ((error: number) => void)[]>();
 
   constructor(options: MarkerReceiverOptions) {
     this.#options = options;
   }
 
-  /** `answer` is called once, with an error for each partition of each marker. */
-  receive(question: MarkersQuestion, answer: (errors: readonly number[]) => void): void {
-    const all = question.markers.flatMap(({ end, partitions }) => partitions.map((at) => ({ end, at })));
-    if (this.#isVoid(question)) return answer(all.map(() => errorCodes.REQUEST_TIMED_OUT));
+  /** Calls `respond` once, with an error code for each partition of each marker. */
+  receive(request: MarkersRequest, respond: (errors: readonly number[]) => void): void {
+    const all = request.markers.flatMap(({ end, partitions }) => partitions.map((at) => ({ end, at })));
+    if (this.#isStale(request)) return respond(all.map(() => errorCodes.REQUEST_TIMED_OUT));
     const { timers } = this.#options;
-    const collect = collectErrors({ timers, count: all.length, late: errorCodes.REQUEST_TIMED_OUT }, answer);
+    const collect = collectErrors({ timers, count: all.length, late: errorCodes.REQUEST_TIMED_OUT }, respond);
     for (const [index, { end, at }] of all.entries()) this.#write(end, at, (error) => collect(index, error));
   }
 
-  #isVoid({ incarnation, number, firstOpen }: MarkersQuestion): boolean {
+  #isStale({ incarnation, number, firstOpen }: MarkersRequest): boolean {
     const known = this.#firstOpen.get(incarnation) ?? 0;
     this.#firstOpen.delete(incarnation);
     this.#firstOpen.set(incarnation, Math.max(known, firstOpen));

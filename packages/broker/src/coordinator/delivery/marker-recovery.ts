@@ -73,7 +73,7 @@ export class MarkerRecovery {
       logger.warn(
         "cannot determine the outcome of a transaction that was open at an unclean election; if its marker was lost, " +
           "the producer's next commit or abort also applies to these records, and read_committed consumers wait " +
-          'until then; see "Transactions after an unclean election" in docs/operations.md',
+          'until then; see "Transactions after an unclean election" in docs/operations/transactions.md',
         describe(partition, transaction),
       );
     }

@@ -4,25 +4,25 @@ import { type MetadataImage, NO_LEADER, topicNamed } from "../../metadata/image.
 import { isInternalTopic, TRANSACTIONS_TOPIC } from "../../metadata/internal-topics.ts";
 import type { TransactionOutcome } from "../../partition/in-doubt-transactions.ts";
 import type { LedPartition } from "../runtime/ports.ts";
-import { GatheredQuestions, type PeerQuestions } from "./gathered-questions.ts";
+import { PeerRequestBatcher, type PeerRequestPorts } from "./peer-request-batcher.ts";
+import { OUTCOME_CODES, type OutcomeRequest } from "./peer-transaction-requests.ts";
 import type { OutcomeQuery, OutcomeResponse, TransactionOutcomes } from "./ports.ts";
-import { OUTCOME_CODES, type OutcomeRequest } from "./transaction-questions.ts";
 
 export interface OutcomeLookupOptions {
   readonly self: NodeId;
   readonly image: () => MetadataImage;
   readonly local: TransactionOutcomes;
-  readonly peers: PeerQuestions;
+  readonly peers: PeerRequestPorts;
 }
 
 /** Finds out how a transaction ended. A log does not name transactional ids, so every coordinator is asked. */
 export class OutcomeLookup {
   readonly #options: OutcomeLookupOptions;
-  readonly #requests: GatheredQuestions<OutcomeRequest>;
+  readonly #requests: PeerRequestBatcher<OutcomeRequest>;
 
   constructor(options: OutcomeLookupOptions) {
     this.#options = options;
-    this.#requests = new GatheredQuestions(options.peers, (requests) => ({ kind: "outcomes", requests }));
+    this.#requests = new PeerRequestBatcher(options.peers, (requests) => ({ kind: "outcomes", requests }));
   }
 
   /** Calls `done` once, possibly before returning. Null means that the producer's coordinator may be unavailable. */

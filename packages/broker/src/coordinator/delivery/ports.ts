@@ -1,4 +1,4 @@
-/** What transactions need of the rest of the node, and of others. */
+/** Interfaces between transactions and the rest of the node or cluster. */
 import type { TopicId } from "../../metadata/image.ts";
 import type { LogPosition, TransactionOutcome } from "../../partition/in-doubt-transactions.ts";
 import type { TransactionEnd } from "../../partition/transaction-end.ts";
@@ -9,29 +9,37 @@ export interface TopicPartition {
   readonly partition: number;
 }
 
-/** What a transaction is to have added, or whether it has it. */
+/** A request to add partitions to a transaction, or to verify that it contains them. */
 export interface AddPartitionsRequest {
   readonly transactionalId: string;
   readonly producerId: number;
   readonly producerEpoch: number;
-  /** Only say whether they belong to the transaction (KIP-890, part 1: clients that add partitions themselves). */
+  /**
+   * Only verify that the partitions are in the transaction (KIP-890 part 1, for clients that add partitions
+   * themselves).
+   */
   readonly verifyOnly: boolean;
   readonly transactionVersion: number;
   readonly partitions: readonly TopicPartition[];
 }
 
-/** The coordinators of transactions: those of this node, or of all. */
+/** The transaction coordinators of this node or of the whole cluster. */
 export interface AddPartitions {
-  /** `done` once, with one error for each partition, in their order: as AddPartitionsToTxn has them, or NETWORK_EXCEPTION where nobody answered. */
+  /**
+   * Calls `done` once with an error code per partition, in order: an AddPartitionsToTxn error, or NETWORK_EXCEPTION if
+   * there was no response.
+   */
   addPartitions(request: AddPartitionsRequest, done: (errors: readonly number[]) => void): void;
 }
 
-/** Whoever writes the marker of a transaction into a partition that this node leads. `done` once, never from inside the call. */
+/** Writes a transaction marker to a partition that this node leads. Calls `done` once, asynchronously. */
 export interface EndTransaction {
   endTransaction(at: TopicPartition, end: TransactionEnd, done: (error: number) => void): void;
 }
 
-/** The end of a partition's log when a marker arrived: after its transaction's records, before those of the next one. */
+/**
+ * The end of a partition's log when a marker arrived: after its transaction's records, before those of the next one.
+ */
 export interface MarkerPosition extends LogPosition {
   readonly topicId: TopicId;
 }

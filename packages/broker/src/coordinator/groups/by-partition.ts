@@ -1,4 +1,4 @@
-/** Something by topic, and then by partition. No topic is without partitions. */
+/** Values by topic and partition. Inner maps are never empty. */
 export type ByPartition<Value> = Map<string, Map<number, Value>>;
 
 export function setIn<Value>(map: ByPartition<Value>, topic: string, partition: number, value: Value): void {

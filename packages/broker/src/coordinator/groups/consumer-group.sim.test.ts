@@ -6,7 +6,7 @@ const STEPS = 1500;
 
 const reached = new Set<string>();
 
-describe("groups of the consumer protocol keep their promises", () => {
+describe("consumer protocol groups keep their invariants", () => {
   test.each(SEEDS)("seed %i", (seed) => {
     const simulation = new ConsumerSimulation(seed);
     simulation.run(STEPS);
@@ -15,7 +15,7 @@ describe("groups of the consumer protocol keep their promises", () => {
   });
 });
 
-test("the runs above came through what they are about", () => {
+test("the runs above covered the intended scenarios", () => {
   expect([...reached].sort()).toEqual([
     "answer lost",
     "commit acknowledged",

@@ -1,7 +1,7 @@
 import { test } from "vitest";
 import { expectTranscript } from "./testing/group-transcript.ts";
 
-test("a leader's retry does not make a second assignment", () => {
+test("a leader's retry does not create a second assignment", () => {
   expectTranscript(
     `
     > join a old
@@ -24,7 +24,7 @@ test("a leader's retry does not make a second assignment", () => {
   );
 });
 
-test("an assignment that cannot be stored is nobody's", () => {
+test("an assignment that cannot be stored is discarded", () => {
   expectTranscript(
     `
     > join a old
@@ -59,7 +59,7 @@ test("an assignment that cannot be stored is nobody's", () => {
   );
 });
 
-test("an assignment that is committed after the next rebalance has begun is nobody's", () => {
+test("an assignment committed after the next rebalance has started is discarded", () => {
   expectTranscript(
     `
     > join a old
@@ -88,7 +88,7 @@ test("an assignment that is committed after the next rebalance has begun is nobo
   );
 });
 
-test("a member without an assignment has an empty one", () => {
+test("a member omitted from the assignment gets an empty one", () => {
   expectTranscript(
     `
     > join a old

@@ -1,7 +1,7 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { describe, expect, test } from "vitest";
 import { box } from "../testing/box.ts";
-import type { SyncAnswer } from "./group-messages.ts";
+import type { SyncResult } from "./group-messages.ts";
 import { encodeRecord } from "./stored-record.ts";
 import {
   CoordinatorBench,
@@ -17,24 +17,24 @@ import {
 
 const MEMBER = { memberId: "m", groupInstanceId: null, generationId: 1 };
 
-/** What every kind of request for a group is answered with. */
-function askEverything(bench: CoordinatorBench, node: number) {
+/** Sends every request type for a group and returns the errors. */
+function sendAllRequests(bench: CoordinatorBench, node: number) {
   const at = bench.nodes[node]!;
-  const answers = {
-    join: join(at).answer?.errorCode,
-    sync: box<SyncAnswer>((respond) =>
+  const responses = {
+    join: join(at).response?.errorCode,
+    sync: box<SyncResult>((respond) =>
       at.sync({ ...MEMBER, groupId: "group", protocolType: null, protocolName: null, assignments: [] }, respond),
-    ).answer,
+    ).response,
     heartbeat: at.heartbeat({ ...MEMBER, groupId: "group" }),
     leave: at.leave("group", [{ memberId: "m", groupInstanceId: null, reason: null }]),
-    commit: commit(at, [offsetToCommit(1), offsetToCommit(2)]).answer,
-    fetch: fetch(at).answer?.errorCode,
-    deleteGroup: deleteGroup(at).answer,
-    deleteOffsets: deleteOffsets(at, "orders", [0]).answer?.errorCode,
+    commit: commit(at, [offsetToCommit(1), offsetToCommit(2)]).response,
+    fetch: fetch(at).response?.errorCode,
+    deleteGroup: deleteGroup(at).response,
+    deleteOffsets: deleteOffsets(at, "orders", [0]).response?.errorCode,
     describe: at.describe("group"),
     list: at.list(),
   };
-  return { ...answers, sync: answers.sync?.errorCode };
+  return { ...responses, sync: responses.sync?.errorCode };
 }
 
 describe("only the leader of a group's partition coordinates it", () => {
@@ -46,7 +46,7 @@ describe("only the leader of a group's partition coordinates it", () => {
     }
     if (when.includes("exist")) bench.existingPartitionCount = 0;
     const { NOT_COORDINATOR } = errorCodes;
-    expect(askEverything(bench, 0)).toEqual({
+    expect(sendAllRequests(bench, 0)).toEqual({
       join: NOT_COORDINATOR,
       sync: NOT_COORDINATOR,
       heartbeat: NOT_COORDINATOR,
@@ -60,7 +60,7 @@ describe("only the leader of a group's partition coordinates it", () => {
     });
   });
 
-  test("group by group", () => {
+  test("for each group separately", () => {
     const bench = new CoordinatorBench({ partitionCount: 2 });
     const [here, there] = bench.nodes;
     const groupIds = ["a", "b"];
@@ -83,9 +83,9 @@ describe("loading", () => {
     return bench;
   }
 
-  test("is said in a way that each kind of client understands", () => {
+  test("is reported with an error that each kind of client understands", () => {
     const { COORDINATOR_LOAD_IN_PROGRESS, REBALANCE_IN_PROGRESS } = errorCodes;
-    expect(askEverything(loading(), 1)).toEqual({
+    expect(sendAllRequests(loading(), 1)).toEqual({
       join: COORDINATOR_LOAD_IN_PROGRESS,
       sync: REBALANCE_IN_PROGRESS,
       heartbeat: errorCodes.NONE,
@@ -99,7 +99,7 @@ describe("loading", () => {
     });
   });
 
-  test("takes one turn for each piece of the log", () => {
+  test("takes one event loop turn per chunk of the log", () => {
     const bench = new CoordinatorBench();
     const first = bench.lead(0);
     for (let i = 0; i < 7; i++) {
@@ -116,14 +116,14 @@ describe("loading", () => {
     expect(reads.length).toBeGreaterThanOrEqual(4);
   });
 
-  test("waits until what was read is committed", () => {
+  test("waits until the loaded records are committed", () => {
     const bench = new CoordinatorBench();
     const first = bench.lead(0);
     bench.log.autoCommit = false;
     commit(first, [offsetToCommit(42)]);
     bench.nodes[1]!.becameLeader(0, bench.log.elect(0, 1, 1));
     bench.turns.endTurn();
-    expect(fetch(bench.nodes[1]!).answer?.errorCode).toBe(errorCodes.COORDINATOR_LOAD_IN_PROGRESS);
+    expect(fetch(bench.nodes[1]!).response?.errorCode).toBe(errorCodes.COORDINATOR_LOAD_IN_PROGRESS);
     bench.log.commit(0);
     bench.turns.endTurn();
     expect(offsets(bench.nodes[1]!)).toEqual(["orders-0=42"]);
@@ -136,7 +136,7 @@ describe("loading", () => {
     bench.log.readableCount = 0;
     const second = bench.lead(1);
     bench.turns.advance(1000);
-    expect(fetch(second).answer?.errorCode).toBe(errorCodes.COORDINATOR_LOAD_IN_PROGRESS);
+    expect(fetch(second).response?.errorCode).toBe(errorCodes.COORDINATOR_LOAD_IN_PROGRESS);
     bench.log.readableCount = 1;
     bench.turns.advance(1000);
     expect(offsets(second)).toEqual(["orders-0=42"]);
@@ -147,30 +147,30 @@ describe("loading", () => {
     bench.nodes[1]!.resigned(0);
     bench.log.commit(0);
     bench.turns.endTurn();
-    expect(fetch(bench.nodes[1]!).answer?.errorCode).toBe(errorCodes.NOT_COORDINATOR);
+    expect(fetch(bench.nodes[1]!).response?.errorCode).toBe(errorCodes.NOT_COORDINATOR);
   });
 
-  test("stops when the log says that the leadership has ended", () => {
+  test("stops when the log reports that the leadership has ended", () => {
     const bench = loading();
     bench.log.elect(0, 0);
     bench.turns.endTurn();
-    expect(fetch(bench.nodes[1]!).answer?.errorCode).toBe(errorCodes.NOT_COORDINATOR);
+    expect(fetch(bench.nodes[1]!).response?.errorCode).toBe(errorCodes.NOT_COORDINATOR);
   });
 
-  test("an epoch that is not newer changes nothing; a newer one loads again", () => {
+  test("ignores an epoch that is not newer, and reloads for a newer one", () => {
     const bench = new CoordinatorBench();
     const at = bench.lead(0);
     const waiting = join(at);
     at.becameLeader(0, 1);
-    expect(waiting.answer).toBeUndefined();
+    expect(waiting.response).toBeUndefined();
     at.becameLeader(0, bench.log.elect(0, 0));
-    expect(waiting.answer?.errorCode).toBe(errorCodes.NOT_COORDINATOR);
+    expect(waiting.response?.errorCode).toBe(errorCodes.NOT_COORDINATOR);
     expect(at.describe("group")).toBe(errorCodes.COORDINATOR_LOAD_IN_PROGRESS);
     bench.turns.endTurn();
     expect(at.describe("group")).toBe(errorCodes.GROUP_ID_NOT_FOUND);
   });
 
-  test("a log that cannot be read puts its groups out of service, and no others", () => {
+  test("an unreadable log makes only its own groups unavailable", () => {
     const bench = new CoordinatorBench({ partitionCount: 2 });
     bench.log.unreadable.add(1);
     const at = bench.lead(0);
@@ -179,14 +179,14 @@ describe("loading", () => {
     expect(failure?.fields).toMatchObject({ partition: 1, reason: "the disk is gone" });
   });
 
-  test("so does a damaged record", () => {
+  test("a corrupt record makes its partition's groups unavailable", () => {
     const bench = new CoordinatorBench();
     const { key } = encodeRecord({ kind: "group", groupId: "group", value: null });
     bench.log.put(0, { key, value: Uint8Array.of(0, 3, 1) });
     expect(bench.lead(0).describe("group")).toBe(errorCodes.NOT_COORDINATOR);
   });
 
-  test("so does a group that contradicts itself", () => {
+  test("an inconsistent group makes its partition's groups unavailable", () => {
     const bench = new CoordinatorBench();
     const member = {
       memberId: "twice",
@@ -203,7 +203,7 @@ describe("loading", () => {
     expect(bench.lead(0).describe("group")).toBe(errorCodes.NOT_COORDINATOR);
   });
 
-  test("records of unknown kinds are left alone", () => {
+  test("records of unknown types are ignored", () => {
     const bench = new CoordinatorBench();
     bench.log.put(0, { key: Uint8Array.of(0, 99), value: Uint8Array.of(1) });
     expect(bench.lead(0).list()).toEqual({ errorCode: 0, groups: [] });
@@ -212,28 +212,28 @@ describe("loading", () => {
 });
 
 describe("failover", () => {
-  test("what was acknowledged survives: offsets, generation, members and their assignment", () => {
+  test("acknowledged offsets, generation, members and assignment survive", () => {
     const bench = new CoordinatorBench();
     const first = bench.lead(0);
     const { memberId, generationId } = stableMember(bench, first);
     const member = { memberId, generationId, groupInstanceId: null };
     const acknowledged = commit(first, [offsetToCommit(42, { metadata: "m", leaderEpoch: 3 })], member);
     bench.turns.endTurn();
-    expect(acknowledged.answer).toEqual([errorCodes.NONE]);
+    expect(acknowledged.response).toEqual([errorCodes.NONE]);
     const before = first.describe("group");
 
     const second = bench.lead(1);
     expect(second.describe("group")).toEqual(before);
     expect(second.heartbeat({ ...member, groupId: "group" })).toBe(errorCodes.NONE);
-    expect(fetch(second).answer?.topics).toMatchObject([
+    expect(fetch(second).response?.topics).toMatchObject([
       { partitions: [{ committed: { offset: 42, metadata: "m", leaderEpoch: 3 } }] },
     ]);
     const again = commit(second, [offsetToCommit(43)], member);
     bench.turns.endTurn();
-    expect(again.answer).toEqual([errorCodes.NONE]);
+    expect(again.response).toEqual([errorCodes.NONE]);
   });
 
-  test("who waits is told to look for the new coordinator", () => {
+  test("pending requests are redirected to the new coordinator", () => {
     const bench = new CoordinatorBench();
     const first = bench.lead(0);
     bench.log.autoCommit = false;
@@ -242,13 +242,13 @@ describe("failover", () => {
     const fetching = fetch(first, "group", true);
     const deleting = deleteGroup(first);
     bench.lead(1);
-    expect(waiting.answer?.errorCode).toBe(errorCodes.NOT_COORDINATOR);
-    expect(committing.answer).toEqual([errorCodes.NOT_COORDINATOR]);
-    expect(fetching.answer?.errorCode).toBe(errorCodes.NOT_COORDINATOR);
-    expect(deleting.answer).toBe(errorCodes.NOT_COORDINATOR);
+    expect(waiting.response?.errorCode).toBe(errorCodes.NOT_COORDINATOR);
+    expect(committing.response).toEqual([errorCodes.NOT_COORDINATOR]);
+    expect(fetching.response?.errorCode).toBe(errorCodes.NOT_COORDINATOR);
+    expect(deleting.response).toBe(errorCodes.NOT_COORDINATOR);
   });
 
-  test("a leader that has not heard of its successor acknowledges nothing", () => {
+  test("a deposed leader that does not know it yet acknowledges nothing", () => {
     const bench = new CoordinatorBench();
     const [first, second] = bench.nodes;
     bench.lead(0);
@@ -257,14 +257,14 @@ describe("failover", () => {
     bench.turns.endTurn();
     const stale = commit(first!, [offsetToCommit(7)], { memberId, generationId });
     bench.turns.advance(1000);
-    expect(stale.answer).toBeUndefined();
+    expect(stale.response).toBeUndefined();
     first!.resigned(0);
-    expect(stale.answer).toEqual([errorCodes.NOT_COORDINATOR]);
+    expect(stale.response).toEqual([errorCodes.NOT_COORDINATOR]);
     expect(offsets(second!)).toEqual([]);
   });
 
   test.each([errorCodes.NOT_LEADER_OR_FOLLOWER, errorCodes.KAFKA_STORAGE_ERROR])(
-    "what the log says of its own leadership counts at once: error %i",
+    "a leadership error from the log takes effect immediately: error %i",
     (error) => {
       const bench = new CoordinatorBench();
       const at = bench.lead(0);
@@ -272,13 +272,13 @@ describe("failover", () => {
       bench.log.failures.push(error);
       const committing = commit(at, [offsetToCommit(1)]);
       bench.turns.endTurn();
-      expect(committing.answer).toEqual([errorCodes.NOT_COORDINATOR]);
-      expect(waiting.answer?.errorCode).toBe(errorCodes.NOT_COORDINATOR);
+      expect(committing.response).toEqual([errorCodes.NOT_COORDINATOR]);
+      expect(waiting.response?.errorCode).toBe(errorCodes.NOT_COORDINATOR);
       expect(at.describe("group")).toBe(errorCodes.NOT_COORDINATOR);
     },
   );
 
-  test("no timer is left behind", () => {
+  test("no timer leaks", () => {
     const bench = new CoordinatorBench();
     const at = bench.lead(0);
     stableMember(bench, at);

@@ -8,9 +8,9 @@ import { RegexScheduler } from "../runtime/regex-scheduler.ts";
 import { ConsumerGroup } from "./consumer/consumer-group.ts";
 import {
   type ConsumerGroupDescription,
-  type HeartbeatAnswer,
+  failedHeartbeat,
   type HeartbeatRequest,
-  refusedHeartbeat,
+  type HeartbeatResult,
 } from "./consumer/heartbeat-messages.ts";
 import { Subscriptions } from "./consumer/subscriptions.ts";
 import { TopicPatterns } from "./consumer/topic-patterns.ts";
@@ -21,44 +21,44 @@ import {
   failedSync,
   type GenerationMember,
   type GroupDescription,
-  type JoinAnswer,
   type JoinRequest,
+  type JoinResult,
   type LeaveOutcome,
   type LeavingMember,
   type ListedGroup,
-  type SyncAnswer,
   type SyncRequest,
+  type SyncResult,
 } from "./group-messages.ts";
 import type { GroupOptions } from "./group-options.ts";
 import type { GroupShard } from "./group-shard.ts";
 import type { AnyGroup } from "./hosted-groups.ts";
 import type {
   CommitRequest,
-  DeleteOffsetsAnswer,
   DeleteOffsetsRequest,
-  FetchOffsetsAnswer,
+  DeleteOffsetsResult,
   FetchOffsetsRequest,
+  FetchOffsetsResult,
   TransactionalCommitRequest,
 } from "./offset-messages.ts";
 import type { ShardImage, StoredGroup } from "./shard-image.ts";
 import type { StoredRecord } from "./stored-record.ts";
 import type { TopicNames } from "./topic-names.ts";
 
-export interface LeaveAnswer {
+export interface LeaveResult {
   readonly errorCode: number;
   readonly outcomes: readonly LeaveOutcome[];
 }
 
 /**
- * The consumer groups that this node coordinates: those whose partition of `__consumer_offsets` it leads, and no others.
+ * Coordinates the consumer groups whose `__consumer_offsets` partition this node leads.
  *
- * The owner tells it of leadership ({@link becameLeader}, {@link resigned}), in the order of the metadata log. While a
- * partition is being loaded its groups are answered COORDINATOR_LOAD_IN_PROGRESS; for all others, NOT_COORDINATOR.
+ * The owner reports leadership changes ({@link becameLeader}, {@link resigned}) in metadata log order. Requests get
+ * COORDINATOR_LOAD_IN_PROGRESS while their partition is loading, and NOT_COORDINATOR if this node does not lead it.
  *
- * Every request gets its answer exactly once, before the call returns or later; none throws for what a client sends.
+ * Every request gets exactly one response, possibly before the call returns. Client input never causes a throw.
  */
 export class GroupCoordinator {
-  /** Topics by name and by id, as requests and committed offsets name them. */
+  /** Maps between topic names and ids for requests and committed offsets. */
   readonly topics: TopicNames;
   readonly #options: GroupOptions;
   readonly #timers: Timers;
@@ -70,7 +70,7 @@ export class GroupCoordinator {
     directory: CoordinatorDirectory;
     topics: TopicNames;
     options: GroupOptions;
-    /** Asked about the transactions in which offsets are committed. */
+    /** Adds or verifies the offsets partition in a transactional commit. */
     transactions: AddPartitions;
   }) {
     const { ports, directory } = options;
@@ -83,28 +83,27 @@ export class GroupCoordinator {
     this.#runtime = new CoordinatorRuntime({ kind, ports, directory });
   }
 
-  /** As {@link CoordinatorRuntime.becameLeader}. */
+  /** See {@link CoordinatorRuntime.becameLeader}. */
   becameLeader(partition: number, leaderEpoch: number): void {
     this.#runtime.becameLeader(partition, leaderEpoch);
   }
 
-  /** This node does not lead the partition any more. Who waits in one of its groups is answered NOT_COORDINATOR. */
+  /** Unloads a partition that this node no longer leads. Pending requests fail with NOT_COORDINATOR. */
   resigned(partition: number): void {
     this.#runtime.resigned(partition);
   }
 
-  /** The node stops. */
   close(): void {
     this.#runtime.close();
     this.#patterns.close();
   }
 
-  /** Topics are gone from the metadata: so are the offsets that were committed for them. */
+  /** Deletes the committed offsets of deleted topics. */
   topicsDeleted(topics: ReadonlySet<string>): void {
     for (const shard of this.#runtime.shards()) shard.topicsDeleted(topics);
   }
 
-  join(request: JoinRequest, respond: (answer: JoinAnswer) => void): void {
+  join(request: JoinRequest, respond: (response: JoinResult) => void): void {
     const { groupId, memberId, sessionTimeoutMs } = request;
     const { sessionTimeoutMsMin, sessionTimeoutMsMax } = this.#options;
     if (groupId === "") return respond(failedJoin(errorCodes.INVALID_GROUP_ID, memberId));
@@ -116,41 +115,41 @@ export class GroupCoordinator {
       if (group instanceof Group) return group.join(request, respond);
       if (group === null) return respond(failedJoin(errorCodes.UNKNOWN_MEMBER_ID, memberId));
       const { COORDINATOR_NOT_AVAILABLE, INCONSISTENT_GROUP_PROTOCOL } = errorCodes;
-      // It becomes one of this protocol when its last records are written.
+      // An idle group switches protocol once its last records are written.
       respond(failedJoin(group.isIdle ? COORDINATOR_NOT_AVAILABLE : INCONSISTENT_GROUP_PROTOCOL, memberId));
     };
     if (typeof shard === "number") respond(failedJoin(shard, memberId));
     else if (memberId === "") shard.join(groupId, "classic", join);
-    // Who has an id got it from a group: where that is gone, so is the id.
+    // A member id is valid only in the group that issued it, so do not create a group.
     else shard.with(groupId, false, join);
   }
 
-  sync(request: SyncRequest, respond: (answer: SyncAnswer) => void): void {
+  sync(request: SyncRequest, respond: (response: SyncResult) => void): void {
     if (request.groupId === "") return respond(failedSync(errorCodes.INVALID_GROUP_ID));
     this.#inGroup(request.groupId, {
       use: (group) => group.sync(request, respond),
       otherwise: (error) => {
-        // The rebalance that this belongs to was lost with the last coordinator. Clients know this code here, and join anew.
+        // The rebalance was lost with the previous coordinator. REBALANCE_IN_PROGRESS makes clients rejoin.
         const loading = error === errorCodes.COORDINATOR_LOAD_IN_PROGRESS;
         respond(failedSync(loading ? errorCodes.REBALANCE_IN_PROGRESS : error));
       },
     });
   }
 
-  /** 0, or an error code. */
+  /** Returns 0 or an error code. */
   heartbeat(request: GenerationMember & { readonly groupId: string }): number {
     if (request.groupId === "") return errorCodes.INVALID_GROUP_ID;
     return this.#inGroup(request.groupId, {
       use: (group) => group.heartbeat(request),
-      // All sessions start anew when the load is done, and clients do not expect that code here.
+      // All sessions restart after loading, and clients do not expect this error on a heartbeat.
       otherwise: (error) => (error === errorCodes.COORDINATOR_LOAD_IN_PROGRESS ? errorCodes.NONE : error),
     });
   }
 
-  /** Where `errorCode` is not 0, there are no outcomes. */
-  leave(groupId: string, members: readonly LeavingMember[]): LeaveAnswer {
+  /** Removes members from a classic group. `outcomes` is empty if `errorCode` is not 0. */
+  leave(groupId: string, members: readonly LeavingMember[]): LeaveResult {
     if (groupId === "") return { errorCode: errorCodes.INVALID_GROUP_ID, outcomes: [] };
-    return this.#inGroup<LeaveAnswer>(groupId, {
+    return this.#inGroup<LeaveResult>(groupId, {
       use: (group) => ({ errorCode: errorCodes.NONE, outcomes: group.leave(members) }),
       otherwise: (error) => {
         if (error !== errorCodes.UNKNOWN_MEMBER_ID) return { errorCode: error, outcomes: [] };
@@ -164,38 +163,38 @@ export class GroupCoordinator {
     });
   }
 
-  /** ConsumerGroupHeartbeat: joins a group of the consumer protocol (KIP-848), takes part in it, and leaves it. */
-  heartbeatOfConsumer(request: HeartbeatRequest, respond: (answer: HeartbeatAnswer) => void): void {
+  /** Handles ConsumerGroupHeartbeat, which joins, stays in or leaves a consumer protocol group (KIP-848). */
+  heartbeatOfConsumer(request: HeartbeatRequest, respond: (response: HeartbeatResult) => void): void {
     const beat = () => {
       const shard = this.#runtime.shardOf(request.groupId);
-      if (typeof shard === "number") respond(refusedHeartbeat(shard));
+      if (typeof shard === "number") respond(failedHeartbeat(shard));
       else if (request.memberEpoch === 0) shard.join(request.groupId, "consumer", beatOf);
       else shard.with(request.groupId, false, beatOf);
     };
     const beatOf = (group: AnyGroup | null) => {
       if (group instanceof ConsumerGroup) return group.heartbeat(request, respond);
-      // It becomes one of this protocol when its last records are written.
-      if (group?.isIdle) return respond(refusedHeartbeat(errorCodes.COORDINATOR_NOT_AVAILABLE));
+      // An idle group switches protocol once its last records are written.
+      if (group?.isIdle) return respond(failedHeartbeat(errorCodes.COORDINATOR_NOT_AVAILABLE));
       const reason =
-        group === null ? null : "the group has members of the classic protocol, which have to leave it first";
-      respond(refusedHeartbeat(errorCodes.GROUP_ID_NOT_FOUND, reason));
+        group === null ? null : "the group has members that use the classic protocol; they must leave first";
+      respond(failedHeartbeat(errorCodes.GROUP_ID_NOT_FOUND, reason));
     };
     if (!request.topicRegex) return beat();
     this.#patterns.prepare(request.topicRegex, (error, reason) => {
       if (error === errorCodes.NONE) beat();
-      else respond(refusedHeartbeat(error, reason));
+      else respond(failedHeartbeat(error, reason));
     });
   }
 
-  /** As {@link describe}, of a group of the consumer protocol. */
+  /** Like {@link describe}, for a consumer protocol group. */
   describeConsumers(groupId: string): ConsumerGroupDescription | number {
     const shard = this.#runtime.shardOf(groupId);
     if (typeof shard === "number") return shard;
     return shard.describeConsumers(groupId) ?? errorCodes.GROUP_ID_NOT_FOUND;
   }
 
-  /** As {@link leave}, from a group of either protocol: `respond` once that is stored where it has to be. */
-  removeMembers(groupId: string, members: readonly LeavingMember[], respond: (answer: LeaveAnswer) => void): void {
+  /** Like {@link leave}, for either protocol. Responds after the removal is stored, if the protocol requires that. */
+  removeMembers(groupId: string, members: readonly LeavingMember[], respond: (response: LeaveResult) => void): void {
     const shard = this.#runtime.shardOf(groupId);
     const remove = (group: AnyGroup | null) => {
       if (!(group instanceof ConsumerGroup)) return respond(this.leave(groupId, members));
@@ -205,7 +204,7 @@ export class GroupCoordinator {
     else shard.with(groupId, false, remove);
   }
 
-  /** `respond` with one error code for each offset, in their order. */
+  /** Responds with one error code per offset, in order. */
   commitOffsets(request: CommitRequest, respond: (errors: readonly number[]) => void): void {
     const shard = this.#runtime.shardOf(request.groupId);
     if (typeof shard === "number") respond(request.offsets.map(() => shard));
@@ -213,8 +212,8 @@ export class GroupCoordinator {
   }
 
   /**
-   * TxnOffsetCommit: the offsets count when the transaction's marker says so. `respond` as in {@link commitOffsets}, with the errors
-   * of the transaction's coordinator, too.
+   * Handles TxnOffsetCommit. The offsets take effect with the commit marker. Responds like {@link commitOffsets}, and
+   * may also return errors from the transaction coordinator.
    */
   commitInTransaction(request: TransactionalCommitRequest, respond: (errors: readonly number[]) => void): void {
     const shard = request.groupId === "" ? errorCodes.INVALID_GROUP_ID : this.#runtime.shardOf(request.groupId);
@@ -223,8 +222,9 @@ export class GroupCoordinator {
   }
 
   /**
-   * Writes the marker of a transaction into a partition of `__consumer_offsets`. `done` once, never from inside this call, with 0 when it
-   * is committed, and what it says is shown; else with the log's error: NOT_LEADER_OR_FOLLOWER also while the partition is being loaded.
+   * Writes a transaction marker to a partition of `__consumer_offsets`. Calls `done` once, asynchronously: with 0 when
+   * the marker is committed and applied, otherwise with the log's error. A loading partition returns
+   * NOT_LEADER_OR_FOLLOWER.
    */
   endTransaction(partition: number, end: TransactionEnd, done: (error: number) => void): void {
     const shard = this.#runtime.shard(partition);
@@ -232,41 +232,41 @@ export class GroupCoordinator {
     else shard.endTransaction(end, done);
   }
 
-  fetchOffsets(request: FetchOffsetsRequest, respond: (answer: FetchOffsetsAnswer) => void): void {
+  fetchOffsets(request: FetchOffsetsRequest, respond: (response: FetchOffsetsResult) => void): void {
     const shard = this.#runtime.shardOf(request.groupId);
     if (typeof shard === "number") respond({ errorCode: shard, topics: [] });
     else shard.fetch(request, respond);
   }
 
-  deleteOffsets(request: DeleteOffsetsRequest, respond: (answer: DeleteOffsetsAnswer) => void): void {
+  deleteOffsets(request: DeleteOffsetsRequest, respond: (response: DeleteOffsetsResult) => void): void {
     if (request.groupId === "") return respond({ errorCode: errorCodes.INVALID_GROUP_ID, topics: [] });
     const shard = this.#runtime.shardOf(request.groupId);
     if (typeof shard === "number") respond({ errorCode: shard, topics: [] });
     else shard.deleteOffsets(request, respond);
   }
 
-  /** `respond` with 0 or an error code. */
+  /** Responds with 0 or an error code. */
   deleteGroup(groupId: string, respond: (error: number) => void): void {
     const shard = this.#runtime.shardOf(groupId);
     if (typeof shard === "number") respond(shard);
     else shard.deleteGroup(groupId, respond);
   }
 
-  /** An error code instead of a description where there is none to give; GROUP_ID_NOT_FOUND where there is no such group. */
+  /** Returns the description or an error code, GROUP_ID_NOT_FOUND for an unknown group. */
   describe(groupId: string): GroupDescription | number {
     const shard = this.#runtime.shardOf(groupId);
     if (typeof shard === "number") return shard;
     return shard.describe(groupId) ?? errorCodes.GROUP_ID_NOT_FOUND;
   }
 
-  /** All groups of this node. `errorCode` is COORDINATOR_LOAD_IN_PROGRESS while there may be more. */
+  /** Lists this node's groups. `errorCode` is COORDINATOR_LOAD_IN_PROGRESS while any partition is loading. */
   list(): { errorCode: number; groups: readonly ListedGroup[] } {
     if (this.#runtime.isLoading) return { errorCode: errorCodes.COORDINATOR_LOAD_IN_PROGRESS, groups: [] };
     const groups = [...this.#runtime.shards()].flatMap((shard) => [...shard.listed()]);
     return { errorCode: errorCodes.NONE, groups };
   }
 
-  /** What is committed of the groups of this node, as far as they are loaded. May be iterated over several turns of the event loop. */
+  /** Yields the committed state of the loaded groups. The iteration may span several event loop turns. */
   *storedGroups(): IterableIterator<[groupId: string, stored: StoredGroup]> {
     for (const shard of this.#runtime.shards()) yield* shard.storedGroups;
   }

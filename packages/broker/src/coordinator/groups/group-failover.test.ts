@@ -1,7 +1,7 @@
 import { test } from "vitest";
 import { expectTranscript } from "./testing/group-transcript.ts";
 
-test("who waits in a group that goes to another coordinator is told so", () => {
+test("pending joins fail when the group moves to another coordinator", () => {
   expectTranscript(
     `
     > join a old
@@ -15,7 +15,7 @@ test("who waits in a group that goes to another coordinator is told so", () => {
   );
 });
 
-test("who waits for an assignment is told so too", () => {
+test("pending syncs fail when the group moves to another coordinator", () => {
   expectTranscript(
     `
     > join a old
@@ -40,7 +40,7 @@ test("who waits for an assignment is told so too", () => {
   );
 });
 
-test("a group survives its coordinator", () => {
+test("a group survives a coordinator failover", () => {
   expectTranscript(
     `
     > join a old
@@ -85,7 +85,7 @@ test("a group survives its coordinator", () => {
   );
 });
 
-test("a rebalance does not survive its coordinator, the generation before it does", () => {
+test("a failover discards a rebalance and keeps the previous generation", () => {
   expectTranscript(
     `
     > join a old
@@ -120,7 +120,7 @@ test("a rebalance does not survive its coordinator, the generation before it doe
   );
 });
 
-test("an empty group survives its coordinator", () => {
+test("an empty group survives a coordinator failover", () => {
   expectTranscript(
     `
     > join a old

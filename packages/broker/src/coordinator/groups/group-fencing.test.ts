@@ -1,7 +1,7 @@
 import { test } from "vitest";
 import { expectTranscript } from "./testing/group-transcript.ts";
 
-test("another generation is refused", () => {
+test("a wrong generation is rejected", () => {
   expectTranscript(
     `
     > join a old
@@ -25,7 +25,7 @@ test("another generation is refused", () => {
   );
 });
 
-test("a member that believes in another protocol is refused", () => {
+test("a member with a different protocol is rejected", () => {
   expectTranscript(
     `
     > join a old
@@ -48,7 +48,7 @@ test("a member that believes in another protocol is refused", () => {
   );
 });
 
-test("while a rebalance gathers members, commits are taken; while they wait for assignments, they are not", () => {
+test("commits are accepted in PreparingRebalance and rejected in CompletingRebalance", () => {
   expectTranscript(
     `
     > join a old
@@ -85,7 +85,7 @@ test("while a rebalance gathers members, commits are taken; while they wait for 
   );
 });
 
-test("only a group without members takes commits from outside", () => {
+test("only an empty group accepts commits from non-members", () => {
   expectTranscript(
     `
     > commit -
@@ -113,7 +113,7 @@ test("only a group without members takes commits from outside", () => {
   );
 });
 
-test("a group takes no more members than it may have", () => {
+test("a group enforces its maximum size", () => {
   expectTranscript(
     `
     > join a old
@@ -148,7 +148,7 @@ test("a group takes no more members than it may have", () => {
   );
 });
 
-test("who joins again last finds no room in a group that has to shrink", () => {
+test("the last member to rejoin is rejected if the group must shrink", () => {
   expectTranscript(
     `
     > join a old
@@ -178,7 +178,7 @@ test("who joins again last finds no room in a group that has to shrink", () => {
   );
 });
 
-test("a request that is sent again takes the place of the first", () => {
+test("a retried request replaces the original", () => {
   expectTranscript(
     `
     > join a
@@ -200,7 +200,7 @@ test("a request that is sent again takes the place of the first", () => {
   );
 });
 
-test("a group that is being deleted takes nothing", () => {
+test("a group that is being deleted rejects all requests", () => {
   expectTranscript(
     `
     > delete

@@ -29,7 +29,7 @@ test("an empty group gathers members for its initial delay", () => {
   );
 });
 
-test("each new member prolongs the initial delay, up to the rebalance timeout", () => {
+test("each new member extends the initial delay, up to the rebalance timeout", () => {
   expectTranscript(
     `
     > join a old rebalance=8000
@@ -65,7 +65,7 @@ test("a group with no initial delay rebalances in the next turn", () => {
   );
 });
 
-test("a member that does not know MEMBER_ID_REQUIRED joins at once", () => {
+test("a member that does not support MEMBER_ID_REQUIRED joins immediately", () => {
   expectTranscript(
     `
     > join a old
@@ -78,7 +78,7 @@ test("a member that does not know MEMBER_ID_REQUIRED joins at once", () => {
   );
 });
 
-test("an id that was given out ends with its session", () => {
+test("a pending member id expires with its session", () => {
   expectTranscript(
     `
     > join a session=6000
@@ -90,7 +90,7 @@ test("an id that was given out ends with its session", () => {
   );
 });
 
-test("a rebalance waits for ids that were given out", () => {
+test("a rebalance waits for pending members", () => {
   expectTranscript(
     `
     > join a old
@@ -120,7 +120,7 @@ test("a rebalance waits for ids that were given out", () => {
   );
 });
 
-test("an id that is given back is not waited for", () => {
+test("a rebalance does not wait for a pending member that has left", () => {
   expectTranscript(
     `
     > join a old
@@ -157,7 +157,7 @@ test("an id that is given back is not waited for", () => {
   );
 });
 
-test("who is not known cannot take part", () => {
+test("requests from unknown members are rejected", () => {
   expectTranscript(
     `
     > heartbeat x gen=0
@@ -190,7 +190,7 @@ test("who is not known cannot take part", () => {
   );
 });
 
-test("a member has to have the group's protocol type, and a protocol that all support", () => {
+test("a member needs the group's protocol type and a protocol that all members support", () => {
   expectTranscript(
     `
     > join a old protocols=
@@ -237,7 +237,7 @@ test("the protocol that most members prefer is chosen among those that all suppo
   );
 });
 
-test("where two are preferred alike, the older member's is chosen", () => {
+test("a tie is resolved in favor of the older member's protocol", () => {
   expectTranscript(
     `
     > join a old protocols=range,rr
@@ -252,7 +252,7 @@ test("where two are preferred alike, the older member's is chosen", () => {
   );
 });
 
-test("a follower of a stable group that joins again as before gets what it missed", () => {
+test("a follower that rejoins a stable group unchanged gets the current generation", () => {
   expectTranscript(
     `
     > join a old
@@ -281,7 +281,7 @@ test("a follower of a stable group that joins again as before gets what it misse
   );
 });
 
-test("a leader that joins a stable group again wants a new assignment", () => {
+test("a leader that rejoins a stable group triggers a rebalance", () => {
   expectTranscript(
     `
     > join a old
@@ -308,7 +308,7 @@ test("a leader that joins a stable group again wants a new assignment", () => {
   );
 });
 
-test("a member that joins again before the assignment gets what it missed, or starts over where it has changed", () => {
+test("rejoining before the assignment returns the current generation, or rebalances if metadata changed", () => {
   expectTranscript(
     `
     > join a old

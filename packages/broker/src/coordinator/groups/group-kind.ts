@@ -8,7 +8,7 @@ import { GroupShard } from "./group-shard.ts";
 import { ShardImage } from "./shard-image.ts";
 import { decodeRecord, encodeRecord, type StoredRecord } from "./stored-record.ts";
 
-/** Consumer groups, as coordinators of `__consumer_offsets`. */
+/** Plugs consumer groups into the coordinator runtime for `__consumer_offsets`. */
 export function groupKind(
   ports: CoordinatorPorts,
   options: GroupOptions,
@@ -26,7 +26,7 @@ export function groupKind(
       if (recordCount > 0) {
         SIMULATION: globalThis.chronikSometimes?.("groups are loaded");
       }
-      // Most partitions hold no group: nobody wants a line for each of them at every change of leaders.
+      // Most partitions hold no groups; do not log each of them at every leader change.
       const level = recordCount > 0 ? "info" : "debug";
       const { partition, leaderEpoch } = at;
       ports.logger[level]("groups loaded", { partition, leaderEpoch, groupCount: state.groups.size, recordCount });

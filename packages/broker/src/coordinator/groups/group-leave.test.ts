@@ -1,7 +1,7 @@
 import { test } from "vitest";
 import { expectTranscript } from "./testing/group-transcript.ts";
 
-test("the last member's leaving makes an empty group, whose generations go on", () => {
+test("the group becomes empty when its last member leaves, and generations keep increasing", () => {
   expectTranscript(
     `
     > join a old
@@ -31,7 +31,7 @@ test("the last member's leaving makes an empty group, whose generations go on", 
   );
 });
 
-test("an empty group that cannot be stored is empty nevertheless", () => {
+test("a group becomes empty even if that cannot be stored", () => {
   expectTranscript(
     `
     > join a old
@@ -50,7 +50,7 @@ test("an empty group that cannot be stored is empty nevertheless", () => {
   );
 });
 
-test("a member that leaves is not waited for", () => {
+test("a rebalance does not wait for a member that leaves", () => {
   expectTranscript(
     `
     > join a old
@@ -79,7 +79,7 @@ test("a member that leaves is not waited for", () => {
   );
 });
 
-test("a member that leaves while it waits is told so", () => {
+test("the pending request of a member that leaves fails", () => {
   expectTranscript(
     `
     > join a old

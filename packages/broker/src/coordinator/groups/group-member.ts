@@ -1,7 +1,7 @@
-import { type GroupProtocol, type JoinAnswer, type JoinRequest, NO_BYTES, type SyncAnswer } from "./group-messages.ts";
+import { type GroupProtocol, type JoinRequest, type JoinResult, NO_BYTES, type SyncResult } from "./group-messages.ts";
 import type { StoredMember } from "./group-metadata.ts";
 
-/** One member of a group, as its coordinator knows it. */
+/** The coordinator's state for one member of a classic group. */
 export class GroupMember {
   readonly memberId: string;
   /** Not null for a static member. */
@@ -13,13 +13,13 @@ export class GroupMember {
   rebalanceTimeoutMs: number;
   protocols: readonly GroupProtocol[];
   assignment: Uint8Array = NO_BYTES;
-  /** Its first JoinGroup is not answered yet: it does not know that it is a member. */
+  /** True until its first JoinGroup completes. Until then the client does not know that it is a member. */
   isNew = false;
-  /** When it counts as gone, by the monotonic clock; Infinity while nothing is expected of it. */
+  /** Monotonic time at which the session expires; Infinity if no heartbeat is expected. */
   sessionDeadlineMs = Number.POSITIVE_INFINITY;
-  /** Set only by {@link Membership}, which counts. */
-  awaitingJoin: ((answer: JoinAnswer) => void) | null = null;
-  awaitingSync: ((answer: SyncAnswer) => void) | null = null;
+  /** Set only by {@link Membership}, which counts the waiting members. */
+  awaitingJoin: ((response: JoinResult) => void) | null = null;
+  awaitingSync: ((response: SyncResult) => void) | null = null;
 
   constructor(options: {
     memberId: string;
@@ -47,7 +47,7 @@ export class GroupMember {
     return new GroupMember({ ...request, memberId, protocols: ownProtocols(request.protocols) });
   }
 
-  /** As its record has it: it is known to support only the protocol that its group had chosen. */
+  /** Restores a member from its record, which lists only the protocol that the group had chosen. */
   static stored(member: StoredMember, protocol: { type: string; name: string }): GroupMember {
     return new GroupMember({
       ...member,
@@ -56,7 +56,7 @@ export class GroupMember {
     });
   }
 
-  /** The same member after a restart of its process, which knows it by a new id. */
+  /** Returns a copy with the new member id of a restarted static member. */
   renamed(memberId: string): GroupMember {
     return new GroupMember({ ...this, memberId, groupInstanceId: this.groupInstanceId });
   }
@@ -65,8 +65,8 @@ export class GroupMember {
     return this.groupInstanceId !== null;
   }
 
-  /** Whether the end of its session may pass: an answer that we owe it is what it waits for. */
-  get isWaitingForUs(): boolean {
+  /** Whether the member is waiting for a response, in which case its session does not expire. */
+  get isAwaitingResponse(): boolean {
     return !this.isNew && (this.awaitingJoin !== null || this.awaitingSync !== null);
   }
 
@@ -74,17 +74,17 @@ export class GroupMember {
     return this.protocols.some((protocol) => protocol.name === protocolName);
   }
 
-  /** What it said about itself under a protocol; empty where it does not support that. */
+  /** Returns the member's metadata for a protocol, or empty bytes if it does not support the protocol. */
   metadata(protocolName: string | null): Uint8Array {
     return this.protocols.find((protocol) => protocol.name === protocolName)?.metadata ?? NO_BYTES;
   }
 
-  /** Whether a JoinGroup says what the member has said before. */
-  saysTheSame(protocols: readonly GroupProtocol[]): boolean {
-    const said = uniqueProtocols(protocols);
+  /** Whether these protocols and their metadata equal the member's current ones. */
+  hasSameProtocols(protocols: readonly GroupProtocol[]): boolean {
+    const requested = uniqueProtocols(protocols);
     return (
-      said.length === this.protocols.length &&
-      said.every((protocol, i) => {
+      requested.length === this.protocols.length &&
+      requested.every((protocol, i) => {
         const own = this.protocols[i]!;
         return own.name === protocol.name && sameBytes(own.metadata, protocol.metadata);
       })
@@ -92,12 +92,12 @@ export class GroupMember {
   }
 }
 
-/** Copies, so that a group does not keep the frames of requests in memory. */
+/** Copies the protocols, so that the group does not retain request frames. */
 export function ownProtocols(protocols: readonly GroupProtocol[]): readonly GroupProtocol[] {
   return uniqueProtocols(protocols).map(({ name, metadata }) => ({ name, metadata: metadata.slice() }));
 }
 
-/** Votes are counted by name: a name that comes twice would count twice. */
+/** Removes duplicates, which would count twice in the protocol vote. */
 function uniqueProtocols(protocols: readonly GroupProtocol[]): readonly GroupProtocol[] {
   const names = new Set<string>();
   return protocols.filter(({ name }) => !names.has(name) && names.add(name));

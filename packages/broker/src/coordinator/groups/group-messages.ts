@@ -2,12 +2,12 @@ import type { ConsumerGroupState } from "./consumer/heartbeat-messages.ts";
 import type { GroupState } from "./group-state.ts";
 
 /**
- * What a group is asked, and what it answers: the classic group protocol without its versions. Handlers translate.
- * Bytes in requests may be views of a frame: a group copies what it keeps. Bytes in answers are the group's own, not to be
- * written to.
+ * Version-independent requests and results of the classic group protocol. The handlers translate them. Bytes in
+ * requests may be views of a frame, so a group copies what it keeps. Bytes in results belong to the group and must not
+ * be modified.
  */
 
-/** A way of assigning partitions that a member understands, with what it says about itself in it. */
+/** An assignment protocol that a member supports, with the member's metadata for it. */
 export interface GroupProtocol {
   readonly name: string;
   readonly metadata: Uint8Array;
@@ -26,22 +26,22 @@ export interface JoinRequest {
   readonly protocolType: string;
   /** In the member's order of preference. */
   readonly protocols: readonly GroupProtocol[];
-  /** The member knows MEMBER_ID_REQUIRED (KIP-394). */
+  /** The client supports MEMBER_ID_REQUIRED (KIP-394). */
   readonly knowsMemberIdRequired: boolean;
-  /** The member knows `skipAssignment` (KIP-814). */
+  /** The client supports `skipAssignment` (KIP-814). */
   readonly knowsSkipAssignment: boolean;
-  /** Why it joins (KIP-800), for the log. */
+  /** The client's reason for joining (KIP-800), for logging. */
   readonly reason: string | null;
 }
 
-export interface JoinAnswer {
+export interface JoinResult {
   readonly errorCode: number;
   readonly memberId: string;
   readonly generationId: number;
   readonly protocolType: string | null;
   readonly protocolName: string | null;
   readonly leader: string;
-  /** The leader has an assignment to ask for already, and shall not make one. */
+  /** An assignment already exists, and the leader must not compute a new one. */
   readonly skipAssignment: boolean;
   /** For the leader only. */
   readonly members: readonly JoinedMember[];
@@ -58,21 +58,21 @@ export interface SyncRequest {
   readonly generationId: number;
   readonly memberId: string;
   readonly groupInstanceId: string | null;
-  /** Null where the member does not say (KIP-559). */
+  /** Null if the client does not send it (KIP-559). */
   readonly protocolType: string | null;
   readonly protocolName: string | null;
   /** From the leader only. */
   readonly assignments: readonly { readonly memberId: string; readonly assignment: Uint8Array }[];
 }
 
-export interface SyncAnswer {
+export interface SyncResult {
   readonly errorCode: number;
   readonly protocolType: string | null;
   readonly protocolName: string | null;
   readonly assignment: Uint8Array;
 }
 
-/** Who speaks, and of which generation. */
+/** Identifies the sender of a request and its generation. */
 export interface GenerationMember {
   readonly memberId: string;
   readonly groupInstanceId: string | null;
@@ -80,7 +80,7 @@ export interface GenerationMember {
 }
 
 export interface LeavingMember {
-  /** Empty where a static member is named by its instance id alone, by an operator's tool. */
+  /** Empty if an admin client identifies a static member by instance id only. */
   readonly memberId: string;
   readonly groupInstanceId: string | null;
   readonly reason: string | null;
@@ -92,7 +92,7 @@ export interface LeaveOutcome {
   readonly errorCode: number;
 }
 
-/** One group in a list. */
+/** An entry of a ListGroups response. */
 export interface ListedGroup {
   readonly groupId: string;
   /** Empty for a group that never had members. */
@@ -122,7 +122,7 @@ export interface DescribedMember {
 
 export const NO_BYTES = new Uint8Array(0);
 
-export function failedJoin(errorCode: number, memberId: string): JoinAnswer {
+export function failedJoin(errorCode: number, memberId: string): JoinResult {
   return {
     errorCode,
     memberId,
@@ -135,6 +135,6 @@ export function failedJoin(errorCode: number, memberId: string): JoinAnswer {
   };
 }
 
-export function failedSync(errorCode: number): SyncAnswer {
+export function failedSync(errorCode: number): SyncResult {
   return { errorCode, protocolType: null, protocolName: null, assignment: NO_BYTES };
 }

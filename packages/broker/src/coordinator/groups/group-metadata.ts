@@ -1,15 +1,15 @@
 import type { TopicId } from "../../metadata/image.ts";
 
-/** A group as its record in `__consumer_offsets` has it: what survives a failover. */
+/** A group's record in `__consumer_offsets`: the state that survives a failover. */
 export interface GroupMetadata {
   readonly generationId: number;
   /** Null for a group that never had members. */
   readonly protocolType: string | null;
   readonly protocolName: string | null;
   readonly leaderId: string | null;
-  /** When the group came into its state, by the wall clock; −1 where an old record does not say. */
+  /** Wall-clock time of the last state change; -1 in old record versions. */
   readonly stateSinceMs: number;
-  /** None for an empty group. */
+  /** Empty for an empty group. */
   readonly members: readonly StoredMember[];
 }
 
@@ -25,16 +25,16 @@ export interface StoredMember {
   readonly assignment: Uint8Array;
 }
 
-/** A committed offset as its record has it. */
+/** The value of an offset commit record. */
 export interface CommittedOffset {
   readonly offset: number;
-  /** The topic that it was committed for: one deleted and created again is another. The zero UUID where it is not known. */
+  /** Distinguishes a recreated topic from its predecessor. The zero UUID if unknown. */
   readonly topicId: TopicId;
-  /** −1 where the client did not say. */
+  /** -1 if the client did not send it. */
   readonly leaderEpoch: number;
   readonly metadata: string;
-  /** By the wall clock. */
+  /** Wall-clock time. */
   readonly commitTimestampMs: number;
-  /** When it ends, by the wall clock, where the client asked for that (OffsetCommit up to v4); −1 for the broker's retention. */
+  /** Wall-clock expiry time requested by the client (OffsetCommit up to v4); -1 to use the broker's retention. */
   readonly expireTimestampMs: number;
 }

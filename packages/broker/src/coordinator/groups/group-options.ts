@@ -1,8 +1,11 @@
 import type { ConsumerGroupOptions } from "./consumer/consumer-group.ts";
 
-/** How groups are run. */
+/** Group coordinator settings. */
 export interface GroupOptions {
-  /** `group.initial.rebalance.delay.ms`: how long an empty group waits for more members before its first rebalance. Kafka: 3000. */
+  /**
+   * `group.initial.rebalance.delay.ms`: how long an empty group waits for more members before its first rebalance.
+   * Kafka: 3000.
+   */
   readonly initialRebalanceDelayMs: number;
   /** `group.min.session.timeout.ms`. Kafka: 6000. */
   readonly sessionTimeoutMsMin: number;
@@ -10,7 +13,9 @@ export interface GroupOptions {
   readonly sessionTimeoutMsMax: number;
   /** `group.max.size`: members of one group. Kafka: 2147483647. */
   readonly groupSizeMax: number;
-  /** `offset.metadata.max.bytes`: the longest text along with a committed offset, in UTF-16 code units as in Kafka. Kafka: 4096. */
+  /**
+   * `offset.metadata.max.bytes`: maximum length of an offset's metadata, in UTF-16 code units as in Kafka. Kafka: 4096.
+   */
   readonly offsetMetadataLengthMax: number;
   /** `offsets.retention.minutes`, in milliseconds. Kafka: 7 days. */
   readonly offsetsRetentionMs: number;
@@ -20,19 +25,19 @@ export interface GroupOptions {
 }
 
 /**
- * How long a new member may wait for its first JoinGroup to be answered. It does not know its id yet, so it cannot send
- * heartbeats; where it has given up, nothing else would ever remove it.
+ * Timeout for a new member's first JoinGroup. The client does not know its id yet and cannot send heartbeats, so
+ * nothing else would remove it after it disconnects.
  */
 export const NEW_MEMBER_JOIN_TIMEOUT_MS = 5 * 60 * 1000;
 
-/** Member ids that a group has given out (KIP-394) and that nobody has joined with yet. */
+/** Maximum number of member ids per group that were issued (KIP-394) but not yet used to join. */
 export const PENDING_MEMBERS_MAX = 10_000;
 
-/** How much of a client or instance id goes into a member id. */
+/** Maximum length of the client id or instance id prefix of a member id. */
 export const MEMBER_ID_PREFIX_LENGTH_MAX = 255;
 
 /**
- * A timer that fires later than this was held up by a pause of this process (SIGSTOP, a suspended machine), in which no
- * heartbeat could come in either. All waits start anew then, as after a failover.
+ * A timer that fires later than this indicates that the process was suspended (SIGSTOP, a sleeping host) and could not
+ * receive heartbeats either. All deadlines then restart, as after a failover.
  */
 export const TIMER_LATENESS_MS_MAX = 1000;

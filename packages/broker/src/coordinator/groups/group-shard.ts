@@ -16,11 +16,11 @@ import { type AnyGroup, type GroupProtocolName, HostedGroups } from "./hosted-gr
 import { OffsetCommits } from "./offset-commits.ts";
 import { expiredOffsets } from "./offset-expiry.ts";
 import type {
-  DeleteOffsetsAnswer,
   DeleteOffsetsRequest,
+  DeleteOffsetsResult,
   FetchedTopic,
-  FetchOffsetsAnswer,
   FetchOffsetsRequest,
+  FetchOffsetsResult,
 } from "./offset-messages.ts";
 import { inBatches } from "./record-batches.ts";
 import type { ShardImage, StoredGroup } from "./shard-image.ts";
@@ -28,12 +28,12 @@ import type { StoredRecord } from "./stored-record.ts";
 import { groupTombstones, offsetTombstone, topicTombstones } from "./tombstones.ts";
 
 /**
- * The groups of one partition of `__consumer_offsets` and their offsets, under one leadership of this node.
+ * The groups and offsets of one `__consumer_offsets` partition, for one leader epoch.
  *
- * Two things are kept of a group, and never mixed up: what is committed ({@link ShardImage}), and what goes on
- * ({@link Group}). Offsets are only in the first.
+ * Committed state ({@link ShardImage}) is kept strictly separate from live state ({@link Group}). Offsets exist only in
+ * the committed state.
  *
- * Invariant: after {@link close} nothing is written and nobody waits any more.
+ * Invariant: after {@link close}, nothing is written and no request is pending.
  */
 export class GroupShard implements CoordinatorShard {
   readonly commits: OffsetCommits;
@@ -44,7 +44,7 @@ export class GroupShard implements CoordinatorShard {
   readonly #groups: HostedGroups;
   #expiryTimer: TimerHandle | null = null;
 
-  /** `image` is what the log holds, all of it committed; `writer` changes it. */
+  /** `image` is the committed content of the log; `writer` updates it. */
   constructor(setup: {
     at: LedPartition;
     image: ShardImage;
@@ -66,12 +66,11 @@ export class GroupShard implements CoordinatorShard {
     this.#scheduleExpiry();
   }
 
-  /** What is committed of each group. */
+  /** The committed state of each group. */
   get storedGroups(): ReadonlyMap<string, StoredGroup> {
     return this.#image.groups;
   }
 
-  /** What a list says of each group. */
   *listed(): IterableIterator<ListedGroup> {
     for (const groupId of this.#groups.groupIds) {
       const { group } = this.#groups.get(groupId)!;
@@ -80,68 +79,71 @@ export class GroupShard implements CoordinatorShard {
     }
   }
 
-  /** Null where there is no such group of the classic protocol. */
+  /** Returns null if there is no classic group with this id. */
   describe(groupId: string): GroupDescription | null {
     const group = this.#groups.get(groupId)?.group;
     return group instanceof Group ? group.describe() : null;
   }
 
-  /** Null where there is no such group of the consumer protocol. */
+  /** Returns null if there is no consumer protocol group with this id. */
   describeConsumers(groupId: string): ConsumerGroupDescription | null {
     const group = this.#groups.get(groupId)?.group;
     return group instanceof ConsumerGroup ? group.describe() : null;
   }
 
-  /** As {@link HostedGroups.with}. */
+  /** See {@link HostedGroups.with}. */
   with<Result>(groupId: string, create: boolean, use: (group: AnyGroup | null) => Result): Result {
     return this.#groups.with(groupId, create, use);
   }
 
-  /** As {@link HostedGroups.join}. */
+  /** See {@link HostedGroups.join}. */
   join<Result>(groupId: string, protocol: GroupProtocolName, use: (group: AnyGroup | null) => Result): Result {
     return this.#groups.join(groupId, protocol, use);
   }
 
-  /** A marker: what its producer has committed in the transaction counts, or never did. `done` later, with 0 or the log's error code. */
+  /**
+   * Writes a marker that applies or discards the transaction's offsets. Calls `done` asynchronously with 0 or the log's
+   * error code.
+   */
   endTransaction(end: TransactionEnd, done: (error: number) => void): void {
     this.#writer.appendEnd(end, done);
   }
 
-  fetch(request: FetchOffsetsRequest, respond: (answer: FetchOffsetsAnswer) => void): void {
+  fetch(request: FetchOffsetsRequest, respond: (finish: FetchOffsetsResult) => void): void {
     const group = this.#groups.get(request.groupId)?.group;
-    const refusal =
+    const memberError =
       group instanceof ConsumerGroup && request.member ? group.checkFetch(request.member) : errorCodes.NONE;
-    if (refusal !== errorCodes.NONE) return respond({ errorCode: refusal, topics: [] });
-    const answer = (error: number) => {
+    if (memberError !== errorCodes.NONE) return respond({ errorCode: memberError, topics: [] });
+    const finish = (error: number) => {
       if (error === errorCodes.NONE) respond({ errorCode: error, topics: this.#fetched(request) });
-      // Older consumers know no other error here that they can go on from.
+      // The only error from which older consumers recover here.
       else respond({ errorCode: errorCodes.NOT_COORDINATOR, topics: [] });
     };
-    if (request.requireStable) this.#writer.whenSettled(answer);
-    else answer(errorCodes.NONE);
+    if (request.requireStable) this.#writer.whenSettled(finish);
+    else finish(errorCodes.NONE);
   }
 
-  /** Removes a group without members with all its offsets. */
+  /** Deletes an empty group and all its offsets. */
   deleteGroup(groupId: string, respond: (error: number) => void): void {
     const hosted = this.#groups.get(groupId);
     if (hosted === undefined || hosted.group.state === "Dead") return respond(errorCodes.GROUP_ID_NOT_FOUND);
     if (hosted.group.state !== "Empty") return respond(errorCodes.NON_EMPTY_GROUP);
-    // From here on nothing new comes into the group. What is on its way into the log has to be there to be deleted.
+    // Reject new requests, then wait for in-flight writes so that their records are deleted too.
     hosted.group.die(errorCodes.COORDINATOR_NOT_AVAILABLE);
     this.#writer.whenSettled((error) => {
       if (error !== errorCodes.NONE || this.#writer.isInDoubt((record) => record.groupId === groupId)) {
-        // What may be in the log, but cannot be seen, cannot be deleted.
+        // A record that may be in the log but is not in the image cannot be deleted.
         this.#groups.reopen(groupId);
         return respond(error === errorCodes.NONE ? errorCodes.COORDINATOR_NOT_AVAILABLE : storingError(error));
       }
       const stored = this.#image.groups.get(groupId);
       const records = stored === undefined ? [] : groupTombstones(groupId, stored);
-      this.#bury(groupId, records, (buryError) => respond(storingError(buryError)));
+      this.#deleteDeadGroup(groupId, records, (deleteError) => respond(storingError(deleteError)));
     });
   }
 
-  /** KIP-496. Offsets of topics that the group consumes are left alone. */
-  deleteOffsets(request: DeleteOffsetsRequest, respond: (answer: DeleteOffsetsAnswer) => void): void {
+  /** Handles OffsetDelete (KIP-496). Offsets of subscribed topics are kept. */
+  deleteOffsets(request: DeleteOffsetsRequest, respond: (finish: DeleteOffsetsResult) => void): void {
     const { groupId } = request;
     const group = this.#groups.get(groupId)?.group;
     const errorCode = group?.checkOffsetDelete() ?? errorCodes.GROUP_ID_NOT_FOUND;
@@ -166,7 +168,7 @@ export class GroupShard implements CoordinatorShard {
     });
   }
 
-  /** Topics were deleted: what was committed for them must not greet others of the same name. */
+  /** Deletes the offsets of deleted topics, so that a recreated topic does not inherit them. */
   topicsDeleted(topics: ReadonlySet<string>): void {
     for (const [groupId, stored] of this.#image.groups) {
       const records = [...topics].flatMap((topic) => topicTombstones(groupId, stored, topic));
@@ -178,13 +180,13 @@ export class GroupShard implements CoordinatorShard {
     }
   }
 
-  /** The end of this leadership, or of the node's service: who waits is answered NOT_COORDINATOR. */
+  /** Closes the shard on loss of leadership or shutdown. Pending requests fail with NOT_COORDINATOR. */
   close(): void {
     this.#expiryTimer?.cancel();
     this.#groups.close(errorCodes.NOT_COORDINATOR);
   }
 
-  /** `done` with the first error, or 0. */
+  /** Calls `done` with the first error, or 0. */
   #appendTombstones(groupId: string, records: readonly StoredRecord[], done: (error: number) => void): void {
     const batches = inBatches(records);
     if (batches.length === 0) return done(errorCodes.NONE);
@@ -198,8 +200,8 @@ export class GroupShard implements CoordinatorShard {
     }
   }
 
-  /** Ends a Dead group. Where that cannot be written, the group is back as it is stored. */
-  #bury(groupId: string, records: readonly StoredRecord[], done: (error: number) => void): void {
+  /** Writes the tombstones of a Dead group. If the write fails, the group is restored from its stored state. */
+  #deleteDeadGroup(groupId: string, records: readonly StoredRecord[], done: (error: number) => void): void {
     this.#appendTombstones(groupId, records, (error) => {
       this.#groups.reopen(groupId);
       done(error);
@@ -249,13 +251,13 @@ export class GroupShard implements CoordinatorShard {
         nowMs,
         retentionMs: this.#options.offsetsRetentionMs,
       });
-      // A commit on its way would be wiped out by a tombstone behind it.
+      // A tombstone would overwrite an in-flight commit.
       if (tombstones.length === 0 || this.#groups.isUnsettled(groupId)) continue;
       const done = (error: number) => this.#reportExpiry({ groupId, count: tombstones.length, error });
       if (!wholeGroup) this.#appendTombstones(groupId, tombstones, done);
       else {
         group.die(errorCodes.COORDINATOR_NOT_AVAILABLE);
-        this.#bury(groupId, tombstones, done);
+        this.#deleteDeadGroup(groupId, tombstones, done);
       }
     }
   }

@@ -1,16 +1,12 @@
 /**
- * Where a group is on its way from generation to generation, by the names that Kafka's tools show:
+ * States of a classic group, as named by Kafka's tools:
  *
- * ```
- * Empty ──► PreparingRebalance ──► CompletingRebalance ──► Stable
- *   ▲            │      ▲ ▲                 │                │
- *   └────────────┘      │ └─────────────────┘                │
- *  (nobody is left)     └────────────────────────────────────┘
- * ```
- *
- * In PreparingRebalance it gathers the members' JoinGroups; in CompletingRebalance they know the new generation and wait
- * for what its leader assigns them; Stable begins when that assignment is committed to the log. Dead is the end of the
- * group in this coordinator: it is being deleted, or another node coordinates it now.
+ * - Empty → PreparingRebalance: the group collects its members' JoinGroup requests. It returns to Empty if no member is
+ *   left.
+ * - PreparingRebalance → CompletingRebalance: the members know the new generation and wait for the leader's assignment.
+ * - CompletingRebalance → Stable: the assignment is committed to the log.
+ * - CompletingRebalance or Stable → PreparingRebalance: another rebalance starts.
+ * - Any state → Dead: the group is being deleted, or has moved to another coordinator.
  */
 export type GroupState = "Empty" | "PreparingRebalance" | "CompletingRebalance" | "Stable" | "Dead";
 

@@ -1,7 +1,7 @@
 import { test } from "vitest";
 import { expectTranscript } from "./testing/group-transcript.ts";
 
-test("members that do not come back in time are out, and a leader's place is taken", () => {
+test("members that do not rejoin in time are removed, and a new leader is chosen", () => {
   expectTranscript(
     `
     > join a old session=30000 rebalance=9000
@@ -38,7 +38,7 @@ test("members that do not come back in time are out, and a leader's place is tak
   );
 });
 
-test("silence ends a session, and starts a rebalance", () => {
+test("missing heartbeats expire a session and start a rebalance", () => {
   expectTranscript(
     `
     > join a old
@@ -73,7 +73,7 @@ test("silence ends a session, and starts a rebalance", () => {
   );
 });
 
-test("who waits for an answer is not silent", () => {
+test("a session does not expire while the member waits for a response", () => {
   expectTranscript(
     `
     > join a old
@@ -108,7 +108,7 @@ test("who waits for an answer is not silent", () => {
   );
 });
 
-test("a commit is a sign of life", () => {
+test("a commit renews the session", () => {
   expectTranscript(
     `
     > join a old
@@ -137,7 +137,7 @@ test("a commit is a sign of life", () => {
   );
 });
 
-test("a new member that nobody answers for five minutes is given up", () => {
+test("a new member is removed if its join does not complete in five minutes", () => {
   expectTranscript(
     `
     > join a old rebalance=400000 session=1000000
@@ -161,7 +161,7 @@ test("a new member that nobody answers for five minutes is given up", () => {
   );
 });
 
-test("members that do not ask for their assignment are out", () => {
+test("members that do not send SyncGroup are removed", () => {
   expectTranscript(
     `
     > join a old rebalance=9000
@@ -185,7 +185,7 @@ test("members that do not ask for their assignment are out", () => {
   );
 });
 
-test("so are those of a stable group", () => {
+test("members that do not send SyncGroup are removed from a stable group too", () => {
   expectTranscript(
     `
     > join a old rebalance=9000

@@ -5,13 +5,13 @@ import {
   failedSync,
   type GenerationMember,
   type GroupDescription,
-  type JoinAnswer,
   type JoinRequest,
+  type JoinResult,
   type LeaveOutcome,
   type LeavingMember,
   NO_BYTES,
-  type SyncAnswer,
   type SyncRequest,
+  type SyncResult,
 } from "./group-messages.ts";
 import type { GroupMetadata } from "./group-metadata.ts";
 import { type GroupOptions, NEW_MEMBER_JOIN_TIMEOUT_MS, PENDING_MEMBERS_MAX } from "./group-options.ts";
@@ -20,13 +20,14 @@ import type { Membership } from "./membership.ts";
 import { type GroupPorts, Rebalance } from "./rebalance.ts";
 import { CONSUMER_PROTOCOL_TYPE, subscribedTopics } from "./subscriptions.ts";
 
-type Respond<Answer> = (answer: Answer) => void;
+type Respond<Result> = (response: Result) => void;
 
 /**
- * One group of the classic protocol as a state machine: requests and the passing of time go in, answers and records come
- * out. {@link Rebalance} has the states; here is what each request means in each of them (KIP-62, 134, 345, 389, 394, 814).
+ * State machine of one classic protocol group. Requests and timer ticks go in; responses and records come out.
+ * {@link Rebalance} holds the state; this class defines what each request does in each state (KIP-62, 134, 345, 389,
+ * 394, 814).
  *
- * Answers may be given before the call returns, or at any time later, each exactly once.
+ * Each request gets exactly one response, before the call returns or later.
  */
 export class Group {
   readonly groupId: string;
@@ -35,7 +36,7 @@ export class Group {
   readonly #rebalance: Rebalance;
   readonly #members: Membership;
 
-  /** `stored` is the group as its last record has it; its members' sessions start anew. */
+  /** `stored` is the group's last record. Sessions of its members restart. */
   constructor(options: { groupId: string; stored: GroupMetadata | null; options: GroupOptions; ports: GroupPorts }) {
     this.groupId = options.groupId;
     this.#options = options.options;
@@ -57,32 +58,32 @@ export class Group {
     return this.#members.protocolType;
   }
 
-  /** Since when it is in its state, by the wall clock; −1 where an old record does not say. */
+  /** Wall-clock time of the last state change; -1 if loaded from an old record version. */
   get stateSinceMs(): number {
     return this.#rebalance.stateSinceMs;
   }
 
-  /** When {@link tick} has to be called next, by the monotonic clock; Infinity for never. */
+  /** Monotonic time at which {@link tick} must be called next; Infinity for never. */
   get wakeMs(): number {
     return this.#rebalance.wakeMs;
   }
 
-  /** Since when it has no members, by the wall clock; null for one that has some, or never had any. */
+  /** Wall-clock time at which the group became empty; null if it has members or never had any. */
   get emptySinceMs(): number | null {
     return this.isIdle && this.protocolType !== null ? this.stateSinceMs : null;
   }
 
-  /** Empty, and nobody is about to join. */
+  /** Whether the group is empty and has no pending members. */
   get isIdle(): boolean {
     return this.state === "Empty" && this.#members.pendingSize === 0;
   }
 
-  join(request: JoinRequest, respond: Respond<JoinAnswer>): void {
+  join(request: JoinRequest, respond: Respond<JoinResult>): void {
     const { memberId } = request;
-    if (this.state === "Dead") this.#refuseJoin(respond, errorCodes.COORDINATOR_NOT_AVAILABLE, memberId);
-    else if (!this.#hasRoomFor(memberId)) this.#turnAway(memberId, respond);
+    if (this.state === "Dead") this.#rejectJoin(respond, errorCodes.COORDINATOR_NOT_AVAILABLE, memberId);
+    else if (!this.#hasCapacityFor(memberId)) this.#rejectBecauseFull(memberId, respond);
     else if (!this.#acceptsProtocols(request)) {
-      this.#refuseJoin(respond, errorCodes.INCONSISTENT_GROUP_PROTOCOL, memberId);
+      this.#rejectJoin(respond, errorCodes.INCONSISTENT_GROUP_PROTOCOL, memberId);
     } else if (memberId === "") this.#joinWithoutId(request, respond);
     else if (this.#members.isPending(memberId) && request.groupInstanceId === null) {
       this.#addMember(request, memberId, respond);
@@ -90,18 +91,18 @@ export class Group {
     this.#members.deliver();
   }
 
-  sync(request: SyncRequest, respond: Respond<SyncAnswer>): void {
+  sync(request: SyncRequest, respond: Respond<SyncResult>): void {
     const error = this.#checkSync(request);
-    if (error !== errorCodes.NONE) this.#members.answer(respond, failedSync(error));
+    if (error !== errorCodes.NONE) this.#members.queueResponse(respond, failedSync(error));
     else {
       this.#rebalance.synced(request.memberId);
-      if (this.state === "Stable") this.#members.answer(respond, this.#currentAssignment(request.memberId));
+      if (this.state === "Stable") this.#members.queueResponse(respond, this.#currentAssignment(request.memberId));
       else this.#awaitAssignment(request, respond);
     }
     this.#members.deliver();
   }
 
-  /** 0, or an error code. */
+  /** Returns 0 or an error code. */
   heartbeat(from: GenerationMember): number {
     if (this.state === "Dead") return errorCodes.COORDINATOR_NOT_AVAILABLE;
     const error = this.#members.check(from.memberId, from.groupInstanceId);
@@ -111,39 +112,39 @@ export class Group {
     return this.state === "PreparingRebalance" ? errorCodes.REBALANCE_IN_PROGRESS : errorCodes.NONE;
   }
 
-  /** One outcome for each, in their order. */
+  /** Returns one outcome per member, in order. */
   leave(leaving: readonly LeavingMember[]): LeaveOutcome[] {
     const sizeBefore = this.#members.size;
     const outcomes = leaving.map((member) => {
       const { memberId, groupInstanceId } = member;
       return { memberId, groupInstanceId, errorCode: this.#removeLeaving(member) };
     });
-    // An id that is given back may be what a rebalance was waiting for, but it owned nothing that others have to share.
+    // A pending member that leaves may unblock a rebalance, but it owned nothing, so it does not start one.
     if (this.#members.size < sizeBefore) this.#rebalance.beginOrComplete("members have left");
     else this.#rebalance.completeIfAllJoined();
     this.#members.deliver();
     return outcomes;
   }
 
-  /** Whether an OffsetCommit may be taken: 0, or an error code. A generation of −1 is for who takes no part in the group. */
+  /** Validates an OffsetCommit and returns 0 or an error code. Non-members use generation -1. */
   checkCommit(from: GenerationMember): number {
     if (this.state === "Dead") return errorCodes.COORDINATOR_NOT_AVAILABLE;
     if (from.generationId < 0 && this.state === "Empty") return errorCodes.NONE;
     const named = from.generationId >= 0 || from.memberId !== "" || from.groupInstanceId !== null;
-    // While a group has members, only they move its offsets.
+    // While a group has members, only they may commit.
     if (!named) return this.state === "Empty" ? errorCodes.NONE : errorCodes.UNKNOWN_MEMBER_ID;
     const error = this.#members.check(from.memberId, from.groupInstanceId);
     if (error !== errorCodes.NONE) return error;
     if (from.generationId !== this.generationId) return errorCodes.ILLEGAL_GENERATION;
-    // It knows the new generation but not what it owns in it: what it commits is from before.
+    // The member knows the new generation but not its assignment, so these offsets are from the previous one.
     if (this.state === "CompletingRebalance") return errorCodes.REBALANCE_IN_PROGRESS;
     this.#rebalance.sessions.renew(this.#members.member(from.memberId));
     return errorCodes.NONE;
   }
 
   /**
-   * Whether a TxnOffsetCommit may be taken: 0, or an error code. Where it names no member, as before version 3, it is taken whoever is in
-   * the group. As in Kafka it is taken while the group rebalances, and is no sign of life.
+   * Validates a TxnOffsetCommit and returns 0 or an error code. A request without a member, as before version 3, is
+   * always accepted. As in Kafka, it is accepted during a rebalance and does not renew the session.
    */
   checkTransactionalCommit(from: GenerationMember): number {
     if (this.state === "Dead") return errorCodes.COORDINATOR_NOT_AVAILABLE;
@@ -155,19 +156,24 @@ export class Group {
     return from.generationId === this.generationId ? errorCodes.NONE : errorCodes.ILLEGAL_GENERATION;
   }
 
-  /** Whether offsets may be deleted at all: only a consumer group says what it is subscribed to. 0, or an error code. */
+  /**
+   * Returns 0 if offsets may be deleted, otherwise an error code. Subscriptions are known only for the consumer
+   * protocol type.
+   */
   checkOffsetDelete(): number {
     if (this.state === "Dead") return errorCodes.GROUP_ID_NOT_FOUND;
     const known = this.state === "Empty" || this.protocolType === CONSUMER_PROTOCOL_TYPE;
     return known ? errorCodes.NONE : errorCodes.NON_EMPTY_GROUP;
   }
 
-  /** What the members of a consumer group consume; undefined where that cannot be read, and may be anything. */
+  /** The members' subscribed topics; undefined if a subscription cannot be parsed. */
   get subscribedTopics(): ReadonlySet<string> | undefined {
     return subscribedTopics(this.#members.all());
   }
 
-  /** The topics whose offsets do not expire now; undefined for all, where it is not known what the group consumes, or about to change. */
+  /**
+   * Topics whose offsets currently do not expire. Undefined means all: the subscription is unknown or about to change.
+   */
   get keptTopics(): ReadonlySet<string> | undefined {
     const isKnown = this.isIdle || (this.state === "Stable" && this.protocolType === CONSUMER_PROTOCOL_TYPE);
     return isKnown ? this.subscribedTopics : undefined;
@@ -192,28 +198,28 @@ export class Group {
     };
   }
 
-  /** Acts on what is due. */
+  /** Processes expired deadlines. */
   tick(): void {
     this.#rebalance.tick();
     this.#members.deliver();
   }
 
-  /** Nobody could be heard for a while, `lateMs` at least: every wait starts anew. */
+  /** Extends all deadlines after the coordinator stalled for at least `lateMs` and could not receive heartbeats. */
   startOver(lateMs: number): void {
     this.#rebalance.startOver(lateMs);
   }
 
-  /** The end of this object. Who waits is answered with `error`. */
+  /** Marks the group as dead and fails pending requests with `error`. */
   die(error: number): void {
     this.#rebalance.die(error);
     this.#members.deliver();
   }
 
   /**
-   * A rebalance counts those who have come back, not the members: that way the last ones to come find no room where
-   * `group.max.size` was lowered (KIP-389).
+   * During a rebalance only rejoined members count, so the last to rejoin are rejected if `group.max.size` was lowered
+   * (KIP-389).
    */
-  #hasRoomFor(memberId: string): boolean {
+  #hasCapacityFor(memberId: string): boolean {
     const { groupSizeMax } = this.#options;
     const member = this.#members.find(memberId);
     if (this.state === "Empty") return true;
@@ -223,10 +229,10 @@ export class Group {
     return member !== undefined || this.#members.size < groupSizeMax;
   }
 
-  #turnAway(memberId: string, respond: Respond<JoinAnswer>): void {
+  #rejectBecauseFull(memberId: string, respond: Respond<JoinResult>): void {
     this.#members.removePending(memberId);
     if (this.#members.has(memberId)) this.#members.remove(memberId);
-    this.#refuseJoin(respond, errorCodes.GROUP_MAX_SIZE_REACHED, "");
+    this.#rejectJoin(respond, errorCodes.GROUP_MAX_SIZE_REACHED, "");
     this.#rebalance.completeIfAllJoined();
   }
 
@@ -235,7 +241,7 @@ export class Group {
     return this.#members.accepts(protocolType, names, this.state === "Empty");
   }
 
-  #joinWithoutId(request: JoinRequest, respond: Respond<JoinAnswer>): void {
+  #joinWithoutId(request: JoinRequest, respond: Respond<JoinResult>): void {
     const { groupInstanceId, sessionTimeoutMs } = request;
     const memberId = this.#ports.newMemberId(groupInstanceId ?? request.clientId);
     if (groupInstanceId !== null && this.#members.memberIdOfInstance(groupInstanceId) !== undefined) {
@@ -243,14 +249,14 @@ export class Group {
     } else if (groupInstanceId !== null || !request.knowsMemberIdRequired) {
       this.#addMember(request, memberId, respond);
     } else if (this.#members.pendingSize >= PENDING_MEMBERS_MAX) {
-      this.#refuseJoin(respond, errorCodes.GROUP_MAX_SIZE_REACHED, "");
+      this.#rejectJoin(respond, errorCodes.GROUP_MAX_SIZE_REACHED, "");
     } else {
       this.#rebalance.sessions.reserve(memberId, sessionTimeoutMs);
-      this.#refuseJoin(respond, errorCodes.MEMBER_ID_REQUIRED, memberId);
+      this.#rejectJoin(respond, errorCodes.MEMBER_ID_REQUIRED, memberId);
     }
   }
 
-  #addMember(request: JoinRequest, memberId: string, respond: Respond<JoinAnswer>): void {
+  #addMember(request: JoinRequest, memberId: string, respond: Respond<JoinResult>): void {
     const member = GroupMember.joining(request, memberId);
     member.isNew = true;
     this.#rebalance.memberAdded();
@@ -260,27 +266,27 @@ export class Group {
     this.#rebalance.beginOrComplete(because("a member joins", request));
   }
 
-  #rejoin(request: JoinRequest, respond: Respond<JoinAnswer>): void {
+  #rejoin(request: JoinRequest, respond: Respond<JoinResult>): void {
     const error = this.#members.check(request.memberId, request.groupInstanceId);
-    if (error !== errorCodes.NONE) return this.#refuseJoin(respond, error, request.memberId);
+    if (error !== errorCodes.NONE) return this.#rejectJoin(respond, error, request.memberId);
     const member = this.#members.member(request.memberId);
     this.#rebalance.sessions.renew(member);
-    const changed = !member.saysTheSame(request.protocols);
-    // A leader that comes back to a stable group wants a new assignment; anyone else only missed the last answer.
+    const changed = !member.hasSameProtocols(request.protocols);
+    // A leader that rejoins a stable group wants a new assignment; any other member only missed the last response.
     const leaderAgain = this.state === "Stable" && this.#members.leaderId === member.memberId;
     if (this.state !== "PreparingRebalance" && !changed && !leaderAgain) {
-      return this.#members.answer(respond, this.#currentGeneration(member.memberId));
+      return this.#members.queueResponse(respond, this.#currentGeneration(member.memberId));
     }
     this.#members.update(member, request);
     this.#members.awaitJoin(member, respond);
     this.#rebalance.beginOrComplete(because(leaderAgain ? "the leader joins again" : "a member joins again", request));
   }
 
-  /** KIP-345: the process of a static member has restarted. Where nothing else changes, nobody else needs to know. */
+  /** Replaces a restarted static member (KIP-345). If nothing else changes, there is no rebalance. */
   #replaceStatic(
     request: JoinRequest,
     { groupInstanceId, memberId }: { groupInstanceId: string; memberId: string },
-    respond: Respond<JoinAnswer>,
+    respond: Respond<JoinResult>,
   ): void {
     const oldMemberId = this.#members.memberIdOfInstance(groupInstanceId)!;
     const leaderBefore = this.#members.leaderId;
@@ -298,7 +304,7 @@ export class Group {
     } else this.#storeReplacement(member, { request, leaderBefore });
   }
 
-  /** The new id is the member's once it is committed: a coordinator that knew only the old one would fence it. */
+  /** Responds only after the new id is committed: a coordinator that knew only the old id would fence the member. */
   #storeReplacement(member: GroupMember, context: { request: JoinRequest; leaderBefore: string | null }): void {
     const { generationId } = this;
     this.#ports.persist(this.#rebalance.metadata(), (error) => {
@@ -306,10 +312,10 @@ export class Group {
       if (superseded || this.#members.find(member.memberId) !== member) return;
       this.#rebalance.sessions.renew(member);
       if (error === errorCodes.NONE) {
-        this.#members.answerJoin(member, this.#takeOver(member, context));
+        this.#members.completeJoin(member, this.#takeOver(member, context));
       } else {
-        this.#members.answerJoin(member, failedJoin(error, ""));
-        // What is stored and what is true differ: the next generation's record brings them together.
+        this.#members.completeJoin(member, failedJoin(error, ""));
+        // The stored and live states now differ. The next generation's record reconciles them.
         this.#rebalance.begin("a static member's new id could not be stored");
       }
       this.#members.deliver();
@@ -319,16 +325,16 @@ export class Group {
   #takeOver(
     member: GroupMember,
     { request, leaderBefore }: { request: JoinRequest; leaderBefore: string | null },
-  ): JoinAnswer {
+  ): JoinResult {
     const current = this.#currentGeneration(member.memberId);
     if (member.memberId !== this.#members.leaderId) return current;
-    // KIP-814: the leader is told that it leads, but not to assign. One that does not know that is told the old
-    // leader's id, so that it takes itself for a follower.
+    // KIP-814: tell the leader to skip the assignment. An older client gets the previous leader's id instead, so that
+    // it acts as a follower.
     if (!request.knowsSkipAssignment) return { ...current, leader: leaderBefore ?? "", members: [] };
     return { ...current, skipAssignment: true };
   }
 
-  #currentGeneration(memberId: string): JoinAnswer {
+  #currentGeneration(memberId: string): JoinResult {
     const { leaderId } = this.#members;
     return {
       errorCode: errorCodes.NONE,
@@ -354,14 +360,14 @@ export class Group {
     return this.state === "PreparingRebalance" ? errorCodes.REBALANCE_IN_PROGRESS : errorCodes.NONE;
   }
 
-  #awaitAssignment(request: SyncRequest, respond: Respond<SyncAnswer>): void {
+  #awaitAssignment(request: SyncRequest, respond: Respond<SyncResult>): void {
     this.#members.awaitSync(this.#members.member(request.memberId), respond);
     if (request.memberId !== this.#members.leaderId) return;
     const assignments = request.assignments.map(({ memberId, assignment }) => [memberId, assignment.slice()] as const);
     this.#rebalance.assign(new Map(assignments));
   }
 
-  #currentAssignment(memberId: string): SyncAnswer {
+  #currentAssignment(memberId: string): SyncResult {
     return {
       errorCode: errorCodes.NONE,
       protocolType: this.protocolType,
@@ -373,7 +379,7 @@ export class Group {
   #removeLeaving({ memberId, groupInstanceId }: LeavingMember): number {
     if (this.state === "Dead") return errorCodes.COORDINATOR_NOT_AVAILABLE;
     if (memberId === "") {
-      // An operator's tool removes a static member by its instance id alone.
+      // An admin client removes a static member by instance id only.
       const staticId = groupInstanceId === null ? undefined : this.#members.memberIdOfInstance(groupInstanceId);
       if (staticId === undefined) return errorCodes.UNKNOWN_MEMBER_ID;
       this.#members.remove(staticId);
@@ -385,8 +391,8 @@ export class Group {
     return error;
   }
 
-  #refuseJoin(respond: Respond<JoinAnswer>, error: number, memberId: string): void {
-    this.#members.answer(respond, failedJoin(error, memberId));
+  #rejectJoin(respond: Respond<JoinResult>, error: number, memberId: string): void {
+    this.#members.queueResponse(respond, failedJoin(error, memberId));
   }
 }
 

@@ -16,7 +16,7 @@ import {
 } from "./testing/coordinator-bench.ts";
 import { GROUP_OPTIONS } from "./testing/group-transcript.ts";
 
-/** One that loads its groups from the log. */
+/** Creates a coordinator that loads its groups from the log. */
 function coordinator(turns: ManualTurns, log: CoordinatorLog): GroupCoordinator {
   const clock = { nowMs: () => turns.nowMs, monotonicMs: () => turns.nowMs };
   return new GroupCoordinator({
@@ -35,14 +35,14 @@ function coordinator(turns: ManualTurns, log: CoordinatorLog): GroupCoordinator 
   });
 }
 
-test("a real partition keeps what transactions commit, and what they hold, for the next coordinator", () => {
+test("a real partition keeps committed and pending transactional offsets for the next coordinator", () => {
   const turns = new ManualTurns();
   const { partition, coordinatorLog, settle } = onlyReplica(turns);
   const first = coordinator(turns, coordinatorLog);
   first.becameLeader(0, 5);
   settle();
   const of = (producerId: number) => ({ producerId, producerEpoch: 0 });
-  const answers = [
+  const responses = [
     commit(
       first,
       [0, 1, 2].map((i) => offsetToCommit(1, { partition: i })),
@@ -53,11 +53,11 @@ test("a real partition keeps what transactions commit, and what they hold, for t
   ];
   const ends = [endTransaction(first, "commit"), endTransaction(first, "abort", { producerId: 8 })];
   settle();
-  expect(answers.map(({ answer }) => answer)).toEqual([[0, 0, 0], [0], [0], [0]]);
-  expect(ends.map(({ answer }) => answer)).toEqual([0, 0]);
+  expect(responses.map(({ response }) => response)).toEqual([[0, 0, 0], [0], [0], [0]]);
+  expect(ends.map(({ response }) => response)).toEqual([0, 0]);
   const stale = commitInTransaction(first, [offsetToCommit(3)], of(7));
   settle();
-  expect(stale.answer).toEqual([errorCodes.INVALID_PRODUCER_EPOCH]);
+  expect(stale.response).toEqual([errorCodes.INVALID_PRODUCER_EPOCH]);
   const shown = ["orders-0=2", "orders-1=1", "orders-2=1"];
   expect(offsets(first)).toEqual(shown);
 

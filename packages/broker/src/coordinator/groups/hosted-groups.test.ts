@@ -14,20 +14,20 @@ import {
 
 const MEMBER = { memberId: "m", groupInstanceId: null, generationId: 1 };
 
-describe("requests that are refused at the door", () => {
+describe("request validation", () => {
   const bench = new CoordinatorBench();
   const at = bench.lead(0);
 
   test("an empty group id", () => {
     const { INVALID_GROUP_ID } = errorCodes;
-    expect(join(at, { groupId: "" }).answer?.errorCode).toBe(INVALID_GROUP_ID);
-    expect(sync(at, { ...join(at, { memberId: "x" }).answer!, memberId: "x" }, [], "").answer?.errorCode).toBe(
+    expect(join(at, { groupId: "" }).response?.errorCode).toBe(INVALID_GROUP_ID);
+    expect(sync(at, { ...join(at, { memberId: "x" }).response!, memberId: "x" }, [], "").response?.errorCode).toBe(
       INVALID_GROUP_ID,
     );
     expect(at.heartbeat({ ...MEMBER, groupId: "" })).toBe(INVALID_GROUP_ID);
     expect(at.leave("", []).errorCode).toBe(INVALID_GROUP_ID);
     const deleting = box<{ errorCode: number }>((respond) => at.deleteOffsets({ groupId: "", topics: [] }, respond));
-    expect(deleting.answer?.errorCode).toBe(INVALID_GROUP_ID);
+    expect(deleting.response?.errorCode).toBe(INVALID_GROUP_ID);
   });
 
   test.each([
@@ -37,11 +37,11 @@ describe("requests that are refused at the door", () => {
     [1_800_001, errorCodes.INVALID_SESSION_TIMEOUT],
   ])("a session timeout of %i ms", (sessionTimeoutMs, errorCode) => {
     const joined = join(at, { groupId: `session ${sessionTimeoutMs}`, sessionTimeoutMs, knowsMemberIdRequired: true });
-    expect(joined.answer?.errorCode).toBe(errorCode);
+    expect(joined.response?.errorCode).toBe(errorCode);
   });
 
-  test("a member id of a group that does not exist", () => {
-    expect(join(at, { groupId: "none", memberId: "x" }).answer).toMatchObject({ errorCode: 25, memberId: "x" });
+  test("a member id for a group that does not exist", () => {
+    expect(join(at, { groupId: "none", memberId: "x" }).response).toMatchObject({ errorCode: 25, memberId: "x" });
     expect(at.heartbeat({ ...MEMBER, groupId: "none" })).toBe(errorCodes.UNKNOWN_MEMBER_ID);
     const leaving = [{ memberId: "x", groupInstanceId: null, reason: null }];
     expect(at.leave("none", leaving)).toEqual({
@@ -51,8 +51,8 @@ describe("requests that are refused at the door", () => {
   });
 });
 
-describe("what goes on in a group", () => {
-  test("is forgotten when it comes to nothing", () => {
+describe("live group state", () => {
+  test("is dropped if the group stays empty", () => {
     const bench = new CoordinatorBench();
     const at = bench.lead(0);
     join(at, { knowsMemberIdRequired: true });
@@ -61,7 +61,7 @@ describe("what goes on in a group", () => {
     expect(at.describe("group")).toBe(errorCodes.GROUP_ID_NOT_FOUND);
   });
 
-  test("is driven by one timer a group", () => {
+  test("uses one timer per group", () => {
     const bench = new CoordinatorBench();
     const at = bench.lead(0);
     const timersBefore = bench.turns.timerCount;
@@ -75,12 +75,12 @@ describe("what goes on in a group", () => {
     expect(at.describe("group")).toMatchObject({ state: "Empty", members: [] });
   });
 
-  test("is not held against members that could not be heard", () => {
+  test("does not expire members after a coordinator stall", () => {
     const bench = new CoordinatorBench();
     const at = bench.lead(0);
     stableMember(bench, at);
     const run = bench.turns.advance.bind(bench.turns);
-    // The process stands still for a minute; all timers are late.
+    // The process is suspended for a minute, so all timers fire late.
     bench.turns.nowMs += 60_000;
     run(0);
     expect(at.describe("group")).toMatchObject({ state: "Stable" });
@@ -88,30 +88,30 @@ describe("what goes on in a group", () => {
     expect(at.describe("group")).toMatchObject({ state: "Empty" });
   });
 
-  test("member ids do not grow with what clients call themselves", () => {
+  test("member id length is bounded for long client ids", () => {
     const bench = new CoordinatorBench();
     const joined = join(bench.lead(0), { clientId: "x".repeat(30_000), knowsMemberIdRequired: true });
-    expect(joined.answer?.memberId).toHaveLength(255 + 1 + 32);
+    expect(joined.response?.memberId).toHaveLength(255 + 1 + 32);
   });
 
-  test("copies what a request's frame says", () => {
+  test("copies data out of the request frame", () => {
     const bench = new CoordinatorBench();
     const at = bench.lead(0);
     const metadata = Uint8Array.of(1, 2, 3);
-    const joined = box<ReturnType<typeof join>["answer"]>((respond) =>
+    const joined = box<ReturnType<typeof join>["response"]>((respond) =>
       at.join(joinRequest({ protocols: [{ name: "range", metadata }] }), respond),
     );
     metadata.fill(0);
     bench.turns.advance(3000);
-    expect(joined.answer?.members[0]?.metadata).toEqual(Uint8Array.of(1, 2, 3));
+    expect(joined.response?.members[0]?.metadata).toEqual(Uint8Array.of(1, 2, 3));
     const assignment = Uint8Array.of(9);
-    const synced = sync(at, joined.answer!, [{ memberId: joined.answer!.memberId, assignment }]);
+    const synced = sync(at, joined.response!, [{ memberId: joined.response!.memberId, assignment }]);
     assignment.fill(0);
     bench.turns.endTurn();
-    expect(synced.answer?.assignment).toEqual(Uint8Array.of(9));
+    expect(synced.response?.assignment).toEqual(Uint8Array.of(9));
   });
 
-  test("who gets an answer may come back with the next request at once", () => {
+  test("a response callback may send the next request immediately", () => {
     const bench = new CoordinatorBench({ groups: { initialRebalanceDelayMs: 0 } });
     const at = bench.lead(0);
     const states: unknown[] = [];

@@ -14,22 +14,22 @@ import type { StoredRecord } from "./stored-record.ts";
 export type AnyGroup = Group | ConsumerGroup;
 export type GroupProtocolName = "classic" | "consumer";
 
-/** A group that lives in a shard. */
+/** A group in a shard, with its timer. */
 export interface HostedGroup {
   readonly group: AnyGroup;
   timer: TimerHandle | null;
   timerAtMs: number;
-  /** Its records on their way to the log. */
+  /** Number of in-flight writes for the group. */
   writesInFlight: number;
 }
 
 /**
- * The groups of one shard, each with its one timer. One comes into being with its first request, or because it is stored;
- * it goes when nothing goes on in it and nothing of it is stored.
+ * The live groups of one shard, each with a single timer. A group is created by its first request or loaded from the
+ * log. It is dropped when it is idle and has no stored state.
  *
  * Invariants:
- * - Whatever group is stored, or may turn out to be, is hosted.
- * - After {@link close} no timer is set.
+ * - Every group that is stored, or has a write in doubt, is hosted.
+ * - After {@link close}, no timer is set.
  */
 export class HostedGroups {
   readonly #ports: CoordinatorPorts;
@@ -41,7 +41,7 @@ export class HostedGroups {
   readonly #hosted = new Map<string, HostedGroup>();
   #closed = false;
 
-  /** Opens all that `image` holds. */
+  /** Opens all groups in `image`. */
   constructor(options: {
     ports: CoordinatorPorts;
     options: GroupOptions;
@@ -56,10 +56,10 @@ export class HostedGroups {
     this.#image = options.image;
     this.#writer = options.writer;
     this.#stamps = options.stamps;
-    // The end of a transaction may leave nothing of a group.
+    // A transaction marker may remove the last state of a group.
     options.image.onForgotten = (groupId) => {
       const hosted = this.#hosted.get(groupId);
-      if (hosted !== undefined) this.#after(groupId, hosted);
+      if (hosted !== undefined) this.#afterChange(groupId, hosted);
     };
     for (const groupId of options.image.groups.keys()) this.#arm(this.#open(groupId));
   }
@@ -72,15 +72,18 @@ export class HostedGroups {
     return this.#hosted.get(groupId);
   }
 
-  /** Calls `use` with the group, then sees to its timer. Null where there is no such group and `create` does not say so: it is of the classic protocol then. */
+  /**
+   * Calls `use` with the group, then updates its timer. A missing group is created as a classic group if `create` is
+   * set; otherwise `use` gets null.
+   */
   with<Result>(groupId: string, create: boolean, use: (group: AnyGroup | null) => Result): Result {
     const hosted = this.#hosted.get(groupId) ?? (create ? this.#open(groupId) : undefined);
     const result = use(hosted?.group ?? null);
-    if (hosted !== undefined) this.#after(groupId, hosted);
+    if (hosted !== undefined) this.#afterChange(groupId, hosted);
     return result;
   }
 
-  /** The same for who joins by this protocol: a group without members becomes one of it. */
+  /** Like {@link with}, for a joining member. An empty group switches to the member's protocol. */
   join<Result>(groupId: string, protocol: GroupProtocolName, use: (group: AnyGroup | null) => Result): Result {
     const known = this.#hosted.get(groupId);
     if (known === undefined || this.#mayBecome(protocol, known)) {
@@ -90,7 +93,7 @@ export class HostedGroups {
     return this.with(groupId, false, use);
   }
 
-  /** Writes records of a group, which stays hosted meanwhile. `done` as in {@link ShardWriter.append}. */
+  /** Writes records of a group and keeps it hosted meanwhile. For `done`, see {@link ShardWriter.append}. */
   append(
     groupId: string,
     records: readonly StoredRecord[],
@@ -99,32 +102,32 @@ export class HostedGroups {
   ): void {
     const hosted = this.#hosted.get(groupId);
     if (hosted !== undefined) hosted.writesInFlight++;
-    const answered = (error: number) => {
+    const onWritten = (error: number) => {
       if (hosted !== undefined) hosted.writesInFlight--;
       done(error);
-      if (hosted !== undefined) this.#after(groupId, hosted);
+      if (hosted !== undefined) this.#afterChange(groupId, hosted);
     };
-    this.#writer.append(records, answered, producer);
+    this.#writer.append(records, onWritten, producer);
   }
 
-  /** Whether records of the group are on their way, or have failed and may be in the log nevertheless. */
+  /** Whether the group has in-flight writes, or failed writes that may still be in the log. */
   isUnsettled(groupId: string): boolean {
     return (this.#hosted.get(groupId)?.writesInFlight ?? 0) > 0 || this.#isInDoubt(groupId);
   }
 
-  /** In the place of a Dead group, the one that is stored, if there is one. */
+  /** Replaces a Dead group with its stored state, if any. */
   reopen(groupId: string): void {
     if (this.#closed) return;
     this.#drop(groupId);
     if (this.#isStored(groupId)) this.#arm(this.#open(groupId));
   }
 
-  /** Lets go of what is not stored any more. */
+  /** Drops idle groups that are no longer stored. */
   sweep(): void {
-    for (const [groupId, hosted] of this.#hosted) this.#after(groupId, hosted);
+    for (const [groupId, hosted] of this.#hosted) this.#afterChange(groupId, hosted);
   }
 
-  /** Who waits is answered with `error`. */
+  /** Fails pending requests with `error`. */
   close(error: number): void {
     this.#closed = true;
     for (const { group, timer } of this.#hosted.values()) {
@@ -133,13 +136,13 @@ export class HostedGroups {
     }
   }
 
-  /** A group without members has no protocol of its own. */
+  /** An empty group can switch protocols. */
   #mayBecome(protocol: GroupProtocolName, { group, writesInFlight }: HostedGroup): boolean {
     const isSame = group instanceof Group === (protocol === "classic");
     return !isSame && group.isIdle && writesInFlight === 0 && !this.#isInDoubt(group.groupId);
   }
 
-  /** Of the protocol that it is stored with, where none is asked for. */
+  /** Without `protocol`, uses the protocol of the stored group. */
   #open(groupId: string, protocol?: GroupProtocolName): HostedGroup {
     const stored = this.#image.groups.get(groupId);
     const isOfConsumers = protocol === undefined ? (stored?.consumer ?? null) !== null : protocol === "consumer";
@@ -202,15 +205,15 @@ export class HostedGroups {
     return this.#writer.isInDoubt((record) => record.groupId === groupId);
   }
 
-  /** The group may have changed: its timer follows; where nothing is left of it, it goes. */
-  #after(groupId: string, hosted: HostedGroup): void {
+  /** Updates the timer after a change, or drops the group if it has no state left. */
+  #afterChange(groupId: string, hosted: HostedGroup): void {
     if (this.#closed || this.#hosted.get(groupId) !== hosted) return;
-    const isGone = hosted.group.isIdle && hosted.writesInFlight === 0 && !this.#isStored(groupId);
-    if (isGone) this.#drop(groupId);
+    const isUnused = hosted.group.isIdle && hosted.writesInFlight === 0 && !this.#isStored(groupId);
+    if (isUnused) this.#drop(groupId);
     else this.#arm(hosted);
   }
 
-  /** A timer that is set too early costs less than one that is moved with each heartbeat. */
+  /** A timer that fires early is cheaper than one that is reset on every heartbeat. */
   #arm(hosted: HostedGroup): void {
     const { wakeMs } = hosted.group;
     if (hosted.timer !== null && hosted.timerAtMs <= wakeMs) return;
@@ -227,6 +230,6 @@ export class HostedGroups {
     const lateMs = this.#ports.clock.monotonicMs() - hosted.timerAtMs;
     if (lateMs > TIMER_LATENESS_MS_MAX) hosted.group.startOver(lateMs);
     else hosted.group.tick();
-    this.#after(hosted.group.groupId, hosted);
+    this.#afterChange(hosted.group.groupId, hosted);
   }
 }

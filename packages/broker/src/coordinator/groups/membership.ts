@@ -1,29 +1,29 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { invariant } from "../runtime/coordinator-error.ts";
 import { type GroupMember, ownProtocols } from "./group-member.ts";
-import { failedJoin, failedSync, type JoinAnswer, type JoinRequest, type SyncAnswer } from "./group-messages.ts";
+import { failedJoin, failedSync, type JoinRequest, type JoinResult, type SyncResult } from "./group-messages.ts";
 
 /**
- * Who is in a group, who is about to be, and whose answers are owed.
+ * The members and pending members of a classic group, and their outstanding responses.
  *
  * Invariants:
- * - A static member is known by its instance id to exactly one member id (KIP-345).
- * - The leader is a member, while there are members.
- * - All members have the group's protocol type, and there is a protocol that all of them support.
- * - An answer that is owed is given exactly once. Answers are collected and given by {@link deliver}, when the group is
- *   consistent again: who gets one may come back with the next request at once.
+ * - A static member's instance id maps to exactly one member id (KIP-345).
+ * - In a non-empty group, the leader is a member.
+ * - All members have the group's protocol type and support at least one common protocol.
+ * - Each outstanding response is sent exactly once. Responses are queued until {@link deliver} is called with the group
+ *   in a consistent state, because a callback may send the next request immediately.
  */
 export class Membership {
   #members = new Map<string, GroupMember>();
   readonly #memberIdByInstance = new Map<string, string>();
-  /** Ids that were given out, and until when, by the monotonic clock, one may join with them (KIP-394). */
+  /** Issued member ids, with the monotonic deadline for joining (KIP-394). */
   readonly #pendingDeadlines = new Map<string, number>();
   /** How many members support each protocol. */
   readonly #supporters = new Map<string, number>();
   #protocolType: string | null;
   #leaderId: string | null = null;
   #awaitingJoinCount = 0;
-  #answers: (() => void)[] = [];
+  #responses: (() => void)[] = [];
 
   constructor(protocolType: string | null) {
     this.#protocolType = protocolType;
@@ -41,7 +41,7 @@ export class Membership {
     return this.#awaitingJoinCount;
   }
 
-  /** Stays after the last member has left, until one with another type comes. */
+  /** Kept after the last member leaves, until a member of another type joins. */
   get protocolType(): string | null {
     return this.#protocolType;
   }
@@ -50,7 +50,7 @@ export class Membership {
     return this.#leaderId;
   }
 
-  /** In the order in which they joined. */
+  /** Returns the members in join order. */
   all(): IterableIterator<GroupMember> {
     return this.#members.values();
   }
@@ -77,19 +77,19 @@ export class Membership {
     return this.#pendingDeadlines.has(memberId);
   }
 
-  /** Everyone has come back with a JoinGroup, and nobody holds an id to come with. */
+  /** Whether all members have rejoined and no member id is pending. */
   get haveAllJoined(): boolean {
     return this.#members.size === this.#awaitingJoinCount && this.#pendingDeadlines.size === 0;
   }
 
-  /** The longest that a member asks to be waited for. */
+  /** The largest rebalance timeout of any member. */
   get rebalanceTimeoutMs(): number {
     let longestMs = 0;
     for (const member of this.#members.values()) longestMs = Math.max(longestMs, member.rebalanceTimeoutMs);
     return longestMs;
   }
 
-  /** Who speaks for a member: 0, UNKNOWN_MEMBER_ID, or FENCED_INSTANCE_ID for the older process of a static member. */
+  /** Validates a sender. Returns 0, UNKNOWN_MEMBER_ID, or FENCED_INSTANCE_ID for a replaced static member. */
   check(memberId: string, groupInstanceId: string | null): number {
     if (groupInstanceId !== null) {
       const current = this.#memberIdByInstance.get(groupInstanceId);
@@ -99,14 +99,14 @@ export class Membership {
     return this.#members.has(memberId) ? errorCodes.NONE : errorCodes.UNKNOWN_MEMBER_ID;
   }
 
-  /** Whether a member with these protocols leaves one that all support. `empty`: the group takes any type. */
+  /** Whether a member with these protocols has one in common with all others. An `empty` group accepts any type. */
   accepts(protocolType: string, protocolNames: readonly string[], empty: boolean): boolean {
     if (empty) return protocolType !== "" && protocolNames.length > 0;
     if (protocolType !== this.#protocolType) return false;
     return protocolNames.some((name) => (this.#supporters.get(name) ?? 0) === this.#members.size);
   }
 
-  /** The protocol that all support and most prefer; where two are preferred alike, the one that the older member prefers. */
+  /** Returns the common protocol that most members prefer. The older member's preference breaks a tie. */
   electProtocol(): string {
     const votes = new Map<string, number>();
     for (const member of this.#members.values()) {
@@ -121,7 +121,7 @@ export class Membership {
   }
 
   addPending(memberId: string, deadlineMs: number): void {
-    invariant(!this.#members.has(memberId), `member ${memberId} is no newcomer`);
+    invariant(!this.#members.has(memberId), `member ${memberId} has already joined`);
     this.#pendingDeadlines.set(memberId, deadlineMs);
   }
 
@@ -134,20 +134,23 @@ export class Membership {
   }
 
   add(member: GroupMember): void {
-    invariant(!this.#members.has(member.memberId), `member ${member.memberId} is in the group already`);
+    invariant(!this.#members.has(member.memberId), `member ${member.memberId} is already in the group`);
     if (member.groupInstanceId !== null) {
-      invariant(!this.#memberIdByInstance.has(member.groupInstanceId), `two members are ${member.groupInstanceId}`);
+      invariant(
+        !this.#memberIdByInstance.has(member.groupInstanceId),
+        `duplicate group instance id ${member.groupInstanceId}`,
+      );
       this.#memberIdByInstance.set(member.groupInstanceId, member.memberId);
     }
     if (this.#members.size === 0) this.#protocolType = member.protocolType;
-    invariant(member.protocolType === this.#protocolType, "a member has another protocol type than its group");
+    invariant(member.protocolType === this.#protocolType, "a member's protocol type differs from its group's");
     this.#leaderId ??= member.memberId;
     this.#members.set(member.memberId, member);
     this.#count(member, 1);
     this.#pendingDeadlines.delete(member.memberId);
   }
 
-  /** What the member says of itself from now on. */
+  /** Applies the protocols and timeouts of a JoinGroup request. */
   update(member: GroupMember, request: JoinRequest): void {
     this.#count(member, -1);
     member.protocols = ownProtocols(request.protocols);
@@ -156,23 +159,23 @@ export class Membership {
     member.sessionTimeoutMs = request.sessionTimeoutMs;
   }
 
-  /** Takes a member out. What it waits for is answered with UNKNOWN_MEMBER_ID: where it lives, it joins anew. */
+  /** Removes a member. Its pending requests fail with UNKNOWN_MEMBER_ID, which makes a live client rejoin. */
   remove(memberId: string): void {
     const member = this.member(memberId);
-    this.answerJoin(member, failedJoin(errorCodes.UNKNOWN_MEMBER_ID, ""));
-    this.answerSync(member, failedSync(errorCodes.UNKNOWN_MEMBER_ID));
+    this.completeJoin(member, failedJoin(errorCodes.UNKNOWN_MEMBER_ID, ""));
+    this.completeSync(member, failedSync(errorCodes.UNKNOWN_MEMBER_ID));
     this.#members.delete(memberId);
     this.#count(member, -1);
     if (member.groupInstanceId !== null) this.#memberIdByInstance.delete(member.groupInstanceId);
     if (this.#leaderId === memberId) this.#leaderId = this.#members.keys().next().value ?? null;
   }
 
-  /** A static member's process has restarted: it takes over the old one's place, role and assignment; the old one is fenced. */
+  /** Gives a restarted static member the position, role and assignment of its predecessor, which is fenced. */
   replaceStatic(groupInstanceId: string, memberId: string): GroupMember {
     SIMULATION: globalThis.chronikSometimes?.("a static member is replaced");
     const old = this.member(this.#memberIdByInstance.get(groupInstanceId) ?? "");
-    this.answerJoin(old, failedJoin(errorCodes.FENCED_INSTANCE_ID, old.memberId));
-    this.answerSync(old, failedSync(errorCodes.FENCED_INSTANCE_ID));
+    this.completeJoin(old, failedJoin(errorCodes.FENCED_INSTANCE_ID, old.memberId));
+    this.completeSync(old, failedSync(errorCodes.FENCED_INSTANCE_ID));
     const renamed = old.renamed(memberId);
     const members = [...this.#members.values()].map((member) => (member === old ? renamed : member));
     this.#members = new Map(members.map((member) => [member.memberId, member]));
@@ -181,7 +184,7 @@ export class Membership {
     return renamed;
   }
 
-  /** Where the leader has not come back, the first member that has takes its place. False where nobody has. */
+  /** If the leader has not rejoined, elects the first member that has. Returns false if none has. */
   electJoinedLeader(): boolean {
     if (this.#leaderId !== null && this.member(this.#leaderId).awaitingJoin !== null) return true;
     for (const member of this.#members.values()) {
@@ -192,51 +195,51 @@ export class Membership {
     return false;
   }
 
-  /** Only for a group that is read from its record. */
+  /** Only for restoring a group from its record. */
   setLeader(memberId: string): void {
-    invariant(this.#members.has(memberId), `leader ${memberId} is no member`);
+    invariant(this.#members.has(memberId), `leader ${memberId} is not a member`);
     this.#leaderId = memberId;
   }
 
-  /** Owes the member an answer to its JoinGroup. One that it waits for from before is given up. */
-  awaitJoin(member: GroupMember, respond: (answer: JoinAnswer) => void): void {
-    this.answerJoin(member, failedJoin(errorCodes.REBALANCE_IN_PROGRESS, member.memberId));
+  /** Registers a pending JoinGroup. An earlier one from the same member fails with REBALANCE_IN_PROGRESS. */
+  awaitJoin(member: GroupMember, respond: (response: JoinResult) => void): void {
+    this.completeJoin(member, failedJoin(errorCodes.REBALANCE_IN_PROGRESS, member.memberId));
     member.awaitingJoin = respond;
     this.#awaitingJoinCount++;
   }
 
-  answerJoin(member: GroupMember, answer: JoinAnswer): void {
+  completeJoin(member: GroupMember, response: JoinResult): void {
     const respond = member.awaitingJoin;
     if (respond === null) return;
     member.awaitingJoin = null;
     this.#awaitingJoinCount--;
-    this.answer(respond, answer);
+    this.queueResponse(respond, response);
   }
 
-  awaitSync(member: GroupMember, respond: (answer: SyncAnswer) => void): void {
-    this.answerSync(member, failedSync(errorCodes.REBALANCE_IN_PROGRESS));
+  awaitSync(member: GroupMember, respond: (response: SyncResult) => void): void {
+    this.completeSync(member, failedSync(errorCodes.REBALANCE_IN_PROGRESS));
     member.awaitingSync = respond;
   }
 
-  /** False where none is owed. */
-  answerSync(member: GroupMember, answer: SyncAnswer): boolean {
+  /** Returns false if the member has no pending SyncGroup. */
+  completeSync(member: GroupMember, response: SyncResult): boolean {
     const respond = member.awaitingSync;
     if (respond === null) return false;
     member.awaitingSync = null;
-    this.answer(respond, answer);
+    this.queueResponse(respond, response);
     return true;
   }
 
-  /** Gives an answer when {@link deliver} is called. */
-  answer<Answer>(respond: (answer: Answer) => void, answer: Answer): void {
-    this.#answers.push(() => respond(answer));
+  /** Queues a response until {@link deliver} is called. */
+  queueResponse<Result>(respond: (response: Result) => void, response: Result): void {
+    this.#responses.push(() => respond(response));
   }
 
   deliver(): void {
-    while (this.#answers.length > 0) {
-      const answers = this.#answers;
-      this.#answers = [];
-      for (const give of answers) give();
+    while (this.#responses.length > 0) {
+      const responses = this.#responses;
+      this.#responses = [];
+      for (const send of responses) send();
     }
   }
 

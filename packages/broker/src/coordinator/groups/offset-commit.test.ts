@@ -18,23 +18,23 @@ function led(options?: ConstructorParameters<typeof CoordinatorBench>[0]) {
 }
 
 describe("a commit", () => {
-  test("is answered, and shows, when it is committed to the log", () => {
+  test("is acknowledged and visible once it is committed to the log", () => {
     const { bench, at } = led();
     bench.log.autoCommit = false;
     const committing = commit(at, [offsetToCommit(1), offsetToCommit(2, { partition: 1 })]);
     bench.turns.endTurn();
-    expect(committing.answer).toBeUndefined();
+    expect(committing.response).toBeUndefined();
     expect(offsets(at)).toEqual([]);
     bench.log.commit(0);
     bench.turns.endTurn();
-    expect(committing.answer).toEqual([0, 0]);
+    expect(committing.response).toEqual([0, 0]);
     expect(offsets(at)).toEqual(["orders-0=1", "orders-1=2"]);
   });
 
   test.each([
     [errorCodes.NOT_ENOUGH_REPLICAS, errorCodes.COORDINATOR_NOT_AVAILABLE],
     [errorCodes.NOT_ENOUGH_REPLICAS_AFTER_APPEND, errorCodes.COORDINATOR_NOT_AVAILABLE],
-  ])("that fails with %i changes nothing in memory", (error, told) => {
+  ])("that fails with %i changes nothing in memory", (error, expected) => {
     const { bench, at } = led();
     commit(at, [offsetToCommit(1)]);
     bench.turns.endTurn();
@@ -42,11 +42,11 @@ describe("a commit", () => {
     bench.log.failures.push(error);
     const failing = commit(at, [offsetToCommit(2)]);
     bench.turns.endTurn();
-    expect(failing.answer).toEqual([told]);
+    expect(failing.response).toEqual([expected]);
     expect(offsets(at)).toEqual(["orders-0=1"]);
   });
 
-  test("that takes too long says so, and shows when it is committed after all", () => {
+  test("that times out fails, and becomes visible if it commits later", () => {
     const { bench, at } = led();
     const { memberId, generationId } = stableMember(bench, at);
     const member = { memberId, generationId, groupInstanceId: null };
@@ -54,23 +54,23 @@ describe("a commit", () => {
     const late = commit(at, [offsetToCommit(1)], member);
     const fetching = fetch(at, "group", true);
     bench.turns.advance(5000);
-    expect(late.answer).toEqual([errorCodes.COORDINATOR_NOT_AVAILABLE]);
-    expect(fetching.answer?.errorCode).toBe(errorCodes.NOT_COORDINATOR);
+    expect(late.response).toEqual([errorCodes.COORDINATOR_NOT_AVAILABLE]);
+    expect(fetching.response?.errorCode).toBe(errorCodes.NOT_COORDINATOR);
     expect(at.heartbeat({ ...member, groupId: "group" })).toBe(errorCodes.NONE);
     bench.log.commit(0);
     bench.turns.endTurn();
     expect(offsets(at)).toEqual(["orders-0=1"]);
   });
 
-  test("that is too large says so", () => {
+  test("that is too large fails", () => {
     const { bench, at } = led();
     bench.log.recordsMax = 2;
     const failing = commit(at, [offsetToCommit(1), offsetToCommit(2)]);
     bench.turns.endTurn();
-    expect(failing.answer).toEqual([errorCodes.INVALID_COMMIT_OFFSET_SIZE, errorCodes.INVALID_COMMIT_OFFSET_SIZE]);
+    expect(failing.response).toEqual([errorCodes.INVALID_COMMIT_OFFSET_SIZE, errorCodes.INVALID_COMMIT_OFFSET_SIZE]);
   });
 
-  test("with too long a text is refused for that partition alone", () => {
+  test("with oversized metadata is rejected for that partition only", () => {
     const { bench, at } = led();
     const texts = ["x".repeat(4096), "x".repeat(4097)];
     const committing = commit(
@@ -78,36 +78,36 @@ describe("a commit", () => {
       texts.map((metadata, partition) => offsetToCommit(1, { partition, metadata })),
     );
     bench.turns.endTurn();
-    expect(committing.answer).toEqual([errorCodes.NONE, errorCodes.OFFSET_METADATA_TOO_LARGE]);
+    expect(committing.response).toEqual([errorCodes.NONE, errorCodes.OFFSET_METADATA_TOO_LARGE]);
     expect(offsets(at)).toEqual(["orders-0=1"]);
     const all = commit(at, [offsetToCommit(1, { metadata: texts[1]! })]);
-    expect(all.answer).toEqual([errorCodes.OFFSET_METADATA_TOO_LARGE]);
+    expect(all.response).toEqual([errorCodes.OFFSET_METADATA_TOO_LARGE]);
   });
 
-  test("by a member of a group that does not exist depends on what the client knows", () => {
+  test("to an unknown group returns an error that the client supports", () => {
     const { at } = led();
     const member = { memberId: "m", generationId: 1 };
-    expect(commit(at, [offsetToCommit(1)], member).answer).toEqual([errorCodes.GROUP_ID_NOT_FOUND]);
+    expect(commit(at, [offsetToCommit(1)], member).response).toEqual([errorCodes.GROUP_ID_NOT_FOUND]);
     const old = { ...member, knowsGroupIdNotFound: false };
-    expect(commit(at, [offsetToCommit(1)], old).answer).toEqual([errorCodes.ILLEGAL_GENERATION]);
+    expect(commit(at, [offsetToCommit(1)], old).response).toEqual([errorCodes.ILLEGAL_GENERATION]);
     expect(at.list().groups).toEqual([]);
   });
 
-  test("by a member of an older generation is refused", () => {
+  test("by a member of an older generation is rejected", () => {
     const { bench, at } = led();
     const { memberId, generationId } = stableMember(bench, at);
     const stale = commit(at, [offsetToCommit(1)], { memberId, generationId: generationId - 1 });
-    expect(stale.answer).toEqual([errorCodes.ILLEGAL_GENERATION]);
+    expect(stale.response).toEqual([errorCodes.ILLEGAL_GENERATION]);
   });
 
-  test("with a retention time of its own ends then", () => {
+  test("with its own retention time expires after that time", () => {
     const { bench, at } = led();
     commit(at, [offsetToCommit(1, { topicId: "f".repeat(32) })], { retentionMs: 2 * CHECK_MS });
     commit(at, [offsetToCommit(1, { partition: 1 })]);
     bench.turns.endTurn();
-    const shown = fetch(at).answer?.topics;
+    const shown = fetch(at).response?.topics;
     expect(offsets(bench.lead(1))).toEqual(["orders-0=1", "orders-1=1"]);
-    expect(fetch(bench.nodes[1]!).answer?.topics).toEqual(shown);
+    expect(fetch(bench.nodes[1]!).response?.topics).toEqual(shown);
     bench.turns.advance(CHECK_MS);
     expect(offsets(bench.nodes[1]!)).toEqual(["orders-0=1", "orders-1=1"]);
     bench.turns.advance(CHECK_MS);
@@ -116,7 +116,7 @@ describe("a commit", () => {
 });
 
 describe("a fetch", () => {
-  test("of partitions without a commit says so of each", () => {
+  test("reports each partition that has no commit", () => {
     const { bench, at } = led();
     commit(at, [offsetToCommit(5)]);
     bench.turns.endTurn();
@@ -136,20 +136,20 @@ describe("a fetch", () => {
     expect.assertions(1);
   });
 
-  test("that requires stable offsets waits for commits on their way", () => {
+  test("that requires stable offsets waits for in-flight commits", () => {
     const { bench, at } = led();
     bench.log.autoCommit = false;
     commit(at, [offsetToCommit(5)]);
     const stable = fetch(at, "group", true);
     const any = fetch(at, "group", false);
-    expect([stable.answer, any.answer?.topics]).toEqual([undefined, []]);
+    expect([stable.response, any.response?.topics]).toEqual([undefined, []]);
     bench.log.commit(0);
     bench.turns.endTurn();
-    expect(stable.answer?.topics).toMatchObject([{ partitions: [{ committed: { offset: 5 } }] }]);
+    expect(stable.response?.topics).toMatchObject([{ partitions: [{ committed: { offset: 5 } }] }]);
   });
 });
 
-describe("a commit that failed and may be in the log after all", () => {
+describe("a failed commit that may still be in the log", () => {
   function inDoubt() {
     const { bench, at } = led();
     bench.log.autoCommit = false;
@@ -168,20 +168,20 @@ describe("a commit that failed and may be in the log after all", () => {
     expect(offsets(at)).toEqual(["orders-0=1"]);
   });
 
-  test("cannot be deleted until that is known", () => {
+  test("blocks deletion until its outcome is known", () => {
     const { bench, at } = inDoubt();
-    expect(deleteGroup(at).answer).toBe(errorCodes.COORDINATOR_NOT_AVAILABLE);
+    expect(deleteGroup(at).response).toBe(errorCodes.COORDINATOR_NOT_AVAILABLE);
     bench.log.commit(0);
     bench.turns.endTurn();
     expect(offsets(at)).toEqual(["orders-0=1"]);
     const again = deleteGroup(at);
     bench.log.commit(0);
     bench.turns.endTurn();
-    expect(again.answer).toBe(errorCodes.NONE);
+    expect(again.response).toBe(errorCodes.NONE);
     expect(at.list().groups).toEqual([]);
   });
 
-  test("leaves no group behind where it is not", () => {
+  test("leaves no group behind if it was not written", () => {
     const { bench, at } = led();
     bench.log.failures.push(errorCodes.NOT_ENOUGH_REPLICAS);
     commit(at, [offsetToCommit(1)]);

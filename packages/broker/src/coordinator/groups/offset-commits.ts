@@ -13,19 +13,19 @@ import type { StoredRecord } from "./stored-record.ts";
 
 type Respond = (errors: readonly number[]) => void;
 
-/** From this `transaction.version` on, who writes to a partition adds it to the transaction by that (KIP-890, part 2). */
+/** From this `transaction.version` on, a write implicitly adds its partition to the transaction (KIP-890 part 2). */
 const IMPLICIT_PARTITIONS_VERSION = 2;
 
-/** What is written for one request. */
+/** The offsets to write for one request. */
 interface Commit {
   readonly groupId: string;
   readonly offsets: readonly OffsetToCommit[];
-  /** How long to keep them; −1 for the broker's retention. */
+  /** Retention time; -1 to use the broker's. */
   readonly retentionMs: number;
   readonly producer?: VerifiedProducer;
 }
 
-/** Takes in the offsets that the clients of one shard commit, in transactions and outside of them. */
+/** Validates and writes the offset commits of one shard, both plain and transactional. */
 export class OffsetCommits {
   readonly #at: LedPartition;
   readonly #log: Pick<CoordinatorLog, "verification">;
@@ -50,7 +50,7 @@ export class OffsetCommits {
     this.#transactions = setup.transactions;
   }
 
-  /** `respond`, later, with one error code for each offset, in their order. */
+  /** Responds with one error code per offset, in order. */
   commit(request: CommitRequest, respond: Respond): void {
     const missing = request.knowsGroupIdNotFound ? errorCodes.GROUP_ID_NOT_FOUND : errorCodes.ILLEGAL_GENERATION;
     this.#groups.with(request.groupId, request.generationId < 0, (group) => {
@@ -59,8 +59,8 @@ export class OffsetCommits {
   }
 
   /**
-   * As {@link commit}, for offsets that count when their transaction is committed. First the transaction's coordinator has to know
-   * that it extends to this partition, or nobody would ever end it here.
+   * Like {@link commit}, for offsets that take effect when their transaction commits. The transaction coordinator must
+   * first know about this partition, or it would never write a marker here.
    */
   commitInTransaction(request: TransactionalCommitRequest, respond: Respond): void {
     const { transactionalId, producerId, producerEpoch, transactionVersion } = request;
@@ -69,14 +69,14 @@ export class OffsetCommits {
     if (verification === null) return this.#commitVerified(request, { ...producer, verification }, respond);
     const verifyOnly = transactionVersion < IMPLICIT_PARTITIONS_VERSION;
     const partitions = [{ topic: OFFSETS_TOPIC, partition: this.#at.partition }];
-    const question = { transactionalId, ...producer, verifyOnly, transactionVersion, partitions };
-    this.#transactions.addPartitions(question, ([error = errorCodes.UNKNOWN_SERVER_ERROR]) => {
+    const addRequest = { transactionalId, ...producer, verifyOnly, transactionVersion, partitions };
+    this.#transactions.addPartitions(addRequest, ([error = errorCodes.UNKNOWN_SERVER_ERROR]) => {
       if (error === errorCodes.NONE) this.#commitVerified(request, { ...producer, verification }, respond);
       else respond(request.offsets.map(() => verificationError(error)));
     });
   }
 
-  /** The member is looked at only here: while the transaction's coordinator was asked, its partitions may have become another's. */
+  /** The member is validated only now, because its partitions may have been reassigned during verification. */
   #commitVerified(request: TransactionalCommitRequest, producer: VerifiedProducer, respond: Respond): void {
     const { groupId, offsets } = request;
     this.#groups.with(groupId, request.generationId < 0, (group) => {
@@ -95,7 +95,7 @@ export class OffsetCommits {
     this.#write(commit, errors, respond);
   }
 
-  /** Those without an error. */
+  /** Writes the offsets that have no error. */
   #write(commit: Commit, errors: readonly number[], respond: Respond): void {
     const { groupId, offsets, producer } = commit;
     const stampMs = this.#stamps.stampMs();
@@ -103,12 +103,12 @@ export class OffsetCommits {
       .filter((_, i) => errors[i] === errorCodes.NONE)
       .map((offset) => offsetRecord(commit, offset, stampMs));
     if (records.length === 0) return respond(errors);
-    const answered = (error: number) => {
+    const onWritten = (error: number) => {
       const tooLarge = error === errorCodes.MESSAGE_TOO_LARGE || error === errorCodes.RECORD_LIST_TOO_LARGE;
       const failure = tooLarge ? errorCodes.INVALID_COMMIT_OFFSET_SIZE : storingError(error);
       respond(errors.map((own) => (own === errorCodes.NONE ? failure : own)));
     };
-    this.#groups.append(groupId, records, answered, producer);
+    this.#groups.append(groupId, records, onWritten, producer);
   }
 
   #checkMetadata(metadata: string): number {
@@ -126,17 +126,17 @@ function offsetRecord(commit: Commit, committed: OffsetToCommit, stampMs: number
     metadata,
     commitTimestampMs: stampMs,
     expireTimestampMs: expires ? stampMs + commit.retentionMs : -1,
-    // The format that has a time of expiry has neither of these.
+    // The record version with an expiry time has neither of these fields.
     topicId: expires ? ZERO_UUID : committed.topicId,
     leaderEpoch: expires ? -1 : committed.leaderEpoch,
   };
   return { kind: "offset", groupId: commit.groupId, topic, partition, value };
 }
 
-/** What a producer is told where the transaction's coordinator does not agree: it takes this answer for one of the group's coordinator. */
+/** Maps a transaction coordinator error to one that the producer expects from a group coordinator. */
 function verificationError(error: number): number {
   switch (error) {
-    // Producers try again with the same coordinator.
+    // Producers retry with the same coordinator.
     case errorCodes.NETWORK_EXCEPTION:
     case errorCodes.CONCURRENT_TRANSACTIONS:
       return errorCodes.COORDINATOR_LOAD_IN_PROGRESS;

@@ -22,16 +22,16 @@ describe("deleting a group", () => {
     commit(at, [offsetToCommit(1), offsetToCommit(2, { partition: 1 })]);
     bench.turns.endTurn();
     const deleting = deleteGroup(at);
-    expect(deleting.answer).toBeUndefined();
+    expect(deleting.response).toBeUndefined();
     bench.turns.endTurn();
-    expect(deleting.answer).toBe(errorCodes.NONE);
+    expect(deleting.response).toBe(errorCodes.NONE);
     expect(at.describe("group")).toBe(errorCodes.GROUP_ID_NOT_FOUND);
     const second = bench.lead(1);
     expect(second.list().groups).toEqual([]);
     expect(offsets(second)).toEqual([]);
   });
 
-  test("removes what was on its way when it began", () => {
+  test("also removes commits that were in flight", () => {
     const { bench, at } = led();
     bench.log.autoCommit = false;
     const committing = commit(at, [offsetToCommit(1)]);
@@ -40,47 +40,47 @@ describe("deleting a group", () => {
     bench.turns.endTurn();
     bench.log.commit(0);
     bench.turns.endTurn();
-    expect([committing.answer, deleting.answer]).toEqual([[0], 0]);
+    expect([committing.response, deleting.response]).toEqual([[0], 0]);
     expect(offsets(at)).toEqual([]);
   });
 
-  test("lets nothing in meanwhile", () => {
+  test("rejects requests meanwhile", () => {
     const { bench, at } = led();
     commit(at, [offsetToCommit(1)]);
     bench.turns.endTurn();
     deleteGroup(at);
-    expect(commit(at, [offsetToCommit(2)]).answer).toEqual([errorCodes.COORDINATOR_NOT_AVAILABLE]);
-    expect(join(at).answer?.errorCode).toBe(errorCodes.COORDINATOR_NOT_AVAILABLE);
-    expect(deleteGroup(at).answer).toBe(errorCodes.GROUP_ID_NOT_FOUND);
+    expect(commit(at, [offsetToCommit(2)]).response).toEqual([errorCodes.COORDINATOR_NOT_AVAILABLE]);
+    expect(join(at).response?.errorCode).toBe(errorCodes.COORDINATOR_NOT_AVAILABLE);
+    expect(deleteGroup(at).response).toBe(errorCodes.GROUP_ID_NOT_FOUND);
     bench.turns.endTurn();
     commit(at, [offsetToCommit(2)]);
     bench.turns.endTurn();
     expect(offsets(at)).toEqual(["orders-0=2"]);
   });
 
-  test("is refused while it has members", () => {
+  test("is rejected while it has members", () => {
     const { bench, at } = led();
     stableMember(bench, at);
-    expect(deleteGroup(at).answer).toBe(errorCodes.NON_EMPTY_GROUP);
-    expect(deleteGroup(at, "none").answer).toBe(errorCodes.GROUP_ID_NOT_FOUND);
+    expect(deleteGroup(at).response).toBe(errorCodes.NON_EMPTY_GROUP);
+    expect(deleteGroup(at, "none").response).toBe(errorCodes.GROUP_ID_NOT_FOUND);
   });
 
-  test("that cannot be written leaves it as it was", () => {
+  test("leaves it unchanged if the write fails", () => {
     const { bench, at } = led();
     commit(at, [offsetToCommit(1)]);
     bench.turns.endTurn();
     bench.log.failures.push(errorCodes.NOT_ENOUGH_REPLICAS);
     const deleting = deleteGroup(at);
     bench.turns.endTurn();
-    expect(deleting.answer).toBe(errorCodes.COORDINATOR_NOT_AVAILABLE);
+    expect(deleting.response).toBe(errorCodes.COORDINATOR_NOT_AVAILABLE);
     expect(offsets(at)).toEqual(["orders-0=1"]);
     expect(at.describe("group")).toMatchObject({ state: "Empty" });
   });
 
-  test("of which nothing is stored needs no record", () => {
+  test("writes no record if nothing is stored", () => {
     const { at } = led();
     join(at, { knowsMemberIdRequired: true });
-    expect(deleteGroup(at).answer).toBe(errorCodes.NONE);
+    expect(deleteGroup(at).response).toBe(errorCodes.NONE);
     expect(at.list().groups).toEqual([]);
   });
 
@@ -98,7 +98,7 @@ describe("deleting a group", () => {
     bench.log.recordsMax = 1000;
     const deleting = deleteGroup(at);
     bench.turns.endTurn();
-    expect(deleting.answer).toBe(errorCodes.NONE);
+    expect(deleting.response).toBe(errorCodes.NONE);
     expect(offsets(at)).toEqual([]);
   });
 });
@@ -114,51 +114,51 @@ describe("deleting offsets", () => {
     return { bench, at };
   }
 
-  test("spares topics that the group consumes", () => {
+  test("keeps subscribed topics", () => {
     const { bench, at } = withMember("consumer", subscription("orders"));
     const own = deleteOffsets(at, "orders", [0]);
-    expect(own.answer).toEqual({
+    expect(own.response).toEqual({
       errorCode: 0,
       topics: [{ topic: "orders", errors: [{ partition: 0, errorCode: errorCodes.GROUP_SUBSCRIBED_TO_TOPIC }] }],
     });
     const other = deleteOffsets(at, "old", [3, 4]);
-    expect(other.answer).toBeUndefined();
+    expect(other.response).toBeUndefined();
     bench.turns.endTurn();
-    expect(other.answer?.topics[0]?.errors).toEqual([
+    expect(other.response?.topics[0]?.errors).toEqual([
       { partition: 3, errorCode: 0 },
       { partition: 4, errorCode: 0 },
     ]);
     expect(offsets(at)).toEqual(["orders-0=1"]);
   });
 
-  test("spares everything where it cannot be read what the group consumes", () => {
+  test("keeps everything if the subscription cannot be parsed", () => {
     const { at } = withMember("consumer", Uint8Array.of(0));
-    expect(deleteOffsets(at, "old", [3]).answer?.topics[0]?.errors[0]?.errorCode).toBe(86);
+    expect(deleteOffsets(at, "old", [3]).response?.topics[0]?.errors[0]?.errorCode).toBe(86);
   });
 
-  test("is refused in a group of another protocol that has members", () => {
+  test("is rejected in a non-empty group of another protocol type", () => {
     const { at } = withMember("connect", subscription("orders"));
-    expect(deleteOffsets(at, "old", [3]).answer).toEqual({ errorCode: errorCodes.NON_EMPTY_GROUP, topics: [] });
+    expect(deleteOffsets(at, "old", [3]).response).toEqual({ errorCode: errorCodes.NON_EMPTY_GROUP, topics: [] });
   });
 
-  test("is refused in a group that does not exist", () => {
-    expect(deleteOffsets(led().at, "old", [3]).answer?.errorCode).toBe(errorCodes.GROUP_ID_NOT_FOUND);
+  test("is rejected in a group that does not exist", () => {
+    expect(deleteOffsets(led().at, "old", [3]).response?.errorCode).toBe(errorCodes.GROUP_ID_NOT_FOUND);
   });
 
-  test("that cannot be written fails as a whole", () => {
+  test("fails as a whole if the write fails", () => {
     const { bench, at } = led();
     commit(at, [offsetToCommit(1)]);
     bench.turns.endTurn();
     bench.log.failures.push(errorCodes.NOT_ENOUGH_REPLICAS);
     const deleting = deleteOffsets(at, "orders", [0]);
     bench.turns.endTurn();
-    expect(deleting.answer).toEqual({ errorCode: errorCodes.COORDINATOR_NOT_AVAILABLE, topics: [] });
+    expect(deleting.response).toEqual({ errorCode: errorCodes.COORDINATOR_NOT_AVAILABLE, topics: [] });
     expect(offsets(at)).toEqual(["orders-0=1"]);
   });
 });
 
 describe("the offsets of deleted topics", () => {
-  test("go with them", () => {
+  test("are deleted too", () => {
     const { bench, at } = led();
     commit(at, [offsetToCommit(1), offsetToCommit(2, { topic: "old" })]);
     commit(at, [offsetToCommit(3, { topic: "old" })], { groupId: "other" });
@@ -169,7 +169,7 @@ describe("the offsets of deleted topics", () => {
     expect(at.list().groups.map(({ groupId }) => groupId)).toEqual(["group"]);
   });
 
-  test("remain where that cannot be written, and the log says so", () => {
+  test("remain if the write fails, which is logged", () => {
     const { bench, at } = led();
     commit(at, [offsetToCommit(2, { topic: "old" })]);
     bench.turns.endTurn();

@@ -48,30 +48,30 @@ test("the offsets of a group outlive its last member by the retention time, howe
   expect(expired({ stored: group, emptySinceMs: 5000, nowMs: 6000 })).toEqual(all);
 });
 
-test("an offset that is committed after the members left is younger than that", () => {
+test("retention of an offset committed to an empty group starts at the commit", () => {
   const group = stored({ 0: { at: 10 }, 1: { at: 5500 } });
   const one = { names: ["orders-0"], wholeGroup: false };
   expect(expired({ stored: group, emptySinceMs: 5000, nowMs: 6000 })).toEqual(one);
 });
 
-test("in a group that never had members each offset has its own age", () => {
+test("offsets of a group that never had members expire individually", () => {
   const group = stored({ 0: { at: 100 }, 1: { at: 200 } }, false);
   expect(expired({ stored: group, emptySinceMs: null, nowMs: 1100 }).names).toEqual(["orders-0"]);
   const all = { names: ["orders-0", "orders-1"], wholeGroup: true };
   expect(expired({ stored: group, emptySinceMs: null, nowMs: 1200 })).toEqual(all);
 });
 
-test("a client's own time of expiry counts instead", () => {
+test("a client's expiry time overrides the retention", () => {
   const group = stored({ 0: { at: 0, expiresAt: 9000 }, 1: { at: 0, expiresAt: 50 } }, false);
   expect(expired({ stored: group, emptySinceMs: null, nowMs: 8999 }).names).toEqual(["orders-1"]);
   expect(expired({ stored: group, emptySinceMs: null, nowMs: 9000 }).wholeGroup).toBe(true);
 });
 
-test("an empty group without offsets has nothing to be kept for", () => {
+test("an empty group without offsets is removed", () => {
   expect(expired({ stored: stored({}), emptySinceMs: 0, nowMs: 1 })).toEqual({ names: ["group"], wholeGroup: true });
 });
 
-test("a group of an old record, which does not say since when it is empty, goes by the commits", () => {
+test("commit times are used if an old record has no state timestamp", () => {
   const group = stored({ 0: { at: 100 } });
   expect(expired({ stored: group, emptySinceMs: -1, nowMs: 1099 }).names).toEqual([]);
   expect(expired({ stored: group, emptySinceMs: -1, nowMs: 1100 }).wholeGroup).toBe(true);

@@ -3,31 +3,31 @@ import type { StoredGroup } from "./shard-image.ts";
 import type { StoredRecord } from "./stored-record.ts";
 import { groupTombstones, offsetTombstone } from "./tombstones.ts";
 
-/** What of a group has outlived its time. */
+/** The expired part of a group. */
 export interface Expiry {
-  /** Empty where nothing has. */
+  /** Empty if nothing has expired. */
   readonly tombstones: readonly StoredRecord[];
-  /** Nothing of the group remains. */
+  /** True if the group itself is deleted. */
   readonly wholeGroup: boolean;
 }
 
 /**
- * KIP-211: the offsets of a group are kept for as long as it has members, and for the retention time after that; those of a
- * group that never had members, and those of topics that its members do not consume any more, for the retention time after each one's commit. An
- * offset whose client asked for a time of its own (OffsetCommit up to v4) ends then.
+ * Finds a group's expired offsets (KIP-211). Offsets are kept while the group has members and for the retention time
+ * afterwards. If the group never had members, or no longer subscribes to a topic, retention starts at each offset's
+ * commit. A client-supplied expiry time (OffsetCommit up to v4) takes precedence.
  *
- * An offset stays while a transaction that is open has one for the same partition, and its group with it.
+ * An offset, and its group, is kept while an open transaction has an offset for the same partition.
  *
- * Only for a group that is Empty, or Stable: one that rebalances may be without members for a moment (KAFKA-13636).
- * `nowMs` is the time by which things grow old, and nothing that jumps.
+ * Call this only for an Empty or Stable group: a rebalancing group may briefly have no members (KAFKA-13636). `nowMs`
+ * must come from the retention clock, which does not jump.
  */
 export function expiredOffsets(options: {
   groupId: string;
   stored: StoredGroup;
-  /** As in `Group.keptTopics`. */
+  /** See `Group.keptTopics`. */
   keptTopics: ReadonlySet<string>;
   hasMembers: boolean;
-  /** Since when the group has no members; null for one that has some, or never had any. */
+  /** Time at which the group became empty; null if it has members or never had any. */
   emptySinceMs: number | null;
   nowMs: number;
   retentionMs: number;
@@ -36,7 +36,7 @@ export function expiredOffsets(options: {
   const emptySinceMs = options.emptySinceMs ?? Number.NEGATIVE_INFINITY;
   const isExpired = (committed: CommittedOffset): boolean => {
     if (committed.expireTimestampMs !== -1) return nowMs >= committed.expireTimestampMs;
-    // A commit after the group became empty, by a tool, keeps the offset for longer.
+    // A commit to an empty group, such as an offset reset, restarts the retention time.
     return nowMs - Math.max(emptySinceMs, committed.commitTimestampMs) >= retentionMs;
   };
   const tombstones: StoredRecord[] = [];

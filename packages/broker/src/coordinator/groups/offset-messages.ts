@@ -2,13 +2,13 @@ import type { TopicId } from "../../metadata/image.ts";
 import type { GenerationMember } from "./group-messages.ts";
 import type { CommittedOffset } from "./group-metadata.ts";
 
-/** What a group is asked about its offsets, and what it answers: OffsetCommit, TxnOffsetCommit, OffsetFetch, OffsetDelete without their versions. */
+/** Version-independent requests and results of OffsetCommit, TxnOffsetCommit, OffsetFetch and OffsetDelete. */
 
 export interface CommitRequest extends GenerationMember {
   readonly groupId: string;
-  /** How long to keep them, where the client says (OffsetCommit up to v4); −1 for the broker's retention. */
+  /** Retention time requested by the client (OffsetCommit up to v4); -1 to use the broker's. */
   readonly retentionMs: number;
-  /** The client knows GROUP_ID_NOT_FOUND here; else it is told ILLEGAL_GENERATION of a group that does not exist. */
+  /** The client supports GROUP_ID_NOT_FOUND. Otherwise an unknown group is reported as ILLEGAL_GENERATION. */
   readonly knowsGroupIdNotFound: boolean;
   readonly offsets: readonly OffsetToCommit[];
 }
@@ -18,46 +18,46 @@ export interface TransactionalCommitRequest extends GenerationMember {
   readonly transactionalId: string;
   readonly producerId: number;
   readonly producerEpoch: number;
-  /** Kafka's `transaction.version` that the client goes by. */
+  /** The `transaction.version` that the client uses. */
   readonly transactionVersion: number;
   readonly offsets: readonly OffsetToCommit[];
 }
 
 export interface OffsetToCommit {
   readonly topic: string;
-  /** The zero UUID where it is not known. */
+  /** The zero UUID if unknown. */
   readonly topicId: TopicId;
   readonly partition: number;
   readonly offset: number;
-  /** −1 where the client does not say. */
+  /** -1 if the client did not send it. */
   readonly leaderEpoch: number;
   readonly metadata: string;
 }
 
 export interface FetchOffsetsRequest {
   readonly groupId: string;
-  /** Null for all that the group has. */
+  /** Null for all topics of the group. */
   readonly topics: readonly { readonly topic: string; readonly partitions: readonly number[] }[] | null;
-  /** Waits for the commits that are on their way, and says of which partitions open transactions hold offsets (KIP-447). */
+  /** Wait for in-flight commits, and flag partitions with offsets in open transactions (KIP-447). */
   readonly requireStable: boolean;
-  /** Which member of the consumer protocol asks. Default: it does not say. */
+  /** The requesting consumer protocol member, if the request names one. */
   readonly member?: { readonly memberId: string; readonly memberEpoch: number } | undefined;
 }
 
-export interface FetchOffsetsAnswer {
+export interface FetchOffsetsResult {
   readonly errorCode: number;
   readonly topics: readonly FetchedTopic[];
 }
 
 export interface FetchedTopic {
   readonly topic: string;
-  /** In the order of the request. */
+  /** In request order. */
   readonly partitions: readonly FetchedPartition[];
 }
 
 export interface FetchedPartition {
   readonly partition: number;
-  /** Undefined where nothing is committed. */
+  /** Undefined if no offset is committed. */
   readonly committed: CommittedOffset | undefined;
   /** An open transaction holds an offset, and the request required stable ones. */
   readonly isUnstable: boolean;
@@ -68,9 +68,9 @@ export interface DeleteOffsetsRequest {
   readonly topics: readonly { readonly topic: string; readonly partitions: readonly number[] }[];
 }
 
-export interface DeleteOffsetsAnswer {
+export interface DeleteOffsetsResult {
   readonly errorCode: number;
-  /** Error codes, by topic and partition as in the request; empty where the whole request failed. */
+  /** Error codes by topic and partition, in request order. Empty if the whole request failed. */
   readonly topics: readonly {
     readonly topic: string;
     readonly errors: readonly { partition: number; errorCode: number }[];

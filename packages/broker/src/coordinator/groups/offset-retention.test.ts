@@ -13,7 +13,7 @@ function led(options?: ConstructorParameters<typeof CoordinatorBench>[0]) {
 describe("retention", () => {
   const oneDay = { groups: { offsetsRetentionMs: DAY_MS } };
 
-  test("ends a group some time after its last member has left", () => {
+  test("deletes a group some time after its last member has left", () => {
     const { bench, at } = led(oneDay);
     const { memberId, generationId } = stableMember(bench, at);
     commit(at, [offsetToCommit(1)], { memberId, generationId });
@@ -31,7 +31,7 @@ describe("retention", () => {
     expect(offsets(bench.lead(1))).toEqual([]);
   });
 
-  test("ends offsets without a group one by one", () => {
+  test("expires the offsets of a memberless group individually", () => {
     const { bench, at } = led(oneDay);
     commit(at, [offsetToCommit(1)]);
     bench.turns.advance(DAY_MS / 2);
@@ -42,7 +42,7 @@ describe("retention", () => {
     expect(at.list().groups).toEqual([]);
   });
 
-  test("ends offsets of topics that the members of a group do not consume any more, by their own age", () => {
+  test("expires offsets of unsubscribed topics by their commit time", () => {
     const { bench, at } = led(oneDay);
     const consume = (...topics: string[]) => {
       const metadata = consumerProtocolSubscription.encode({ topics, userData: null }, 0);
@@ -67,7 +67,7 @@ describe("retention", () => {
     expect(at.describe("group")).toMatchObject({ state: "Stable" });
   });
 
-  test("goes on whatever node coordinates the group, and however often that changes", () => {
+  test("continues across coordinator changes", () => {
     const { bench, at } = led(oneDay);
     commit(at, [offsetToCommit(1)]);
     for (let hour = 0; hour < 23; hour++) {
@@ -99,7 +99,7 @@ describe("retention", () => {
     expect(offsets(third)).not.toContain("orders-0=1");
   });
 
-  test("leaves a group alone that rebalances or that someone is about to join", () => {
+  test("skips a group that is rebalancing or has pending members", () => {
     const { bench, at } = led({ groups: { offsetsRetentionMs: CHECK_MS + 1, initialRebalanceDelayMs: CHECK_MS } });
     commit(at, [offsetToCommit(1)]);
     bench.turns.advance(2 * CHECK_MS - 1);
@@ -108,11 +108,11 @@ describe("retention", () => {
     expect(offsets(at)).toEqual(["orders-0=1"]);
     const rebalancing = join(at, { sessionTimeoutMs: 1_800_000 });
     bench.turns.advance(CHECK_MS / 4);
-    expect(rebalancing.answer).toBeUndefined();
+    expect(rebalancing.response).toBeUndefined();
     expect(offsets(at)).toEqual(["orders-0=1"]);
   });
 
-  test("does not wipe out a commit on its way", () => {
+  test("does not overwrite an in-flight commit", () => {
     const { bench, at } = led({ groups: { offsetsRetentionMs: CHECK_MS + 1 } });
     commit(at, [offsetToCommit(1)]);
     bench.turns.advance(2 * CHECK_MS - 1);
@@ -121,11 +121,11 @@ describe("retention", () => {
     bench.turns.advance(1);
     bench.log.commit(0);
     bench.turns.endTurn();
-    expect(committing.answer).toEqual([0]);
+    expect(committing.response).toEqual([0]);
     expect(offsets(at)).toEqual(["orders-0=2"]);
   });
 
-  test("that cannot be written is tried again", () => {
+  test("retries after a failed write", () => {
     const { bench, at } = led({ groups: { offsetsRetentionMs: CHECK_MS + 1 } });
     commit(at, [offsetToCommit(1)]);
     bench.turns.endTurn();

@@ -9,35 +9,38 @@ import { type GroupState, mayBecome } from "./group-state.ts";
 import { Membership } from "./membership.ts";
 import { Sessions } from "./sessions.ts";
 
-/** What a group needs of its coordinator. */
+/** Services that the coordinator provides to a group. */
 export interface GroupPorts {
   readonly clock: Pick<Clock, "monotonicMs">;
   readonly logger: Logger;
-  /** A member id that nobody has had: the prefix, a hyphen, and something unique. */
+  /** Returns a new member id: the prefix, a hyphen and a unique suffix. */
   newMemberId(prefix: string): string;
-  /** The wall clock, for what is written into records. */
+  /** Returns the wall-clock time used in records. */
   stampMs(): number;
-  /** Writes the group's record. `done` later, in the order of these calls, with 0 once it is committed, else with an error for clients. */
+  /**
+   * Writes the group's record. Calls `done` asynchronously, in call order, with 0 after the commit or with a
+   * client-facing error code.
+   */
   persist(metadata: GroupMetadata, done: (error: number) => void): void;
 }
 
-/** The time in which an empty group gathers members before its first rebalance (KIP-134). */
+/** The period in which an empty group collects members before its first rebalance (KIP-134). */
 interface InitialDelay {
-  /** Until the next look. */
+  /** Time until the next check. */
   readonly delayMs: number;
-  /** How much longer it may be prolonged. */
+  /** Maximum further extension. */
   readonly remainingMs: number;
   memberAdded: boolean;
 }
 
 /**
- * A group's way from generation to generation; {@link GroupState} has the map.
+ * Drives a classic group from one generation to the next. See {@link GroupState} for the transitions.
  *
  * Invariants:
- * - The generation grows by one at each end of PreparingRebalance, and only there.
- * - A generation has at most one assignment: it is written at most once, and nobody hears of it before it is committed.
- * - A deadline is Infinity where nothing is waited for.
- * - Nothing here reads the wall clock for a decision.
+ * - The generation increases by one at the end of PreparingRebalance, and at no other time.
+ * - A generation has at most one assignment. It is written at most once and sent to members only after it is committed.
+ * - A deadline is Infinity when nothing is awaited.
+ * - No decision depends on the wall clock.
  */
 export class Rebalance {
   readonly groupId: string;
@@ -53,7 +56,7 @@ export class Rebalance {
   #joinDeadlineMs = Number.POSITIVE_INFINITY;
   readonly #syncPending = new Set<string>();
   #syncDeadlineMs = Number.POSITIVE_INFINITY;
-  /** The generation whose assignment has been handed to the log. */
+  /** The last generation whose assignment was submitted to the log. */
   #assignedGeneration = -1;
 
   constructor(options: { groupId: string; stored: GroupMetadata | null; options: GroupOptions; ports: GroupPorts }) {
@@ -82,17 +85,17 @@ export class Rebalance {
     return this.#protocolName;
   }
 
-  /** When it came into its state, by the wall clock; −1 where an old record does not say. */
+  /** Wall-clock time of the last state change; -1 if loaded from an old record version. */
   get stateSinceMs(): number {
     return this.#stateSinceMs;
   }
 
-  /** When {@link tick} has to be called next, by the monotonic clock. There may be nothing to do yet. */
+  /** Monotonic time at which {@link tick} must be called next. May be earlier than necessary. */
   get wakeMs(): number {
     return Math.min(this.#joinDeadlineMs, this.#syncDeadlineMs, this.sessions.wakeMs);
   }
 
-  /** Something has changed that the members have to agree on anew; or one more has joined, and that may have been the last. */
+  /** Starts a rebalance. If one is already collecting members, completes its join phase if all have joined. */
   beginOrComplete(reason: string): void {
     if (mayBecome(this.#state, "PreparingRebalance")) this.begin(reason);
     else this.completeIfAllJoined();
@@ -110,31 +113,31 @@ export class Rebalance {
     else this.#joinDeadlineMs = this.#now() + this.members.rebalanceTimeoutMs;
   }
 
-  /** In its first rebalance a group uses up its delay, even where all have joined: more may come. */
+  /** The first rebalance always waits for the initial delay, because more members may join. */
   completeIfAllJoined(): void {
     if (this.#state !== "PreparingRebalance" || this.#initialDelay !== null) return;
     if (this.members.haveAllJoined) this.#completeJoin();
   }
 
-  /** A new member during the initial delay prolongs it. */
+  /** A member that joins during the initial delay extends it. */
   memberAdded(): void {
     if (this.#initialDelay !== null) this.#initialDelay.memberAdded = true;
   }
 
-  /** The member has sent its SyncGroup. */
+  /** Records that the member has sent its SyncGroup. */
   synced(memberId: string): void {
     this.#syncPending.delete(memberId);
     if (this.#syncPending.size === 0) this.#syncDeadlineMs = Number.POSITIVE_INFINITY;
   }
 
-  /** A static member goes by another id from now on. */
+  /** Records the new member id of a static member. */
   renamed(oldMemberId: string, memberId: string): void {
     if (this.#syncPending.delete(oldMemberId)) this.#syncPending.add(memberId);
   }
 
   /**
-   * The leader's assignment for this generation. Where one is being written already, this is the leader's retry: what
-   * is in the log may become the truth, so a second one must not.
+   * Stores the leader's assignment for this generation. A retry is ignored: the first write may still commit, and a
+   * generation must not have two assignments.
    */
   assign(assignments: ReadonlyMap<string, Uint8Array>): void {
     invariant(this.#state === "CompletingRebalance", `an assignment in ${this.#state}`);
@@ -142,9 +145,9 @@ export class Rebalance {
     if (this.#assignedGeneration === generationId) return;
     this.#assignedGeneration = generationId;
     this.#ports.persist(this.metadata(assignments), (error) => {
-      // Whatever began since then has superseded it; nobody has heard of this assignment.
+      // A later rebalance has superseded this assignment, and no member has seen it.
       if (this.#state !== "CompletingRebalance" || this.#generationId !== generationId) return;
-      if (error === errorCodes.NONE) this.#stabilise(assignments);
+      if (error === errorCodes.NONE) this.#stabilize(assignments);
       else {
         this.#withdrawAssignment(error);
         this.begin("the assignment could not be stored");
@@ -153,7 +156,7 @@ export class Rebalance {
     });
   }
 
-  /** Acts on the deadlines that have passed. */
+  /** Processes expired deadlines. */
   tick(): void {
     const nowMs = this.#now();
     if (this.sessions.wakeMs <= nowMs) this.#expireSessions();
@@ -161,7 +164,7 @@ export class Rebalance {
     if (this.#syncDeadlineMs <= nowMs) this.#syncTimeout();
   }
 
-  /** Nobody could be heard for a while, `lateMs` at least: every wait starts anew. */
+  /** Restarts all deadlines after the coordinator stalled for at least `lateMs` and could not receive heartbeats. */
   startOver(lateMs: number): void {
     const { rebalanceTimeoutMs } = this.members;
     const joinMs = this.#initialDelay?.delayMs ?? rebalanceTimeoutMs;
@@ -170,7 +173,7 @@ export class Rebalance {
     this.sessions.startOver(lateMs);
   }
 
-  /** The end of this object, not necessarily of the group: all that is owed is answered with `error`. */
+  /** Marks this object as dead and fails pending requests with `error`. The stored group may live on. */
   die(error: number): void {
     if (this.#state === "Dead") return;
     this.#become("Dead");
@@ -178,12 +181,12 @@ export class Rebalance {
     this.#joinDeadlineMs = Number.POSITIVE_INFINITY;
     this.#endSyncPhase();
     for (const member of this.members.all()) {
-      this.members.answerJoin(member, failedJoin(error, member.memberId));
-      this.members.answerSync(member, failedSync(error));
+      this.members.completeJoin(member, failedJoin(error, member.memberId));
+      this.members.completeSync(member, failedSync(error));
     }
   }
 
-  /** The group as its record has it, with the members' own assignments or with those given. */
+  /** Builds the group's record, with the given assignments or else the members' current ones. */
   metadata(assignments?: ReadonlyMap<string, Uint8Array>): GroupMetadata {
     return {
       generationId: this.#generationId,
@@ -206,7 +209,7 @@ export class Rebalance {
     };
   }
 
-  /** All members with what they said about themselves, for the leader to assign by. */
+  /** Returns the members and their metadata, from which the leader computes the assignment. */
   joinedMembers(): JoinedMember[] {
     return [...this.members.all()].map((member) => ({
       memberId: member.memberId,
@@ -240,7 +243,10 @@ export class Rebalance {
     this.#joinDeadlineMs = this.#now() + delayMs;
   }
 
-  /** PreparingRebalance is over. Dynamic members that did not come back are out; static ones stay until their session ends. */
+  /**
+   * Ends PreparingRebalance. Dynamic members that did not rejoin are removed; static ones stay until their session
+   * expires.
+   */
   #completeJoin(): void {
     this.#initialDelay = null;
     this.#joinDeadlineMs = Number.POSITIVE_INFINITY;
@@ -268,7 +274,7 @@ export class Rebalance {
     this.#ports.logger.info("group is empty", { groupId: this.groupId, generationId: this.#generationId });
     this.#ports.persist(this.metadata(), (error) => {
       if (error === errorCodes.NONE) return;
-      // After a failover the last stored generation would come back, with members that time out soon: no harm done.
+      // Harmless: a failover would restore the last stored generation, whose members soon time out.
       this.#ports.logger.warn("an empty group could not be stored", { groupId: this.groupId, error });
     });
   }
@@ -279,7 +285,7 @@ export class Rebalance {
     const { leaderId } = this.members;
     const joined = this.joinedMembers();
     for (const member of this.members.all()) {
-      this.members.answerJoin(member, {
+      this.members.completeJoin(member, {
         errorCode: errorCodes.NONE,
         memberId: member.memberId,
         generationId: this.#generationId,
@@ -296,18 +302,18 @@ export class Rebalance {
     this.#syncDeadlineMs = this.#now() + this.members.rebalanceTimeoutMs;
   }
 
-  #stabilise(assignments: ReadonlyMap<string, Uint8Array>): void {
+  #stabilize(assignments: ReadonlyMap<string, Uint8Array>): void {
     this.#become("Stable");
     for (const member of this.members.all()) {
       member.assignment = assignments.get(member.memberId) ?? NO_BYTES;
-      const answered = this.members.answerSync(member, {
+      const wasWaiting = this.members.completeSync(member, {
         errorCode: errorCodes.NONE,
         protocolType: this.members.protocolType,
         protocolName: this.#protocolName,
         assignment: member.assignment,
       });
-      // While it waited, the end of its session did not count.
-      if (answered) this.sessions.renew(member);
+      // The session was suspended while the member waited.
+      if (wasWaiting) this.sessions.renew(member);
     }
     const { groupId } = this;
     this.#ports.logger.info("group is stable", {
@@ -317,11 +323,11 @@ export class Rebalance {
     });
   }
 
-  /** Nobody gets an assignment in this generation; who waits for one is told so. */
+  /** Discards this generation's assignment and fails pending SyncGroup requests. */
   #withdrawAssignment(error: number): void {
     for (const member of this.members.all()) {
       member.assignment = NO_BYTES;
-      if (this.members.answerSync(member, failedSync(error))) this.sessions.renew(member);
+      if (this.members.completeSync(member, failedSync(error))) this.sessions.renew(member);
     }
   }
 
@@ -332,7 +338,7 @@ export class Rebalance {
       groupId: this.groupId,
       memberIds,
     });
-    this.beginOrComplete("the session of members timed out");
+    this.beginOrComplete("member sessions timed out");
   }
 
   #syncTimeout(): void {

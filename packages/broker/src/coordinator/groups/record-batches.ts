@@ -2,18 +2,18 @@ import type { MemberAssignment, MemberMetadata } from "./consumer/member.ts";
 import { countOf, type OwnedPartitions, type Partitions } from "./consumer/owned-partitions.ts";
 import type { StoredRecord } from "./stored-record.ts";
 
-/** Rough size of a batch of many records: far below any `max.message.bytes` that a cluster can work with. */
+/** Approximate size limit of a batch, far below any practical `max.message.bytes`. */
 const BATCH_BYTES_MAX = 256 * 1024;
-/** Everything in a key and around a record but the names. */
+/** Size of a record and its key, excluding the names. */
 const RECORD_OVERHEAD_BYTES = 64;
-/** A UTF-16 code unit takes at most this much as UTF-8. */
+/** Maximum UTF-8 size of a UTF-16 code unit. */
 const BYTES_PER_CODE_UNIT = 3;
-/** Of a topic's partitions, everything but themselves. */
+/** Overhead per topic in an assignment. */
 const TOPIC_BYTES = 32;
-/** A partition's number, and the epoch since which it is owned. */
+/** A partition index and its assignment epoch. */
 const PARTITION_BYTES = 8;
 
-/** In batches that no topic's `max.message.bytes` refuses. */
+/** Splits records into batches that stay below `max.message.bytes`. */
 export function inBatches<Some extends StoredRecord>(records: readonly Some[]): Some[][] {
   const batches: Some[][] = [];
   let leftBytes = 0;
@@ -34,7 +34,7 @@ function sizeBytesMax(record: StoredRecord): number {
   return RECORD_OVERHEAD_BYTES + BYTES_PER_CODE_UNIT * (record.groupId.length + ownLength) + valueBytesMax(record);
 }
 
-/** Of those that are written many at a time: tombstones, and the members of groups of the consumer protocol. */
+/** Covers only records that are written in bulk: tombstones and consumer protocol members. */
 function valueBytesMax({ kind, value }: StoredRecord): number {
   if (value === null) return 0;
   if (kind === "member") return textBytesMax(value);

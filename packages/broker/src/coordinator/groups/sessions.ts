@@ -3,10 +3,10 @@ import type { GroupMember } from "./group-member.ts";
 import type { Membership } from "./membership.ts";
 
 /**
- * Until when something has to be heard of each member, and of each id that was given out.
+ * Tracks the session deadlines of members and pending member ids.
  *
- * Invariant: `wakeMs` is never later than the first deadline. A heartbeat only moves a deadline further away, so it costs
- * nothing more than that: one timer a group finds out for itself that it was too early.
+ * Invariant: `wakeMs` is never later than the earliest deadline. A heartbeat only moves a deadline later and does not
+ * touch the group's single timer, which may therefore fire early.
  */
 export class Sessions {
   readonly #members: Membership;
@@ -18,25 +18,25 @@ export class Sessions {
     this.#clock = clock;
   }
 
-  /** When {@link expire} has to be called next, by the monotonic clock. There may be nothing to do yet. */
+  /** Monotonic time at which {@link expire} must be called next. May be earlier than necessary. */
   get wakeMs(): number {
     return this.#wakeMs;
   }
 
-  /** Starts the member's session anew: it was heard of, or was just given something to react to. */
+  /** Restarts a session after a request from the member or a response to it. */
   renew(member: GroupMember, timeoutMs: number = member.sessionTimeoutMs): void {
     member.sessionDeadlineMs = this.#clock.monotonicMs() + timeoutMs;
     this.#wakeMs = Math.min(this.#wakeMs, member.sessionDeadlineMs);
   }
 
-  /** Gives out a member id that may be joined with for as long as a session. */
+  /** Registers a pending member id that is valid for one session timeout. */
   reserve(memberId: string, sessionTimeoutMs: number): void {
     const deadlineMs = this.#clock.monotonicMs() + sessionTimeoutMs;
     this.#members.addPending(memberId, deadlineMs);
     this.#wakeMs = Math.min(this.#wakeMs, deadlineMs);
   }
 
-  /** Takes out the ids and the members that were not heard of in time, and returns those members' ids. */
+  /** Removes expired pending ids and members, and returns the ids of the removed members. */
   expire(): string[] {
     const nowMs = this.#clock.monotonicMs();
     for (const [memberId, deadlineMs] of this.#members.pendingIds()) {
@@ -45,8 +45,8 @@ export class Sessions {
     const expired: string[] = [];
     for (const member of this.#members.all()) {
       if (member.sessionDeadlineMs > nowMs) continue;
-      // Its silence is our doing: the session starts anew with the answer that it waits for.
-      if (member.isWaitingForUs) member.sessionDeadlineMs = Number.POSITIVE_INFINITY;
+      // The member is waiting for the coordinator. Its session restarts with the response.
+      if (member.isAwaitingResponse) member.sessionDeadlineMs = Number.POSITIVE_INFINITY;
       else {
         SIMULATION: globalThis.chronikSometimes?.("a member's session expires");
         expired.push(member.memberId);
@@ -57,11 +57,11 @@ export class Sessions {
     return expired;
   }
 
-  /** Nobody could be heard for a while, `lateMs` at least. */
+  /** Extends all deadlines after the coordinator stalled for at least `lateMs`. */
   startOver(lateMs: number): void {
     const nowMs = this.#clock.monotonicMs();
     for (const member of this.#members.all()) {
-      // At least a whole session; a new member has more than that.
+      // At least a full session timeout; a new member has more.
       member.sessionDeadlineMs = Math.max(member.sessionDeadlineMs + lateMs, nowMs + member.sessionTimeoutMs);
     }
     for (const [id, deadlineMs] of this.#members.pendingIds()) this.#members.addPending(id, deadlineMs + lateMs);

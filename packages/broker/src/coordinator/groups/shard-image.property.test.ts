@@ -3,13 +3,13 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { ShardImage } from "./shard-image.ts";
 
-/** One batch of the log: an offset that is committed, in a transaction or not; a tombstone; or a marker. */
+/** One log batch: an offset commit (plain or transactional), a tombstone or a marker. */
 type Step =
   | { readonly kind: "offset"; readonly key: string; readonly producerId: number | null }
   | { readonly kind: "tombstone"; readonly key: string }
   | { readonly kind: "end"; readonly producerId: number; readonly result: "commit" | "abort" };
 
-/** A step and its place in the log, which is also the offset that it commits. */
+/** A step with its log position, which is also the offset that it commits. */
 type Logged = Step & { readonly at: number };
 
 const KEYS = ["a/0", "a/1", "b/0"];
@@ -30,7 +30,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 );
 const log = fc.array(step, { maxLength: 30 }).map((steps) => steps.map((each, at): Logged => ({ ...each, at })));
 
-/** What a coordinator shows after loading the log: offsets that count, and keys that open transactions hold. */
+/** State after loading the log: the visible offsets, and the keys pending in open transactions. */
 function load(steps: readonly Logged[]) {
   const image = new ShardImage();
   for (const each of steps) {
@@ -54,14 +54,14 @@ function load(steps: readonly Logged[]) {
   const shown: string[] = [];
   const held: string[] = [];
   for (const [groupId, { offsets, pending }] of image.groups) {
-    expect(offsets.size + pending.size, "a group of which nothing is stored").toBeGreaterThan(0);
+    expect(offsets.size + pending.size, "a group has no stored state").toBeGreaterThan(0);
     for (const [partition, { offset }] of offsets.get("t") ?? []) shown.push(`${groupId}/${partition}=${offset}`);
     for (const partition of pending.get("t")?.keys() ?? []) held.push(`${groupId}/${partition}`);
   }
   return { shown: shown.sort(), held: held.sort() };
 }
 
-/** How the transaction ends that a step belongs to; `open` where it does not yet, and `commit` for what belongs to none. */
+/** Outcome of a step's transaction: `open` if it has none yet, `commit` for a non-transactional step. */
 function fate(steps: readonly Logged[], { at, ...each }: Logged): "commit" | "abort" | "open" {
   if (each.kind !== "offset" || each.producerId === null) return "commit";
   const end = steps.find((later) => later.at > at && later.kind === "end" && later.producerId === each.producerId);
@@ -71,7 +71,7 @@ function fate(steps: readonly Logged[], { at, ...each }: Logged): "commit" | "ab
 const ofKey = (steps: readonly Logged[], wanted: string) =>
   steps.filter((each) => each.kind !== "end" && each.key === wanted);
 
-test("of all offsets that count, the last one in the log shows, whenever it was committed", () => {
+test("the last committed offset in log order is visible, regardless of when its transaction committed", () => {
   fc.assert(
     fc.property(log, (steps) => {
       const shown = KEYS.flatMap((wanted) => {

@@ -5,48 +5,48 @@ import { type ConsumerGroupRecord, StoredConsumerGroup } from "./consumer/stored
 import type { CommittedOffset, GroupMetadata } from "./group-metadata.ts";
 import type { StoredRecord } from "./stored-record.ts";
 
-/** What is stored of one group. */
+/** The stored state of one group. */
 export interface StoredGroup {
-  /** Of the classic protocol. Null where the group only stores offsets, or has members of the other one. */
+  /** Classic protocol state. Null if the group only stores offsets or uses the consumer protocol. */
   metadata: GroupMetadata | null;
-  /** Of the consumer protocol. */
+  /** Consumer protocol state. */
   consumer: StoredConsumerGroup | null;
   readonly offsets: ByPartition<CommittedOffset>;
-  /** What open transactions hold, by their producers' ids. No partition is without any. */
+  /** Offsets of open transactions, by producer id. Inner maps are never empty. */
   readonly pending: ByPartition<Map<number, PendingOffset>>;
 }
 
-/** An offset that counts when its transaction is committed. */
+/** An offset that takes effect when its transaction commits. */
 export interface PendingOffset {
   readonly groupId: string;
   readonly topic: string;
   readonly partition: number;
-  /** The place of its record among all that were applied. */
+  /** Position of the record among all applied records. */
   readonly position: number;
-  /** Null once the offset of a later record counts: then this one never will. */
+  /** Null once a later record has taken effect and superseded this one. */
   value: CommittedOffset | null;
 }
 
 /**
- * What the committed records of one partition of `__consumer_offsets` amount to.
+ * State of one `__consumer_offsets` partition, built from its committed records.
  *
- * Invariant: of all offsets of a partition that count, the last record's is shown, whenever its transaction was committed. So compaction,
- * which keeps the last record of a key, changes nothing.
+ * Invariant: among the committed offsets of a partition, the last one in log order is visible, regardless of when its
+ * transaction committed. Compaction keeps the last record of a key, so it does not change the state.
  */
 export class ShardImage implements ShardState<StoredRecord> {
   readonly #groups = new Map<string, StoredGroup>();
-  /** Those of all groups, by their producers' ids. */
+  /** Pending offsets of all groups, by producer id. */
   readonly #pending = new Map<number, Set<PendingOffset>>();
   #newestStampMs = Number.NEGATIVE_INFINITY;
   #position = 0;
-  /** Told of each group of which nothing is stored any more. */
+  /** Called when the last stored state of a group is removed. */
   onForgotten: ((groupId: string) => void) | null = null;
 
   get groups(): ReadonlyMap<string, StoredGroup> {
     return this.#groups;
   }
 
-  /** The latest point in time that any record speaks of; −Infinity where none does. */
+  /** The latest timestamp in any record; -Infinity if there is none. */
   get newestStampMs(): number {
     return this.#newestStampMs;
   }
@@ -79,7 +79,7 @@ export class ShardImage implements ShardState<StoredRecord> {
     }
   }
 
-  /** The offset counts. Those of earlier records, which may be committed later, do not any more. */
+  /** Makes the offset visible and supersedes pending offsets from earlier records. */
   #show({ groupId, topic, partition, position }: PendingOffset, value: CommittedOffset): void {
     const { offsets, pending } = this.#group(groupId);
     setIn(offsets, topic, partition, value);
@@ -88,7 +88,7 @@ export class ShardImage implements ShardState<StoredRecord> {
     }
   }
 
-  /** In the place of what the same transaction has for the partition. */
+  /** Replaces any offset that the same transaction has for the partition. */
   #hold(offset: PendingOffset, producerId: number): void {
     const { groupId, topic, partition } = offset;
     const { pending } = this.#group(groupId);
@@ -124,7 +124,7 @@ export class ShardImage implements ShardState<StoredRecord> {
     this.#forgetIfEmpty(groupId);
   }
 
-  /** Also what open transactions have for the partition: they began before that. */
+  /** Also removes the partition's pending offsets, which precede the tombstone. */
   #removeOffset(groupId: string, topic: string, partition: number): void {
     const group = this.#groups.get(groupId);
     if (group === undefined) return;

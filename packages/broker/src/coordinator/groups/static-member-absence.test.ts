@@ -1,7 +1,7 @@
 import { test } from "vitest";
 import { expectTranscript } from "./testing/group-transcript.ts";
 
-test("a static member that is away keeps its place until its session ends", () => {
+test("an offline static member stays in the group until its session expires", () => {
   expectTranscript(
     `
     > join a old session=100000 rebalance=9000
@@ -38,7 +38,7 @@ test("a static member that is away keeps its place until its session ends", () =
   );
 });
 
-test("where nobody comes back, a rebalance of static members goes on until their sessions end", () => {
+test("if no static member rejoins, the rebalance lasts until their sessions expire", () => {
   expectTranscript(
     `
     > join a static=one rebalance=7000 session=20000
@@ -69,7 +69,7 @@ test("where nobody comes back, a rebalance of static members goes on until their
   );
 });
 
-test("a tool removes a static member by its instance id", () => {
+test("an admin client removes a static member by its instance id", () => {
   expectTranscript(
     `
     > join a static=one
@@ -101,7 +101,7 @@ test("a tool removes a static member by its instance id", () => {
   );
 });
 
-test("an id that was given out is no static member's", () => {
+test("a static member cannot use a pending member id", () => {
   expectTranscript(
     `
     > join a

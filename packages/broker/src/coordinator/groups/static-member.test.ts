@@ -22,7 +22,7 @@ test("a static member joins without an id", () => {
   );
 });
 
-test("its restart fences the old process and disturbs nobody", () => {
+test("a restart fences the old process without a rebalance", () => {
   expectTranscript(
     `
     > join a static=one
@@ -65,7 +65,7 @@ test("its restart fences the old process and disturbs nobody", () => {
   );
 });
 
-test("a leader that does not know skipAssignment is told that another leads", () => {
+test("a leader that does not support skipAssignment is told that another member leads", () => {
   expectTranscript(
     `
     > join a static=one
@@ -147,7 +147,7 @@ test("the old process is fenced while it waits", () => {
   );
 });
 
-test("a restart while assignments are made starts over", () => {
+test("a restart during CompletingRebalance starts a new rebalance", () => {
   expectTranscript(
     `
     > join a static=one
@@ -226,7 +226,7 @@ test("a restart that cannot be stored starts a rebalance", () => {
   );
 });
 
-test("two restarts at once", () => {
+test("two concurrent restarts", () => {
   expectTranscript(
     `
     > join a static=one
@@ -266,7 +266,7 @@ test("two restarts at once", () => {
   );
 });
 
-test("a restart that a rebalance overtakes is answered by that", () => {
+test("a restart overtaken by a rebalance gets its response from the rebalance", () => {
   expectTranscript(
     `
     > join a static=one
@@ -292,7 +292,7 @@ test("a restart that a rebalance overtakes is answered by that", () => {
   );
 });
 
-test("the restart of one that has not asked for its assignment yet leaves that open", () => {
+test("a member that restarts before its SyncGroup must still send one", () => {
   expectTranscript(
     `
     > join a old rebalance=9000 session=20000

@@ -33,7 +33,7 @@ describe("in Kafka's own format", () => {
     expect(hex(value)).toBe(`0004${fields}01` + `0010${TOPIC_ID}`);
   });
 
-  test("an offset with a time of expiry", () => {
+  test("an offset with an expiry time", () => {
     const value = { ...offset.value!, expireTimestampMs: 2, leaderEpoch: -1, topicId: ZERO_UUID };
     const record = encodeRecord({ ...offset, value } as StoredRecord);
     expect(hex(record.value)).toBe("0001" + "0000000000000102" + "00016d" + "0000000000000001" + "0000000000000002");
@@ -60,7 +60,7 @@ describe("in Kafka's own format", () => {
   });
 });
 
-describe("what older brokers wrote", () => {
+describe("records written by older brokers", () => {
   test.each([0, 1, 2, 3])("offset values of version %i", (version) => {
     const key = offsetCommitKey.encode({ group: "g", topic: "t", partition: 3 });
     const fields = { offset: 258, leaderEpoch: 5, metadata: "m", commitTimestamp: 1, expireTimestamp: 2 };
@@ -108,12 +108,12 @@ describe("what older brokers wrote", () => {
   });
 });
 
-test("a record of an unknown kind is nobody's business", () => {
+test("a record of an unknown type is ignored", () => {
   expect(decodeRecord({ key: Uint8Array.of(0, 99, 0, 1, 0x67), value: Uint8Array.of(0, 0) })).toBeNull();
   expect(decodeRecord({ key: Uint8Array.of(0), value: null })).toBeNull();
 });
 
-test("a damaged record is an error", () => {
+test("a corrupt record is an error", () => {
   const { key, value } = encodeRecord(offset);
   expect(() => decodeRecord({ key: key.subarray(0, -1), value })).toThrow(CoordinatorError);
   expect(() => decodeRecord({ key, value: value!.subarray(0, -1) })).toThrow(CoordinatorError);
@@ -130,7 +130,7 @@ test("a group with members but without a protocol is an error", () => {
   expect(() => decodeRecord({ key, value })).toThrow(/protocol/);
 });
 
-test("what is decoded does not hang on to the record's bytes", () => {
+test("decoded values do not reference the record's bytes", () => {
   const member = {
     memberId: "a",
     groupInstanceId: null,
@@ -155,7 +155,7 @@ test("what is decoded does not hang on to the record's bytes", () => {
   expect(decoded).toEqual({ kind: "group", groupId: "g", value });
 });
 
-test("every offset that can be committed comes back as it was", () => {
+test("every valid offset round-trips", () => {
   const text = fc.string({ maxLength: 50 });
   const record = fc.record({
     kind: fc.constant("offset" as const),

@@ -12,7 +12,7 @@ import { decodeConsumerRecord, encodeConsumerRecord } from "./consumer/consumer-
 import type { ConsumerGroupRecord } from "./consumer/stored-consumer-group.ts";
 import type { CommittedOffset, GroupMetadata } from "./group-metadata.ts";
 
-/** What a record of `__consumer_offsets` says, in Kafka's own formats. A null value is a tombstone. */
+/** A decoded record of `__consumer_offsets`, which uses Kafka's formats. A null value is a tombstone. */
 export type StoredRecord =
   | { readonly kind: "group"; readonly groupId: string; readonly value: GroupMetadata | null }
   | {
@@ -24,14 +24,14 @@ export type StoredRecord =
     }
   | ConsumerGroupRecord;
 
-/** Static membership came with this version; all that reads it understands it. */
+/** The version that added static membership. All readers support it. */
 const GROUP_VALUE_VERSION = 3;
-/** The only one with a time of expiry. */
+/** The only version with an expiry time. */
 const EXPIRING_OFFSET_VALUE_VERSION = 1;
-/** Has the leader epoch (KIP-320) and the topic's id. */
+/** Includes the leader epoch (KIP-320) and the topic id. */
 const OFFSET_VALUE_VERSION = 4;
 
-/** @throws ProtocolError where a text is longer than its field can be. */
+/** @throws ProtocolError if a string is too long for its field. */
 export function encodeRecord(record: StoredRecord): CoordinatorRecord {
   if (record.kind === "group") {
     return {
@@ -48,9 +48,10 @@ export function encodeRecord(record: StoredRecord): CoordinatorRecord {
 }
 
 /**
- * Null for a record of a kind that this version does not know (a group of another protocol, say).
+ * Returns null for an unknown record type, such as one of another group protocol. The result does not reference the
+ * record's bytes.
  *
- * @throws CoordinatorError INVALID_RECORD for a damaged one. Keeps no reference to the record's bytes.
+ * @throws CoordinatorError INVALID_RECORD if the record is corrupt.
  */
 export function decodeRecord(record: CoordinatorRecord): StoredRecord | null {
   try {
@@ -64,7 +65,7 @@ export function decodeRecord(record: CoordinatorRecord): StoredRecord | null {
     return { kind: "group", groupId: group, value: record.value === null ? null : decodeGroup(record.value) };
   } catch (error) {
     if (!(error instanceof ProtocolError)) throw error;
-    throw new CoordinatorError("INVALID_RECORD", `a record of __consumer_offsets is damaged: ${error.message}`, {
+    throw new CoordinatorError("INVALID_RECORD", `a record of __consumer_offsets is corrupt: ${error.message}`, {
       cause: error,
     });
   }
@@ -102,7 +103,7 @@ function decodeGroup(bytes: Uint8Array): GroupMetadata {
       groupInstanceId: member.groupInstanceId,
       clientId: member.clientId,
       clientHost: member.clientHost,
-      // Version 0 did not tell the two apart.
+      // Version 0 has no separate rebalance timeout.
       rebalanceTimeoutMs: member.rebalanceTimeout === -1 ? member.sessionTimeout : member.rebalanceTimeout,
       sessionTimeoutMs: member.sessionTimeout,
       subscription: member.subscription.slice(),

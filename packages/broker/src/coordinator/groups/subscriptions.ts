@@ -1,10 +1,12 @@
 import { consumerProtocolSubscription, ProtocolError } from "@chronik/kafka-protocol";
 import type { GroupMember } from "./group-member.ts";
 
-/** The protocol type of groups that consume topics. Other groups (Connect, say) use the same machinery for their own ends. */
+/**
+ * The protocol type of consumer groups. Others, such as Kafka Connect, use the group protocol for their own purposes.
+ */
 export const CONSUMER_PROTOCOL_TYPE = "consumer";
 
-/** All topics that these members of a consumer group say they consume; undefined where one of them cannot be read, and may say anything. */
+/** Returns the topics that the members subscribe to, or undefined if a subscription cannot be parsed. */
 export function subscribedTopics(members: Iterable<GroupMember>): ReadonlySet<string> | undefined {
   const topics = new Set<string>();
   for (const member of members) {

@@ -6,14 +6,17 @@ export function offsetTombstone(groupId: string, topic: string, partition: numbe
   return { kind: "offset", groupId, topic, partition, value: null };
 }
 
-/** The end of all offsets of a group for one topic, those that open transactions hold included. */
+/** Returns tombstones for a group's offsets of one topic, including those in open transactions. */
 export function topicTombstones(groupId: string, stored: StoredGroup, topic: string): StoredRecord[] {
   const committed = stored.offsets.get(topic)?.keys() ?? [];
   const pending = stored.pending.get(topic)?.keys() ?? [];
   return [...new Set([...committed, ...pending])].map((partition) => offsetTombstone(groupId, topic, partition));
 }
 
-/** The end of all that is stored of a group. The group comes last: where only a part is written, it is still there to be deleted. */
+/**
+ * Returns tombstones for all records of a group. The group's own record comes last, so that after a partial write the
+ * group still exists and can be deleted again.
+ */
 export function groupTombstones(groupId: string, stored: StoredGroup): StoredRecord[] {
   const topics = new Set([...stored.offsets.keys(), ...stored.pending.keys()]);
   const records = [...topics].flatMap((topic) => topicTombstones(groupId, stored, topic));

@@ -1,13 +1,13 @@
 import { type MetadataImage, type TopicId, topicNamed } from "../../metadata/image.ts";
 
-/** What groups ask about topics, from the metadata image. */
+/** The group coordinator's view of the topics in the metadata image. */
 export interface TopicNames {
-  /** Undefined where no topic has that name. */
+  /** Returns undefined for an unknown topic. */
   partitionCount(topic: string): number | undefined;
   nameOf(topicId: TopicId): string | undefined;
   idOf(topic: string): TopicId | undefined;
   all(): Iterable<[name: string, topicId: TopicId]>;
-  /** The same value for as long as there are the same topics. */
+  /** Changes when topics are created or deleted. */
   readonly version: unknown;
 }
 

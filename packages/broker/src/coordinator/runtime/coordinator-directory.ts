@@ -9,14 +9,14 @@ import type { CoordinatorDirectory, CoordinatorEndpoint } from "./ports.ts";
 
 const CREATE_TIMEOUT_MS = 5000;
 
-/** Finds coordinators in the metadata image: every node gives the same answer. */
+/** Finds coordinators in the metadata image, so all nodes agree on the result. */
 export class ImageCoordinatorDirectory implements CoordinatorDirectory {
   readonly #topicName: string;
   readonly #image: () => MetadataImage;
   readonly #topics: TopicCreator;
   readonly #logger: Logger;
 
-  /** `topic`: the internal topic whose leaders coordinate. */
+  /** `topic` is the internal topic whose partition leaders are the coordinators. */
   constructor(options: { topic: string; image: () => MetadataImage; topics: TopicCreator; logger: Logger }) {
     this.#topicName = options.topic;
     this.#image = options.image;
@@ -46,7 +46,7 @@ export class ImageCoordinatorDirectory implements CoordinatorDirectory {
     return this.#topic()?.partitions.length ?? 0;
   }
 
-  /** One of that name that clients have made is not it. */
+  /** A client-created topic with this name does not count. */
   #topic(): TopicImage | undefined {
     const topic = topicNamed(this.#image(), this.#topicName);
     return topic !== undefined && isInternalTopic(topic) ? topic : undefined;

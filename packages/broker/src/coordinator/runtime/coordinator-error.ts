@@ -1,11 +1,11 @@
-/** What a {@link CoordinatorError} is about. Codes are only ever added. */
+/** Codes of {@link CoordinatorError}. Existing codes never change. */
 export type CoordinatorErrorCode =
-  /** The coordinator contradicts itself: a bug. */
+  /** The coordinator's state is inconsistent, which is a bug. */
   | "INVARIANT_VIOLATED"
-  /** A record of a coordinators' topic that is none. */
+  /** A record in the internal topic is malformed. */
   | "INVALID_RECORD";
 
-/** What the coordinator throws. Nothing that a client sends leads here: that is answered with a Kafka error code. */
+/** An internal coordinator failure. Client input never causes one; it gets a Kafka error code instead. */
 export class CoordinatorError extends Error {
   override readonly name = "CoordinatorError";
   readonly code: CoordinatorErrorCode;
@@ -17,7 +17,7 @@ export class CoordinatorError extends Error {
   }
 }
 
-/** Stays on in production: a coordinator that contradicts itself must not go on handing out partitions. */
+/** Enabled in production: a coordinator with inconsistent state must stop assigning partitions. */
 export function invariant(condition: boolean, message: string): asserts condition {
   if (!condition) throw new CoordinatorError("INVARIANT_VIOLATED", message);
 }

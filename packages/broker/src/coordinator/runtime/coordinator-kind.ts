@@ -2,36 +2,36 @@ import type { CoordinatorRecord, LedPartition } from "./ports.ts";
 import type { ShardState } from "./shard-state.ts";
 import type { ShardWriter } from "./shard-writer.ts";
 
-/** What coordinates under one leadership of a partition. Nothing is written, and nobody waits, after `close`. */
+/** The coordinator for one partition and leader epoch. After `close`, nothing is written and no request is pending. */
 export interface CoordinatorShard {
-  /** This leadership is over, or the node stops. The shard's writer is closed already. */
+  /** Called on loss of leadership or shutdown, after the shard's writer has been closed. */
   close(): void;
 }
 
-/** What a shard is made of. */
+/** The dependencies of a shard. */
 export interface ShardSetup<Stored, State> {
   readonly at: LedPartition;
-  /** What the log holds, all of it committed. It changes with what `writer` writes. */
+  /** The committed content of the log. Updated as `writer` commits records. */
   readonly state: State;
   readonly writer: ShardWriter<Stored>;
-  /** To be called where the shard learns that this leadership is over before the runtime is told. */
+  /** Called if the shard detects the loss of leadership before the runtime is notified. */
   readonly onLost: () => void;
 }
 
-/** What is different between the coordinators of one kind of thing and another. */
+/** The parts that differ between the group and transaction coordinators. */
 export interface CoordinatorKind<Stored, State extends ShardState<Stored>, Shard extends CoordinatorShard> {
   /** The internal topic that holds the records. */
   readonly topic: string;
-  /** What operators call the things that are coordinated, in the plural. */
+  /** Plural name of the coordinated entities, for log messages. */
   readonly things: string;
   encode(record: Stored): CoordinatorRecord;
-  /** Null for a record of a kind that this version does not know. Throws for a damaged one. */
+  /** Returns null for an unknown record type. Throws for a corrupt record. */
   decode(record: CoordinatorRecord): Stored | null;
   makeState(): State;
-  /** Throws where the records contradict each other. */
+  /** Throws if the records are inconsistent. */
   makeShard(setup: ShardSetup<Stored, State>): Shard;
-  /** A partition has been read, before its shard is made: this is where the log says so. */
+  /** Called for logging after a partition is loaded, before its shard is created. */
   onLoaded(loaded: { readonly at: LedPartition; readonly state: State; readonly recordCount: number }): void;
-  /** A leadership has ended before its partition was read. */
+  /** Called if the leadership ends during loading. */
   onLoadCancelled?(): void;
 }

@@ -21,46 +21,46 @@ const END: TransactionEnd = {
 
 function fixture() {
   const { settle, coordinatorLog, ...replica } = onlyReplica(new ManualTurns());
-  /** What the log says at the end of the turn. */
-  const answers = (ask: (done: (error: number) => void) => void) => {
+  /** Returns the results reported by the end of the event loop turn. */
+  const results = (call: (done: (error: number) => void) => void) => {
     const errors: number[] = [];
-    ask((error) => errors.push(error));
+    call((error) => errors.push(error));
     settle();
     return errors;
   };
-  const append = (producer?: VerifiedProducer) => answers((done) => coordinatorLog.append(AT, RECORDS, done, producer));
+  const append = (producer?: VerifiedProducer) => results((done) => coordinatorLog.append(AT, RECORDS, done, producer));
   const end = (fields: Partial<TransactionEnd> = {}) =>
-    answers((done) => coordinatorLog.appendEnd(AT, { ...END, ...fields }, done));
+    results((done) => coordinatorLog.appendEnd(AT, { ...END, ...fields }, done));
   return { ...replica, coordinatorLog, append, end };
 }
 
-describe("the coordinators' log", () => {
-  it("says so when an append is committed", () => {
+describe("the coordinator log", () => {
+  it("reports a committed append", () => {
     expect(fixture().append()).toEqual([errorCodes.NONE]);
   });
 
-  it("does not take a disk that is full for the end of the leadership: the groups are served again when there is room", () => {
+  it("does not treat a full disk as loss of leadership, and recovers when space is free", () => {
     const { log, append } = fixture();
-    log.refusal = new WalError("diskFull", "no room");
+    log.refusal = new WalError("diskFull", "disk full");
     expect(append()).toEqual([errorCodes.NOT_ENOUGH_REPLICAS]);
     log.refusal = null;
     expect(append()).toEqual([errorCodes.NONE]);
   });
 
-  it("says so when the log has failed", () => {
+  it("reports a failed log", () => {
     const { log, append } = fixture();
     log.refusal = new WalError("partitionOffline", "broken");
     expect(append()).toEqual([errorCodes.KAFKA_STORAGE_ERROR]);
   });
 
-  it("says so when the node does not lead any more", () => {
+  it("reports the loss of leadership", () => {
     const { partition, append } = fixture();
     partition.update(image({ leader: NO_LEADER, leaderEpoch: 6 }));
     expect(append()).toEqual([errorCodes.NOT_LEADER_OR_FOLLOWER]);
   });
 });
 
-describe("a transaction in the coordinators' log", () => {
+describe("a transaction in the coordinator log", () => {
   it("is read as it was written", () => {
     const { coordinatorLog, append, end } = fixture();
     append();
@@ -82,14 +82,14 @@ describe("a transaction in the coordinators' log", () => {
     });
   });
 
-  it("is not opened by what was verified before its producer's last marker (KAFKA-14402)", () => {
+  it("cannot be opened with a verification from before the producer's last marker (KAFKA-14402)", () => {
     const { coordinatorLog, append, end } = fixture();
     const verification = coordinatorLog.verification(AT, PRODUCER);
     end({ producerEpoch: PRODUCER.producerEpoch, transactionVersion: 1 });
     expect(append({ ...PRODUCER, verification })).toEqual([errorCodes.INVALID_TXN_STATE]);
   });
 
-  it("takes nothing of an epoch that has ended", () => {
+  it("rejects records from an old epoch", () => {
     const { coordinatorLog, append, end } = fixture();
     append({ ...PRODUCER, verification: coordinatorLog.verification(AT, PRODUCER) });
     end();
@@ -98,10 +98,10 @@ describe("a transaction in the coordinators' log", () => {
     expect(end({ coordinatorEpoch: 3 })).toEqual([errorCodes.TRANSACTION_COORDINATOR_FENCED]);
   });
 
-  it("is not ended by who does not lead any more, nor given up by who has no room for the marker", () => {
+  it("is not ended by a deposed leader, and a full disk does not count as loss of leadership", () => {
     const { log, partition, coordinatorLog, append, end } = fixture();
     append({ ...PRODUCER, verification: coordinatorLog.verification(AT, PRODUCER) });
-    log.refusal = new WalError("diskFull", "no room");
+    log.refusal = new WalError("diskFull", "disk full");
     expect(end()).toEqual([errorCodes.NOT_ENOUGH_REPLICAS]);
     log.refusal = null;
     partition.update(image({ leaderEpoch: 6 }));

@@ -25,19 +25,21 @@ import type {
   VerifiedProducer,
 } from "./ports.ts";
 
-/** How much of the log is read at once when a coordinator loads. */
+/** Size of each read while loading a coordinator. */
 const READ_BYTES = 256 * 1024;
 
 export interface CoordinatorLogOptions {
-  /** The partition of the internal topic; undefined where this node has no replica of it. */
+  /** Returns a partition of the internal topic, or undefined if this node has no replica of it. */
   readonly partition: (index: number) => Partition | undefined;
   readonly nowMs: () => number;
   readonly timers: Timers;
-  /** A load has to wait for records that are only on disk. */
+  /** Called when a load must wait for a disk read. */
   readonly onDiskWait?: () => void;
 }
 
-/** The coordinators' log on partitions of an internal topic: what a client would do with Produce and Fetch, without the wire. */
+/**
+ * Implements the coordinator log on the partitions of an internal topic: an in-process equivalent of Produce and Fetch.
+ */
 export class PartitionCoordinatorLog implements CoordinatorLog {
   readonly #options: CoordinatorLogOptions;
   readonly #reading = new OrderedWork<"disk">();
@@ -67,9 +69,9 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
     if (checked.kind === "refused") return later(checked.error);
     const verification = producer?.verification;
     const batch = verification ? { ...checked.batch, verification } : checked.batch;
-    // Waits for as long as this node leads: only then is it known whether the shard's state may change.
+    // No deadline: while this node leads, only the outcome decides whether the shard's state may change.
     const outcome = partition.append(batch, { acks: "all", deadlineMs: Number.POSITIVE_INFINITY }, later);
-    if (outcome.kind === "refused") later(refusal(outcome.error, partition.leadingEpoch === at.leaderEpoch));
+    if (outcome.kind === "refused") later(coordinatorError(outcome.error, partition.leadingEpoch === at.leaderEpoch));
   }
 
   verification(at: LedPartition, producer: TransactionalProducer): Verification | null {
@@ -82,7 +84,7 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
     if (partition === undefined || !stillLeads()) {
       return this.#options.timers.defer(() => done(errorCodes.NOT_LEADER_OR_FOLLOWER));
     }
-    partition.endTransaction(end, (error) => done(refusal(error, stillLeads())));
+    partition.endTransaction(end, (error) => done(coordinatorError(error, stillLeads())));
   }
 
   whenCommitted(at: LedPartition, done: (error: number) => void): void {
@@ -111,7 +113,7 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
     if (replica === undefined || offset >= replica.logEndOffset || replica.isRecent(offset))
       return this.#options.timers.defer(done);
     this.#options.onDiskWait?.();
-    // One at a time, though many partitions may be loaded at once: the process has few threads, and syncs need them too.
+    // One read at a time, even if many partitions are loading: the thread pool is small, and fsync needs it too.
     this.#reading.add("disk", (next) =>
       replica.readAhead({ offset, bytesMax: READ_BYTES }, () => {
         next();
@@ -130,12 +132,12 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
 
   #partition(index: number): Partition {
     const partition = this.#options.partition(index);
-    if (partition === undefined) throw new Error(`this node has no replica of the coordinators' partition ${index}`);
+    if (partition === undefined) throw new Error(`this node has no replica of coordinator partition ${index}`);
     return partition;
   }
 }
 
-/** Null for a control batch that ends no transaction. */
+/** Returns null for a control batch that is not a transaction marker. */
 function loggedBatch(header: BatchHeader, decoded: readonly DecodedRecord[]): LoggedBatch | null {
   const { attributes, producerId, producerEpoch } = header;
   const producer = { producerId, producerEpoch };
@@ -148,9 +150,9 @@ function loggedBatch(header: BatchHeader, decoded: readonly DecodedRecord[]): Lo
 }
 
 /**
- * A disk that is full, or has too much to do, has taken nothing in and will do so again: for a coordinator that is no failure of the
- * log, upon which it would give up its shard though nobody else takes them over.
+ * A full or overloaded disk wrote nothing and will recover. Report that as a retriable error: on a storage error the
+ * coordinator would unload its shard, and no other node would take it over.
  */
-function refusal(error: number, stillLeads: boolean): number {
+function coordinatorError(error: number, stillLeads: boolean): number {
   return error === errorCodes.KAFKA_STORAGE_ERROR && stillLeads ? errorCodes.NOT_ENOUGH_REPLICAS : error;
 }

@@ -13,10 +13,11 @@ type Slot<Stored, Shard> =
   | { readonly at: LedPartition; readonly state: "failed" };
 
 /**
- * The shards of one kind that this node has: one for each partition of the internal topic that it leads, and no others.
+ * Manages one shard for each partition of the internal topic that this node leads.
  *
- * The owner tells it of leadership ({@link becameLeader}, {@link resigned}), in the order of the metadata log. While a
- * partition is being loaded, who asks for its shard gets COORDINATOR_LOAD_IN_PROGRESS; for all others, NOT_COORDINATOR.
+ * The owner reports leadership changes ({@link becameLeader}, {@link resigned}) in metadata log order. A shard lookup
+ * returns COORDINATOR_LOAD_IN_PROGRESS while the partition is loading, and NOT_COORDINATOR if this node does not lead
+ * it or loading failed.
  */
 export class CoordinatorRuntime<Stored, State extends ShardState<Stored>, Shard extends CoordinatorShard> {
   readonly #kind: CoordinatorKind<Stored, State, Shard>;
@@ -34,12 +35,12 @@ export class CoordinatorRuntime<Stored, State extends ShardState<Stored>, Shard 
     this.#directory = options.directory;
   }
 
-  /** Whether there may be more shards in a moment. */
+  /** Whether any partition is still loading. */
   get isLoading(): boolean {
     return [...this.#slots.values()].some(({ state }) => state === "loading");
   }
 
-  /** This node leads the partition from now on, in this epoch. An epoch that is not newer than the known one changes nothing. */
+  /** Starts loading a partition that this node now leads. Ignores an epoch that is not newer than the known one. */
   becameLeader(partition: number, leaderEpoch: number): void {
     const known = this.#slots.get(partition);
     if (known !== undefined && known.at.leaderEpoch >= leaderEpoch) return;
@@ -51,7 +52,7 @@ export class CoordinatorRuntime<Stored, State extends ShardState<Stored>, Shard 
     this.#slots.set(partition, { at, state: "loading", loader });
   }
 
-  /** This node does not lead the partition any more. Who waits in its shard is answered. */
+  /** Unloads a partition that this node no longer leads and fails its pending requests. */
   resigned(partition: number): void {
     const slot = this.#slots.get(partition);
     this.#slots.delete(partition);
@@ -64,7 +65,6 @@ export class CoordinatorRuntime<Stored, State extends ShardState<Stored>, Shard 
     }
   }
 
-  /** The node stops. */
   close(): void {
     for (const partition of [...this.#slots.keys()]) this.resigned(partition);
   }
@@ -82,7 +82,7 @@ export class CoordinatorRuntime<Stored, State extends ShardState<Stored>, Shard 
     return slot?.state === "loading" ? errorCodes.COORDINATOR_LOAD_IN_PROGRESS : errorCodes.NOT_COORDINATOR;
   }
 
-  /** Those that are loaded. */
+  /** Yields the loaded shards. */
   *shards(): IterableIterator<Shard> {
     for (const slot of this.#slots.values()) if (slot.state === "active") yield slot.shard;
   }
@@ -111,7 +111,7 @@ export class CoordinatorRuntime<Stored, State extends ShardState<Stored>, Shard 
     this.#slots.set(at.partition, { at, state: "failed" });
   }
 
-  /** The log knows of the end of a leadership before we are told. */
+  /** The log can detect the loss of leadership before the runtime is notified. */
   #lost(at: LedPartition): void {
     if (this.#slots.get(at.partition)?.at === at) this.resigned(at.partition);
   }

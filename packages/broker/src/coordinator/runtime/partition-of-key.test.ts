@@ -14,7 +14,7 @@ test.each([
   expect(javaStringHashCode(text)).toBe(hash);
 });
 
-test("a negative hash counts by its absolute value, the most negative one as 0", () => {
+test("uses the absolute value of a negative hash, and 0 for the minimum", () => {
   expect(partitionOfKey("grüße-ß-€-😀", 50)).toBe(4);
   expect(partitionOfKey("polygenelubricants", 50)).toBe(0);
   expect(partitionOfKey("my-consumer-group", 50)).toBe(13);

@@ -1,6 +1,6 @@
 /**
- * Java's `String.hashCode`: 32-bit arithmetic over UTF-16 code units. Clients and tools work out a key's partition
- * themselves, so it has to be this very function.
+ * Java's `String.hashCode`: 32-bit arithmetic over UTF-16 code units. It must match exactly, because clients and tools
+ * compute a key's partition themselves.
  */
 export function javaStringHashCode(text: string): number {
   let hash = 0;
@@ -8,10 +8,12 @@ export function javaStringHashCode(text: string): number {
   return hash;
 }
 
-/** The partition of a coordinators' topic that the records of a key (a group id, say) are in, as Kafka has it. `partitionCount` ≥ 1. */
+/**
+ * Maps a key, such as a group id, to a partition of the internal topic as Kafka does. Requires `partitionCount` ≥ 1.
+ */
 export function partitionOfKey(key: string, partitionCount: number): number {
   const hash = javaStringHashCode(key);
-  // Java's abs(Integer.MIN_VALUE) is negative; Kafka takes 0 for it.
+  // Java's abs(Integer.MIN_VALUE) is negative; Kafka uses 0 instead.
   const positive = hash === -(2 ** 31) ? 0 : Math.abs(hash);
   return positive % partitionCount;
 }

@@ -2,32 +2,35 @@ import type { TransactionEnd } from "../../partition/transaction-end.ts";
 import type { Verification } from "../../partition/verifications.ts";
 import type { Clock, Logger, Random, Timers } from "../../ports.ts";
 
-/** One record of a coordinators' topic. A null value is a tombstone. */
+/** A record of a coordinator's internal topic. A null value is a tombstone. */
 export interface CoordinatorRecord {
   readonly key: Uint8Array;
   readonly value: Uint8Array | null;
 }
 
-/** A partition of a coordinators' topic, under one leadership of this node. */
+/** A partition of the internal topic, and the epoch in which this node leads it. */
 export interface LedPartition {
   readonly partition: number;
-  /** In markers it is the coordinator's epoch. */
+  /** Also the coordinator epoch in markers. */
   readonly leaderEpoch: number;
 }
 
-/** Whose transaction a record belongs to. */
+/** The producer of a transactional record. */
 export interface TransactionalProducer {
   readonly producerId: number;
   readonly producerEpoch: number;
 }
 
-/** Whose transaction a batch belongs to. */
+/** The producer of a transactional batch to append. */
 export interface VerifiedProducer extends TransactionalProducer {
-  /** What {@link CoordinatorLog.verification} returned, where that was not null, once the transaction's coordinator has agreed. */
+  /**
+   * The result of {@link CoordinatorLog.verification}. If it is not null, the transaction coordinator has confirmed the
+   * partition.
+   */
   readonly verification: Verification | null;
 }
 
-/** The end of a producer's transaction in one partition, as its marker in the log has it. */
+/** A transaction marker as stored in the log. */
 export type LoggedEnd = Omit<TransactionEnd, "transactionVersion">;
 
 /** One batch of the log. */
@@ -35,21 +38,22 @@ export type LoggedBatch =
   | {
       readonly kind: "records";
       readonly records: readonly CoordinatorRecord[];
-      /** Null for records that belong to no transaction. */
+      /** Null for non-transactional records. */
       readonly producer: TransactionalProducer | null;
     }
   | { readonly kind: "end"; readonly end: LoggedEnd };
 
-/** The log behind the coordinators: the partitions of one internal topic, as far as this node leads them. */
+/** The coordinators' storage: the partitions of one internal topic that this node leads. */
 export interface CoordinatorLog {
   /**
-   * Appends the records as one batch, as acks=all does. `done(0)` when the high watermark covers it; else a Kafka error
-   * code: NOT_LEADER_OR_FOLLOWER, NOT_ENOUGH_REPLICAS, NOT_ENOUGH_REPLICAS_AFTER_APPEND, MESSAGE_TOO_LARGE, KAFKA_STORAGE_ERROR.
-   * Only after NOT_ENOUGH_REPLICAS_AFTER_APPEND and REQUEST_TIMED_OUT the batch may be in the log nevertheless.
-   * Never calls back from inside this call. Batches are committed in the order in which they were appended.
+   * Appends the records as one batch with acks=all. Batches commit in append order. Calls `done` asynchronously, with 0
+   * once the high watermark covers the batch, or with NOT_LEADER_OR_FOLLOWER, NOT_ENOUGH_REPLICAS,
+   * NOT_ENOUGH_REPLICAS_AFTER_APPEND, MESSAGE_TOO_LARGE or KAFKA_STORAGE_ERROR. A failed batch may still be in the log
+   * only after NOT_ENOUGH_REPLICAS_AFTER_APPEND and REQUEST_TIMED_OUT.
    *
-   * With a producer, the records belong to its transaction. They have no sequence numbers. INVALID_TXN_STATE without a valid
-   * verification where that is needed, INVALID_PRODUCER_EPOCH where a later epoch of the producer is known.
+   * With a producer, the records are transactional and have no sequence numbers. The append fails with
+   * INVALID_TXN_STATE if a required verification is missing or stale, and with INVALID_PRODUCER_EPOCH if a later
+   * producer epoch is known.
    */
   append(
     at: LedPartition,
@@ -57,66 +61,72 @@ export interface CoordinatorLog {
     done: (error: number) => void,
     producer?: VerifiedProducer,
   ): void;
-  /** As `Partition.verification`: null where the transaction's coordinator need not be asked, since the transaction is open in the partition already. */
+  /**
+   * Like `Partition.verification`: returns null if the transaction is already open in the partition and needs no
+   * verification.
+   */
   verification(at: LedPartition, producer: TransactionalProducer): Verification | null;
-  /** Appends the marker that ends a transaction in the partition. `done` and the order as in {@link append}. */
+  /** Appends a transaction marker. `done` and ordering are as in {@link append}. */
   appendEnd(at: LedPartition, end: TransactionEnd, done: (error: number) => void): void;
   /**
-   * `done(0)` once the high watermark covers everything that the log holds now, whatever the size of the ISR; else
-   * NOT_LEADER_OR_FOLLOWER or KAFKA_STORAGE_ERROR. What a new leader has read from its log may be shown from then on: before
-   * that, another failover could take back what it showed. Never calls back from inside this call.
+   * Calls `done` asynchronously: with 0 once the high watermark reaches the current log end, regardless of the ISR
+   * size, or with NOT_LEADER_OR_FOLLOWER or KAFKA_STORAGE_ERROR. A new leader may expose loaded state only after that,
+   * because another failover could otherwise roll it back.
    */
   whenCommitted(at: LedPartition, done: (error: number) => void): void;
   /**
-   * The batches from `offset` on, a bounded piece of them. `nextOffset === offset` where nothing more can be read yet: at
-   * the end of the log, or earlier while what the log holds is still on its way into its files. Throws where the log cannot be read.
+   * Reads a bounded chunk of batches from `offset`. `nextOffset === offset` if nothing more is readable yet: at the log
+   * end, or earlier while records are still being written to the segment files. Throws if the log cannot be read.
    */
   read(partition: number, offset: number): { batches: readonly LoggedBatch[]; nextOffset: number };
   /**
-   * Calls back on a later turn, when a {@link read} from `offset` on does not have to wait for the disk, or nothing can be said of it. Optional: without it the
-   * event loop waits.
+   * Calls `done` asynchronously when a {@link read} from `offset` will not block on the disk, or if that cannot be
+   * determined. Without this method, reads block the event loop.
    */
   whenReadable?(partition: number, offset: number, done: () => void): void;
   logStartOffset(partition: number): number;
-  /** The offset after the last record, whether that can be read yet or not. */
+  /** The offset after the last record, even if that record is not readable yet. */
   logEndOffset(partition: number): number;
 }
 
-/** Where clients reach a coordinator. */
+/** The client-facing address of a coordinator. */
 export interface CoordinatorEndpoint {
   readonly nodeId: number;
   readonly host: string;
   readonly port: number;
 }
 
-/** Who coordinates what, from the metadata image: the leader of the partition that a key (a group id, say) belongs to, and nobody else. */
+/**
+ * Locates coordinators in the metadata image. The coordinator of a key, such as a group id, is the leader of its
+ * partition.
+ */
 export interface CoordinatorDirectory {
   /**
-   * The coordinator of a key, at its endpoint on `listener`; else a Kafka error code: COORDINATOR_NOT_AVAILABLE while
-   * the topic is missing, or the partition has no leader, or the leader no such listener.
+   * Returns the coordinator's endpoint on `listener`, or COORDINATOR_NOT_AVAILABLE if the topic, the leader or the
+   * listener is missing.
    */
   coordinator(key: string, listener: string): CoordinatorEndpoint | number;
-  /** Creates the topic where it is missing. Called at each look-up that found nobody, so it has to be idempotent. */
+  /** Creates the topic if it is missing. Must be idempotent: it is called after every failed lookup. */
   ensureInternalTopic(): void;
-  /** Partitions of the topic; 0 while it does not exist. */
+  /** Returns the topic's partition count, or 0 if it does not exist. */
   partitionCount(): number;
 }
 
-/** What a CoordinatorRuntime works with. */
+/** The dependencies of a CoordinatorRuntime. */
 export interface RuntimePorts {
   readonly clock: Clock;
   readonly timers: Timers;
-  /** By which the log has to answer. Default: {@link clock} and {@link timers}. */
+  /** Used for append timeouts. Default: {@link clock} and {@link timers}. */
   readonly writing?: { readonly clock: Clock; readonly timers: Timers };
   readonly logger: Logger;
   readonly log: CoordinatorLog;
 }
 
-/** What the coordinators of a node work with. */
+/** The dependencies of a node's coordinators. */
 export interface CoordinatorPorts extends RuntimePorts {
-  /** By which what is stored grows old; −Infinity while nobody can tell. */
+  /** The clock for retention; -Infinity while no trusted time is available. */
   readonly retentionTime: { nowMs(): number };
-  /** For looking for what has expired. Default: {@link timers}. */
+  /** Timers for expiration checks. Default: {@link timers}. */
   readonly looks?: Timers;
   readonly random: Random;
 }

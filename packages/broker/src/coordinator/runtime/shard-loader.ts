@@ -5,12 +5,11 @@ import { LOAD_RETRY_MS } from "./limits.ts";
 import type { CoordinatorLog, LedPartition, LoggedBatch } from "./ports.ts";
 import type { ShardState } from "./shard-state.ts";
 
-/** How a load ended. */
 export type LoadOutcome<State> =
   | { readonly kind: "loaded"; readonly state: State }
-  /** The log cannot be read, or holds a damaged record: what is in it is out of service here. */
+  /** The log is unreadable or has a corrupt record. The partition is unavailable on this node. */
   | { readonly kind: "failed"; readonly error: Error }
-  /** This node does not lead the partition any more. */
+  /** This node no longer leads the partition. */
   | { readonly kind: "lost" };
 
 type Kind<Stored, State extends ShardState<Stored>> = Omit<
@@ -19,8 +18,8 @@ type Kind<Stored, State extends ShardState<Stored>> = Omit<
 >;
 
 /**
- * Reads a partition of a coordinators' topic from its start to its end, one piece a turn of the event loop, and then waits
- * until the high watermark covers all of it. Nobody else appends meanwhile: the partition's only writer is what is loaded here.
+ * Replays a partition of the internal topic, one chunk per event loop turn, then waits until the high watermark covers
+ * all of it. There are no concurrent appends: the shard being loaded is the partition's only writer.
  */
 export class ShardLoader<Stored, State extends ShardState<Stored>> {
   readonly #at: LedPartition;
@@ -35,7 +34,7 @@ export class ShardLoader<Stored, State extends ShardState<Stored>> {
   #unknownCount = 0;
   #cancelled = false;
 
-  /** Begins at once. `done` later and once, unless {@link cancel} comes first. */
+  /** Starts loading. Calls `done` once, asynchronously, unless {@link cancel} is called first. */
   constructor(options: {
     at: LedPartition;
     kind: Kind<Stored, State>;
@@ -70,7 +69,7 @@ export class ShardLoader<Stored, State extends ShardState<Stored>> {
     let progressed: boolean;
     let atEnd: boolean;
     try {
-      progressed = this.#readPiece();
+      progressed = this.#readChunk();
       atEnd = this.#offset >= this.#log.logEndOffset(this.#at.partition);
     } catch (error) {
       const failure = error instanceof Error ? error : new Error(String(error));
@@ -87,8 +86,8 @@ export class ShardLoader<Stored, State extends ShardState<Stored>> {
     });
   }
 
-  /** False where nothing more can be read yet. */
-  #readPiece(): boolean {
+  /** Returns false if nothing more is readable yet. */
+  #readChunk(): boolean {
     const { batches, nextOffset } = this.#log.read(this.#at.partition, this.#offset);
     for (const batch of batches) this.#apply(batch);
     const progressed = nextOffset > this.#offset;

@@ -1,15 +1,14 @@
 import type { LoggedEnd, TransactionalProducer } from "./ports.ts";
 
 /**
- * What the committed records of a shard amount to.
+ * The state built from a shard's committed records.
  *
- * Invariant: {@link apply} and {@link applyEnd} are the only way in, for what is read at load and for what is written
- * thereafter alike, in the order of the log. So it cannot say anything else than a coordinator that loads the log anew
- * (KAFKA-15784).
+ * Invariant: the state changes only through {@link apply} and {@link applyEnd}, in log order, both during loading and
+ * for later writes. It therefore always equals the state that a new coordinator would load (KAFKA-15784).
  */
 export interface ShardState<Stored> {
-  /** `producer`: of the transaction that the record belongs to; null for the ordinary ones. */
+  /** `producer` is null for a non-transactional record. */
   apply(record: Stored, producer: TransactionalProducer | null): void;
-  /** All records of the producer's transaction count from now on, or never did. */
+  /** Commits or discards the records of the producer's transaction. */
   applyEnd(end: LoggedEnd): void;
 }

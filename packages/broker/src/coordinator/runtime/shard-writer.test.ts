@@ -7,7 +7,7 @@ import type { CoordinatorLog } from "./ports.ts";
 import type { ShardState } from "./shard-state.ts";
 import { ShardWriter, storingError } from "./shard-writer.ts";
 
-/** A log that answers when it is told to. */
+/** A log whose appends the test completes. */
 class HeldLog {
   readonly appends: ((error: number) => void)[] = [];
   readonly commits: ((error: number) => void)[] = [];
@@ -22,7 +22,7 @@ class HeldLog {
   };
 }
 
-/** Shows the last number that was written. */
+/** Exposes the last number written. */
 class LastNumber implements ShardState<number> {
   readonly applied: (number | string)[] = [];
 
@@ -48,47 +48,47 @@ function setUp() {
   const clock = { monotonicMs: () => turns.nowMs };
   const encode = (record: number) => ({ key: Uint8Array.of(record & 0xff), value: null });
   const writer = new ShardWriter({ at, encode, log: log.port, clock, timers: turns, state, onLost });
-  const answers: string[] = [];
+  const results: string[] = [];
   const shown = () => state.shown;
   const commit = (offset: number) =>
-    writer.append([offset], (error) => answers.push(`${offset}: ${error}, shows ${shown()}`));
-  return { log, state, turns, onLost, writer, answers, commit, shown };
+    writer.append([offset], (error) => results.push(`${offset}: ${error}, shows ${shown()}`));
+  return { log, state, turns, onLost, writer, results, commit, shown };
 }
 
-describe("answers", () => {
-  test("come when the image has changed", () => {
-    const { log, answers, commit, shown } = setUp();
+describe("results", () => {
+  test("arrive after the state has changed", () => {
+    const { log, results, commit, shown } = setUp();
     commit(1);
     expect(shown()).toBeUndefined();
     log.appends[0]!(0);
-    expect(answers).toEqual(["1: 0, shows 1"]);
+    expect(results).toEqual(["1: 0, shows 1"]);
   });
 
-  test("come in the order of the appends, whatever the log's is", () => {
-    const { log, answers, commit } = setUp();
+  test("arrive in append order, even if the log completes out of order", () => {
+    const { log, results, commit } = setUp();
     commit(1);
     commit(2);
     commit(3);
     log.appends[1]!(errorCodes.MESSAGE_TOO_LARGE);
     log.appends[2]!(0);
-    expect(answers).toEqual([]);
+    expect(results).toEqual([]);
     log.appends[0]!(0);
-    expect(answers).toEqual(["1: 0, shows 1", "2: 10, shows 1", "3: 0, shows 3"]);
+    expect(results).toEqual(["1: 0, shows 1", "2: 10, shows 1", "3: 0, shows 3"]);
   });
 
-  test("to who waits for what is on its way come after it", () => {
-    const { log, writer, answers, commit } = setUp();
-    writer.whenSettled((error) => answers.push(`nothing: ${error}`));
+  test("of whenSettled arrive after those of in-flight appends", () => {
+    const { log, writer, results, commit } = setUp();
+    writer.whenSettled((error) => results.push(`nothing: ${error}`));
     commit(1);
     commit(2);
-    writer.whenSettled((error) => answers.push(`both: ${error}`));
+    writer.whenSettled((error) => results.push(`both: ${error}`));
     log.appends[0]!(0);
     log.appends[1]!(errorCodes.NOT_ENOUGH_REPLICAS);
-    expect(answers).toEqual(["nothing: 0", "1: 0, shows 1", "2: 19, shows 1", "both: 0"]);
+    expect(results).toEqual(["nothing: 0", "1: 0, shows 1", "2: 19, shows 1", "both: 0"]);
   });
 });
 
-describe("what was refused changes nothing", () => {
+describe("a rejected append changes nothing", () => {
   test.each([errorCodes.NOT_ENOUGH_REPLICAS, errorCodes.MESSAGE_TOO_LARGE, errorCodes.RECORD_LIST_TOO_LARGE])(
     "error %i",
     (error) => {
@@ -103,17 +103,17 @@ describe("what was refused changes nothing", () => {
   );
 });
 
-describe("what is in the log but was not replicated in time", () => {
-  test("has failed, but shows as soon as it is committed after all", () => {
-    const { log, answers, commit, shown } = setUp();
+describe("an append that is written but not sufficiently replicated", () => {
+  test("fails, but is applied if it commits later", () => {
+    const { log, results, commit, shown } = setUp();
     commit(1);
     log.appends[0]!(errorCodes.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
-    expect(answers).toEqual(["1: 20, shows undefined"]);
+    expect(results).toEqual(["1: 20, shows undefined"]);
     log.commits[0]!(0);
     expect(shown()).toBe(1);
   });
 
-  test("shows before a later one that is committed", () => {
+  test("is applied before a later committed append", () => {
     const { log, state, commit } = setUp();
     commit(1);
     log.appends[0]!(errorCodes.REQUEST_TIMED_OUT);
@@ -124,7 +124,7 @@ describe("what is in the log but was not replicated in time", () => {
     expect(state.applied).toEqual([1, 2]);
   });
 
-  test("never shows where the leadership ends first", () => {
+  test("is never applied if the leadership ends first", () => {
     const { log, writer, commit, shown } = setUp();
     commit(1);
     log.appends[0]!(errorCodes.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
@@ -133,72 +133,72 @@ describe("what is in the log but was not replicated in time", () => {
     expect(shown()).toBeUndefined();
   });
 
-  test("ends the leadership where the log says so", () => {
-    const { log, onLost, commit, answers } = setUp();
+  test("ends the leadership if the log reports its loss", () => {
+    const { log, onLost, commit, results } = setUp();
     commit(1);
     commit(2);
     log.appends[0]!(errorCodes.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
     log.commits[0]!(errorCodes.NOT_LEADER_OR_FOLLOWER);
     expect(onLost).toHaveBeenCalledOnce();
-    expect(answers).toEqual(["1: 20, shows undefined", "2: 6, shows undefined"]);
+    expect(results).toEqual(["1: 20, shows undefined", "2: 6, shows undefined"]);
   });
 });
 
-describe("what takes too long", () => {
-  test("has failed, each in its time, but shows when it is committed after all", () => {
-    const { log, turns, answers, commit, shown, writer } = setUp();
+describe("an append that times out", () => {
+  test("fails at its own deadline, but is applied if it commits later", () => {
+    const { log, turns, results, commit, shown, writer } = setUp();
     commit(1);
     turns.advance(APPEND_TIMEOUT_MS / 2);
     commit(2);
-    writer.whenSettled((error) => answers.push(`settled: ${error}`));
+    writer.whenSettled((error) => results.push(`settled: ${error}`));
     turns.advance(APPEND_TIMEOUT_MS / 2);
-    expect(answers).toEqual(["1: 7, shows undefined"]);
+    expect(results).toEqual(["1: 7, shows undefined"]);
     turns.advance(APPEND_TIMEOUT_MS / 2);
-    writer.whenSettled((error) => answers.push(`too late: ${error}`));
-    expect(answers.slice(1)).toEqual(["2: 7, shows undefined", "settled: 7", "too late: 7"]);
+    writer.whenSettled((error) => results.push(`too late: ${error}`));
+    expect(results.slice(1)).toEqual(["2: 7, shows undefined", "settled: 7", "too late: 7"]);
     expect(writer.isInDoubt((record) => record === 1)).toBe(true);
     log.appends[0]!(0);
     expect(shown()).toBe(1);
     log.appends[1]!(0);
-    expect([shown(), answers.length, writer.isInDoubt((record) => record === 1)]).toEqual([2, 4, false]);
+    expect([shown(), results.length, writer.isInDoubt((record) => record === 1)]).toEqual([2, 4, false]);
     expect(turns.timerCount).toBe(0);
   });
 
-  test("leaves no timer behind when the leadership ends", () => {
-    const { turns, writer, commit, answers } = setUp();
+  test("leaks no timer when the leadership ends", () => {
+    const { turns, writer, commit, results } = setUp();
     commit(1);
     turns.advance(APPEND_TIMEOUT_MS);
     commit(2);
     writer.close();
     expect(turns.timerCount).toBe(0);
-    expect(answers).toEqual(["1: 7, shows undefined", "2: 6, shows undefined"]);
+    expect(results).toEqual(["1: 7, shows undefined", "2: 6, shows undefined"]);
   });
 });
 
-describe("the end of a leadership", () => {
+describe("loss of leadership", () => {
   test.each([errorCodes.NOT_LEADER_OR_FOLLOWER, errorCodes.KAFKA_STORAGE_ERROR])(
-    "answers everyone and is reported once: error %i",
+    "fails all pending appends and is reported once: error %i",
     (error) => {
-      const { log, onLost, writer, answers, commit, shown } = setUp();
+      const { log, onLost, writer, results, commit, shown } = setUp();
       commit(1);
       commit(2);
-      writer.whenSettled((settled) => answers.push(`settled: ${settled}`));
+      writer.whenSettled((settled) => results.push(`settled: ${settled}`));
       log.appends[0]!(error);
       expect(onLost).toHaveBeenCalledOnce();
-      expect(answers).toEqual(["1: 6, shows undefined", "2: 6, shows undefined", "settled: 6"]);
+      expect(results).toEqual(["1: 6, shows undefined", "2: 6, shows undefined", "settled: 6"]);
       log.appends[1]!(0);
       expect(shown()).toBeUndefined();
     },
   );
 
-  test("answers what comes after it in a later turn", () => {
-    const { log, turns, writer, answers, commit } = setUp();
+  test("fails later appends asynchronously", () => {
+    const { log, turns, writer, results, commit } = setUp();
     writer.close();
     commit(1);
-    expect(answers).toEqual([]);
+    expect(results).toEqual([]);
     turns.endTurn();
-    writer.whenSettled((error) => answers.push(`settled: ${error}`));
-    expect(answers).toEqual(["1: 6, shows undefined", "settled: 6"]);
+    writer.whenSettled((error) => results.push(`settled: ${error}`));
+    expect(results).toEqual(["1: 6, shows undefined", "settled: 6"]);
     expect(log.appends).toEqual([]);
   });
 });
@@ -212,50 +212,50 @@ describe("transactions", () => {
     transactionVersion: 2,
   };
 
-  test("show their records and their ends in the order of the log", () => {
-    const { log, state, writer, commit, answers } = setUp();
-    writer.append([1], (error) => answers.push(`written: ${error}`), {
+  test("apply their records and markers in log order", () => {
+    const { log, state, writer, commit, results } = setUp();
+    writer.append([1], (error) => results.push(`written: ${error}`), {
       producerId: 7,
       producerEpoch: 0,
       verification: null,
     });
-    writer.appendEnd(END, (error) => answers.push(`ended: ${error}, shows ${state.shown}`));
+    writer.appendEnd(END, (error) => results.push(`ended: ${error}, shows ${state.shown}`));
     commit(2);
     for (const i of [2, 1, 0]) log.appends[i]!(0);
     expect(state.applied).toEqual(["1 of 7", "commit of 7", 2]);
-    expect(answers).toEqual(["written: 0", "ended: 0, shows commit of 7", "2: 0, shows 2"]);
+    expect(results).toEqual(["written: 0", "ended: 0, shows commit of 7", "2: 0, shows 2"]);
   });
 
   test.each([
     errorCodes.INVALID_TXN_STATE,
     errorCodes.INVALID_PRODUCER_EPOCH,
     errorCodes.TRANSACTION_COORDINATOR_FENCED,
-  ])("that the partition refuses change nothing: error %i", (error) => {
-    const { log, state, writer, commit, answers } = setUp();
-    writer.appendEnd(END, (refused) => answers.push(`ended: ${refused}`));
+  ])("that the partition rejects change nothing: error %i", (error) => {
+    const { log, state, writer, commit, results } = setUp();
+    writer.appendEnd(END, (endError) => results.push(`ended: ${endError}`));
     commit(1);
     log.appends[0]!(error);
     log.appends[1]!(0);
     expect(state.applied).toEqual([1]);
-    expect(answers).toEqual([`ended: ${error}`, "1: 0, shows 1"]);
+    expect(results).toEqual([`ended: ${error}`, "1: 0, shows 1"]);
   });
 
-  test("whose end may be in the log end when that is known", () => {
-    const { log, state, writer, answers } = setUp();
-    writer.appendEnd(END, (error) => answers.push(`ended: ${error}`));
+  test("with a marker in doubt end when it is known to be committed", () => {
+    const { log, state, writer, results } = setUp();
+    writer.appendEnd(END, (error) => results.push(`ended: ${error}`));
     log.appends[0]!(errorCodes.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
-    expect([answers, state.applied]).toEqual([["ended: 20"], []]);
+    expect([results, state.applied]).toEqual([["ended: 20"], []]);
     log.commits[0]!(0);
     expect(state.applied).toEqual(["commit of 7"]);
   });
 });
 
-test("writers are turned away while too many wait", () => {
-  const { log, turns, answers, commit } = setUp();
+test("appends are rejected while too many are in flight", () => {
+  const { log, turns, results, commit } = setUp();
   for (let i = 0; i < APPENDS_IN_FLIGHT_MAX; i++) commit(i);
   commit(-7);
   turns.endTurn();
-  expect(answers).toEqual([`-7: ${errorCodes.NOT_ENOUGH_REPLICAS}, shows undefined`]);
+  expect(results).toEqual([`-7: ${errorCodes.NOT_ENOUGH_REPLICAS}, shows undefined`]);
   expect(log.appends).toHaveLength(APPENDS_IN_FLIGHT_MAX);
   log.appends[0]!(0);
   commit(-8);
@@ -271,6 +271,6 @@ test.each([
   [errorCodes.REQUEST_TIMED_OUT, errorCodes.COORDINATOR_NOT_AVAILABLE],
   [errorCodes.MESSAGE_TOO_LARGE, errorCodes.UNKNOWN_SERVER_ERROR],
   [errorCodes.RECORD_LIST_TOO_LARGE, errorCodes.UNKNOWN_SERVER_ERROR],
-])("clients hear of the log's error %i as %i", (error, told) => {
-  expect(storingError(error)).toBe(told);
+])("log error %i reaches clients as %i", (error, expected) => {
+  expect(storingError(error)).toBe(expected);
 });

@@ -14,7 +14,7 @@ import type { ShardState } from "./shard-state.ts";
 
 type Done = (error: number) => void;
 
-/** Records, or the end of a transaction. */
+/** Records or a transaction marker. */
 interface Entry<Stored> {
   readonly records: readonly Stored[];
   readonly producer: TransactionalProducer | null;
@@ -23,25 +23,25 @@ interface Entry<Stored> {
 
 interface Append<Stored> {
   readonly entry: Entry<Stored>;
-  /** By the monotonic clock. */
+  /** Monotonic time. */
   readonly deadlineMs: number;
-  /** Null when the writer has been answered. */
+  /** Null once the caller has been notified. */
   done: Done | null;
-  /** What the log has answered; null until then. */
+  /** The log's result; null while pending. */
   error: number | null;
-  /** Who waits for everything up to here. */
+  /** Callbacks that wait for all appends up to this one. */
   settled: Done[];
 }
 
 /**
- * Writes the records of one shard, and brings those into its state that are committed.
+ * Appends the records of one shard and applies them to its state when they commit.
  *
  * Invariants:
- * - The state takes up records in the order in which they were appended, and only committed ones.
- * - Answers are passed on in that order, after the state has changed.
- * - An append whose end is unknown (it was not committed in time) changes the state exactly when it turns out to be
- *   committed: when a later one is, or when the log says so. To its writer it has failed.
- * - After {@link close} the state does not change any more; whoever waits has been told NOT_LEADER_OR_FOLLOWER.
+ * - Only committed records are applied, in append order.
+ * - Callers are notified in the same order, after the state has changed.
+ * - An append that does not commit in time fails for its caller and is then in doubt. It is applied exactly when it is
+ *   known to be committed: when a later append commits, or when the log confirms it.
+ * - After {@link close} the state no longer changes, and all waiters have received NOT_LEADER_OR_FOLLOWER.
  */
 export class ShardWriter<Stored> {
   readonly #at: LedPartition;
@@ -56,7 +56,7 @@ export class ShardWriter<Stored> {
   #timeout: TimerHandle | null = null;
   #closed = false;
 
-  /** `onLost`: the log says that this leadership is over, or that it cannot be written any more. Called at most once. */
+  /** `onLost` is called at most once, if the log reports loss of leadership or a storage failure. */
   constructor(options: {
     at: LedPartition;
     encode: (record: Stored) => CoordinatorRecord;
@@ -76,27 +76,27 @@ export class ShardWriter<Stored> {
   }
 
   /**
-   * Appends the records as one batch, of the producer's transaction where there is one. `done` later, with 0 or the log's
-   * error code, REQUEST_TIMED_OUT where it is not committed in {@link APPEND_TIMEOUT_MS}. Throws ProtocolError for what no
-   * record can hold.
+   * Appends the records as one batch, transactional if `producer` is given. Calls `done` asynchronously with 0, the
+   * log's error code, or REQUEST_TIMED_OUT after {@link APPEND_TIMEOUT_MS}. Throws ProtocolError if a record cannot be
+   * encoded.
    */
   append(records: readonly Stored[], done: Done, producer?: VerifiedProducer): void {
     const entry = { records, producer: producer ?? null, end: null };
     this.#append(entry, done, () => {
       const encoded = records.map(this.#encode);
-      return (answered) => this.#log.append(this.#at, encoded, answered, producer);
+      return (onResult) => this.#log.append(this.#at, encoded, onResult, producer);
     });
   }
 
-  /** Appends the marker that ends a transaction in this partition. `done` as in {@link append}. */
+  /** Appends a transaction marker. `done` is as in {@link append}. */
   appendEnd(end: TransactionEnd, done: Done): void {
     const entry = { records: [], producer: null, end };
-    this.#append(entry, done, () => (answered) => this.#log.appendEnd(this.#at, end, answered));
+    this.#append(entry, done, () => (onResult) => this.#log.appendEnd(this.#at, end, onResult));
   }
 
   /**
-   * Calls back, now or later, when all that has been appended so far is answered: with 0, NOT_LEADER_OR_FOLLOWER, or
-   * REQUEST_TIMED_OUT where that takes too long.
+   * Calls back, possibly before returning, when all appends so far have completed: with 0, NOT_LEADER_OR_FOLLOWER or
+   * REQUEST_TIMED_OUT.
    */
   whenSettled(callback: Done): void {
     const last = this.#inFlight.at(-1);
@@ -106,7 +106,7 @@ export class ShardWriter<Stored> {
     else last.settled.push(callback);
   }
 
-  /** Whether a record has failed that may turn out to be committed, of those that `concerns` is true for. */
+  /** Whether a record that matches `concerns` has failed but may still commit. */
   isInDoubt(concerns: (record: Stored) => boolean): boolean {
     return (
       this.#inDoubt.some(({ records }) => records.some(concerns)) ||
@@ -122,12 +122,12 @@ export class ShardWriter<Stored> {
     this.#inFlight = [];
     this.#inDoubt = [];
     for (const append of abandoned) {
-      answer(append, { done: errorCodes.NOT_LEADER_OR_FOLLOWER, settled: errorCodes.NOT_LEADER_OR_FOLLOWER });
+      complete(append, { done: errorCodes.NOT_LEADER_OR_FOLLOWER, settled: errorCodes.NOT_LEADER_OR_FOLLOWER });
     }
   }
 
-  /** `prepare` may throw: then nothing has happened. */
-  #append(entry: Entry<Stored>, done: Done, prepare: () => (answered: Done) => void): void {
+  /** If `prepare` throws, nothing has changed. */
+  #append(entry: Entry<Stored>, done: Done, prepare: () => (onResult: Done) => void): void {
     if (this.#closed) return this.#timers.defer(() => done(errorCodes.NOT_LEADER_OR_FOLLOWER));
     if (this.#inFlight.length >= APPENDS_IN_FLIGHT_MAX) {
       return this.#timers.defer(() => done(errorCodes.NOT_ENOUGH_REPLICAS));
@@ -161,10 +161,10 @@ export class ShardWriter<Stored> {
       this.#resolveDoubts(this.#inDoubt.length);
       this.#apply(append.entry);
     } else if (mayBeCommitted(error)) this.#doubt(append.entry);
-    answer(append, { done: error, settled: errorCodes.NONE });
+    complete(append, { done: error, settled: errorCodes.NONE });
   }
 
-  /** One timer for all: it is set again for those that are left when it fires. */
+  /** All appends share one timer, which is rearmed for the remaining ones when it fires. */
   #armTimeout(delayMs: number): void {
     this.#timeout ??= this.#timers.set(delayMs, () => {
       this.#timeout = null;
@@ -177,7 +177,7 @@ export class ShardWriter<Stored> {
     const error = errorCodes.REQUEST_TIMED_OUT;
     for (const append of [...this.#inFlight]) {
       if (append.deadlineMs > nowMs) break;
-      answer(append, { done: error, settled: error });
+      complete(append, { done: error, settled: error });
     }
     const next = this.#inFlight.find(({ done }) => done !== null);
     if (next !== undefined) this.#armTimeout(Math.max(0, Math.ceil(next.deadlineMs - nowMs)));
@@ -205,8 +205,8 @@ export class ShardWriter<Stored> {
   }
 }
 
-/** Each of them once: what comes after a timeout only concerns the state. */
-function answer(append: Append<unknown>, errors: { done: number; settled: number }): void {
+/** Calls each callback at most once. A result that arrives after a timeout only affects the state. */
+function complete(append: Append<unknown>, errors: { done: number; settled: number }): void {
   const { done, settled } = append;
   append.done = null;
   append.settled = [];
@@ -214,17 +214,17 @@ function answer(append: Append<unknown>, errors: { done: number; settled: number
   for (const callback of settled) callback(errors.settled);
 }
 
-/** The leadership is over, or the log broken: nothing can be written under it any more. */
+/** Whether the leadership has ended or the log has failed, so that no further write can succeed. */
 function isLost(error: number): boolean {
   return error === errorCodes.NOT_LEADER_OR_FOLLOWER || error === errorCodes.KAFKA_STORAGE_ERROR;
 }
 
-/** The batch is in the log, but not replicated yet. After any other error nothing was written. */
+/** Whether the batch is in the log but not yet replicated. After any other error, nothing was written. */
 function mayBeCommitted(error: number): boolean {
   return error === errorCodes.NOT_ENOUGH_REPLICAS_AFTER_APPEND || error === errorCodes.REQUEST_TIMED_OUT;
 }
 
-/** What a client is told of a record that could not be stored: codes that every version of it knows how to go on from. */
+/** Maps a log error to a code that clients of all versions can handle. */
 export function storingError(error: number): number {
   switch (error) {
     case errorCodes.NONE:
@@ -235,7 +235,7 @@ export function storingError(error: number): number {
     case errorCodes.MESSAGE_TOO_LARGE:
     case errorCodes.RECORD_LIST_TOO_LARGE:
       return errorCodes.UNKNOWN_SERVER_ERROR;
-    // Only of records in transactions, whose producers know these.
+    // These occur only for transactional records, and producers handle them.
     case errorCodes.INVALID_PRODUCER_EPOCH:
     case errorCodes.INVALID_TXN_STATE:
       return error;

@@ -13,7 +13,7 @@ function setUp(newestStampMs: number) {
   return { time, pass, stamps: new StampClock(clock, newestStampMs) };
 }
 
-test("stamps are the wall clock's time", () => {
+test("timestamps follow the wall clock", () => {
   for (const newestStampMs of [Number.NEGATIVE_INFINITY, 900 * DAY_MS]) {
     const { time, pass, stamps } = setUp(newestStampMs);
     expect(stamps.stampMs()).toBe(1000 * DAY_MS);
@@ -23,7 +23,7 @@ test("stamps are the wall clock's time", () => {
   }
 });
 
-test("a clock that is set back does not stop them: what is written meanwhile is not old when the clock is right again", () => {
+test("timestamps keep advancing if the wall clock is set back, so records do not expire early", () => {
   const { time, pass, stamps } = setUp(1000 * DAY_MS);
   time.wallMs = 0;
   pass(10 * DAY_MS);

@@ -1,13 +1,13 @@
-/** An answer that may not have come yet. */
-export interface Box<Answer> {
-  answer: Answer | undefined;
+/** Holds a response that may not have arrived yet. */
+export interface Box<Result> {
+  response: Result | undefined;
 }
 
-export function box<Answer>(ask: (respond: (answer: Answer) => void) => void): Box<Answer> {
-  const given: Box<Answer> = { answer: undefined };
-  ask((answer) => {
-    if (given.answer !== undefined) throw new Error("answered twice");
-    given.answer = answer;
+export function box<Result>(call: (respond: (response: Result) => void) => void): Box<Result> {
+  const given: Box<Result> = { response: undefined };
+  call((response) => {
+    if (given.response !== undefined) throw new Error("responded twice");
+    given.response = response;
   });
   return given;
 }

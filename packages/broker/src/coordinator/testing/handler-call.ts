@@ -2,7 +2,7 @@ import type { AnyApi, RequestInputOf, RequestOf, ResponseOf } from "@chronik/kaf
 import type { Handler } from "../../handlers/handler.ts";
 import { type Box, box } from "./box.ts";
 
-/** Sends a request through its encoding in one version, and the response through its own. */
+/** Calls a handler, passing the request and the response through their codecs at one version. */
 export function call<Api extends AnyApi>(
   handler: Handler<Api>,
   apiVersion: number,
@@ -21,7 +21,7 @@ export function call<Api extends AnyApi>(
   });
 }
 
-/** All versions that a handler answers. */
+/** Returns all versions that a handler supports. */
 export function versionsOf<Api extends AnyApi>({ api }: Handler<Api>): number[] {
   const { versionMin, versionMax } = api;
   return Array.from({ length: versionMax - versionMin + 1 }, (_, i) => versionMin + i);

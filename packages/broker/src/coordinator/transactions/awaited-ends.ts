@@ -1,32 +1,33 @@
 import type { TimerHandle } from "@chronik/wal";
 import type { Timers } from "../../ports.ts";
 
-/** No longer, or a client would take its request for lost, and others behind it would wait, too. */
+/** A longer wait could make the client time out, and would block the requests queued after this one. */
 const WAIT_MS_MAX = 200;
 
 /**
- * Requests that wait for the end of the transaction before. Markers take a few milliseconds, and a client that is told to come again takes a hundred.
+ * Holds requests until the previous transaction completes. Markers take a few milliseconds, whereas a client's retry
+ * takes about a hundred.
  */
 export class AwaitedEnds {
   readonly #timers: Timers;
   /** By transactional id. */
-  readonly #waiting = new Map<string, { readonly timer: TimerHandle; readonly goOn: () => void }[]>();
+  readonly #waiting = new Map<string, { readonly timer: TimerHandle; readonly resume: () => void }[]>();
 
   constructor(timers: Timers) {
     this.#timers = timers;
   }
 
-  /** Calls back once: when the transaction is complete, when that takes too long, or when nobody here will know any more. */
-  wait(transactionalId: string, goOn: () => void): void {
+  /** Calls back once: when the transaction completes, the wait times out, or the shard closes. */
+  wait(transactionalId: string, resume: () => void): void {
     const timer = this.#timers.set(WAIT_MS_MAX, () => this.release(transactionalId));
     const waiting = this.#waiting.get(transactionalId) ?? [];
     this.#waiting.set(transactionalId, waiting);
-    waiting.push({ timer, goOn });
+    waiting.push({ timer, resume });
   }
 
-  /** The transaction is complete. */
+  /** Releases the waiters of a completed transaction. */
   ended(transactionalId: string): void {
-    // Whoever says so is not done with it.
+    // Deferred, because the caller is still updating the state.
     if (this.#waiting.has(transactionalId)) this.#timers.defer(() => this.release(transactionalId));
   }
 
@@ -34,13 +35,13 @@ export class AwaitedEnds {
     for (const transactionalId of [...this.#waiting.keys()]) this.release(transactionalId);
   }
 
-  /** Calls back now: whoever waits can go on, or not at all. */
+  /** Calls the waiters immediately. */
   release(transactionalId: string): void {
     const waiting = this.#waiting.get(transactionalId) ?? [];
     this.#waiting.delete(transactionalId);
-    for (const { timer, goOn } of waiting) {
+    for (const { timer, resume } of waiting) {
       timer.cancel();
-      goOn();
+      resume();
     }
   }
 }

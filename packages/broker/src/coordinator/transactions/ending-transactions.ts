@@ -7,7 +7,7 @@ import type { OutcomeHistory } from "./outcome-history.ts";
 import type { TransactionPorts } from "./ports.ts";
 import { isEnding, listPartitions, type TransactionMetadata } from "./transaction-metadata.ts";
 
-/** How long it waits after a record could not be written, or is still on its way. */
+/** Retry delay after a write failed or another write was in flight. */
 const RETRY_MS = 100;
 
 export interface EndingTransactionsOptions {
@@ -16,23 +16,24 @@ export interface EndingTransactionsOptions {
   readonly outcomes: Pick<OutcomeHistory, "markerWritten">;
   /** Called if a partition has seen a later epoch of the id's producer than this coordinator has. */
   readonly epochIsStale: (transactionalId: string) => void;
-  /** Writes that the transaction is complete; `done` with 0 or any error. */
+  /** Writes the completion record. Calls `done` with 0 or an error code. */
   readonly complete: (transactionalId: string, ending: TransactionMetadata, done: (error: number) => void) => void;
 }
 
 /**
- * Brings transactions whose end is decided to their end: markers to all of their partitions, then the record that says so.
+ * Runs the second phase of a commit or abort: sends markers to all partitions, then writes the completion record.
  *
  * Invariants:
- * - A transaction is complete only when each of its partitions has its marker, or a later epoch of its producer.
- * - It goes on until that is so, or this leadership is over: then the next leader begins anew.
- * - No marker is on its way for a transaction that is complete: before `transaction.version` 2 it would end the producer's next one.
+ * - A transaction completes only when each partition has its marker or a later producer epoch.
+ * - Retries continue until then or until the leadership ends, in which case the next leader starts again.
+ * - No marker is in flight for a completed transaction: before `transaction.version` 2 it would end the producer's next
+ *   one.
  */
 export class EndingTransactions {
   readonly #options: EndingTransactionsOptions;
   /** By transactional id. */
   readonly #ending = new Map<string, TransactionMetadata>();
-  readonly #giveUps = new Map<string, () => void>();
+  readonly #cancels = new Map<string, () => void>();
   readonly #unwritten = new Set<string>();
   #timer: TimerHandle | null = null;
 
@@ -40,17 +41,17 @@ export class EndingTransactions {
     this.#options = options;
   }
 
-  /** How an id stands has changed; undefined for one that is gone. */
+  /** Called when an id's state changes. `metadata` is undefined if the id was removed. */
   changed(transactionalId: string, metadata: TransactionMetadata | undefined): void {
     const isOver = metadata === undefined || !isEnding(metadata);
-    // A coordinator that refuses somebody has written again what it knew: the markers are on their way.
+    // The coordinator rewrote an unchanged state before rejecting a request. The markers are already in flight.
     if (!isOver && this.#ending.has(transactionalId)) return;
-    // Where a record of unknown fate turns out to be in the log, this is how we hear that the transaction is complete.
+    // If an in-doubt completion record turns out to be committed, this call is the only notification.
     this.#ending.delete(transactionalId);
     this.#unwritten.delete(transactionalId);
     if (isOver) return;
     this.#ending.set(transactionalId, metadata);
-    // Whoever reads the log is not done with it.
+    // Deferred, because the caller is still applying the log.
     this.#options.ports.timers.defer(() => {
       if (this.#ending.get(transactionalId) === metadata) this.#deliver(transactionalId, metadata);
     });
@@ -59,8 +60,8 @@ export class EndingTransactions {
   close(): void {
     this.#ending.clear();
     this.#timer?.cancel();
-    for (const giveUp of this.#giveUps.values()) giveUp();
-    this.#giveUps.clear();
+    for (const cancel of this.#cancels.values()) cancel();
+    this.#cancels.clear();
   }
 
   #deliver(transactionalId: string, ending: TransactionMetadata): void {
@@ -69,16 +70,16 @@ export class EndingTransactions {
     let isDone = false;
     const done = (error: number) => {
       isDone = true;
-      this.#giveUps.delete(transactionalId);
+      this.#cancels.delete(transactionalId);
       if (error === errorCodes.NONE) this.#complete(transactionalId);
       else if (!this.#ending.has(transactionalId)) return;
       else if (error === errorCodes.INVALID_PRODUCER_EPOCH) this.#superseded(transactionalId, ending);
-      else this.#refused(transactionalId, ending, error);
+      else this.#fenced(transactionalId, ending, error);
     };
     const { ports, outcomes } = this.#options;
     const written: MarkerWritten = (at, position) => outcomes.markerWritten(ending.producerId, at, position);
-    const giveUp = ports.delivery.deliver(this.#endOf(ending), partitions, done, written);
-    if (!isDone) this.#giveUps.set(transactionalId, giveUp);
+    const cancel = ports.delivery.deliver(this.#endOf(ending), partitions, done, written);
+    if (!isDone) this.#cancels.set(transactionalId, cancel);
   }
 
   #endOf({ status, producerId, producerEpoch, transactionVersion }: TransactionMetadata): TransactionEnd {
@@ -88,8 +89,8 @@ export class EndingTransactions {
   }
 
   /**
-   * Completes a transaction whose marker some partition will never accept. Either `__transaction_state` has lost records,
-   * or this node is no longer the coordinator, in which case the write fails.
+   * Completes a transaction whose marker some partition will never accept. Either `__transaction_state` has lost
+   * records, or this node is no longer the coordinator, in which case the write fails.
    */
   #superseded(transactionalId: string, { producerId, producerEpoch }: TransactionMetadata): void {
     this.#options.ports.logger.warn(
@@ -100,10 +101,10 @@ export class EndingTransactions {
     this.#complete(transactionalId);
   }
 
-  /** Somebody has a higher epoch: another coordinator of this id, which knows how the transaction ends. */
-  #refused(transactionalId: string, { producerId, producerEpoch }: TransactionMetadata, error: number): void {
+  /** The partition has seen a higher coordinator epoch. That coordinator completes the transaction. */
+  #fenced(transactionalId: string, { producerId, producerEpoch }: TransactionMetadata, error: number): void {
     this.#options.ports.logger.warn(
-      "a partition refused a transaction marker; the next transaction coordinator completes the transaction",
+      "a partition rejected a transaction marker; the next transaction coordinator completes the transaction",
       {
         ...{ transactionalId, producerId, producerEpoch, error },
         coordinatorEpoch: this.#options.at.leaderEpoch,

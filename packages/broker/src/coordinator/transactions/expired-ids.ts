@@ -4,21 +4,21 @@ import type { TransactionOptions } from "../../config/broker-options.ts";
 import type { TransactionPorts } from "./ports.ts";
 import type { TransactionMetadata } from "./transaction-metadata.ts";
 
-/** Ids in one batch of tombstones, so that no topic's `max.message.bytes` refuses it. */
+/** Size limit of a tombstone batch, below any practical `max.message.bytes`. */
 const BATCH_BYTES_MAX = 16_384;
 const RECORD_OVERHEAD_BYTES = 64;
-/** A UTF-16 code unit takes at most this much as UTF-8. */
+/** Maximum UTF-8 size of a UTF-16 code unit. */
 const BYTES_PER_CODE_UNIT = 3;
 
 export interface ExpiredIdsOptions {
   readonly ports: Pick<TransactionPorts, "retentionTime" | "timers" | "looks" | "logger">;
   readonly options: Pick<TransactionOptions, "idExpirationMs" | "idExpirationIntervalMs">;
   readonly state: { readonly transactions: ReadonlyMap<string, TransactionMetadata> };
-  /** Removes those of them that nobody uses just now, and says how many these were. */
+  /** Removes the ids that are not currently in use, and reports their count. */
   readonly remove: (ids: readonly string[], done: (error: number, count: number) => void) => void;
 }
 
-/** Forgets transactional ids that nobody has used for long. */
+/** Periodically removes transactional ids that have been idle for longer than the expiration time. */
 export class ExpiredIds {
   readonly #options: ExpiredIdsOptions;
   #timer: TimerHandle;

@@ -4,18 +4,18 @@ import type { TransactionMetadata } from "./transaction-metadata.ts";
 
 export interface OpenTransactionsOptions {
   readonly ports: Pick<TransactionPorts, "clock" | "timers" | "looks">;
-  /** How often transactions are looked for that have taken too long. */
+  /** Interval between checks for timed-out transactions. */
   readonly intervalMs: number;
   readonly abort: (transactionalId: string) => void;
 }
 
 /**
- * Says which transactions have taken longer than their timeout. Those that begin here are timed by the monotonic clock, which nobody can set; of
- * others, only the wall clock knows how old they are.
+ * Aborts transactions that exceed their timeout. Deadlines use the monotonic clock. The age of a transaction loaded
+ * from the log can only be taken from the wall clock.
  */
 export class OpenTransactions {
   readonly #options: OpenTransactionsOptions;
-  /** By the monotonic clock. */
+  /** Monotonic deadlines by transactional id. */
   readonly #deadlines = new Map<string, number>();
   #timer: TimerHandle | null = null;
 
@@ -23,7 +23,7 @@ export class OpenTransactions {
     this.#options = options;
   }
 
-  /** How an id stands has changed; undefined for one that is gone. */
+  /** Called when an id's state changes. `metadata` is undefined if the id was removed. */
   changed(transactionalId: string, metadata: TransactionMetadata | undefined): void {
     if (metadata?.status !== "Ongoing") this.#deadlines.delete(transactionalId);
     else if (!this.#deadlines.has(transactionalId)) {
@@ -44,12 +44,12 @@ export class OpenTransactions {
     const { ports, intervalMs } = this.#options;
     this.#timer ??= (ports.looks ?? ports.timers).set(intervalMs, () => {
       this.#timer = null;
-      this.#look();
+      this.#abortExpired();
       if (this.#deadlines.size > 0) this.#schedule();
     });
   }
 
-  #look(): void {
+  #abortExpired(): void {
     const nowMs = this.#options.ports.clock.monotonicMs();
     const late = [...this.#deadlines].filter(([, deadlineMs]) => deadlineMs <= nowMs);
     for (const [transactionalId] of late) {

@@ -23,7 +23,7 @@ describe("in Kafka's own format", () => {
     expect(hex(value)).toBe(`0001${fields}${partitions}${times}${tagged}`);
   });
 
-  it("as versions of Kafka read it that have no transaction.version", () => {
+  it("in the format of Kafka versions without transaction.version", () => {
     const { value } = encodeTransaction({ transactionalId: "x", value: transaction() }, 0);
     const fields = "0000000000000007" + "0003" + "0000ea60" + "00" + "ffffffff";
     expect(hex(value)).toBe(`0000${fields}00000000000003e8ffffffffffffffff`);
@@ -36,7 +36,7 @@ describe("in Kafka's own format", () => {
   });
 });
 
-it("comes back as it was, but for the last epoch, for which Kafka has no field", () => {
+it("round-trips, except for the last epoch, for which Kafka has no field", () => {
   const id = fc.maxSafeNat();
   const partitions = fc
     .dictionary(fc.string({ minLength: 1 }), fc.uniqueArray(fc.nat(), { minLength: 1 }))
@@ -62,7 +62,7 @@ it("comes back as it was, but for the last epoch, for which Kafka has no field",
   );
 });
 
-it("skips kinds of records that it does not know, and reports damaged ones", () => {
+it("skips unknown record types and reports corrupt records", () => {
   const { key, value } = encodeTransaction({ transactionalId: "x", value: transaction() }, 2);
   expect(decodeTransaction({ key: new Uint8Array([0, 9, 0]), value })).toBeNull();
   expect(() => decodeTransaction({ key, value: value!.subarray(0, 9) })).toThrow(CoordinatorError);

@@ -10,7 +10,10 @@ import {
   withPartitions,
 } from "./transaction-metadata.ts";
 
-/** What a record of `__transaction_state` says, in Kafka's own format. A null value is a tombstone: the id is forgotten. */
+/**
+ * A decoded record of `__transaction_state`, which uses Kafka's format. A null value is a tombstone that removes the
+ * id.
+ */
 export interface StoredTransaction {
   readonly transactionalId: string;
   readonly value: TransactionMetadata | null;
@@ -21,8 +24,9 @@ const STATUS_BY_NUMBER: ReadonlyMap<number, TransactionStatus> = new Map(
 );
 
 /**
- * @param transactionVersion The cluster's `transaction.version`: 0 has a format without the tagged fields, which older versions of Kafka read.
- * @throws ProtocolError where a text is longer than its field can be.
+ * @param transactionVersion The cluster's `transaction.version`. 0 selects the format without tagged fields, which
+ * older Kafka versions can read.
+ * @throws ProtocolError if a string is too long for its field.
  */
 export function encodeTransaction(
   { transactionalId, value }: StoredTransaction,
@@ -33,9 +37,9 @@ export function encodeTransaction(
 }
 
 /**
- * Null for a record of a kind that this version does not know.
+ * Returns null for an unknown record type. The result does not reference the record's bytes.
  *
- * @throws CoordinatorError INVALID_RECORD for a damaged one. Keeps no reference to the record's bytes.
+ * @throws CoordinatorError INVALID_RECORD if the record is corrupt.
  */
 export function decodeTransaction({ key, value }: CoordinatorRecord): StoredTransaction | null {
   try {
@@ -44,7 +48,7 @@ export function decodeTransaction({ key, value }: CoordinatorRecord): StoredTran
     return { transactionalId, value: value === null ? null : decodeValue(value) };
   } catch (error) {
     if (!(error instanceof ProtocolError)) throw error;
-    throw new CoordinatorError("INVALID_RECORD", `a record of __transaction_state is damaged: ${error.message}`, {
+    throw new CoordinatorError("INVALID_RECORD", `a record of __transaction_state is corrupt: ${error.message}`, {
       cause: error,
     });
   }

@@ -7,14 +7,14 @@ const STEPS = 2000;
 
 const reached = new Set<string>();
 
-test.each(SEEDS)("transactions keep their promises through crashes and failovers, seed %i", (seed) => {
+test.each(SEEDS)("transactions keep their invariants through crashes and failovers, seed %i", (seed) => {
   const simulation = new TransactionSimulation(seed);
   simulation.run(STEPS);
   simulation.heal();
   for (const what of simulation.history.reached.keys()) reached.add(what);
 });
 
-test("the runs above came through what they are about", () => {
+test("the runs above covered the intended scenarios", () => {
   expect([...reached].sort()).toEqual([
     "aborted",
     "another producer id",

@@ -11,13 +11,13 @@ function setup(transactionVersion = 2) {
   return { bench, client };
 }
 
-/** The next coordinator has taken over. */
+/** Moves the partition to the other coordinator. */
 function failover({ bench, client }: ReturnType<typeof setup>, keep = 0): void {
   client.at = bench.lead(1 - bench.log.leaderOf(0), keep);
 }
 
 describe("a transaction", () => {
-  it("has markers written to its partitions before it is complete, with an epoch of its own", () => {
+  it("writes markers with a new epoch to its partitions before it completes", () => {
     const { bench, client } = setup();
     expect(client.init()).toBe("100/0");
     expect(client.add({ topic: "t", partition: 1 }, { topic: "u", partition: 0 })).toBe("NONE");
@@ -32,55 +32,55 @@ describe("a transaction", () => {
         { topic: "u", partition: 0 },
       ],
     });
-    bench.delivery.answer(delivery!);
+    bench.delivery.response(delivery!);
     bench.turns.endTurn();
     expect(client.state).toBe("CompleteCommit 100/1");
     expect(client.add()).toBe("NONE");
     expect(client.end("abort")).toBe("100/2");
   });
 
-  it("begins when the one before is complete, for which its first request waits a moment", () => {
+  it("starts when the previous one completes, for which its first request waits briefly", () => {
     const { bench, client } = setup();
     client.init();
     client.add();
     bench.delivery.arrives = false;
     client.end("commit");
-    const late = client.asksToAdd();
+    const late = client.startAdd();
     bench.turns.advance(199);
-    expect(late.answer).toBeUndefined();
+    expect(late.response).toBeUndefined();
     bench.turns.advance(1);
-    expect(late.answer).toBe(errorCodes.CONCURRENT_TRANSACTIONS);
-    const inTime = client.asksToAdd();
-    bench.delivery.answer(bench.delivery.deliveries[0]!);
+    expect(late.response).toBe(errorCodes.CONCURRENT_TRANSACTIONS);
+    const inTime = client.startAdd();
+    bench.delivery.response(bench.delivery.deliveries[0]!);
     bench.turns.endTurn();
-    expect(inTime.answer).toBe(errorCodes.NONE);
+    expect(inTime.response).toBe(errorCodes.NONE);
     expect(client.state).toBe("Ongoing 100/1");
     client.end("commit");
-    const abandoned = client.asksToAdd();
+    const abandoned = client.startAdd();
     bench.lead(1);
-    expect(abandoned.answer).toBe(errorCodes.NOT_COORDINATOR);
+    expect(abandoned.response).toBe(errorCodes.NOT_COORDINATOR);
   });
 
-  it("begins behind the record that completes the one before, and is answered when both are committed", () => {
+  it("is appended after the previous completion record, and acknowledged when both are committed", () => {
     const { bench, client } = setup();
     client.init();
     client.add();
     bench.delivery.arrives = false;
     client.end("commit");
-    const waiting = client.asksToAdd();
+    const waiting = client.startAdd();
     bench.log.autoCommit = false;
-    bench.delivery.answer(bench.delivery.deliveries[0]!);
+    bench.delivery.response(bench.delivery.deliveries[0]!);
     bench.turns.endTurn();
-    const another = client.asksToAdd({ topic: "u", partition: 1 });
+    const another = client.startAdd({ topic: "u", partition: 1 });
     bench.turns.endTurn();
     expect(bench.log.uncommittedCount(0)).toBe(3);
     bench.log.commit(0, 1);
     bench.turns.endTurn();
-    expect([waiting.answer, another.answer]).toEqual([undefined, undefined]);
+    expect([waiting.response, another.response]).toEqual([undefined, undefined]);
     expect(client.end("commit")).toBe("CONCURRENT_TRANSACTIONS");
     bench.log.commit(0);
     bench.turns.endTurn();
-    expect([waiting.answer, another.answer]).toEqual([errorCodes.NONE, errorCodes.NONE]);
+    expect([waiting.response, another.response]).toEqual([errorCodes.NONE, errorCodes.NONE]);
     const partitions = new Map([
       ["t", new Set([0])],
       ["u", new Set([1])],
@@ -88,22 +88,22 @@ describe("a transaction", () => {
     expect(client.at.describe("x")).toMatchObject({ status: "Ongoing", producerEpoch: 1, partitions });
   });
 
-  it("stays open where the record that completes the one before was refused, and the one behind it was not", () => {
+  it("stays open if the previous completion record was rejected but its own record was not", () => {
     const { bench, client } = setup();
     client.init();
     client.add();
     bench.delivery.arrives = false;
     client.end("commit");
-    const waiting = client.asksToAdd();
+    const waiting = client.startAdd();
     bench.log.failures.push(errorCodes.NOT_ENOUGH_REPLICAS);
-    bench.delivery.answer(bench.delivery.deliveries[0]!);
+    bench.delivery.response(bench.delivery.deliveries[0]!);
     bench.turns.advance(1000);
-    expect(waiting.answer).toBe(errorCodes.NONE);
+    expect(waiting.response).toBe(errorCodes.NONE);
     expect(client.state).toBe("Ongoing 100/1");
     expect(client.end("commit")).toBe("100/2");
   });
 
-  it("keeps its epoch for clients of before KIP-890", () => {
+  it("keeps its epoch for clients that predate KIP-890", () => {
     const { bench, client } = setup(0);
     client.init();
     client.add();
@@ -125,7 +125,7 @@ describe("a transaction", () => {
     expect(bench.delivery.deliveries).toEqual([]);
   });
 
-  it("can take the offsets of groups, whose topic is made if need be", () => {
+  it("can include group offsets, and creates the offsets topic if needed", () => {
     const { bench, client } = setup(0);
     client.init();
     bench.offsetsPartitionCount = 0;
@@ -140,7 +140,7 @@ describe("a transaction", () => {
     expect(described).toMatchObject({ partitions: new Map([["__consumer_offsets", new Set([3])]]) });
   });
 
-  it("takes partitions together or not at all", () => {
+  it("adds all partitions or none", () => {
     const { bench, client } = setup();
     client.init();
     const partitions = [
@@ -149,17 +149,17 @@ describe("a transaction", () => {
       { topic: "t", partition: 4 },
     ];
     const request = { transactionalId: "x", transactionVersion: 2, verifyOnly: false, ...client.identity, partitions };
-    const answers: (readonly number[])[] = [];
-    client.at.addPartitions(request, (errors) => answers.push(errors));
+    const responses: (readonly number[])[] = [];
+    client.at.addPartitions(request, (errors) => responses.push(errors));
     bench.turns.endTurn();
     const { OPERATION_NOT_ATTEMPTED, UNKNOWN_TOPIC_OR_PARTITION } = errorCodes;
-    expect(answers).toEqual([[OPERATION_NOT_ATTEMPTED, UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_OR_PARTITION]]);
+    expect(responses).toEqual([[OPERATION_NOT_ATTEMPTED, UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_OR_PARTITION]]);
     expect(client.state).toBe("Empty 100/0");
   });
 });
 
 describe("InitProducerId", () => {
-  it("refuses timeouts that are too long, and ids that are empty", () => {
+  it("rejects excessive timeouts and empty ids", () => {
     const { bench, client } = setup();
     expect(client.init({ timeoutMs: 900_001 })).toBe("INVALID_TRANSACTION_TIMEOUT");
     expect(client.init({ timeoutMs: 0 })).toBe("INVALID_TRANSACTION_TIMEOUT");
@@ -169,7 +169,7 @@ describe("InitProducerId", () => {
     expect(client.init()).toBe("100/0");
   });
 
-  it.each([0, 2])("fences the producer that has a transaction open, with transaction.version %i", (version) => {
+  it.each([0, 2])("fences a producer with an open transaction, with transaction.version %i", (version) => {
     const { bench, client } = setup(version);
     client.init();
     client.add();
@@ -182,20 +182,20 @@ describe("InitProducerId", () => {
     expect(client.init({ expected: client.identity })).toBe("PRODUCER_FENCED");
   });
 
-  it("gives one of two that come at once the id", () => {
+  it("grants the id to one of two concurrent producers", () => {
     const { bench, client } = setup();
-    const answers: number[] = [];
+    const responses: number[] = [];
     for (const _ of [1, 2]) {
       const request = { transactionalId: "x", timeoutMs: 1000, expected: null };
-      client.at.initProducerId(request, ({ errorCode }) => answers.push(errorCode));
+      client.at.initProducerId(request, ({ errorCode }) => responses.push(errorCode));
     }
     bench.turns.endTurn();
-    expect(answers.sort()).toEqual([errorCodes.NONE, errorCodes.CONCURRENT_TRANSACTIONS]);
+    expect(responses.sort()).toEqual([errorCodes.NONE, errorCodes.CONCURRENT_TRANSACTIONS]);
   });
 });
 
 describe("the next coordinator", () => {
-  it("goes on with an open transaction", () => {
+  it("continues an open transaction", () => {
     const world = setup();
     const { client } = world;
     client.init();
@@ -205,7 +205,7 @@ describe("the next coordinator", () => {
     expect(client.end("commit")).toBe("100/1");
   });
 
-  it.each(["commit", "abort"] as const)("completes a transaction that is to %s, with an epoch of its own", (result) => {
+  it.each(["commit", "abort"] as const)("completes a pending %s with its own coordinator epoch", (result) => {
     const world = setup();
     const { bench, client } = world;
     client.init();
@@ -218,19 +218,19 @@ describe("the next coordinator", () => {
     expect(first!.isGivenUp).toBe(true);
     expect(second!.end).toEqual({ ...first!.end, coordinatorEpoch: 2 });
     expect(client.end(result, before)).toBe("CONCURRENT_TRANSACTIONS");
-    bench.delivery.answer(second!);
+    bench.delivery.response(second!);
     bench.turns.endTurn();
-    // The answer was lost, say.
+    // A retry, as after a lost response.
     expect(client.end(result, before)).toBe("100/1");
   });
 
-  it("answers who waited for the last one that it has to look for another", () => {
+  it("is found by clients whose pending requests fail with NOT_COORDINATOR", () => {
     const { bench, client } = setup();
     client.init();
     bench.log.autoCommit = false;
-    const added = client.asksToAdd();
+    const added = client.startAdd();
     bench.lead(1);
-    expect(added.answer).toBe(errorCodes.NOT_COORDINATOR);
+    expect(added.response).toBe(errorCodes.NOT_COORDINATOR);
     expect(client.add()).toBe("NOT_COORDINATOR");
   });
 });
@@ -238,7 +238,7 @@ describe("the next coordinator", () => {
 it.each([
   ["INVALID_TXN_STATE", 0],
   ["PRODUCER_FENCED", 5],
-])("a coordinator that has not heard of its successor ends no producer with %s", (error, epochsAhead) => {
+])("a deposed coordinator does not return the fatal error %s", (error, epochsAhead) => {
   const { bench, client } = setup();
   client.init();
   const { identity } = client;
@@ -249,9 +249,9 @@ it.each([
 });
 
 it.each([
-  ["what it knows nothing of", "INVALID_PRODUCER_ID_MAPPING", false],
+  ["an unknown id", "INVALID_PRODUCER_ID_MAPPING", false],
   ["partitions that its successor has added", "TRANSACTION_ABORTABLE", true],
-])("nor does it where a leader has it verify %s", (_, refusal, isKnown) => {
+])("a deposed coordinator returns no fatal error when it verifies %s", (_, rejection, isKnown) => {
   const { bench, client } = setup();
   if (isKnown) {
     client.init();
@@ -268,13 +268,13 @@ it.each([
     bench.turns.endTurn();
     return answer;
   };
-  expect(verify()).toEqual([refusal]);
+  expect(verify()).toEqual([rejection]);
   bench.log.failures.push(errorCodes.NOT_LEADER_OR_FOLLOWER);
   expect(verify()).toEqual(["NOT_COORDINATOR"]);
 });
 
-describe("a record of unknown fate", () => {
-  it("keeps the id from changing until it is known", () => {
+describe("a record in doubt", () => {
+  it("blocks changes to the id until its outcome is known", () => {
     const { bench, client } = setup();
     client.init();
     client.add();
@@ -291,7 +291,7 @@ describe("a record of unknown fate", () => {
     expect(bench.delivery.deliveries).toHaveLength(1);
   });
 
-  it("makes no difference once it turns out that nothing was written", () => {
+  it("has no effect if it was not written", () => {
     const { bench, client } = setup();
     client.init();
     bench.log.failures.push(errorCodes.NOT_ENOUGH_REPLICAS);
@@ -299,7 +299,7 @@ describe("a record of unknown fate", () => {
     expect(client.add()).toBe("NONE");
   });
 
-  it("is waited for where it says that a transaction is complete, without new markers", () => {
+  it("that completes a transaction is awaited without sending new markers", () => {
     const { bench, client } = setup();
     client.init();
     client.add();
@@ -307,7 +307,7 @@ describe("a record of unknown fate", () => {
     client.end("commit");
     bench.log.failures.push(errorCodes.NOT_ENOUGH_REPLICAS, errorCodes.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
     bench.log.autoCommit = false;
-    bench.delivery.answer(bench.delivery.deliveries[0]!);
+    bench.delivery.response(bench.delivery.deliveries[0]!);
     bench.turns.advance(1000);
     expect(client.state).toBe("PrepareCommit 100/1");
     bench.log.autoCommit = true;
@@ -322,7 +322,7 @@ describe("a record of unknown fate", () => {
   });
 });
 
-it("a producer that is refused while a transaction ends has no second markers written, which could end the next one", () => {
+it("rejecting a producer while its transaction ends sends no duplicate markers", () => {
   const { bench, client } = setup(0);
   client.init();
   const predecessor = new TransactionClient(bench, client.at);
@@ -334,19 +334,19 @@ it("a producer that is refused while a transaction ends has no second markers wr
   expect(predecessor.end("commit")).toBe("PRODUCER_FENCED");
   bench.turns.advance(1000);
   expect(bench.delivery.deliveries).toHaveLength(1);
-  bench.delivery.answer(bench.delivery.deliveries[0]!);
+  bench.delivery.response(bench.delivery.deliveries[0]!);
   bench.turns.advance(1000);
   expect(client.state).toBe("CompleteAbort 100/1");
 });
 
-it("a partition that refuses a marker leaves the transaction to the next coordinator", () => {
+it("a rejected marker leaves the transaction to the next coordinator", () => {
   const world = setup();
   const { bench, client } = world;
   client.init();
   client.add();
   bench.delivery.arrives = false;
   client.end("commit");
-  bench.delivery.answer(bench.delivery.deliveries[0]!, errorCodes.TRANSACTION_COORDINATOR_FENCED);
+  bench.delivery.response(bench.delivery.deliveries[0]!, errorCodes.TRANSACTION_COORDINATOR_FENCED);
   bench.turns.advance(MINUTE_MS);
   expect(client.state).toBe("PrepareCommit 100/1");
   expect(bench.logger.lines.map(({ level }) => level)).toContain("warn");
@@ -355,7 +355,7 @@ it("a partition that refuses a marker leaves the transaction to the next coordin
   expect(client.state).toBe("CompleteCommit 100/1");
 });
 
-describe("a transaction that takes too long", () => {
+describe("a transaction that times out", () => {
   it.each([0, 2])("is aborted, and its producer fenced, with transaction.version %i", (version) => {
     const { bench, client } = setup(version);
     client.init({ timeoutMs: MINUTE_MS });
@@ -367,7 +367,7 @@ describe("a transaction that takes too long", () => {
     expect(client.end("commit")).toBe(version === 0 ? "PRODUCER_FENCED" : "INVALID_TXN_STATE");
   });
 
-  it("is not one for which the wall clock has jumped", () => {
+  it("is not detected by a wall clock jump", () => {
     const { bench, client } = setup();
     client.init({ timeoutMs: MINUTE_MS });
     client.add();
@@ -376,7 +376,7 @@ describe("a transaction that takes too long", () => {
     expect(client.state).toBe("Ongoing 100/0");
   });
 
-  it("is as old for the next coordinator, and tried again where it cannot be aborted", () => {
+  it("keeps its age across a failover, and a failed abort is retried", () => {
     const world = setup();
     const { bench, client } = world;
     client.init({ timeoutMs: MINUTE_MS });
@@ -391,8 +391,8 @@ describe("a transaction that takes too long", () => {
   });
 });
 
-describe("a transactional id that nobody uses", () => {
-  it("is forgotten after a week", () => {
+describe("an unused transactional id", () => {
+  it("expires after a week", () => {
     const world = setup();
     const { bench, client } = world;
     client.init();
@@ -409,7 +409,7 @@ describe("a transactional id that nobody uses", () => {
   });
 });
 
-it("lists what the filters let pass", () => {
+it("lists the transactions that match the filters", () => {
   const { bench, client } = setup();
   client.init();
   const other = new TransactionClient(bench, client.at, "other");

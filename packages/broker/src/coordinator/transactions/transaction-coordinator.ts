@@ -10,14 +10,14 @@ import type { StoredTransaction } from "./stored-transaction.ts";
 import { type ListedTransaction, selectTransactions, type TransactionFilters } from "./transaction-filters.ts";
 import { transactionKind } from "./transaction-kind.ts";
 import type { ProducerIdentity, TransactionMetadata } from "./transaction-metadata.ts";
-import { failed, type ProducerAnswer, type TransactionShard } from "./transaction-shard.ts";
+import { failed, type ProducerResult, type TransactionShard } from "./transaction-shard.ts";
 import type { TransactionState } from "./transaction-state.ts";
 import type { TransactionResult } from "./transitions.ts";
 
 export interface InitProducerIdRequest {
   readonly transactionalId: string;
   readonly timeoutMs: number;
-  /** What the producer has, where it wants to go on with it after an error (KIP-360). */
+  /** The producer's current id and epoch, if it is recovering from an error (KIP-360). */
   readonly expected: ProducerIdentity | null;
 }
 
@@ -28,12 +28,12 @@ export interface EndTransactionRequest extends ProducerIdentity {
 }
 
 /**
- * The transactions that this node coordinates: those whose partition of `__transaction_state` it leads, and no others.
+ * Coordinates the transactions whose `__transaction_state` partition this node leads.
  *
- * The owner tells it of leadership ({@link becameLeader}, {@link resigned}), in the order of the metadata log. While a partition is being loaded its ids are
- * answered COORDINATOR_LOAD_IN_PROGRESS; all others, NOT_COORDINATOR.
+ * The owner reports leadership changes ({@link becameLeader}, {@link resigned}) in metadata log order. Requests get
+ * COORDINATOR_LOAD_IN_PROGRESS while their partition is loading, and NOT_COORDINATOR if this node does not lead it.
  *
- * Every request gets its answer exactly once, before the call returns or later; none throws for what a client sends.
+ * Every request gets exactly one response, possibly before the call returns. Client input never causes a throw.
  */
 export class TransactionCoordinator {
   readonly #runtime: CoordinatorRuntime<StoredTransaction, TransactionState, TransactionShard>;
@@ -45,9 +45,9 @@ export class TransactionCoordinator {
   constructor(options: {
     ports: TransactionPorts;
     directory: Pick<CoordinatorDirectory, "partitionCount">;
-    /** Of the groups' coordinators. */
+    /** The directory of group coordinators. */
     groups: Pick<CoordinatorDirectory, "partitionCount" | "ensureInternalTopic">;
-    /** Of any topic; undefined where there is none of that name. */
+    /** Returns a topic's partition count, or undefined for an unknown topic. */
     partitionCount: (topic: string) => number | undefined;
     options: TransactionOptions;
   }) {
@@ -59,22 +59,21 @@ export class TransactionCoordinator {
     this.#runtime = new CoordinatorRuntime({ kind: transactionKind(ports, options.options), ports, directory });
   }
 
-  /** This node leads the partition from now on, in this epoch. */
+  /** Starts loading a partition that this node now leads. */
   becameLeader(partition: number, leaderEpoch: number): void {
     this.#runtime.becameLeader(partition, leaderEpoch);
   }
 
-  /** This node does not lead the partition any more. */
+  /** Unloads a partition that this node no longer leads. */
   resigned(partition: number): void {
     this.#runtime.resigned(partition);
   }
 
-  /** The node stops. */
   close(): void {
     this.#runtime.close();
   }
 
-  initProducerId(request: InitProducerIdRequest, respond: (answer: ProducerAnswer) => void): void {
+  initProducerId(request: InitProducerIdRequest, respond: (response: ProducerResult) => void): void {
     const { transactionalId, timeoutMs, expected } = request;
     if (transactionalId === "") return respond(failed(errorCodes.INVALID_REQUEST));
     if (timeoutMs <= 0 || timeoutMs > this.#options.timeoutMsMax) {
@@ -86,7 +85,7 @@ export class TransactionCoordinator {
     shard.initProducerId(transactionalId, { timeoutMs, expected, transactionVersion }, respond);
   }
 
-  /** One error for each partition, in their order. Either all of them are added, or none. */
+  /** Adds all partitions or none. Responds with one error code per partition, in order. */
   addPartitions(request: AddPartitionsRequest, respond: (errors: readonly number[]) => void): void {
     const { transactionalId, partitions } = request;
     const all = (error: number) => partitions.map(() => error);
@@ -104,26 +103,26 @@ export class TransactionCoordinator {
     else shard.addPartitions(transactionalId, request, (error) => respond(all(error)));
   }
 
-  /** The partition of `__consumer_offsets` that holds the group's offsets. */
+  /** Adds the group's partition of `__consumer_offsets` to the transaction. */
   addOffsets(
     request: ProducerIdentity & { readonly transactionalId: string; readonly groupId: string },
     respond: (error: number) => void,
   ): void {
     const partitionCount = this.#groups.partitionCount();
     if (partitionCount === 0) {
-      // Clients look for the group's coordinator, which makes it, only after this request.
+      // FindCoordinator would create the topic, but clients send it only after this request.
       this.#groups.ensureInternalTopic();
       return respond(errorCodes.COORDINATOR_LOAD_IN_PROGRESS);
     }
     const partition = partitionOfKey(request.groupId, partitionCount);
     const partitions = [{ topic: OFFSETS_TOPIC, partition }];
-    // Who has transactions of version 2 has no need of this request.
+    // Clients that use transaction version 2 do not send this request.
     const whole = { ...request, partitions, verifyOnly: false, transactionVersion: 0 };
     this.addPartitions(whole, ([error]) => respond(error!));
   }
 
-  /** Answers with what the producer goes on with, once it is sure how the transaction ends. */
-  end(request: EndTransactionRequest, respond: (answer: ProducerAnswer) => void): void {
+  /** Responds with the producer's next id and epoch once the outcome is committed. */
+  end(request: EndTransactionRequest, respond: (response: ProducerResult) => void): void {
     const { transactionalId } = request;
     if (transactionalId === "") return respond(failed(errorCodes.INVALID_REQUEST));
     const shard = this.#runtime.shardOf(transactionalId);
@@ -137,7 +136,7 @@ export class TransactionCoordinator {
     return typeof shard === "number" ? "unavailable" : shard.outcomeOf(leaderEpoch, query);
   }
 
-  /** An error code where there is nothing to describe. */
+  /** Returns the metadata or an error code. */
   describe(transactionalId: string): TransactionMetadata | number {
     if (transactionalId === "") return errorCodes.INVALID_REQUEST;
     const shard = this.#runtime.shardOf(transactionalId);
@@ -145,7 +144,7 @@ export class TransactionCoordinator {
     return shard.transactions.get(transactionalId) ?? errorCodes.TRANSACTIONAL_ID_NOT_FOUND;
   }
 
-  /** Those of this node. `errorCode` is COORDINATOR_LOAD_IN_PROGRESS while there may be more. */
+  /** Lists this node's transactions. `errorCode` is COORDINATOR_LOAD_IN_PROGRESS while any partition is loading. */
   list(filters: TransactionFilters): { errorCode: number; transactions: readonly ListedTransaction[] } {
     if (this.#runtime.isLoading) return { errorCode: errorCodes.COORDINATOR_LOAD_IN_PROGRESS, transactions: [] };
     const nowMs = this.#ports.clock.nowMs();

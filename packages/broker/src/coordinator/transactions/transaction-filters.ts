@@ -1,10 +1,10 @@
 import type { TransactionMetadata } from "./transaction-metadata.ts";
 
-/** Which transactions are asked for. Each filter that is empty, or null, lets all of them pass. */
+/** Filters of ListTransactions. An empty or null filter matches everything. */
 export interface TransactionFilters {
   readonly producerIds: ReadonlySet<number>;
   readonly statuses: ReadonlySet<string>;
-  /** Those that began longer ago than this. */
+  /** Matches transactions that started more than this long ago. */
   readonly longerThanMs: number | null;
 }
 

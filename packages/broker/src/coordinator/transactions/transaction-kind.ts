@@ -6,7 +6,7 @@ import { decodeTransaction, encodeTransaction, type StoredTransaction } from "./
 import { TransactionShard } from "./transaction-shard.ts";
 import { TransactionState } from "./transaction-state.ts";
 
-/** Transactions, as coordinators of `__transaction_state`. */
+/** Plugs transactions into the coordinator runtime for `__transaction_state`. */
 export function transactionKind(
   ports: TransactionPorts,
   options: TransactionOptions,
@@ -19,14 +19,14 @@ export function transactionKind(
     makeState: () => new TransactionState(),
     makeShard: (setup) => new TransactionShard(setup, ports, options),
     onLoaded: ({ at, state, recordCount }) => {
-      // Most partitions hold no id: nobody wants a line for each of them at every change of leaders.
+      // Most partitions hold no ids; do not log each of them at every leader change.
       const level = recordCount > 0 ? "info" : "debug";
       const idCount = state.transactions.size;
       ports.logger[level]("transactions loaded", { ...at, idCount, recordCount });
       if (ports.uncleanElectionEpoch(at.partition) !== at.leaderEpoch) return;
       ports.logger.warn(
         "transaction state may have been lost in an unclean election: transactions can hang or end with the wrong " +
-          'result; see "Transactions after an unclean election" in docs/operations.md',
+          'result; see "Transactions after an unclean election" in docs/operations/transactions.md',
         { partition: `${TRANSACTIONS_TOPIC}-${at.partition}`, idCount },
       );
     },

@@ -1,6 +1,6 @@
 import type { TopicPartition } from "../delivery/ports.ts";
 
-/** Where a transactional id stands, by the names that DescribeTransactions and ListTransactions use, with Kafka's numbers. */
+/** States of a transactional id, with Kafka's names and codes. */
 export const STATUSES = {
   Empty: 0,
   Ongoing: 1,
@@ -12,16 +12,16 @@ export const STATUSES = {
 
 export type TransactionStatus = keyof typeof STATUSES;
 
-/** Kafka's names of states that it keeps in memory only. Nothing is ever in them here, and yet they can be asked for. */
+/** States that Kafka keeps only in memory. They never occur here, but are valid in filters. */
 const TRANSIENT_STATUSES: readonly string[] = ["Dead", "PrepareEpochFence"];
 
 export const NO_PRODUCER_ID = -1;
 export const NO_PRODUCER_EPOCH = -1;
 
-/** The last epoch. No producer ever gets it, so that there is always a higher one to fence it with. */
+/** The maximum epoch. It is never given to a producer, so a higher epoch is always available for fencing. */
 export const EPOCH_MAX = 32_767;
 
-/** From this `transaction.version` on each transaction has an epoch of its own (KIP-890). */
+/** From this `transaction.version` on, each transaction has its own epoch (KIP-890). */
 export const EPOCH_PER_TRANSACTION = 2;
 
 /** Partitions by topic. */
@@ -32,30 +32,32 @@ export interface ProducerIdentity {
   readonly producerEpoch: number;
 }
 
-/** All that is known of a transactional id: what one record of `__transaction_state` says. Immutable. */
+/** The immutable state of a transactional id, as stored in one record of `__transaction_state`. */
 export interface TransactionMetadata extends ProducerIdentity {
   readonly status: TransactionStatus;
-  /** The producer id before the last change; {@link NO_PRODUCER_ID} where there was none. */
+  /** The producer id before the last change; {@link NO_PRODUCER_ID} if there was none. */
   readonly previousProducerId: number;
-  /** With which the producer goes on after a transaction that used up the epochs of this one; {@link NO_PRODUCER_ID} for the same. */
+  /**
+   * The producer id to use after a transaction that exhausted the epochs; {@link NO_PRODUCER_ID} if it does not change.
+   */
   readonly nextProducerId: number;
   /**
-   * The epoch before the last one, where the same producer went on from it; else {@link NO_PRODUCER_EPOCH}. By it a repeated InitProducerId is
-   * recognised (KIP-360). Kafka's records have no field for it: the next coordinator does not know it.
+   * The previous epoch if the same producer bumped it, otherwise {@link NO_PRODUCER_EPOCH}. Identifies a retried
+   * InitProducerId (KIP-360). Kafka's record format has no field for it, so a failover loses it.
    */
   readonly lastProducerEpoch: number;
   readonly timeoutMs: number;
   readonly partitions: TransactionPartitions;
-  /** When the transaction began; −1 where there has been none. */
+  /** Start time of the transaction; -1 if there has been none. */
   readonly startedMs: number;
   readonly updatedMs: number;
-  /** The `transaction.version` of whoever began or ended the transaction. */
+  /** The `transaction.version` of the request that started or ended the transaction. */
   readonly transactionVersion: number;
 }
 
 export const NO_PARTITIONS: TransactionPartitions = new Map();
 
-/** Whether how the transaction ends is decided, but not yet written everywhere. */
+/** Whether the outcome is decided but not all markers are written yet. */
 export function isEnding({ status }: TransactionMetadata): boolean {
   return status === "PrepareCommit" || status === "PrepareAbort";
 }

@@ -32,23 +32,24 @@ import {
   verifyPartitions,
 } from "./transitions.ts";
 
-export interface ProducerAnswer extends ProducerIdentity {
+export interface ProducerResult extends ProducerIdentity {
   readonly errorCode: number;
 }
 
 type Decide = (situation: Situation) => Decision;
-/** With what the id is then, where there was no error. */
+/** `metadata` is the resulting state, or null after an error. */
 type Done = (error: number, metadata: TransactionMetadata | null) => void;
 
 /**
- * The transactions of one partition of `__transaction_state`, under one leadership of this node.
+ * The transactions of one `__transaction_state` partition, for one leader epoch.
  *
  * Invariants:
- * - While a record of an id is on its way, or of unknown fate, requests get CONCURRENT_TRANSACTIONS. Only partitions may be added behind one that
- *   completes the transaction before, or adds others: the log commits records in their order.
- * - A request is answered when what it changed is committed, and so outlives this leadership.
- * - Whatever is in PrepareCommit or PrepareAbort is brought to its end, here or by the next leader.
- * - After {@link close} nothing is written, and nobody waits.
+ * - While a record of an id is in flight or in doubt, requests for it get CONCURRENT_TRANSACTIONS. The exception is
+ *   adding partitions after an in-flight record that completes the previous transaction or adds other partitions, which
+ *   is safe because the log commits in order.
+ * - A request gets its response after its change is committed, so the change survives a failover.
+ * - Every transaction in PrepareCommit or PrepareAbort is completed, by this leader or the next.
+ * - After {@link close}, nothing is written and no request is pending.
  */
 export class TransactionShard implements CoordinatorShard {
   readonly #ports: TransactionPorts;
@@ -59,9 +60,12 @@ export class TransactionShard implements CoordinatorShard {
   readonly #ending: EndingTransactions;
   readonly #expired: ExpiredIds;
   readonly #awaited: AwaitedEnds;
-  /** Ids of which a record is on its way, with what the last one makes of them; null where it removes them, or a producer id is waited for. */
+  /**
+   * Ids with an in-flight record, and the state in the last such record. Null for a tombstone, or while a producer id
+   * is being allocated.
+   */
   readonly #busy = new Map<string, TransactionMetadata | null>();
-  /** Ids of which a record has failed. It may be in the log nevertheless. */
+  /** Ids with a failed write, which may still be in the log. */
   readonly #failed = new Set<string>();
   readonly #leaderEpoch: number;
   /** Whether this partition has had an unclean election, and so may have lost records. */
@@ -93,7 +97,7 @@ export class TransactionShard implements CoordinatorShard {
     const complete = (id: string, ending: TransactionMetadata, done: (error: number) => void) => {
       if (this.#isBusy(id)) return done(errorCodes.CONCURRENT_TRANSACTIONS);
       write(id, completed(ending, this.#stamps.stampMs()), done);
-      // Who waits to begin the next one does so in the same write.
+      // A request that waits to start the next transaction joins the same write.
       this.#awaited.release(id);
     };
     const epochIsStale = (id: string) => this.#staleProducerIds.add(state.transactions.get(id)!.producerId);
@@ -117,7 +121,7 @@ export class TransactionShard implements CoordinatorShard {
     this.#awaited.close();
   }
 
-  initProducerId(id: string, request: InitRequest, respond: (answer: ProducerAnswer) => void): void {
+  initProducerId(id: string, request: InitRequest, respond: (response: ProducerResult) => void): void {
     this.#decide(
       id,
       (situation) => {
@@ -126,7 +130,7 @@ export class TransactionShard implements CoordinatorShard {
       },
       (error, metadata) => {
         if (metadata === null) respond(failed(error));
-        // The producer's predecessor has just been fenced. The epoch for that is nobody's: there is another one for whoever asks again.
+        // The previous producer was just fenced. The fencing epoch is never given out; a retry gets a new one.
         else if (metadata.status === "PrepareAbort") respond(failed(errorCodes.CONCURRENT_TRANSACTIONS));
         else respond(identityOf(metadata));
       },
@@ -134,7 +138,7 @@ export class TransactionShard implements CoordinatorShard {
   }
 
   addPartitions(id: string, request: AddRequest, respond: (error: number) => void): void {
-    const decide: Decide = (situation) => decideAdd(request, this.#behindLastRecord(id, situation));
+    const decide: Decide = (situation) => decideAdd(request, this.#afterLastRecord(id, situation));
     this.#decide(id, decide, (error) => {
       const current = this.#state.transactions.get(id);
       const isEarly = error === errorCodes.CONCURRENT_TRANSACTIONS && current !== undefined && isEnding(current);
@@ -146,20 +150,20 @@ export class TransactionShard implements CoordinatorShard {
     });
   }
 
-  /** Answers with one error for each partition. */
+  /** Responds with one error code per partition. */
   verifyPartitions(
     id: string,
     request: Omit<AddRequest, "transactionVersion">,
     respond: (errors: readonly number[]) => void,
   ): void {
     const errors = verifyPartitions(request, this.#state.transactions.get(id));
-    const refusal = errors.find((error) => error !== errorCodes.NONE);
-    if (refusal === undefined) return respond(errors);
-    this.#refuse(id, refusal, (error) => respond(error === refusal ? errors : errors.map(() => error)));
+    const rejection = errors.find((error) => error !== errorCodes.NONE);
+    if (rejection === undefined) return respond(errors);
+    this.#reject(id, rejection, (error) => respond(error === rejection ? errors : errors.map(() => error)));
   }
 
-  /** Answers with what the producer goes on with. */
-  end(id: string, request: EndRequest, respond: (answer: ProducerAnswer) => void): void {
+  /** Responds with the producer's next id and epoch. */
+  end(id: string, request: EndRequest, respond: (response: ProducerResult) => void): void {
     this.#decide(
       id,
       (situation) => decideEnd(request, situation),
@@ -177,8 +181,8 @@ export class TransactionShard implements CoordinatorShard {
     return this.#state.outcomes.outcomeOf(query, { trustsEpochs: !this.#mayHaveLostRecords }) ?? "notFound";
   }
 
-  /** As if the record that is on its way were committed, where partitions can be added behind it. */
-  #behindLastRecord(id: string, situation: Situation): Situation {
+  /** Treats the in-flight record as committed, if partitions may be added after it. */
+  #afterLastRecord(id: string, situation: Situation): Situation {
     const last = this.#busy.get(id);
     const isOpen = last?.status === "Ongoing" || last?.status === "CompleteCommit" || last?.status === "CompleteAbort";
     return isOpen && !this.#failed.has(id)
@@ -194,7 +198,7 @@ export class TransactionShard implements CoordinatorShard {
       nowMs: this.#stamps.stampMs(),
       newProducerId,
     });
-    if (decision.kind === "refuse") return this.#refuse(id, decision.error, done);
+    if (decision.kind === "reject") return this.#reject(id, decision.error, done);
     if (decision.kind === "keep") return done(errorCodes.NONE, decision.metadata);
     if (decision.kind === "change") {
       const { to } = decision;
@@ -210,19 +214,19 @@ export class TransactionShard implements CoordinatorShard {
   }
 
   /**
-   * Most errors end the producer for good. A coordinator that has not heard of its successor must not answer with them what it cannot know: so it writes first what it
-   * knows of the id, be it nothing, which fails then.
+   * Most errors are fatal for the producer, so a deposed coordinator must not return them based on stale state. The
+   * coordinator first rewrites the id's current state, or a tombstone, which fails if it has been deposed.
    */
-  #refuse(id: string, error: number, done: Done): void {
+  #reject(id: string, error: number, done: Done): void {
     if (error === errorCodes.CONCURRENT_TRANSACTIONS || this.#isBusy(id)) {
       return done(errorCodes.CONCURRENT_TRANSACTIONS, null);
     }
-    SIMULATION: globalThis.chronikSometimes?.("a coordinator makes sure that it is one before it refuses");
+    SIMULATION: globalThis.chronikSometimes?.("a coordinator confirms its leadership before a rejection");
     const current = this.#state.transactions.get(id) ?? null;
     this.#write(id, current, (written) => done(written === errorCodes.NONE ? error : storingError(written), null));
   }
 
-  /** `done` with the log's error code. */
+  /** Calls `done` with the log's error code. */
   #write(id: string, value: TransactionMetadata | null, done: (error: number) => void): void {
     this.#writer.append([{ transactionalId: id, value }], (error) => {
       if (this.#busy.get(id) === value) this.#busy.delete(id);
@@ -240,7 +244,7 @@ export class TransactionShard implements CoordinatorShard {
     return false;
   }
 
-  /** What the log says of an id is new, or was read just now. */
+  /** Called when an id's committed state changes or is loaded. */
   #changed(id: string): void {
     const metadata = this.#state.transactions.get(id);
     this.#open.changed(id, metadata);
@@ -248,7 +252,7 @@ export class TransactionShard implements CoordinatorShard {
     if (metadata === undefined || !isEnding(metadata)) this.#awaited.ended(id);
   }
 
-  /** The producer is fenced with the next epoch. */
+  /** Aborts a timed-out transaction and fences its producer with the next epoch. */
   #abort(id: string): void {
     const version = this.#ports.transactionVersion();
     const { logger } = this.#ports;
@@ -265,13 +269,13 @@ export class TransactionShard implements CoordinatorShard {
             timeoutMs,
           });
         } else if (error !== errorCodes.CONCURRENT_TRANSACTIONS && error !== errorCodes.INVALID_TXN_STATE) {
-          logger.warn("a transaction that takes too long could not be aborted; retrying", { ...about, error });
+          logger.warn("a timed-out transaction could not be aborted; retrying", { ...about, error });
         }
       },
     );
   }
 
-  /** Tombstones for ids that nobody has used for long. Those of which a record is on its way are left out. */
+  /** Writes tombstones for expired ids, except those with an in-flight record. */
   #remove(ids: readonly string[], done: (error: number, count: number) => void): void {
     const idle = ids.filter((id) => !this.#isBusy(id));
     if (idle.length === 0) return;
@@ -287,10 +291,10 @@ export class TransactionShard implements CoordinatorShard {
   }
 }
 
-function identityOf({ producerId, producerEpoch }: TransactionMetadata): ProducerAnswer {
+function identityOf({ producerId, producerEpoch }: TransactionMetadata): ProducerResult {
   return { errorCode: errorCodes.NONE, producerId, producerEpoch };
 }
 
-export function failed(errorCode: number): ProducerAnswer {
+export function failed(errorCode: number): ProducerResult {
   return { errorCode, producerId: NO_PRODUCER_ID, producerEpoch: NO_PRODUCER_EPOCH };
 }

@@ -3,7 +3,7 @@ import { OutcomeHistory } from "./outcome-history.ts";
 import type { StoredTransaction } from "./stored-transaction.ts";
 import type { TransactionMetadata } from "./transaction-metadata.ts";
 
-/** The transactional ids of one partition of `__transaction_state`, as its committed records have them. */
+/** The transactional ids of one `__transaction_state` partition, built from its committed records. */
 export class TransactionState implements ShardState<StoredTransaction> {
   readonly outcomes = new OutcomeHistory();
   readonly #transactions = new Map<string, TransactionMetadata>();
@@ -21,6 +21,6 @@ export class TransactionState implements ShardState<StoredTransaction> {
     this.onChange(transactionalId);
   }
 
-  /** No record here belongs to a transaction. */
+  /** This topic has no transactional records. */
   applyEnd(): void {}
 }

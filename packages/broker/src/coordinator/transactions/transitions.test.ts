@@ -16,16 +16,16 @@ import {
 
 const LAST_EPOCH = EPOCH_MAX - 1;
 
-/** In few words, for tables: an error's name, or where the id stands then. */
-function shortly(decision: Decision): string {
-  if (decision.kind === "refuse") return errorInfo(decision.error)!.name;
+/** Summarizes a decision for tables: the error name or the resulting state. */
+function summarize(decision: Decision): string {
+  if (decision.kind === "reject") return errorInfo(decision.error)!.name;
   if (decision.kind === "needsProducerId") return "needs a producer id";
   const { status, producerId, producerEpoch } = decision.kind === "keep" ? decision.metadata : decision.to;
   return `${decision.kind}: ${status} ${producerId}/${producerEpoch}`;
 }
 
 function changed(decision: Decision): TransactionMetadata {
-  if (decision.kind !== "change") throw new Error(`no change, but ${shortly(decision)}`);
+  if (decision.kind !== "change") throw new Error(`expected a change, got ${summarize(decision)}`);
   return decision.to;
 }
 
@@ -40,15 +40,15 @@ describe("InitProducerId", () => {
       at,
     );
 
-  it("gives an id that nobody knows a producer id of its own", () => {
-    expect(shortly(init(situation(undefined)))).toBe("needs a producer id");
+  it("allocates a producer id for a new transactional id", () => {
+    expect(summarize(init(situation(undefined)))).toBe("needs a producer id");
     const created = changed(init(situation(undefined, { newProducerId: 40 }), [7, 3]));
     expect(created).toEqual(
       transaction({ producerId: 40, producerEpoch: 0, timeoutMs: 9000, startedMs: -1, updatedMs: 5000 }),
     );
   });
 
-  it("raises the epoch, by which whoever had the last one is fenced", () => {
+  it("bumps the epoch, which fences the previous producer", () => {
     expect(changed(init(situation(transaction())))).toMatchObject({
       status: "Empty",
       producerEpoch: 4,
@@ -62,55 +62,55 @@ describe("InitProducerId", () => {
   it.each([
     ["PrepareCommit", "CONCURRENT_TRANSACTIONS"],
     ["PrepareAbort", "CONCURRENT_TRANSACTIONS"],
-  ] as const)("waits while the transaction is in %s", (status, answer) => {
-    expect(shortly(init(situation(ongoing({ status }))))).toBe(answer);
+  ] as const)("waits while the transaction is in %s", (status, outcome) => {
+    expect(summarize(init(situation(ongoing({ status }))))).toBe(outcome);
   });
 
-  it("waits for a record that is on its way, whatever else it would say", () => {
-    expect(shortly(init(situation(transaction(), { busy: true }), [99, 9]))).toBe("CONCURRENT_TRANSACTIONS");
+  it("waits for an in-flight record before any other result", () => {
+    expect(summarize(init(situation(transaction(), { busy: true }), [99, 9]))).toBe("CONCURRENT_TRANSACTIONS");
   });
 
   it.each([
     [1, "change: PrepareAbort 7/4"],
     [2, "change: PrepareAbort 7/4"],
-  ])("aborts an open transaction first, with transaction.version %i", (version, answer) => {
-    expect(shortly(init(situation(ongoing()), null, version))).toBe(answer);
+  ])("aborts an open transaction first, with transaction.version %i", (version, outcome) => {
+    expect(summarize(init(situation(ongoing()), null, version))).toBe(outcome);
   });
 
-  describe("of a producer that wants to go on (KIP-360)", () => {
+  describe("for a producer that recovers from an error (KIP-360)", () => {
     it.each([
-      ["with what it has", [7, 3], "change: Empty 7/4"],
-      ["with an epoch that was taken from it", [7, 2], "PRODUCER_FENCED"],
-      ["with an id that was taken from it", [6, 3], "PRODUCER_FENCED"],
-    ] as const)("%s", (_, expected, answer) => {
-      expect(shortly(init(situation(transaction()), [...expected]))).toBe(answer);
+      ["with its current id and epoch", [7, 3], "change: Empty 7/4"],
+      ["with a fenced epoch", [7, 2], "PRODUCER_FENCED"],
+      ["with a replaced id", [6, 3], "PRODUCER_FENCED"],
+    ] as const)("%s", (_, expected, outcome) => {
+      expect(summarize(init(situation(transaction()), [...expected]))).toBe(outcome);
     });
 
-    it("gives the same answer again where it was lost, and fences it once another one has come", () => {
+    it("repeats a lost response, but fences the producer once another one has started", () => {
       const first = changed(init(situation(transaction()), [7, 3]));
       const again = changed(init(situation(first), [7, 3]));
       expect(again).toMatchObject({ producerId: 7, producerEpoch: 4 });
-      expect(shortly(init(situation(again), [7, 3]))).toBe("change: Empty 7/4");
+      expect(summarize(init(situation(again), [7, 3]))).toBe("change: Empty 7/4");
       const other = changed(init(situation(again)));
-      expect(shortly(init(situation(other), [7, 3]))).toBe("PRODUCER_FENCED");
-      expect(shortly(init(situation(other), [7, 4]))).toBe("PRODUCER_FENCED");
+      expect(summarize(init(situation(other), [7, 3]))).toBe("PRODUCER_FENCED");
+      expect(summarize(init(situation(other), [7, 4]))).toBe("PRODUCER_FENCED");
     });
 
-    it("gives the same answer again where that used up the epochs", () => {
+    it("repeats a lost response that exhausted the epochs", () => {
       const last = transaction({ producerEpoch: LAST_EPOCH, lastProducerEpoch: LAST_EPOCH - 1 });
-      expect(shortly(init(situation(last), [7, LAST_EPOCH - 1]))).toBe(`change: Empty 7/${LAST_EPOCH}`);
+      expect(summarize(init(situation(last), [7, LAST_EPOCH - 1]))).toBe(`change: Empty 7/${LAST_EPOCH}`);
       const rotated = changed(init(situation(last, { newProducerId: 8 }), [7, LAST_EPOCH]));
       expect(rotated).toMatchObject({ producerId: 8, producerEpoch: 0 });
       const again = changed(init(situation(rotated), [7, LAST_EPOCH]));
-      expect(shortly(init(situation(again), [7, LAST_EPOCH]))).toBe("change: Empty 8/0");
+      expect(summarize(init(situation(again), [7, LAST_EPOCH]))).toBe("change: Empty 8/0");
     });
   });
 
-  it("goes on with another producer id where the epochs are used up", () => {
+  it("switches to a new producer id when the epochs are exhausted", () => {
     for (const producerEpoch of [LAST_EPOCH, EPOCH_MAX]) {
       const at = transaction({ producerEpoch });
-      expect(shortly(init(situation(at)))).toBe("needs a producer id");
-      expect(shortly(init(situation(at, { newProducerId: 8 })))).toBe("change: Empty 8/0");
+      expect(summarize(init(situation(at)))).toBe("needs a producer id");
+      expect(summarize(init(situation(at, { newProducerId: 8 })))).toBe("change: Empty 8/0");
     }
   });
 });
@@ -137,30 +137,30 @@ describe("AddPartitionsToTxn", () => {
     expect(after.transactionVersion).toBe(2);
   });
 
-  it("adds to an open one, whose time goes on", () => {
+  it("adds to an open transaction without resetting its start time", () => {
     const before = ongoing();
     const after = changed(decideAdd(request, situation(before)));
     expect(after).toMatchObject({ partitions: new Map([...partitions, ["t", new Set([0, 1])]]), startedMs: 1000 });
     expect(before.partitions).toEqual(new Map([["t", new Set([0])]]));
   });
 
-  it("writes nothing for partitions that are in it, where the epoch says which transaction is meant", () => {
+  it("writes nothing for known partitions if the epoch identifies the transaction", () => {
     const open = ongoing({ partitions });
     expect(decideAdd(request, situation(open))).toEqual({ kind: "keep", metadata: open });
-    expect(shortly(decideAdd({ ...request, transactionVersion: 0 }, situation(open)))).toBe("change: Ongoing 7/3");
+    expect(summarize(decideAdd({ ...request, transactionVersion: 0 }, situation(open)))).toBe("change: Ongoing 7/3");
   });
 
   it.each([
     ["an unknown id", undefined, {}, "INVALID_PRODUCER_ID_MAPPING"],
     ["another producer id", ongoing({ producerId: 8 }), {}, "INVALID_PRODUCER_ID_MAPPING"],
     ["another epoch", ongoing({ producerEpoch: 4 }), {}, "PRODUCER_FENCED"],
-    ["one that ends", ongoing({ status: "PrepareCommit", producerEpoch: 4 }), {}, "CONCURRENT_TRANSACTIONS"],
-    ["a record on its way", ongoing({ producerId: 8 }), { busy: true }, "CONCURRENT_TRANSACTIONS"],
-  ])("refuses %s", (_, current, rest, answer) => {
-    expect(shortly(decideAdd(request, situation(current, rest)))).toBe(answer);
+    ["an ending transaction", ongoing({ status: "PrepareCommit", producerEpoch: 4 }), {}, "CONCURRENT_TRANSACTIONS"],
+    ["an in-flight record", ongoing({ producerId: 8 }), { busy: true }, "CONCURRENT_TRANSACTIONS"],
+  ])("refuses %s", (_, current, rest, outcome) => {
+    expect(summarize(decideAdd(request, situation(current, rest)))).toBe(outcome);
   });
 
-  it("only to verify them, says of each whether it is in the transaction", () => {
+  it("in verify-only mode, reports for each partition whether it is in the transaction", () => {
     const verify = (current: TransactionMetadata | undefined) =>
       verifyPartitions(request, current).map((error) => errorInfo(error)!.name);
     const open = ongoing({ partitions: new Map([["u", new Set([0])]]) });
@@ -173,7 +173,7 @@ describe("AddPartitionsToTxn", () => {
 
 describe("EndTxn before transaction.version 2", () => {
   const end = (result: TransactionResult, current: TransactionMetadata | undefined, rest: Partial<Situation> = {}) =>
-    shortly(decideEnd({ producerId: 7, producerEpoch: 3, result, transactionVersion: 0 }, situation(current, rest)));
+    summarize(decideEnd({ producerId: 7, producerEpoch: 3, result, transactionVersion: 0 }, situation(current, rest)));
 
   it.each([
     ["Empty", "INVALID_TXN_STATE", "INVALID_TXN_STATE"],
@@ -187,7 +187,7 @@ describe("EndTxn before transaction.version 2", () => {
     expect(end("abort", ongoing({ status }))).toBe(abort);
   });
 
-  it("refuses who has been fenced, and who has nothing", () => {
+  it("rejects fenced and unknown producers", () => {
     expect(end("commit", ongoing({ producerEpoch: 4 }))).toBe("PRODUCER_FENCED");
     expect(end("commit", ongoing({ producerId: 8 }))).toBe("INVALID_PRODUCER_ID_MAPPING");
     expect(end("commit", undefined)).toBe("INVALID_PRODUCER_ID_MAPPING");
@@ -201,7 +201,7 @@ describe("EndTxn from transaction.version 2 on", () => {
     producerEpoch: number,
     current: TransactionMetadata | undefined,
     rest: Partial<Situation> = {},
-  ) => shortly(decideEnd({ producerId: 7, producerEpoch, result, transactionVersion: 2 }, situation(current, rest)));
+  ) => summarize(decideEnd({ producerId: 7, producerEpoch, result, transactionVersion: 2 }, situation(current, rest)));
 
   it("ends an open transaction with the next epoch", () => {
     expect(end("commit", 3, ongoing())).toBe("change: PrepareCommit 7/4");
@@ -210,7 +210,7 @@ describe("EndTxn from transaction.version 2 on", () => {
     expect(end("commit", 4, ongoing())).toBe("PRODUCER_FENCED");
   });
 
-  /** Kafka's own table: what a request gets that is repeated, with the epoch before, and one with the current epoch. */
+  /** Kafka's table: the results for a retry with the previous epoch, and for a request with the current epoch. */
   it.each([
     ["Empty", "abort", "PRODUCER_FENCED", "change: PrepareAbort 7/4"],
     ["Empty", "commit", "PRODUCER_FENCED", "INVALID_TXN_STATE"],
@@ -224,43 +224,45 @@ describe("EndTxn from transaction.version 2 on", () => {
     expect(end(result, 1, transaction({ status }))).toBe("PRODUCER_FENCED");
   });
 
-  it("waits for a record that is on its way before it says anything", () => {
+  it("waits for an in-flight record before any other result", () => {
     expect(end("commit", 0, ongoing({ producerId: 8 }), { busy: true })).toBe("CONCURRENT_TRANSACTIONS");
     expect(end("commit", 2, ongoing({ status: "PrepareCommit" }))).toBe("CONCURRENT_TRANSACTIONS");
   });
 
-  it("goes on with another producer id where the epochs are used up (KAFKA-18660)", () => {
+  it("switches to a new producer id when the epochs are exhausted (KAFKA-18660)", () => {
     const open = ongoing({ producerEpoch: LAST_EPOCH });
     const request = { producerId: 7, producerEpoch: LAST_EPOCH, result: "commit", transactionVersion: 2 } as const;
-    expect(shortly(decideEnd(request, situation(open)))).toBe("needs a producer id");
+    expect(summarize(decideEnd(request, situation(open)))).toBe("needs a producer id");
     const ending = changed(decideEnd(request, situation(open, { newProducerId: 8 })));
     expect(ending).toMatchObject({ producerId: 7, producerEpoch: EPOCH_MAX, nextProducerId: 8 });
     const ended = completed(ending, 6000);
     expect(ended).toMatchObject({ producerId: 8, producerEpoch: 0, previousProducerId: 7, nextProducerId: -1 });
-    expect(shortly(decideEnd(request, situation(ended)))).toBe("keep: CompleteCommit 8/0");
-    expect(shortly(decideEnd({ ...request, producerEpoch: 5 }, situation(ended)))).toBe("INVALID_PRODUCER_ID_MAPPING");
+    expect(summarize(decideEnd(request, situation(ended)))).toBe("keep: CompleteCommit 8/0");
+    expect(summarize(decideEnd({ ...request, producerEpoch: 5 }, situation(ended)))).toBe(
+      "INVALID_PRODUCER_ID_MAPPING",
+    );
   });
 });
 
-describe("a producer that takes too long", () => {
+describe("a producer whose transaction times out", () => {
   it.each([0, 1, 2])("is fenced by one epoch, with transaction.version %i (KAFKA-19367)", (version) => {
-    expect(shortly(decideFence(version, situation(ongoing())))).toBe("change: PrepareAbort 7/4");
+    expect(summarize(decideFence(version, situation(ongoing())))).toBe("change: PrepareAbort 7/4");
   });
 
-  it("is told that its transaction is aborted, and with which epoch to go on", () => {
+  it("learns that its transaction was aborted, and gets the next epoch", () => {
     const aborted = completed(changed(decideFence(2, situation(ongoing()))), 6000);
     const end = { producerId: 7, producerEpoch: 3, transactionVersion: 2 };
-    expect(shortly(decideEnd({ ...end, result: "abort" }, situation(aborted)))).toBe("keep: CompleteAbort 7/4");
-    expect(shortly(decideEnd({ ...end, result: "commit" }, situation(aborted)))).toBe("INVALID_TXN_STATE");
+    expect(summarize(decideEnd({ ...end, result: "abort" }, situation(aborted)))).toBe("keep: CompleteAbort 7/4");
+    expect(summarize(decideEnd({ ...end, result: "commit" }, situation(aborted)))).toBe("INVALID_TXN_STATE");
   });
 
   it("can be fenced with the last epoch, after which there is another producer id", () => {
     const open = ongoing({ producerEpoch: LAST_EPOCH });
-    expect(shortly(decideFence(1, situation(open)))).toBe(`change: PrepareAbort 7/${EPOCH_MAX}`);
-    expect(shortly(decideFence(2, situation(open)))).toBe("needs a producer id");
+    expect(summarize(decideFence(1, situation(open)))).toBe(`change: PrepareAbort 7/${EPOCH_MAX}`);
+    expect(summarize(decideFence(2, situation(open)))).toBe("needs a producer id");
   });
 
-  it("is left alone once its transaction has ended", () => {
-    expect(decideFence(2, situation(transaction()))).toEqual({ kind: "refuse", error: errorCodes.INVALID_TXN_STATE });
+  it("is not fenced once its transaction has ended", () => {
+    expect(decideFence(2, situation(transaction()))).toEqual({ kind: "reject", error: errorCodes.INVALID_TXN_STATE });
   });
 });

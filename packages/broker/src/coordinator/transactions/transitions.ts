@@ -1,8 +1,9 @@
 /**
- * What requests make of a transactional id. Pure functions: they know neither logs nor clocks, and whoever calls them writes the record that they ask for
- * before anything of it counts.
+ * State transitions of a transactional id, as pure functions without I/O or clocks. The caller must commit the
+ * resulting record before a decision takes effect.
  *
- * The protocol is Kafka's: KIP-98, fencing by KIP-360, and from `transaction.version` 2 on KIP-890, by which each end of a transaction raises the epoch.
+ * The protocol is Kafka's: KIP-98, fencing as in KIP-360, and from `transaction.version` 2 on KIP-890, which bumps the
+ * epoch at the end of each transaction.
  */
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { TopicPartition } from "../delivery/ports.ts";
@@ -20,23 +21,23 @@ import {
 } from "./transaction-metadata.ts";
 
 export type Decision =
-  | { readonly kind: "refuse"; readonly error: number }
-  /** All is as the request wants it. */
+  | { readonly kind: "reject"; readonly error: number }
+  /** The request is already satisfied. */
   | { readonly kind: "keep"; readonly metadata: TransactionMetadata }
   | { readonly kind: "change"; readonly to: TransactionMetadata }
-  /** To be decided again with a producer id that nobody has had. */
+  /** The caller must allocate a producer id and decide again. */
   | { readonly kind: "needsProducerId" };
 
-/** What a decision depends on beside the request. */
+/** The inputs of a decision other than the request. */
 export interface Situation {
-  /** Undefined where nothing is stored for the id. */
+  /** Undefined if nothing is stored for the id. */
   readonly current: TransactionMetadata | undefined;
-  /** Whether a record of this id is on its way, or may yet turn out to be in the log. */
+  /** Whether a record of this id is in flight or in doubt. */
   readonly busy: boolean;
-  /** False where `current` is what the id will be once its records that are on their way are committed. */
+  /** False if `current` includes in-flight records. */
   readonly isCommitted: boolean;
   readonly nowMs: number;
-  /** One that nobody has had; null until a decision has asked for it. */
+  /** A newly allocated producer id; null until a decision requests one. */
   readonly newProducerId: number | null;
 }
 
@@ -44,7 +45,7 @@ export type TransactionResult = "commit" | "abort";
 
 export interface InitRequest {
   readonly timeoutMs: number;
-  /** What the producer has, where it wants to go on after an error (KIP-360); null for one that starts. */
+  /** The producer's current id and epoch if it is recovering from an error (KIP-360); null for a new producer. */
   readonly expected: ProducerIdentity | null;
   /** The cluster's `transaction.version`. */
   readonly transactionVersion: number;
@@ -66,12 +67,13 @@ export interface EndRequest extends ProducerIdentity {
 }
 
 /**
- * InitProducerId. Where a transaction is open, it is aborted first: then the decision leads to PrepareAbort, and the producer has to ask again.
+ * Decides InitProducerId. An open transaction is aborted first: the result is PrepareAbort, and the producer must
+ * retry.
  */
 export function decideInit(request: InitRequest, situation: Situation): Decision {
   const { current, busy, nowMs, newProducerId } = situation;
   const { expected, timeoutMs } = request;
-  if (busy) return refuse(errorCodes.CONCURRENT_TRANSACTIONS);
+  if (busy) return reject(errorCodes.CONCURRENT_TRANSACTIONS);
   const begins = { status: "Empty", timeoutMs, partitions: NO_PARTITIONS, startedMs: -1, updatedMs: nowMs } as const;
   if (current === undefined) {
     if (newProducerId === null) return { kind: "needsProducerId" };
@@ -84,18 +86,18 @@ export function decideInit(request: InitRequest, situation: Situation): Decision
       lastProducerEpoch: NO_PRODUCER_EPOCH,
     });
   }
-  if (isEnding(current)) return refuse(errorCodes.CONCURRENT_TRANSACTIONS);
-  if (expected !== null && !mayGoOn(current, expected)) return refuse(errorCodes.PRODUCER_FENCED);
+  if (isEnding(current)) return reject(errorCodes.CONCURRENT_TRANSACTIONS);
+  if (expected !== null && !ownsProducerId(current, expected)) return reject(errorCodes.PRODUCER_FENCED);
   if (current.status === "Ongoing") {
     SIMULATION: globalThis.chronikSometimes?.("a producer finds the transaction of its predecessor open");
     return decideFence(request.transactionVersion, situation);
   }
   const { producerId, producerEpoch, lastProducerEpoch } = current;
-  // The answer to the same request was lost. Nobody else has come since, or there would be no last epoch.
+  // A retry after a lost response. No other producer has started since, or the last epoch would be unset.
   if (expected !== null && expected.producerEpoch !== producerEpoch && expected.producerEpoch === lastProducerEpoch) {
     return change({ ...current, ...begins });
   }
-  if (expected !== null && expected.producerEpoch !== producerEpoch) return refuse(errorCodes.PRODUCER_FENCED);
+  if (expected !== null && expected.producerEpoch !== producerEpoch) return reject(errorCodes.PRODUCER_FENCED);
   const raised = {
     ...current,
     ...begins,
@@ -108,14 +110,15 @@ export function decideInit(request: InitRequest, situation: Situation): Decision
   return change({ ...raised, producerId: newProducerId, producerEpoch: 0 });
 }
 
-/** AddPartitionsToTxn, and AddOffsetsToTxn. The first partitions open a transaction. */
+/** Decides AddPartitionsToTxn and AddOffsetsToTxn. The first partitions open a transaction. */
 export function decideAdd(request: AddRequest, { current, busy, isCommitted, nowMs }: Situation): Decision {
-  // First: the producer may have been told of an id and epoch that count only when that record does.
-  if (busy || (current !== undefined && isEnding(current))) return refuse(errorCodes.CONCURRENT_TRANSACTIONS);
-  if (current?.producerId !== request.producerId) return refuse(errorCodes.INVALID_PRODUCER_ID_MAPPING);
-  if (current.producerEpoch !== request.producerEpoch) return refuse(errorCodes.PRODUCER_FENCED);
+  // Checked first: the producer may have an id and epoch that become valid only when the pending record commits.
+  if (busy || (current !== undefined && isEnding(current))) return reject(errorCodes.CONCURRENT_TRANSACTIONS);
+  if (current?.producerId !== request.producerId) return reject(errorCodes.INVALID_PRODUCER_ID_MAPPING);
+  if (current.producerEpoch !== request.producerEpoch) return reject(errorCodes.PRODUCER_FENCED);
   const isOpen = current.status === "Ongoing";
-  // Without an epoch of its own, this can be a transaction that has ended, for a coordinator that has not heard of its successor. What it writes is lost.
+  // Without an epoch per transaction, a deposed coordinator could be looking at a transaction that has ended. Writing a
+  // record detects that, because its write fails.
   const isSure = isCommitted && request.transactionVersion >= EPOCH_PER_TRANSACTION;
   if (isOpen && isSure && hasPartitions(current.partitions, request.partitions)) {
     return { kind: "keep", metadata: current };
@@ -131,7 +134,7 @@ export function decideAdd(request: AddRequest, { current, busy, isCommitted, now
   });
 }
 
-/** One error for each partition: whether it belongs to the producer's open transaction. */
+/** Returns one error code per partition: 0 if it is in the producer's open transaction. */
 export function verifyPartitions(
   request: ProducerIdentity & { readonly partitions: readonly TopicPartition[] },
   current: TransactionMetadata | undefined,
@@ -145,53 +148,54 @@ export function verifyPartitions(
   );
 }
 
-/** EndTxn. A decision to change leads to PrepareCommit or PrepareAbort. */
+/** Decides EndTxn. For an open transaction the result is PrepareCommit or PrepareAbort. */
 export function decideEnd(request: EndRequest, situation: Situation): Decision {
   return request.transactionVersion >= EPOCH_PER_TRANSACTION
     ? decideEndWithEpoch(request, situation)
     : decideEndWithoutEpoch(request, situation);
 }
 
-/** Before KIP-890: the epoch stays, so that a repeated request cannot be told from one that comes too late. */
+/** Before KIP-890 the epoch does not change, so a retry cannot be distinguished from a delayed request. */
 function decideEndWithoutEpoch(request: EndRequest, situation: Situation): Decision {
   const { current, busy } = situation;
-  if (current?.producerId !== request.producerId) return refuse(errorCodes.INVALID_PRODUCER_ID_MAPPING);
-  if (current.producerEpoch !== request.producerEpoch) return refuse(errorCodes.PRODUCER_FENCED);
-  if (busy || isEnding(current)) return refuse(errorCodes.CONCURRENT_TRANSACTIONS);
+  if (current?.producerId !== request.producerId) return reject(errorCodes.INVALID_PRODUCER_ID_MAPPING);
+  if (current.producerEpoch !== request.producerEpoch) return reject(errorCodes.PRODUCER_FENCED);
+  if (busy || isEnding(current)) return reject(errorCodes.CONCURRENT_TRANSACTIONS);
   if (current.status === "Ongoing") return prepare(request, situation, current);
   const wanted = request.result === "commit" ? "CompleteCommit" : "CompleteAbort";
-  // That may be the transaction before, for a coordinator that has not heard of its successor. What it writes is lost.
+  // A deposed coordinator could be looking at the previous transaction. Writing a record detects that, because its
+  // write fails.
   return current.status === wanted
     ? change({ ...current, updatedMs: situation.nowMs })
-    : refuse(errorCodes.INVALID_TXN_STATE);
+    : reject(errorCodes.INVALID_TXN_STATE);
 }
 
 /**
- * With KIP-890 a request with the last epoch is a repeated one, and gets the same answer again. With the current one, an abort is always possible: the
- * producer may not know whether anything of its transaction has arrived.
+ * With KIP-890, a request with the previous epoch is a retry and gets the same response. With the current epoch an
+ * abort is always allowed, because the producer may not know whether its transaction has started.
  */
 function decideEndWithEpoch(request: EndRequest, situation: Situation): Decision {
   const { current, busy } = situation;
-  if (busy || (current !== undefined && isEnding(current))) return refuse(errorCodes.CONCURRENT_TRANSACTIONS);
-  if (current === undefined) return refuse(errorCodes.INVALID_PRODUCER_ID_MAPPING);
+  if (busy || (current !== undefined && isEnding(current))) return reject(errorCodes.CONCURRENT_TRANSACTIONS);
+  if (current === undefined) return reject(errorCodes.INVALID_PRODUCER_ID_MAPPING);
   const isComplete = current.status === "CompleteCommit" || current.status === "CompleteAbort";
   const isRepeated = isComplete && isLastIdentity(current, request);
-  if (current.producerId !== request.producerId && !isRepeated) return refuse(errorCodes.INVALID_PRODUCER_ID_MAPPING);
-  if (current.producerEpoch !== request.producerEpoch && !isRepeated) return refuse(errorCodes.PRODUCER_FENCED);
+  if (current.producerId !== request.producerId && !isRepeated) return reject(errorCodes.INVALID_PRODUCER_ID_MAPPING);
+  if (current.producerEpoch !== request.producerEpoch && !isRepeated) return reject(errorCodes.PRODUCER_FENCED);
   if (isRepeated) {
-    SIMULATION: globalThis.chronikSometimes?.("a producer asks again for the end of its transaction");
+    SIMULATION: globalThis.chronikSometimes?.("a producer retries EndTxn");
     const ended = current.status === "CompleteCommit" ? "commit" : "abort";
-    return request.result === ended ? { kind: "keep", metadata: current } : refuse(errorCodes.INVALID_TXN_STATE);
+    return request.result === ended ? { kind: "keep", metadata: current } : reject(errorCodes.INVALID_TXN_STATE);
   }
-  if (current.status !== "Ongoing" && request.result === "commit") return refuse(errorCodes.INVALID_TXN_STATE);
+  if (current.status !== "Ongoing" && request.result === "commit") return reject(errorCodes.INVALID_TXN_STATE);
   return prepare(request, situation, current);
 }
 
-/** Aborts an open transaction whose producer is to be kept from going on with it: it took too long, or another one has come. */
+/** Aborts an open transaction and fences its producer, after a timeout or because a new producer has started. */
 export function decideFence(transactionVersion: number, situation: Situation): Decision {
   const { current, busy, nowMs } = situation;
-  if (busy) return refuse(errorCodes.CONCURRENT_TRANSACTIONS);
-  if (current?.status !== "Ongoing") return refuse(errorCodes.INVALID_TXN_STATE);
+  if (busy) return reject(errorCodes.CONCURRENT_TRANSACTIONS);
+  if (current?.status !== "Ongoing") return reject(errorCodes.INVALID_TXN_STATE);
   if (transactionVersion >= EPOCH_PER_TRANSACTION) {
     return prepare({ result: "abort", transactionVersion }, situation, current);
   }
@@ -206,7 +210,7 @@ export function decideFence(transactionVersion: number, situation: Situation): D
   });
 }
 
-/** What comes after PrepareCommit or PrepareAbort, once each partition has its marker. */
+/** Returns the state that follows PrepareCommit or PrepareAbort once all markers are written. */
 export function completed(current: TransactionMetadata, nowMs: number): TransactionMetadata {
   const { status, producerId, nextProducerId, transactionVersion } = current;
   const changesId = transactionVersion >= EPOCH_PER_TRANSACTION && nextProducerId !== NO_PRODUCER_ID;
@@ -247,7 +251,7 @@ function prepare(
   return change({ ...raised, nextProducerId: newProducerId });
 }
 
-/** Whether that is what the producer had before the end of its last transaction gave it what it has now. */
+/** Whether this is the id and epoch that the producer had before its last transaction ended. */
 function isLastIdentity(current: TransactionMetadata, asked: ProducerIdentity): boolean {
   if (current.producerId === asked.producerId) return current.producerEpoch === asked.producerEpoch + 1;
   return (
@@ -255,19 +259,19 @@ function isLastIdentity(current: TransactionMetadata, asked: ProducerIdentity): 
   );
 }
 
-/** Whether the id is the producer's own. Its epoch is compared afterwards. */
-function mayGoOn(current: TransactionMetadata, expected: ProducerIdentity): boolean {
+/** Whether the producer id matches. The epoch is checked separately. */
+function ownsProducerId(current: TransactionMetadata, expected: ProducerIdentity): boolean {
   if (expected.producerId === current.producerId) return true;
   return expected.producerId === current.previousProducerId && isExhausted(expected.producerEpoch);
 }
 
-/** Nobody is given the last epoch: whoever has the one before it goes on with another producer id. */
+/** The maximum epoch is reserved, so a producer at the epoch before it must switch to a new producer id. */
 function isExhausted(producerEpoch: number): boolean {
   return producerEpoch >= EPOCH_MAX - 1;
 }
 
-function refuse(error: number): Decision {
-  return { kind: "refuse", error };
+function reject(error: number): Decision {
+  return { kind: "reject", error };
 }
 
 function change(to: TransactionMetadata): Decision {

@@ -4,7 +4,7 @@ import type { ResourceOperation, ResourceType } from "../../ports.ts";
 import { AclAuthorizer } from "./acl-authorizer.ts";
 import { type Acl, OPERATION, PATTERN, PERMISSION, RESOURCE_TYPE, writeAcl } from "./acls.ts";
 
-/** As in `allow User:alice read topic orders* from 10.0.0.1`, where `orders*` is a prefix, and `from` can be left out. */
+/** Parses `allow User:alice read topic orders* from 10.0.0.1`. `orders*` is a prefix, and `from` is optional. */
 function acl(words: string): string {
   const [permission, principal, operation, type, name = "", , host = "*"] = words.split(" ");
   const isPrefix = name.length > 1 && name.endsWith("*");
@@ -29,7 +29,7 @@ function cluster(acls: readonly string[], { superUsers = [] as string[], allowsE
     change: (list: readonly string[]) => {
       current = mapOf(list);
     },
-    /** As in `User:alice read topic orders`. */
+    /** Checks an action such as `User:alice read topic orders`. */
     may: (words: string, host = "10.0.0.1") => {
       const [principal, operation, type, name] = words.split(" ");
       const asked = [clientOf(principal!, host), operation as ResourceOperation, type as ResourceType] as const;
@@ -44,21 +44,21 @@ function cluster(acls: readonly string[], { superUsers = [] as string[], allowsE
 }
 
 it.each<[string, string[], string[], string[]]>([
-  ["without an ACL nobody may do anything", [], [], ["User:alice read topic orders"]],
+  ["everything is denied without an ACL", [], [], ["User:alice read topic orders"]],
   [
-    "an ACL is for one user, operation and name",
+    "an ACL applies to one user, operation and name",
     ["allow User:alice write topic orders"],
     ["User:alice write topic orders"],
     ["User:bob write topic orders", "User:alice read topic orders", "User:alice write topic orders2"],
   ],
   [
-    "prefixes and * stand for names, User:* for everybody, ALL for operations",
+    "prefixes and * match names, User:* matches all users, and ALL matches all operations",
     ["allow User:alice read topic app-*", "allow User:* read group *", "allow User:bob all topic x"],
     ["User:alice read topic app-1", "User:alice read topic app-", "User:eve read group any", "User:bob delete topic x"],
     ["User:alice read topic app", "User:alice read topic my-app-1", "User:eve write group any"],
   ],
   [
-    "what denies counts more than what allows, however general it is",
+    "a deny overrides an allow, however general it is",
     [
       "allow User:alice read topic orders",
       "deny User:* read topic o*",
@@ -69,7 +69,7 @@ it.each<[string, string[], string[], string[]]>([
     ["User:alice read topic orders", "User:bob read topic orders", "User:bob write topic payments"],
   ],
   [
-    "who may do more may describe, and who is denied more may still",
+    "an allow implies describe, but a deny does not deny it",
     [
       "allow User:a read topic t",
       "allow User:b alterConfigs topic t",
@@ -79,13 +79,13 @@ it.each<[string, string[], string[], string[]]>([
     ["User:a describe topic t", "User:b describeConfigs topic t", "User:c describe topic t"],
     ["User:a describeConfigs topic t", "User:b describe topic t", "User:c read topic t"],
   ],
-])("%s", (_title, acls, allowed, refused) => {
+])("%s", (_title, acls, allowed, denied) => {
   const { may } = cluster(acls);
   expect(allowed.filter((words) => !may(words))).toEqual([]);
-  expect(refused.filter((words) => may(words))).toEqual([]);
+  expect(denied.filter((words) => may(words))).toEqual([]);
 });
 
-it("follows the ACLs as they change, and remembers nothing that no longer holds", () => {
+it("follows ACL changes and keeps no stale decisions", () => {
   const { may, change } = cluster(["allow User:alice read topic orders", "allow User:alice read topic pay*"]);
   expect(may("User:alice read topic orders")).toBe(true);
   change(["allow User:alice read topic pay*", "deny User:alice read topic payments"]);
@@ -96,7 +96,7 @@ it("follows the ACLs as they change, and remembers nothing that no longer holds"
   expect(may("User:alice read topic payroll")).toBe(false);
 });
 
-it("knows clients by their addresses", () => {
+it("matches clients by address", () => {
   const { may } = cluster([
     "allow User:alice read topic t from 10.0.0.0/8",
     "deny User:alice read topic t from 10.0.0.2",
@@ -114,7 +114,7 @@ it("super users may do everything", () => {
   ]);
 });
 
-it("where everybody may use what no ACL is about, one ACL ends that", () => {
+it("if resources without ACLs are open to all, one ACL closes a resource", () => {
   const { may, change } = cluster(["allow User:alice read topic t"], { allowsEveryoneWithoutAcl: true });
   expect(may("User:bob write topic other")).toBe(true);
   expect(may("User:bob read topic t")).toBe(false);
@@ -132,11 +132,11 @@ it.each<[boolean, string[]]>([
   [true, ["allow User:a write topic t*", "deny User:a write topic t1*"]],
   [false, ["allow User:a all topic t", "deny User:a all topic *"]],
   [true, ["allow User:a all topic *", "deny User:a all topic t*"]],
-])("whether there may be a topic to write to is %s with %j", (expected, acls) => {
+])("write access to any topic is %s with %j", (expected, acls) => {
   expect(cluster(acls).may("User:a write topic")).toBe(expected);
 });
 
-it("says which ACL it goes by", () => {
+it("reports the deciding ACL", () => {
   const { reason } = cluster(["deny User:* read topic pay*", "allow User:a read topic payments"]);
   expect(reason("User:a read topic payments")).toBe("ACL: DENY User:* READ on TOPIC PREFIXED pay from *");
   expect(reason("User:a write topic payments")).toBe("no ACL allows it");

@@ -1,40 +1,40 @@
 import type { AclOptions } from "../../config/broker-options.ts";
 import { PersistentMap } from "../../metadata/persistent-map.ts";
 import type { Authorizer, RequestOrigin, ResourceOperation, ResourceType } from "../../ports.ts";
-import { AclIndex, type Finding, type Question } from "./acl-index.ts";
+import { AclIndex, type AclQuery, type Finding } from "./acl-index.ts";
 import { describeAcl, OPERATION, PERMISSION, RESOURCE_TYPE } from "./acls.ts";
 import { hostAt } from "./hosts.ts";
 
-/** So many decisions are remembered. Clients choose names, so their number and length have limits. */
+/** Size of the decision cache. Clients choose the names, so their number and length are limited. */
 const DECISIONS_MAX = 100_000;
-/** The longest that a topic can have. */
+/** The maximum length of a topic name. */
 const NAME_LENGTH_MAX = 249;
 
 const TYPES_MAX = 8;
-/** Behind those of all operations: whether there is anything that the client may do this with. */
-const ANY_PLACE = 1024;
-/** That no entry has. */
+/** Offset of the cache keys for `allowsAny`, above those of all operations. */
+const ANY_KEY_OFFSET = 1024;
+/** A name that no ACL has. */
 const NO_NAME = "";
 
-/** What was decided about one client, operation and type, by names. */
+/** Cached decisions for one client, operation and resource type, by resource name. */
 type Decisions = Map<string, boolean>;
 
 /**
- * Decides by the ACLs in the cluster's metadata, as this node knows it, the way Kafka's StandardAuthorizer does.
+ * Authorizes requests against the ACLs in this node's metadata image, like Kafka's StandardAuthorizer.
  *
- * Produce and Fetch ask for every topic of every request: decisions are remembered until an ACL changes.
+ * Produce and Fetch check every topic of every request, so decisions are cached until an ACL changes.
  */
 export class AclAuthorizer implements Authorizer {
   readonly #options: AclOptions;
   readonly #acls: () => PersistentMap<string>;
   readonly #index = new AclIndex();
-  /** What the index is made of. */
+  /** The ACLs that the index was built from. */
   #indexed: PersistentMap<string> = PersistentMap.of();
-  /** By user, address, and operation with type. */
+  /** The cache, by principal, address, and operation with resource type. */
   readonly #clients = new Map<string, Map<string, Map<number, Decisions>>>();
-  #remembered = 0;
+  #cachedCount = 0;
 
-  /** @param acls Those that hold now. */
+  /** @param acls Returns the current ACLs. */
   constructor(options: AclOptions, acls: () => PersistentMap<string>) {
     this.#options = options;
     this.#acls = acls;
@@ -42,28 +42,28 @@ export class AclAuthorizer implements Authorizer {
 
   allows(client: RequestOrigin, operation: ResourceOperation, type: ResourceType, name: string): boolean {
     if (this.#options.superUsers.has(client.principal)) return true;
-    this.#keepUp();
-    const decisions = this.#decisionsOf(client, placeOf(operation, type));
+    this.#refresh();
+    const decisions = this.#decisionsOf(client, cacheKeyOf(operation, type));
     const known = decisions.get(name);
     if (known !== undefined) return known;
-    const allowed = this.#allows(this.#index.find(questionOf(client, operation, type), name));
-    if (name.length <= NAME_LENGTH_MAX) this.#remember(decisions, name, allowed);
+    const allowed = this.#allows(this.#index.find(queryOf(client, operation, type), name));
+    if (name.length <= NAME_LENGTH_MAX) this.#cache(decisions, name, allowed);
     return allowed;
   }
 
   allowsAny(client: RequestOrigin, operation: ResourceOperation, type: ResourceType): boolean {
     if (this.allows(client, operation, type, NO_NAME)) return true;
-    const decisions = this.#decisionsOf(client, ANY_PLACE + placeOf(operation, type));
+    const decisions = this.#decisionsOf(client, ANY_KEY_OFFSET + cacheKeyOf(operation, type));
     const known = decisions.get(NO_NAME);
     if (known !== undefined) return known;
-    const allowed = this.#index.findAny(questionOf(client, operation, type));
-    this.#remember(decisions, NO_NAME, allowed);
+    const allowed = this.#index.findAny(queryOf(client, operation, type));
+    this.#cache(decisions, NO_NAME, allowed);
     return allowed;
   }
 
   reason(client: RequestOrigin, operation: ResourceOperation, type: ResourceType, name: string): string {
-    this.#keepUp();
-    const { acl } = this.#index.find(questionOf(client, operation, type), name);
+    this.#refresh();
+    const { acl } = this.#index.find(queryOf(client, operation, type), name);
     return acl === null ? "no ACL allows it" : `ACL: ${describeAcl(acl)}`;
   }
 
@@ -72,47 +72,43 @@ export class AclAuthorizer implements Authorizer {
     return finding.isFree && this.#options.allowsEveryoneWithoutAcl;
   }
 
-  #keepUp(): void {
+  #refresh(): void {
     const acls = this.#acls();
     if (acls !== this.#indexed) {
       this.#index.update(PersistentMap.changesBetween(this.#indexed, acls));
       this.#indexed = acls;
-    } else if (this.#remembered < DECISIONS_MAX) return;
+    } else if (this.#cachedCount < DECISIONS_MAX) return;
     this.#clients.clear();
-    this.#remembered = 0;
+    this.#cachedCount = 0;
   }
 
-  #decisionsOf({ principal, clientHost }: RequestOrigin, place: number): Decisions {
-    const places = mapIn(mapIn(this.#clients, principal), clientHost);
-    const known = places.get(place);
+  #decisionsOf({ principal, clientHost }: RequestOrigin, cacheKey: number): Decisions {
+    const byKey = mapIn(mapIn(this.#clients, principal), clientHost);
+    const known = byKey.get(cacheKey);
     if (known !== undefined) return known;
-    this.#remembered++;
-    return mapIn(places, place);
+    this.#cachedCount++;
+    return mapIn(byKey, cacheKey);
   }
 
-  #remember(decisions: Decisions, name: string, allowed: boolean): void {
+  #cache(decisions: Decisions, name: string, allowed: boolean): void {
     decisions.set(name, allowed);
-    this.#remembered++;
+    this.#cachedCount++;
   }
 }
 
-/** What a map has under a key, which is an empty map at first. */
+/** Returns the inner map for a key, creating it if necessary. */
 function mapIn<Key, InnerKey, Inner>(maps: Map<Key, Map<InnerKey, Inner>>, key: Key): Map<InnerKey, Inner> {
   const known = maps.get(key);
   if (known !== undefined) return known;
-  const made = new Map<InnerKey, Inner>();
-  maps.set(key, made);
-  return made;
+  const created = new Map<InnerKey, Inner>();
+  maps.set(key, created);
+  return created;
 }
 
-function placeOf(operation: ResourceOperation, type: ResourceType): number {
+function cacheKeyOf(operation: ResourceOperation, type: ResourceType): number {
   return OPERATION[operation] * TYPES_MAX + RESOURCE_TYPE[type];
 }
 
-function questionOf(
-  { principal, clientHost }: RequestOrigin,
-  operation: ResourceOperation,
-  type: ResourceType,
-): Question {
+function queryOf({ principal, clientHost }: RequestOrigin, operation: ResourceOperation, type: ResourceType): AclQuery {
   return { principal, host: hostAt(clientHost), operation: OPERATION[operation], resourceType: RESOURCE_TYPE[type] };
 }

@@ -2,8 +2,8 @@ import type { MapChange } from "../../metadata/persistent-map.ts";
 import {
   type Acl,
   ALL_OPERATIONS,
+  ANY_PRINCIPAL,
   ANY_RESOURCE,
-  ANYBODY,
   OPERATION,
   PATTERN,
   PERMISSION,
@@ -17,42 +17,42 @@ interface Entry {
   readonly isFrom: (host: Host) => boolean;
 }
 
-/** All entries for one name, or one beginning of names, by their principals. */
+/** The entries for one name or prefix, by principal. */
 type Pattern = Map<string, Entry[]>;
 
-/** All entries for one type of resource. */
+/** The entries for one resource type. */
 interface Patterns {
   readonly literal: Map<string, Pattern>;
   readonly prefixed: Map<string, Pattern>;
-  /** How long the prefixes are, ascending. */
+  /** The prefix lengths, ascending. */
   lengths: readonly number[];
 }
 
-export interface Question {
+export interface AclQuery {
   readonly principal: string;
   readonly host: Host;
   readonly operation: number;
   readonly resourceType: number;
 }
 
-/** What the entries say of one question. */
+/** The result of an ACL lookup. */
 export type Finding =
-  /** The entry that counts. */
+  /** The deciding entry. */
   | { readonly acl: Acl }
-  /** No entry is for this client and operation; `isFree` where there is none for the resource at all. */
+  /** No entry matches the client and operation. `isFree` is true if the resource has no entries at all. */
   | { readonly acl: null; readonly isFree: boolean };
 
-/** Who may do more may describe, too. That holds for what is allowed, and not for what is denied. */
+/** Operations that imply a describe operation. This applies to allow entries only. */
 const IMPLIED_BY: ReadonlyMap<number, readonly number[]> = new Map([
   [OPERATION.describe, [OPERATION.read, OPERATION.write, OPERATION.delete, OPERATION.alter]],
   [OPERATION.describeConfigs, [OPERATION.alterConfigs]],
 ]);
 
-/** All ACLs of a cluster, so that a question looks only at those of its resource and client. */
+/** Indexes a cluster's ACLs, so that a lookup examines only the entries for its resource and principal. */
 export class AclIndex {
   readonly #types = new Map<number, Patterns>();
 
-  /** Takes time in proportion to what has changed. */
+  /** Takes time proportional to the number of changes. */
   update(changes: readonly MapChange<string>[]): void {
     for (const { before, after } of changes) {
       if (before !== undefined) this.#remove(readAcl(before));
@@ -60,15 +60,15 @@ export class AclIndex {
     }
   }
 
-  /** As Kafka's StandardAuthorizer: what denies counts more than what allows, however general it is. */
-  find(question: Question, name: string): Finding {
-    const patterns = this.#types.get(question.resourceType);
+  /** As in Kafka's StandardAuthorizer, a deny overrides an allow, however general it is. */
+  find(query: AclQuery, name: string): Finding {
+    const patterns = this.#types.get(query.resourceType);
     let allows: Acl | null = null;
     let isFree = true;
     if (patterns !== undefined) {
       for (const pattern of patternsFor(patterns, name)) {
         isFree = false;
-        const acl = findIn(pattern, question);
+        const acl = findIn(pattern, query);
         if (acl?.permissionType === PERMISSION.deny) return { acl };
         allows = acl ?? allows;
       }
@@ -77,12 +77,13 @@ export class AclIndex {
   }
 
   /**
-   * Whether there may be a resource of this type that the client may do this with, by the entries for it. Nothing implies an operation here, as in Kafka.
+   * Whether the operation is allowed on at least one possible resource of this type. As in Kafka, implied operations do
+   * not apply.
    */
-  findAny(question: Question): boolean {
-    const { literal, prefixed } = this.#types.get(question.resourceType) ?? NO_PATTERNS;
+  findAny(query: AclQuery): boolean {
+    const { literal, prefixed } = this.#types.get(query.resourceType) ?? NO_PATTERNS;
     const permissionOn = (pattern: Pattern | undefined) =>
-      pattern === undefined ? undefined : findIn(pattern, question, { exactly: true })?.permissionType;
+      pattern === undefined ? undefined : findIn(pattern, query, { exactly: true })?.permissionType;
     const everything = permissionOn(literal.get(ANY_RESOURCE));
     if (everything !== undefined) return everything === PERMISSION.allow;
     const isDenied = (name: string) => {
@@ -115,11 +116,11 @@ export class AclIndex {
     const patterns = this.#types.get(acl.resourceType)!;
     const byName = namesOf(patterns, acl);
     const pattern = byName.get(acl.resourceName)!;
-    const gone = writeAcl(acl);
-    const left = pattern.get(acl.principal)!.filter((entry) => writeAcl(entry.acl) !== gone);
+    const removed = writeAcl(acl);
+    const left = pattern.get(acl.principal)!.filter((entry) => writeAcl(entry.acl) !== removed);
     if (left.length > 0) pattern.set(acl.principal, left);
     else pattern.delete(acl.principal);
-    // A resource without entries is free again.
+    // A resource without entries must count as unprotected again.
     if (pattern.size === 0) byName.delete(acl.resourceName);
   }
 }
@@ -130,7 +131,7 @@ function namesOf(patterns: Patterns, { patternType }: Acl): Map<string, Pattern>
   return patternType === PATTERN.prefixed ? patterns.prefixed : patterns.literal;
 }
 
-/** A length stays where its last prefix goes: to look for it costs little. */
+/** Lengths are never removed: a stale one costs only an extra lookup. */
 function lengthsOf({ lengths }: Patterns, length: number): readonly number[] {
   return lengths.includes(length) ? lengths : [...lengths, length].sort((a, b) => a - b);
 }
@@ -147,12 +148,12 @@ function* patternsFor({ literal, prefixed, lengths }: Patterns, name: string): G
   }
 }
 
-/** The entry that counts among those for one name. */
-function findIn(pattern: Pattern, question: Question, { exactly = false } = {}): Acl | null {
+/** Returns the deciding entry among those of one pattern. */
+function findIn(pattern: Pattern, query: AclQuery, { exactly = false } = {}): Acl | null {
   let allows: Acl | null = null;
-  for (const principal of [question.principal, ANYBODY]) {
+  for (const principal of [query.principal, ANY_PRINCIPAL]) {
     for (const { acl, isFrom } of pattern.get(principal) ?? []) {
-      if (!concerns(acl, question.operation, exactly) || !isFrom(question.host)) continue;
+      if (!concerns(acl, query.operation, exactly) || !isFrom(query.host)) continue;
       if (acl.permissionType === PERMISSION.deny) return acl;
       allows ??= acl;
     }
@@ -160,7 +161,7 @@ function findIn(pattern: Pattern, question: Question, { exactly = false } = {}):
   return allows;
 }
 
-function concerns({ operation, permissionType }: Acl, asked: number, exactly: boolean): boolean {
-  if (operation === asked || operation === ALL_OPERATIONS) return true;
-  return !exactly && permissionType === PERMISSION.allow && IMPLIED_BY.get(asked)?.includes(operation) === true;
+function concerns({ operation, permissionType }: Acl, requested: number, exactly: boolean): boolean {
+  if (operation === requested || operation === ALL_OPERATIONS) return true;
+  return !exactly && permissionType === PERMISSION.allow && IMPLIED_BY.get(requested)?.includes(operation) === true;
 }

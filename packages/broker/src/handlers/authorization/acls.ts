@@ -1,11 +1,11 @@
 import type { ResourceOperation, ResourceType } from "../../ports.ts";
 
-/** An access control entry, with Kafka's numbers. */
+/** An access control entry, with Kafka's numeric codes. */
 export interface Acl {
   readonly resourceType: number;
   readonly patternType: number;
   readonly resourceName: string;
-  /** `User:*` stands for everybody. */
+  /** `User:*` matches all users. */
   readonly principal: string;
   /** An address, a range as in `10.0.0.0/8`, or `*`. */
   readonly host: string;
@@ -13,7 +13,7 @@ export interface Acl {
   readonly permissionType: number;
 }
 
-/** Null and ANY are for whatever there is. */
+/** Null and ANY match every value. */
 export type AclFilter = { readonly [Name in keyof Acl]: Acl[Name] extends string ? string | null : number };
 
 const ANY = 1;
@@ -21,12 +21,12 @@ const ANY = 1;
 /** Kafka's name for the only resource of its type. */
 export const CLUSTER = "kafka-cluster";
 export const ALL_OPERATIONS = 2;
-/** The name in literal entries that are for every resource of a type. */
+/** The literal name that matches every resource of a type. */
 export const ANY_RESOURCE = "*";
-export const ANYBODY = "User:*";
+export const ANY_PRINCIPAL = "User:*";
 
 export const PERMISSION = { deny: 2, allow: 3 } as const;
-/** `match` is for filters alone: all entries that concern a resource of that name. */
+/** `match` is for filters only: it selects all entries that apply to a resource name. */
 export const PATTERN = { match: 2, literal: 3, prefixed: 4 } as const;
 
 export const RESOURCE_TYPE = {
@@ -54,7 +54,7 @@ export const OPERATION = {
   twoPhaseCommit: 15,
 } as const satisfies Record<ResourceOperation, number>;
 
-/** How an entry is stored: key and value are the same, so that what is added twice is there once. */
+/** Serializes an entry. The result is both key and value in the metadata, which prevents duplicates. */
 export function writeAcl(acl: Acl): string {
   const { resourceType, patternType, resourceName, principal, host, operation, permissionType } = acl;
   return JSON.stringify([resourceType, patternType, resourceName, principal, host, operation, permissionType]);
@@ -89,7 +89,7 @@ function matchesPattern({ patternType, resourceName }: AclFilter, acl: Acl): boo
   return acl.resourceName === resourceName || acl.resourceName === ANY_RESOURCE;
 }
 
-/** For people, in the words of Kafka's tools: `ALLOW User:alice READ on TOPIC orders from *`. */
+/** Formats an entry in the terms of Kafka's tools: `ALLOW User:alice READ on TOPIC orders from *`. */
 export function describeAcl({ permissionType, principal, operation, host, ...resource }: Acl): string {
   const pattern = resource.patternType === PATTERN.prefixed ? "PREFIXED " : "";
   const what = `${wordOf(RESOURCE_TYPE, resource.resourceType)} ${pattern}${resource.resourceName}`;
@@ -97,7 +97,7 @@ export function describeAcl({ permissionType, principal, operation, host, ...res
   return `${wordOf(PERMISSION, permissionType)} ${principal} ${verb} on ${what} from ${host}`;
 }
 
-/** As Kafka's tools spell it, e.g. `TRANSACTIONAL_ID`. */
+/** Converts a name to Kafka's spelling, such as `TRANSACTIONAL_ID`. */
 export function kafkaWord(name: string): string {
   return name.replace(/[A-Z]/g, "_$&").toUpperCase();
 }

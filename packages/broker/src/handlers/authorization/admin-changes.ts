@@ -25,19 +25,19 @@ import {
 import { CONFIG_RESOURCE } from "../config-resources.ts";
 import { describeAcl } from "./acls.ts";
 
-/** What a request has changed, item by item. Nothing secret: configurations of nodes can be passwords, and are named without their values. */
+/** Lists what a request changed, without secrets. Node configurations can be passwords, so their values are omitted. */
 type Describe<Api extends AnyApi = AnyApi> = (
   request: RequestOf<Api>,
   response: ResponseInputOf<Api>,
 ) => readonly string[];
 
-interface Answer {
+interface ItemResult {
   readonly errorCode?: number | undefined;
 }
 
 const entry = <Api extends AnyApi>(api: Api, describe: Describe<Api>) => [api.key, describe as Describe] as const;
 
-/** The requests by which people and their tools change a cluster, by the keys of their APIs. */
+/** The admin requests that change a cluster, by API key. */
 export const ADMIN_CHANGES: ReadonlyMap<number, Describe> = new Map<number, Describe>([
   entry(createTopics, ({ validateOnly }, { topics }) => (validateOnly ? [] : done(topics).map(({ name }) => name!))),
   entry(deleteTopics, (_request, { responses }) => done(responses).map(({ name, topicId }) => name ?? topicId ?? "")),
@@ -121,10 +121,10 @@ function describeConfigs(
     });
 }
 
-function done<Item extends Answer>(items: readonly Item[] | null | undefined): readonly Item[] {
+function done<Item extends ItemResult>(items: readonly Item[] | null | undefined): readonly Item[] {
   return (items ?? []).filter(isDone);
 }
 
-function isDone(answer: Answer | undefined): boolean {
-  return answer !== undefined && !answer.errorCode;
+function isDone(result: ItemResult | undefined): boolean {
+  return result !== undefined && !result.errorCode;
 }

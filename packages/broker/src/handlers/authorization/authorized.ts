@@ -5,21 +5,21 @@ import type { Services } from "../services.ts";
 import { AclAuthorizer } from "./acl-authorizer.ts";
 import { ADMIN_CHANGES } from "./admin-changes.ts";
 import { Audit } from "./audit.ts";
-import { type Court, type KnownTopics, Rights } from "./rights.ts";
+import { type AuthorizationScope, type KnownTopics, Rights } from "./rights.ts";
 import { RULES } from "./rules.ts";
 
-/** Nobody is refused anything. */
+/** An authorizer that allows everything. */
 export const ALLOWS_ALL: Authorizer = { allows: () => true, allowsAny: () => true };
 
-/** The same handlers, each behind the rule of its API. Where everybody may do everything, nothing stands before them. */
+/** Wraps each handler in the authorization rule of its API. Returns the handlers unchanged if everything is allowed. */
 export function authorized(
   handlers: ReadonlyMap<number, Handler>,
   services: Pick<Services, "ports" | "image" | "options">,
 ): ReadonlyMap<number, Handler> {
   const authorizer = authorizerOf(services);
   if (authorizer === ALLOWS_ALL) return handlers;
-  const court = { authorizer, topics: topicsOf(services), audit: new Audit(services.ports, authorizer) };
-  return new Map(Array.from(handlers, ([key, handler]) => [key, behindRule(handler, { ...court, api: handler.api })]));
+  const scope = { authorizer, topics: topicsOf(services), audit: new Audit(services.ports, authorizer) };
+  return new Map(Array.from(handlers, ([key, handler]) => [key, withRule(handler, { ...scope, api: handler.api })]));
 }
 
 function authorizerOf({ ports, options, image }: Pick<Services, "ports" | "image" | "options">): Authorizer {
@@ -27,20 +27,20 @@ function authorizerOf({ ports, options, image }: Pick<Services, "ports" | "image
   return options.acls === undefined ? ALLOWS_ALL : new AclAuthorizer(options.acls, () => image().access.acls);
 }
 
-function behindRule({ api, handle }: Handler, court: Court): Handler {
+function withRule({ api, handle }: Handler, scope: AuthorizationScope): Handler {
   const rule = RULES.get(api.key)!;
   const changesCluster = ADMIN_CHANGES.has(api.key);
   return {
     api,
     handle(request, context, respond) {
-      const verdict = rule.judge(request, new Rights(context, court));
-      if ("answer" in verdict) return respond(verdict.answer);
+      const verdict = rule.authorize(request, new Rights(context, scope));
+      if ("response" in verdict) return respond(verdict.response);
       const { complete } = verdict;
       if (complete === undefined && !changesCluster) {
         return handle(verdict.request, context, respond);
       }
       handle(verdict.request, context, (response) => {
-        if (changesCluster) court.audit.changed(api, context, verdict.request, response);
+        if (changesCluster) scope.audit.changed(api, context, verdict.request, response);
         respond(response === null || complete === undefined ? response : complete(response));
       });
     },

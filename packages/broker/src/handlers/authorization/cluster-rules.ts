@@ -32,7 +32,7 @@ import { failure, open, perItem, sinceVersion, whole } from "./rule.ts";
 
 const onCluster = (operation: ResourceOperation) => (rights: Rights) => rights.error(operation, "cluster");
 
-/** Requests that concern the cluster alone. */
+/** Rules for requests that need only a cluster permission. */
 export const CLUSTER_RULES = [
   open(apiVersions),
   open(saslHandshake),
@@ -54,14 +54,14 @@ export const CLUSTER_RULES = [
     })),
   })),
   whole(listPartitionReassignments, onCluster("describe")),
-  // Version 0 has no error for all of it.
+  // Version 0 has no top-level error code.
   sinceVersion(
     1,
     whole(electLeaders, onCluster("alter"), (request, errorCode) => ({
       errorCode,
-      ...electionsRefused(request, errorCode),
+      ...electionsDenied(request, errorCode),
     })),
-    whole(electLeaders, onCluster("alter"), electionsRefused),
+    whole(electLeaders, onCluster("alter"), electionsDenied),
   ),
   whole(describeLogDirs, onCluster("describe")),
   whole(alterReplicaLogDirs, onCluster("alter"), ({ dirs }, errorCode) => ({
@@ -87,15 +87,15 @@ export const CLUSTER_RULES = [
   whole(describeAcls, onCluster("describe")),
   perItem(createAcls, "creations", "results", {
     whole: onCluster("alter"),
-    refused: (_creation, errorCode) => failure(errorCode),
+    denied: (_creation, errorCode) => failure(errorCode),
   }),
   perItem(deleteAcls, "filters", "filterResults", {
     whole: onCluster("alter"),
-    refused: (_filter, errorCode) => failure(errorCode),
+    denied: (_filter, errorCode) => failure(errorCode),
   }),
   perItem(writeTxnMarkers, "markers", "markers", {
     whole: (rights) => (rights.may("alter", "cluster") ? errorCodes.NONE : rights.error("clusterAction", "cluster")),
-    refused: ({ producerId, topics }, errorCode) => ({
+    denied: ({ producerId, topics }, errorCode) => ({
       producerId,
       topics: topics.map(({ name, partitionIndexes }) => ({
         name,
@@ -105,7 +105,7 @@ export const CLUSTER_RULES = [
   }),
 ] as const;
 
-function electionsRefused({ topicPartitions }: RequestOf<typeof electLeaders>, errorCode: number) {
+function electionsDenied({ topicPartitions }: RequestOf<typeof electLeaders>, errorCode: number) {
   return {
     replicaElectionResults: (topicPartitions ?? []).map(({ topic, partitions }) => ({
       topic,
@@ -114,7 +114,7 @@ function electionsRefused({ topicPartitions }: RequestOf<typeof electLeaders>, e
   };
 }
 
-/** None for who may not describe the cluster. */
+/** Returns no operations if the client may not describe the cluster. */
 export function clusterOperations(operations: number | undefined, rights: Rights): number | undefined {
   if (operations === undefined || operations === OPERATIONS_NOT_ASKED) return operations;
   return rights.may("describe", "cluster") ? rights.operations(operations, "cluster") : 0;

@@ -8,27 +8,27 @@ interface ConfigResource {
   readonly resourceName: string;
 }
 
-/** Kafka's numbers. Nodes, their loggers and the metrics of clients are the cluster's. */
+/** Kafka's resource types for brokers, broker loggers and client metrics, which need a cluster permission. */
 const OF_CLUSTER: readonly number[] = [4, 8, 16];
 const TOPIC = 2;
 const GROUP = 32;
 
-const refused = ({ resourceType, resourceName }: ConfigResource, errorCode: number) => {
+const denied = ({ resourceType, resourceName }: ConfigResource, errorCode: number) => {
   return { ...failure(errorCode), resourceType, resourceName };
 };
 
-/** Requests for configurations. */
+/** Rules for configuration requests. */
 export const CONFIG_RULES = [
-  perItem(describeConfigs, "resources", "results", { item: errorOf("describeConfigs"), refused }),
-  perItem(alterConfigs, "resources", "responses", { item: errorOf("alterConfigs"), refused }),
-  perItem(incrementalAlterConfigs, "resources", "responses", { item: errorOf("alterConfigs"), refused }),
+  perItem(describeConfigs, "resources", "results", { item: errorOf("describeConfigs"), denied }),
+  perItem(alterConfigs, "resources", "responses", { item: errorOf("alterConfigs"), denied }),
+  perItem(incrementalAlterConfigs, "resources", "responses", { item: errorOf("alterConfigs"), denied }),
 ] as const;
 
 function errorOf(operation: ResourceOperation) {
   return (rights: Rights, { resourceType, resourceName }: ConfigResource): number => {
     if (resourceType === TOPIC) return rights.error(operation, "topic", resourceName);
     if (resourceType === GROUP) return rights.error(operation, "group", resourceName);
-    // What has no configuration has none for anybody.
+    // Other resource types have no configuration to protect.
     return OF_CLUSTER.includes(resourceType) ? rights.error(operation, "cluster") : errorCodes.NONE;
   };
 }

@@ -11,17 +11,17 @@ import { authorized } from "./authorized.ts";
 import type { Case } from "./testing/case.ts";
 import { CLUSTER_CASES } from "./testing/cluster-cases.ts";
 import { CONFIG_CASES } from "./testing/config-cases.ts";
+import { DenyingNode } from "./testing/denying-node.ts";
 import { GROUP_CASES } from "./testing/group-cases.ts";
-import { RefusingNode } from "./testing/refusing-node.ts";
 import { TOKEN_CASES } from "./testing/token-cases.ts";
 import { TOPIC_CASES } from "./testing/topic-cases.ts";
 import { TRANSACTION_CASES } from "./testing/transaction-cases.ts";
 
 const CASES = [CLUSTER_CASES, CONFIG_CASES, TOPIC_CASES, GROUP_CASES, TRANSACTION_CASES, TOKEN_CASES].flat();
 const CLUSTER = "kafka-cluster";
-const { metadata } = new RefusingNode();
+const { metadata } = new DenyingNode();
 
-/** ACLs for what a case is about, as in `read topic secret`, `write any topic` or `alter cluster`. */
+/** Ways to build ACLs for an action such as `read topic secret`, `write any topic` or `alter cluster`. */
 const WAYS: readonly [string, isAllowed: boolean, (words: string) => Acl[]][] = [
   ["no ACL", false, () => []],
   ["an ACL that allows it", true, (words) => [aclFor(words)]],
@@ -52,7 +52,7 @@ function prefixed(acl: Acl): Acl {
   return { ...acl, patternType: PATTERN.prefixed, resourceName: acl.resourceName.slice(0, 1) };
 }
 
-/** What the handler gets of a request, and what the client hears. */
+/** Returns what reaches the handler and what the client receives. */
 function outcome({ api, version = api.versionMax, request, says }: Case, authorizer: Authorizer) {
   const requests: unknown[] = [];
   const handler: Handler = {
@@ -66,10 +66,10 @@ function outcome({ api, version = api.versionMax, request, says }: Case, authori
   const ports = { authorizer, clock, logger: new RecordingLogger() } as Partial<BrokerPorts>;
   const services = { ports, image: () => metadata.image, options: { autoCreateTopics: true } };
   const table = authorized(new Map([[api.key, handler]]), services as Services);
-  return { requests, answer: call(table.get(api.key)!, version, request).answer };
+  return { requests, response: call(table.get(api.key)!, version, request).response };
 }
 
-/** Alice may do everything else. What the case is about is up to ACLs. */
+/** ACLs decide the actions under test. Alice may do everything else. */
 function authorizerOf(refused: readonly string[], acls: readonly Acl[]): Authorizer {
   const entries = acls.map(writeAcl).map((one) => [one, one] as const);
   const byAcls = new AclAuthorizer({ superUsers: new Set(), allowsEveryoneWithoutAcl: false }, () =>
@@ -87,12 +87,12 @@ function authorizerOf(refused: readonly string[], acls: readonly Acl[]): Authori
 }
 
 describe.each(WAYS)("with %s", (_way, isAllowed, aclsFor) => {
-  const cases = CASES.map((one) => ({ one, title: `${one.api.name}: ${one.refused.join(", ")}` }));
+  const cases = CASES.map((one) => ({ one, title: `${one.api.name}: ${one.denied.join(", ")}` }));
   it.each(cases)("$title", ({ one }) => {
-    const given = outcome(one, authorizerOf(one.refused, one.refused.flatMap(aclsFor)));
+    const given = outcome(one, authorizerOf(one.denied, one.denied.flatMap(aclsFor)));
     if (isAllowed) expect(given).toEqual(outcome(one, authorizerOf([], [])));
     else {
-      expect(given.answer).toMatchObject(one.answer);
+      expect(given.response).toMatchObject(one.response);
       expect(given.requests).toMatchObject(one.handled === undefined ? [] : [one.handled]);
     }
   });

@@ -26,24 +26,24 @@ const TRANSACTION_KEY_TYPE = 1;
 
 const readGroup = (rights: Rights, { groupId }: { readonly groupId: string }) => rights.error("read", "group", groupId);
 
-/** Requests for groups; OffsetFetch has a file of its own. */
+/** Rules for group requests. OffsetFetch has its own file. */
 export const GROUP_RULES = [
   whole(consumerGroupHeartbeat, heartbeatError),
   perItem(consumerGroupDescribe, "groupIds", "groups", {
     item: (rights, groupId) => rights.error("describe", "group", groupId),
-    refused: (groupId, errorCode) => ({ groupId, ...NO_GROUP, ...failure(errorCode) }),
+    denied: (groupId, errorCode) => ({ groupId, ...NO_GROUP, ...failure(errorCode) }),
     shown: (group, rights) => shownGroup(group, rights),
   }),
   sinceVersion(
     4,
     perItem(findCoordinator, "coordinatorKeys", "coordinators", {
       item: (rights, key, request) => coordinatorError(rights, request, key),
-      refused: (key, errorCode) => ({ key, ...nobody(errorCode) }),
+      denied: (key, errorCode) => ({ key, ...noCoordinator(errorCode) }),
     }),
     whole(
       findCoordinator,
       (rights, request) => coordinatorError(rights, request, request.key),
-      (_request, errorCode) => nobody(errorCode),
+      (_request, errorCode) => noCoordinator(errorCode),
     ),
   ),
   whole(joinGroup, readGroup, (_request, errorCode) => ({ errorCode })),
@@ -56,7 +56,7 @@ export const GROUP_RULES = [
   }),
   perItem(describeGroups, "groups", "groups", {
     item: (rights, groupId) => rights.error("describe", "group", groupId),
-    refused: (groupId, errorCode) => ({ groupId, errorCode, errorMessage: null }),
+    denied: (groupId, errorCode) => ({ groupId, errorCode, errorMessage: null }),
     shown: (group, rights) => ({
       ...group,
       authorizedOperations: rights.operations(group.authorizedOperations, "group", group.groupId),
@@ -64,12 +64,12 @@ export const GROUP_RULES = [
   }),
   perItem(deleteGroups, "groupsNames", "results", {
     item: (rights, groupId) => rights.error("delete", "group", groupId),
-    refused: (groupId, errorCode) => ({ groupId, ...failure(errorCode) }),
+    denied: (groupId, errorCode) => ({ groupId, ...failure(errorCode) }),
   }),
   perItem(offsetCommit, "topics", "topics", {
     whole: readGroup,
     item: (rights, topic) => rights.topicError("read", topic),
-    refused: ({ name, topicId, partitions }, errorCode) => ({
+    denied: ({ name, topicId, partitions }, errorCode) => ({
       name,
       topicId,
       partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, errorCode })),
@@ -81,11 +81,11 @@ export const GROUP_RULES = [
 function coordinatorError(rights: Rights, { keyType }: RequestOf<typeof findCoordinator>, key: string): number {
   if (keyType === GROUP_KEY_TYPE) return rights.error("describe", "group", key);
   if (keyType === TRANSACTION_KEY_TYPE) return rights.error("describe", "transactionalId", key);
-  // The handler knows no other keys.
+  // The handler rejects other key types.
   return errorCodes.NONE;
 }
 
-/** A topic that is found by a regular expression is left out where the client may not know of it. */
+/** Topics matched by a regular expression are omitted if the client may not describe them. */
 function heartbeatError(rights: Rights, request: RequestOf<typeof consumerGroupHeartbeat>): number {
   const { context } = rights;
   context.maySee = (topic) => rights.may("describe", "topic", topic);
@@ -97,7 +97,7 @@ function heartbeatError(rights: Rights, request: RequestOf<typeof consumerGroupH
 
 const NO_GROUP = { groupState: "", groupEpoch: 0, assignmentEpoch: 0, assignorName: "", members: [] };
 
-/** As in Kafka, nothing is told of a group whose members consume what the client may not know of. */
+/** As in Kafka, the whole group is hidden if its members consume a topic that the client may not describe. */
 function shownGroup(group: DescribedGroup, rights: Rights): DescribedGroup {
   const { groupId, authorizedOperations, members = [] } = group;
   const names = members.flatMap(({ assignment, targetAssignment, subscribedTopicNames = [] }) => [
@@ -109,16 +109,16 @@ function shownGroup(group: DescribedGroup, rights: Rights): DescribedGroup {
   return { ...group, authorizedOperations: rights.operations(authorizedOperations, "group", groupId) };
 }
 
-function nobody(errorCode: number) {
+function noCoordinator(errorCode: number) {
   return { ...failure(errorCode), nodeId: -1, host: "", port: -1 };
 }
 
-/** Without the group nothing is said of the topics. */
+/** If the group is denied, the response has no topics. */
 function offsetDeleteRule() {
   const group = whole(offsetDelete, (rights, { groupId }) => rights.error("delete", "group", groupId));
   const topics = perItem(offsetDelete, "topics", "topics", {
     item: (rights, topic) => rights.topicError("read", topic),
-    refused: ({ name, partitions }, errorCode) => ({
+    denied: ({ name, partitions }, errorCode) => ({
       name,
       partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, errorCode })),
     }),

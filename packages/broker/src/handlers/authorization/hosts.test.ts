@@ -17,7 +17,7 @@ const RANGES = [
   "::1/128",
 ];
 
-it.each(RANGES)("%s has the addresses that Node's own list has", (range) => {
+it.each(RANGES)("%s matches the same addresses as Node's BlockList", (range) => {
   const [network, length] = range.split("/") as [string, string];
   const type = (address: string) => (isIP(address) === 4 ? "ipv4" : "ipv6");
   const list = new BlockList();
@@ -27,7 +27,7 @@ it.each(RANGES)("%s has the addresses that Node's own list has", (range) => {
   expect(ADDRESSES.filter((address) => isIn(hostAt(`/${address}`)))).toEqual(expected);
 });
 
-it("an address is the same however it is written", () => {
+it("different spellings of an address are equal", () => {
   for (const written of ["::1", "0:0:0:0:0:0:0:1", "0000::0001", "::0.0.0.1"]) {
     expect(hostTest(written)(hostAt("/::1"))).toBe(true);
   }
@@ -48,4 +48,4 @@ it.each([
   "10.0.0.0/",
   "/8",
   "10.0.0.0/8/8",
-])("%s is no range", (text) => expect(rangeBits(text)).toBeUndefined());
+])("%s is not a range", (text) => expect(rangeBits(text)).toBeUndefined());

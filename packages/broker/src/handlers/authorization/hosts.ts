@@ -1,22 +1,22 @@
-/** Where a client is. */
+/** A client's address. */
 export interface Host {
   readonly address: string;
-  /** The address in binary digits, 32 or 128 of them; undefined where it is none. */
+  /** The address as 32 or 128 binary digits; undefined if it is not an IP address. */
   readonly bits: string | undefined;
 }
 
 export const ANY_HOST = "*";
 
-/** @param address Also as in `RequestOrigin.clientHost`. */
+/** @param address May have the leading slash of `RequestOrigin.clientHost`. */
 export function hostAt(address: string): Host {
   const plain = address.replace(/^\//, "");
   return { address: plain, bits: addressBits(plain) };
 }
 
 /**
- * Whether a client is where an access control entry says. Addresses are the same however they are written: Java spells `::1` out.
+ * Returns a predicate for the host of an ACL. Addresses are compared by value, because Java writes `::1` in full.
  *
- * @param pattern `*`, an address, or a range as in `10.0.0.0/8`.
+ * @param pattern `*`, an address, or a range such as `10.0.0.0/8`.
  */
 export function hostTest(pattern: string): (host: Host) => boolean {
   if (pattern === ANY_HOST) return anywhere;
@@ -28,7 +28,7 @@ export function hostTest(pattern: string): (host: Host) => boolean {
 
 const anywhere = () => true;
 
-/** What all addresses of a range begin with; undefined where the text is no range. */
+/** Returns the network prefix of a CIDR range, or undefined if the text is not one. */
 export function rangeBits(text: string): { readonly network: string; readonly size: number } | undefined {
   const [, address = "", digits = ""] = /^([^/]+)\/(\d{1,3})$/.exec(text) ?? [];
   const bits = addressBits(address);
@@ -47,7 +47,7 @@ function bitsOfFour(text: string): string | undefined {
   return parts.map((part) => binary(Number(part), 8)).join("");
 }
 
-/** What stands for an IPv4 address is one. */
+/** An IPv4-mapped address is treated as IPv4. */
 function bitsOfSix(text: string): string | undefined {
   const halves = text.split("::");
   if (halves.length > 2) return undefined;

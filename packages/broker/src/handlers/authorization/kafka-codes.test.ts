@@ -33,7 +33,7 @@ function prepare(wanted: readonly Acl[]): void {
     metadata.propose(command, { timeoutMs: 1000 }, () => pending--);
   };
   propose({ kind: "alterAccess", changes: [...gone, ...added] });
-  // What was allowed before may have made or deleted some.
+  // An earlier allowed request may have created or deleted topics.
   for (const { name, topicId } of metadata.image.topics.values()) {
     if (!(name in TOPICS || name.startsWith("__"))) propose({ kind: "deleteTopic", topicId });
   }
@@ -43,7 +43,7 @@ function prepare(wanted: readonly Acl[]): void {
   sim.until(() => pending === 1);
 }
 
-describe("clients hear what Apache Kafka tells them", () => {
+describe("clients get the same error codes as from Apache Kafka", () => {
   const cases = titledCases();
   it.each(Object.entries(kafkaCodes))("%s", (title, codes) => {
     const { api, version = api.versionMax, request } = cases.get(title)!;

@@ -6,8 +6,8 @@ import {
   type ResponseInputOf,
   ZERO_UUID,
 } from "@chronik/kafka-protocol";
-import { byIdOrName } from "../asked-topic.ts";
 import type { ElementOf } from "../handler.ts";
+import { byIdOrName } from "../requested-topic.ts";
 import { clusterOperations } from "./cluster-rules.ts";
 import type { Rights } from "./rights.ts";
 import { type Rule, split } from "./rule.ts";
@@ -15,25 +15,27 @@ import { type Rule, split } from "./rule.ts";
 type MetadataRequest = RequestOf<typeof metadata>;
 type MetadataTopic = ElementOf<ResponseInputOf<typeof metadata>["topics"]>;
 
-/** Who asks for all topics gets those that it may describe. Of others it does not even hear whether they exist. */
+/**
+ * A request for all topics returns those that the client may describe. The existence of other topics is not revealed.
+ */
 export const METADATA_RULE: Rule<typeof metadata> = {
   api: metadata,
-  judge(request, rights) {
+  authorize(request, rights) {
     const everything = request.topics === null || (rights.context.apiVersion === 0 && request.topics.length === 0);
-    const { passed, refused } = split((request.topics ?? []).map(byIdOrName), (topic) =>
+    const { passed, denied } = split((request.topics ?? []).map(byIdOrName), (topic) =>
       topicError(rights, topic, request),
     );
-    const refusals = refused.map(({ item, errorCode }): MetadataTopic => {
+    const denials = denied.map(({ item, errorCode }): MetadataTopic => {
       return { errorCode, name: item.name, topicId: item.name === null ? item.topicId : ZERO_UUID, partitions: [] };
     });
     const complete = (response: ResponseInputOf<typeof metadata>) => {
       const described = response.topics ?? [];
       const seen = everything ? described.filter(({ name }) => rights.may("describe", "topic", name!)) : described;
-      // Version 0 takes it for all topics where none is left.
+      // Version 0 treats an empty list as all topics.
       const shown = everything || passed.length > 0 ? seen : [];
       return {
         ...response,
-        topics: [...shown.map((topic) => withOperations(topic, rights)), ...refusals],
+        topics: [...shown.map((topic) => withOperations(topic, rights)), ...denials],
         clusterAuthorizedOperations: clusterOperations(response.clusterAuthorizedOperations, rights),
       };
     };
@@ -55,23 +57,23 @@ function topicError(
   return rights.error("create", "topic", name);
 }
 
-/** Page by page: what may not be seen must not be in a cursor either, so the handler is asked for the others by their names. */
+/** An unauthorized topic must not appear in a paging cursor, so the handler gets the authorized topics by name. */
 export const DESCRIBE_TOPIC_PARTITIONS_RULE: Rule<typeof describeTopicPartitions> = {
   api: describeTopicPartitions,
-  judge(request, rights) {
+  authorize(request, rights) {
     const { topics: wanted, cursor } = request;
     const everything = wanted.length === 0;
-    const { passed, refused } = everything
-      ? { passed: seenTopics(rights), refused: [] }
+    const { passed, denied } = everything
+      ? { passed: seenTopics(rights), denied: [] }
       : split(wanted, (topic) => rights.topicError("describe", topic));
-    const refusals = refused
+    const denials = denied
       .filter(({ item }) => cursor === null || item.name >= cursor.topicName)
       .map(({ item: { name }, errorCode }) => ({ errorCode, name, partitions: [] }));
-    if (passed.length === 0) return { answer: { topics: refusals } };
+    if (passed.length === 0) return { response: { topics: denials } };
     return {
       request: { ...request, topics: passed },
       complete: ({ topics = [], ...response }) => {
-        return { ...response, topics: [...topics.map((topic) => withOperations(topic, rights)), ...refusals] };
+        return { ...response, topics: [...topics.map((topic) => withOperations(topic, rights)), ...denials] };
       },
     };
   },

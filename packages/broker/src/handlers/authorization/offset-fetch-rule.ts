@@ -11,28 +11,28 @@ interface WantedTopic extends NamedTopic {
   readonly partitionIndexes: readonly number[];
 }
 
-/** The first version that has an error for all of it. */
+/** The first version with a top-level error code. */
 const ERROR_VERSION = 2;
 
-/** Several groups, each with topics of its own. */
+/** The rule for versions that batch several groups. */
 const ofGroups: Rule<typeof offsetFetch> = {
   api: offsetFetch,
-  judge(request, rights) {
-    const refusedTopics = new Map<string, readonly TopicResponse[]>();
+  authorize(request, rights) {
+    const deniedTopics = new Map<string, readonly TopicResponse[]>();
     const groups = request.groups.map((group) => {
-      const { topics, refused } = topicsOf(group.topics, rights);
-      refusedTopics.set(group.groupId, refused);
+      const { topics, denied } = topicsOf(group.topics, rights);
+      deniedTopics.set(group.groupId, denied);
       return { ...group, topics };
     });
-    const verdict = groupByGroup.judge({ ...request, groups }, rights);
-    if ("answer" in verdict) return verdict;
+    const verdict = groupByGroup.authorize({ ...request, groups }, rights);
+    if ("response" in verdict) return verdict;
     const complete = (response: Response) => {
       const withTopics = {
         ...response,
         groups: response.groups?.map((group) => {
           if (group.errorCode) return group;
           const shown = visible(group.topics, rights);
-          return { ...group, topics: [...shown, ...(refusedTopics.get(group.groupId ?? "") ?? [])] };
+          return { ...group, topics: [...shown, ...(deniedTopics.get(group.groupId ?? "") ?? [])] };
         }),
       };
       return verdict.complete?.(withTopics) ?? withTopics;
@@ -43,40 +43,40 @@ const ofGroups: Rule<typeof offsetFetch> = {
 
 const groupByGroup = perItem(offsetFetch, "groups", "groups", {
   item: (rights, { groupId }) => rights.error("describe", "group", groupId),
-  refused: ({ groupId }, errorCode) => ({ groupId, errorCode }),
+  denied: ({ groupId }, errorCode) => ({ groupId, errorCode }),
 });
 
 const ofOneGroup: Rule<typeof offsetFetch> = {
   api: offsetFetch,
-  judge(request, rights) {
+  authorize(request, rights) {
     const errorCode = rights.error("describe", "group", request.groupId);
-    if (errorCode !== errorCodes.NONE) return { answer: groupRefused(request, errorCode, rights) };
-    const { topics, refused } = topicsOf(request.topics, rights);
+    if (errorCode !== errorCodes.NONE) return { response: groupDenied(request, errorCode, rights) };
+    const { topics, denied } = topicsOf(request.topics, rights);
     const complete = (response: Response) =>
-      response.errorCode ? response : { ...response, topics: [...visible(response.topics, rights), ...refused] };
+      response.errorCode ? response : { ...response, topics: [...visible(response.topics, rights), ...denied] };
     return { request: { ...request, topics: topics as typeof request.topics }, complete };
   },
 };
 
 export const OFFSET_FETCH_RULE = sinceVersion(8, ofGroups, ofOneGroup);
 
-function groupRefused({ topics }: RequestOf<typeof offsetFetch>, errorCode: number, rights: Rights): Response {
+function groupDenied({ topics }: RequestOf<typeof offsetFetch>, errorCode: number, rights: Rights): Response {
   if (rights.context.apiVersion >= ERROR_VERSION) return { errorCode };
-  return { topics: (topics ?? []).map((topic) => topicRefused(topic, errorCode)) };
+  return { topics: (topics ?? []).map((topic) => topicDenied(topic, errorCode)) };
 }
 
-/** Null for all of them stays null: the answer is looked through instead. */
+/** Null, for all topics, is passed on; the response is filtered instead. */
 function topicsOf<Topic extends WantedTopic>(topics: readonly Topic[] | null, rights: Rights) {
-  if (topics === null) return { topics, refused: [] };
-  const { passed, refused } = split(topics, (topic) => rights.topicError("describe", topic));
-  return { topics: passed, refused: refused.map(({ item, errorCode }) => topicRefused(item, errorCode)) };
+  if (topics === null) return { topics, denied: [] };
+  const { passed, denied } = split(topics, (topic) => rights.topicError("describe", topic));
+  return { topics: passed, denied: denied.map(({ item, errorCode }) => topicDenied(item, errorCode)) };
 }
 
 function visible(topics: readonly TopicResponse[] | undefined, rights: Rights): readonly TopicResponse[] {
   return (topics ?? []).filter(({ name = "", topicId }) => rights.maySee({ name, topicId }));
 }
 
-function topicRefused({ name, topicId, partitionIndexes }: WantedTopic, errorCode: number): TopicResponse {
+function topicDenied({ name, topicId, partitionIndexes }: WantedTopic, errorCode: number): TopicResponse {
   const partitions = partitionIndexes.map((partitionIndex) => ({ partitionIndex, committedOffset: -1, errorCode }));
   return { name, topicId, partitions };
 }

@@ -7,22 +7,22 @@ type Request = RequestOf<typeof produce>;
 const perTopic = perItem(produce, "topicData", "responses", {
   whole: transactionError,
   item: (rights, topic) => rights.topicError("write", topic),
-  refused: ({ name, topicId, partitionData }, errorCode) => ({
+  denied: ({ name, topicId, partitionData }, errorCode) => ({
     name,
     topicId,
     partitionResponses: partitionData.map(({ index }) => ({ index, errorCode, baseOffset: -1 })),
   }),
 });
 
-/** As for other lists of topics. With acks=0 the connection is closed where something is refused, since that is all the client can notice. */
+/** Authorizes each topic. With acks=0 there is no response, so a denial closes the connection. */
 export const PRODUCE_RULE: Rule<typeof produce> = {
   api: produce,
-  judge(request, rights) {
-    const verdict = perTopic.judge(request, rights);
+  authorize(request, rights) {
+    const verdict = perTopic.authorize(request, rights);
     if (request.acks !== 0) return verdict;
     const passed = "request" in verdict ? verdict.request.topicData.length : 0;
     if (passed < request.topicData.length) rights.context.close("produce with acks=0 is not authorized");
-    return "request" in verdict ? { request: verdict.request } : { answer: null };
+    return "request" in verdict ? { request: verdict.request } : { response: null };
   },
 };
 

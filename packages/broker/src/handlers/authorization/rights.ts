@@ -10,75 +10,78 @@ const ERROR: Readonly<Record<ResourceType, number>> = {
   group: errorCodes.GROUP_AUTHORIZATION_FAILED,
   transactionalId: errorCodes.TRANSACTIONAL_ID_AUTHORIZATION_FAILED,
   delegationToken: errorCodes.DELEGATION_TOKEN_AUTHORIZATION_FAILED,
-  // Users are asked about for their delegation tokens.
+  // Permissions on users concern only delegation tokens.
   user: errorCodes.DELEGATION_TOKEN_AUTHORIZATION_FAILED,
 };
 
-/** What the rules know of the node's topics. */
+/** The topic information that the rules need. */
 export interface KnownTopics {
   nameOf(topicId: string): string | undefined;
   names(): Iterable<string>;
   has(name: string): boolean;
-  /** Whether topics come into being when clients ask for them. */
+  /** Whether topics are created automatically. */
   readonly autoCreate: boolean;
 }
 
-/** A topic as requests name it: by its id in newer versions, where the name is empty or null. */
+/** A topic in a request. Newer versions use the id, with an empty or null name. */
 export interface NamedTopic {
   readonly name: string | null;
   readonly topicId?: string | undefined;
 }
 
-/** What all requests of one API are judged with. */
-export interface Court {
+/** The dependencies shared by all authorization checks of one API. */
+export interface AuthorizationScope {
   readonly api: AnyApi;
   readonly authorizer: Authorizer;
   readonly topics: KnownTopics;
   readonly audit: Audit;
 }
 
-/** What the client of one request may do. */
+/** Checks the permissions of one request's client. */
 export class Rights {
   readonly context: RequestContext;
-  readonly #court: Court;
+  readonly #scope: AuthorizationScope;
 
-  constructor(context: RequestContext, court: Court) {
+  constructor(context: RequestContext, scope: AuthorizationScope) {
     this.context = context;
-    this.#court = court;
+    this.#scope = scope;
   }
 
   get topics(): KnownTopics {
-    return this.#court.topics;
+    return this.#scope.topics;
   }
 
-  /** To leave out what the client did not name: where it may not, the log says nothing. */
+  /** Checks a permission without logging a denial. Used to filter resources that the client did not name. */
   may(operation: ResourceOperation, type: ResourceType, name: string = CLUSTER): boolean {
-    return this.#court.authorizer.allows(this.context, operation, type, name);
+    return this.#scope.authorizer.allows(this.context, operation, type, name);
   }
 
-  /** NONE where there may be a resource that the client may do this with, or else the cluster's error, as in Kafka. */
+  /**
+   * Returns NONE if the operation is allowed on any resource of the type, otherwise CLUSTER_AUTHORIZATION_FAILED, as in
+   * Kafka.
+   */
   errorWithAny(operation: ResourceOperation, type: ResourceType): number {
-    const { api, audit, authorizer } = this.#court;
+    const { api, audit, authorizer } = this.#scope;
     if (authorizer.allowsAny(this.context, operation, type)) return errorCodes.NONE;
     audit.denied(api, this.context, { operation, type, name: "(any)" });
     return ERROR.cluster;
   }
 
-  /** NONE, or Kafka's error for who may not, which goes to the log. */
+  /** Returns NONE, or logs the denial and returns Kafka's error for the resource type. */
   error(operation: ResourceOperation, type: ResourceType, name: string = CLUSTER): number {
     if (this.may(operation, type, name)) return errorCodes.NONE;
-    const { api, audit } = this.#court;
+    const { api, audit } = this.#scope;
     audit.denied(api, this.context, { operation, type, name });
     return ERROR[type];
   }
 
-  /** As {@link error}. A topic id that nobody has is no secret: the handler says so. */
+  /** Like {@link error}. An unknown topic id passes, and the handler reports it. */
   topicError(operation: ResourceOperation, topic: NamedTopic): number {
     const name = this.nameOf(topic);
     return name === undefined ? errorCodes.NONE : this.error(operation, "topic", name);
   }
 
-  /** For topics that the client did not name. */
+  /** Whether the client may describe a topic that it did not name. */
   maySee(topic: NamedTopic): boolean {
     const name = this.nameOf(topic);
     return name === undefined || this.may("describe", "topic", name);
@@ -88,7 +91,7 @@ export class Rights {
     return topicId === ZERO_UUID ? (name ?? undefined) : this.topics.nameOf(topicId);
   }
 
-  /** What is left of "authorized operations". */
+  /** Filters an "authorized operations" bit field. */
   operations(operations: number | undefined, type: ResourceType, name?: string): number | undefined {
     return operations && operationsThat((operation) => this.may(operation, type, name), operations);
   }

@@ -10,8 +10,8 @@ import { RULES } from "./rules.ts";
 import { SECRET_ID } from "./testing/case.ts";
 import { CLUSTER_CASES } from "./testing/cluster-cases.ts";
 import { CONFIG_CASES } from "./testing/config-cases.ts";
+import { DenyingNode } from "./testing/denying-node.ts";
 import { GROUP_CASES } from "./testing/group-cases.ts";
-import { RefusingNode } from "./testing/refusing-node.ts";
 import { TOKEN_CASES } from "./testing/token-cases.ts";
 import { TOPIC_CASES } from "./testing/topic-cases.ts";
 import { TRANSACTION_CASES } from "./testing/transaction-cases.ts";
@@ -25,21 +25,21 @@ const cases = [
   ...TOKEN_CASES,
 ].map((one) => {
   const { api, version = api.versionMax } = one;
-  return { ...one, version, title: `${api.name} v${version}, not allowed: ${one.refused.join(", ")}` };
+  return { ...one, version, title: `${api.name} v${version}, not allowed: ${one.denied.join(", ")}` };
 });
 
-const world = new RefusingNode();
+const world = new DenyingNode();
 const { client, authorizer, metadata, handlers } = world;
 
-it("each API has a rule, and each rule a case", () => {
+it("each API has a rule, and each rule has a test case", () => {
   const withCase = new Set(cases.map(({ api }) => api.key));
   expect([...handlers.values()].filter(({ api }) => !RULES.has(api.key)).map(({ api }) => api.name)).toEqual([]);
   expect([...RULES.values()].filter(({ api }) => !withCase.has(api.key)).map(({ api }) => api.name)).toEqual([]);
 });
 
-describe("a handler gets what is allowed, and the client what Kafka says of the rest", () => {
-  it.each(cases)("$title", ({ api, version, request, handled, says, answer, ...one }) => {
-    world.refused = one.refused;
+describe("the handler gets the allowed items, and the client gets Kafka's errors for the rest", () => {
+  it.each(cases)("$title", ({ api, version, request, handled, says, response: expected, ...one }) => {
+    world.denied = one.denied;
     const requests: unknown[] = [];
     const handler: Handler = {
       api,
@@ -58,25 +58,25 @@ describe("a handler gets what is allowed, and the client what Kafka says of the 
       options: { autoCreateTopics: true },
     };
     const table = authorized(new Map([[api.key, handler]]), services as Services);
-    expect(call(table.get(api.key)!, version, request).answer).toMatchObject(answer);
+    expect(call(table.get(api.key)!, version, request).response).toMatchObject(expected);
     expect(requests).toMatchObject(handled === undefined ? [] : [handled]);
   });
 });
 
-describe("a node tells and changes nothing that is not allowed", () => {
+describe("a node reveals and changes nothing that is not allowed", () => {
   const real = cases.filter(({ api, says }) => handlers.has(api.key) && says === undefined);
-  it.each(real)("$title", ({ api, version, request, answer, ...one }) => {
-    world.refused = one.refused;
+  it.each(real)("$title", ({ api, version, request, response: expected, ...one }) => {
+    world.denied = one.denied;
     const topic = metadata.image.topics.get(SECRET_ID);
     const response = client.ask(api as AnyApi, request as RequestInputOf<AnyApi>, { version });
-    expect(response).toEqual(among(answer));
+    expect(response).toEqual(among(expected));
     if (!JSON.stringify(request).includes(SECRET_ID)) expect(JSON.stringify(response)).not.toContain(SECRET_ID);
     expect(metadata.image.topics.get(SECRET_ID)).toBe(topic);
     expect(metadata.image.topicIdByName.has("hidden")).toBe(false);
   });
 });
 
-/** The same, with lists in any order and among others. */
+/** Matches the value, allowing lists to have any order and extra elements. */
 function among(value: unknown): unknown {
   if (Array.isArray(value)) return value.length === 0 ? value : expect.arrayContaining(value.map(among));
   if (typeof value !== "object" || value === null) return value;

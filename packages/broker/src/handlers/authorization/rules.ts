@@ -26,7 +26,7 @@ const rules = [
 
 type ApiWithRule = (typeof rules)[number]["api"];
 
-/** The handlers, where each has a rule. */
+/** Compile-time check that each handler's API has a rule. */
 export type WithRules<Handlers extends readonly unknown[]> = {
   readonly [Index in keyof Handlers]: Handlers[Index] extends Handler<infer Api extends AnyApi>
     ? Api extends ApiWithRule
@@ -35,5 +35,5 @@ export type WithRules<Handlers extends readonly unknown[]> = {
     : never;
 };
 
-/** By the keys of their APIs. Some APIs have a rule, and no handler yet. */
+/** The rules by API key. Some APIs have a rule but no handler yet. */
 export const RULES: ReadonlyMap<number, Rule> = new Map(rules.map((rule) => [rule.api.key, rule as unknown as Rule]));

@@ -5,24 +5,24 @@ import {
   expireDelegationToken,
   renewDelegationToken,
 } from "@chronik/kafka-protocol";
-import { ownerOf, tokenRefused } from "../create-delegation-token.ts";
-import { isOwnerOrRenewer, mayAskForTokens, textOf } from "../delegation-tokens.ts";
+import { ownerOf, tokenErrorResponse } from "../create-delegation-token.ts";
+import { isOwnerOrRenewer, mayRequestTokens, textOf } from "../delegation-tokens.ts";
 import type { DescribedToken } from "../describe-delegation-token.ts";
 import { open, type Rule } from "./rule.ts";
 
 const createRule: Rule<typeof createDelegationToken> = {
   api: createDelegationToken,
-  judge(request, rights) {
+  authorize(request, rights) {
     const { context } = rights;
     const owner = ownerOf(request, context);
-    // Everybody may have tokens of one's own.
-    if (owner === context.principal || !mayAskForTokens(context)) return { request };
+    // Every user may create tokens for itself.
+    if (owner === context.principal || !mayRequestTokens(context)) return { request };
     const errorCode = rights.error("createTokens", "user", owner);
-    return errorCode === errorCodes.NONE ? { request } : { answer: tokenRefused(request, context, errorCode) };
+    return errorCode === errorCodes.NONE ? { request } : { response: tokenErrorResponse(request, context, errorCode) };
   },
 };
 
-/** Requests for delegation tokens. To whom a token belongs is for the handlers to ask. */
+/** Rules for delegation token requests. The handlers check token ownership. */
 export const TOKEN_RULES = [
   createRule,
   open(renewDelegationToken),

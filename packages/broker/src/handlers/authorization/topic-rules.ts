@@ -12,12 +12,12 @@ import {
 import type { NamedTopic, Rights } from "./rights.ts";
 import { failure, perItem, type Rule, sinceVersion } from "./rule.ts";
 
-/** Requests for topics. */
+/** Rules for topic requests. */
 export const TOPIC_RULES = [
   fetchRule(),
   perItem(listOffsets, "topics", "topics", {
     item: (rights, topic) => rights.topicError("describe", topic),
-    refused: ({ name, partitions }, errorCode) => ({
+    denied: ({ name, partitions }, errorCode) => ({
       name,
       partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, errorCode })),
     }),
@@ -25,33 +25,33 @@ export const TOPIC_RULES = [
   perItem(offsetForLeaderEpoch, "topics", "topics", {
     item: (rights, { topic }) =>
       rights.may("clusterAction", "cluster") ? errorCodes.NONE : rights.error("describe", "topic", topic),
-    refused: ({ topic, partitions }, errorCode) => ({
+    denied: ({ topic, partitions }, errorCode) => ({
       topic,
       partitions: partitions.map(({ partition }) => ({ partition, errorCode })),
     }),
   }),
   perItem(describeProducers, "topics", "topics", {
     item: (rights, topic) => rights.topicError("read", topic),
-    refused: ({ name, partitionIndexes }, errorCode) => ({
+    denied: ({ name, partitionIndexes }, errorCode) => ({
       name,
       partitions: partitionIndexes.map((partitionIndex) => ({ partitionIndex, ...failure(errorCode) })),
     }),
   }),
   perItem(deleteRecords, "topics", "topics", {
     item: (rights, topic) => rights.topicError("delete", topic),
-    refused: ({ name, partitions }, errorCode) => ({
+    denied: ({ name, partitions }, errorCode) => ({
       name,
       partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, lowWatermark: -1, errorCode })),
     }),
   }),
   perItem(createPartitions, "topics", "results", {
     item: (rights, topic) => rights.topicError("alter", topic),
-    refused: ({ name }, errorCode) => ({ name, ...failure(errorCode) }),
+    denied: ({ name }, errorCode) => ({ name, ...failure(errorCode) }),
   }),
   perItem(createTopics, "topics", "topics", {
     item: (rights, { name }) =>
       rights.may("create", "cluster") ? errorCodes.NONE : rights.error("create", "topic", name),
-    refused: ({ name }, errorCode) => ({ name, ...failure(errorCode), configs: null }),
+    denied: ({ name }, errorCode) => ({ name, ...failure(errorCode), configs: null }),
     shown(topic, rights) {
       const { name = "", topicId, errorCode, errorMessage } = topic;
       if (errorCode || rights.may("describeConfigs", "topic", name)) return topic;
@@ -63,29 +63,31 @@ export const TOPIC_RULES = [
     6,
     perItem(deleteTopics, "topics", "responses", {
       item: deletionError,
-      refused: ({ name, topicId }, errorCode) => ({ name, topicId, ...failure(errorCode) }),
+      denied: ({ name, topicId }, errorCode) => ({ name, topicId, ...failure(errorCode) }),
     }),
     perItem(deleteTopics, "topicNames", "responses", {
       item: (rights, name) => deletionError(rights, { name }),
-      refused: (name, errorCode) => ({ name, ...failure(errorCode) }),
+      denied: (name, errorCode) => ({ name, ...failure(errorCode) }),
     }),
   ),
 ] as const;
 
-/** Fetch asks for itself: its sessions go on with topics that a request does not name. */
+/**
+ * The Fetch handler authorizes topics itself, because a fetch session includes topics that the request does not name.
+ */
 function fetchRule(): Rule<typeof fetch> {
   return {
     api: fetch,
-    judge(request, rights) {
+    authorize(request, rights) {
       const { context } = rights;
-      // It is this request's own; a copy would cost more than all decisions.
+      // The context belongs to this request, and copying it would cost more than all the checks.
       context.mayRead = (topic) => rights.error("read", "topic", topic) === errorCodes.NONE;
       return { request };
     },
   };
 }
 
-/** Who may describe a topic, and not delete it, hears at least that there is none. */
+/** A client that may describe but not delete a topic still learns that it does not exist. */
 function deletionError(rights: Rights, topic: NamedTopic): number {
   const name = rights.nameOf(topic);
   if (name === undefined || rights.may("delete", "cluster")) return errorCodes.NONE;

@@ -14,7 +14,7 @@ import { open, perItem, type Rule, sinceVersion, whole } from "./rule.ts";
 const writeTransaction = (rights: Rights, { transactionalId }: { readonly transactionalId: string }) =>
   rights.error("write", "transactionalId", transactionalId);
 
-/** Requests of producers that have ids. */
+/** Rules for idempotent and transactional producers. */
 export const TRANSACTION_RULES = [
   whole(
     initProducerId,
@@ -24,7 +24,7 @@ export const TRANSACTION_RULES = [
     },
     (_request, errorCode) => ({ errorCode, producerId: -1, producerEpoch: -1 }),
   ),
-  // Newer versions are for nodes among themselves.
+  // From version 4 on, only brokers send this request.
   sinceVersion(
     4,
     whole(addPartitionsToTxn, (rights) => rights.error("clusterAction", "cluster")),
@@ -37,7 +37,7 @@ export const TRANSACTION_RULES = [
   perItem(txnOffsetCommit, "topics", "topics", {
     whole: (rights, request) => writeTransaction(rights, request) || rights.error("read", "group", request.groupId),
     item: (rights, topic) => rights.topicError("read", topic),
-    refused: ({ name, topicId, partitions }, errorCode) => ({
+    denied: ({ name, topicId, partitions }, errorCode) => ({
       name,
       topicId,
       partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, errorCode })),
@@ -45,7 +45,7 @@ export const TRANSACTION_RULES = [
   }),
   perItem(describeTransactions, "transactionalIds", "transactionStates", {
     item: (rights, transactionalId) => rights.error("describe", "transactionalId", transactionalId),
-    refused: (transactionalId, errorCode) => ({ transactionalId, errorCode }),
+    denied: (transactionalId, errorCode) => ({ transactionalId, errorCode }),
     shown: (state, rights) => ({
       ...state,
       topics: state.topics?.filter(({ topic = "" }) => rights.may("describe", "topic", topic)),
@@ -59,11 +59,11 @@ export const TRANSACTION_RULES = [
   })),
 ] as const;
 
-/** All partitions are added, or none: the others of a refused request are OPERATION_NOT_ATTEMPTED. */
+/** All partitions are added or none: if one is denied, the others get OPERATION_NOT_ATTEMPTED. */
 function addPartitionsRule(): Rule<typeof addPartitionsToTxn> {
   return {
     api: addPartitionsToTxn,
-    judge(request, rights) {
+    authorize(request, rights) {
       const { v3AndBelowTopics: topics, v3AndBelowTransactionalId: transactionalId } = request;
       const whole = writeTransaction(rights, { transactionalId });
       const errors = topics.map(({ name }) => whole || rights.error("write", "topic", name));
@@ -75,7 +75,7 @@ function addPartitionsRule(): Rule<typeof addPartitionsToTxn> {
           partitionErrorCode: errors[index] || errorCodes.OPERATION_NOT_ATTEMPTED,
         })),
       }));
-      return { answer: { resultsByTopicV3AndBelow } };
+      return { response: { resultsByTopicV3AndBelow } };
     },
   };
 }

@@ -2,7 +2,7 @@ import { errorCodes, type FetchRequestInput, type FetchResponse, fetch, readBatc
 import { SimConnection } from "../../testing/sim-connection.ts";
 import type { SimNode } from "../../testing/sim-node.ts";
 
-/** What a client knows of a partition. */
+/** A client's view of a partition. */
 export interface PartitionView {
   readonly error: number;
   readonly highWatermark: number;
@@ -19,14 +19,17 @@ interface Wanted {
 
 type Topics = NonNullable<FetchRequestInput["topics"]>;
 
-/** A consumer that fetches as Kafka's Java client does: with a session it names only what has changed, and takes what it is not told of for what it was. */
+/**
+ * A consumer that fetches like Kafka's Java client: in a session it sends only changes, and treats omitted partitions
+ * as unchanged.
+ */
 export class SessionClient {
   readonly #sim: SimNode;
   readonly #version: number;
   #connection: SimConnection;
   readonly #wanted = new Map<string, Wanted>();
-  /** By partition: the offset that the session has of it. */
-  readonly #told = new Map<string, number>();
+  /** The fetch offset last sent for each partition. */
+  readonly #sentOffsets = new Map<string, number>();
   readonly view = new Map<string, PartitionView>();
   sessionId = 0;
   epoch = 0;
@@ -42,10 +45,10 @@ export class SessionClient {
     this.#wanted.set(key, { topic: topic.name, topicId: topic.topicId, partition, offset });
   }
 
-  /** Forgets the partitions that the condition holds for. */
-  forget(isMeant: (topic: string, partition: number) => boolean): void {
+  /** Removes the partitions that match the predicate. */
+  forget(matches: (topic: string, partition: number) => boolean): void {
     for (const [key, { topic, partition }] of this.#wanted) {
-      if (!isMeant(topic, partition)) continue;
+      if (!matches(topic, partition)) continue;
       this.#wanted.delete(key);
       this.view.delete(key);
     }
@@ -55,13 +58,13 @@ export class SessionClient {
     return [...this.#wanted.values()].find((one) => one.topic === topic && one.partition === partition)?.offset;
   }
 
-  /** Sends a fetch. The function that it returns waits for the answer, takes it over, and returns it. */
+  /** Sends a fetch. The returned function waits for the response, applies it and returns it. */
   begin(options: Partial<FetchRequestInput> = {}): () => FetchResponse {
-    const answer = this.#connection.send(fetch, this.#request(options), this.#version);
+    const response = this.#connection.send(fetch, this.#request(options), this.#version);
     return () => {
-      this.#sim.until(() => answer() !== undefined);
-      this.#apply(answer()!);
-      return answer()!;
+      this.#sim.until(() => response() !== undefined);
+      this.#apply(response()!);
+      return response()!;
     };
   }
 
@@ -73,22 +76,22 @@ export class SessionClient {
   drain(): void {
     for (let count = 0; count < 1000; count++) {
       const { errorCode, responses } = this.poll({ maxBytes: 100 });
-      const isNews = responses.some(({ partitions }) =>
+      const hasProgress = responses.some(({ partitions }) =>
         partitions.some((part) => part.records!.length > 0 || part.errorCode === errorCodes.OFFSET_OUT_OF_RANGE),
       );
-      if (errorCode === errorCodes.NONE && !isNews) return;
+      if (errorCode === errorCodes.NONE && !hasProgress) return;
     }
-    throw new Error("there is always more to read");
+    throw new Error("the partitions were not drained after 1000 fetches");
   }
 
-  /** The connection is lost, and a new one made. */
+  /** Replaces the connection. */
   reconnect(): void {
     this.#connection.close();
     this.#connection = new SimConnection(this.#sim);
     this.epoch = 0;
   }
 
-  /** What a fetch without a session says of the same partitions. */
+  /** Returns the view of the same partitions from a fetch without a session. */
   fullView(): Map<string, PartitionView> {
     const body = { maxWaitMs: 0, minBytes: 0, sessionEpoch: -1, topics: this.#topics([...this.#wanted.values()]) };
     return this.#viewOf(new SimConnection(this.#sim).ask(fetch, body, this.#version));
@@ -96,11 +99,11 @@ export class SessionClient {
 
   #request(options: Partial<FetchRequestInput>): FetchRequestInput {
     const isFull = this.epoch === 0;
-    if (isFull) this.#told.clear();
-    const changed = [...this.#wanted].filter(([key, { offset }]) => this.#told.get(key) !== offset);
-    const forgotten = [...this.#told.keys()].filter((key) => !this.#wanted.has(key));
-    for (const [key, { offset }] of changed) this.#told.set(key, offset);
-    for (const key of forgotten) this.#told.delete(key);
+    if (isFull) this.#sentOffsets.clear();
+    const changed = [...this.#wanted].filter(([key, { offset }]) => this.#sentOffsets.get(key) !== offset);
+    const forgotten = [...this.#sentOffsets.keys()].filter((key) => !this.#wanted.has(key));
+    for (const [key, { offset }] of changed) this.#sentOffsets.set(key, offset);
+    for (const key of forgotten) this.#sentOffsets.delete(key);
     return {
       maxWaitMs: 0,
       minBytes: 1,

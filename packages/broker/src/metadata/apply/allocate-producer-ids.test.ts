@@ -6,7 +6,7 @@ import { TestCluster } from "../testing/cluster.ts";
 import { PRODUCER_ID_BLOCK_MAX } from "./allocate-producer-ids.ts";
 
 describe("allocateProducerIds", () => {
-  it("gives out blocks that follow each other", () => {
+  it("allocates consecutive blocks", () => {
     const cluster = new TestCluster();
     const first = cluster.apply({ kind: "allocateProducerIds", count: 1000 });
     const second = cluster.apply({ kind: "allocateProducerIds", count: 1 });
@@ -22,13 +22,13 @@ describe("allocateProducerIds", () => {
     expect([allocate(2 ** 50), allocate(5)]).toEqual([2 ** 50, 2 ** 50 + 1000]);
   });
 
-  it.each([0, -1, 1.5, PRODUCER_ID_BLOCK_MAX + 1])("refuses a block of %d", (count) => {
+  it.each([0, -1, 1.5, PRODUCER_ID_BLOCK_MAX + 1])("rejects a block of %d", (count) => {
     const cluster = new TestCluster();
     expect(cluster.apply({ kind: "allocateProducerIds", count }).error).toBe(errorCodes.INVALID_REQUEST);
     expect(cluster.image.nextProducerId).toBe(0);
   });
 
-  it("refuses when the ids are used up", () => {
+  it("rejects a request when the ids are exhausted", () => {
     const cluster = new TestCluster();
     cluster.image = { ...EMPTY_IMAGE, nextProducerId: Number.MAX_SAFE_INTEGER };
     expect(cluster.apply({ kind: "allocateProducerIds", count: 1 }).error).toBe(errorCodes.INVALID_REQUEST);

@@ -8,7 +8,7 @@ function altered(image: MetadataImage, ...changes: AccessChange[]): MetadataImag
   return applyAlterAccess(image, { kind: "alterAccess", changes }).image;
 }
 
-it("sets entries, replaces them and removes them, each kind apart", () => {
+it("sets, replaces and removes entries of each kind independently", () => {
   const one = altered(
     EMPTY_IMAGE,
     { kind: "acls", key: "a", value: "1" },
@@ -27,7 +27,7 @@ it("sets entries, replaces them and removes them, each kind apart", () => {
   expect(altered(two, { kind: "acls", key: "none", value: null })).toBe(two);
 });
 
-it("snapshots have every entry", () => {
+it("includes every entry in snapshots", () => {
   const image = altered(
     EMPTY_IMAGE,
     { kind: "delegationTokens", key: "t", value: "" },

@@ -5,7 +5,7 @@ import type { MetadataImage } from "../image.ts";
 import { countDeletion, usersDeletedBy } from "../scram-credentials.ts";
 import { accept, type Outcome } from "./outcome.ts";
 
-/** Whoever asks for a change has judged it: what an entry means need not be known to be kept. */
+/** The proposer validates the changes; entries are opaque here. */
 export function applyAlterAccess(image: MetadataImage, { changes }: AlterAccess): Outcome {
   // Counted here and not by the proposer: two concurrent requests can each delete one of a user's two credentials.
   const deleted = image.featureLevel < LEVELS.safeRecovery ? [] : usersDeletedBy(image, changes);

@@ -22,7 +22,7 @@ function set(nodeId: number, name: string, value: string) {
 
 const remove = (name: string) => [{ name, operation: "delete" as const, value: "" }];
 
-it("keeps what was set for each node and for all, until it is taken away or the node leaves", () => {
+it("keeps per-node and cluster-wide values until they are deleted or the node leaves", () => {
   set(1, "a", "1");
   set(ALL_NODES, "a", "2");
   alter(ALL_NODES, [{ name: "list", operation: "append", value: "x", listDefault: "y" }]);
@@ -48,14 +48,14 @@ it("keeps what was set for each node and for all, until it is taken away or the 
 });
 
 it.each([
-  ["a node that there is not", 9, "a", errorCodes.BROKER_ID_NOT_REGISTERED],
+  ["an unknown node", 9, "a", errorCodes.BROKER_ID_NOT_REGISTERED],
   ["min.insync.replicas of one node", 1, "min.insync.replicas", errorCodes.INVALID_CONFIG],
   ["unclean.leader.election.enable of one node", 1, "unclean.leader.election.enable", errorCodes.INVALID_CONFIG],
-  ["what elections could not go by", ALL_NODES, "unclean.leader.election.enable", errorCodes.INVALID_CONFIG],
+  ["an invalid value of an election setting", ALL_NODES, "unclean.leader.election.enable", errorCodes.INVALID_CONFIG],
 ])("refuses %s", (_, nodeId, name, error) => expect(set(nodeId, name, "2")).toMatchObject({ error }));
 
 describe("min.insync.replicas of all nodes", () => {
-  it("counts in place of the leader's own, and ends an ELR that it makes needless", () => {
+  it("overrides the leader's own value, and clears an ELR that is no longer needed", () => {
     cluster.fence(3);
     cluster.fence(2);
     expect(cluster.state).toBe("1@0 [1] eligible 2");
@@ -68,7 +68,7 @@ describe("min.insync.replicas of all nodes", () => {
     expect(cluster.state).toBe("1@0 [1] eligible 2");
   });
 
-  it("gives way to the topic's own", () => {
+  it("is overridden by the topic's value", () => {
     cluster = new TestCluster();
     for (const nodeId of [1, 2]) cluster.do(registerNode(nodeId, { minInsyncReplicas: 2 }));
     const configs = [{ name: "min.insync.replicas", value: "2" }];
@@ -79,7 +79,7 @@ describe("min.insync.replicas of all nodes", () => {
   });
 });
 
-it("unclean.leader.election.enable of all nodes lets replicas offer their logs for partitions that are offline already", () => {
+it("cluster-wide unclean.leader.election.enable also applies to partitions that are already offline", () => {
   set(ALL_NODES, "min.insync.replicas", "1");
   cluster.fence(3, 2, 1);
   cluster.unfence(2);

@@ -6,34 +6,34 @@ import type { AlterNodeConfigs } from "../command.ts";
 import { ALL_NODES, type MetadataImage } from "../image.ts";
 import { changeConfig, isSameConfigs } from "./change-config.ts";
 import { mapPartitions, updatePartition } from "./election.ts";
-import { accept, type Outcome, refuse } from "./outcome.ts";
+import { accept, type Outcome, reject } from "./outcome.ts";
 
 const NONE: ReadonlyMap<string, string> = new Map();
 
 /**
- * Whether a node can have a value is judged where the change is asked for, and by each node when it acts on it: versions may differ about it. Only what
- * elections go by is judged here, since everybody has to come to the same.
+ * Values are validated by the proposer and by each node that uses them, because versions may disagree. Only settings
+ * that affect elections are validated here, since every node must reach the same result.
  */
 export function applyAlterNodeConfigs(image: MetadataImage, command: AlterNodeConfigs): Outcome {
   const { nodeId, replace, changes } = command;
   if (nodeId !== ALL_NODES && !image.nodes.has(nodeId)) {
-    return refuse(image, errorCodes.BROKER_ID_NOT_REGISTERED, `there is no node ${nodeId}`);
+    return reject(image, errorCodes.BROKER_ID_NOT_REGISTERED, `there is no node ${nodeId}`);
   }
   const before = image.nodeConfigs.get(nodeId) ?? NONE;
   const configs = new Map(replace ? NONE : before);
   for (const change of changes) {
     const problem = changeConfig(configs, change, change.listDefault);
-    if (problem !== null) return refuse(image, errorCodes.INVALID_CONFIG, problem);
+    if (problem !== null) return reject(image, errorCodes.INVALID_CONFIG, problem);
   }
-  const invalid = whyNotAgreed(nodeId, configs);
-  if (invalid !== null) return refuse(image, errorCodes.INVALID_CONFIG, invalid);
+  const invalid = validateAgreedConfigs(nodeId, configs);
+  if (invalid !== null) return reject(image, errorCodes.INVALID_CONFIG, invalid);
   if (isSameConfigs(configs, before)) return accept(image);
   const changed = { ...image, nodeConfigs: withNodeConfigs(image, nodeId, configs) };
   const decidesSame = nodeId !== ALL_NODES || AGREED_CONFIGS.every((name) => configs.get(name) === before.get(name));
-  return accept(decidesSame ? changed : { ...changed, topics: electedAnew(changed) });
+  return accept(decidesSame ? changed : { ...changed, topics: reevaluatePartitions(changed) });
 }
 
-/** The configurations of all nodes, with others for one. The same object where nothing changes. */
+/** Replaces one node's configurations. Returns the same object if nothing changes. */
 export function withNodeConfigs(
   { nodeConfigs }: Pick<MetadataImage, "nodeConfigs">,
   nodeId: NodeId,
@@ -45,7 +45,7 @@ export function withNodeConfigs(
   return changed;
 }
 
-function whyNotAgreed(nodeId: NodeId, configs: ReadonlyMap<string, string>): string | null {
+function validateAgreedConfigs(nodeId: NodeId, configs: ReadonlyMap<string, string>): string | null {
   for (const name of AGREED_CONFIGS) {
     const value = configs.get(name);
     if (value === undefined) continue;
@@ -57,8 +57,11 @@ function whyNotAgreed(nodeId: NodeId, configs: ReadonlyMap<string, string>): str
   return null;
 }
 
-/** Another `min.insync.replicas` may end what an ELR rests on, and other elections may be allowed. */
-function electedAnew(image: MetadataImage): MetadataImage["topics"] {
+/**
+ * Re-evaluates all partitions: a new `min.insync.replicas` can invalidate an ELR, and unclean elections may now be
+ * allowed.
+ */
+function reevaluatePartitions(image: MetadataImage): MetadataImage["topics"] {
   const { nodes } = image;
   return mapPartitions(image, (partition, { configs }) =>
     updatePartition(partition, {}, { nodes, configs, featureLevel: image.featureLevel }),

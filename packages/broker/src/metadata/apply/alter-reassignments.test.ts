@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { LEVELS } from "../feature-level.ts";
 import { createTopic, registerNode, TestCluster, TOPIC_ID } from "../testing/cluster.ts";
 
-/** `replicas +adding −removing`, and the rest as {@link TestCluster.state} has it. */
+/** Formats `replicas +adding −removing`, followed by {@link TestCluster.state}. */
 function show(cluster: TestCluster): string {
   const { replicas, reassignment } = cluster.partition();
   const moving = reassignment === undefined ? "" : ` +${reassignment.adding} -${reassignment.removing}`;
@@ -23,14 +23,14 @@ describe("a reassignment", () => {
     expect(show(cluster)).toBe("3,4 | 3@1 [3,4]");
   });
 
-  it("keeps a leader that stays, in another epoch: what the removed replica has acknowledged is over", () => {
+  it("keeps a remaining leader but bumps its epoch, which voids the removed replica's acknowledgments", () => {
     const cluster = clusterOn(1, 2, 3);
     cluster.reassign(1, 2, 4);
     cluster.changeIsr(1, 2, 3, 4);
     expect(show(cluster)).toBe("1,2,4 | 1@1 [1,2,4]");
   });
 
-  it("takes replicas away at once where the others are in sync, and puts them in another order", () => {
+  it("removes and reorders replicas immediately if the others are in sync", () => {
     const cluster = clusterOn(1, 2, 3);
     cluster.reassign(3, 2, 1);
     expect(show(cluster)).toBe("3,2,1 | 1@0 [3,2,1]");
@@ -38,7 +38,7 @@ describe("a reassignment", () => {
     expect(show(cluster)).toBe("2 | 2@1 [2]");
   });
 
-  it("takes nothing away while a replica that stays is not in sync", () => {
+  it("removes nothing while a remaining replica is out of sync", () => {
     const cluster = clusterOn(1, 2, 3);
     cluster.fence(2);
     cluster.reassign(1, 2);
@@ -50,7 +50,7 @@ describe("a reassignment", () => {
     expect(show(cluster)).toBe("1,2 | 1@2 [1,2]");
   });
 
-  it("takes nothing away while nobody leads: who is out of sync may be all that is left", () => {
+  it("removes nothing while there is no leader", () => {
     const cluster = clusterOn(1, 2);
     cluster.changeIsr(1);
     cluster.fence(1, 2);
@@ -60,7 +60,7 @@ describe("a reassignment", () => {
     expect(show(cluster)).toBe("1 | 1@2 [1]");
   });
 
-  it("goes on to another target from where the one before it began, and drops what that had added", () => {
+  it("applies a new target to the original replicas, dropping those added by the previous one", () => {
     const cluster = clusterOn(1, 2);
     cluster.reassign(3, 4);
     cluster.changeIsr(1, 2, 3);
@@ -68,7 +68,7 @@ describe("a reassignment", () => {
     expect(show(cluster)).toBe("5,2,1 +5 -1 | 1@1 [2,1]");
   });
 
-  it("is cancelled: what was added goes, and what was to go stays", () => {
+  it("is canceled by dropping the added replicas and keeping the original ones", () => {
     const cluster = clusterOn(1, 2);
     cluster.reassign(3, 4);
     cluster.changeIsr(1, 2, 3);
@@ -77,7 +77,7 @@ describe("a reassignment", () => {
     expect(cluster.reassign()).toMatchObject({ error: errorCodes.NO_REASSIGNMENT_IN_PROGRESS });
   });
 
-  it("is not cancelled where only what it has added is in sync", () => {
+  it("is not canceled if only added replicas are in sync", () => {
     const cluster = clusterOn(1);
     cluster.reassign(2, 3);
     cluster.changeIsr(1, 2);
@@ -86,8 +86,8 @@ describe("a reassignment", () => {
     expect(show(cluster)).toBe("2,3,1 +2,3 -1 | 2@1 [2]");
   });
 
-  describe("whose new replicas have records that those lack which were away", () => {
-    it("is neither cancelled nor turned elsewhere while too few replicas of before are in sync", () => {
+  describe("whose new replicas have records that offline replicas lack", () => {
+    it("is neither canceled nor retargeted while too few original replicas are in sync", () => {
       const made = new TestCluster();
       for (const nodeId of [1, 2, 3, 4, 5]) made.do(registerNode(nodeId, { minInsyncReplicas: 2 }));
       made.topicOn(1, 2, 3).reassign(1, 2, 3, 4, 5);
@@ -95,7 +95,8 @@ describe("a reassignment", () => {
       made.fence(1, 2);
       const refused = { error: errorCodes.INVALID_REPLICA_ASSIGNMENT };
       const message =
-        "nodes 3,4 have all records, and 3 of them would be replicas still: there have to be 2, one in sync";
+        "nodes 3,4 have all records, and 3 of them would remain replicas: at least 2 must " +
+        "remain, one of them in sync";
       expect(made.reassign()).toMatchObject({ ...refused, message });
       expect(made.reassign(1, 2, 3, 5)).toMatchObject(refused);
       made.unfence(1);
@@ -104,7 +105,7 @@ describe("a reassignment", () => {
       expect(show(made)).toBe("1,2,3 | 3@3 [1,3]");
     });
 
-    it("is not cancelled where one of them has left the ISR, and may lead", () => {
+    it("is not canceled if one of them has left the ISR but is eligible to lead", () => {
       const made = new TestCluster();
       for (const nodeId of [1, 2, 3, 4, 5]) made.do(registerNode(nodeId, { minInsyncReplicas: 3 }));
       made.topicOn(1, 2, 3).reassign(1, 2, 4, 5);
@@ -114,7 +115,7 @@ describe("a reassignment", () => {
       expect(made.reassign()).toMatchObject({ error: errorCodes.INVALID_REPLICA_ASSIGNMENT });
     });
 
-    it("is cancelled all the same before the cluster has agreed that it is not", () => {
+    it("is still canceled below the feature level of that rule", () => {
       const made = new TestCluster();
       made.image = { ...made.image, featureLevel: LEVELS.operations };
       for (const nodeId of [1, 2, 3, 4]) made.do(registerNode(nodeId, { minInsyncReplicas: 2 }));
@@ -124,7 +125,7 @@ describe("a reassignment", () => {
     });
   });
 
-  it("forgets that a replica had failed which is none any more", () => {
+  it("clears the failed flag of a removed replica", () => {
     const cluster = clusterOn(1, 2, 3);
     cluster.fail(3);
     cluster.reassign(1, 2);
@@ -132,10 +133,10 @@ describe("a reassignment", () => {
   });
 
   it.each<[string, number[], number]>([
-    ["a node twice", [1, 1], errorCodes.INVALID_REPLICA_ASSIGNMENT],
-    ["a node that nobody knows", [1, 9], errorCodes.INVALID_REPLICA_ASSIGNMENT],
-    ["an impossible node", [-1], errorCodes.INVALID_REPLICA_ASSIGNMENT],
-  ])("is refused with %s", (_, target, error) => {
+    ["a duplicate node", [1, 1], errorCodes.INVALID_REPLICA_ASSIGNMENT],
+    ["an unknown node", [1, 9], errorCodes.INVALID_REPLICA_ASSIGNMENT],
+    ["an invalid node id", [-1], errorCodes.INVALID_REPLICA_ASSIGNMENT],
+  ])("is rejected with %s", (_, target, error) => {
     const cluster = clusterOn(1, 2);
     const before = cluster.image.topics;
     expect(cluster.reassign(...target)).toMatchObject({ error });
@@ -143,7 +144,7 @@ describe("a reassignment", () => {
   });
 });
 
-it("decides for each partition alone", () => {
+it("decides each partition independently", () => {
   const cluster = new TestCluster().register(1, 2, 3);
   cluster.do(createTopic({ assignments: [[1], [1], [1]] }));
   const targets: (number[] | null)[] = [[2], null, [], [3]];
@@ -154,7 +155,7 @@ it("decides for each partition alone", () => {
     keepsReplicationFactor: false,
   });
   expect(error).toBe(0);
-  expect(refused?.map((refusal) => [refusal.partition, refusal.error])).toEqual([
+  expect(refused?.map((rejection) => [rejection.partition, rejection.error])).toEqual([
     [1, errorCodes.NO_REASSIGNMENT_IN_PROGRESS],
     [2, errorCodes.INVALID_REPLICA_ASSIGNMENT],
     [3, errorCodes.UNKNOWN_TOPIC_OR_PARTITION],
@@ -163,7 +164,7 @@ it("decides for each partition alone", () => {
   expect(cluster.topic().partitions.map(({ replicas }) => replicas)).toEqual([[2, 1], [1], [1]]);
 });
 
-it("refuses a partition that is named twice", () => {
+it("rejects a duplicate partition", () => {
   const cluster = clusterOn(1);
   const reassignments = [[2], [3]].map((target) => ({ topicId: TOPIC_ID, partition: 0, target }));
   const { refused } = cluster.apply({ kind: "alterReassignments", reassignments, keepsReplicationFactor: false });
@@ -171,7 +172,7 @@ it("refuses a partition that is named twice", () => {
   expect(cluster.partition().replicas).toEqual([1]);
 });
 
-it("keeps the replication factor where it is told to (KIP-860), which is that of a target under way", () => {
+it("preserves the replication factor of the current target on request (KIP-860)", () => {
   const cluster = clusterOn(1, 2);
   const ask = (...target: number[]) =>
     cluster.apply({
@@ -185,8 +186,8 @@ it("keeps the replication factor where it is told to (KIP-860), which is that of
   expect(ask(4, 5)).toBe(errorCodes.INVALID_REPLICATION_FACTOR);
 });
 
-describe("a partition that lacked nodes", () => {
-  /** Proposed by the cluster itself, perhaps on the strength of an earlier state. */
+describe("a partition created with too few nodes", () => {
+  /** Proposed by the controller, possibly based on an older image. */
   function grow(cluster: TestCluster, ...target: number[]) {
     const reassignments = [{ topicId: TOPIC_ID, partition: 0, target }];
     const command = { kind: "alterReassignments", reassignments, keepsReplicationFactor: false, grows: true } as const;
@@ -200,7 +201,7 @@ describe("a partition that lacked nodes", () => {
     return cluster.register(2, 3, 4);
   }
 
-  it("gets further replicas, and needs no more in sync until they are", () => {
+  it("gains replicas without needing a larger ISR until they catch up", () => {
     const cluster = startedSmall();
     expect(grow(cluster, 1, 2, 3)).toBe(0);
     expect(show(cluster)).toBe("1,2,3 +2,3 - | 1@0 [1]");
@@ -209,7 +210,7 @@ describe("a partition that lacked nodes", () => {
     expect(cluster.partition().replicasWanted).toBe(3);
   });
 
-  it("gets them once, however often that is proposed", () => {
+  it("gains them once, even if the proposal is repeated", () => {
     const cluster = startedSmall();
     grow(cluster, 1, 2, 3);
     expect(grow(cluster, 1, 2, 4)).toBe(refused);
@@ -220,7 +221,7 @@ describe("a partition that lacked nodes", () => {
     expect(show(cluster)).toBe("1,2,3 | 1@0 [1,2,3]");
   });
 
-  it("stays where somebody has put it since", () => {
+  it("keeps a later manual assignment", () => {
     const cluster = startedSmall();
     cluster.reassign(2);
     expect(grow(cluster, 1, 2, 3)).toBe(refused);
@@ -230,7 +231,7 @@ describe("a partition that lacked nodes", () => {
     expect(show(cluster)).toBe("2 | 2@1 [2]");
   });
 
-  it("stays as it was where somebody has cancelled that", () => {
+  it("stays unchanged after an operator cancels the growth", () => {
     const cluster = startedSmall();
     grow(cluster, 1, 2, 3);
     cluster.reassign();
@@ -238,7 +239,7 @@ describe("a partition that lacked nodes", () => {
     expect(cluster.partition()).toMatchObject({ replicas: [1], replicasWanted: 1 });
   });
 
-  it("is told of only by reassignments since the cluster agreed on it", () => {
+  it("records its desired replica count only from the required feature level", () => {
     const cluster = new TestCluster();
     cluster.image = { ...cluster.image, featureLevel: LEVELS.keepsCopies };
     cluster.register(1, 2).topicOn(1).reassign(2, 1);

@@ -3,17 +3,17 @@ import type { NodeId } from "@chronik/raft-core";
 import type { AlterReassignments } from "../command.ts";
 import { LEVELS } from "../feature-level.ts";
 import type { MetadataImage, PartitionImage, TopicImage } from "../image.ts";
-import { type Refusal, whyNoReplicas } from "./assignments.ts";
+import { type Rejection, validateReplicas } from "./assignments.ts";
 import { changeEach } from "./change-each.ts";
 import { updatePartition } from "./election.ts";
-import { leastInSync, type Surroundings } from "./eligible-replicas.ts";
+import { type ElectionContext, leastInSync } from "./eligible-replicas.ts";
 import type { Outcome } from "./outcome.ts";
 import { type Assignment, originalReplicas, targetReplicas, towards } from "./reassignment.ts";
 
 /**
- * Each partition begins to move, moves on to somewhere else, or is to stay where it was; or is refused, and nothing happens to it, as to
- * one that is named twice. A new target counts from the original replicas, not from what an unfinished reassignment has made of them. What
- * somebody has asked for is from then on what the partition is to have: it does not grow beyond that by itself.
+ * Starts, retargets or cancels each partition's reassignment. A rejected or duplicate partition is left unchanged. A
+ * new target applies to the original replicas, not to the intermediate state of an unfinished reassignment. A manual
+ * target also becomes the desired replica count, so the partition does not grow beyond it automatically.
  */
 export function applyAlterReassignments(image: MetadataImage, command: AlterReassignments): Outcome {
   return changeEach(image, command.reassignments, (partition, reassignment, configs) =>
@@ -30,43 +30,43 @@ function reassign(
     readonly grows?: true;
     readonly configs: TopicImage["configs"];
   },
-): PartitionImage | Refusal {
+): PartitionImage | Rejection {
   const { configs, grows } = wanted;
   const target = wanted.target ?? originalReplicas(partition);
-  const refusal =
-    wanted.target === null ? whyNotCancelled(partition) : whyNoTarget(image, partition, { ...wanted, target });
-  if (refusal !== null) return refusal;
+  const rejection =
+    wanted.target === null ? validateCancel(partition) : validateTarget(image, partition, { ...wanted, target });
+  if (rejection !== null) return rejection;
   const assignment = towards(partition, target);
-  const surroundings = { nodes: image.nodes, configs, featureLevel: image.featureLevel };
+  const context = { nodes: image.nodes, configs, featureLevel: image.featureLevel };
   const staysIn = (nodes: readonly NodeId[]) => nodes.filter((nodeId) => assignment.replicas.includes(nodeId));
   const holders = [...partition.isr, ...(partition.elr ?? [])];
-  const needed = image.featureLevel >= LEVELS.keepsCopies ? copiesNeeded(partition, assignment, surroundings) : 1;
+  const needed = image.featureLevel >= LEVELS.keepsCopies ? copiesNeeded(partition, assignment, context) : 1;
   if (staysIn(partition.isr).length === 0 || staysIn(holders).length < needed) {
     const message =
-      `nodes ${holders} have all records, and ${staysIn(holders).join() || "none"} of them would be replicas still: ` +
-      `there have to be ${needed}, one in sync`;
+      `nodes ${holders} have all records, and ${staysIn(holders).join() || "none"} of them would remain ` +
+      `replicas: at least ${needed} must remain, one of them in sync`;
     return { error: errorCodes.INVALID_REPLICA_ASSIGNMENT, message };
   }
-  const isAskedFor = !grows && image.featureLevel >= LEVELS.accidents;
-  return updatePartition(partition, { assignment, ...(isAskedFor && { replicasWanted: target.length }) }, surroundings);
+  const isManual = !grows && image.featureLevel >= LEVELS.accidents;
+  return updatePartition(partition, { assignment, ...(isManual && { replicasWanted: target.length }) }, context);
 }
 
 /**
- * What was added by a reassignment may hold records that replicas of before lack, which were away when these were acknowledged. So of those
- * that have them all as many have to stay as a record needs to be committed.
+ * Added replicas may hold records that the original replicas missed while offline. Enough complete replicas must
+ * therefore remain to satisfy the minimum ISR.
  */
-function copiesNeeded(partition: PartitionImage, assignment: Assignment, surroundings: Surroundings): number {
+function copiesNeeded(partition: PartitionImage, assignment: Assignment, context: ElectionContext): number {
   const { reassignment: _, ...settled } = partition;
-  const least = leastInSync({ ...settled, ...assignment }, surroundings) ?? 1;
+  const least = leastInSync({ ...settled, ...assignment }, context) ?? 1;
   return Math.max(1, Math.min(least, partition.isr.length + (partition.elr?.length ?? 0)));
 }
 
-function whyNotCancelled({ reassignment }: PartitionImage): Refusal | null {
+function validateCancel({ reassignment }: PartitionImage): Rejection | null {
   if (reassignment !== undefined) return null;
   return { error: errorCodes.NO_REASSIGNMENT_IN_PROGRESS, message: "no reassignment is in progress" };
 }
 
-function whyNoTarget(
+function validateTarget(
   image: MetadataImage,
   partition: PartitionImage,
   {
@@ -74,8 +74,8 @@ function whyNoTarget(
     keepsReplicationFactor,
     grows,
   }: { readonly target: readonly NodeId[]; readonly keepsReplicationFactor: boolean; readonly grows?: true },
-): Refusal | null {
-  const invalid = whyNoReplicas(image, target) ?? (grows ? whyNotGrown(partition, target) : null);
+): Rejection | null {
+  const invalid = validateReplicas(image, target) ?? (grows ? validateGrowth(partition, target) : null);
   if (invalid !== null) return { error: errorCodes.INVALID_REPLICA_ASSIGNMENT, message: invalid };
   const factor = targetReplicas(partition).length;
   if (!keepsReplicationFactor || target.length === factor) return null;
@@ -83,13 +83,13 @@ function whyNoTarget(
   return { error: errorCodes.INVALID_REPLICATION_FACTOR, message };
 }
 
-/** Whoever proposed it may have known an earlier state: what somebody has asked for since must stand. */
-function whyNotGrown(
+/** The proposer may have seen an older image; a later manual reassignment takes precedence. */
+function validateGrowth(
   { replicas, reassignment, replicasWanted = Number.POSITIVE_INFINITY }: PartitionImage,
   target: readonly NodeId[],
 ): string | null {
   const adds = target.length > replicas.length && replicas.every((nodeId) => target.includes(nodeId));
   return adds && reassignment === undefined && target.length <= replicasWanted
     ? null
-    : "its replicas have been changed meanwhile";
+    : "its replicas have changed in the meantime";
 }

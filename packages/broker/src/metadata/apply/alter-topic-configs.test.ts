@@ -38,7 +38,7 @@ describe("alterTopicConfigs", () => {
     expect(cluster.topic().partitions).toBe(partitions);
   });
 
-  it("begins with none where all are replaced", () => {
+  it("starts from an empty set when replacing", () => {
     const cluster = withConfigs({ a: "1", b: "2" });
     cluster.do(alter([["b", "set", "3"]], { replace: true }));
     expect(configsOf(cluster)).toEqual({ b: "3" });
@@ -46,7 +46,7 @@ describe("alterTopicConfigs", () => {
     expect(configsOf(cluster)).toEqual({});
   });
 
-  it("adds to a list and takes from it, beginning with the default where the topic has none", () => {
+  it("appends to and subtracts from a list, starting from its default", () => {
     const cluster = withConfigs({});
     cluster.do(alter([["list", "append", "x, standard,x"]]));
     expect(configsOf(cluster)).toEqual({ list: "standard,x" });
@@ -56,7 +56,7 @@ describe("alterTopicConfigs", () => {
     expect(configsOf(cluster)).toEqual({ list: "" });
   });
 
-  it("remembers that a topic has acknowledged early: what flush.messages allowed may not be on disk yet", () => {
+  it("remembers that a topic has acknowledged early, since records may still be unsynced", () => {
     const cluster = withConfigs({ "flush.messages": "1000" });
     const remembered = { [ACKNOWLEDGED_EARLY]: "true" };
     cluster.do(alter([["flush.messages", "set", "9223372036854775807"]]));
@@ -65,7 +65,7 @@ describe("alterTopicConfigs", () => {
     expect(configsOf(cluster)).toEqual(remembered);
   });
 
-  it("does so from the feature level on at which the largest number means that nothing is acknowledged early", () => {
+  it("does so from the feature level at which the maximum value means no early acknowledgments", () => {
     const cluster = new TestCluster().register(1);
     cluster.image = { ...cluster.image, featureLevel: LEVELS.accidents };
     cluster.do(createTopic({ configs: [{ name: "flush.messages", value: "9223372036854775807" }] }));
@@ -75,7 +75,7 @@ describe("alterTopicConfigs", () => {
     expect(configsOf(cluster)).toEqual({ "flush.messages": "1", [ACKNOWLEDGED_EARLY]: "true" });
   });
 
-  it("is no change where nothing is different then", () => {
+  it("returns the same topic if nothing changes", () => {
     const cluster = withConfigs({ a: "1" });
     const topic = cluster.topic();
     cluster.do(
@@ -88,10 +88,10 @@ describe("alterTopicConfigs", () => {
   });
 
   it.each<[string, number, AlterTopicConfigs]>([
-    ["a topic that is gone", errorCodes.UNKNOWN_TOPIC_ID, alter([], { topicId: "f".repeat(32) })],
-    ["an item for what is no list", errorCodes.INVALID_CONFIG, alter([["a", "append", "2"]])],
+    ["a deleted topic", errorCodes.UNKNOWN_TOPIC_ID, alter([], { topicId: "f".repeat(32) })],
+    ["an append to a non-list", errorCodes.INVALID_CONFIG, alter([["a", "append", "2"]])],
     [
-      "all of it for one that is invalid",
+      "all changes if one is invalid",
       errorCodes.INVALID_CONFIG,
       alter([
         ["a", "set", "2"],

@@ -5,27 +5,27 @@ import { LEVELS } from "../feature-level.ts";
 import type { MetadataImage } from "../image.ts";
 import { changeConfig, isSameConfigs } from "./change-config.ts";
 import { withConfigs } from "./election.ts";
-import { accept, type Outcome, refuse } from "./outcome.ts";
+import { accept, type Outcome, reject } from "./outcome.ts";
 import type { MetadataRules } from "./rules.ts";
 
-/** What the topic has set after all changes is judged as a whole, as if it were created with that. */
+/** The resulting configurations are validated as a whole, as for a new topic. */
 export function applyAlterTopicConfigs(
   image: MetadataImage,
   command: AlterTopicConfigs,
   rules: MetadataRules,
 ): Outcome {
   const topic = image.topics.get(command.topicId);
-  if (topic === undefined) return refuse(image, errorCodes.UNKNOWN_TOPIC_ID, `no topic with id ${command.topicId}`);
+  if (topic === undefined) return reject(image, errorCodes.UNKNOWN_TOPIC_ID, `no topic with id ${command.topicId}`);
   const configs = new Map(command.replace ? [] : topic.configs);
   configs.delete(ACKNOWLEDGED_EARLY);
   for (const change of command.changes) {
     const problem = changeConfig(configs, change, rules.topicConfigListDefault(change.name));
-    if (problem !== null) return refuse(image, errorCodes.INVALID_CONFIG, problem);
+    if (problem !== null) return reject(image, errorCodes.INVALID_CONFIG, problem);
   }
   if (image.featureLevel < LEVELS.kafkaConfigs) keepFlushMessages(topic.configs, configs);
   const wanted = Array.from(configs, ([name, value]) => ({ name, value }));
   const invalid = rules.validateTopicConfigs(wanted, image.featureLevel);
-  if (invalid !== null) return refuse(image, errorCodes.INVALID_CONFIG, invalid);
+  if (invalid !== null) return reject(image, errorCodes.INVALID_CONFIG, invalid);
   rememberEarlyAcks(image, configs, topic.configs);
   if (isSameConfigs(configs, topic.configs)) return accept(image);
   const topics = image.topics.with(topic.topicId, withConfigs(image, topic, configs));

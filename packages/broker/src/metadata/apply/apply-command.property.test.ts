@@ -2,8 +2,8 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { runs } from "../../../../../test-size.ts";
 import { assertImage, assertSuccession } from "../assert-image.ts";
-import type { IsrWish, MetadataCommand } from "../command.ts";
-import { FEATURE_LEVEL, UNSAID_LEVEL } from "../feature-level.ts";
+import type { IsrRequest, MetadataCommand } from "../command.ts";
+import { FEATURE_LEVEL, IMPLICIT_LEVEL } from "../feature-level.ts";
 import { ALL_NODES, EMPTY_IMAGE, type MetadataImage } from "../image.ts";
 import { TEST_RULES } from "../testing/cluster.ts";
 import { applyCommand } from "./apply-command.ts";
@@ -14,7 +14,7 @@ const NODES = [1, 2, 3, 4];
 const nodeId = fc.constantFrom(...NODES, 0, 9);
 const topicId = fc.constantFrom("a", "b", "c").map((digit) => digit.repeat(32));
 
-/** A command whose epochs are right for the image it meets, most of the time. */
+/** Generates a command whose epochs usually match the image. */
 type Draw = (image: MetadataImage) => MetadataCommand;
 
 const failed = fc.array(fc.record({ topicId, partitions: fc.uniqueArray(fc.nat(3), { maxLength: 3 }) }), {
@@ -58,7 +58,7 @@ const fail: fc.Arbitrary<Draw> = fc
     failed,
   }));
 
-/** What the node could say of all partitions that exist. */
+/** Offers for all existing partitions. */
 const offer: fc.Arbitrary<Draw> = fc
   .record({ nodeId, lastEpoch: fc.integer({ min: -1, max: 9 }), endOffset: fc.nat(9), stale: fc.nat(9) })
   .map(({ nodeId, stale, ...end }) => (image) => ({
@@ -86,7 +86,7 @@ const create: fc.Arbitrary<Draw> = fc
     return { kind: "createTopic", ...topic, ...placement, configs };
   });
 
-const isrWish: fc.Arbitrary<(image: MetadataImage) => IsrWish> = fc
+const isrRequest: fc.Arbitrary<(image: MetadataImage) => IsrRequest> = fc
   .record({ topicId, partition: fc.nat(3), members: fc.subarray(NODES), stale: fc.nat(9) })
   .map(({ topicId, partition, members, stale }) => (image) => {
     const current = image.topics.get(topicId)?.partitions[partition];
@@ -102,11 +102,14 @@ const isrWish: fc.Arbitrary<(image: MetadataImage) => IsrWish> = fc
     };
   });
 
-const changeIsr: fc.Arbitrary<Draw> = isrWish.map((wish) => (image) => ({ kind: "changeIsr", ...wish(image) }));
+const changeIsr: fc.Arbitrary<Draw> = isrRequest.map((request) => (image) => ({
+  kind: "changeIsr",
+  ...request(image),
+}));
 
 const changeIsrs: fc.Arbitrary<Draw> = fc
-  .array(isrWish, { maxLength: 4 })
-  .map((wishes) => (image) => ({ kind: "changeIsrs", changes: wishes.map((wish) => wish(image)) }));
+  .array(isrRequest, { maxLength: 4 })
+  .map((requests) => (image) => ({ kind: "changeIsrs", changes: requests.map((request) => request(image)) }));
 
 const grow: fc.Arbitrary<Draw> = fc
   .record({
@@ -173,7 +176,7 @@ const others: fc.Arbitrary<Draw> = fc.oneof(
   topicId.map((topicId) => () => ({ kind: "deleteTopic" as const, topicId })),
   fc
     .record({ partitions: failed, unclean: fc.constant(true as const) }, { requiredKeys: ["partitions"] })
-    .map((wish) => () => ({ kind: "electLeaders" as const, ...wish })),
+    .map((request) => () => ({ kind: "electLeaders" as const, ...request })),
   fc.integer({ min: -1, max: 5 }).map((count) => () => ({ kind: "allocateProducerIds" as const, count })),
 );
 
@@ -183,18 +186,18 @@ const seat: fc.Arbitrary<Draw> = fc
     directoryId: fc.constantFrom("d1", "d2", "e3", "e4"),
     role: fc.constantFrom("voter" as const, "learner" as const),
   })
-  .map((wish) => () => ({ kind: "seatNode", ...wish }));
+  .map((request) => () => ({ kind: "seatNode", ...request }));
 
-/** Seldom of a node that may go: most have replicas, and few nodes make dull histories. */
+/** Rarely picks a removable node: most have replicas, and small clusters make uninteresting histories. */
 const unregister: fc.Arbitrary<Draw> = fc.nat(5).map((pick) => (image) => {
   const free = [...image.nodes.keys()].find((node) => partitionsOn(image, node).length === 0);
   const nodeId = pick === 0 ? (free ?? 9) : pick;
   return { kind: "unregisterNode", nodeId, nodeEpoch: pick > 0 ? 1 : (image.nodes.get(nodeId)?.nodeEpoch ?? 0) };
 });
 
-/** Half of the histories are of clusters that have agreed on everything. */
+/** Half of the histories start at the highest feature level. */
 const startImages = fc
-  .constantFrom(UNSAID_LEVEL, FEATURE_LEVEL)
+  .constantFrom(IMPLICIT_LEVEL, FEATURE_LEVEL)
   .map((featureLevel) => NODES.reduce(withNode, { ...EMPTY_IMAGE, featureLevel }));
 
 const histories = fc.array(
@@ -228,7 +231,7 @@ function withNode(image: MetadataImage, nodeId: number): MetadataImage {
 }
 
 describe("applyCommand", () => {
-  it("keeps every invariant of the image, refuses without a trace, and shares what did not change", () => {
+  it("keeps every invariant, rejects without side effects, and shares unchanged objects", () => {
     const accepted = new Map<string, number>();
     fc.assert(
       fc.property(startImages, histories, (start, draws) => {
@@ -244,10 +247,10 @@ describe("applyCommand", () => {
           before = image;
         }
       }),
-      // So many that of each kind some fifty are accepted, and chance cannot make that twenty.
+      // Enough runs to accept about fifty commands of each kind, so that randomness cannot bring that down to twenty.
       { numRuns: 600 },
     );
-    // A generator that never gets anything accepted would prove nothing.
+    // A generator whose commands are never accepted would prove nothing.
     expect(accepted.size).toBe(17);
     expect(Math.min(...accepted.values())).toBeGreaterThan(20);
   });
@@ -269,7 +272,7 @@ describe("applyCommand", () => {
   });
 });
 
-/** What is equal is the same object. */
+/** Equal parts must be the same object. */
 function expectShared(before: MetadataImage, after: MetadataImage, refused: boolean): void {
   if (refused) {
     expect(after.nodes).toBe(before.nodes);

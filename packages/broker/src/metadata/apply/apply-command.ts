@@ -5,7 +5,6 @@ import { applyAlterAccess } from "./alter-access.ts";
 import { applyAlterNodeConfigs } from "./alter-node-configs.ts";
 import { applyAlterReassignments } from "./alter-reassignments.ts";
 import { applyAlterTopicConfigs } from "./alter-topic-configs.ts";
-import { withBirth } from "./birth.ts";
 import { applyChangeIsr, applyChangeIsrs } from "./change-isr.ts";
 import { applyCreatePartitions } from "./create-partitions.ts";
 import { applyCreateTopic } from "./create-topic.ts";
@@ -13,6 +12,7 @@ import { applyDeleteTopic } from "./delete-topic.ts";
 import { applyElectLeaders } from "./elect-leaders.ts";
 import { applyFailReplicas } from "./fail-replicas.ts";
 import { applyFenceNode } from "./fence-node.ts";
+import { withInstanceId } from "./instance-id.ts";
 import { applyOfferReplicas } from "./offer-replicas.ts";
 import type { Outcome } from "./outcome.ts";
 import { applyRegisterNode } from "./register-node.ts";
@@ -24,8 +24,8 @@ import { applyUnfenceNode } from "./unfence-node.ts";
 import { applyUnregisterNode } from "./unregister-node.ts";
 
 /**
- * The image after a command, and what the command came to. Pure, the same on every node, and total: a command that does not
- * fit the image is refused with a Kafka error code and changes nothing but `appliedIndex`.
+ * Applies a command and returns the new image and the result. Pure, deterministic and total: an invalid command is
+ * rejected with a Kafka error code and changes only `appliedIndex`.
  */
 export function applyCommand(
   image: MetadataImage,
@@ -34,7 +34,7 @@ export function applyCommand(
   rules: MetadataRules,
 ): Outcome {
   const { image: changed, result } = dispatch(image, command, entryIndex, rules);
-  return { image: { ...withBirth(changed), appliedIndex: entryIndex }, result };
+  return { image: { ...withInstanceId(changed), appliedIndex: entryIndex }, result };
 }
 
 function dispatch(image: MetadataImage, command: MetadataCommand, entryIndex: number, rules: MetadataRules): Outcome {

@@ -3,26 +3,26 @@ import type { NodeId } from "@chronik/raft-core";
 import { LEVELS } from "../feature-level.ts";
 import type { MetadataImage, NodeRegistration, PartitionImage } from "../image.ts";
 import { electLeader } from "./election.ts";
-import { withRoom } from "./full-disks.ts";
+import { withFreeSpace } from "./full-disks.ts";
 import { furtherReplicas } from "./further-replicas.ts";
 import { countMachines } from "./machines.ts";
 import { placeReplicas } from "./placement.ts";
 import { placeOverRacks } from "./rack-placement.ts";
 
-/** The most partitions that a topic has: one command must not stall every node that applies it. */
+/** Maximum partitions per topic, so that one command cannot stall the nodes that apply it. */
 export const PARTITION_COUNT_MAX = 10_000;
 
-export interface Refusal {
+export interface Rejection {
   readonly error: number;
   readonly message: string;
 }
 
-/** The replicas of new partitions, one after the other; or why there can be none. */
-export type Placement = { readonly assignments: readonly (readonly NodeId[])[] } | Refusal;
+/** The replicas of each new partition, or the reason for rejecting the placement. */
+export type Placement = { readonly assignments: readonly (readonly NodeId[])[] } | Rejection;
 
 /**
- * Spreads the replicas of new partitions over the live nodes whose disks are not full. Where those are too few, or on too few machines, all of these
- * have one, and the other nodes get the rest: they catch up when they are back, or have room.
+ * Spreads the replicas of new partitions over live nodes whose disks are not full. If there are too few of those, or
+ * they are on too few machines, the remaining replicas go to the other nodes, which catch up later.
  */
 export function placeOnNodes(
   image: MetadataImage,
@@ -36,41 +36,41 @@ export function placeOnNodes(
   const { replicationFactor, placementSeed } = wanted;
   const nodes = [...image.nodes.values()];
   const live = nodes.filter((node) => !node.fenced);
-  const refusal = whyNoFactor(image, { replicationFactor, liveCount: live.length });
-  if (refusal !== null) return { error: errorCodes.INVALID_REPLICATION_FACTOR, message: refusal };
+  const rejection = validateFactor(image, { replicationFactor, liveCount: live.length });
+  if (rejection !== null) return { error: errorCodes.INVALID_REPLICATION_FACTOR, message: rejection };
   if (!Number.isSafeInteger(placementSeed) || placementSeed < 0) {
     return { error: errorCodes.INVALID_REQUEST, message: "the placement seed is not a non-negative integer" };
   }
   const liveIds = live.map(({ nodeId }) => nodeId);
-  const ableIds = withRoom(liveIds, image.nodes);
-  const able = live.filter(({ nodeId }) => ableIds.includes(nodeId));
-  const onAble = { ...wanted, replicationFactor: replicasOn(able, nodes, replicationFactor) };
-  const sharesMachines = able.some(({ machine }) => machine !== undefined);
+  const availableIds = withFreeSpace(liveIds, image.nodes);
+  const available = live.filter(({ nodeId }) => availableIds.includes(nodeId));
+  const onAvailable = { ...wanted, replicationFactor: replicasOn(available, nodes, replicationFactor) };
+  const sharesMachines = available.some(({ machine }) => machine !== undefined);
   const isSpread = wanted.overRacks || sharesMachines;
-  const assignments = isSpread ? placeOverRacks(able, onAble) : placeReplicas(ableIds, onAble);
-  if (replicationFactor <= onAble.replicationFactor) return { assignments };
+  const assignments = isSpread ? placeOverRacks(available, onAvailable) : placeReplicas(availableIds, onAvailable);
+  if (replicationFactor <= onAvailable.replicationFactor) return { assignments };
   if (replicationFactor > live.length) {
     SIMULATION: globalThis.chronikSometimes?.("a new partition has a replica on a node that is down");
   }
-  const candidates = nodes.filter(({ nodeId }) => !ableIds.includes(nodeId));
+  const candidates = nodes.filter(({ nodeId }) => !availableIds.includes(nodeId));
   const addReplicas = furtherReplicas(image.nodes, { candidates, placementSeed });
   return { assignments: assignments.map((replicas) => addReplicas(replicas, replicationFactor)) };
 }
 
-/** How many replicas the able nodes get, so that none of their machines has a second one as long as there are other machines. */
+/** Number of replicas to place on available nodes, such that no machine gets two while other machines exist. */
 function replicasOn(
-  able: readonly NodeRegistration[],
+  available: readonly NodeRegistration[],
   nodes: readonly NodeRegistration[],
   replicationFactor: number,
 ): number {
-  const machines = countMachines(able);
+  const machines = countMachines(available);
   const otherMachines = countMachines(nodes) - machines;
   const apart = Math.min(replicationFactor, machines);
-  return Math.min(able.length, Math.max(apart, replicationFactor - otherMachines));
+  return Math.min(available.length, Math.max(apart, replicationFactor - otherMachines));
 }
 
-/** Nodes that are down count only since feature level `accidents`: what was refused before that is refused for ever. */
-function whyNoFactor(
+/** Offline nodes count only from feature level `accidents`: a replay must reject what was rejected originally. */
+function validateFactor(
   { nodes, featureLevel }: MetadataImage,
   { replicationFactor, liveCount }: { readonly replicationFactor: number; readonly liveCount: number },
 ): string | null {
@@ -80,17 +80,22 @@ function whyNoFactor(
   if (liveCount === 0) return "all nodes are down";
   if (replicationFactor <= (featureLevel >= LEVELS.accidents ? nodes.size : liveCount)) return null;
   const known = `${nodes.size} registered, ${liveCount} of them up`;
-  return `replication factor ${replicationFactor} needs as many nodes, and there are ${known}; start more nodes, or ask for fewer replicas`;
+  return (
+    `replication factor ${replicationFactor} needs as many nodes, and there are ${known}; start more nodes, ` +
+    "or ask for fewer replicas"
+  );
 }
 
-/** What somebody has chosen for the partitions from `firstPartition` on: each with `replicationFactor` replicas, one live at least. */
+/**
+ * Validates manual assignments from `firstPartition` on: each needs `replicationFactor` replicas, at least one live.
+ */
 export function checkAssignments(
   image: MetadataImage,
   assignments: readonly (readonly NodeId[])[],
   expected: { readonly firstPartition: number; readonly replicationFactor: number },
 ): Placement {
   for (const [index, replicas] of assignments.entries()) {
-    const invalid = whyInvalid(image, replicas, expected.replicationFactor);
+    const invalid = validateAssignment(image, replicas, expected.replicationFactor);
     if (invalid === null) continue;
     const message = `partition ${expected.firstPartition + index}: ${invalid}`;
     return { error: errorCodes.INVALID_REPLICA_ASSIGNMENT, message };
@@ -98,30 +103,30 @@ export function checkAssignments(
   return { assignments };
 }
 
-function whyInvalid(image: MetadataImage, replicas: readonly NodeId[], factor: number): string | null {
-  const invalid = whyNoReplicas(image, replicas);
+function validateAssignment(image: MetadataImage, replicas: readonly NodeId[], factor: number): string | null {
+  const invalid = validateReplicas(image, replicas);
   if (invalid !== null) return invalid;
-  if (replicas.length !== factor) return `${replicas.length} replicas where partition 0 has ${factor}`;
+  if (replicas.length !== factor) return `${replicas.length} replicas, but partition 0 has ${factor}`;
   return liveReplicas(image, replicas).length === 0 ? "no live node among the replicas" : null;
 }
 
-/** Why a partition cannot have these replicas, dead or alive; null where it can. */
-export function whyNoReplicas(image: MetadataImage, replicas: readonly NodeId[]): string | null {
+/** Returns why the replica list is invalid, regardless of liveness, or null. */
+export function validateReplicas(image: MetadataImage, replicas: readonly NodeId[]): string | null {
   if (replicas.length === 0) return "no replicas";
-  if (new Set(replicas).size !== replicas.length) return "a node twice";
+  if (new Set(replicas).size !== replicas.length) return "a node is listed twice";
   const unknown = replicas.find((nodeId) => !image.nodes.has(nodeId));
   return unknown === undefined ? null : `node ${unknown} is not registered`;
 }
 
-/** All its live replicas that have room are in sync, since there is nothing to have yet; the first of them leads. */
+/** A new partition is empty, so all live replicas with free space are in sync. The first one leads. */
 export function newPartition(
   image: MetadataImage,
   { partition, replicas, replicasWanted }: Pick<PartitionImage, "partition" | "replicas" | "replicasWanted">,
 ): PartitionImage {
-  const isr = withRoom(liveReplicas(image, replicas), image.nodes);
+  const isr = withFreeSpace(liveReplicas(image, replicas), image.nodes);
   const leader = electLeader({ isr }, image.nodes);
-  const made = { partition, replicas, isr, leader, leaderEpoch: 0, partitionEpoch: 0 };
-  return replicasWanted === undefined ? made : { ...made, replicasWanted };
+  const created = { partition, replicas, isr, leader, leaderEpoch: 0, partitionEpoch: 0 };
+  return replicasWanted === undefined ? created : { ...created, replicasWanted };
 }
 
 function liveReplicas(image: MetadataImage, replicas: readonly NodeId[]): readonly NodeId[] {

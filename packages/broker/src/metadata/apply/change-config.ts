@@ -2,9 +2,9 @@ import { splitList } from "../../config/config-definition.ts";
 import type { ConfigChange } from "../command.ts";
 
 /**
- * Makes a change in `configs`. Why it cannot be made; null where it was.
+ * Applies a change to `configs`. Returns null, or the reason why it is invalid.
  *
- * @param listDefault What a list has where nothing is set; undefined for what is no list.
+ * @param listDefault The default of a list configuration; undefined for other types.
  */
 export function changeConfig(
   configs: Map<string, string>,
@@ -14,7 +14,7 @@ export function changeConfig(
   if (operation === "delete") configs.delete(name);
   else if (operation === "set") configs.set(name, value);
   else {
-    if (listDefault === undefined) return `${name} is no list: nothing can be added to it or taken from it`;
+    if (listDefault === undefined) return `${name} is not a list: append and subtract are not allowed`;
     const present = splitList(configs.get(name) ?? listDefault);
     const given = splitList(value);
     const items = operation === "append" ? [...present, ...given] : present.filter((item) => !given.includes(item));

@@ -1,8 +1,8 @@
 import { errorCodes } from "@chronik/kafka-protocol";
-import type { PartitionRefusal } from "../command.ts";
+import type { PartitionRejection } from "../command.ts";
 import type { MetadataImage, PartitionImage, TopicId, TopicImage } from "../image.ts";
 import { partitionId } from "../partition-id.ts";
-import type { Refusal } from "./assignments.ts";
+import type { Rejection } from "./assignments.ts";
 import { electionConfigs } from "./election-configs.ts";
 import { namedTwice } from "./named-twice.ts";
 import { type Outcome, SUCCESS } from "./outcome.ts";
@@ -12,14 +12,14 @@ interface PartitionChange {
   readonly partition: number;
 }
 
-const TWICE: Refusal = {
+const TWICE: Rejection = {
   error: errorCodes.INVALID_REQUEST,
   message: "the request names this partition more than once",
 };
 
 /**
- * Each partition is changed, or refused and left as it was, for itself; the outcome says which ones were refused. One that is named twice
- * is: an entry of the log changes a partition once at most.
+ * Changes or rejects each partition independently, and lists the rejected ones in the result. A duplicate partition is
+ * rejected, because a log entry may change a partition at most once.
  */
 export function changeEach<Change extends PartitionChange>(
   image: MetadataImage,
@@ -27,11 +27,11 @@ export function changeEach<Change extends PartitionChange>(
   change: (
     partition: PartitionImage,
     by: Change,
-    /** Those that its elections go by. */
+    /** The configurations that govern its elections. */
     configs: TopicImage["configs"],
-  ) => PartitionImage | Refusal,
+  ) => PartitionImage | Rejection,
 ): Outcome {
-  const refused: PartitionRefusal[] = [];
+  const refused: PartitionRejection[] = [];
   const twice = namedTwice(changes.map(partitionId));
   /** Copied once for each topic, not for each partition. */
   const changed = new Map<TopicId, PartitionImage[]>();
@@ -61,6 +61,6 @@ export function changeEach<Change extends PartitionChange>(
   return { image: { ...image, topics }, result };
 }
 
-function unknown({ topicId, partition }: PartitionChange): Refusal {
+function unknown({ topicId, partition }: PartitionChange): Rejection {
   return { error: errorCodes.UNKNOWN_TOPIC_OR_PARTITION, message: `topic id ${topicId} has no partition ${partition}` };
 }

@@ -1,30 +1,30 @@
 import { errorCodes } from "@chronik/kafka-protocol";
-import type { ChangeIsr, ChangeIsrs, IsrWish } from "../command.ts";
+import type { ChangeIsr, ChangeIsrs, IsrRequest } from "../command.ts";
 import type { MetadataImage, PartitionImage } from "../image.ts";
-import type { Refusal } from "./assignments.ts";
+import type { Rejection } from "./assignments.ts";
 import { changeEach } from "./change-each.ts";
 import { failedAfter, updatePartition } from "./election.ts";
-import { type Outcome, refuse } from "./outcome.ts";
+import { type Outcome, reject } from "./outcome.ts";
 
 /**
- * AlterPartition (KIP-497): the leader's wish, compared and set. Each member comes with the epoch of the registration that
- * the leader took for in sync: a node that has restarted since, perhaps with an empty disk, is not let in (KIP-841, KIP-903). Nor is one whose
- * disk is full. A leader whose own disk is, gives way to whom it lets in.
+ * AlterPartition (KIP-497): compare-and-set of the ISR that the leader requests. Each member carries the node epoch at
+ * which the leader saw it in sync, so a node that has since restarted, possibly with an empty disk, is rejected
+ * (KIP-841, KIP-903). So is a node whose disk is full. A leader with a full disk hands over to a replica it adds.
  */
 export function applyChangeIsr(image: MetadataImage, command: ChangeIsr): Outcome {
   const { image: changed, result } = applyChangeIsrs(image, { changes: [command] });
   const [refused] = result.refused ?? [];
-  return refused === undefined ? { image: changed, result } : refuse(image, refused.error, refused.message);
+  return refused === undefined ? { image: changed, result } : reject(image, refused.error, refused.message);
 }
 
-/** The same for many partitions, each for itself. */
+/** Applies several ISR changes independently. */
 export function applyChangeIsrs(image: MetadataImage, { changes }: Pick<ChangeIsrs, "changes">): Outcome {
   return changeEach(image, changes, (partition, change, configs) => {
-    const refused = whyRefused(image, partition, change);
+    const refused = validateChange(image, partition, change);
     if (refused !== null) return refused;
     const members = new Set(change.isr.map((member) => member.nodeId));
     const isr = partition.replicas.filter((nodeId) => members.has(nodeId));
-    // Who has caught up in this epoch, which began when its log was said to have failed, has another log now.
+    // A replica that caught up in this epoch, which began when it was marked failed, has a new log.
     const failed = failedAfter(partition, (nodeId, wasFailed) => wasFailed && !members.has(nodeId));
     return updatePartition(
       partition,
@@ -34,7 +34,7 @@ export function applyChangeIsrs(image: MetadataImage, { changes }: Pick<ChangeIs
   });
 }
 
-function whyRefused(image: MetadataImage, partition: PartitionImage, command: IsrWish): Refusal | null {
+function validateChange(image: MetadataImage, partition: PartitionImage, command: IsrRequest): Rejection | null {
   if (partition.leader !== command.leader || partition.leaderEpoch !== command.leaderEpoch) {
     const message = `led by node ${partition.leader} in epoch ${partition.leaderEpoch}`;
     return { error: errorCodes.FENCED_LEADER_EPOCH, message };
@@ -44,7 +44,8 @@ function whyRefused(image: MetadataImage, partition: PartitionImage, command: Is
     return { error: errorCodes.INVALID_UPDATE_VERSION, message };
   }
   const members = new Set(command.isr.map((member) => member.nodeId));
-  if (members.size !== command.isr.length) return { error: errorCodes.INVALID_REQUEST, message: "a node twice" };
+  if (members.size !== command.isr.length)
+    return { error: errorCodes.INVALID_REQUEST, message: "a node is listed twice" };
   if (!members.has(command.leader)) {
     return { error: errorCodes.INVALID_REQUEST, message: "the ISR lacks its leader" };
   }
@@ -54,7 +55,7 @@ function whyRefused(image: MetadataImage, partition: PartitionImage, command: Is
       return { error: errorCodes.INELIGIBLE_REPLICA, message: `the disk of node ${nodeId} is full` };
     }
     if (partition.replicas.includes(nodeId) && node?.fenced === false && node.nodeEpoch === nodeEpoch) continue;
-    SIMULATION: globalThis.chronikSometimes?.("an ISR change names a process that is gone");
+    SIMULATION: globalThis.chronikSometimes?.("an ISR change names a stale incarnation");
     const message = `node ${nodeId} in epoch ${nodeEpoch} is not a live replica`;
     return { error: errorCodes.INELIGIBLE_REPLICA, message };
   }

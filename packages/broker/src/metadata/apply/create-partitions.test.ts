@@ -21,7 +21,7 @@ function withTwoPartitions(): TestCluster {
 }
 
 describe("createPartitions", () => {
-  it("adds partitions behind those that are there, which stay the same", () => {
+  it("appends partitions and leaves the existing ones unchanged", () => {
     const cluster = withTwoPartitions();
     const before = cluster.topic().partitions;
     cluster.do(grow({ placementSeed: 2 }));
@@ -35,7 +35,7 @@ describe("createPartitions", () => {
     }
   });
 
-  it("places replicas by hand, with those in sync that live", () => {
+  it("accepts manual assignments, with the live replicas in sync", () => {
     const cluster = withTwoPartitions();
     cluster.fence(3);
     cluster.do(grow({ partitionCount: 3, assignments: [[3, 1]] }));
@@ -43,13 +43,17 @@ describe("createPartitions", () => {
   });
 
   it.each<[string, number, Partial<CreatePartitions>]>([
-    ["a topic that is gone", errorCodes.UNKNOWN_TOPIC_ID, { topicId: "f".repeat(32) }],
-    ["as many as there are", errorCodes.INVALID_PARTITIONS, { partitionCount: 2 }],
+    ["a deleted topic", errorCodes.UNKNOWN_TOPIC_ID, { topicId: "f".repeat(32) }],
+    ["the current count", errorCodes.INVALID_PARTITIONS, { partitionCount: 2 }],
     ["fewer", errorCodes.INVALID_PARTITIONS, { partitionCount: 1 }],
     ["too many", errorCodes.INVALID_PARTITIONS, { partitionCount: PARTITION_COUNT_MAX + 1 }],
-    ["a placement seed below zero", errorCodes.INVALID_REQUEST, { placementSeed: -1 }],
-    ["an assignment of another number", errorCodes.INVALID_REPLICA_ASSIGNMENT, { assignments: [[1, 2]] }],
-    ["other numbers of replicas", errorCodes.INVALID_REPLICA_ASSIGNMENT, { assignments: [[1], [1]] }],
+    ["a negative placement seed", errorCodes.INVALID_REQUEST, { placementSeed: -1 }],
+    [
+      "an assignment for a different number of partitions",
+      errorCodes.INVALID_REPLICA_ASSIGNMENT,
+      { assignments: [[1, 2]] },
+    ],
+    ["a different number of replicas", errorCodes.INVALID_REPLICA_ASSIGNMENT, { assignments: [[1], [1]] }],
     [
       "an unknown node",
       errorCodes.INVALID_REPLICA_ASSIGNMENT,
@@ -79,14 +83,14 @@ describe("createPartitions", () => {
     }
   });
 
-  it("refused that before the cluster agreed otherwise", () => {
+  it("rejects that below the required feature level", () => {
     const cluster = withTwoPartitions();
     cluster.image = { ...cluster.image, featureLevel: LEVELS.keepsCopies };
     cluster.fence(2, 3);
     expect(cluster.apply(grow({})).error).toBe(errorCodes.INVALID_REPLICATION_FACTOR);
   });
 
-  it("lets the new ones grow with those of a topic that lacks nodes", () => {
+  it("lets new partitions grow with those of a topic that lacks nodes", () => {
     const cluster = new TestCluster().register(1);
     cluster.do(createTopic({ replicationFactor: 3, replicationFactorMin: 1 }));
     cluster.do(grow({ partitionCount: 2 }));

@@ -29,7 +29,7 @@ describe("createTopic", () => {
     expect(cluster.topic().configs).toEqual(new Map([["retention.ms", "7"]]));
   });
 
-  it("places replicas by hand, with those in sync that live", () => {
+  it("accepts manual assignments, with the live replicas in sync", () => {
     const cluster = new TestCluster().register(1, 2, 3);
     cluster.fence(3);
     cluster.do(
@@ -62,10 +62,10 @@ describe("createTopic", () => {
       errorCodes.INVALID_REPLICATION_FACTOR,
       { replicationFactor: 5, replicationFactorMin: 4 },
     ],
-    ["a placement seed below zero", errorCodes.INVALID_REQUEST, { placementSeed: -1 }],
-    ["an assignment of nothing", errorCodes.INVALID_REPLICA_ASSIGNMENT, { assignments: [] }],
+    ["a negative placement seed", errorCodes.INVALID_REQUEST, { placementSeed: -1 }],
+    ["an empty assignment", errorCodes.INVALID_REPLICA_ASSIGNMENT, { assignments: [] }],
     ["a partition without replicas", errorCodes.INVALID_REPLICA_ASSIGNMENT, { assignments: [[1], []] }],
-    ["a node twice", errorCodes.INVALID_REPLICA_ASSIGNMENT, { assignments: [[1, 1]] }],
+    ["a duplicate node", errorCodes.INVALID_REPLICA_ASSIGNMENT, { assignments: [[1, 1]] }],
     ["an unknown node", errorCodes.INVALID_REPLICA_ASSIGNMENT, { assignments: [[1, 9]] }],
     ["partitions with unequal replicas", errorCodes.INVALID_REPLICA_ASSIGNMENT, { assignments: [[1], [1, 2]] }],
     ["fenced nodes only", errorCodes.INVALID_REPLICA_ASSIGNMENT, { assignments: [[3]] }],
@@ -84,7 +84,7 @@ describe("createTopic", () => {
 });
 
 describe("createTopic while nodes are down", () => {
-  it("gives them the replicas that the live nodes do not suffice for, and never the lead", () => {
+  it("gives them the replicas that do not fit on live nodes, but never leadership", () => {
     const cluster = new TestCluster().register(1, 2, 3, 4, 5);
     cluster.fence(2, 3);
     cluster.do(createTopic({ partitionCount: 8, replicationFactor: 4, placementSeed: 3 }));
@@ -124,7 +124,7 @@ describe("createTopic while nodes are down", () => {
     expect(cluster.state).toBe("1@0 [1,2,3]");
   });
 
-  it("is refused where all are down", () => {
+  it("is rejected if all nodes are down", () => {
     const cluster = new TestCluster().register(1, 2);
     cluster.fence(1, 2);
     expect(cluster.apply(createTopic())).toMatchObject({
@@ -133,7 +133,7 @@ describe("createTopic while nodes are down", () => {
     });
   });
 
-  it("is refused for ever where it was before the cluster agreed otherwise", () => {
+  it("is still rejected below the required feature level", () => {
     const cluster = new TestCluster();
     cluster.image = { ...cluster.image, featureLevel: LEVELS.keepsCopies };
     cluster.register(1, 2, 3).fence(3);
@@ -141,14 +141,14 @@ describe("createTopic while nodes are down", () => {
   });
 });
 
-it("a topic that need not have all of its replicas at first has one on each node, and remembers how many are wanted", () => {
+it("starts a topic with one replica per node if allowed, and records the desired count", () => {
   const cluster = new TestCluster().register(1, 2);
   cluster.do(createTopic({ replicationFactor: 3, replicationFactorMin: 2 }));
   expect(cluster.partition()).toMatchObject({ replicas: [1, 2], isr: [1, 2], replicasWanted: 3 });
 });
 
 describe("createTopic on machines with several nodes", () => {
-  /** So many machines with two nodes each: 1 and 2, 3 and 4, … */
+  /** `count` machines with two nodes each: 1 and 2, 3 and 4, … */
   const machines = (count: number) => {
     const cluster = new TestCluster();
     for (let first = 1; first < 2 * count; first += 2) {
@@ -169,14 +169,14 @@ describe("createTopic on machines with several nodes", () => {
       expect(leaders.filter((leader) => leader === nodeId)).toHaveLength(2);
   });
 
-  it("gives one that is down its replica, rather than a second one to another", () => {
+  it("prefers an offline machine to a second replica on a live one", () => {
     const cluster = machines(3);
     cluster.fence(5, 6);
     cluster.do(createTopic({ partitionCount: 6, replicationFactor: 3 }));
     for (const share of shares(cluster)) expect([...share].sort()).toEqual([1, 2, 3]);
   });
 
-  it("puts several on one where that is asked for and there are no others, and only then", () => {
+  it("puts several replicas on one machine only if the replication factor requires it", () => {
     const cluster = machines(1);
     cluster.do(createTopic({ replicationFactor: 3, replicationFactorMin: 1 }));
     expect(cluster.partition()).toMatchObject({ replicas: [expect.any(Number)], replicasWanted: 3 });
@@ -194,7 +194,7 @@ describe("deleteTopic", () => {
     expect(cluster.image.topicIdByName.get("orders")).toBe(OTHER_ID);
   });
 
-  it("refuses an unknown id", () => {
+  it("rejects an unknown id", () => {
     const cluster = new TestCluster();
     expect(cluster.apply({ kind: "deleteTopic", topicId: TOPIC_ID }).error).toBe(errorCodes.UNKNOWN_TOPIC_ID);
   });

@@ -8,19 +8,19 @@ import {
   PARTITION_COUNT_MAX,
   type Placement,
   placeOnNodes,
-  type Refusal,
+  type Rejection,
 } from "./assignments.ts";
 import { countMachines } from "./machines.ts";
-import { accept, type Outcome, refuse } from "./outcome.ts";
+import { accept, type Outcome, reject } from "./outcome.ts";
 import type { MetadataRules } from "./rules.ts";
-import { metricNameOf, whyInvalidTopicName } from "./topic-name.ts";
+import { metricNameOf, validateTopicName } from "./topic-name.ts";
 
-/** A new topic. All its live replicas are in sync, since there is nothing to have yet; the first of them leads. */
+/** Creates a topic. It is empty, so all live replicas are in sync; the first one leads. */
 export function applyCreateTopic(image: MetadataImage, command: CreateTopic, rules: MetadataRules): Outcome {
-  const refused = whyRefused(image, command, rules);
-  if (refused !== null) return refuse(image, refused.error, refused.message);
+  const rejected = validateCommand(image, command, rules);
+  if (rejected !== null) return reject(image, rejected.error, rejected.message);
   const placement = place(image, command);
-  if ("error" in placement) return refuse(image, placement.error, placement.message);
+  if ("error" in placement) return reject(image, placement.error, placement.message);
 
   const configs = new Map(command.configs.map(({ name, value }) => [name, value]));
   rememberEarlyAcks(image, configs);
@@ -41,15 +41,15 @@ export function applyCreateTopic(image: MetadataImage, command: CreateTopic, rul
   });
 }
 
-function whyRefused(image: MetadataImage, command: CreateTopic, rules: MetadataRules): Refusal | null {
-  const invalidName = whyInvalidTopicName(command.name);
+function validateCommand(image: MetadataImage, command: CreateTopic, rules: MetadataRules): Rejection | null {
+  const invalidName = validateTopicName(command.name);
   if (invalidName !== null) return { error: errorCodes.INVALID_TOPIC_EXCEPTION, message: invalidName };
   if (image.topicIdByName.has(command.name)) {
     return { error: errorCodes.TOPIC_ALREADY_EXISTS, message: `topic ${command.name} exists` };
   }
   const colliding = image.topicNameByMetricName.get(metricNameOf(command.name));
   if (colliding !== undefined) {
-    const message = `topic ${command.name} differs from topic ${colliding} in nothing but '.' and '_'`;
+    const message = `topic ${command.name} collides with topic ${colliding}: the names differ only in '.' and '_'`;
     return { error: errorCodes.INVALID_TOPIC_EXCEPTION, message };
   }
   if (!/^[0-9a-f]{32}$/.test(command.topicId) || image.topics.has(command.topicId)) {
@@ -63,17 +63,20 @@ function place(image: MetadataImage, command: CreateTopic): Placement {
   const { assignments, partitionCount } = command;
   if (assignments === null) {
     if (!isPartitionCount(partitionCount))
-      return { error: errorCodes.INVALID_PARTITIONS, message: wrong(partitionCount) };
-    return placeOnNodes(image, { ...command, replicationFactor: firstReplicas(image, command) });
+      return { error: errorCodes.INVALID_PARTITIONS, message: invalidCountMessage(partitionCount) };
+    return placeOnNodes(image, { ...command, replicationFactor: initialReplicaCount(image, command) });
   }
   if (!isPartitionCount(assignments.length)) {
-    return { error: errorCodes.INVALID_REPLICA_ASSIGNMENT, message: wrong(assignments.length) };
+    return { error: errorCodes.INVALID_REPLICA_ASSIGNMENT, message: invalidCountMessage(assignments.length) };
   }
   return checkAssignments(image, assignments, { firstPartition: 0, replicationFactor: assignments[0]!.length });
 }
 
-/** As many as it is to have, or as there are machines, where those are enough to begin with. */
-function firstReplicas({ nodes }: MetadataImage, { replicationFactor, replicationFactorMin }: CreateTopic): number {
+/** The replication factor, or the number of machines if that is lower but at least `replicationFactorMin`. */
+function initialReplicaCount(
+  { nodes }: MetadataImage,
+  { replicationFactor, replicationFactorMin }: CreateTopic,
+): number {
   const machines = countMachines(nodes.values());
   const isShort = machines < replicationFactor;
   return isShort && machines >= (replicationFactorMin ?? replicationFactor) ? machines : replicationFactor;
@@ -88,6 +91,6 @@ function isPartitionCount(count: number): boolean {
   return Number.isSafeInteger(count) && count > 0 && count <= PARTITION_COUNT_MAX;
 }
 
-function wrong(partitionCount: number): string {
+function invalidCountMessage(partitionCount: number): string {
   return `a topic has between 1 and ${PARTITION_COUNT_MAX} partitions, not ${partitionCount}`;
 }

@@ -1,13 +1,13 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { DeleteTopic } from "../command.ts";
 import type { MetadataImage } from "../image.ts";
-import { accept, type Outcome, refuse } from "./outcome.ts";
+import { accept, type Outcome, reject } from "./outcome.ts";
 import { metricNameOf } from "./topic-name.ts";
 
 export function applyDeleteTopic(image: MetadataImage, command: DeleteTopic): Outcome {
   const topic = image.topics.get(command.topicId);
   if (topic === undefined) {
-    return refuse(image, errorCodes.UNKNOWN_TOPIC_ID, `no topic has the id ${command.topicId}`);
+    return reject(image, errorCodes.UNKNOWN_TOPIC_ID, `no topic has the id ${command.topicId}`);
   }
   return accept({
     ...image,

@@ -3,7 +3,7 @@ import { FIRST_PARTITION, TestCluster } from "../testing/cluster.ts";
 
 const elect = { kind: "electLeaders", partitions: FIRST_PARTITION } as const;
 
-/** Node 1 is preferred, was away, and is in sync again; node 2 leads. */
+/** Node 1 is the preferred leader and has rejoined the ISR after being offline. Node 2 leads. */
 function afterReturn(): TestCluster {
   const cluster = new TestCluster().register(1, 2, 3).topicOn(1, 2, 3);
   cluster.restart(1);
@@ -21,7 +21,7 @@ describe("electLeaders", () => {
     expect(cluster.state).toBe("1@3 [1,2,3]");
   });
 
-  it("leaves alone what the preferred leader leads", () => {
+  it("does nothing if the preferred leader leads", () => {
     const cluster = afterReturn();
     cluster.do(elect);
     const before = cluster.partition();
@@ -29,7 +29,7 @@ describe("electLeaders", () => {
     expect(cluster.partition()).toBe(before);
   });
 
-  it("leaves alone what the preferred leader cannot lead: it is not in sync, fenced, or its log has failed", () => {
+  it("does nothing if the preferred leader is out of sync, fenced or failed", () => {
     for (const impede of [
       (cluster: TestCluster) => cluster.changeIsr(2, 3),
       (cluster: TestCluster) => cluster.fence(1),
@@ -43,7 +43,7 @@ describe("electLeaders", () => {
     }
   });
 
-  it("passes over partitions that are gone", () => {
+  it("skips deleted partitions", () => {
     const cluster = afterReturn();
     const before = cluster.image.topics;
     cluster.do({ kind: "electLeaders", partitions: [{ topicId: "f".repeat(32), partitions: [0, 7] }] });

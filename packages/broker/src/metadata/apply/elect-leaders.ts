@@ -5,8 +5,8 @@ import { accept, type Outcome } from "./outcome.ts";
 import { PartitionSet } from "./partition-set.ts";
 
 /**
- * Where the preferred leader, the first replica, is in sync and live, and another one leads, it takes over. An unclean election is
- * begun where nobody leads. Never refused: a partition for which neither holds, or which is gone, stays as it is, and whoever asked sees that.
+ * Elects the preferred leader (the first replica) if it is live and in sync, or requests an unclean election for a
+ * leaderless partition. Never rejected: other partitions stay unchanged, and the caller sees that in the image.
  */
 export function applyElectLeaders(image: MetadataImage, command: ElectLeaders): Outcome {
   const wanted = new PartitionSet(command.partitions);

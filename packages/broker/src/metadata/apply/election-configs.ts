@@ -1,11 +1,12 @@
 /**
- * Two configurations of topics decide who may lead a partition, so all nodes have to agree on them: `min.insync.replicas` and
- * `unclean.leader.election.enable`. Where a topic does not set them, what was set for all nodes counts. They cannot be set for one node alone.
+ * Two topic configurations decide who may lead, so all nodes must agree on them: `min.insync.replicas` and
+ * `unclean.leader.election.enable`. If a topic does not set them, the cluster-wide value applies. They cannot be set
+ * per node.
  */
 import { AGREED_CONFIGS } from "../../config/agreed-configs.ts";
 import { ALL_NODES, type MetadataImage, type TopicImage } from "../image.ts";
 
-/** What the topic has set, over what was set for all nodes. Only {@link AGREED_CONFIGS} mean the same there and here. */
+/** The topic's configurations over the cluster-wide ones. Only {@link AGREED_CONFIGS} may be read from the result. */
 export function electionConfigs(
   { nodeConfigs }: Pick<MetadataImage, "nodeConfigs">,
   { configs }: Pick<TopicImage, "configs">,

@@ -1,86 +1,88 @@
 /**
- * Who leads a partition.
+ * Partition leader election.
  *
- * A leader is always a live (registered, unfenced) member of the ISR, so it holds everything acknowledged: an acks=all
- * append is answered only when all of the ISR has it on disk. A fenced node is taken out of every ISR of more than one, hence
- * all members of such an ISR are live, and a partition can be offline only with an ISR of exactly one: the last replica
- * standing (KIP-966), which may lead again. Where it cannot, a live member of the ELR, which holds as much (`eligible-replicas.ts`),
- * becomes leader and ISR in its place. A replica whose node has crashed leads only where nobody else has everything, or after its log was
- * compared with another (`unproven-replicas.ts`). A node whose disk is full is in sync only where nobody is who has room (`full-disks.ts`). Only
- * where that is asked for, anybody may lead (`unclean-election.ts`). A replica whose log has failed is treated as if its node were fenced, for
- * this one partition.
+ * A leader is always a live (registered, unfenced) ISR member, so it holds every acknowledged record: an acks=all
+ * append completes only when the whole ISR has it on disk. A fenced node leaves every ISR with more than one member, so
+ * a partition can be offline only with an ISR of one: the last replica standing (KIP-966), which may lead again.
+ *
+ * - If that replica cannot lead, a live ELR member becomes leader and sole ISR member (`eligible-replicas.ts`).
+ * - A replica whose node crashed leads only if no other has all records, or after a log comparison
+ *   (`unproven-replicas.ts`).
+ * - A node with a full disk stays in the ISR only if no member has free space (`full-disks.ts`).
+ * - Any replica may lead only in an unclean election (`unclean-election.ts`).
+ * - A replica with a failed log is treated as fenced for that partition.
  */
 import type { NodeId } from "@chronik/raft-core";
 import { type MetadataImage, NO_LEADER, type PartitionImage, type TopicImage } from "../image.ts";
 import { electionConfigs } from "./election-configs.ts";
-import { eligibleAfter, type Surroundings } from "./eligible-replicas.ts";
-import { withRoom } from "./full-disks.ts";
+import { type ElectionContext, eligibleAfter } from "./eligible-replicas.ts";
+import { withFreeSpace } from "./full-disks.ts";
 import { type Assignment, settled } from "./reassignment.ts";
 import { electUncleanly, type UncleanUpdate } from "./unclean-election.ts";
 import { type Candidates, holdersOf } from "./unproven-replicas.ts";
 
 type Nodes = MetadataImage["nodes"];
 
-const NOBODY: readonly NodeId[] = [];
+const NO_NODES: readonly NodeId[] = [];
 
-/** What happens to a partition. What is absent stays as it is. */
+/** A change to a partition. Absent fields stay unchanged. */
 export interface PartitionUpdate extends UncleanUpdate {
   readonly isr?: readonly NodeId[];
-  /** The leader's process life has ended, or its right to lead: the epoch grows even where the same node leads again. */
+  /** The leader restarted or lost its right to lead. Bumps the epoch even if the same node is re-elected. */
   readonly endsLeadership?: boolean;
-  /** The leader may stay, but what followers have said in its epoch must not count any more: the epoch grows. */
+  /** Bumps the epoch to void the followers' acknowledgments. The leader may stay. */
   readonly endsEpoch?: boolean;
   readonly awaitsDirectoryId?: string;
   readonly failed?: readonly NodeId[];
-  /** This node's log is gone, with the folder it was in. */
+  /** This node lost its log together with its data directory. */
   readonly lost?: NodeId;
-  /** This node has started again after a crash. */
+  /** This node restarted after a crash. */
   readonly crashed?: NodeId;
-  /** Other replicas. Those that are not among them any more leave the ISR, and are neither eligible nor failed. */
+  /** A new assignment. Removed replicas leave the ISR, the ELR and the failed list. */
   readonly assignment?: Assignment;
   readonly replicasWanted?: number;
 }
 
 /**
- * The partition after the update, with a leader wherever one may lead, and with its reassignment over where all of the target is in
- * sync now. The same object where nothing changed.
+ * Applies the update, elects a leader if possible, and completes a reassignment whose target is in sync. Returns the
+ * same object if nothing changed.
  */
 export function updatePartition(
   before: PartitionImage,
   update: PartitionUpdate,
-  surroundings: Surroundings,
+  context: ElectionContext,
 ): PartitionImage {
-  const after = electUncleanly(before, updateCleanly(before, update, surroundings), update, surroundings);
+  const after = electUncleanly(before, updateCleanly(before, update, context), update, context);
   const assignment = settled(after);
   if (assignment === after) return after;
-  const end = updateCleanly(after, { assignment }, surroundings);
+  const end = updateCleanly(after, { assignment }, context);
   const leaderEpoch = Math.min(end.leaderEpoch, before.leaderEpoch + 1);
   return { ...end, leaderEpoch, partitionEpoch: before.partitionEpoch + 1 };
 }
 
 /**
- * Where a replica leaves the epoch ends, though the leader may stay: the replica drops its log, and should it ever be one again, nothing
- * that it has acknowledged before may help it into the ISR.
+ * Removing a replica bumps the leader epoch even if the leader stays. The replica deletes its log, so if it is
+ * re-added, its earlier acknowledgments must not get it into the ISR.
  */
-function updateCleanly(before: PartitionImage, update: PartitionUpdate, surroundings: Surroundings): PartitionImage {
-  const { nodes } = surroundings;
+function updateCleanly(before: PartitionImage, update: PartitionUpdate, context: ElectionContext): PartitionImage {
+  const { nodes } = context;
   const { replicas, reassignment } = update.assignment ?? before;
   const isMoved = replicas !== before.replicas;
   const kept = (some: readonly NodeId[]) => (isMoved ? replicas.filter((nodeId) => some.includes(nodeId)) : some);
   const awaitsDirectoryId = update.awaitsDirectoryId ?? before.awaitsDirectoryId;
-  const failed = kept(update.failed ?? before.failed ?? NOBODY);
+  const failed = kept(update.failed ?? before.failed ?? NO_NODES);
   const holds = (nodeId: NodeId) => {
     if (nodeId === update.lost || failed.includes(nodeId) || !replicas.includes(nodeId)) return false;
-    // Only the last replica standing can have lost what is awaited.
+    // Only the last replica standing can have lost the awaited directory.
     return awaitsDirectoryId === undefined || !before.isr.includes(nodeId);
   };
-  const inSync = withRoom(kept(update.isr ?? before.isr), nodes);
-  const doubted = doubtedAfter(before, update);
+  const inSync = withFreeSpace(kept(update.isr ?? before.isr), nodes);
+  const unprovenNodes = unprovenAfter(before, update);
   const keepsLeader = inSync.includes(before.leader) && update.endsLeadership !== true;
   const others = replicas.filter((nodeId) => !inSync.includes(nodeId) && isHolder(before, nodeId) && holds(nodeId));
   const elected = keepsLeader
     ? { leader: before.leader, isr: inSync }
-    : elect({ isr: inSync, awaitsDirectoryId, failed, elr: others, unproven: doubted }, nodes);
+    : elect({ isr: inSync, awaitsDirectoryId, failed, elr: others, unproven: unprovenNodes }, nodes);
   const { leader, isr } = elected;
   const isLeft = isMoved && !before.replicas.every((nodeId) => replicas.includes(nodeId));
   const endsEpoch = update.endsLeadership === true || update.endsEpoch === true || isLeft;
@@ -91,7 +93,7 @@ function updateCleanly(before: PartitionImage, update: PartitionUpdate, surround
     SIMULATION: globalThis.chronikSometimes?.("the last replica standing leads again");
   }
   const stillAwaits = leader === NO_LEADER ? awaitsDirectoryId : undefined;
-  const suspects = doubted.filter((nodeId) => nodeId !== leader);
+  const suspects = unprovenNodes.filter((nodeId) => nodeId !== leader);
   const replicasWanted = update.replicasWanted ?? before.replicasWanted;
   const after: PartitionImage = {
     partition: before.partition,
@@ -107,41 +109,41 @@ function updateCleanly(before: PartitionImage, update: PartitionUpdate, surround
     ...(suspects.length === 0 ? {} : { unproven: suspects }),
     ...(replicasWanted === undefined ? {} : { replicasWanted }),
   };
-  const elr = eligibleAfter(before, after, surroundings, holds);
+  const elr = eligibleAfter(before, after, context, holds);
   const unproven = replicas.filter(
     (nodeId) => suspects.includes(nodeId) && (isr.includes(nodeId) || elr?.includes(nodeId)),
   );
-  const sameProven = String(unproven) === String(before.unproven ?? NOBODY);
-  const sameMarks = failed === (before.failed ?? NOBODY) && elr === before.elr && sameProven;
+  const sameProven = String(unproven) === String(before.unproven ?? NO_NODES);
+  const sameMarks = failed === (before.failed ?? NO_NODES) && elr === before.elr && sameProven;
   const sameMembers = !isMoved && isr === before.isr && replicasWanted === before.replicasWanted;
   if (sameMembers && !newEpoch && stillAwaits === before.awaitsDirectoryId && sameMarks) return before;
   const { unproven: _, ...rest } = after;
   return { ...rest, ...(elr && { elr }), ...(unproven.length > 0 && { unproven }) };
 }
 
-/** Whether the replica has all that is committed, unless it has lost or forgotten something. */
+/** Whether the replica has all committed records, unless it has since lost data. */
 function isHolder({ isr, elr }: PartitionImage, nodeId: NodeId): boolean {
   return isr.includes(nodeId) || elr?.includes(nodeId) === true;
 }
 
-/** A replica that a leader lets into the ISR has caught up with it, whatever it had forgotten. */
-function doubtedAfter(before: PartitionImage, { isr, crashed }: PartitionUpdate): readonly NodeId[] {
-  const still = (before.unproven ?? NOBODY).filter((nodeId) => before.isr.includes(nodeId) || !isr?.includes(nodeId));
+/** The unproven replicas after the update. One that a leader adds to the ISR has caught up, so it is proven. */
+function unprovenAfter(before: PartitionImage, { isr, crashed }: PartitionUpdate): readonly NodeId[] {
+  const still = (before.unproven ?? NO_NODES).filter((nodeId) => before.isr.includes(nodeId) || !isr?.includes(nodeId));
   if (crashed === undefined || still.includes(crashed) || !isHolder(before, crashed)) return still;
   return [...still, crashed];
 }
 
-/** The topic with other configurations. Another `min.insync.replicas` may end what the ELR rests on. */
+/** Applies new configurations to a topic. A new `min.insync.replicas` can invalidate the ELR. */
 export function withConfigs(image: MetadataImage, topic: TopicImage, configs: TopicImage["configs"]): TopicImage {
   const { nodes, featureLevel } = image;
-  const surroundings = { nodes, configs: electionConfigs(image, { configs }), featureLevel };
-  const partitions = mapShared(topic.partitions, (partition) => updatePartition(partition, {}, surroundings));
+  const context = { nodes, configs: electionConfigs(image, { configs }), featureLevel };
+  const partitions = mapShared(topic.partitions, (partition) => updatePartition(partition, {}, context));
   return { ...topic, configs, partitions };
 }
 
-/** What becomes of {@link PartitionImage.failed} when replicas fail, or are in order again. The same object where nothing changed. */
+/** Recomputes {@link PartitionImage.failed}. Returns the same object if nothing changed. */
 export function failedAfter(
-  { replicas, failed = NOBODY }: PartitionImage,
+  { replicas, failed = NO_NODES }: PartitionImage,
   isFailed: (nodeId: NodeId, wasFailed: boolean) => boolean,
 ): readonly NodeId[] {
   const after = replicas.filter((nodeId) => isFailed(nodeId, failed.includes(nodeId)));
@@ -149,26 +151,26 @@ export function failedAfter(
 }
 
 /**
- * A leader from the ISR, or from the ELR, which is the whole ISR then: what others have beyond what is committed may differ. Where there is
- * none the ISR is of one, and the others are eligible.
+ * Elects a leader from the ISR, or else from the ELR. An ELR leader becomes the whole ISR, because the other logs may
+ * differ beyond the high watermark. Without a leader, the ISR shrinks to one and the others become eligible.
  */
 function elect(candidates: Candidates, nodes: Nodes): { leader: NodeId; isr: readonly NodeId[] } {
-  const { isr, elr = NOBODY } = candidates;
+  const { isr, elr = NO_NODES } = candidates;
   const leader = electLeader(candidates, nodes);
   if (leader !== NO_LEADER) return { leader, isr };
   const able = elr.filter((nodeId) => nodes.get(nodeId)?.fenced === false && isTrusted(candidates, nodeId, nodes));
-  const [eligible] = withRoom(able, nodes);
+  const [eligible] = withFreeSpace(able, nodes);
   if (eligible === undefined) return { leader, isr: isr.length > 1 ? isr.slice(0, 1) : isr };
   SIMULATION: globalThis.chronikSometimes?.("an eligible replica outside of the ISR is elected");
   return { leader: eligible, isr: [eligible] };
 }
 
-/** Whether the replica has all that is committed, or nobody else could know better. */
+/** Whether the replica is proven, or is the only one that could have all committed records. */
 function isTrusted(candidates: Candidates, nodeId: NodeId, nodes: Nodes): boolean {
   return !candidates.unproven?.includes(nodeId) || String(holdersOf(candidates, nodes)) === String(nodeId);
 }
 
-/** The first member of the ISR, which is in replica order, that is live, has not failed, and is proven or alone. */
+/** Returns the first ISR member, in replica order, that is live, not failed, and proven or alone. */
 export function electLeader(candidates: Candidates, nodes: Nodes): NodeId {
   const leader = candidates.isr.find((nodeId) => {
     const node = nodes.get(nodeId);
@@ -179,18 +181,18 @@ export function electLeader(candidates: Candidates, nodes: Nodes): NodeId {
   return leader ?? NO_LEADER;
 }
 
-/** A topic, with the configurations that its elections go by. */
+/** A topic with the configurations that govern its elections. */
 type ElectionTopic = Pick<TopicImage, "topicId" | "configs">;
 
-/** Every partition of every topic through `change`; topics and the map stay the same objects where nothing changed. */
+/** Maps every partition of every topic, sharing unchanged objects. */
 export function mapPartitions(
   image: Pick<MetadataImage, "topics" | "nodeConfigs">,
   change: (partition: PartitionImage, topic: ElectionTopic) => PartitionImage,
 ): MetadataImage["topics"] {
   let changedTopics = image.topics;
   for (const topic of image.topics.values()) {
-    const told = { topicId: topic.topicId, configs: electionConfigs(image, topic) };
-    const partitions = mapShared(topic.partitions, (partition) => change(partition, told));
+    const electionTopic = { topicId: topic.topicId, configs: electionConfigs(image, topic) };
+    const partitions = mapShared(topic.partitions, (partition) => change(partition, electionTopic));
     if (partitions === topic.partitions) continue;
     changedTopics = changedTopics.with(topic.topicId, { ...topic, partitions });
   }

@@ -5,7 +5,7 @@ import { withConfigs } from "./election.ts";
 
 const minIsr = (value: number) => [{ name: "min.insync.replicas", value: String(value) }];
 
-/** Nodes 1 to 3, whose `min.insync.replicas` is 2, with one partition on all of them. */
+/** Nodes 1 to 3 with `min.insync.replicas` 2, and one partition on all of them. */
 function cluster(configs: { name: string; value: string }[] = []): TestCluster {
   const made = new TestCluster();
   for (const nodeId of [1, 2, 3]) made.do(registerNode(nodeId, { minInsyncReplicas: 2 }));
@@ -13,7 +13,7 @@ function cluster(configs: { name: string; value: string }[] = []): TestCluster {
   return made;
 }
 
-/** As somebody who alters the topic would. */
+/** Alters the topic's configurations. */
 function configure(made: TestCluster, configs: { name: string; value: string }[]): void {
   const altered = new Map(configs.map(({ name, value }) => [name, value]));
   const topics = PersistentMap.of([[TOPIC_ID, withConfigs(made.image, made.topic(), altered)]]);
@@ -29,7 +29,7 @@ describe("eligible leader replicas (KIP-966)", () => {
     expect(made.state).toBe("1@0 [1] eligible 2");
   });
 
-  it("lead when the ISR cannot, and the ISR is eligible in its turn", () => {
+  it("lead if the ISR cannot, and the former ISR becomes eligible", () => {
     const made = cluster();
     made.fence(3, 2, 1);
     expect(made.state).toBe("-1@1 [1] eligible 2");
@@ -41,7 +41,7 @@ describe("eligible leader replicas (KIP-966)", () => {
     expect(made.state).toBe("2@2 [2] eligible 1");
   });
 
-  it("take over at once where they are live", () => {
+  it("take over immediately if they are live", () => {
     const made = cluster();
     expect(made.changeIsr(1).error).toBe(0);
     expect(made.state).toBe("1@0 [1] eligible 2,3");
@@ -49,7 +49,7 @@ describe("eligible leader replicas (KIP-966)", () => {
     expect(made.state).toBe("2@1 [2] eligible 1,3");
   });
 
-  it("are nobody once the ISR is large enough again", () => {
+  it("are cleared once the ISR is large enough again", () => {
     const made = cluster(minIsr(3));
     made.changeIsr(1);
     expect(made.state).toBe("1@0 [1] eligible 2,3");
@@ -59,13 +59,13 @@ describe("eligible leader replicas (KIP-966)", () => {
     expect(made.state).toBe("1@0 [1,2,3]");
   });
 
-  it("are nobody where the leader commits alone", () => {
+  it("are not kept if the leader commits alone", () => {
     const made = cluster(minIsr(1));
     made.changeIsr(1);
     expect(made.state).toBe("1@0 [1]");
   });
 
-  it("cease to be eligible with their disk, or with their log", () => {
+  it("cease to be eligible when they lose their disk or log", () => {
     const made = cluster();
     made.changeIsr(1);
     made.restart(2, "another disk");
@@ -77,7 +77,7 @@ describe("eligible leader replicas (KIP-966)", () => {
     expect(made.state).toBe("-1@2 [1]");
   });
 
-  it("stand in for the last replica standing when that has lost its disk, which is not eligible then", () => {
+  it("replace a last replica standing that lost its disk, which is then not eligible", () => {
     const made = cluster();
     made.fence(3, 2, 1);
     made.restart(1, "another disk");
@@ -86,14 +86,14 @@ describe("eligible leader replicas (KIP-966)", () => {
     expect(made.state).toBe("2@2 [2]");
   });
 
-  it("stand in for the last replica standing when its log has failed", () => {
+  it("replace a last replica standing whose log has failed", () => {
     const made = cluster();
     made.changeIsr(1);
     made.fail(1);
     expect(made.state).toBe("2@1 [2] eligible 3 failed 1");
   });
 
-  it("end when min.insync.replicas becomes so small that the leader commits alone, and do not come back", () => {
+  it("are cleared for good when min.insync.replicas lets the leader commit alone", () => {
     const made = cluster();
     made.changeIsr(1);
     configure(made, minIsr(1));

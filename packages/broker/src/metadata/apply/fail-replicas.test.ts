@@ -13,7 +13,7 @@ describe("failReplicas", () => {
     expect(cluster.state).toBe("2@2 [2] failed 1,3");
   });
 
-  it("ends the leader epoch where a follower fails, in the ISR or not, and lets the leader stay", () => {
+  it("bumps the leader epoch but keeps the leader when a follower fails, in the ISR or not", () => {
     const cluster = clusterOf(2, 1, 3);
     cluster.fail(3);
     expect(cluster.state).toBe("2@1 [2,1] failed 3");
@@ -24,7 +24,7 @@ describe("failReplicas", () => {
     expect(cluster.state).toBe("2@3 [2] failed 1,3");
   });
 
-  it("lets no change of the ISR through that was on its way", () => {
+  it("invalidates in-flight ISR changes", () => {
     const cluster = clusterOf(1, 2);
     cluster.changeIsr(1);
     const { leaderEpoch, partitionEpoch } = cluster.partition();
@@ -36,7 +36,7 @@ describe("failReplicas", () => {
     expect(cluster.state).toBe("1@1 [1] failed 2");
   });
 
-  it("keeps the only in-sync replica, and nobody leads, not even after fencing and back", () => {
+  it("keeps the only in-sync replica and stays leaderless, even after fencing and unfencing", () => {
     const cluster = clusterOf(1, 2);
     cluster.fail(2, 1);
     expect(cluster.state).toBe("-1@2 [1] failed 1,2");
@@ -49,7 +49,7 @@ describe("failReplicas", () => {
     expect(cluster.state).toBe("-1@2 [1] failed 1");
   });
 
-  it("is over for a replica that joins the ISR", () => {
+  it("clears the failure of a replica that joins the ISR", () => {
     const cluster = clusterOf(1, 2, 3);
     cluster.fail(1, 3);
     expect(cluster.changeIsr(2, 1).error).toBe(errorCodes.NONE);
@@ -59,7 +59,7 @@ describe("failReplicas", () => {
     expect("failed" in cluster.partition()).toBe(false);
   });
 
-  it("passes over partitions that are gone or elsewhere, and leaves alone what it does not name", () => {
+  it("skips deleted, non-local and unlisted partitions", () => {
     const cluster = new TestCluster().register(1, 2, 3);
     cluster.do(
       createTopic({
@@ -88,7 +88,7 @@ describe("failReplicas", () => {
     expect(cluster.partition(3)).toBe(before[3]);
   });
 
-  it("concerns one registration only", () => {
+  it("applies to one registration only", () => {
     const cluster = clusterOf(1, 2);
     cluster.restart(1);
     const fail = { kind: "failReplicas", failed: FIRST_PARTITION } as const;
@@ -120,7 +120,7 @@ describe("a registration that names failed replicas", () => {
     expect(cluster.state).toBe("1@3 [1]");
   });
 
-  it("on another disk awaits the lost one, whatever was wrong with that", () => {
+  it("awaits the lost disk when it comes with another one, even if that log had failed", () => {
     const cluster = clusterOf(1);
     cluster.fail(1);
     cluster.restart(1, "empty");

@@ -2,19 +2,19 @@ import type { NodeId } from "@chronik/raft-core";
 import type { FailReplicas } from "../command.ts";
 import type { MetadataImage, PartitionImage } from "../image.ts";
 import { failedAfter, mapPartitions, updatePartition } from "./election.ts";
-import type { Surroundings } from "./eligible-replicas.ts";
+import type { ElectionContext } from "./eligible-replicas.ts";
 import { accept, type Outcome } from "./outcome.ts";
 import { PartitionSet } from "./partition-set.ts";
 import { registrationOf } from "./registration-of.ts";
 
 /**
- * Like the fencing of the node, for these partitions only: it leads them no more, and leaves their ISRs of more than one. Where
- * it is the only in-sync replica it stays the only one, and the partition is offline until its node is started with a log that
- * can be used.
+ * Fences the node for the listed partitions only: it loses their leadership and leaves ISRs with other members. If it
+ * is the only in-sync replica it stays in the ISR, and the partition is offline until the node restarts with a usable
+ * log.
  *
- * The leader epoch grows even where another node leads on. The replica will drop its log and be filled again, and by then
- * nothing that it has acknowledged may help it into an ISR: whatever is still under way belongs to an epoch that is over. A partition
- * that is gone, or has no replica here, is passed over: its deletion may have been on the way.
+ * The leader epoch is bumped even if another node leads. The replica will delete and refetch its log, so its earlier
+ * acknowledgments, including in-flight ones, must not get it into the ISR. Partitions that were deleted or have no
+ * replica on the node are skipped, since the command may have raced with their removal.
  */
 export function applyFailReplicas(image: MetadataImage, command: FailReplicas): Outcome {
   const found = registrationOf(image, command);
@@ -29,7 +29,7 @@ export function applyFailReplicas(image: MetadataImage, command: FailReplicas): 
   return accept({ ...image, topics });
 }
 
-function afterFailure(partition: PartitionImage, nodeId: NodeId, surroundings: Surroundings): PartitionImage {
+function afterFailure(partition: PartitionImage, nodeId: NodeId, context: ElectionContext): PartitionImage {
   const inOfMany = partition.isr.length > 1 && partition.isr.includes(nodeId);
   return updatePartition(
     partition,
@@ -40,6 +40,6 @@ function afterFailure(partition: PartitionImage, nodeId: NodeId, surroundings: S
       endsEpoch: true,
       withdrawsOffer: nodeId,
     },
-    surroundings,
+    context,
   );
 }

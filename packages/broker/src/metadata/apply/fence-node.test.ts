@@ -12,7 +12,7 @@ describe("fenceNode", () => {
     expect(cluster.partition().partitionEpoch).toBe(2);
   });
 
-  it("keeps the last replica standing in the ISR, and nobody leads (KIP-966)", () => {
+  it("keeps the last replica standing in the ISR, without a leader (KIP-966)", () => {
     const cluster = new TestCluster().register(1, 2).topicOn(1, 2);
     cluster.fence(1, 2);
     expect(cluster.state).toBe("-1@2 [2]");
@@ -22,7 +22,7 @@ describe("fenceNode", () => {
     expect(cluster.state).toBe("2@3 [2]");
   });
 
-  it("leaves alone what the node has no part in", () => {
+  it("leaves unrelated partitions unchanged", () => {
     const cluster = new TestCluster().register(1, 2, 3);
     cluster.do(
       createTopic({
@@ -73,7 +73,7 @@ describe("unfenceNode", () => {
 });
 
 describe.each(["fenceNode", "unfenceNode"] as const)("%s", (kind) => {
-  it("concerns one registration only", () => {
+  it("applies to one registration only", () => {
     const cluster = new TestCluster().register(1);
     cluster.restart(1);
     expect(cluster.apply({ kind, nodeId: 1, nodeEpoch: 1 }).error).toBe(errorCodes.STALE_BROKER_EPOCH);

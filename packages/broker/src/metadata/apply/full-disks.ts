@@ -2,10 +2,10 @@ import type { NodeId } from "@chronik/raft-core";
 import type { MetadataImage } from "../image.ts";
 
 /**
- * The nodes whose disks are not full; all of them where every disk is: somebody has to serve reads. The same list where nobody is left out.
- * Whoever waits for what is in sync would wait for a full disk, which cannot follow.
+ * Filters out nodes whose disk is full, because they cannot replicate and would block producers. If all disks are full
+ * it keeps all nodes, so that reads are still served. Returns the same list if nothing is removed.
  */
-export function withRoom(nodeIds: readonly NodeId[], nodes: MetadataImage["nodes"]): readonly NodeId[] {
-  const hasRoom = (nodeId: NodeId) => nodes.get(nodeId)?.diskFull !== true;
-  return nodeIds.every(hasRoom) || !nodeIds.some(hasRoom) ? nodeIds : nodeIds.filter(hasRoom);
+export function withFreeSpace(nodeIds: readonly NodeId[], nodes: MetadataImage["nodes"]): readonly NodeId[] {
+  const hasFreeSpace = (nodeId: NodeId) => nodes.get(nodeId)?.diskFull !== true;
+  return nodeIds.every(hasFreeSpace) || !nodeIds.some(hasFreeSpace) ? nodeIds : nodeIds.filter(hasFreeSpace);
 }

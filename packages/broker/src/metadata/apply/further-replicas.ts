@@ -1,22 +1,23 @@
 /**
- * Further replicas for partitions that have some already.
+ * Places additional replicas for existing partitions.
  *
- * A partition gets them on machines where it has the fewest, of those in racks where it has the fewest, and of those nodes on the one that was given the fewest before. The same on every node, for
- * ever, as `rack-placement.ts` is: commands in the log mean what this makes of them.
+ * It prefers the machines with the fewest replicas of the partition, then the racks with the fewest, then the node that
+ * was given the fewest so far. Like `rack-placement.ts`, the algorithm must never change: it defines the meaning of
+ * commands in the log.
  */
 import type { NodeId } from "@chronik/raft-core";
 import type { MetadataImage } from "../image.ts";
 import { machineOf } from "./machines.ts";
 import type { RackedNode } from "./rack-placement.ts";
 
-/** The replicas, and behind them further ones until there are so many; or fewer, where the candidates do not suffice. */
+/** Appends replicas until there are `count`, or until the candidates run out. */
 export type AddReplicas = (replicas: readonly NodeId[], count: number) => readonly NodeId[];
 
 export interface FurtherReplicasOptions {
   readonly candidates: readonly RackedNode[];
-  /** Picks who comes first where there is nothing else to choose by. */
+  /** Breaks ties. */
   readonly placementSeed: number;
-  /** No machine gets a second replica of a partition: there are fewer then. */
+  /** Never place two replicas of a partition on one machine, even if that leaves it with fewer. */
   readonly apart?: true;
 }
 
@@ -29,13 +30,13 @@ export function furtherReplicas(
   const given = new Map<NodeId, number>();
   return (replicas, count) => {
     const grown = [...replicas];
-    const neighbours = ({ rack }: RackedNode) => grown.filter((nodeId) => nodes.get(nodeId)?.rack === rack).length;
-    const beside = (node: RackedNode) => {
+    const inSameRack = ({ rack }: RackedNode) => grown.filter((nodeId) => nodes.get(nodeId)?.rack === rack).length;
+    const onSameMachine = (node: RackedNode) => {
       return grown.filter((nodeId) => machineOf(nodes.get(nodeId) ?? { nodeId }) === machineOf(node)).length;
     };
     while (grown.length < count) {
-      const free = inTurn.filter((node) => !grown.includes(node.nodeId) && !(apart && beside(node) > 0));
-      const alone = fewest(fewest(free, beside), neighbours);
+      const free = inTurn.filter((node) => !grown.includes(node.nodeId) && !(apart && onSameMachine(node) > 0));
+      const alone = fewest(fewest(free, onSameMachine), inSameRack);
       const [next] = fewest(alone, ({ nodeId }) => given.get(nodeId) ?? 0);
       if (next === undefined) break;
       grown.push(next.nodeId);

@@ -1,6 +1,6 @@
 import type { NodeId } from "@chronik/raft-core";
 
-/** Where a node runs, as far as placement has to know. */
+/** The location of a node, for replica placement. */
 export interface MachineNode {
   readonly nodeId: NodeId;
   /** See `NodeRegistration.machine`. */
@@ -12,7 +12,7 @@ export function machineOf({ nodeId, machine }: MachineNode): NodeId {
   return machine ?? nodeId;
 }
 
-/** On how many machines these nodes are. */
+/** Counts the distinct machines of these nodes. */
 export function countMachines(nodes: Iterable<MachineNode>): number {
   return new Set(Array.from(nodes, machineOf)).size;
 }

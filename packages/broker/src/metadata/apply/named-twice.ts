@@ -1,4 +1,4 @@
-/** Which of the names come more than once. */
+/** Returns the names that occur more than once. */
 export function namedTwice(names: Iterable<string>): ReadonlySet<string> {
   const named = new Set<string>();
   const twice = new Set<string>();

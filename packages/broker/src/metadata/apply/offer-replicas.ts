@@ -6,7 +6,9 @@ import { accept, type Outcome } from "./outcome.ts";
 import { registrationOf } from "./registration-of.ts";
 import { awaitsOffers } from "./unclean-election.ts";
 
-/** An offer for a partition that has a leader by now, or has had one since, is passed over: logs change under a leader. */
+/**
+ * Records log offers. An offer is ignored if the partition has had a leader since, because the log may have changed.
+ */
 export function applyOfferReplicas(image: MetadataImage, command: OfferReplicas): Outcome {
   const found = registrationOf(image, command);
   if ("refused" in found) return found.refused;

@@ -1,7 +1,7 @@
 import type { CommandResult } from "../command.ts";
 import type { MetadataImage } from "../image.ts";
 
-/** What a command made of an image. */
+/** The result of applying a command to an image. */
 export interface Outcome {
   readonly image: MetadataImage;
   readonly result: CommandResult;
@@ -13,7 +13,7 @@ export function accept(image: MetadataImage): Outcome {
   return { image, result: SUCCESS };
 }
 
-/** The image as it was, and why. */
-export function refuse(image: MetadataImage, error: number, message: string): Outcome {
+/** Rejects a command, leaving the image unchanged. */
+export function reject(image: MetadataImage, error: number, message: string): Outcome {
   return { image, result: { error, message } };
 }

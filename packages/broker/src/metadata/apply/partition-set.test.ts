@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { PartitionSet } from "./partition-set.ts";
 
-it("a topic that is named again has all of its partitions, and none is copied for it", () => {
+it("merges the partitions of a repeated topic without copying them", () => {
   let iterated = 0;
   const counted = (partition: number) =>
     Object.assign([partition], {

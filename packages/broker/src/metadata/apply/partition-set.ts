@@ -1,6 +1,6 @@
 import type { TopicPartitions } from "../command.ts";
 
-/** To look up partitions in what a command names. */
+/** A set of the partitions that a command lists. */
 export class PartitionSet {
   readonly #byTopic = new Map<string, Set<number>>();
 

@@ -1,9 +1,8 @@
 import type { NodeId } from "@chronik/raft-core";
 
 /**
- * Replicas for each partition, as Kafka spreads them over brokers without racks: first replicas go round robin over the nodes
- * from a start that the seed picks; the other replicas follow behind at a shift, which grows each time the nodes are
- * through once, so that the partitions of a failed leader are taken over by many nodes and not by one.
+ * Kafka's rack-unaware placement. First replicas go round robin from a start chosen by the seed. The others follow at a
+ * shift that grows with each round, so that a failed leader's partitions are taken over by many nodes.
  *
  * `replicationFactor` must be in `[1, nodes.length]`.
  */

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { placeOverRacks, type RackedNode } from "./rack-placement.ts";
 
-/** Racks a, b, c …, with so many nodes each. */
+/** Racks a, b, c … of the given sizes. */
 function nodesIn(...sizes: number[]): RackedNode[] {
   return sizes.flatMap((size, rack) =>
     Array.from({ length: size }, (_, index) => ({ nodeId: 1 + rack + index * sizes.length, rack: "abcdefgh"[rack]! })),
@@ -38,7 +38,7 @@ const spread = (nodes: readonly RackedNode[], countOf: (nodeId: number) => numbe
 };
 
 describe("placeOverRacks", () => {
-  it("puts the replicas of a partition on distinct nodes, in as many racks as there can be", () => {
+  it("puts the replicas of a partition on distinct nodes, in as many racks as possible", () => {
     fc.assert(
       fc.property(placements(anyRacks), ({ nodes, rackCount, ...options }) => {
         const assignments = placeOverRacks(nodes, options);
@@ -52,7 +52,7 @@ describe("placeOverRacks", () => {
     );
   });
 
-  it("gives all nodes the same share of replicas and of leaderships, by one at most, where racks are of one size", () => {
+  it("balances replicas and leaders to within one if racks are of equal size", () => {
     fc.assert(
       fc.property(placements(evenRacks), ({ nodes, ...options }) => {
         const assignments = placeOverRacks(nodes, options);
@@ -64,7 +64,7 @@ describe("placeOverRacks", () => {
     );
   });
 
-  it("puts a second replica of a partition on a machine only when each has one, wherever their racks are", () => {
+  it("puts a second replica on a machine only when every machine has one, regardless of racks", () => {
     const anyMachines = fc.array(
       fc.record({ size: fc.integer({ min: 1, max: 4 }), rack: fc.constantFrom("a", "b", null) }),
       {
@@ -101,14 +101,14 @@ describe("placeOverRacks", () => {
     expect(placeOverRacks([...nodes].reverse(), options)).toEqual(placeOverRacks(nodes, options));
   });
 
-  it("hands the partitions of a leader that dies to many others", () => {
+  it("spreads a failed leader's partitions over many nodes", () => {
     const nodes = nodesIn(2, 2, 2);
     const assignments = placeOverRacks(nodes, { partitionCount: 120, replicationFactor: 3, placementSeed: 1 });
     const successors = assignments.filter(([leader]) => leader === 1).map(([, next]) => next);
     expect(new Set(successors).size).toBe(4);
   });
 
-  it("means the same for ever, since commands in the log depend on it", () => {
+  it("never changes its results, since commands in the log depend on them", () => {
     const options = { partitionCount: 6, replicationFactor: 3, placementSeed: 7 };
     expect(placeOverRacks([...nodesIn(2, 2, 1), { nodeId: 9, rack: null }], options)).toEqual([
       [2, 1, 9],

@@ -1,20 +1,20 @@
 /**
- * Replicas for partitions on nodes that stand in racks (KIP-36) or share machines: the loss of a rack, or of a machine, should cost a partition one replica.
+ * Rack-aware (KIP-36) and machine-aware placement: losing a rack or machine should cost a partition one replica.
  *
- * - The replicas of a partition are on as many machines as there can be: a second one goes to a machine only when each has one, or is full.
- * - They are in as many racks as that allows: a second one goes into a rack only when each has one, or is full.
- * - Racks get replicas in proportion to their nodes, as far as that allows, and so do the nodes of a rack. Where all racks have as many
- *   nodes, no node has two replicas more than another.
- * - Leaderships are spread over the nodes as evenly as the replicas allow, by no more than one apart where all racks are of one size.
+ * - Replicas span as many machines as possible. A machine gets a second one only when all have one or are full.
+ * - Subject to that, they span as many racks as possible, by the same rule.
+ * - Subject to that, racks get replicas in proportion to their node count, and so do the nodes of a rack. With equal
+ *   racks, replica counts per node differ by at most one.
+ * - Leaders are spread as evenly as the replicas allow; with equal racks, to within one.
  *
- * The same on every node, for ever: a command in the log means what this function makes of it (ADR 1). Where loads are equal, numbers
- * that come from the seed decide, so that the partitions of a node that dies are taken over by many others.
+ * The algorithm must never change: it defines the meaning of commands in the log (ADR 1). Ties are broken by numbers
+ * derived from the seed, so that a failed node's partitions are taken over by many others.
  */
 import type { NodeId } from "@chronik/raft-core";
 import { type MachineNode, machineOf } from "./machines.ts";
 
 export interface RackedNode extends MachineNode {
-  /** Nodes without one count as a rack of their own. */
+  /** All nodes without a rack form one rack. */
   readonly rack: string | null;
 }
 
@@ -54,7 +54,7 @@ export function placeOverRacks(
   return partitions.map((replicas) => replicas.map(({ nodeId }) => nodeId));
 }
 
-/** A machine stands in one rack, whatever its nodes say: in that of the one with the lowest id. */
+/** Groups nodes into machines and racks. A machine belongs to the rack of its lowest node id. */
 function racksOf(nodes: readonly RackedNode[]): Rack[] {
   const machines = new Map<NodeId, Machine>();
   const racks = new Map<string | null, Machine[]>();
@@ -72,7 +72,7 @@ function racksOf(nodes: readonly RackedNode[]): Rack[] {
   });
 }
 
-/** Rack after rack, the least loaded first; and round again where more replicas are wanted than there are racks. */
+/** Picks one replica per rack, least loaded first, in as many rounds as needed. */
 function chooseReplicas(racks: readonly Rack[], count: number, draw: () => number): Candidate[] {
   const chosen = new Set<Candidate>();
   let open: readonly Rack[] = [];
@@ -91,7 +91,9 @@ function chooseReplicas(racks: readonly Rack[], count: number, draw: () => numbe
   return [...chosen];
 }
 
-/** By rack: the machines with room for a further replica of the partition that have the fewest of it. Racks without such a machine are not there. */
+/**
+ * The machines, by rack, that have an unused node and the fewest replicas of the partition. Omits racks without one.
+ */
 function freeMachines(racks: readonly Rack[], chosen: ReadonlySet<Candidate>): Map<Rack, Machine[]> {
   let fewest = Number.POSITIVE_INFINITY;
   let free = new Map<Rack, Machine[]>();
@@ -110,33 +112,33 @@ function freeMachines(racks: readonly Rack[], chosen: ReadonlySet<Candidate>): M
 }
 
 /**
- * Hands leaderships on, from replica to replica of the partitions concerned, for as long as one can go from a node to another that has
- * two less. Every such way makes the spread smaller, so it ends.
+ * Moves leaderships along chains of partitions while one can pass from a node to another that leads at least two fewer.
+ * Each move reduces the spread, so the loop terminates.
  */
 function balanceLeaders(partitions: readonly Candidate[][]): void {
   const nodes = [...new Set(partitions.flat())];
   for (;;) {
     const leastLed = Math.min(...nodes.map(({ led }) => led));
     const leaders = nodes.filter(({ led }) => led >= leastLed + 2).sort((left, right) => right.led - left.led);
-    if (!leaders.some((leader) => handOn(partitions, leader))) return;
+    if (!leaders.some((leader) => moveOneLeadership(partitions, leader))) return;
   }
 }
 
-/** Searches breadth first. False where all that can be reached lead as many, or one less. */
-function handOn(partitions: readonly Candidate[][], from: Candidate): boolean {
+/** Breadth-first search for such a chain. Returns false if no reachable node leads at least two fewer. */
+function moveOneLeadership(partitions: readonly Candidate[][], from: Candidate): boolean {
   const ledBy = new Map<Candidate, Candidate[][]>();
   for (const replicas of partitions) {
     const led = ledBy.get(replicas[0]!);
     if (led === undefined) ledBy.set(replicas[0]!, [replicas]);
     else led.push(replicas);
   }
-  /** By node: the partition that would hand its leadership to it. */
+  /** For each node, the partition whose leadership it would receive. */
   const reached = new Map<Candidate, Candidate[] | null>([[from, null]]);
   for (const node of reached.keys()) {
     if (node.led <= from.led - 2) {
       node.led++;
       from.led--;
-      handAlong(reached, node);
+      applyChain(reached, node);
       return true;
     }
     for (const replicas of ledBy.get(node) ?? []) {
@@ -146,8 +148,8 @@ function handOn(partitions: readonly Candidate[][], from: Candidate): boolean {
   return false;
 }
 
-/** The way back, from the node that gains a leadership to the one that loses one. */
-function handAlong(reached: ReadonlyMap<Candidate, Candidate[] | null>, last: Candidate): void {
+/** Applies the chain backward, from the node that gains a leadership to the one that loses one. */
+function applyChain(reached: ReadonlyMap<Candidate, Candidate[] | null>, last: Candidate): void {
   let to = last;
   for (let replicas = reached.get(to); replicas; replicas = reached.get(to)) {
     const leader = replicas[0]!;
@@ -157,7 +159,7 @@ function handAlong(reached: ReadonlyMap<Candidate, Candidate[] | null>, last: Ca
   }
 }
 
-/** One of those with the lowest load; `draw` decides which. */
+/** Returns an item with the lowest load; `draw` breaks ties. */
 function least<Item>(items: readonly Item[], loadOf: (item: Item) => number, draw: () => number): Item {
   let lowest = Number.POSITIVE_INFINITY;
   let ties: Item[] = [];
@@ -171,7 +173,7 @@ function least<Item>(items: readonly Item[], loadOf: (item: Item) => number, dra
   return ties[ties.length === 1 ? 0 : draw() % ties.length]!;
 }
 
-/** Numbers below 2³² that follow from the seed: SplitMix32. */
+/** SplitMix32: a deterministic sequence of numbers below 2³². */
 function draws(seed: number): () => number {
   let state = seed | 0;
   return () => {

@@ -1,28 +1,28 @@
 /**
- * How the replicas of a partition change (KIP-455).
+ * Partition reassignment (KIP-455).
  *
- * A reassignment begins with the replicas of both ends: those of the target first, then those that are to go. The new ones catch up
- * as followers and are let into the ISR by the leader, like any other. In the very application of a command that leaves all of the
- * target in sync it is over: {@link settled} is asked wherever a partition changes, so nobody has to notice, and nobody can be late.
- * Until then nothing is taken away, so that a reassignment never costs a copy.
+ * During a reassignment the replica list holds the target replicas, followed by those being removed. New replicas catch
+ * up as followers and join the ISR as usual. The reassignment completes within the command that brings the whole target
+ * in sync: {@link settled} runs on every partition change, so no separate step can be missed or late. No replica is
+ * removed before then, so a reassignment never reduces redundancy.
  */
 import type { NodeId } from "@chronik/raft-core";
 import { NO_LEADER, type PartitionImage } from "../image.ts";
 
-/** Where the replicas of a partition are, and are to be. */
+/** A partition's replicas and its ongoing reassignment. */
 export type Assignment = Pick<PartitionImage, "replicas" | "reassignment">;
 
-/** The replicas that there were before the reassignment under way. */
+/** The replicas before the ongoing reassignment. */
 export function originalReplicas({ replicas, reassignment }: Assignment): readonly NodeId[] {
   return reassignment === undefined ? replicas : without(replicas, reassignment.adding);
 }
 
-/** The replicas that there will be after the reassignment under way. */
+/** The replicas after the ongoing reassignment. */
 export function targetReplicas({ replicas, reassignment }: Assignment): readonly NodeId[] {
   return reassignment === undefined ? replicas : without(replicas, reassignment.removing);
 }
 
-/** On the way from the original replicas to others. What an earlier reassignment has added, and this one does not want, is gone. */
+/** Starts a reassignment from the original replicas. Drops unwanted replicas that an earlier reassignment added. */
 export function towards(present: Assignment, target: readonly NodeId[]): Assignment {
   const original = originalReplicas(present);
   const adding = without(target, original);
@@ -32,8 +32,8 @@ export function towards(present: Assignment, target: readonly NodeId[]): Assignm
 }
 
 /**
- * What a reassignment has come to once all of its target is in sync; until then, and where there is none, the same object. While nobody
- * leads nothing is taken away: a replica that is out of sync may be all that is left.
+ * Returns the final assignment once the whole target is in sync, otherwise the same object. Nothing is removed while
+ * there is no leader, because an out-of-sync replica may be the only copy left.
  */
 export function settled(partition: PartitionImage): Assignment {
   if (partition.reassignment === undefined || partition.leader === NO_LEADER) return partition;

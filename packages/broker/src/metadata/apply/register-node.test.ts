@@ -44,7 +44,7 @@ describe("registerNode", () => {
     expect(cluster.state).toBe("2@2 [2,3]");
   });
 
-  it("takes a node without its disk out of the ISR", () => {
+  it("removes a node that lost its disk from the ISR", () => {
     const cluster = clusterOf(1, 2, 3);
     cluster.restart(1, "new-disk");
     expect(cluster.state).toBe("2@1 [2,3]");
@@ -53,7 +53,7 @@ describe("registerNode", () => {
     expect(cluster.partition().partitionEpoch).toBe(2);
   });
 
-  it("unfences, and lets the node lead again what only it can", () => {
+  it("unfences the node and lets it lead partitions that only it can", () => {
     const cluster = clusterOf(1);
     cluster.fence(1);
     expect(cluster.state).toBe("-1@1 [1]");
@@ -77,7 +77,7 @@ describe("a sole in-sync replica that comes back with another disk", () => {
     expect(cluster.state).toBe("1@2 [1]");
   });
 
-  it("does not when it was fenced before, either", () => {
+  it("does not lead after being fenced, either", () => {
     const cluster = clusterOf(1, 2);
     cluster.fence(2, 1);
     cluster.restart(1, "empty");
@@ -96,7 +96,7 @@ describe("a sole in-sync replica that comes back with another disk", () => {
   });
 });
 
-describe("registerNode refuses", () => {
+describe("registerNode rejects", () => {
   it("a process that died before its registration was applied", () => {
     const cluster = new TestCluster().register(1);
     cluster.restart(1);
@@ -107,7 +107,7 @@ describe("registerNode refuses", () => {
   });
 
   it.each([
-    ["a node id below zero", { nodeId: -1 }],
+    ["a negative node id", { nodeId: -1 }],
     ["no incarnation", { incarnation: "" }],
     ["no directory id", { directoryId: "" }],
     ["port 0", { endpoints: [{ listener: "A", host: "h", port: 0 }] }],
@@ -115,7 +115,7 @@ describe("registerNode refuses", () => {
     ["an endpoint without host", { endpoints: [{ listener: "A", host: "", port: 1 }] }],
     ["an endpoint without listener", { endpoints: [{ listener: "", host: "h", port: 1 }] }],
     [
-      "a listener twice",
+      "a duplicate listener",
       {
         endpoints: [
           { listener: "A", host: "h", port: 1 },

@@ -1,12 +1,11 @@
 import type { CreateTopic } from "../command.ts";
 
-/** What applying depends on beside image and command. The same on every node of a cluster, or their images differ. */
+/**
+ * Inputs of applying a command, besides the image and the command. Must be identical on all nodes, or images diverge.
+ */
 export interface MetadataRules {
-  /** Why a topic cannot have these configurations, as far as all nodes of a feature level know; null where it can. Pure. */
+  /** Returns why the configurations are invalid at this feature level, or null. Pure. */
   readonly validateTopicConfigs: (configs: CreateTopic["configs"], featureLevel: number) => string | null;
-  /**
-   * Kafka's default of a topic configuration that is a list: what items are added to and taken from where the topic has set
-   * none. Undefined for one that is no list. Pure.
-   */
+  /** Kafka's default of a list configuration, the base for append and subtract. Undefined for other types. Pure. */
   readonly topicConfigListDefault: (name: string) => string | undefined;
 }

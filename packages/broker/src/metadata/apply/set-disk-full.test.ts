@@ -5,7 +5,7 @@ import { registerNode, TestCluster } from "../testing/cluster.ts";
 const clusterOf = (...replicas: number[]) => new TestCluster().register(1, 2, 3).topicOn(...replicas);
 
 describe("a node whose disk is full", () => {
-  it("gives up what it leads to a replica in sync, and leaves the ISR: nobody waits for it", () => {
+  it("hands leadership to an in-sync replica and leaves the ISR, so that producers do not wait for it", () => {
     const cluster = clusterOf(1, 2, 3);
     cluster.fill(1);
     expect(cluster.state).toBe("2@1 [2,3]");
@@ -13,7 +13,7 @@ describe("a node whose disk is full", () => {
     expect(cluster.state).toBe("2@1 [2]");
   });
 
-  it("leads what only it can, and lets reads go on", () => {
+  it("keeps leading partitions that only it can, so that reads continue", () => {
     const cluster = clusterOf(1, 2);
     cluster.fill(1, 2);
     expect(cluster.state).toBe("2@1 [2]");
@@ -22,7 +22,7 @@ describe("a node whose disk is full", () => {
     expect(alone.state).toBe("1@0 [1]");
   });
 
-  it("is not let into an ISR before it has room, and then by the leader as any other", () => {
+  it("rejoins an ISR only once it has free space, through the leader as usual", () => {
     const cluster = clusterOf(1, 2, 3);
     cluster.fill(1);
     expect(cluster.changeIsr(1, 2, 3)).toMatchObject({
@@ -35,7 +35,7 @@ describe("a node whose disk is full", () => {
     expect(cluster.state).toBe("2@1 [1,2,3]");
   });
 
-  it("gives way to the first follower with room that has everything", () => {
+  it("hands over to the first in-sync follower with free space", () => {
     const cluster = clusterOf(1, 2, 3);
     cluster.fill(1, 2, 3);
     expect(cluster.state).toBe("3@2 [3]");
@@ -45,7 +45,7 @@ describe("a node whose disk is full", () => {
     expect(cluster.state).toBe("2@3 [2]");
   });
 
-  it("is eligible, and is elected after those who are and have room", () => {
+  it("stays eligible, but is elected after eligible replicas with free space", () => {
     const cluster = new TestCluster();
     for (const nodeId of [1, 2, 3]) cluster.do(registerNode(nodeId, { minInsyncReplicas: 3 }));
     cluster.topicOn(1, 2, 3);
@@ -59,21 +59,21 @@ describe("a node whose disk is full", () => {
     expect(cluster.state).toBe("1@4 [1] eligible 2,3");
   });
 
-  it("is said to have room when it registers anew: it has to say it again", () => {
+  it("loses the flag when it re-registers, and must report it again", () => {
     const cluster = clusterOf(1, 2);
     cluster.fill(1);
     cluster.restart(1);
     expect(cluster.node(1).diskFull).toBeUndefined();
   });
 
-  it("neither leads new partitions nor holds up what is written to them, where others can", () => {
+  it("neither leads nor blocks new partitions if other nodes are available", () => {
     const cluster = new TestCluster().register(1, 2, 3);
     cluster.fill(1);
     cluster.topicOn(1, 2, 3);
     expect(cluster.state).toBe("2@0 [2,3]");
   });
 
-  it("changes nothing by saying the same again, and cannot speak for a later process", () => {
+  it("changes nothing by repeating its report, and cannot report for a later process", () => {
     const cluster = clusterOf(1, 2);
     const { nodeEpoch } = cluster.node(1);
     cluster.fill(1);

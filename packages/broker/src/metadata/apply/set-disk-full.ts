@@ -5,8 +5,8 @@ import { accept, type Outcome } from "./outcome.ts";
 import { registrationOf } from "./registration-of.ts";
 
 /**
- * A node with a full disk leaves every ISR of more than one, and with it the leadership. It has all that it had, so it stays what it is where it is
- * the only one in sync, and may be eligible like any other. When it has room again the leaders let it in, as soon as it has caught up.
+ * A node with a full disk leaves every ISR with other members, and loses leadership there. Its data is intact, so it
+ * remains a sole ISR member and can be in the ELR. Once it has free space and has caught up, leaders add it back.
  */
 export function applySetDiskFull(image: MetadataImage, command: SetDiskFull): Outcome {
   const found = registrationOf(image, command);

@@ -1,8 +1,8 @@
-/** The longest topic name in characters: what a folder name of 255 leaves beside the partition number. */
+/** Maximum topic name length: a 255-character directory name must also fit the partition number. */
 export const TOPIC_NAME_LENGTH_MAX = 249;
 
-/** Why Kafka does not take this name; null where it does. */
-export function whyInvalidTopicName(name: string): string | null {
+/** Returns why Kafka rejects this name, or null. */
+export function validateTopicName(name: string): string | null {
   if (name === "") return "the topic name is empty";
   if (name === "." || name === "..") return `a topic cannot be called "${name}"`;
   if (name.length > TOPIC_NAME_LENGTH_MAX) return `the topic name is longer than ${TOPIC_NAME_LENGTH_MAX} characters`;
@@ -10,7 +10,7 @@ export function whyInvalidTopicName(name: string): string | null {
   return null;
 }
 
-/** Metrics write '.' and '_' alike, so two topics may not differ in that alone. */
+/** Metric names do not distinguish '.' from '_', so topic names must not differ only in that. */
 export function metricNameOf(name: string): string {
   return name.replaceAll(".", "_");
 }

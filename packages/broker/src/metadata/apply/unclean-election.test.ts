@@ -5,7 +5,7 @@ import { createTopic, FIRST_PARTITION, TestCluster, TOPIC_ID } from "../testing/
 
 const ASKS = [{ name: "unclean.leader.election.enable", value: "true" }];
 
-/** Node 1 of three was the last in sync, and is down. */
+/** Node 1 of three was the last in-sync replica, and is down. */
 function offline(configs: { name: string; value: string }[] = []): TestCluster {
   const cluster = new TestCluster().register(1, 2, 3);
   cluster.do(createTopic({ assignments: [[1, 2, 3]], configs }));
@@ -19,7 +19,7 @@ function request(cluster: TestCluster): void {
   cluster.do({ kind: "electLeaders", partitions: FIRST_PARTITION, unclean: true });
 }
 
-/** The node says how far its log goes, in the state that it sees now or in another one. */
+/** Offers the node's log, at the current epochs unless they are overridden. */
 function offer(
   cluster: TestCluster,
   nodeId: number,
@@ -32,7 +32,7 @@ function offer(
 }
 
 describe("an unclean election", () => {
-  it("is held when the topic asks for it, once all live replicas have said how far their logs go", () => {
+  it("is held if the topic enables it, once all live replicas have offered their logs", () => {
     const cluster = offline(ASKS);
     offer(cluster, 2, [0, 5]);
     expect(cluster.state).toBe("-1@1 [1]");
@@ -45,7 +45,7 @@ describe("an unclean election", () => {
     });
   });
 
-  it("is held when somebody asks for it", () => {
+  it("is held on request", () => {
     const cluster = offline();
     offer(cluster, 2, [0, 5]);
     offer(cluster, 3, [0, 5]);
@@ -68,7 +68,7 @@ describe("an unclean election", () => {
     expect(cluster.state).toBe("2@4 [2]");
   });
 
-  it("does not wait for a node that is gone by then, nor listen to it", () => {
+  it("neither waits for a node that has gone offline nor counts its offer", () => {
     const cluster = offline(ASKS);
     offer(cluster, 2, [0, 5]);
     cluster.fence(2);
@@ -108,7 +108,7 @@ describe("an unclean election", () => {
     expect([cluster.state, cluster.partition().unclean]).toEqual(["-1@1 [1] failed 2", undefined]);
   });
 
-  it("does not take a replica whose log has failed below feature level safeRecovery", () => {
+  it("does not elect a failed replica below feature level safeRecovery", () => {
     const cluster = offline(ASKS);
     cluster.image = { ...cluster.image, featureLevel: LEVELS.safeRecovery - 1 };
     offer(cluster, 2, [0, 5]);
@@ -117,7 +117,7 @@ describe("an unclean election", () => {
     expect(cluster.state).toBe("3@2 [3] failed 2");
   });
 
-  it("is not needed where somebody comes back who has everything", () => {
+  it("is not needed if a complete replica returns", () => {
     const cluster = offline();
     request(cluster);
     offer(cluster, 2, [0, 5]);
@@ -140,7 +140,7 @@ describe("an unclean election", () => {
     expect(cluster.state).toBe("-1@3 [1]");
   });
 
-  it("ends with the last replica that could be meant, and is not held for one that comes later", () => {
+  it("is canceled when the last candidate goes offline, and is not held for a later one", () => {
     const cluster = offline();
     request(cluster);
     cluster.fence(2, 3);
@@ -150,7 +150,7 @@ describe("an unclean election", () => {
     expect(cluster.state).toBe("-1@1 [1]");
   });
 
-  it("is nothing to a partition that has a leader", () => {
+  it("does not affect a partition that has a leader", () => {
     const cluster = new TestCluster().register(1, 2).topicOn(1, 2);
     const before = cluster.partition();
     request(cluster);
@@ -158,7 +158,7 @@ describe("an unclean election", () => {
     expect(cluster.partition()).toBe(before);
   });
 
-  it("is begun anew by the next loss of all that were in sync, and the last one stays known", () => {
+  it("starts again after the next loss of the ISR, and the last election stays recorded", () => {
     const cluster = offline(ASKS);
     cluster.fence(2);
     offer(cluster, 3, [0, 3]);
@@ -170,9 +170,9 @@ describe("an unclean election", () => {
     expect(cluster.partition().unclean?.last).toEqual({ leaderEpoch: 4, endOffset: 1 });
   });
 
-  it("refuses what another process of the node offers", () => {
+  it("rejects an offer from another process of the node", () => {
     const cluster = offline(ASKS);
-    const refused = cluster.apply({ kind: "offerReplicas", nodeId: 2, nodeEpoch: 1, replicas: [] });
-    expect(refused.error).toBe(errorCodes.STALE_BROKER_EPOCH);
+    const rejected = cluster.apply({ kind: "offerReplicas", nodeId: 2, nodeEpoch: 1, replicas: [] });
+    expect(rejected.error).toBe(errorCodes.STALE_BROKER_EPOCH);
   });
 });

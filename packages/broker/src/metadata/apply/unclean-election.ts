@@ -1,10 +1,10 @@
 /**
- * Elections of leaders that may lack what was acknowledged ("unclean"), where nobody who has everything can lead. They happen only where
- * the topic asks for them (`unclean.leader.election.enable`) or somebody does (ElectLeaders, KIP-460).
+ * Unclean elections: choosing a leader that may lack acknowledged records, because no complete replica can lead. They
+ * happen only if the topic enables them (`unclean.leader.election.enable`) or on request (ElectLeaders, KIP-460).
  *
- * Who leads is the live replica whose log goes furthest: the last epoch first, then the end, as Raft compares logs. Only the replicas know, so
- * each one offers its log, by a command. While nobody leads, logs do not change, so an offer holds for as long as its process does. Once every
- * live replica has made one the best is taken, with the very command that brought the last offer or took away the last one without.
+ * The live replica with the longest log wins, comparing the last epoch and then the end offset, as Raft does. Each
+ * replica reports these in an offer command. Logs do not change without a leader, so an offer is valid as long as its
+ * process runs. The winner is elected by the command that adds the last offer or removes the last missing candidate.
  *
  * From feature level `safeRecovery` on, failed replicas are candidates too: each offers the intact prefix of its log,
  * or an empty log if it can read nothing. A failed replica that offers an empty log is never elected.
@@ -13,10 +13,10 @@ import type { NodeId } from "@chronik/raft-core";
 import { ownTopicConfig } from "../../config/effective-topic-config.ts";
 import { LEVELS } from "../feature-level.ts";
 import { NO_LEADER, type PartitionImage, type ReplicaOffer, type TopicImage, type UncleanElections } from "../image.ts";
-import type { Surroundings } from "./eligible-replicas.ts";
+import type { ElectionContext } from "./eligible-replicas.ts";
 import { awaitsComparison, electByComparison, further } from "./unproven-replicas.ts";
 
-/** What a command has to do with the unclean election of a partition. */
+/** A command's effect on a partition's unclean election. */
 export interface UncleanUpdate {
   readonly requestsUnclean?: boolean;
   readonly offer?: ReplicaOffer;
@@ -34,7 +34,7 @@ export const NO_COMPLETE_DIRECTORY = "none";
 /** Returns the replicas whose offers an unclean election waits for. */
 export function uncleanCandidates(
   { replicas, failed }: PartitionImage,
-  { nodes, featureLevel }: Pick<Surroundings, "nodes" | "featureLevel">,
+  { nodes, featureLevel }: Pick<ElectionContext, "nodes" | "featureLevel">,
 ): readonly NodeId[] {
   const live = replicas.filter((nodeId) => nodes.get(nodeId)?.fenced === false);
   return featureLevel >= LEVELS.safeRecovery ? live : live.filter((nodeId) => !failed?.includes(nodeId));
@@ -47,7 +47,7 @@ export function isElectable({ failed }: PartitionImage, { nodeId, endOffset }: R
 
 const NONE: UncleanElections = { requested: false, offers: [], last: null };
 
-/** Whether the partition waits for replicas to say how far their logs go: for an unclean election, or to compare them after a crash. */
+/** Whether the partition is waiting for log offers, for an unclean election or a comparison after a crash. */
 export function awaitsOffers(
   partition: Pick<PartitionImage, "leader" | "unclean" | "unproven">,
   configs: TopicImage["configs"],
@@ -65,42 +65,49 @@ export function awaitsUnclean(
 }
 
 /**
- * What becomes of a partition by the offers of its replicas: a leader that has everything, where a comparison finds one; else by an unclean
- * election, if there is one.
+ * Evaluates the offers: elects a complete replica if a comparison finds one, otherwise holds an unclean election if
+ * allowed.
  *
- * @param clean What has become of it without one: where somebody leads then, there is nothing to elect.
+ * @param clean The partition after the clean update. If it has a leader, there is nothing to elect.
  */
 export function electUncleanly(
   before: PartitionImage,
   clean: PartitionImage,
   update: UncleanUpdate,
-  surroundings: Surroundings,
+  context: ElectionContext,
 ): PartitionImage {
-  const { nodes, configs } = surroundings;
+  const { nodes, configs } = context;
   const { requested, offers, last } = before.unclean ?? NONE;
-  const candidates = clean.leader === NO_LEADER ? uncleanCandidates(clean, surroundings) : [];
-  // Where there is no candidate a request ends: it must not wait for somebody who comes much later.
-  const wish = { requested: (requested || update.requestsUnclean === true) && candidates.length > 0, offers: [], last };
-  const waiting = { leader: clean.leader, unclean: wish, ...(clean.unproven && { unproven: clean.unproven }) };
-  if (!awaitsOffers(waiting, configs)) return withElections(before, clean, wish);
+  const candidates = clean.leader === NO_LEADER ? uncleanCandidates(clean, context) : [];
+  // A request ends when there is no candidate: it must not elect a replica that returns much later.
+  const pending = {
+    requested: (requested || update.requestsUnclean === true) && candidates.length > 0,
+    offers: [],
+    last,
+  };
+  const waiting = { leader: clean.leader, unclean: pending, ...(clean.unproven && { unproven: clean.unproven }) };
+  if (!awaitsOffers(waiting, configs)) return withElections(before, clean, pending);
 
   const valid = offers.filter(({ nodeId }) => nodeId !== update.withdrawsOffer);
   const known = update.offer === undefined ? valid : [...valid, update.offer];
-  const standing = candidates.flatMap(
+  const currentOffers = candidates.flatMap(
     (nodeId) => known.findLast((one) => one.nodeId === nodeId && one.nodeEpoch === nodes.get(nodeId)?.nodeEpoch) ?? [],
   );
-  const compared = electByComparison(clean, standing, surroundings);
+  const compared = electByComparison(clean, currentOffers, context);
   if (compared !== null) return withElections(before, compared, { ...NONE, last });
-  if (!awaitsUnclean(waiting, configs)) return withElections(before, clean, { ...wish, offers: standing });
-  if (standing.length < candidates.length) {
-    return withElections(before, withFailedLogReleased(before, clean, candidates), { ...wish, offers: standing });
+  if (!awaitsUnclean(waiting, configs)) return withElections(before, clean, { ...pending, offers: currentOffers });
+  if (currentOffers.length < candidates.length) {
+    return withElections(before, withFailedLogReleased(before, clean, candidates), {
+      ...pending,
+      offers: currentOffers,
+    });
   }
-  const electable = standing.filter((offer) => isElectable(clean, offer));
+  const electable = currentOffers.filter((offer) => isElectable(clean, offer));
   if (electable.length === 0) {
     // The request ends. The offers stay if they are still wanted, so that the replicas do not repeat them.
     const ended = { ...NONE, last };
     const isWanted = awaitsOffers({ ...waiting, unclean: ended }, configs);
-    return withElections(before, clean, isWanted ? { ...ended, offers: standing } : ended);
+    return withElections(before, clean, isWanted ? { ...ended, offers: currentOffers } : ended);
   }
   SIMULATION: globalThis.chronikSometimes?.("a leader is elected that may lack what was acknowledged");
   const { nodeId, endOffset } = electable.reduce(further);
@@ -135,7 +142,7 @@ function withFailedLogReleased(
   return { ...clean, awaitsDirectoryId: NO_COMPLETE_DIRECTORY, partitionEpoch: before.partitionEpoch + 1 };
 }
 
-/** The partition with these elections; the same object where it has them. */
+/** Sets the election state. Returns the same object if it is unchanged. */
 function withElections(before: PartitionImage, clean: PartitionImage, elections: UncleanElections): PartitionImage {
   if (isSame(before.unclean ?? NONE, elections)) return clean;
   const { unclean: _, ...rest } = clean;
@@ -143,7 +150,7 @@ function withElections(before: PartitionImage, clean: PartitionImage, elections:
   return { ...rest, partitionEpoch: before.partitionEpoch + 1, ...(isNone ? {} : { unclean: elections }) };
 }
 
-/** But for the last one, which only an election changes. */
+/** Ignores `last`, which only an election changes. */
 function isSame(one: UncleanElections, other: UncleanElections): boolean {
   if (one.requested !== other.requested || one.offers.length !== other.offers.length) return false;
   return one.offers.every((offer, index) => offer === other.offers[index]);

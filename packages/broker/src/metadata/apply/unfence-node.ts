@@ -4,7 +4,7 @@ import { mapPartitions, updatePartition } from "./election.ts";
 import { accept, type Outcome } from "./outcome.ts";
 import { registrationOf } from "./registration-of.ts";
 
-/** The node may lead again, and does so at once where nobody else could. Into other ISRs it is let by their leaders. */
+/** Unfences a node and elects it for offline partitions that it can lead. Leaders add it to other ISRs as usual. */
 export function applyUnfenceNode(image: MetadataImage, command: UnfenceNode): Outcome {
   const found = registrationOf(image, command);
   if ("refused" in found) return found.refused;

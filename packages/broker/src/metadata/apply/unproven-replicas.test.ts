@@ -14,7 +14,7 @@ describe("a replica that has crashed", () => {
     expect(cluster.state).toBe("2@1 [1,2,3] unproven 1");
   });
 
-  it("is proven when a leader lets it in again", () => {
+  it("is proven when a leader adds it back to the ISR", () => {
     const cluster = threeReplicas();
     cluster.crash(1);
     cluster.changeIsr(2, 3);
@@ -23,13 +23,13 @@ describe("a replica that has crashed", () => {
     expect(cluster.state).toBe("2@1 [1,2,3]");
   });
 
-  it("leads at once where it is the only one that has everything", () => {
+  it("leads immediately if it is the only complete replica", () => {
     const cluster = new TestCluster().register(1).topicOn(1);
     cluster.crash(1);
     expect(cluster.state).toBe("1@1 [1]");
   });
 
-  it("keeps who leaves the ISR eligible while it is in it, since nothing is committed meanwhile", () => {
+  it("keeps replicas that leave the ISR eligible, since nothing is committed while it is a member", () => {
     const cluster = threeReplicas();
     cluster.crash(1);
     cluster.fence(3);
@@ -39,8 +39,8 @@ describe("a replica that has crashed", () => {
   });
 });
 
-describe("after a crash of all", () => {
-  it("the longest log of two leads, whoever led before", () => {
+describe("after all nodes crash", () => {
+  it("the longer of two logs leads, regardless of the previous leader", () => {
     const cluster = threeReplicas();
     cluster.crash(1, 3);
     cluster.fence(2);
@@ -52,7 +52,7 @@ describe("after a crash of all", () => {
     expect(cluster.partition().unclean).toBeUndefined();
   });
 
-  it("one alone waits for another, however long it is", () => {
+  it("a single replica waits indefinitely for another", () => {
     const cluster = new TestCluster().register(1, 2, 3).topicOn(1, 2);
     cluster.crash(1);
     cluster.fence(2);
@@ -63,7 +63,7 @@ describe("after a crash of all", () => {
     expect(cluster.partition().leader).toBe(2);
   });
 
-  it("one that has stopped in order leads without a comparison", () => {
+  it("a replica that shut down cleanly leads without a comparison", () => {
     const cluster = new TestCluster().register(1, 2).topicOn(1, 2);
     cluster.crash(1);
     cluster.fence(2);
@@ -72,7 +72,7 @@ describe("after a crash of all", () => {
     expect(cluster.partition().leader).toBe(2);
   });
 
-  it("one whose fellow has lost its disk leads", () => {
+  it("a replica leads if the other has lost its disk", () => {
     const cluster = new TestCluster().register(1, 2).topicOn(1, 2);
     cluster.crash(1);
     cluster.fence(2);
@@ -80,7 +80,7 @@ describe("after a crash of all", () => {
     expect(cluster.partition().leader).toBe(1);
   });
 
-  it("somebody can ask for the one that is there", () => {
+  it("an unclean election can be requested for the available replica", () => {
     const cluster = new TestCluster().register(1, 2).topicOn(1, 2);
     cluster.crash(1);
     cluster.fence(2);

@@ -12,14 +12,14 @@ function unregister(cluster: TestCluster, nodeId: number) {
 }
 
 describe("unregisterNode", () => {
-  it("forgets a node without replicas, and remembers its folder", () => {
+  it("removes a node without replicas, and remembers its directory id", () => {
     const cluster = new TestCluster().register(1, 2, 3, 4).topicOn(1, 2, 3);
     expect(unregister(cluster, 4)).toEqual({ error: errorCodes.NONE, message: null });
     expect([...cluster.image.nodes.keys()]).toEqual([1, 2, 3]);
     expect(cluster.image.seats.get(4)).toEqual({ nodeId: 4, directoryId: "disk-4", role: "removed" });
   });
 
-  it("names the partitions that have to be moved first, ten at most", () => {
+  it("lists up to ten partitions that must be moved first", () => {
     const cluster = new TestCluster().register(1, 2);
     cluster.do(createTopic({ assignments: Array(12).fill([1, 2]) }));
     const { error, message } = unregister(cluster, 2);
@@ -28,7 +28,7 @@ describe("unregisterNode", () => {
     expect(cluster.image.nodes.size).toBe(2);
   });
 
-  it("is refused for the last node, for another registration, and for who is not registered", () => {
+  it("rejects the last node, a stale epoch and an unregistered node", () => {
     const cluster = new TestCluster().register(1);
     expect(unregister(cluster, 1).error).toBe(errorCodes.INVALID_REQUEST);
     const stale = { kind: "unregisterNode", nodeId: 1, nodeEpoch: 99 } as const;
@@ -36,12 +36,12 @@ describe("unregisterNode", () => {
     expect(cluster.apply({ ...stale, nodeId: 7 }).error).toBe(errorCodes.BROKER_ID_NOT_REGISTERED);
   });
 
-  it("keeps the folder out, and lets another one of the same node in", () => {
+  it("bars the directory, but admits the same node id with another one", () => {
     const cluster = new TestCluster().register(1, 2);
     unregister(cluster, 2);
     expect(cluster.apply(registerNode(2, { incarnation: "later" }))).toMatchObject({
       error: errorCodes.INVALID_REQUEST,
-      message: expect.stringMatching(/needs an empty data folder/),
+      message: expect.stringMatching(/needs an empty data directory/),
     });
     expect(cluster.apply(seat(2, "voter")).error).toBe(errorCodes.INVALID_REQUEST);
     cluster.do(registerNode(2, { incarnation: "later", directoryId: "new" }));
@@ -50,7 +50,7 @@ describe("unregisterNode", () => {
 });
 
 describe("seatNode", () => {
-  it("remembers the last wish, also for a node that is not registered", () => {
+  it("records the latest desired role, even for an unregistered node", () => {
     const cluster = new TestCluster().register(1);
     cluster.do(seat(4, "voter"));
     cluster.do(seat(4, "learner", "other"));
@@ -61,8 +61,8 @@ describe("seatNode", () => {
   });
 });
 
-describe("a registration that says where other nodes reach the node", () => {
-  it("is taken of the process that is registered, and changes nothing else", () => {
+describe("a registration that adds the controller address", () => {
+  it("is accepted from the registered process, and changes nothing else", () => {
     const cluster = new TestCluster().register(1).topicOn(1);
     const { topics } = cluster.image;
     const before = cluster.node(1);

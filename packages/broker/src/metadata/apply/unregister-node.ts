@@ -3,15 +3,15 @@ import type { NodeId } from "@chronik/raft-core";
 import type { UnregisterNode } from "../command.ts";
 import type { MetadataImage } from "../image.ts";
 import { withNodeConfigs } from "./alter-node-configs.ts";
-import { accept, type Outcome, refuse } from "./outcome.ts";
+import { accept, type Outcome, reject } from "./outcome.ts";
 import { registrationOf } from "./registration-of.ts";
 
-/** So many partitions are named to who has to move them. */
+/** Maximum number of partitions listed in the error message. */
 const NAMED_MAX = 10;
 
 /**
- * The node is forgotten, with what was configured for it, and its data folder is not let in again. Kafka forgets nodes that still have replicas, too; here every replica is
- * on a registered node, and what only the removed one held would be lost without a word.
+ * Removes the node and its configurations, and bars its data directory. Unlike Kafka, this rejects a node that still
+ * has replicas: every replica must be on a registered node, and data held only there would be lost silently.
  */
 export function applyUnregisterNode(image: MetadataImage, command: UnregisterNode): Outcome {
   const found = registrationOf(image, command);
@@ -21,9 +21,9 @@ export function applyUnregisterNode(image: MetadataImage, command: UnregisterNod
   if (held.length > 0) {
     const named = `${held.slice(0, NAMED_MAX).join(", ")}${held.length > NAMED_MAX ? ", …" : ""}`;
     const message = `node ${nodeId} has replicas of ${held.length} partitions, which have to be moved first: ${named}`;
-    return refuse(image, errorCodes.INVALID_REQUEST, message);
+    return reject(image, errorCodes.INVALID_REQUEST, message);
   }
-  if (image.nodes.size === 1) return refuse(image, errorCodes.INVALID_REQUEST, `node ${nodeId} is the only one`);
+  if (image.nodes.size === 1) return reject(image, errorCodes.INVALID_REQUEST, `node ${nodeId} is the only node`);
   const nodes = new Map(image.nodes);
   nodes.delete(nodeId);
   const seats = new Map(image.seats).set(nodeId, { nodeId, directoryId, role: "removed" });

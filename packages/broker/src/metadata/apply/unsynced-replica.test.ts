@@ -8,7 +8,7 @@ function clusterOf(minInsyncReplicas: number, ...replicas: number[]): TestCluste
   return cluster;
 }
 
-/** The node comes back after a crash, with a log that ends at offset 7. */
+/** Restarts the node after a crash, with a log that ends at offset 7. */
 function crash(cluster: TestCluster, nodeId: number, directoryId = `disk-${nodeId}`): void {
   const { nodeEpoch: previousNodeEpoch, incarnation, minInsyncReplicas } = cluster.node(nodeId);
   const life = {
@@ -23,7 +23,7 @@ function crash(cluster: TestCluster, nodeId: number, directoryId = `disk-${nodeI
 const lastLoss = (cluster: TestCluster) => cluster.partition().unclean?.last;
 
 describe("a replica that may lack what it acknowledged before a crash", () => {
-  it("leaves the ISR while others are in it, whether it led or not, and is not eligible", () => {
+  it("leaves an ISR with other members, leader or not, and is not eligible", () => {
     const cluster = clusterOf(3, 1, 2, 3);
     crash(cluster, 3);
     expect(cluster.state).toBe("1@0 [1,2]");
@@ -32,7 +32,7 @@ describe("a replica that may lack what it acknowledged before a crash", () => {
     expect(lastLoss(cluster)).toBeUndefined();
   });
 
-  it("is eligible no more", () => {
+  it("leaves the ELR", () => {
     const cluster = clusterOf(2, 1, 2);
     cluster.fence(2);
     expect(cluster.state).toBe("1@0 [1] eligible 2");
@@ -40,7 +40,7 @@ describe("a replica that may lack what it acknowledged before a crash", () => {
     expect(cluster.state).toBe("1@0 [1]");
   });
 
-  it("leads with what it has where it is the last one, as after an unclean election", () => {
+  it("leads with what it has if it is the last one, as in an unclean election", () => {
     const cluster = clusterOf(1, 1, 2);
     cluster.fence(2);
     crash(cluster, 1);
@@ -52,7 +52,7 @@ describe("a replica that may lack what it acknowledged before a crash", () => {
     expect(lastLoss(cluster)).toEqual({ leaderEpoch: 3, endOffset: 7 });
   });
 
-  it("gives way to an eligible one, which has everything: at once, or when that is back", () => {
+  it("yields to an eligible replica, immediately or when that one returns", () => {
     const cluster = clusterOf(3, 1, 2, 3);
     cluster.fence(2, 3);
     crash(cluster, 1);
@@ -62,7 +62,7 @@ describe("a replica that may lack what it acknowledged before a crash", () => {
     expect(lastLoss(cluster)).toBeUndefined();
   });
 
-  it("does not lead from another folder, and says what it may lack when the lost one is back", () => {
+  it("does not lead from another directory, and reports possible loss when the original returns", () => {
     const cluster = clusterOf(1, 1);
     crash(cluster, 1, "empty");
     expect(cluster.state).toBe("-1@1 [1] awaits disk-1");
@@ -73,7 +73,7 @@ describe("a replica that may lack what it acknowledged before a crash", () => {
     expect(lastLoss(cluster)).toEqual({ leaderEpoch: 2, endOffset: 7 });
   });
 
-  it("stays where it is when its node stopped in order", () => {
+  it("stays in the ISR if its node shut down cleanly", () => {
     const cluster = clusterOf(1, 1, 2, 3);
     cluster.restart(2);
     expect(cluster.state).toBe("1@0 [1,2,3]");

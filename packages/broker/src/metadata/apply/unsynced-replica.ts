@@ -1,27 +1,27 @@
 /**
- * Replicas that may lack what they have acknowledged: their topic lets records be acknowledged before they are on disk (`flush.messages`),
- * and their node has crashed (ADR 19).
+ * Handles replicas that may lack acknowledged records because their topic acknowledges before syncing
+ * (`flush.messages`) and their node crashed (ADR 19).
  */
 import type { NodeId } from "@chronik/raft-core";
 import type { PartitionImage } from "../image.ts";
-import type { Surroundings } from "./eligible-replicas.ts";
+import type { ElectionContext } from "./eligible-replicas.ts";
 
 /**
- * The ISR without such a replica, which was in it; empty where nobody else is known to have what is committed. Where it was alone somebody of
- * the ELR takes its place, also one that is away: to wait for it loses nothing.
+ * Returns the ISR without this replica; empty if no other is known to be complete. A sole member is replaced by an ELR
+ * member, even an offline one, because waiting loses no data.
  */
 export function successors(
   { isr, elr, awaitsDirectoryId }: PartitionImage,
   nodeId: NodeId,
-  { nodes }: Surroundings,
+  { nodes }: ElectionContext,
 ): readonly NodeId[] {
   if (isr.length > 1) return isr.filter((member) => member !== nodeId);
-  // While a folder is awaited nobody who is there has everything.
+  // While a lost directory is awaited, no available replica is complete.
   if (elr === undefined || awaitsDirectoryId !== undefined) return [];
   return [elr.find((member) => nodes.get(member)?.fenced === false) ?? elr[0]!];
 }
 
-/** The last replica leads with what it has: to everybody else this is an unclean election, after which less may be committed. */
+/** Records an unclean election if the last replica leads with what it has, since the high watermark may go back. */
 export function ledWithLoss(
   partition: PartitionImage,
   { nodeId, endOffset }: { readonly nodeId: NodeId; readonly endOffset: number },

@@ -34,7 +34,7 @@ const registration = {
   failed,
 };
 
-const isrWish = fc.record({
+const isrRequest = fc.record({
   topicId,
   partition: uint32,
   leader: nodeId,
@@ -75,7 +75,7 @@ const createPartitions = withPlacement(
   }),
 );
 
-/** Each makes commands of one kind. */
+/** One arbitrary per kind of command. */
 const commands: readonly fc.Arbitrary<MetadataCommand>[] = [
   fc.record(registration),
   fc.record({ ...registration, minInsyncReplicas: fc.integer({ min: 1, max: UINT32_MAX }) }),
@@ -146,8 +146,8 @@ const commands: readonly fc.Arbitrary<MetadataCommand>[] = [
       ),
     ),
   }),
-  isrWish.map((wish) => ({ kind: "changeIsr" as const, ...wish })),
-  fc.record({ kind: fc.constant("changeIsrs" as const), changes: fc.array(isrWish) }),
+  isrRequest.map((request) => ({ kind: "changeIsr" as const, ...request })),
+  fc.record({ kind: fc.constant("changeIsrs" as const), changes: fc.array(isrRequest) }),
   fc.record({
     kind: fc.constant("seatNode" as const),
     nodeId,
@@ -163,7 +163,7 @@ const commands: readonly fc.Arbitrary<MetadataCommand>[] = [
   fc.record({ ...reassignments, grows: fc.constant(true as const) }),
 ];
 
-/** Any proposals that can be encoded: for each kind of command those with it. */
+/** Encodable proposals, with one arbitrary per kind of command. */
 export const proposalsByKind: readonly fc.Arbitrary<Proposal>[] = commands.map((command) =>
   fc.record({
     requestId: fc.record({ proposer: nodeId, incarnation: name, sequence: uint64 }),

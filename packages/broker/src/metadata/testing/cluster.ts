@@ -6,7 +6,7 @@ import type { CommandResult, CreateTopic, MetadataCommand, RegisterNode, TopicPa
 import { FEATURE_LEVEL } from "../feature-level.ts";
 import { EMPTY_IMAGE, type MetadataImage, type PartitionImage, type TopicImage } from "../image.ts";
 
-/** Takes any configuration but the one called "bad"; the one called "list" is a list. */
+/** Accepts any configuration except "bad", and treats "list" as a list. */
 export const TEST_RULES: MetadataRules = {
   validateTopicConfigs: (configs) => (configs.some(({ name }) => name === "bad") ? "bad is not a configuration" : null),
   topicConfigListDefault: (name) => (name === "list" ? "standard" : undefined),
@@ -16,7 +16,7 @@ export const TOPIC_ID = "00000000000000000000000000000001";
 
 export const FIRST_PARTITION: readonly TopicPartitions[] = [{ topicId: TOPIC_ID, partitions: [0] }];
 
-/** A register command for a node that lives at its own port. */
+/** A register command with a port derived from the node id. */
 export function registerNode(nodeId: NodeId, overrides: Partial<RegisterNode> = {}): RegisterNode {
   return {
     kind: "registerNode",
@@ -45,7 +45,7 @@ export function createTopic(overrides: Partial<CreateTopic> = {}): CreateTopic {
   };
 }
 
-/** An image that commands are applied to one after the other, its invariants checked after each. Its nodes can read everything. */
+/** Applies commands to an image and checks its invariants after each. Starts at the highest feature level. */
 export class TestCluster {
   image: MetadataImage = { ...EMPTY_IMAGE, featureLevel: FEATURE_LEVEL };
 
@@ -58,7 +58,7 @@ export class TestCluster {
     return result;
   }
 
-  /** Applies what must succeed. */
+  /** Applies a command that must succeed. */
   do(command: MetadataCommand): void {
     const { error, message } = this.apply(command);
     if (error !== 0) throw new Error(`${command.kind}: error ${error}: ${message}`);
@@ -69,13 +69,13 @@ export class TestCluster {
     return this;
   }
 
-  /** A new process on a node that was registered before, on another disk if one is named. */
+  /** Registers a new process for an existing node, optionally on another disk. */
   restart(nodeId: NodeId, directoryId = this.node(nodeId).directoryId, failed: readonly TopicPartitions[] = []): void {
     const { nodeEpoch: previousNodeEpoch, incarnation } = this.node(nodeId);
     this.do(registerNode(nodeId, { incarnation: `${incarnation}+`, directoryId, previousNodeEpoch, failed }));
   }
 
-  /** The node cannot use its log of the first partition. */
+  /** Marks the nodes' replicas of the first partition as failed. */
   fail(...nodeIds: NodeId[]): void {
     for (const nodeId of nodeIds) {
       const { nodeEpoch } = this.node(nodeId);
@@ -99,17 +99,17 @@ export class TestCluster {
     for (const nodeId of nodeIds) this.do({ kind: "unfenceNode", nodeId, nodeEpoch: this.node(nodeId).nodeEpoch });
   }
 
-  /** The disks of these nodes are full. */
+  /** Marks the nodes' disks as full. */
   fill(...nodeIds: NodeId[]): void {
     for (const nodeId of nodeIds) this.#setDiskFull(nodeId, true);
   }
 
-  /** They have room again. */
+  /** Marks the nodes' disks as having free space. */
   clear(...nodeIds: NodeId[]): void {
     for (const nodeId of nodeIds) this.#setDiskFull(nodeId, false);
   }
 
-  /** The replicas of the first partition are to be on these nodes; on none: its reassignment is cancelled. */
+  /** Reassigns the first partition to these nodes; without nodes, cancels its reassignment. */
   reassign(...target: NodeId[]): CommandResult {
     const reassignments = [{ topicId: TOPIC_ID, partition: 0, target: target.length === 0 ? null : target }];
     const result = this.apply({ kind: "alterReassignments", reassignments, keepsReplicationFactor: false });
@@ -142,16 +142,16 @@ export class TestCluster {
     return this.topic().partitions[partition]!;
   }
 
-  /** A new process on the folder of one that was killed, or lost its power. */
+  /** Registers new processes on the same directories after a crash. */
   crash(...nodeIds: NodeId[]): void {
     for (const nodeId of nodeIds) {
       const { nodeEpoch: previousNodeEpoch, incarnation, directoryId } = this.node(nodeId);
-      const life = { incarnation: `${incarnation}+`, directoryId, previousNodeEpoch, stoppedIncarnation: null };
-      this.do(registerNode(nodeId, life));
+      const identity = { incarnation: `${incarnation}+`, directoryId, previousNodeEpoch, stoppedIncarnation: null };
+      this.do(registerNode(nodeId, identity));
     }
   }
 
-  /** The node says where its log of the first partition ends. */
+  /** Offers the node's log of the first partition. */
   offer(nodeId: NodeId, endOffset: number, lastEpoch = 0): void {
     const { nodeEpoch } = this.node(nodeId);
     const { leaderEpoch } = this.partition();
@@ -159,12 +159,15 @@ export class TestCluster {
     this.do({ kind: "offerReplicas", nodeId, nodeEpoch, replicas });
   }
 
-  /** `leader@epoch [isr]`, as in `1@0 [1,2,3]`, and who is eligible, unproven or has failed. */
+  /** Formats `leader@epoch [isr]`, as in `1@0 [1,2,3]`, and the eligible, unproven and failed replicas. */
   get state(): string {
     const { leader, leaderEpoch, isr, awaitsDirectoryId, failed, elr, unproven } = this.partition();
     const awaits = awaitsDirectoryId === undefined ? "" : ` awaits ${awaitsDirectoryId}`;
     const eligible = elr === undefined ? "" : ` eligible ${elr}`;
-    const doubted = unproven === undefined ? "" : ` unproven ${unproven}`;
-    return `${leader}@${leaderEpoch} [${isr}]${awaits}${eligible}${doubted}${failed === undefined ? "" : ` failed ${failed}`}`;
+    const unprovenText = unproven === undefined ? "" : ` unproven ${unproven}`;
+    return (
+      `${leader}@${leaderEpoch} ` +
+      `[${isr}]${awaits}${eligible}${unprovenText}${failed === undefined ? "" : ` failed ${failed}`}`
+    );
   }
 }

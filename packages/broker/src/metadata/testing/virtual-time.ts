@@ -1,7 +1,7 @@
 import { ManualTime } from "@chronik/testkit";
 import type { Clock, Timers } from "../../ports.ts";
 
-/** Manual time that is a clock, too. */
+/** `ManualTime` that also implements `Clock`. */
 export class VirtualTime extends ManualTime implements Clock, Timers {
   monotonicMs(): number {
     return this.elapsedMs;

@@ -1,19 +1,19 @@
 import { type MetadataImage, NO_LEADER } from "../../metadata/image.ts";
 
-/** So many partitions are looked at before the caller may do something else. */
+/** Number of partitions counted between yields. */
 const PARTITIONS_PER_PIECE = 1024;
 
-/** What the metadata says of all partitions and nodes of the cluster. */
+/** Counts the cluster's partitions and nodes from the metadata. */
 export class ClusterTally {
   topics = 0;
   partitions = 0;
   offline = 0;
-  /** Led by another replica than the one that comes first. */
+  /** Partitions that are not led by their preferred replica. */
   imbalanced = 0;
   activeNodes = 0;
   fencedNodes = 0;
 
-  /** The caller may do something else between two pieces. */
+  /** Yields periodically, so that the caller can do other work. */
   *read({ topics, nodes }: MetadataImage): Iterable<void> {
     for (const { fenced } of nodes.values()) {
       if (fenced) this.fencedNodes++;

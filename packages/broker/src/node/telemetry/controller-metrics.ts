@@ -4,11 +4,11 @@ import type { ClusterTally } from "./cluster-tally.ts";
 const PREFIX = "kafka_controller_kafkacontroller";
 
 /**
- * Kafka's metrics of the controller, which is the node that leads the metadata log. The others say 0, so that both the sum and the largest
- * value over all nodes are right.
+ * Kafka's controller metrics. The controller is the node that leads the metadata log. Other nodes report 0, so that
+ * both the sum and the maximum over all nodes are correct.
  *
- * @param uncleanElections Of those that this node has held; undefined while it has not started.
- * @param tally Undefined while the node has not started; null where another one is the controller.
+ * @param tally Undefined before the node has started; null if another node is the controller.
+ * @param uncleanElections The number held by this node; undefined before it has started.
  */
 export function controllerMetrics(
   tally: () => ClusterTally | null | undefined,
@@ -20,20 +20,20 @@ export function controllerMetrics(
       return known === null ? 0 : known && read(known);
     });
   return [
-    count("activecontrollercount", "1 on the node that is the controller", () => 1),
-    count("activebrokercount", "Nodes that serve clients, on the controller", (one) => one.activeNodes),
-    count("fencedbrokercount", "Nodes that the cluster does without, on the controller", (one) => one.fencedNodes),
-    count("offlinepartitionscount", "Partitions without a leader, on the controller", (one) => one.offline),
+    count("activecontrollercount", "1 if this node is the controller", () => 1),
+    count("activebrokercount", "Unfenced nodes (controller only)", (one) => one.activeNodes),
+    count("fencedbrokercount", "Fenced nodes (controller only)", (one) => one.fencedNodes),
+    count("offlinepartitionscount", "Partitions without a leader (controller only)", (one) => one.offline),
     count(
       "preferredreplicaimbalancecount",
-      "Partitions that another replica leads than the preferred one, on the controller",
+      "Partitions not led by their preferred replica (controller only)",
       (one) => one.imbalanced,
     ),
-    count("globaltopiccount", "Topics of the cluster, on the controller", (one) => one.topics),
-    count("globalpartitioncount", "Partitions of the cluster, on the controller", (one) => one.partitions),
+    count("globaltopiccount", "Topics in the cluster (controller only)", (one) => one.topics),
+    count("globalpartitioncount", "Partitions in the cluster (controller only)", (one) => one.partitions),
     counter(
       "kafka_controller_controllerstats_uncleanleaderelections_total",
-      "Elections of leaders that may lack acknowledged records, held by this node as the controller",
+      "Unclean leader elections while this node was the controller",
       uncleanElections,
     ),
   ];

@@ -8,14 +8,14 @@ export interface GroupSource {
   /** Undefined while the node has not started. */
   groups(): GroupCoordinator | undefined;
   image(): MetadataImage;
-  /** Up to where consumers can read a partition; undefined where this node does not know. */
+  /** The partition's high watermark; undefined if this node does not know it. */
   highWatermark(topicId: string, partition: number): number | undefined;
 }
 
 interface Position {
   readonly partition: number;
   readonly committed: number;
-  /** Undefined where it is not known how far the partition goes. */
+  /** Undefined if the high watermark is unknown. */
   readonly lag: number | undefined;
 }
 
@@ -45,9 +45,9 @@ export function groupMetrics(source: GroupSource): readonly Metric[] {
   const lags = eachPosition(({ lag }) => lag);
   const offsets = eachPosition(({ committed }) => committed);
   return [
-    metric("lag", "Records of a partition that a group has not committed", ["topic", "partition"], lags),
-    metric("lag_sum", "Records of a topic that a group has not committed", ["topic"], () => sums(source)),
-    metric("current_offset", "Offset that a group has committed", ["topic", "partition"], offsets),
+    metric("lag", "Consumer lag of a group on a partition, in records", ["topic", "partition"], lags),
+    metric("lag_sum", "Consumer lag of a group on a topic, in records", ["topic"], () => sums(source)),
+    metric("current_offset", "Committed offset of a group on a partition", ["topic", "partition"], offsets),
     metric("members", "Members of a group", [], () => members(source)),
   ];
 }
@@ -56,7 +56,7 @@ function* sums(source: GroupSource): Iterable<Sample> {
   for (const { groupId: consumergroup, topic, positions } of positionsOf(source)) {
     let value = 0;
     for (const { lag = Number.NaN } of positions) value += lag;
-    // A sum that lacks some partitions would look like a group that is faster than it is.
+    // Omit an incomplete sum, which would understate the lag.
     if (!Number.isNaN(value)) yield { labels: { consumergroup, topic }, value };
   }
 }
@@ -88,7 +88,7 @@ function* positionsIn(
   partitions: ReadonlyMap<number, CommittedOffset>,
 ): Iterable<Position> {
   for (const [partition, { offset: committed, topicId: committedIn }] of partitions) {
-    // Of a topic that is deleted, and has a namesake.
+    // The offset belongs to a deleted topic of the same name.
     if (committedIn !== topicId && committedIn !== ZERO_UUID) continue;
     const end = source.highWatermark(topicId, partition);
     yield { partition, committed, lag: end === undefined ? undefined : Math.max(0, end - committed) };

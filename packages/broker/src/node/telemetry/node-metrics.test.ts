@@ -11,7 +11,7 @@ function started(): { sim: SimNode; client: SimClient } {
   return { sim, client: new SimClient(sim) };
 }
 
-it("says by Kafka's names what went through a node, by topic and in all", () => {
+it("reports a node's traffic under Kafka's names, per topic and in total", () => {
   const { sim, client } = started();
   for (const topic of ["a", "b"]) client.createTopic(topic);
   client.produceAcked("a", ["1", "2"]);
@@ -39,7 +39,7 @@ it("says by Kafka's names what went through a node, by topic and in all", () => 
   });
 });
 
-it("has all names from the start on, and no samples before the storage is open", () => {
+it("has all names from the start, and no samples before the storage is open", () => {
   const sim = new SimNode({ seed: 2 });
   sim.start();
   const names = sim.node.metrics.metrics.map(({ name }) => name);
@@ -50,11 +50,11 @@ it("has all names from the start on, and no samples before the storage is open",
   }
 });
 
-it("tells how far groups are behind", () => {
+it("reports consumer lag", () => {
   const { sim, client } = started();
   client.createTopic("t");
   client.produceAcked("t", ["a", "b", "c"]);
-  // Has the node make the topic of groups.
+  // Makes the node create the offsets topic.
   client.ask(findCoordinator, { keyType: 0, coordinatorKeys: ["g"] }, { version: 4 });
   const commit = (committedOffset: number) => {
     const topics = [{ name: "t", partitions: [{ partitionIndex: 0, committedOffset }] }];
@@ -74,7 +74,7 @@ it("tells how far groups are behind", () => {
   expect(lag()).toEqual([0, 0, 3]);
 });
 
-it("forgets a topic that is deleted, and not what it added to the sum", () => {
+it("drops a deleted topic's samples but keeps its share of the total", () => {
   const { sim, client } = started();
   client.createTopic("t");
   client.produceAcked("t", ["a"]);
@@ -94,7 +94,7 @@ it("reads thousands of partitions in small pieces", () => {
   expect(readMetrics(metrics).get("kafka_server_replicamanager_leadercount")).toBe(1000);
 });
 
-it("knows how long fetches took without their waiting for records, with a session and without", () => {
+it("measures fetch latency without the wait for records, with and without a session", () => {
   const { sim, client } = started();
   client.createTopic("t");
   client.produceAcked("t", ["a"]);
@@ -102,10 +102,10 @@ it("knows how long fetches took without their waiting for records, with a sessio
   reader.want({ name: "t", topicId: "" }, 0, 1);
   // Without a session, and then with one.
   for (let count = 0; count < 2; count++) reader.poll({ maxWaitMs: 500 });
-  const answer = reader.begin({ maxWaitMs: 500 });
+  const response = reader.begin({ maxWaitMs: 500 });
   sim.advance(200);
   client.produceAcked("t", ["b"]);
-  expect(answer().responses).toHaveLength(1);
+  expect(response().responses).toHaveLength(1);
   const { times, latencies } = sim.node.metrics.requests.of(fetch)!;
   expect([times.count, latencies.count]).toEqual([3, 3]);
   expect(times.sumMs).toBeGreaterThanOrEqual(1200);

@@ -10,9 +10,9 @@ import type { BrokerStats } from "../broker-stats.ts";
 import { ClusterTally } from "./cluster-tally.ts";
 import { controllerMetrics } from "./controller-metrics.ts";
 import { groupMetrics } from "./group-metrics.ts";
-import { answerHighWatermarks } from "./high-watermark-questions.ts";
-import { PartitionsElsewhere } from "./partitions-elsewhere.ts";
+import { handleHighWatermarksRequest } from "./high-watermark-requests.ts";
 import { raftMetrics } from "./raft-metrics.ts";
+import { RemotePartitions } from "./remote-partitions.ts";
 import { replicaMetrics } from "./replica-metrics.ts";
 import { ReplicaTally } from "./replica-tally.ts";
 import { requestMetrics } from "./request-metrics.ts";
@@ -27,14 +27,14 @@ export interface NodeMetricsOptions {
   readonly opened: () => NodeAssembly | null;
 }
 
-/** What monitoring learns of a node, by the names that dashboards for Kafka use. All but the counters is read when it is asked for. */
+/** A node's metrics, under the names that Kafka dashboards use. Everything except counters is computed on demand. */
 export class NodeMetrics implements MetricSource {
   readonly requests: RequestMeter;
   readonly metrics: readonly Metric[];
   readonly #options: NodeMetricsOptions;
-  readonly #elsewhere = new PartitionsElsewhere();
+  readonly #remotePartitions = new RemotePartitions();
   #replicas: ReplicaTally | undefined;
-  /** Null where another node is the controller. */
+  /** Null if another node is the controller. */
   #cluster: ClusterTally | null | undefined;
 
   constructor(options: NodeMetricsOptions) {
@@ -65,12 +65,12 @@ export class NodeMetrics implements MetricSource {
     if (opened === null) return done();
     const { metadata, quorum } = opened;
     const addressOf = (node: NodeId) => quorum.addressOf(node);
-    this.#elsewhere.ask({ image: metadata.image, addressOf, network: this.#options.ports.network }, done);
+    this.#remotePartitions.ask({ image: metadata.image, addressOf, network: this.#options.ports.network }, done);
   }
 
-  /** Another node asks. False where it is another kind of question. */
-  asked(question: Uint8Array, answer: (bytes: Uint8Array) => void): boolean {
-    return answerHighWatermarks(question, answer, (topicId, partition) => {
+  /** Handles a monitoring request from another node. Returns false for other kinds. */
+  asked(request: Uint8Array, respond: (bytes: Uint8Array) => void): boolean {
+    return handleHighWatermarksRequest(request, respond, (topicId, partition) => {
       const replica = this.#options.opened()?.replicas.partition(topicId, partition);
       return replica?.leadingEpoch === undefined ? undefined : replica.highWatermark;
     });
@@ -93,7 +93,7 @@ export class NodeMetrics implements MetricSource {
 
   #highWatermark(topicId: string, partition: number): number | undefined {
     const replica = this.#options.opened()?.replicas.partition(topicId, partition);
-    return replica === undefined ? this.#elsewhere.highWatermark(topicId, partition) : replica.highWatermark;
+    return replica === undefined ? this.#remotePartitions.highWatermark(topicId, partition) : replica.highWatermark;
   }
 
   #volume(): DiskVolume | undefined {
@@ -101,7 +101,7 @@ export class NodeMetrics implements MetricSource {
     try {
       return ports.disk.volume?.(options.dataFolder);
     } catch {
-      // Whoever writes there finds out, and says so in the log.
+      // Writers detect and log disk errors.
       return undefined;
     }
   }

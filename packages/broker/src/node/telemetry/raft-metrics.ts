@@ -3,7 +3,10 @@ import { NO_NODE } from "../../metadata/raft-id.ts";
 import { gauge, type Metric } from "../../metrics/metric.ts";
 
 const PREFIX = "kafka_server_raft_metrics";
-/** Kafka's metrics of the metadata quorum. @param status Undefined while the node has not started. */
+/**
+ * Kafka's metrics of the metadata quorum.
+ * @param status Undefined before the node has started.
+ */
 export function raftMetrics(status: () => Status | undefined): readonly Metric[] {
   const value = (name: string, help: string, read: (status: Status) => number) =>
     gauge(`${PREFIX}_${name}`, help, () => {
@@ -13,7 +16,7 @@ export function raftMetrics(status: () => Status | undefined): readonly Metric[]
   const state = (name: string): Metric => ({
     name: `${PREFIX}_${name}`,
     type: "gauge",
-    help: "1, with the label state: what this node is in the metadata quorum",
+    help: "1, with this node's role in the metadata quorum in the state label",
     labels: ["state"],
     *samples() {
       const known = status();
@@ -26,19 +29,23 @@ export function raftMetrics(status: () => Status | undefined): readonly Metric[]
     state("current_state_info"),
     value("current_leader", "Id of the node that leads the metadata log; -1 for none", ({ leader }) => leader),
     value("current_epoch", "Term of the metadata log", ({ term }) => term),
-    value("current_vote", "Id of the node that this one voted for in the term; -1 for none", ({ vote }) => vote),
-    value("high_watermark", "Index of the last entry that is committed, as far as known here", ({ commit }) => commit),
+    value(
+      "current_vote",
+      "Id of the node that this node voted for in the current term; -1 for none",
+      ({ vote }) => vote,
+    ),
+    value("high_watermark", "Index of the last entry that this node knows to be committed", ({ commit }) => commit),
     value("log_end_offset", "Index of the last entry on this node", ({ lastIndex }) => lastIndex),
-    value("number_of_voters", "Nodes that vote", ({ configuration }) => configuration.voters.length),
+    value("number_of_voters", "Voters in the metadata quorum", ({ configuration }) => configuration.voters.length),
     value(
       "number_of_observers",
-      "Nodes that follow the metadata log without a vote",
+      "Nodes that replicate the metadata log without voting",
       ({ configuration }) => configuration.learners.length,
     ),
   ];
 }
 
-/** In Kafka's words. */
+/** Maps the Raft role to Kafka's state names. */
 function stateOf({ role, leader, id, configuration }: Status): string {
   if (role === "preCandidate") return "prospective";
   if (role !== "follower") return role;

@@ -10,7 +10,7 @@ export interface ReplicaSource {
   replicas(): readonly Partition[];
 }
 
-/** Kafka's metrics of the replicas on this node, and how far others are behind it. */
+/** Kafka's replica manager metrics, and the lag of this node's followers. */
 export function replicaMetrics({ stats, tally, replicas }: ReplicaSource): readonly Metric[] {
   const count = (name: string, help: string, read: (tally: ReplicaTally) => number) =>
     gauge(`kafka_server_replicamanager_${name}`, help, () => {
@@ -22,57 +22,54 @@ export function replicaMetrics({ stats, tally, replicas }: ReplicaSource): reado
     count("leadercount", "Partitions that this node leads", (one) => one.led),
     count(
       "underreplicatedpartitions",
-      "Partitions that this node leads and that have replicas out of sync",
+      "Under-replicated partitions that this node leads",
       (one) => one.underReplicated,
     ),
     count(
       "underminisrpartitioncount",
-      "Partitions that this node leads with fewer replicas in sync than min.insync.replicas: acks=all fails",
+      "Partitions that this node leads whose ISR is below min.insync.replicas, so that acks=all fails",
       (one) => one.underMinIsr,
     ),
     count(
       "atminisrpartitioncount",
-      "Partitions that this node leads with just as many replicas in sync as min.insync.replicas",
+      "Partitions that this node leads whose ISR size equals min.insync.replicas",
       (one) => one.atMinIsr,
     ),
-    count("offlinereplicacount", "Replicas on this node whose log cannot be used", (one) => one.offline),
+    count("offlinereplicacount", "Replicas on this node whose log has failed", (one) => one.offline),
     count(
       "reassigningpartitions",
-      "Partitions that this node leads and that are being moved",
+      "Partitions that this node leads that are being reassigned",
       (one) => one.reassigning,
     ),
-    counter(
-      "kafka_server_replicamanager_isrshrinks_total",
-      "Times that replicas fell out of sync",
-      () => stats.isrShrinks,
-    ),
-    counter(
-      "kafka_server_replicamanager_isrexpands_total",
-      "Times that replicas were in sync again",
-      () => stats.isrExpansions,
-    ),
+    counter("kafka_server_replicamanager_isrshrinks_total", "Number of ISR shrinks", () => stats.isrShrinks),
+    counter("kafka_server_replicamanager_isrexpands_total", "Number of ISR expansions", () => stats.isrExpansions),
     lagMetric(
       "chronik_replication_lag_records",
-      "Records that a connected follower lacks of what this node leads",
+      "Replication lag of a connected follower in records, summed over the partitions that this node leads",
       tally,
       (lag) => lag.records,
     ),
     lagMetric(
       "chronik_replication_lag_records_max",
-      "The same in the partition where it is most",
+      "Largest replication lag of a connected follower on one partition, in records",
       tally,
       (lag) => lag.mostRecords,
     ),
-    logMetric("kafka_log_log_size", "Bytes of a replica's log", replicas, ({ replica }) => replica.log.sizeBytes),
+    logMetric(
+      "kafka_log_log_size",
+      "Size of a replica's log in bytes",
+      replicas,
+      ({ replica }) => replica.log.sizeBytes,
+    ),
     logMetric(
       "kafka_log_log_logstartoffset",
-      "First offset of a replica's log",
+      "Log start offset of a replica",
       replicas,
       ({ replica }) => replica.logStartOffset,
     ),
     logMetric(
       "kafka_log_log_logendoffset",
-      "Offset after the last one of a replica's log",
+      "Log end offset of a replica",
       replicas,
       ({ replica }) => replica.logEndOffset,
     ),
@@ -110,7 +107,7 @@ function logMetric(
     isLarge: true,
     *samples(): Iterable<Sample> {
       for (const partition of replicas()) {
-        // What a log that has failed says of itself means nothing.
+        // The values of a failed log are meaningless.
         if (partition.fault !== null) continue;
         yield { labels: { topic: partition.topic, partition: partition.key.partition }, value: read(partition) };
       }

@@ -2,17 +2,17 @@ import type { NodeId } from "@chronik/raft-core";
 import { neededInSync } from "../../metadata/apply/eligible-replicas.ts";
 import type { Partition } from "../../partition/partition.ts";
 
-/** So many replicas are looked at before the caller may do something else: that takes 0.05 ms. */
+/** Number of replicas counted between yields: about 0.05 ms. */
 const REPLICAS_PER_PIECE = 128;
 
-/** How far a follower is behind this node, over the partitions that it follows here. */
+/** A follower's lag over the partitions that this node leads. */
 export interface FollowerLag {
-  /** In the partition where it is most. */
+  /** The largest lag on one partition. */
   mostRecords: number;
   records: number;
 }
 
-/** What the replicas on this node amount to. */
+/** Totals over the replicas on this node. */
 export class ReplicaTally {
   replicas = 0;
   led = 0;
@@ -23,7 +23,7 @@ export class ReplicaTally {
   reassigning = 0;
   readonly lags = new Map<NodeId, FollowerLag>();
 
-  /** The caller may do something else between two pieces. */
+  /** Yields periodically, so that the caller can do other work. */
   *read(partitions: readonly Partition[]): Iterable<void> {
     for (const partition of partitions) {
       this.#add(partition);
@@ -38,7 +38,7 @@ export class ReplicaTally {
     const { image, isr, config } = partition;
     const needed = neededInSync(image, config.minInsyncReplicas);
     this.led++;
-    // Replicas that a reassignment adds are not missed yet.
+    // Replicas that a reassignment is adding do not count as missing.
     if (isr.length < image.replicas.length - (image.reassignment?.adding.length ?? 0)) this.underReplicated++;
     if (isr.length < needed) this.underMinIsr++;
     if (isr.length === needed) this.atMinIsr++;

@@ -2,7 +2,7 @@ import { errorInfo, fetch } from "@chronik/kafka-protocol";
 import type { Metric, Sample } from "../../metrics/metric.ts";
 import type { ApiMeter, RequestMeter } from "../../metrics/request-meter.ts";
 
-/** As the JMX exporter names Kafka's percentiles. */
+/** Labeled as the JMX exporter labels Kafka's percentiles. */
 const QUANTILES: readonly (readonly [label: string, share: number])[] = [
   ["0.50", 0.5],
   ["0.75", 0.75],
@@ -12,7 +12,7 @@ const QUANTILES: readonly (readonly [label: string, share: number])[] = [
   ["0.999", 0.999],
 ];
 
-/** Kafka counts fetches of consumers under both names. Followers fetch in another way here. */
+/** Kafka counts consumer fetches under both names. Followers here do not use Fetch. */
 function namesOf({ api }: ApiMeter): readonly string[] {
   return api === fetch ? [api.name, "FetchConsumer"] : [api.name];
 }
@@ -27,7 +27,7 @@ export function requestMetrics(meter: RequestMeter): readonly Metric[] {
     {
       name: "kafka_network_requestmetrics_requests_total",
       type: "counter",
-      help: "Requests of clients that were answered, by API and version",
+      help: "Completed client requests, by API and version",
       labels: ["request", "version"],
       samples: ofEach(function* ({ requests }, request) {
         for (const [version, value] of requests.entries()) if (value > 0) yield { labels: { request, version }, value };
@@ -36,7 +36,7 @@ export function requestMetrics(meter: RequestMeter): readonly Metric[] {
     {
       name: "kafka_network_requestmetrics_errors_total",
       type: "counter",
-      help: "Error codes in responses, NONE included; a response may have one for each partition",
+      help: "Error codes in responses, including NONE; a response may have one per partition",
       labels: ["request", "error"],
       samples: ofEach(function* (api, request) {
         for (const { code, count: value } of api.errors()) {
@@ -47,7 +47,7 @@ export function requestMetrics(meter: RequestMeter): readonly Metric[] {
     {
       name: "kafka_network_requestmetrics_totaltimems",
       type: "gauge",
-      help: "Milliseconds from a request to its response, in the last minutes with such requests",
+      help: "Request duration in milliseconds, over the most recent minutes that had requests",
       labels: ["request", "quantile"],
       samples: ofEach(function* ({ times }, request) {
         for (const [quantile, share] of QUANTILES) {
@@ -58,7 +58,7 @@ export function requestMetrics(meter: RequestMeter): readonly Metric[] {
     {
       name: "kafka_network_requestmetrics_totaltimems_count",
       type: "counter",
-      help: "Requests whose time was taken",
+      help: "Requests whose duration was measured",
       labels: ["request"],
       samples: ofEach(function* ({ times }, request) {
         yield { labels: { request }, value: times.count };
@@ -67,7 +67,7 @@ export function requestMetrics(meter: RequestMeter): readonly Metric[] {
     {
       name: "chronik_request_duration_seconds",
       type: "histogram",
-      help: "Time from a request to its response",
+      help: "Request duration in seconds",
       labels: ["request"],
       *samples() {
         for (const { api, times } of meter.apis()) yield* times.samples({ request: api.name });
@@ -82,7 +82,7 @@ function throttleMetrics(meter: RequestMeter): readonly Metric[] {
     {
       name: "chronik_throttled_requests_total",
       type: "counter",
-      help: "Requests whose clients had to wait, since they were over a quota",
+      help: "Requests throttled by a quota",
       labels: ["request"],
       *samples() {
         for (const { api, throttled } of meter.apis()) yield { labels: { request: api.name }, value: throttled };
@@ -91,7 +91,7 @@ function throttleMetrics(meter: RequestMeter): readonly Metric[] {
     {
       name: "chronik_throttle_seconds_total",
       type: "counter",
-      help: "For how long quotas made clients wait",
+      help: "Total time for which quotas throttled clients, in seconds",
       labels: ["request"],
       *samples() {
         for (const { api, throttledMs } of meter.apis()) {

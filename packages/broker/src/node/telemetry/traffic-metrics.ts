@@ -2,18 +2,18 @@ import type { Metric } from "../../metrics/metric.ts";
 import type { TopicTraffics, TrafficCount } from "../../metrics/topic-traffic.ts";
 
 const COUNTERS: readonly (readonly [name: string, help: string, count: TrafficCount])[] = [
-  ["messagesin", "Records that producers wrote", "recordsIn"],
-  ["bytesin", "Bytes of the batches that producers wrote", "bytesIn"],
-  ["bytesout", "Bytes of the batches that consumers were given", "bytesOut"],
-  ["totalproducerequests", "Batches that came for partitions", "produced"],
-  ["failedproducerequests", "Batches that were not appended", "produceFailures"],
-  ["totalfetchrequests", "Partitions that were looked at for consumers", "fetched"],
-  ["failedfetchrequests", "Partitions that consumers could not read", "fetchFailures"],
+  ["messagesin", "Records written by producers", "recordsIn"],
+  ["bytesin", "Bytes of record batches written by producers", "bytesIn"],
+  ["bytesout", "Bytes of record batches sent to consumers", "bytesOut"],
+  ["totalproducerequests", "Record batches received from producers", "produced"],
+  ["failedproducerequests", "Record batches that could not be appended", "produceFailures"],
+  ["totalfetchrequests", "Partition reads by consumers", "fetched"],
+  ["failedfetchrequests", "Partition reads by consumers that failed", "fetchFailures"],
 ];
 
 const NO_LABELS = {};
 
-/** Kafka's metrics of topics. As with the JMX exporter, the sample without the label `topic` is their sum. */
+/** Kafka's topic metrics. As with the JMX exporter, the sample without a `topic` label is the total. */
 export function trafficMetrics(traffics: TopicTraffics): readonly Metric[] {
   return COUNTERS.map(([name, help, count]) => ({
     name: `kafka_server_brokertopicmetrics_${name}_total`,

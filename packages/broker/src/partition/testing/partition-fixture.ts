@@ -30,10 +30,10 @@ export function image(fields: Partial<PartitionImage> = {}): PartitionImage {
   return { partition: 0, replicas: [1, 2, 3], isr, leader: 1, leaderEpoch: 5, partitionEpoch: 0, ...fields };
 }
 
-/** Node 1's replica of a partition on nodes 1, 2 and 3; it leads, unless told otherwise. */
+/** Node 1's replica of a partition on nodes 1, 2 and 3. It leads by default. */
 export function fixture(first: PartitionImage = image()) {
   const log = new MemoryPartitionLog();
-  const proposals: { change: IsrChange; answer: (result: CommandResult) => void }[] = [];
+  const proposals: { change: IsrChange; respond: (result: CommandResult) => void }[] = [];
   const failures: ReplicaFailure[] = [];
   const clock = { nowMs: 0 };
   const fullDisks = new Set<number>();
@@ -53,9 +53,9 @@ export function fixture(first: PartitionImage = image()) {
       nowMs: () => clock.nowMs,
       defer: (callback) => deferred.push(callback),
       liveIncarnation: (node) => incarnations.get(node),
-      hasRoom: (node) => !fullDisks.has(node),
+      hasFreeSpace: (node) => !fullDisks.has(node),
       connectedIncarnation: (node) => incarnations.get(node),
-      proposeIsr: (change, answer) => proposals.push({ change, answer }),
+      proposeIsr: (change, respond) => proposals.push({ change, respond }),
       appended: () => {},
       highWatermarkAdvanced: () => {},
       durableAdvanced: () => {},
@@ -63,13 +63,13 @@ export function fixture(first: PartitionImage = image()) {
     },
   });
   partition.update(first);
-  const answers: number[] = [];
+  const results: number[] = [];
   const append = (acks: "all" | "leader" = "all", given: LeaderBatch = batch()) =>
-    partition.append(given, { acks, deadlineMs: clock.nowMs + 100 }, (error) => answers.push(error));
+    partition.append(given, { acks, deadlineMs: clock.nowMs + 100 }, (error) => results.push(error));
   const endTurn = () => {
     for (const callback of deferred.splice(0)) callback();
   };
-  return { partition, log, proposals, failures, clock, fullDisks, answers, append, endTurn };
+  return { partition, log, proposals, failures, clock, fullDisks, results, append, endTurn };
 }
 
 /** Two records. */

@@ -16,20 +16,20 @@ const SELF = 1;
 const RULES = { bytesMax: 1e6, zstd: true, appendTimeMs: null, keysNeeded: null };
 const JOURNAL = { fileBytes: 64 * 1024, firstFileBytes: 16 * 1024, readyFilesMax: 1 };
 
-/** The replicas of node 1 on a simulated disk, and a metadata log whose proposals are committed by hand. */
+/** Node 1's replicas on a simulated disk, with a metadata log whose proposals the test commits. */
 export class ReplicasRig {
   readonly scheduler = new SimScheduler(new SeededRandom(1));
   readonly disk = new SimDisk(this.scheduler);
   readonly metadata = new FakeMetadata();
   readonly logger = new FakeLogger();
-  /** What was sent to other nodes. */
+  /** Messages sent to other nodes. */
   readonly sent: ReplicationMessage[] = [];
   readonly leaderships: string[] = [];
   readonly stats = new BrokerStats();
   wal: Wal;
   replicas: ReplicaManager;
 
-  /** `orders-0` is on these nodes, and node 1 is registered. */
+  /** Places `orders-0` on these nodes and registers node 1. */
   constructor(...nodes: number[]) {
     this.metadata.cluster.register(1, 2, 3).topicOn(...nodes);
     this.metadata.onChange((_, image) => this.replicas.imageChanged(image));
@@ -46,12 +46,12 @@ export class ReplicasRig {
     return this.partition.replica.log;
   }
 
-  /** The state of the log here, where it ends, and in which epoch it is led. */
+  /** The local log's state, its end offset, and the epoch in which this node leads. */
   get here(): [state: string, logEndOffset: number, leadingEpoch: number | undefined] {
     return [this.log.state, this.log.logEndOffset, this.partition.leadingEpoch];
   }
 
-  /** Where the log ended with which leaders were last asked to fill it up; forgets it. */
+  /** Returns and clears the subscriptions sent to leaders. */
   takeSubscriptions(): { leaderEpoch: number; logEndOffset: number }[] {
     const sent = this.sent.splice(0);
     return sent.flatMap((message) => {
@@ -61,7 +61,7 @@ export class ReplicasRig {
     });
   }
 
-  /** The process is killed; the next one registers, and says what it cannot use. */
+  /** Kills the process and starts a new one, which registers with its failed replicas. */
   restart(): void {
     this.replicas.stop();
     this.scheduler.clear();
@@ -75,13 +75,13 @@ export class ReplicasRig {
     this.#start();
   }
 
-  /** Another node's process, as it is registered, connects to this one. */
+  /** Connects another node's registered process to this one. */
   connect(node: number): void {
     const incarnation = connectionIncarnation(this.metadata.cluster.node(node).incarnation);
     this.replicas.onConnection({ node, channel: "replication", direction: "incoming", state: "up", incarnation });
   }
 
-  /** Appends `count` batches of one record as leader; the errors that were answered. */
+  /** Appends `count` single-record batches as leader, and returns the error codes. */
   append(count = 1): number[] {
     const errors: number[] = [];
     for (; count > 0; count--) {
@@ -96,12 +96,12 @@ export class ReplicasRig {
     return errors;
   }
 
-  /** What is written to the log's files fails, until the returned function is called. */
+  /** Makes writes to the log's files fail until the returned function is called. */
   plant(): () => void {
     return this.disk.plant({ on: "write", path: "/orders-0/", code: "EIO" });
   }
 
-  /** The log fails now, at a batch that the journal has taken. */
+  /** Fails the log on a batch that the journal has accepted. */
   breakLog(): void {
     const lift = this.plant();
     if (this.partition.leadingEpoch === undefined) {
@@ -189,22 +189,22 @@ export class ReplicasRig {
   #ports(): BrokerPorts {
     const { scheduler, disk, logger } = this;
     const { timers, defer } = scheduler;
-    const nobody = () => {
-      throw new Error("the replicas need no such port");
+    const unused = () => {
+      throw new Error("replicas do not use this port");
     };
     return {
       clock: { monotonicMs: () => scheduler.nowMs(), nowMs: () => scheduler.nowMs() },
       timers: { set: (delayMs, callback): TimerHandle => timers.set(delayMs, callback), defer },
-      random: { below: nobody, uuid: nobody },
+      random: { below: unused, uuid: unused },
       disk,
       logger,
-      decompression: { decompress: nobody },
-      gzip: nobody,
+      decompression: { decompress: unused },
+      gzip: unused,
       network: {
-        raft: { send: nobody },
+        raft: { send: unused },
         replication: { send: (_, message) => this.sent.push(message) > 0 },
-        setPeers: nobody,
-        ask: nobody,
+        setPeers: unused,
+        ask: unused,
       },
     };
   }

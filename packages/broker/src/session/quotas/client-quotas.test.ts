@@ -27,14 +27,14 @@ function setQuota(key: string, value: number | null): void {
   const entity = [{ entityType: "client-id", entityName: "sim" }];
   const ops = [{ key, value: value ?? 0, remove: value === null }];
   const errorCode = () => admin.ask(alterClientQuotas, { entries: [{ entity, ops }] })!.entries[0]!.errorCode;
-  // Not before the cluster has agreed on what can be stored.
+  // Fails until the cluster's feature level allows quotas.
   sim.eventually(() => errorCode() === errorCodes.NONE);
 }
 
 const TEXT = "x".repeat(1000);
 
 describe("a producer with a quota", () => {
-  it("is answered at once, and heard again when its time is over", () => {
+  it("gets its response immediately, and is muted until its throttle time has passed", () => {
     admin.createTopic("t");
     setQuota("producer_byte_rate", 100);
     const client = new SimConnection(sim);
@@ -43,7 +43,7 @@ describe("a producer with a quota", () => {
     const startMs = nowMs();
     const { throttleTimeMs, responses } = client.ask(produce, body, 9);
     expect([responses[0]!.partitionResponses[0]!.errorCode, nowMs() - startMs < 200]).toEqual([0, true]);
-    // About 1100 bytes at 100 a second, of which ten seconds are free.
+    // About 1100 bytes at 100 per second, of which ten seconds' worth are free.
     expect(throttleTimeMs).toBeGreaterThan(500);
     const next = client.send(metadata, { topics: [] }, 9);
     sim.advance(throttleTimeMs - 100);
@@ -52,7 +52,7 @@ describe("a producer with a quota", () => {
     expect(next()).toBeDefined();
   });
 
-  it("waits no more when its connection is closed, or its quota is gone", () => {
+  it("is no longer throttled when its connection closes or its quota is removed", () => {
     admin.createTopic("t");
     setQuota("producer_byte_rate", 1);
     const client = new SimConnection(sim);
@@ -69,7 +69,7 @@ describe("a consumer with a quota", () => {
   const bytesOf = ({ responses }: { responses: { partitions: { records: Uint8Array | null }[] }[] }) =>
     responses[0]?.partitions[0]?.records?.length ?? 0;
 
-  it.each([-1, 0])("gets nothing while it has had too much, and the same records later (session epoch %i)", (epoch) => {
+  it.each([-1, 0])("gets no records while over its quota, and the same records later (session epoch %i)", (epoch) => {
     admin.createTopic("t");
     admin.produceAcked("t", [TEXT]);
     setQuota("consumer_byte_rate", 150);
@@ -77,7 +77,7 @@ describe("a consumer with a quota", () => {
     const full = { ...first, sessionEpoch: epoch, topics: [{ topic: "t", partitions }] };
     const one = client.ask(fetch, full, 11);
     expect([bytesOf(one) > 1000, one.throttleTimeMs]).toEqual([true, 0]);
-    // The client has not got further.
+    // The client's position has not advanced.
     const again = epoch < 0 ? full : { ...full, sessionId: one.sessionId, sessionEpoch: 1 };
     const two = client.ask(fetch, again, 11);
     expect([two.errorCode, two.responses, two.sessionId]).toEqual([0, [], one.sessionId]);
@@ -87,19 +87,19 @@ describe("a consumer with a quota", () => {
     expect(bytesOf(client.ask(fetch, later, 11))).toBe(bytesOf(one));
   });
 
-  it("gets a batch that is larger than its quota ever allows, and waits the longer", () => {
+  it("gets a batch that exceeds its whole quota, and is throttled longer", () => {
     admin.createTopic("t");
     admin.produceAcked("t", [TEXT]);
     setQuota("consumer_byte_rate", 10);
-    const answer = new SimConnection(sim).ask(fetch, { ...first, topics: [{ topic: "t", partitions }] }, 11);
-    expect([bytesOf(answer) > 1000, answer.throttleTimeMs > 90_000]).toEqual([true, true]);
+    const response = new SimConnection(sim).ask(fetch, { ...first, topics: [{ topic: "t", partitions }] }, 11);
+    expect([bytesOf(response) > 1000, response.throttleTimeMs > 90_000]).toEqual([true, true]);
   });
 });
 
-describe("a client with a quota for partitions", () => {
+describe("a client with a mutation quota", () => {
   const topic = (name: string, numPartitions: number) => ({ name, numPartitions, replicationFactor: 1 });
 
-  it("is refused more once it has gone beyond it, and what is refused anyway costs nothing", () => {
+  it("is rejected once it exceeds the quota, and invalid requests cost nothing", () => {
     setQuota("controller_mutation_rate", 1);
     const client = new SimConnection(sim);
     const body = { timeoutMs: 5000, topics: [topic("a", 12), topic("a/b", 90), topic("b", 1)] };
@@ -111,7 +111,7 @@ describe("a client with a quota for partitions", () => {
       THROTTLING_QUOTA_EXCEEDED,
     ]);
     expect(made.throttleTimeMs).toBeGreaterThan(900);
-    // On another connection: this one has to wait.
+    // Use another connection, because this one is muted.
     const grown = new SimConnection(sim).ask(
       createPartitions,
       { timeoutMs: 5000, topics: [{ name: "a", count: 13, assignments: null }] },
@@ -122,7 +122,7 @@ describe("a client with a quota for partitions", () => {
     expect(client.ask(createTopics, { ...body, topics: [topic("b", 1)] }, 7).topics[0]!.errorCode).toBe(NONE);
   });
 
-  it("gets no topic for the asking then either", () => {
+  it("cannot auto-create a topic while over the quota", () => {
     setQuota("controller_mutation_rate", 1);
     const client = new SimConnection(sim);
     client.ask(createTopics, { timeoutMs: 5000, topics: [topic("a", 12)] }, 7);
@@ -132,7 +132,7 @@ describe("a client with a quota for partitions", () => {
     expect(client.ask(metadata, asked, 9).topics[0]!.errorCode).toBe(errorCodes.NONE);
   });
 
-  it("is refused nothing where it does not know that answer, but waits", () => {
+  it("is throttled instead of rejected if its version does not support the error", () => {
     setQuota("controller_mutation_rate", 1);
     const made = new SimConnection(sim).ask(createTopics, { timeoutMs: 5000, topics: [topic("a", 20)] }, 5);
     expect([made.topics[0]!.errorCode, made.throttleTimeMs > 8000]).toEqual([0, true]);
@@ -141,9 +141,9 @@ describe("a client with a quota for partitions", () => {
   });
 });
 
-it("a client that keeps the event loop busy waits for a window at most", () => {
+it("a client that keeps the event loop busy is throttled for at most one window", () => {
   let nowMs = 0;
-  // Each look at the clock takes 20 ms.
+  // Each clock read takes 20 ms.
   const clock = { monotonicMs: () => (nowMs += 20), nowMs: () => 1_700_000_000_000 };
   const busy = new SimNode({ seed: 8, ports: { clock } });
   busy.start();

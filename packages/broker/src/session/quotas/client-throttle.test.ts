@@ -13,7 +13,7 @@ function fixture() {
   return { timers, throttle, times: () => times };
 }
 
-it("never ends a pause before it returns, however late it is: the session is taking requests then", () => {
+it("never unmutes synchronously, even if the time has passed, because the session is processing requests", () => {
   const { timers, throttle, times } = fixture();
   timers.nowMs = 100;
   throttle.muteUntil(99);
@@ -22,7 +22,7 @@ it("never ends a pause before it returns, however late it is: the session is tak
   expect([throttle.isMuted, times()]).toEqual([false, 1]);
 });
 
-it("waits for the longest of several pauses, longer than any timer takes", () => {
+it("waits for the longest of several throttles, even beyond the timer limit", () => {
   const { timers, throttle, times } = fixture();
   throttle.muteUntil(10);
   throttle.muteUntil(3 * 24 * 3_600_000);

@@ -4,10 +4,13 @@ import type { RequestContext } from "../../ports.ts";
 import type { QuotaKeeper } from "./quota-keeper.ts";
 import { RequestUsage } from "./request-usage.ts";
 
-/** The most that a timer takes: who has to wait for longer is looked at again. */
+/** Maximum timer delay. Longer throttles rearm the timer. */
 const TIMER_MS_MAX = 3_600_000;
 
-/** One connection, as far as quotas concern it. While it is muted, no request is taken from it; those that were taken are answered. */
+/**
+ * The throttling state of one connection. While it is muted, no new request is processed; in-flight requests still get
+ * their responses.
+ */
 export class ClientThrottle {
   readonly #keeper: QuotaKeeper;
   readonly #onOver: () => void;
@@ -23,19 +26,22 @@ export class ClientThrottle {
     return this.#timer !== null;
   }
 
-  /** Null where no quota can concern the request. */
+  /** Returns null if no quota can apply to the request. */
   begin(api: AnyApi, context: RequestContext, requestBytes: number): RequestUsage | null {
     return this.#keeper.hasAny ? new RequestUsage(this.#keeper, this, { api, context, requestBytes }) : null;
   }
 
-  /** The longest of several counts. The connection is heard again on a later turn, also where the time is over by then: requests are being taken now. */
+  /**
+   * Mutes the connection; the latest deadline wins. Unmuting is always asynchronous, because the session is processing
+   * requests during this call.
+   */
   muteUntil(untilMs: number): void {
     if (untilMs <= this.#untilMs) return;
     this.#untilMs = untilMs;
     if (this.#timer === null) this.#wait();
   }
 
-  /** The connection is closed. */
+  /** Called when the connection closes. */
   end(): void {
     this.#timer?.cancel();
     this.#timer = null;

@@ -7,15 +7,15 @@ import { WindowedRate } from "./windowed-rate.ts";
 export interface ConnectionPaceOptions {
   readonly clock: Clock;
   readonly windows: QuotaWindows;
-  /** The most new connections a second on all listeners. */
+  /** Maximum number of new connections per second across all listeners. */
   readonly max: number;
-  /** The same for single listeners, by name. */
+  /** The limit for each listener, by name. */
   readonly listenerMax?: ReadonlyMap<string, number>;
-  /** The same for an address; undefined where it has no limit. */
+  /** Returns the limit for an address, or undefined if it has none. */
   readonly addressMax?: (address: string) => number | undefined;
 }
 
-/** How fast clients may connect (KIP-612). */
+/** Limits the connection creation rate (KIP-612). */
 export class ConnectionPace {
   readonly #options: ConnectionPaceOptions;
   readonly #all: WindowedRate;
@@ -28,7 +28,10 @@ export class ConnectionPace {
     this.#byAddress = new Meters(() => new WindowedRate(options.windows));
   }
 
-  /** Counts a connection, and returns in how many milliseconds it may be served; nobody else is to ask for that listener before. */
+  /**
+   * Counts a connection and returns the delay in milliseconds before it may be served. The caller must not submit
+   * another connection of that listener until then.
+   */
   enter(listener: string): number {
     const { clock, windows, max, listenerMax } = this.#options;
     const ownMax = listenerMax?.get(listener) ?? INT_MAX;
@@ -41,7 +44,10 @@ export class ConnectionPace {
     return Math.min(windows.sizeMs, Math.max(this.#all.excessMs(max, nowMs), own.excessMs(ownMax, nowMs)));
   }
 
-  /** Counts a connection of an address, and returns 0; or in how many milliseconds it is to be closed, because the address opens too many. */
+  /**
+   * Counts a connection from an address and returns 0. If the address is over its limit, returns the delay in
+   * milliseconds before the connection is to be closed.
+   */
   refuse(address: string): number {
     const { clock, windows, addressMax } = this.#options;
     const max = addressMax?.(address) ?? INT_MAX;

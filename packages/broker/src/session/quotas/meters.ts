@@ -1,17 +1,17 @@
-/** So many clients are remembered at once. Their names come from strangers. */
+/** Maximum number of tracked clients. Their names are untrusted input. */
 const METERS_MAX = 10_000;
 
-/** Measures what somebody uses. */
+/** Measures one client's usage. */
 export interface Meter {
-  /** Whether forgetting it changes nothing. */
+  /** Whether the meter can be dropped without changing any result. */
   isIdle(nowMs: number): boolean;
 }
 
-/** What clients use, by who they are. Those who have used nothing lately are forgotten, and where there are too many, those who were here longest ago. */
+/** Usage meters by client. Idle meters are dropped, and above the limit so are the least recently used ones. */
 export class Meters<M extends Meter> {
   readonly #make: () => M;
   readonly #max: number;
-  /** Whoever was here last comes last. */
+  /** Ordered from least to most recently used. */
   readonly #meters = new Map<string, M>();
 
   constructor(make: () => M, max: number = METERS_MAX) {
@@ -25,7 +25,7 @@ export class Meters<M extends Meter> {
 
   of(client: string, nowMs: number): M {
     const known = this.#meters.get(client);
-    if (known === undefined) this.#makeRoom(nowMs);
+    if (known === undefined) this.#evict(nowMs);
     else this.#meters.delete(client);
     const meter = known ?? this.#make();
     this.#meters.set(client, meter);
@@ -36,7 +36,7 @@ export class Meters<M extends Meter> {
     this.#meters.clear();
   }
 
-  #makeRoom(nowMs: number): void {
+  #evict(nowMs: number): void {
     for (const [client, meter] of this.#meters) {
       if (this.#meters.size < this.#max && !meter.isIdle(nowMs)) return;
       this.#meters.delete(client);

@@ -10,21 +10,21 @@ import { WindowedRate } from "./windowed-rate.ts";
 export interface QuotaKeeperOptions {
   readonly clock: Clock;
   readonly timers: Timers;
-  /** As of now, from the metadata. */
+  /** Returns the current quotas from the metadata. */
   readonly stored: () => PersistentMap<string>;
   readonly windows?: BrokerOptions["quotaWindows"];
 }
 
 const WINDOWS: QuotaWindows = { count: 11, sizeMs: 1000 };
 
-/** What one client has of a quota, together with those that it shares it with. */
+/** A client's quota limit and the meter that it shares with others. */
 export interface Share<Meter> {
   readonly limit: number;
   readonly meter: Meter;
 }
 
-/** One kind of quota: who has which, and how much of it is used. */
-class Kept<Meter extends WindowedRate | TokenBucket> {
+/** The limits and usage for one kind of quota. */
+class QuotaTracker<Meter extends WindowedRate | TokenBucket> {
   readonly #meters: Meters<Meter>;
   limits = new QuotaLimits();
 
@@ -32,7 +32,7 @@ class Kept<Meter extends WindowedRate | TokenBucket> {
     this.#meters = new Meters(make);
   }
 
-  /** Null where the client has no such quota. */
+  /** Returns null if the client has no such quota. */
   of(user: string, clientId: string, nowMs: number): Share<Meter> | null {
     const found = this.limits.find(user, clientId);
     return found && { limit: found.limit, meter: this.#meters.of(found.sharedBy, nowMs) };
@@ -45,23 +45,23 @@ class Kept<Meter extends WindowedRate | TokenBucket> {
 }
 
 /**
- * What the clients of this node have used of their quotas. Each node counts for itself, as Kafka's brokers do.
+ * Tracks the quota usage of this node's clients. As in Kafka, each node enforces quotas independently.
  *
- * Where there are no quotas, a request costs a comparison.
+ * Without quotas, a request costs one comparison.
  */
 export class QuotaKeeper {
   readonly clock: Clock;
   readonly timers: Timers;
   readonly windows: QuotaWindows;
-  readonly produced: Kept<WindowedRate>;
-  readonly fetched: Kept<WindowedRate>;
-  /** In percent of the event loop's time. */
-  readonly worked: Kept<WindowedRate>;
-  readonly mutations: Kept<TokenBucket>;
+  readonly produced: QuotaTracker<WindowedRate>;
+  readonly fetched: QuotaTracker<WindowedRate>;
+  /** In percent of event loop time. */
+  readonly worked: QuotaTracker<WindowedRate>;
+  readonly mutations: QuotaTracker<TokenBucket>;
   readonly #stored: () => PersistentMap<string>;
   #known: PersistentMap<string> | null = null;
   #hasAny = false;
-  /** By address; null stands for all others. */
+  /** By address; null is the default. */
   #connectionRates = new Map<string | null, number>();
 
   constructor({ clock, timers, stored, windows }: QuotaKeeperOptions) {
@@ -70,10 +70,10 @@ export class QuotaKeeper {
     this.#stored = stored;
     this.windows = windows?.clients ?? WINDOWS;
     const rate = () => new WindowedRate(this.windows);
-    this.produced = new Kept(rate);
-    this.fetched = new Kept(rate);
-    this.worked = new Kept(rate);
-    this.mutations = new Kept(() => new TokenBucket(windows?.mutations ?? WINDOWS));
+    this.produced = new QuotaTracker(rate);
+    this.fetched = new QuotaTracker(rate);
+    this.worked = new QuotaTracker(rate);
+    this.mutations = new QuotaTracker(() => new TokenBucket(windows?.mutations ?? WINDOWS));
   }
 
   /** Whether any user or client id has a quota. */
@@ -82,7 +82,7 @@ export class QuotaKeeper {
     return this.#hasAny;
   }
 
-  /** How many connections a second an address may open; undefined where nobody has said it. */
+  /** Returns the connections per second allowed for an address, or undefined if no quota is set. */
   connectionRate(address: string): number | undefined {
     this.#update();
     return this.#connectionRates.get(address) ?? this.#connectionRates.get(null);

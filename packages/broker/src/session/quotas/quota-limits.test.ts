@@ -5,7 +5,7 @@ import { QuotaLimits } from "./quota-limits.ts";
 
 type Part = readonly [QuotaEntityType, string | null];
 
-/** From the one that counts most to the one that counts least. */
+/** From highest to lowest precedence. */
 const ORDER: readonly (readonly Part[])[] = [
   [
     ["user", "ann"],
@@ -37,17 +37,17 @@ function limitsOf(entities: readonly (readonly Part[])[]): QuotaLimits {
   return limits;
 }
 
-it("takes the quota that says most about a client, in Kafka's order", () => {
+it("selects the most specific quota, in Kafka's order", () => {
   for (let from = 0; from < ORDER.length; from++) {
     expect(limitsOf(ORDER.slice(from).reverse()).find("ann", "app")?.limit).toBe(from + 1);
   }
   expect(limitsOf([]).find("ann", "app")).toBe(null);
 });
 
-it("has those share a quota whom it names together", () => {
+it("shares a quota among the clients that its entity covers", () => {
   const sharedBy = (at: number, user: string, clientId: string) =>
     limitsOf([ORDER[at]!]).find(user, clientId)?.sharedBy;
-  // A user's quota is for all of their clients, a client id's for all users.
+  // A user's quota covers all its clients; a client id's quota covers all users.
   expect(sharedBy(5, "ann", "app")).toBe(sharedBy(5, "ann", "other"));
   expect(sharedBy(5, "ann", "app")).not.toBe(sharedBy(5, "bob", "app"));
   expect(sharedBy(7, "ann", "app")).toBe(sharedBy(7, "bob", "app"));
@@ -55,7 +55,7 @@ it("has those share a quota whom it names together", () => {
   expect(sharedBy(7, "ann", "")).toBeUndefined();
 });
 
-it("remembers no more clients than there is room for, and those first who were there last", () => {
+it("tracks a limited number of clients and keeps the most recent ones", () => {
   const idle = new Set<string>();
   let made = 0;
   const meters = new Meters(() => {

@@ -1,15 +1,15 @@
 import type { ClientQuota } from "../../metadata/client-quotas.ts";
 
-/** A name, the default for all without a quota of their own, or any name at all. */
+/** A name, null for the default entity, or undefined if the entity lacks this part. */
 type Name = string | null | undefined;
 
 export interface QuotaLimit {
   readonly limit: number;
-  /** Names those who share it. */
+  /** Key of the clients that share the quota. */
   readonly sharedBy: string;
 }
 
-/** The quotas of one name for users and client ids, and which of them counts for a client. */
+/** The user and client id quotas of one kind, with Kafka's precedence rules. */
 export class QuotaLimits {
   readonly #byUser = new Map<Name, Map<Name, number>>();
 
@@ -17,7 +17,7 @@ export class QuotaLimits {
     return this.#byUser.size === 0;
   }
 
-  /** Takes one more, and returns itself. */
+  /** Adds a quota and returns `this`. */
   with({ entity, value }: ClientQuota): this {
     const user = entity.get("user");
     const byClientId = this.#byUser.get(user) ?? new Map<Name, number>();
@@ -25,7 +25,7 @@ export class QuotaLimits {
     return this;
   }
 
-  /** Null where none counts. As in Kafka, quotas for client ids leave out a client that has none. */
+  /** Returns null if no quota applies. As in Kafka, client id quotas do not apply to an empty client id. */
   find(user: string, clientId: string): QuotaLimit | null {
     if (this.isEmpty) return null;
     const order: readonly (readonly [Name, Name])[] = [

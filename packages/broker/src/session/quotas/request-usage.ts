@@ -13,18 +13,21 @@ import type { QuotaKeeper, Share } from "./quota-keeper.ts";
 import type { TokenBucket } from "./token-bucket.ts";
 import type { WindowedRate } from "./windowed-rate.ts";
 
-/** From these versions on clients know THROTTLING_QUOTA_EXCEEDED. What older ones ask for is done, and they wait afterwards (KIP-599). */
-const MUTATIONS_REFUSED_FROM: ReadonlyMap<AnyApi, number> = new Map<AnyApi, number>([
+/**
+ * The first versions that support THROTTLING_QUOTA_EXCEEDED. Older requests are executed and throttled afterwards
+ * (KIP-599).
+ */
+const MUTATIONS_REJECTED_FROM: ReadonlyMap<AnyApi, number> = new Map<AnyApi, number>([
   [createTopics, 6],
   [deleteTopics, 5],
   [createPartitions, 3],
-  // It makes topics by the way, and clients ask again for those that it does not make.
+  // Metadata creates topics as a side effect, and clients retry for those that were not created.
   [metadata, 0],
 ]);
 const THROTTLE_MS_MAX = 2 ** 31 - 1;
 
-/** The connection that a request came on. */
-interface Mutable {
+/** The connection of a request. */
+interface MutableConnection {
   muteUntil(untilMs: number): void;
 }
 
@@ -35,24 +38,25 @@ interface ReceivedRequest {
 }
 
 /**
- * What one request uses of its client's quotas, and for how long the client has to wait for that.
+ * Charges one request to its client's quotas and computes the throttle time.
  *
- * Produced bytes count as they come: then what a client has sent behind them waits at once. All else counts when it is answered.
+ * Produced bytes are charged on arrival, so that pipelined requests are throttled immediately. Everything else is
+ * charged with the response.
  */
 export class RequestUsage implements RequestQuota {
   readonly #keeper: QuotaKeeper;
-  readonly #connection: Mutable;
+  readonly #connection: MutableConnection;
   readonly #request: ReceivedRequest;
   readonly #user: string;
   readonly #clientId: string;
   readonly #worked: Share<WindowedRate> | null;
   readonly #mutations: Share<TokenBucket> | null;
   #fetched: Share<WindowedRate> | null = null;
-  /** From when on time counts that was not counted yet; null where the event loop does something else. */
+  /** Start of the handler time not yet charged; null while the handler is not running. */
   #workedFromMs: number | null = null;
   #throttledUntilMs = 0;
 
-  constructor(keeper: QuotaKeeper, connection: Mutable, request: ReceivedRequest) {
+  constructor(keeper: QuotaKeeper, connection: MutableConnection, request: ReceivedRequest) {
     this.#keeper = keeper;
     this.#connection = connection;
     this.#request = request;
@@ -61,13 +65,13 @@ export class RequestUsage implements RequestQuota {
     this.#clientId = context.clientId ?? "";
     const nowMs = keeper.clock.monotonicMs();
     this.#worked = keeper.worked.of(this.#user, this.#clientId, nowMs);
-    this.#mutations = MUTATIONS_REFUSED_FROM.has(api) ? keeper.mutations.of(this.#user, this.#clientId, nowMs) : null;
+    this.#mutations = MUTATIONS_REJECTED_FROM.has(api) ? keeper.mutations.of(this.#user, this.#clientId, nowMs) : null;
     if (this.#worked !== null) this.#workedFromMs = nowMs;
     if (api === fetch) this.#fetched = keeper.fetched.of(this.#user, this.#clientId, nowMs);
     if (api === produce) this.#produced(requestBytes, nowMs);
   }
 
-  /** For the handler. */
+  /** The context to pass to the handler. */
   get context(): RequestContext {
     return this.#fetched === null && this.#mutations === null
       ? this.#request.context
@@ -86,7 +90,7 @@ export class RequestUsage implements RequestQuota {
     const nowMs = this.#keeper.clock.monotonicMs();
     const excessMs = meter.excessMs(limit, nowMs, bytes);
     if (excessMs > 0) this.#throttleUntil(nowMs + excessMs);
-    // A batch that is larger than the quota ever allows would hold up its consumer for ever.
+    // A batch that exceeds the whole quota would otherwise block its consumer forever.
     const isTaken = excessMs === 0 || meter.isIdle(nowMs);
     if (isTaken) meter.add(bytes, nowMs);
     return isTaken;
@@ -101,20 +105,20 @@ export class RequestUsage implements RequestQuota {
     const { limit, meter } = this.#mutations;
     const { api, context } = this.#request;
     const nowMs = this.#keeper.clock.monotonicMs();
-    const isStrict = context.apiVersion >= MUTATIONS_REFUSED_FROM.get(api)!;
+    const isStrict = context.apiVersion >= MUTATIONS_REJECTED_FROM.get(api)!;
     const isTaken = !isStrict || meter.excessMs(limit, nowMs) === 0;
     if (isTaken) meter.take(partitions, limit, nowMs);
     if (!isTaken || !isStrict) this.#throttleUntil(nowMs + meter.excessMs(limit, nowMs));
     return isTaken;
   }
 
-  /** The handler has returned, whether there is an answer or not. */
+  /** Called when the handler returns, with or without a response. */
   handled(): void {
     this.#countWork();
     this.#workedFromMs = null;
   }
 
-  /** What the client is answered; null for nothing. */
+  /** Returns the response with its throttle time, or null if there is no response. */
   answered<Response>(response: Response | null): Response | null {
     const nowMs = this.#keeper.clock.monotonicMs();
     this.#countWork();
@@ -146,7 +150,7 @@ export class RequestUsage implements RequestQuota {
   #countWork(): void {
     if (this.#worked === null || this.#workedFromMs === null) return;
     const nowMs = this.#keeper.clock.monotonicMs();
-    // Percent of a second.
+    // Converts milliseconds to percent of a second.
     this.#worked.meter.add((nowMs - this.#workedFromMs) / 10, nowMs);
     this.#workedFromMs = nowMs;
   }

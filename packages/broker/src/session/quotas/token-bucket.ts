@@ -1,9 +1,9 @@
 import type { QuotaWindows } from "../../config/broker-options.ts";
 
-/** Lets bursts through that a rate over time allows, and forgets them as fast as the rate says (KIP-599). */
+/** A token bucket that allows bursts and refills at the quota rate (KIP-599). */
 export class TokenBucket {
   readonly #seconds: number;
-  /** What is missing in the bucket. */
+  /** Number of tokens missing from a full bucket. */
   #taken = 0;
   #takenAtMs = 0;
   #limit = 1;
@@ -18,7 +18,7 @@ export class TokenBucket {
     this.#taken += amount;
   }
 
-  /** How long it takes until the bucket is not overdrawn; 0 where it is not. */
+  /** Returns the time until the bucket is no longer overdrawn, or 0. */
   excessMs(limit: number, nowMs: number): number {
     this.#refill(nowMs);
     this.#limit = limit;

@@ -6,10 +6,10 @@ interface Sample {
   sum: number;
 }
 
-/** How much there was a second lately, measured as in Kafka, so that the same quota lets the same through. */
+/** A rate per second over recent windows, measured as in Kafka so that equal quotas allow equal traffic. */
 export class WindowedRate {
   readonly #windows: QuotaWindows;
-  /** In the order of time. */
+  /** Oldest first. */
   readonly #samples: Sample[] = [];
 
   constructor(windows: QuotaWindows) {
@@ -24,14 +24,14 @@ export class WindowedRate {
       return;
     }
     this.#samples.push({ startMs: nowMs, lastMs: nowMs, sum: amount });
-    // One more than there are windows: the oldest may have begun before the first of them.
+    // One more sample than windows, because the oldest may start before the first window.
     if (this.#samples.length > this.#windows.count + 1) this.#samples.shift();
   }
 
   /**
-   * For how long nothing may be added until the rate is down at the limit; 0 where it is not above it.
+   * Returns the time until the rate falls to the limit, or 0 if it is not above it.
    *
-   * @param more Counts as if it had been added.
+   * @param more An amount to include without recording it.
    */
   excessMs(limit: number, nowMs: number, more = 0): number {
     this.#forget(nowMs);
@@ -41,7 +41,7 @@ export class WindowedRate {
     return Math.max(0, Math.round((sum * 1000) / limit - spanMs));
   }
 
-  /** Whether there was nothing for so long that it need not be remembered. */
+  /** Whether all samples have expired. */
   isIdle(nowMs: number): boolean {
     this.#forget(nowMs);
     return this.#samples.length === 0;
@@ -52,7 +52,7 @@ export class WindowedRate {
     while (this.#samples.length > 0 && nowMs - this.#samples[0]!.lastMs >= count * sizeMs) this.#samples.shift();
   }
 
-  /** All windows but the last are taken for whole, even where there is nothing from so long ago: a first request is no burst. */
+  /** All windows but the last count as complete even without samples, so that a first request is not a burst. */
   #spanMs(nowMs: number): number {
     const { count, sizeMs } = this.#windows;
     const elapsedMs = nowMs - (this.#samples[0]?.startMs ?? nowMs);

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
 
-/** A number with a bar behind it that compares it with others. */
+/** A number with a bar that shows its relative size. */
 export function Bar({ share, tone, children }: { share: number; tone?: "warn"; children: ComponentChildren }) {
   const percent = Number.isFinite(share) ? Math.max(0, Math.min(1, share)) * 100 : 0;
   return (
@@ -13,7 +13,7 @@ export function Bar({ share, tone, children }: { share: number; tone?: "warn"; c
   );
 }
 
-/** What is as it should be says so quietly; the rest has a colour, a sign and words. */
+/** A status label. Healthy states are muted; the others have a color and an icon as well as text. */
 export function State({ tone, children }: { tone: "good" | "warn" | "bad"; children: ComponentChildren }) {
   return <span class={`state ${tone}`}>{children}</span>;
 }

@@ -7,10 +7,10 @@ import { send } from "../request.ts";
 import { visible, visibleLines } from "../text.ts";
 
 const PREVIEW_MAX = 300;
-/** A browser lays out so much text without a pause. */
+/** The most text that a browser lays out without a noticeable pause. */
 const WHOLE_MAX = 1_000_000;
 
-/** One line of a key or a value; with `isWhole`, all that the page has of it. */
+/** A one-line preview of a key or value. With `isWhole`, shows all the text that was loaded. */
 export function Preview({ content, isWhole = false }: { content: Content | null; isWhole?: boolean }) {
   if (content === null) return <span class="muted">null</span>;
   if (content.sizeBytes === 0) return <span class="muted">empty</span>;
@@ -21,17 +21,17 @@ export function Preview({ content, isWhole = false }: { content: Content | null;
 
 interface Props {
   readonly content: Content;
-  /** Of the whole. */
+  /** The API path of the full content. */
   readonly path: string;
   readonly fileName: string;
   readonly label: string;
 }
 
-/** A key or a value as a whole, or its beginning and ways to the rest. */
+/** Shows a key or value. If it is truncated, offers to load or download the rest. */
 export function FullContent({ content, path, fileName, label }: Props) {
   const [whole, setWhole] = useState<string>();
   const [error, setError] = useState("");
-  const isCut = content.sizeBytes > sizeOf(content);
+  const isTruncated = content.sizeBytes > sizeOf(content);
   const isText = content.encoding !== "base64";
   const readAll = async () => {
     try {
@@ -42,7 +42,7 @@ export function FullContent({ content, path, fileName, label }: Props) {
   };
   return (
     <>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, and the keyboard has to reach it */}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the region scrolls, so it must be keyboard-focusable */}
       <section class="content" tabIndex={0} aria-label={label}>
         <pre class={isText ? undefined : "bytes"}>
           <Layout content={content} whole={whole} />
@@ -50,9 +50,11 @@ export function FullContent({ content, path, fileName, label }: Props) {
       </section>
       <p class="content-tools">
         <span class="muted">
-          {isCut && whole === undefined ? `The beginning of ${bytes(content.sizeBytes)}` : bytes(content.sizeBytes)}
+          {isTruncated && whole === undefined
+            ? `Showing the beginning of ${bytes(content.sizeBytes)}`
+            : bytes(content.sizeBytes)}
         </span>
-        {isCut && isText && whole === undefined && content.sizeBytes <= WHOLE_MAX && (
+        {isTruncated && isText && whole === undefined && content.sizeBytes <= WHOLE_MAX && (
           <button type="button" class="quiet" onClick={readAll}>
             Show all
           </button>
@@ -71,12 +73,12 @@ function Layout({ content, whole }: { content: Content; whole: string | undefine
   const pieces = useMemo(() => layOutJson(encoding === "json" ? (whole ?? text) : ""), [encoding, whole, text]);
   if (encoding === "base64") return <>{hexDump(text)}</>;
   if (encoding === "text") return <>{visibleLines(whole ?? text)}</>;
-  // Thousands of elements would cost more than colours are worth.
+  // Skip highlighting for large values, which would need thousands of elements.
   if (whole !== undefined) return <>{pieces.map((piece) => visibleLines(piece.text)).join("")}</>;
-  return <>{pieces.map(coloured)}</>;
+  return <>{pieces.map(highlight)}</>;
 }
 
-function coloured({ kind, text }: JsonPiece, index: number) {
+function highlight({ kind, text }: JsonPiece, index: number) {
   if (kind === "space" || kind === "mark") return text;
   return (
     <span key={index} class={`json-${kind}`}>
@@ -85,7 +87,7 @@ function coloured({ kind, text }: JsonPiece, index: number) {
   );
 }
 
-/** In bytes. */
+/** Returns the size of the loaded part in bytes. */
 function sizeOf({ encoding, text }: Content): number {
   return encoding === "base64" ? atob(text).length : new TextEncoder().encode(text).length;
 }

@@ -3,16 +3,16 @@ import { useEffect, useState } from "preact/hooks";
 interface Props {
   readonly label: string;
   readonly value: string;
-  /** Once the viewer has finished: with Enter, or by leaving the field. */
+  /** Called on Enter or blur. */
   readonly onChange: (value: string) => void;
   readonly type?: "text" | "number" | "datetime-local";
   readonly placeholder?: string;
-  /** For numbers. */
+  /** For number inputs. */
   readonly max?: number;
   readonly class?: string;
 }
 
-/** One value of the address. What is being typed stays, whatever else changes meanwhile. */
+/** An input bound to one address value. Keeps the typed text across rerenders. */
 export function Field({ label, value, onChange, type = "text", placeholder, max, class: name }: Props) {
   const [text, setText] = useState(value);
   useEffect(() => setText(value), [value]);
@@ -20,7 +20,7 @@ export function Field({ label, value, onChange, type = "text", placeholder, max,
     <label class="field">
       <span>{label}</span>
       <input
-        // The types of inputs know one kind at a time.
+        // The input's props are a union that does not accept a variable type.
         {...({ type } as { type: "text" })}
         class={name}
         inputMode={type === "text" ? "numeric" : undefined}

@@ -3,7 +3,7 @@ import type { Live } from "../live.ts";
 import type { RequestError } from "../request.ts";
 import { Command } from "./text.tsx";
 
-/** What to do where there is nothing yet. */
+/** An empty state with a hint on what to do next. */
 export function Empty({ title, command, children }: { title: string; command?: string; children?: ComponentChildren }) {
   return (
     <div class="empty">
@@ -14,10 +14,12 @@ export function Empty({ title, command, children }: { title: string; command?: s
   );
 }
 
-/** Shows children once there is an answer, and a failure in their place, or below them where they are of an earlier answer. */
-export function Answer<T>({ of, children }: { of: Live<T>; children: (data: T) => ComponentChildren }) {
+/**
+ * Renders the children once data has loaded. An error replaces them, or is shown as a banner if earlier data exists.
+ */
+export function Loaded<T>({ of, children }: { of: Live<T>; children: (data: T) => ComponentChildren }) {
   const { data, error, isOld, reload } = of;
-  if (data === undefined && error === undefined) return <p class="loading">Loading …</p>;
+  if (data === undefined && error === undefined) return <p class="loading">Loading…</p>;
   if (data === undefined || (error !== undefined && error.status !== 0 && isOld)) {
     return <Failure error={error!} retry={reload} />;
   }
@@ -42,11 +44,11 @@ export function Failure({ error, retry }: { error: RequestError; retry?: () => v
   );
 }
 
-/** Lies over the page, so that nothing moves when a node goes and comes back. */
+/** An overlay, so that the layout does not shift when the node disconnects and reconnects. */
 function Stale({ error }: { error: RequestError }) {
   return (
     <p class="stale" role="status">
-      {error.message} These are the last figures.
+      {error.message} Showing the last known data.
     </p>
   );
 }

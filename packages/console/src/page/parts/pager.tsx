@@ -5,16 +5,16 @@ interface Props {
   readonly total: number;
   readonly from: number;
   readonly size: number;
-  /** What is counted, such as `topics`. */
+  /** The plural noun for the items, such as `topics`. */
   readonly noun: string;
   readonly linkTo: (from: number) => string;
 }
 
-/** Nothing where one page holds all. */
+/** Renders nothing if all items fit on one page. */
 export function Pager({ total, from, size, noun, linkTo }: Props) {
   const last = useRef(from);
   useEffect(() => {
-    // Another page is read from its top.
+    // Start a new page at the top.
     if (last.current !== from) scrollTo({ top: 0 });
     last.current = from;
   }, [from]);
@@ -31,8 +31,8 @@ export function Pager({ total, from, size, noun, linkTo }: Props) {
   );
 }
 
-/** The place that an address names; 0 where it names none, or nonsense. */
-export function placeIn(text: string | undefined): number {
-  const place = Number(text ?? 0);
-  return Number.isSafeInteger(place) && place > 0 ? place : 0;
+/** Parses a paging offset from the address. Returns 0 if it is missing or invalid. */
+export function pageOffsetIn(text: string | undefined): number {
+  const offset = Number(text ?? 0);
+  return Number.isSafeInteger(offset) && offset > 0 ? offset : 0;
 }

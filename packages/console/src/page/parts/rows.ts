@@ -1,22 +1,25 @@
 import type { RefObject } from "preact";
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 
-/** Lists up to here are in the page as a whole, so that the browser's own search finds everything. */
+/** Lists up to this size are rendered in full, so that the browser's find works. */
 const WHOLE_MAX = 200;
-/** Beyond what is visible, so that the tab key finds the next row. */
+/** Extra rows beyond the viewport, so that Tab can reach the next row. */
 const MARGIN = 20;
 
 export interface RowWindow {
   readonly body: RefObject<HTMLTableSectionElement | null>;
   readonly first: number;
-  /** Behind the last one. */
+  /** Exclusive. */
   readonly end: number;
-  /** Pixels in the place of the rows that are not there. */
+  /** The height in pixels of the rows that are not rendered. */
   readonly above: number;
   readonly below: number;
 }
 
-/** Which of many rows the page holds: those that can be seen, and some around them. All are of one height, which the first one tells. */
+/**
+ * Virtualizes a long table: returns the visible rows plus a margin. All rows must have the same height, which is
+ * measured from the first.
+ */
 export function useRowWindow(total: number): RowWindow {
   const body = useRef<HTMLTableSectionElement>(null);
   const height = useRef(0);

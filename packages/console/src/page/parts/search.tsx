@@ -3,16 +3,16 @@ import { useEffect, useState } from "preact/hooks";
 const PAUSE_MS = 200;
 
 interface Props {
-  /** Says what is searched, to all. */
+  /** Used as both placeholder and accessible name. */
   readonly label: string;
   readonly value: string;
-  /** A moment after the last letter. */
+  /** Called shortly after the last keystroke. */
   readonly onSearch: (text: string) => void;
 }
 
 export function Search({ label, value, onSearch }: Props) {
   const [text, setText] = useState(value);
-  // The way back, or a link, changes what is searched.
+  // Back navigation or a link can change the search.
   useEffect(() => setText(value), [value]);
   useEffect(() => {
     if (text === value) return;

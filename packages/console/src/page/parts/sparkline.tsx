@@ -1,6 +1,6 @@
-/** One curve of the last minutes, as wide as its place. The figure beside it says the same in words. */
+/** A full-width chart of the last few minutes. It is decorative, because the value is also shown as text. */
 interface Props {
-  /** Ascending. */
+  /** In ascending time order. */
   readonly points: readonly (readonly [atMs: number, value: number])[];
   readonly fromMs: number;
   readonly toMs: number;
@@ -29,7 +29,7 @@ export function Sparkline({ points, fromMs, toMs }: Props) {
   );
 }
 
-/** The next 1, 2 or 5 with zeros: the scale stays while the values move a little. */
+/** Rounds up to 1, 2 or 5 times a power of ten, which keeps the scale stable under small changes. */
 export function ceiling(value: number): number {
   if (value <= 0) return 1;
   const unit = 10 ** Math.floor(Math.log10(value));

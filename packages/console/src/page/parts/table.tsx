@@ -4,27 +4,27 @@ import { useRowWindow } from "./rows.ts";
 export interface Column<T> {
   readonly head: string;
   readonly cell: (row: T) => ComponentChildren;
-  /** Numbers stand at the end, below each other. */
+  /** Right-aligns the column. */
   readonly isNumber?: boolean;
-  /** Left out where the page is narrow. */
+  /** Hides the column on narrow screens. */
   readonly isExtra?: boolean;
-  /** Such as `w-name`, for a width that does not depend on what is in it. */
+  /** A class such as `w-name`, for a width that is independent of the content. */
   readonly class?: string;
 }
 
 interface Props<T> {
-  /** For those who do not see that the heading stands above the table. */
+  /** For screen readers. */
   readonly caption: string;
   readonly columns: readonly Column<T>[];
   readonly rows: readonly T[];
   readonly rowKey: (row: T) => string;
   readonly rowClass?: (row: T) => string | undefined;
   readonly class?: string;
-  /** How many rows have come before what was the first one: each keeps its tint. */
+  /** Number of rows prepended so far, so that existing rows keep their stripe. */
   readonly newRows?: number;
 }
 
-/** A list of any length. */
+/** A virtualized table of any length. */
 export function Table<T>({ caption, columns, rows, rowKey, rowClass, class: name = "", newRows = 0 }: Props<T>) {
   const { body, first, end, above, below } = useRowWindow(rows.length);
   const shown = rows.slice(first, end);
@@ -64,7 +64,7 @@ export function Table<T>({ caption, columns, rows, rowKey, rowClass, class: name
   );
 }
 
-/** Three rows without a tint and three with one, as on listing paper. Counted here, since rows that are not in the page count, too. */
+/** Stripes rows in groups of three. Computed here and not in CSS, because unrendered rows count too. */
 function hasTint(row: number): boolean {
   return Math.floor(row / 3) % 2 !== 0;
 }

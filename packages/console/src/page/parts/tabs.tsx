@@ -1,4 +1,4 @@
-/** Parts of one thing. Each has an address, so these are links. */
+/** Tabs of one resource. Each has its own address, so they are links. */
 interface Props {
   readonly label: string;
   readonly tabs: readonly { readonly name: string; readonly href: string; readonly isCurrent: boolean }[];

@@ -1,25 +1,25 @@
 import { useState } from "preact/hooks";
 import { visible } from "../text.ts";
 
-/** A name, key or value from a stranger. Its writing direction stays its own affair. */
-export function Foreign({ text }: { text: string }) {
+/** Renders an untrusted name, key or value, with its text direction isolated. */
+export function Untrusted({ text }: { text: string }) {
   return <bdi class="foreign">{visible(text)}</bdi>;
 }
 
-/** A command for the terminal, with a button that copies it. */
+/** A shell command with a copy button. */
 export function Command({ line }: { line: string }) {
-  const [said, setSaid] = useState("");
+  const [feedback, setFeedback] = useState("");
   const copy = async () => {
-    // Browsers have no clipboard for pages that came without encryption from another machine.
+    // The clipboard API is unavailable on pages served over plain HTTP from another machine.
     const isCopied = await copyText(line);
-    setSaid(isCopied ? "Copied" : "Select it to copy");
-    setTimeout(() => setSaid(""), 2000);
+    setFeedback(isCopied ? "Copied" : "Select it to copy");
+    setTimeout(() => setFeedback(""), 2000);
   };
   return (
     <span class="command">
       <code>{line}</code>
       <button type="button" class="quiet" onClick={copy}>
-        {said || "Copy"}
+        {feedback || "Copy"}
       </button>
     </span>
   );

@@ -1,17 +1,17 @@
 import type { RecordView } from "../../api.ts";
 
-/** More than anybody reads. */
+/** Maximum number of live records kept. */
 export const ARRIVALS_MAX = 1000;
 
-/** What has come since the list began, and what waits while somebody reads. Plain data. */
+/** The live records received since the list was loaded. Plain data. */
 export interface Arrivals {
-  /** The newest first. */
+  /** Newest first. */
   readonly shown: readonly RecordView[];
-  /** In the order in which they came. */
+  /** Buffered while the list is paused, in arrival order. */
   readonly waiting: readonly RecordView[];
-  /** Too many to be kept. */
+  /** Number of records dropped. */
   readonly skipped: number;
-  /** How many have been shown since the list began. */
+  /** Number of records shown so far. */
   readonly total: number;
 }
 
@@ -28,8 +28,8 @@ export function showWaiting({ shown, waiting, skipped, total }: Arrivals): Arriv
   return { shown: all.slice(0, ARRIVALS_MAX), waiting: [], skipped, total: total + waiting.length };
 }
 
-/** A stream that broke off may begin again with what has come already. */
-export class Newcomers {
+/** Filters out records that a reconnected stream sends again. */
+export class DuplicateFilter {
   readonly #last = new Map<number, bigint>();
 
   isNew({ partition, offset }: RecordView): boolean {

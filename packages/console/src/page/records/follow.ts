@@ -1,14 +1,14 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { ApiError, RecordView, Skipped } from "../../api.ts";
 import { queryText } from "../address.ts";
-import { type Arrivals, arrive, Newcomers, NO_ARRIVALS, showWaiting } from "./arrivals.ts";
+import { type Arrivals, arrive, DuplicateFilter, NO_ARRIVALS, showWaiting } from "./arrivals.ts";
 
-/** The list moves so often at most, however many records come. */
+/** Minimum interval between list updates. */
 const PAUSE_MS = 300;
 
 export interface Following extends Arrivals {
   readonly state: "off" | "on" | "broken" | "ended";
-  /** Why it has ended. */
+  /** Why the stream ended. */
   readonly error: string;
   readonly show: () => void;
 }
@@ -17,9 +17,9 @@ interface Wanted {
   readonly topic: string;
   readonly partition: string | undefined;
   readonly search: string | undefined;
-  /** Undefined while nothing is to be followed. */
+  /** Undefined disables following. */
   readonly cursor: string | undefined;
-  /** Whether somebody reads: then records wait, and the list stands still. */
+  /** Whether the viewer is reading the list, in which case new records are buffered. */
   readonly isHeld: () => boolean;
 }
 
@@ -37,16 +37,16 @@ export function useFollowing({ topic, partition, search, cursor, isHeld }: Wante
     }
     const path = `/api/topics/${encodeURIComponent(topic)}/follow`;
     const source = new EventSource(path + queryText({ partition, search, cursor }));
-    const newcomers = new Newcomers();
-    let came: RecordView[] = [];
+    const duplicates = new DuplicateFilter();
+    let received: RecordView[] = [];
     let skipped = 0;
     source.onopen = () => setStatus({ state: "on", error: "" });
-    // The browser tries again by itself.
+    // The browser reconnects automatically.
     source.onerror = () =>
       setStatus({ state: source.readyState === EventSource.CLOSED ? "ended" : "broken", error: "" });
     source.onmessage = ({ data }) => {
       const record: RecordView = JSON.parse(data);
-      if (newcomers.isNew(record)) came.push(record);
+      if (duplicates.isNew(record)) received.push(record);
     };
     source.addEventListener("skipped", ({ data }) => {
       skipped += (JSON.parse(data) as Skipped).count;
@@ -56,9 +56,9 @@ export function useFollowing({ topic, partition, search, cursor, isHeld }: Wante
       setStatus({ state: "ended", error: (JSON.parse(data) as ApiError).error });
     });
     const timer = setInterval(() => {
-      const records = came;
+      const records = received;
       const left = skipped;
-      came = [];
+      received = [];
       skipped = 0;
       setArrivals((before) => {
         const after = records.length === 0 && left === 0 ? before : arrive(before, records, left);

@@ -6,7 +6,7 @@ import { type Column, Table } from "../parts/table.tsx";
 interface Props {
   readonly topic: string;
   readonly records: readonly RecordView[];
-  /** Of the one that is shown beside the list. */
+  /** The id of the record that is open in the side panel. */
   readonly chosen: string | undefined;
   readonly newRows: number;
   readonly linkTo: (id: string) => string;
@@ -34,7 +34,7 @@ export function RecordTable({ topic, records, chosen, newRows, linkTo, choose }:
     { head: "Value", cell: (record) => <Preview content={record.value} /> },
   ];
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: the links in it are what is interactive; this moves between them
+    // biome-ignore lint/a11y/noStaticElementInteractions: the links inside are interactive; this only moves between them
     <div onKeyDown={(event) => moveBetweenRows(event, chosen !== undefined, choose)}>
       <Table
         class="records"
@@ -49,7 +49,7 @@ export function RecordTable({ topic, records, chosen, newRows, linkTo, choose }:
   );
 }
 
-/** The day stands before it where there is room. */
+/** Includes the date if the screen is wide enough. */
 function Time({ ms }: { ms: number | null }) {
   if (ms === null) return <span class="muted">none</span>;
   return (
@@ -61,7 +61,7 @@ function Time({ ms }: { ms: number | null }) {
   );
 }
 
-/** The arrow keys lead from record to record. Where one is open, the next one opens. */
+/** Moves between records with the arrow keys. If a record is open, opens the next one. */
 function moveBetweenRows(event: KeyboardEvent, isOpen: boolean, choose: (id: string) => void): void {
   const step = { ArrowDown: "nextElementSibling", ArrowUp: "previousElementSibling" }[event.key];
   const row = (event.target as HTMLElement).closest?.("tr");

@@ -5,39 +5,39 @@ import { ask, asRequestError, type RequestError } from "../request.ts";
 
 const PAGE = 100;
 
-type Question = Readonly<Record<string, string | undefined>>;
+type RecordQuery = Readonly<Record<string, string | undefined>>;
 
 export interface Pages {
-  /** As they are shown: the newest first where the list goes back. */
+  /** In display order: newest first when reading backward. */
   readonly records: readonly RecordView[];
-  /** How many were looked at, for all pages. */
+  /** Number of records scanned for all pages. */
   readonly scanned: number;
-  /** Of how many partitions these are; undefined until it is known. */
+  /** Number of partitions read. Undefined until loaded. */
   readonly partitionsRead: number | undefined;
-  /** Whether the next page, or the answer to another question, is on its way. */
+  /** Whether a next page or a new query is loading. */
   readonly isLoading: boolean;
   readonly error: RequestError | undefined;
-  /** Appends the next page; null where nothing is left. */
+  /** Loads the next page. Null at the end. */
   readonly more: (() => void) | null;
-  /** Begins anew. */
+  /** Reloads from the first page. */
   readonly reload: () => void;
-  /** The cursor for what comes behind the newest record; undefined until it is known. */
+  /** The cursor after the newest record. Undefined until loaded. */
   readonly newer: string | undefined;
 }
 
 interface State {
-  /** What the answers belong to. They stay until those to another question come. */
+  /** The query that the pages belong to. They stay until those of a new query arrive. */
   readonly asked: string;
   readonly isBackwards: boolean;
-  readonly answers: readonly RecordList[];
+  readonly pages: readonly RecordList[];
   readonly isLoading: boolean;
   readonly error?: RequestError;
 }
 
 /** Reads a topic page by page. */
-export function usePages(topic: string, question: Question, isBackwards: boolean): Pages {
-  const asked = queryText(question);
-  const [state, setState] = useState<State>({ asked, isBackwards, answers: [], isLoading: true });
+export function usePages(topic: string, recordQuery: RecordQuery, isBackwards: boolean): Pages {
+  const asked = queryText(recordQuery);
+  const [state, setState] = useState<State>({ asked, isBackwards, pages: [], isLoading: true });
   const abort = useRef(new AbortController());
 
   const read = useCallback(
@@ -46,16 +46,16 @@ export function usePages(topic: string, question: Question, isBackwards: boolean
       abort.current = new AbortController();
       const { signal } = abort.current;
       setState(({ error: _, ...old }) => ({ ...old, isLoading: true }));
-      const query = cursor === null ? question : { search: question.search, cursor };
+      const query = cursor === null ? recordQuery : { search: recordQuery.search, cursor };
       const done = { asked, isBackwards, isLoading: false };
       try {
         const path = `topics/${encodeURIComponent(topic)}/records`;
-        const answer = await ask<RecordList>(path, { query: { ...query, limit: PAGE }, signal });
-        setState({ ...done, answers: [...before, answer] });
+        const page = await ask<RecordList>(path, { query: { ...query, limit: PAGE }, signal });
+        setState({ ...done, pages: [...before, page] });
       } catch (error) {
         if (signal.aborted) return;
         const failure = asRequestError(error);
-        setState({ ...done, answers: before, error: failure });
+        setState({ ...done, pages: before, error: failure });
       }
     },
     [topic, asked, isBackwards],
@@ -66,18 +66,18 @@ export function usePages(topic: string, question: Question, isBackwards: boolean
     return () => abort.current.abort();
   }, [read]);
 
-  const { answers } = state;
+  const { pages } = state;
   const isCurrent = state.asked === asked && state.isBackwards === isBackwards;
-  const last = isCurrent ? answers.at(-1) : undefined;
+  const last = isCurrent ? pages.at(-1) : undefined;
   const cursor = last === undefined || last.isAtEnd ? null : isBackwards ? last.older : last.newer;
   return {
-    records: answers.flatMap(({ records }) => (state.isBackwards ? records.toReversed() : records)),
-    scanned: answers.reduce((total, { scanned }) => total + scanned, 0),
+    records: pages.flatMap(({ records }) => (state.isBackwards ? records.toReversed() : records)),
+    scanned: pages.reduce((total, { scanned }) => total + scanned, 0),
     partitionsRead: last?.partitionsRead,
     isLoading: state.isLoading || !isCurrent,
     error: state.error,
-    more: cursor === null ? null : () => void read(cursor, answers),
+    more: cursor === null ? null : () => void read(cursor, pages),
     reload: () => void read(null, []),
-    newer: isCurrent ? answers[0]?.newer : undefined,
+    newer: isCurrent ? pages[0]?.newer : undefined,
   };
 }

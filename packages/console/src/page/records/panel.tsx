@@ -4,15 +4,15 @@ import { queryText } from "../address.ts";
 import { time } from "../format.ts";
 import { useLive } from "../live.ts";
 import { FullContent, Preview } from "../parts/content.tsx";
-import { Answer, Empty } from "../parts/notice.tsx";
-import { Foreign } from "../parts/text.tsx";
+import { Empty, Loaded } from "../parts/notice.tsx";
+import { Untrusted } from "../parts/text.tsx";
 
 export interface RecordId {
   readonly partition: string;
   readonly offset: string;
 }
 
-/** `3:1204`, as it stands in the address. */
+/** Parses a record id from the address, such as `3:1204`. */
 export function recordIdIn(text: string | undefined): RecordId | null {
   const [, partition, offset] = /^(\d+):(\d+)$/.exec(text ?? "") ?? [];
   return partition === undefined || offset === undefined ? null : { partition, offset };
@@ -21,7 +21,7 @@ export function recordIdIn(text: string | undefined): RecordId | null {
 interface Props {
   readonly topic: string;
   readonly id: RecordId;
-  /** Where it is in the list already. */
+  /** The record, if the list already has it. */
   readonly known: RecordView | undefined;
   readonly close: () => void;
 }
@@ -49,26 +49,22 @@ export function RecordPanel({ topic, id, known, close }: Props) {
   );
 }
 
-/** For links to a record that the list does not have. */
+/** Loads a linked record that is not in the list. */
 function Fetched({ topic, id }: { topic: string; id: RecordId }) {
   const query = queryText({ partition: id.partition, offset: id.offset, limit: 1 });
-  const answer = useLive<RecordList>(`topics/${encodeURIComponent(topic)}/records${query}`);
+  const result = useLive<RecordList>(`topics/${encodeURIComponent(topic)}/records${query}`);
   return (
-    <Answer of={answer}>
+    <Loaded of={result}>
       {({ records }) => {
         const record = records.find((one) => one.offset === id.offset && String(one.partition) === id.partition);
         if (record !== undefined) return <Details topic={topic} record={record} />;
-        return (
-          <Empty title="This record is not there">
-            It may have expired, or a newer one with its key has replaced it.
-          </Empty>
-        );
+        return <Empty title="Record not found">It may have expired or been compacted away.</Empty>;
       }}
-    </Answer>
+    </Loaded>
   );
 }
 
-/** Most keys are: they need no frame, and no download. */
+/** Short text, like most keys, needs no frame or download link. */
 function isShort({ encoding, sizeBytes }: Content): boolean {
   return sizeBytes === 0 || (encoding !== "base64" && sizeBytes <= 120);
 }
@@ -99,7 +95,7 @@ function Details({ topic, record }: { topic: string; record: RecordView }) {
             {headers.map((header, index) => (
               <div key={index}>
                 <dt>
-                  <Foreign text={header.name} />
+                  <Untrusted text={header.name} />
                 </dt>
                 <dd>
                   <Preview content={header.value} isWhole />

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { Produced, ProduceRecord } from "../../api.ts";
 import { linkTo } from "../address.ts";
-import { Foreign } from "../parts/text.tsx";
+import { Untrusted } from "../parts/text.tsx";
 import { ask } from "../request.ts";
 
 interface Props {
@@ -11,13 +11,13 @@ interface Props {
   readonly onWritten: () => void;
 }
 
-type Outcome = { readonly kind: "none" | "waiting" } | { readonly kind: "failed"; readonly words: string } | Written;
+type Outcome = { readonly kind: "none" | "waiting" } | { readonly kind: "failed"; readonly message: string } | Written;
 interface Written {
   readonly kind: "written";
   readonly at: Produced;
 }
 
-/** Writes one record. It stays open, with what was typed, for the next one. */
+/** Produces one record. Stays open and keeps its input for the next one. */
 export function ProduceDialog({ topic, partitionCount, close, onWritten }: Props) {
   const dialog = useRef<HTMLDialogElement>(null);
   const [outcome, setOutcome] = useState<Outcome>({ kind: "none" });
@@ -33,7 +33,7 @@ export function ProduceDialog({ topic, partitionCount, close, onWritten }: Props
       setOutcome({ kind: "written", at });
       onWritten();
     } catch (error) {
-      setOutcome({ kind: "failed", words: (error as Error).message });
+      setOutcome({ kind: "failed", message: (error as Error).message });
     }
   };
 
@@ -41,10 +41,10 @@ export function ProduceDialog({ topic, partitionCount, close, onWritten }: Props
     <dialog ref={dialog} onClose={close} aria-labelledby="produce">
       <form class="writing" onSubmit={submit}>
         <h2 id="produce">
-          Write to <Foreign text={topic} />
+          Produce to <Untrusted text={topic} />
         </h2>
         <label>
-          Key <span class="muted">decides about the partition; may be empty</span>
+          Key <span class="muted">optional; determines the partition</span>
           <input name="key" spellcheck={false} autocapitalize="none" />
         </label>
         <label>
@@ -58,23 +58,23 @@ export function ProduceDialog({ topic, partitionCount, close, onWritten }: Props
             checked={isDeletion}
             onChange={(event) => setIsDeletion(event.currentTarget.checked)}
           />
-          No value: in a compacted topic that deletes the key
+          Tombstone (null value): deletes the key in a compacted topic
         </label>
         <label>
-          Headers <span class="muted">one a line, as name=value</span>
+          Headers <span class="muted">one name=value per line</span>
           <textarea name="headers" rows={2} spellcheck={false} />
         </label>
         {partitionCount > 1 && (
           <label>
             Partition
-            <input name="partition" type="number" min={0} max={partitionCount - 1} placeholder="by the key" />
+            <input name="partition" type="number" min={0} max={partitionCount - 1} placeholder="by key" />
           </label>
         )}
         <p class="outcome" role="status">
-          {outcome.kind === "failed" && <span class="form-error">{outcome.words}</span>}
+          {outcome.kind === "failed" && <span class="form-error">{outcome.message}</span>}
           {outcome.kind === "written" && (
             <>
-              Written to{" "}
+              Produced to{" "}
               <a
                 href={linkTo(["topics", topic], { record: `${outcome.at.partition}:${outcome.at.offset}` })}
                 onClick={close}
@@ -89,7 +89,7 @@ export function ProduceDialog({ topic, partitionCount, close, onWritten }: Props
             Close
           </button>
           <button type="submit" class="primary" disabled={outcome.kind === "waiting"}>
-            Write
+            Produce
           </button>
         </div>
       </form>
@@ -97,7 +97,7 @@ export function ProduceDialog({ topic, partitionCount, close, onWritten }: Props
   );
 }
 
-/** @throws Error that says what is wrong in the form. */
+/** @throws Error with a message for the form if the input is invalid. */
 function recordIn(form: FormData): ProduceRecord {
   const text = (name: string) => String(form.get(name) ?? "");
   const headers = text("headers")
@@ -114,6 +114,6 @@ function recordIn(form: FormData): ProduceRecord {
 
 function headerIn(line: string): [name: string, value: string] {
   const at = line.indexOf("=");
-  if (at <= 0) throw new Error(`A header is like name=value, and this one is not: ${line}`);
+  if (at <= 0) throw new Error(`Headers must have the form name=value: ${line}`);
   return [line.slice(0, at).trim(), line.slice(at + 1).trim()];
 }

@@ -1,27 +1,27 @@
 import type { Query } from "../address.ts";
 import { Field } from "../parts/field.tsx";
 import { Search } from "../parts/search.tsx";
-import { fromField, PLACES, type Place, placeOf, toField } from "./place.ts";
+import { fromField, START_POSITIONS, type StartPosition, startPositionOf, toField } from "./start-position.ts";
 
 interface Props {
   readonly query: Query;
   readonly partitionCount: number;
-  /** Undefined takes something out of the address. */
+  /** An undefined value removes the parameter from the address. */
   readonly change: (query: Readonly<Record<string, string | undefined>>) => void;
 }
 
-const NAMES: Record<Place, string> = {
-  newest: "the newest back",
-  oldest: "the oldest on",
-  offset: "an offset on",
-  time: "a time on",
+const NAMES: Record<StartPosition, string> = {
+  newest: "Newest first",
+  oldest: "Oldest first",
+  offset: "From an offset",
+  time: "From a time",
 };
 
-/** Which records are shown. All of it stands in the address. */
+/** The record filters. All of their state is in the address. */
 export function Toolbar({ query, partitionCount, change }: Props) {
-  const place = placeOf(query);
+  const position = startPositionOf(query);
   return (
-    <fieldset class="tools" aria-label="Which records">
+    <fieldset class="tools" aria-label="Record filters">
       {partitionCount > 1 && (
         <Field
           label="Partition"
@@ -33,22 +33,22 @@ export function Toolbar({ query, partitionCount, change }: Props) {
         />
       )}
       <label class="field">
-        <span>From</span>
+        <span>Show</span>
         <select
-          value={place}
+          value={position}
           onChange={(event) => {
             const from = event.currentTarget.value;
             change({ from: from === "newest" ? undefined : from, offset: undefined, time: undefined, live: undefined });
           }}
         >
-          {PLACES.map((one) => (
+          {START_POSITIONS.map((one) => (
             <option key={one} value={one}>
               {NAMES[one]}
             </option>
           ))}
         </select>
       </label>
-      {place === "offset" && (
+      {position === "offset" && (
         <Field
           label="Offset"
           class="offset"
@@ -57,7 +57,7 @@ export function Toolbar({ query, partitionCount, change }: Props) {
           onChange={(offset) => change({ offset: offset.replace(/\D/g, "") })}
         />
       )}
-      {place === "time" && (
+      {position === "time" && (
         <Field
           label="Time"
           type="datetime-local"

@@ -1,5 +1,5 @@
 import { linkTo } from "../address.ts";
-import { Foreign } from "../parts/text.tsx";
+import { Untrusted } from "../parts/text.tsx";
 import type { SessionState } from "../session.ts";
 
 const SECTIONS = [
@@ -10,17 +10,17 @@ const SECTIONS = [
   { section: "timeline", path: ["timeline"], name: "Timeline" },
 ] as const;
 
-export function Header({ state, section, mayLook }: { state: SessionState; section: string; mayLook: boolean }) {
+export function Header({ state, section, hasAccess }: { state: SessionState; section: string; hasAccess: boolean }) {
   const { session } = state;
   return (
     <header class="top">
-      <a class="brand" href="#/" aria-label="Chronik, to the cluster">
+      <a class="brand" href="#/" aria-label="Chronik, cluster overview">
         <svg viewBox="0 0 16 16" aria-hidden="true">
           <path d="M2 4h12M2 8h12M2 12h7" />
         </svg>
         Chronik
       </a>
-      {mayLook && (
+      {hasAccess && (
         <nav aria-label="Console">
           {SECTIONS.map((one) => (
             <a
@@ -39,7 +39,7 @@ export function Header({ state, section, mayLook }: { state: SessionState; secti
         <p class="whoami">
           {session.principal !== null && session.needsSignIn && (
             <>
-              <Foreign text={session.principal.replace(/^User:/, "")} />
+              <Untrusted text={session.principal.replace(/^User:/, "")} />
               <button type="button" class="quiet" onClick={() => void state.signOut()}>
                 Sign out
               </button>

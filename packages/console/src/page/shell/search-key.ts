@@ -1,7 +1,7 @@
 import { useEffect } from "preact/hooks";
 import { goTo } from "../navigation.ts";
 
-/** `/` leads to the search field of what is shown, or to that of the topics. */
+/** Makes `/` focus the current view's search field, or else the topic search. */
 export function useSearchKey(): void {
   useEffect(() => {
     const listen = (event: KeyboardEvent) => {
@@ -9,7 +9,7 @@ export function useSearchKey(): void {
       event.preventDefault();
       if (focusSearch()) return;
       goTo(["topics"]);
-      // The field is there once the view is.
+      // Wait for the view to render the field.
       const observer = new MutationObserver(() => focusSearch() && observer.disconnect());
       observer.observe(document.body, { childList: true, subtree: true });
     };

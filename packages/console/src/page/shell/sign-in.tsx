@@ -2,7 +2,7 @@ import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import type { Session, SignIn } from "../../api.ts";
 
-/** Where listeners ask for a user, so does the page. */
+/** Shown if the node's listeners require authentication. */
 export function SignInForm({ session, signIn }: { session: Session; signIn: (who: SignIn) => Promise<void> }) {
   const { mechanisms } = session;
   return (
@@ -17,9 +17,9 @@ export function SignInForm({ session, signIn }: { session: Session; signIn: (who
         })
       }
     >
-      <p>Use a name and password that Kafka clients use here. You see and do what this user may.</p>
+      <p>Sign in with the credentials of a Kafka user. You get that user's permissions.</p>
       <label>
-        Name
+        Username
         <input name="username" autocomplete="username" required autofocus spellcheck={false} autocapitalize="none" />
       </label>
       <label>
@@ -42,7 +42,7 @@ export function SignInForm({ session, signIn }: { session: Session; signIn: (who
   );
 }
 
-/** Where the admin port has a token, everything waits for it. */
+/** Shown first if the admin port requires a token. */
 export function TokenForm({ give }: { give: (token: string) => Promise<void> }) {
   return (
     <EntryForm title="Access token" button="Continue" submit={(form) => give(text(form, "token").trim())}>

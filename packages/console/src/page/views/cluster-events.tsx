@@ -1,6 +1,6 @@
 import type { Timeline } from "../../timeline/timeline.ts";
 import { clock, count } from "../format.ts";
-import { Foreign } from "../parts/text.tsx";
+import { Untrusted } from "../parts/text.tsx";
 import { latestBursts } from "./latest-events.ts";
 
 const SHOWN = 4;
@@ -10,9 +10,9 @@ export function LatestEvents({ timeline }: { timeline: Timeline }) {
   return (
     <section aria-labelledby="events">
       <h2 id="events">
-        Lately <a href="#/timeline">Timeline</a>
+        Recent events <a href="#/timeline">Timeline</a>
       </h2>
-      {bursts.length === 0 && <p class="muted">Nothing has happened in the last minutes.</p>}
+      {bursts.length === 0 && <p class="muted">No events in the last few minutes.</p>}
       <ol class="events">
         {bursts.map(({ first: { atMs, node, text }, count: many }) => (
           <li key={`${atMs} ${node} ${text}`}>
@@ -20,7 +20,7 @@ export function LatestEvents({ timeline }: { timeline: Timeline }) {
             <div>
               <p class="event">
                 {node !== null && `node ${node}: `}
-                <Foreign text={text} />
+                <Untrusted text={text} />
               </p>
               {many > 1 && <p class="muted">and {count(many - 1)} more</p>}
             </div>

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { Overview } from "../../api.ts";
 import { headlineOf } from "./cluster-headline.ts";
 
-const WELL: Overview = {
+const HEALTHY: Overview = {
   clusterId: "harbour",
   controller: 1,
   nodes: [1, 2, 3].map((nodeId) => {
@@ -13,23 +13,23 @@ const WELL: Overview = {
   rates: { recordsInPerS: 0, bytesInPerS: 0, bytesOutPerS: 0 },
 };
 const withNode = (state: "fenced" | "diskFull") =>
-  WELL.nodes.map((node) => (node.nodeId === 2 ? { ...node, state } : node));
+  HEALTHY.nodes.map((node) => (node.nodeId === 2 ? { ...node, state } : node));
 const partitions = (changes: Partial<Overview["partitions"]>) => ({
-  ...WELL,
-  partitions: { ...WELL.partitions, ...changes },
+  ...HEALTHY,
+  partitions: { ...HEALTHY.partitions, ...changes },
 });
 
-test("the worst comes first", () => {
+test("shows the most severe condition", () => {
   const lacking = { underReplicated: 2, underMinIsr: 1 };
   const cases: [Overview, string, string][] = [
-    [WELL, "good", "All partitions are in sync"],
-    [{ ...WELL, topicCount: 0 }, "good", "Ready for the first record"],
-    [partitions({ underReplicated: 2 }), "warn", "2 partitions lack a replica"],
-    [{ ...partitions({ underReplicated: 2 }), nodes: withNode("fenced") }, "warn", "Node 2 is away"],
-    [{ ...partitions(lacking), nodes: withNode("fenced") }, "bad", "1 partition refuses records"],
+    [HEALTHY, "good", "All partitions are in sync"],
+    [{ ...HEALTHY, topicCount: 0 }, "good", "Ready for the first record"],
+    [partitions({ underReplicated: 2 }), "warn", "2 partitions are under-replicated"],
+    [{ ...partitions({ underReplicated: 2 }), nodes: withNode("fenced") }, "warn", "Node 2 is offline"],
+    [{ ...partitions(lacking), nodes: withNode("fenced") }, "bad", "1 partition is under min ISR"],
     [{ ...partitions(lacking), nodes: withNode("diskFull") }, "bad", "Node 2: disk full"],
     [partitions({ ...lacking, offline: 1 }), "bad", "1 partition is offline"],
-    [{ ...partitions({ offline: 1 }), controller: null }, "bad", "The cluster has no leader"],
+    [{ ...partitions({ offline: 1 }), controller: null }, "bad", "The cluster has no controller"],
   ];
   for (const [overview, tone, title] of cases) expect(headlineOf(overview)).toMatchObject({ tone, title });
 });

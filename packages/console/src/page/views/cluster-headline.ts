@@ -4,59 +4,64 @@ import { counted } from "../format.ts";
 export interface Headline {
   readonly tone: "good" | "warn" | "bad";
   readonly title: string;
-  /** What it means for clients. */
-  readonly words: string;
+  /** The effect on clients. */
+  readonly description: string;
 }
 
-/** The worst that can be said of a cluster, or that all is well. */
+/** Returns the most severe condition of the cluster, or that it is healthy. */
 export function headlineOf({ controller, nodes, partitions, topicCount }: Overview): Headline {
   const { total, offline, underMinIsr, underReplicated } = partitions;
   if (controller === null) {
-    const words =
-      "Clients go on with what they have, but nothing can be made, changed or taken over until most nodes see each other.";
-    return { tone: "bad", title: "The cluster has no leader", words };
+    const description =
+      "Clients can keep using existing leaders, but topics cannot be changed and failover is impossible until " +
+      "a majority of voters is connected.";
+    return { tone: "bad", title: "The cluster has no controller", description };
   }
   if (offline > 0) {
-    const words = "Nobody can read or write there until one of the replicas that were in sync is back.";
-    return { tone: "bad", title: `${counted(offline, "partition")} ${offline === 1 ? "is" : "are"} offline`, words };
+    const description = "Clients cannot read or write these partitions until an in-sync replica is back.";
+    return {
+      tone: "bad",
+      title: `${counted(offline, "partition")} ${offline === 1 ? "is" : "are"} offline`,
+      description,
+    };
   }
   const full = nodes.filter((node) => node.state === "diskFull");
   if (full.length > 0) {
     return {
       tone: "bad",
       title: `${nodesOf(full)}: disk full`,
-      words: "Records are refused there until space is free.",
+      description: "Produce requests are rejected there until disk space is freed.",
     };
   }
   if (underMinIsr > 0) {
-    const words = "Too few replicas are in sync, so producers with acks=all have to wait.";
+    const description = "Too few replicas are in sync, so producers with acks=all have to wait.";
     return {
       tone: "bad",
-      title: `${counted(underMinIsr, "partition")} ${underMinIsr === 1 ? "refuses" : "refuse"} records`,
-      words,
+      title: `${counted(underMinIsr, "partition")} ${underMinIsr === 1 ? "is" : "are"} under min ISR`,
+      description,
     };
   }
-  const away = nodes.filter((node) => node.state === "fenced");
-  if (away.length > 0) {
+  const fenced = nodes.filter((node) => node.state === "fenced");
+  if (fenced.length > 0) {
     return {
       tone: "warn",
-      title: `${nodesOf(away)} ${away.length === 1 ? "is" : "are"} away`,
-      words: "The others serve clients meanwhile.",
+      title: `${nodesOf(fenced)} ${fenced.length === 1 ? "is" : "are"} offline`,
+      description: "The other nodes are serving clients.",
     };
   }
   if (underReplicated > 0) {
-    const words = "All records can be read and written. Some have fewer copies than they should.";
+    const description = "All partitions can be read and written, but some have replicas that are out of sync.";
     return {
       tone: "warn",
-      title: `${counted(underReplicated, "partition")} ${underReplicated === 1 ? "lacks" : "lack"} a replica`,
-      words,
+      title: `${counted(underReplicated, "partition")} ${underReplicated === 1 ? "is" : "are"} under-replicated`,
+      description,
     };
   }
-  if (topicCount === 0) return { tone: "good", title: "Ready for the first record", words: "" };
+  if (topicCount === 0) return { tone: "good", title: "Ready for the first record", description: "" };
   return {
     tone: "good",
     title: "All partitions are in sync",
-    words: `Each of the ${counted(total, "partition")} has all its replicas.`,
+    description: `All replicas of ${counted(total, "partition")} are in sync.`,
   };
 }
 

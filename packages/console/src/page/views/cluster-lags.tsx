@@ -2,11 +2,11 @@ import type { GroupList } from "../../api.ts";
 import { counted } from "../format.ts";
 import { useLags } from "../lags.ts";
 import { useLive } from "../live.ts";
-import { Answer } from "../parts/notice.tsx";
+import { Loaded } from "../parts/notice.tsx";
 import { GroupTable } from "./group-table.tsx";
 import { NoGroups } from "./groups.tsx";
 
-/** Each costs the node a request, so the view has some, and a link to all. */
+/** Each group costs a request, so show only a few and link to the rest. */
 const SHOWN = 10;
 
 export function GroupLags() {
@@ -15,7 +15,7 @@ export function GroupLags() {
   return (
     <section aria-labelledby="lags">
       <h2 id="lags">Consumer groups</h2>
-      <Answer of={groups}>
+      <Loaded of={groups}>
         {({ total, groups: some }) => (
           <>
             {total === 0 ? <NoGroups /> : <GroupTable groups={some} lags={lags} />}
@@ -26,7 +26,7 @@ export function GroupLags() {
             )}
           </>
         )}
-      </Answer>
+      </Loaded>
     </section>
   );
 }

@@ -6,24 +6,24 @@ import { Sparkline } from "../parts/sparkline.tsx";
 interface Props {
   readonly nodeId: number;
   readonly rates: Overview["rates"];
-  /** Has the curves; undefined until the node has told it. */
+  /** The source of the charts. Undefined until loaded. */
   readonly timeline: Timeline | undefined;
 }
 
-/** `series` is what the timeline calls it. */
+/** `series` is the name in the timeline. */
 const CURVES = [
   { name: "recordsInPerS", series: "Records in", text: (value: number) => `${count(value)}/s` },
   { name: "bytesInPerS", series: "Bytes in", text: (value: number) => `${bytes(value)}/s` },
   { name: "bytesOutPerS", series: "Bytes out", text: (value: number) => `${bytes(value)}/s` },
 ] as const;
 
-/** Of the node that serves the page. */
+/** The throughput of the node that serves the page. */
 export function Throughput({ nodeId, rates, timeline }: Props) {
   const { fromMs = 0, toMs = 1 } = timeline ?? {};
   return (
     <section aria-labelledby="throughput">
       <h2 id="throughput">
-        Throughput of node {nodeId} <span class="muted">in the last minutes</span>
+        Throughput of node {nodeId} <span class="muted">in the last few minutes</span>
       </h2>
       <dl class="figures">
         {CURVES.map(({ name, series, text }) => (

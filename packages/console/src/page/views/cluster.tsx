@@ -5,9 +5,9 @@ import { linkTo } from "../address.ts";
 import { count, counted } from "../format.ts";
 import { useLive } from "../live.ts";
 import { Bar, State } from "../parts/bar.tsx";
-import { Answer, Empty } from "../parts/notice.tsx";
+import { Empty, Loaded } from "../parts/notice.tsx";
 import { type Column, Table } from "../parts/table.tsx";
-import { Foreign } from "../parts/text.tsx";
+import { Untrusted } from "../parts/text.tsx";
 import { SessionContext } from "../session.ts";
 import { LatestEvents } from "./cluster-events.tsx";
 import { headlineOf } from "./cluster-headline.ts";
@@ -20,9 +20,9 @@ const TIMELINE_EVERY_MS = 5000;
 type ClusterNode = Overview["nodes"][number];
 
 const NODE_STATES = {
-  online: { tone: "good", words: "online" },
-  fenced: { tone: "warn", words: "away" },
-  diskFull: { tone: "bad", words: "disk full" },
+  online: { tone: "good", description: "online" },
+  fenced: { tone: "warn", description: "offline" },
+  diskFull: { tone: "bad", description: "disk full" },
 } as const;
 
 /** The cluster at a glance. */
@@ -31,14 +31,14 @@ export function ClusterView() {
   const timeline = useLive<Timeline>("timeline", TIMELINE_EVERY_MS).data;
   const session = useContext(SessionContext);
   return (
-    <Answer of={overview}>
+    <Loaded of={overview}>
       {(data) => (
         <div class="cluster">
           <Headline overview={data} />
           <Throughput nodeId={session!.nodeId} rates={data.rates} timeline={timeline} />
           {data.topicCount === 0 && (
             <Empty title="No topics yet" command="echo hello | chronik produce greetings">
-              A topic begins with its first record:
+              Produce a record to create one:
             </Empty>
           )}
           <div class="columns">
@@ -57,20 +57,20 @@ export function ClusterView() {
           </div>
         </div>
       )}
-    </Answer>
+    </Loaded>
   );
 }
 
 function Headline({ overview }: { overview: Overview }) {
-  const { tone, title, words } = headlineOf(overview);
+  const { tone, title, description } = headlineOf(overview);
   return (
     <div class={`headline ${tone}`}>
       <h1>{title}</h1>
       <p>
-        {words}{" "}
+        {description}{" "}
         <span class="muted">
           {counted(overview.nodes.length, "node")}, {counted(overview.topicCount, "topic")}
-          {overview.controller === null ? "." : `, node ${overview.controller} leads the cluster.`}
+          {overview.controller === null ? "." : `, node ${overview.controller} is the controller.`}
         </span>
       </p>
     </div>
@@ -86,13 +86,13 @@ function Nodes({ overview }: { overview: Overview }) {
       cell: (node) => <a href={linkTo(["settings", String(node.nodeId)])}>{node.nodeId}</a>,
       class: "w-id",
     },
-    { head: "Address", cell: (node) => <Foreign text={`${node.host}:${node.port}`} />, isExtra: true },
+    { head: "Address", cell: (node) => <Untrusted text={`${node.host}:${node.port}`} />, isExtra: true },
     ...(hasRacks
-      ? [{ head: "Rack", cell: (node: ClusterNode) => <Foreign text={node.rack ?? "none"} />, isExtra: true }]
+      ? [{ head: "Rack", cell: (node: ClusterNode) => <Untrusted text={node.rack ?? "none"} />, isExtra: true }]
       : []),
     { head: "State", cell: (node) => <NodeState node={node} />, class: "w-state" },
     {
-      head: "Leads",
+      head: "Leaders",
       cell: (node) => <Bar share={node.leaderCount / total}>{count(node.leaderCount)}</Bar>,
       isNumber: true,
       class: "w-bar",
@@ -103,8 +103,8 @@ function Nodes({ overview }: { overview: Overview }) {
 }
 
 function NodeState({ node }: { node: ClusterNode }) {
-  const { tone, words } = NODE_STATES[node.state];
-  return <State tone={tone}>{words}</State>;
+  const { tone, description } = NODE_STATES[node.state];
+  return <State tone={tone}>{description}</State>;
 }
 
 function Partitions({ of }: { of: Overview["partitions"] }) {
@@ -112,8 +112,8 @@ function Partitions({ of }: { of: Overview["partitions"] }) {
   const stopped = Math.max(of.underMinIsr, of.offline);
   const rows = [
     { name: "in sync", number: inSync, tone: "good" },
-    { name: "lack a replica", number: of.underReplicated, tone: "warn" },
-    { name: "refuse acks=all", number: of.underMinIsr, tone: "bad" },
+    { name: "under-replicated", number: of.underReplicated, tone: "warn" },
+    { name: "under min ISR", number: of.underMinIsr, tone: "bad" },
     { name: "offline", number: of.offline, tone: "bad" },
   ] as const;
   return (

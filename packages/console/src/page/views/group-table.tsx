@@ -3,7 +3,7 @@ import { linkTo } from "../address.ts";
 import { count } from "../format.ts";
 import { Bar } from "../parts/bar.tsx";
 import { type Column, Table } from "../parts/table.tsx";
-import { Foreign } from "../parts/text.tsx";
+import { Untrusted } from "../parts/text.tsx";
 
 type Group = GroupList["groups"][number];
 type Lags = ReadonlyMap<string, string | null>;
@@ -15,13 +15,13 @@ export function GroupTable({ groups, lags }: { groups: readonly Group[]; lags: L
       head: "Group",
       cell: ({ groupId }) => (
         <a href={linkTo(["groups", groupId])}>
-          <Foreign text={groupId} />
+          <Untrusted text={groupId} />
         </a>
       ),
     },
-    { head: "State", cell: ({ state }) => stateWords(state), class: "w-state" },
+    { head: "State", cell: ({ state }) => formatState(state), class: "w-state" },
     {
-      head: "Records behind",
+      head: "Lag",
       cell: ({ groupId }) => <LagBar lag={lags.get(groupId)} most={most} />,
       isNumber: true,
       class: "w-bar",
@@ -30,14 +30,14 @@ export function GroupTable({ groups, lags }: { groups: readonly Group[]; lags: L
   return <Table caption="Consumer groups" columns={columns} rows={groups} rowKey={(group) => group.groupId} />;
 }
 
-/** Undefined while nobody has looked. */
+/** `lag` is undefined while it is loading. */
 export function LagBar({ lag, most }: { lag: string | null | undefined; most: number }) {
   if (lag === undefined) return <span class="muted">…</span>;
-  if (lag === null) return <span class="muted">not known</span>;
+  if (lag === null) return <span class="muted">unknown</span>;
   return <Bar share={Number(lag) / most}>{count(lag)}</Bar>;
 }
 
-/** `PreparingRebalance` is `preparing rebalance`. */
-export function stateWords(state: string): string {
+/** Formats `PreparingRebalance` as `preparing rebalance`. */
+export function formatState(state: string): string {
   return state.replace(/(?<=[a-z])(?=[A-Z])/g, " ").toLowerCase();
 }

@@ -3,10 +3,10 @@ import { linkTo, type Query } from "../address.ts";
 import { count, counted, sum } from "../format.ts";
 import { readGroup } from "../group-reader.ts";
 import { useLive } from "../live.ts";
-import { Answer, Empty } from "../parts/notice.tsx";
+import { Empty, Loaded } from "../parts/notice.tsx";
 import { type Column, Table } from "../parts/table.tsx";
-import { Foreign } from "../parts/text.tsx";
-import { LagBar, stateWords } from "./group-table.tsx";
+import { Untrusted } from "../parts/text.tsx";
+import { formatState, LagBar } from "./group-table.tsx";
 
 type Member = GroupDetails["members"][number];
 type Offset = GroupDetails["offsets"][number];
@@ -17,11 +17,11 @@ export function GroupView({ groupId, query }: { groupId: string; query: Query })
     <>
       <div class="title">
         <h1>
-          <Foreign text={groupId} />
+          <Untrusted text={groupId} />
         </h1>
         <p class="muted">{group.data === undefined ? "\u00a0" : factsOf(group.data)}</p>
       </div>
-      <Answer of={group}>
+      <Loaded of={group}>
         {(data) => (
           <>
             <section aria-labelledby="members">
@@ -34,19 +34,19 @@ export function GroupView({ groupId, query }: { groupId: string; query: Query })
             </section>
           </>
         )}
-      </Answer>
+      </Loaded>
     </>
   );
 }
 
 function factsOf({ state, totalLag, coordinator }: GroupDetails): string {
-  const lag = totalLag === null ? "" : `, ${count(totalLag)} records behind`;
-  return `${stateWords(state)}${lag}, coordinated by node ${coordinator}`;
+  const lag = totalLag === null ? "" : `, total lag ${count(totalLag)}`;
+  return `${formatState(state)}${lag}, coordinated by node ${coordinator}`;
 }
 
 function Members({ group, chosen }: { group: GroupDetails; chosen: string | undefined }) {
   if (group.members.length === 0) {
-    return <Empty title="Nobody reads now">The group goes on at its committed offsets when a member comes.</Empty>;
+    return <Empty title="No active members">The group resumes from its committed offsets when a member joins.</Empty>;
   }
   const lags = new Map(group.members.map((member) => [member.memberId, lagOf(group, member)]));
   const most = Math.max(1, ...[...lags.values()].map(Number));
@@ -59,14 +59,14 @@ function Members({ group, chosen }: { group: GroupDetails; chosen: string | unde
           aria-current={member.memberId === chosen ? "true" : undefined}
           title={member.memberId}
         >
-          <Foreign text={member.clientId || member.memberId} />
+          <Untrusted text={member.clientId || member.memberId} />
         </a>
       ),
     },
-    { head: "Host", cell: ({ host }) => <Foreign text={host.replace(/^\//, "")} />, isExtra: true },
+    { head: "Host", cell: ({ host }) => <Untrusted text={host.replace(/^\//, "")} />, isExtra: true },
     { head: "Partitions", cell: (member) => count(partitionsOf(member)), isNumber: true, class: "w-number" },
     {
-      head: "Records behind",
+      head: "Lag",
       cell: ({ memberId }) => <LagBar lag={lags.get(memberId)} most={most} />,
       isNumber: true,
       class: "w-bar",
@@ -76,7 +76,7 @@ function Members({ group, chosen }: { group: GroupDetails; chosen: string | unde
     <Table
       caption="Members"
       columns={columns}
-      // The coordinator names them in any order.
+      // The coordinator returns members in no particular order.
       rows={group.members.toSorted((one, other) => nameOf(one).localeCompare(nameOf(other)))}
       rowKey={(member) => member.memberId}
       rowClass={(member) => (member.memberId === chosen ? "chosen" : undefined)}
@@ -92,7 +92,7 @@ function partitionsOf({ assignment }: Member): number {
   return assignment.reduce((total, { partitions }) => total + partitions.length, 0);
 }
 
-/** Null where the end of none of its partitions is known. */
+/** Returns null if none of its partitions has a known end offset. */
 function lagOf({ offsets }: GroupDetails, { memberId }: Member): string | null {
   const own = offsets.filter((offset) => offset.memberId === memberId);
   return own.length > 0 && own.every(({ lag }) => lag === null) ? null : String(sum(own.map(({ lag }) => lag)));
@@ -103,9 +103,7 @@ function Offsets({ group, member }: { group: GroupDetails; member: string | unde
   const rows = member === undefined ? group.offsets : group.offsets.filter((offset) => offset.memberId === member);
   if (rows.length === 0) {
     return (
-      <Empty title="No offset is committed">
-        Until then, members begin where their setting auto.offset.reset says.
-      </Empty>
+      <Empty title="No committed offsets">Until the group commits, members start according to auto.offset.reset.</Empty>
     );
   }
   const most = Math.max(1, ...rows.map(({ lag }) => Number(lag)));
@@ -114,7 +112,7 @@ function Offsets({ group, member }: { group: GroupDetails; member: string | unde
       head: "Topic",
       cell: ({ topic }) => (
         <a href={linkTo(["topics", topic])}>
-          <Foreign text={topic} />
+          <Untrusted text={topic} />
         </a>
       ),
     },
@@ -123,7 +121,7 @@ function Offsets({ group, member }: { group: GroupDetails; member: string | unde
       cell: ({ topic, partition, committed }) => (
         <a
           href={linkTo(["topics", topic], { partition: String(partition), from: "offset", offset: committed })}
-          title="Read on where the group is"
+          title="Browse from the committed offset"
         >
           {partition}
         </a>
@@ -134,16 +132,20 @@ function Offsets({ group, member }: { group: GroupDetails; member: string | unde
     { head: "Committed", cell: ({ committed }) => count(committed), isNumber: true, isExtra: true, class: "w-offset" },
     {
       head: "End",
-      cell: ({ end }) => (end === null ? "not known" : count(end)),
+      cell: ({ end }) => (end === null ? "unknown" : count(end)),
       isNumber: true,
       isExtra: true,
       class: "w-offset",
     },
-    { head: "Records behind", cell: ({ lag }) => <LagBar lag={lag} most={most} />, isNumber: true, class: "w-bar" },
+    { head: "Lag", cell: ({ lag }) => <LagBar lag={lag} most={most} />, isNumber: true, class: "w-bar" },
     {
-      head: "Read by",
+      head: "Consumer",
       cell: ({ memberId }) =>
-        memberId === null ? <span class="muted">nobody</span> : <Foreign text={clients.get(memberId) ?? memberId} />,
+        memberId === null ? (
+          <span class="muted">unassigned</span>
+        ) : (
+          <Untrusted text={clients.get(memberId) ?? memberId} />
+        ),
       isExtra: true,
     },
   ];
@@ -151,7 +153,7 @@ function Offsets({ group, member }: { group: GroupDetails; member: string | unde
     <>
       {group.offsets.length < group.offsetCount && (
         <p class="muted">
-          These are the first {counted(group.offsets.length, "partition")} of {count(group.offsetCount)}.
+          Showing the first {counted(group.offsets.length, "partition")} of {count(group.offsetCount)}.
         </p>
       )}
       <Table

@@ -4,8 +4,8 @@ import { counted } from "../format.ts";
 import { useLags } from "../lags.ts";
 import { useLive } from "../live.ts";
 import { replaceAddress } from "../navigation.ts";
-import { Answer, Empty } from "../parts/notice.tsx";
-import { Pager, placeIn } from "../parts/pager.tsx";
+import { Empty, Loaded } from "../parts/notice.tsx";
+import { Pager, pageOffsetIn } from "../parts/pager.tsx";
 import { Search } from "../parts/search.tsx";
 import { GroupTable } from "./group-table.tsx";
 
@@ -13,7 +13,7 @@ const PAGE = 50;
 
 export function GroupsView({ query }: { query: Query }) {
   const { search = "" } = query;
-  const from = placeIn(query.from);
+  const from = pageOffsetIn(query.from);
   const groups = useLive<GroupList>(`groups${queryText({ search, offset: from, limit: PAGE })}`, 5000);
   const lags = useLags(groups.data?.groups.map((group) => group.groupId) ?? []);
   return (
@@ -26,7 +26,7 @@ export function GroupsView({ query }: { query: Query }) {
           onSearch={(text) => replaceAddress(["groups"], { search: text })}
         />
       </div>
-      <Answer of={groups}>
+      <Loaded of={groups}>
         {(data) => (
           <>
             <p class="unseen" role="status">
@@ -42,7 +42,7 @@ export function GroupsView({ query }: { query: Query }) {
             />
           </>
         )}
-      </Answer>
+      </Loaded>
     </>
   );
 }
@@ -50,14 +50,14 @@ export function GroupsView({ query }: { query: Query }) {
 export function NoGroups({ search = "" }: { search?: string }) {
   if (search !== "") {
     return (
-      <Empty title="No group has that in its name">
+      <Empty title="No matching groups">
         <a href="#/groups">Show all groups</a>
       </Empty>
     );
   }
   return (
     <Empty title="No groups yet" command="chronik consume greetings --group readers">
-      A group remembers how far its members have read:
+      Consume with a group id to create one:
     </Empty>
   );
 }

@@ -12,7 +12,7 @@ const timelineOf = (events: readonly TimelineEvent[]) => {
   return { title: "", fromMs: 0, toMs: 1e6, isWallClock: true, nodes: [], events, series: [] };
 };
 
-test("what comes together is one line, the latest first", () => {
+test("groups bursts of events into one line, newest first", () => {
   const fenced = event(50_000, 3, "fencing");
   const shrunk = Array.from({ length: 100 }, (_, index) => event(50_001 + index, 3, "isr"));
   const timeline = timelineOf([event(1000, 1, "election"), event(30_000, 1, "election"), fenced, ...shrunk]);

@@ -1,6 +1,6 @@
 import type { Timeline, TimelineEvent } from "../../timeline/timeline.ts";
 
-/** Events of one kind and node that came together: a node that goes takes many partitions with it. */
+/** Events of one kind and node that are close in time, such as the many ISR changes when a node fails. */
 export interface Burst {
   readonly first: TimelineEvent;
   readonly count: number;
@@ -8,7 +8,7 @@ export interface Burst {
 
 const TOGETHER_MS = 10_000;
 
-/** The latest first. */
+/** Returns up to `max` bursts, newest first. */
 export function latestBursts({ events }: Timeline, max: number): Burst[] {
   const bursts: { first: TimelineEvent; count: number }[] = [];
   for (const event of events.toReversed()) {

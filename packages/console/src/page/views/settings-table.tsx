@@ -4,23 +4,23 @@ import { counted } from "../format.ts";
 import { replaceAddress } from "../navigation.ts";
 import { Empty } from "../parts/notice.tsx";
 import { Search } from "../parts/search.tsx";
-import { Foreign } from "../parts/text.tsx";
+import { Untrusted } from "../parts/text.tsx";
 
 const SOURCES: Record<ConfigEntry["source"], string> = {
-  topic: "set for this topic",
-  dynamic: "set while running",
-  static: "set at the start",
+  topic: "topic override",
+  dynamic: "dynamic",
+  static: "static",
   default: "default",
 };
 
 interface Props {
   readonly entries: readonly ConfigEntry[];
   readonly query: Query;
-  /** Of the address. */
+  /** The path of the address. */
   readonly path: readonly string[];
 }
 
-/** What somebody has set comes first: that is what one looks for. */
+/** Lists overridden settings before the defaults. */
 export function Settings({ entries, query, path }: Props) {
   const { search = "" } = query;
   const wanted = search.toLowerCase();
@@ -37,8 +37,8 @@ export function Settings({ entries, query, path }: Props) {
           {counted(found.length, "setting")}
         </p>
       </div>
-      {found.length === 0 && <Empty title="No setting has that in its name or value" />}
-      {set.length > 0 && <Group title="Set here" entries={set} />}
+      {found.length === 0 && <Empty title="No matching settings" />}
+      {set.length > 0 && <Group title="Overridden" entries={set} />}
       {defaults.length > 0 && <Group title="Defaults" entries={defaults} />}
     </>
   );
@@ -67,11 +67,11 @@ function Group({ title, entries }: { title: string; entries: readonly ConfigEntr
 }
 
 function Value({ of: { value } }: { of: ConfigEntry }) {
-  if (value === null) return <span class="muted">secret</span>;
+  if (value === null) return <span class="muted">sensitive</span>;
   if (value === "") return <span class="muted">empty</span>;
   return (
     <code>
-      <Foreign text={value} />
+      <Untrusted text={value} />
     </code>
   );
 }

@@ -2,12 +2,12 @@ import { useContext } from "preact/hooks";
 import type { ConfigEntry, Overview } from "../../api.ts";
 import { linkTo, type Query } from "../address.ts";
 import { useLive } from "../live.ts";
-import { Answer } from "../parts/notice.tsx";
+import { Loaded } from "../parts/notice.tsx";
 import { Tabs } from "../parts/tabs.tsx";
 import { SessionContext } from "../session.ts";
 import { Settings } from "./settings-table.tsx";
 
-/** Of one node; of the one that serves the page, unless the address names another one. */
+/** The settings of the node in the address, or else of the node that serves the page. */
 export function SettingsView({ node, query }: { node: string | undefined; query: Query }) {
   const session = useContext(SessionContext);
   const id = node ?? String(session?.nodeId);
@@ -32,6 +32,6 @@ export function SettingsView({ node, query }: { node: string | undefined; query:
 function NodeSettings({ id, query }: { id: string; query: Query }) {
   const settings = useLive<readonly ConfigEntry[]>(`configs/broker/${encodeURIComponent(id)}`);
   return (
-    <Answer of={settings}>{(entries) => <Settings entries={entries} query={query} path={["settings", id]} />}</Answer>
+    <Loaded of={settings}>{(entries) => <Settings entries={entries} query={query} path={["settings", id]} />}</Loaded>
   );
 }

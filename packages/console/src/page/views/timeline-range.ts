@@ -4,7 +4,7 @@ import type { Query } from "../address.ts";
 
 const MINUTE_MS = 60_000;
 
-/** What one can follow: the last so many minutes. The first one is what the node gives who asks for no time. */
+/** The live ranges. The first is the API's default. */
 export const SPANS = [
   { last: undefined, minutes: 15, name: "15 minutes" },
   { last: "60", minutes: 60, name: "1 hour" },
@@ -13,9 +13,9 @@ export const SPANS = [
 ] as const;
 
 export type Range =
-  /** It moves on with the clock. */
+  /** Moves with the clock. */
   | { readonly kind: "last"; readonly minutes: number }
-  /** It stays, since somebody looks at a moment in it, or sends it to others. */
+  /** Stays fixed, for inspecting or sharing a moment. */
   | { readonly kind: "fixed"; readonly window: TimeWindow };
 
 export function rangeIn(query: Query): Range {
@@ -25,13 +25,13 @@ export function rangeIn(query: Query): Range {
   return { kind: "last", minutes: span.minutes };
 }
 
-/** The part of the range that is looked at; undefined for all of it. */
+/** Returns the visible part of the range, or undefined for all of it. */
 export function shownIn(query: Query): TimeWindow | undefined {
   const [fromMs, toMs] = (query.shows ?? "").split("-");
   return windowOf(fromMs, toMs);
 }
 
-/** What the address says once the viewer has moved to a part of a timeline. The end of one that goes on stays its end. */
+/** Returns the address query after the viewer pans or zooms. A live range stays live while its end is visible. */
 export function queryFor(query: Query, timeline: Timeline, shown: TimeWindow): Query {
   const isWhole = shown.fromMs <= timeline.fromMs && shown.toMs >= timeline.toMs;
   const isFixed = rangeIn(query).kind === "fixed";
@@ -41,8 +41,8 @@ export function queryFor(query: Query, timeline: Timeline, shown: TimeWindow): Q
   return { from, to, ...(isWhole ? {} : { shows: `${Math.floor(shown.fromMs)}-${Math.ceil(shown.toMs)}` }) };
 }
 
-/** What the node is asked for. */
-export function questionFor(range: Range, nowMs: number): Readonly<Record<string, number>> {
+/** Returns the API query for a range. */
+export function apiQueryFor(range: Range, nowMs: number): Readonly<Record<string, number>> {
   if (range.kind === "fixed") return { from: range.window.fromMs, to: range.window.toMs };
   return range.minutes === SPANS[0].minutes ? {} : { from: nowMs - range.minutes * MINUTE_MS, to: nowMs };
 }

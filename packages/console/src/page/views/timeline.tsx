@@ -7,18 +7,18 @@ import { replaceAddress } from "../navigation.ts";
 import { Failure } from "../parts/notice.tsx";
 import { Tabs } from "../parts/tabs.tsx";
 import { ask } from "../request.ts";
-import { queryFor, questionFor, rangeIn, SPANS, shownIn } from "./timeline-range.ts";
+import { apiQueryFor, queryFor, rangeIn, SPANS, shownIn } from "./timeline-range.ts";
 
 const EVERY_MS = 5000;
 
-/** What happened to the cluster, on one time axis. */
+/** Shows the cluster's events and metrics on one time axis. */
 export function TimelineView({ query }: { query: Query }) {
   const range = rangeIn(query);
-  const question = JSON.stringify(range);
+  const rangeKey = JSON.stringify(range);
   const read = useMemo(
     () => (path: string, options: { signal: AbortSignal }) =>
-      ask<ClusterTimeline>(path, { ...options, query: questionFor(JSON.parse(question), Date.now()) }),
-    [question],
+      ask<ClusterTimeline>(path, { ...options, query: apiQueryFor(JSON.parse(rangeKey), Date.now()) }),
+    [rangeKey],
   );
   const timeline = useLive("timeline", range.kind === "last" ? EVERY_MS : null, read);
   const tabs = SPANS.map(({ last, minutes, name }) => ({
@@ -31,7 +31,7 @@ export function TimelineView({ query }: { query: Query }) {
       <div class="title">
         <h1>Timeline</h1>
       </div>
-      <Tabs label="The last" tabs={tabs} />
+      <Tabs label="Time range" tabs={tabs} />
       {timeline.data !== undefined && <Drawn timeline={timeline.data} query={query} />}
       {timeline.error !== undefined && <Failure error={timeline.error} retry={timeline.reload} />}
     </>
@@ -43,21 +43,21 @@ function isSame(one: Query, other: Query): boolean {
 }
 
 function Drawn({ timeline, query }: { timeline: ClusterTimeline; query: Query }) {
-  const place = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const drawing = useRef<TimelineDrawing>(undefined);
   const latest = useRef({ timeline, query });
   latest.current = { timeline, query };
-  /** The address that this drawing has made itself. */
+  /** The last `shows` value that this drawing set itself. */
   const own = useRef(query.shows);
 
-  // At once with what the page shows: what the drawing tells would otherwise be of another state than this one.
+  // A layout effect, so that the drawing's callbacks never refer to an outdated state.
   useLayoutEffect(() => {
     const window = shownIn(latest.current.query);
-    drawing.current = drawTimeline(place.current!, latest.current.timeline, {
+    drawing.current = drawTimeline(container.current!, latest.current.timeline, {
       ...(window === undefined ? {} : { window }),
       onWindow: (shown) => {
         const { query: before, timeline: whole } = latest.current;
-        // Somebody is on the way to another address.
+        // A navigation to another address is in progress.
         if (!isSame(parseAddress(location.hash).query, before)) return;
         const next = queryFor(before, whole, shown);
         own.current = next.shows;
@@ -75,5 +75,5 @@ function Drawn({ timeline, query }: { timeline: ClusterTimeline; query: Query })
     drawing.current?.show(shownIn(query) ?? timeline);
   }, [query.shows]);
 
-  return <div ref={place} />;
+  return <div ref={container} />;
 }

@@ -23,7 +23,7 @@ export function TopicPartitions({ topic, from }: { topic: TopicDetails; from: nu
     { head: "Leader", cell: ({ leader }) => leader ?? "none", isExtra: true, class: "w-id" },
     { head: "Replicas", cell: (one) => <Replicas partition={one} />, isExtra: true },
     { head: "Records", cell: (one) => <Records partition={one} most={most} />, isNumber: true, class: "w-bar" },
-    { head: "First", cell: ({ startOffset }) => offset(startOffset), isNumber: true, isExtra: true, class: "w-offset" },
+    { head: "Start", cell: ({ startOffset }) => offset(startOffset), isNumber: true, isExtra: true, class: "w-offset" },
     { head: "End", cell: ({ endOffset }) => offset(endOffset), isNumber: true, isExtra: true, class: "w-offset" },
   ];
   return (
@@ -46,17 +46,17 @@ export function TopicPartitions({ topic, from }: { topic: TopicDetails; from: nu
 }
 
 function offset(text: string | null) {
-  return text === null ? "not known" : count(text);
+  return text === null ? "unknown" : count(text);
 }
 
 function PartitionState({ partition: { leader, replicas, isr } }: { partition: Partition }) {
   if (leader === null) return <State tone="bad">offline</State>;
   const missing = replicas.length - isr.length;
-  if (missing > 0) return <State tone="warn">lacks {missing === 1 ? "a replica" : `${missing} replicas`}</State>;
+  if (missing > 0) return <State tone="warn">out of sync: {missing === 1 ? "1 replica" : `${missing} replicas`}</State>;
   return <State tone="good">in sync</State>;
 }
 
-/** Those that are not in sync are struck out, and said to be so. */
+/** Out-of-sync replicas are struck through and have a tooltip. */
 function Replicas({ partition: { replicas, isr } }: { partition: Partition }) {
   return (
     <span class="replicas">
@@ -73,9 +73,9 @@ function Replicas({ partition: { replicas, isr } }: { partition: Partition }) {
   );
 }
 
-/** As offsets count them: compaction and transactions leave gaps. */
+/** The offset range, which exceeds the record count if compaction or transactions left gaps. */
 function Records({ partition, most }: { partition: Partition; most: number }) {
   const records = distance(partition.startOffset, partition.endOffset);
-  if (records === null) return <span class="muted">not known</span>;
+  if (records === null) return <span class="muted">unknown</span>;
   return <Bar share={Number(records) / most}>{count(records)}</Bar>;
 }

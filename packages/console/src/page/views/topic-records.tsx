@@ -8,8 +8,8 @@ import { type Following, useFollowing } from "../records/follow.ts";
 import { idOf, RecordTable } from "../records/list.tsx";
 import { type Pages, usePages } from "../records/pages.ts";
 import { RecordPanel, recordIdIn } from "../records/panel.tsx";
-import { placeOf, questionOf } from "../records/place.ts";
 import { ProduceDialog } from "../records/produce.tsx";
+import { recordQueryOf, startPositionOf } from "../records/start-position.ts";
 import { Toolbar } from "../records/toolbar.tsx";
 
 interface Props {
@@ -21,14 +21,14 @@ interface Props {
 export function RecordsView({ topic, partitionCount, query }: Props) {
   const [isProducing, setIsProducing] = useState(false);
   const list = useRef<HTMLDivElement>(null);
-  const place = placeOf(query);
-  const question = questionOf(query);
-  const pages = usePages(topic, question, place === "newest");
+  const position = startPositionOf(query);
+  const recordQuery = recordQueryOf(query);
+  const pages = usePages(topic, recordQuery, position === "newest");
   const isLive = query.live !== undefined;
   const following = useFollowing({
     topic,
-    partition: question.partition,
-    search: question.search,
+    partition: recordQuery.partition,
+    search: recordQuery.search,
     cursor: isLive ? pages.newer : undefined,
     isHeld: () => isBeingRead(list.current),
   });
@@ -60,18 +60,18 @@ export function RecordsView({ topic, partitionCount, query }: Props) {
             Follow
           </button>
           <button type="button" class="primary" onClick={() => setIsProducing(true)}>
-            Write a record
+            Produce a record
           </button>
         </div>
       </div>
-      <Told pages={pages} following={following} isSearching={question.search !== undefined}>
-        {question.partition === undefined && (pages.partitionsRead ?? partitionCount) < partitionCount && (
+      <StatusLine pages={pages} following={following} isSearching={recordQuery.search !== undefined}>
+        {recordQuery.partition === undefined && (pages.partitionsRead ?? partitionCount) < partitionCount && (
           <span>
-            These are the {counted(pages.partitionsRead!, "partition")} with the newest records. Choose one for all of
-            its own.
+            Showing the {counted(pages.partitionsRead!, "partition")} with the newest records. Select a partition to see
+            any other.
           </span>
         )}
-      </Told>
+      </StatusLine>
       <div class={chosen === null ? "browser" : "browser has-record"}>
         <div class="list" ref={list}>
           {records.length > 0 && (
@@ -84,7 +84,12 @@ export function RecordsView({ topic, partitionCount, query }: Props) {
               choose={(record) => replaceAddress(path, { ...query, record })}
             />
           )}
-          <End pages={pages} isEmpty={records.length === 0} topic={topic} isFiltered={isFiltered(question, place)} />
+          <End
+            pages={pages}
+            isEmpty={records.length === 0}
+            topic={topic}
+            isFiltered={isFiltered(recordQuery, position)}
+          />
         </div>
         {chosen !== null && (
           <RecordPanel
@@ -108,25 +113,30 @@ export function RecordsView({ topic, partitionCount, query }: Props) {
   );
 }
 
-/** Whoever points at a row, has one in focus, or has gone down the page wants it to stay. */
+/** The list must not move while the viewer hovers over a row, has one focused, or has scrolled down. */
 function isBeingRead(list: HTMLElement | null): boolean {
   if (list === null) return false;
   return list.querySelector("tbody:hover, tbody :focus-visible") !== null || list.getBoundingClientRect().top < 0;
 }
 
-function isFiltered(question: ReturnType<typeof questionOf>, place: string): boolean {
-  return question.partition !== undefined || question.search !== undefined || place === "offset" || place === "time";
+function isFiltered(recordQuery: ReturnType<typeof recordQueryOf>, position: string): boolean {
+  return (
+    recordQuery.partition !== undefined ||
+    recordQuery.search !== undefined ||
+    position === "offset" ||
+    position === "time"
+  );
 }
 
-interface ToldProps {
+interface StatusLineProps {
   readonly pages: Pages;
   readonly following: Following;
   readonly isSearching: boolean;
   readonly children: ComponentChildren;
 }
 
-/** One line of one height above the list, whatever happens. It stays in sight. */
-function Told({ pages, following, isSearching, children }: ToldProps) {
+/** A sticky status line above the list, with a constant height. */
+function StatusLine({ pages, following, isSearching, children }: StatusLineProps) {
   const { state, waiting, skipped } = following;
   const show = () => {
     following.show();
@@ -136,10 +146,10 @@ function Told({ pages, following, isSearching, children }: ToldProps) {
     <div class="told">
       <span role="status">
         {state === "on" && "Following new records."}
-        {state === "broken" && "The node does not answer. Trying again …"}
-        {state === "ended" && (following.error || "The node has ended this.")}
-        {state === "off" && isSearching && !pages.isLoading && foundWords(pages)}
-        {state === "off" && pages.isLoading && isSearching && "Searching …"}
+        {state === "broken" && "The node is not responding. Reconnecting…"}
+        {state === "ended" && (following.error || "The node closed the stream.")}
+        {state === "off" && isSearching && !pages.isLoading && searchSummary(pages)}
+        {state === "off" && pages.isLoading && isSearching && "Searching…"}
       </span>
       {waiting.length > 0 && (
         <button type="button" class="quiet" onClick={show}>
@@ -147,13 +157,13 @@ function Told({ pages, following, isSearching, children }: ToldProps) {
         </button>
       )}
       {children}
-      {skipped > 0 && <span class="muted">{count(skipped)} came too fast to be shown.</span>}
+      {skipped > 0 && <span class="muted">{count(skipped)} skipped because they arrived too fast.</span>}
     </div>
   );
 }
 
-function foundWords({ records, scanned }: Pages): string {
-  return `${counted(records.length, "record")} found among ${count(scanned)}.`;
+function searchSummary({ records, scanned }: Pages): string {
+  return `${counted(records.length, "record")} found in ${count(scanned)} scanned.`;
 }
 
 function End({
@@ -169,18 +179,17 @@ function End({
 }) {
   const { isLoading, error, more } = pages;
   if (error !== undefined) return <Failure error={error} {...(more === null ? {} : { retry: more })} />;
-  if (isEmpty && isLoading) return <p class="loading">Loading …</p>;
+  if (isEmpty && isLoading) return <p class="loading">Loading…</p>;
   if (more !== null || isLoading) {
     return (
       <p class="more">
         <button type="button" onClick={more ?? undefined} disabled={isLoading}>
-          {isLoading ? "Loading …" : isEmpty ? "Search on" : "More"}
+          {isLoading ? "Loading…" : isEmpty ? "Continue searching" : "More"}
         </button>
       </p>
     );
   }
-  if (!isEmpty) return <p class="more muted">That is all.</p>;
-  if (isFiltered)
-    return <Empty title="No records here">Look in another partition, from another place, or for something else.</Empty>;
+  if (!isEmpty) return <p class="more muted">No more records.</p>;
+  if (isFiltered) return <Empty title="No matching records">Try another partition, start position or search.</Empty>;
   return <Empty title="No records yet" command={`echo hello | chronik produce ${topic}`} />;
 }

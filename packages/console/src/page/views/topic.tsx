@@ -2,10 +2,10 @@ import type { TopicDetails } from "../../api.ts";
 import { linkTo, type Query } from "../address.ts";
 import { counted } from "../format.ts";
 import { useLive } from "../live.ts";
-import { Answer, Empty } from "../parts/notice.tsx";
-import { placeIn } from "../parts/pager.tsx";
+import { Empty, Loaded } from "../parts/notice.tsx";
+import { pageOffsetIn } from "../parts/pager.tsx";
 import { Tabs } from "../parts/tabs.tsx";
-import { Foreign } from "../parts/text.tsx";
+import { Untrusted } from "../parts/text.tsx";
 import { Settings } from "./settings-table.tsx";
 import { PARTITIONS_PAGE, TopicPartitions } from "./topic-partitions.tsx";
 import { RecordsView } from "./topic-records.tsx";
@@ -17,7 +17,7 @@ const TABS = [
 ] as const;
 
 export function TopicView({ name, part, query }: { name: string; part: string | undefined; query: Query }) {
-  const from = part === "partitions" ? placeIn(query.from) : 0;
+  const from = part === "partitions" ? pageOffsetIn(query.from) : 0;
   const limit = part === "partitions" ? PARTITIONS_PAGE : 1;
   const path = `topics/${encodeURIComponent(name)}?offset=${from}&limit=${limit}`;
   const topic = useLive<TopicDetails>(path, part === "partitions" ? 3000 : null);
@@ -26,34 +26,34 @@ export function TopicView({ name, part, query }: { name: string; part: string | 
     <>
       <div class="title">
         <h1>
-          <Foreign text={name} />
+          <Untrusted text={name} />
         </h1>
         <p class="muted">
-          {/* The place is kept, so that nothing moves when the answer comes. */}
+          {/* Reserve the line, so that the layout does not shift when the data loads. */}
           {partitionCount === undefined ? "\u00a0" : counted(partitionCount, "partition")}
         </p>
       </div>
       <Tabs
-        label={`Parts of ${name}`}
+        label={`Views of ${name}`}
         tabs={TABS.map((tab) => ({
           name: tab.name,
           href: linkTo(["topics", name, ...(tab.part === undefined ? [] : [tab.part])]),
           isCurrent: tab.part === part,
         }))}
       />
-      <Answer of={topic}>
+      <Loaded of={topic}>
         {(data) =>
           part === "partitions" ? (
             <TopicPartitions topic={data} from={from} />
           ) : part === "settings" && data.configsDenied !== null ? (
-            <Empty title="You may not see the settings of this topic">{data.configsDenied}</Empty>
+            <Empty title="You are not authorized to view this topic's settings">{data.configsDenied}</Empty>
           ) : part === "settings" ? (
             <Settings entries={data.configs} query={query} path={["topics", name, "settings"]} />
           ) : (
             <RecordsView topic={name} partitionCount={data.partitionCount} query={query} />
           )
         }
-      </Answer>
+      </Loaded>
     </>
   );
 }

@@ -4,11 +4,11 @@ import { count, counted } from "../format.ts";
 import { useLive } from "../live.ts";
 import { replaceAddress } from "../navigation.ts";
 import { State } from "../parts/bar.tsx";
-import { Answer, Empty } from "../parts/notice.tsx";
-import { Pager, placeIn } from "../parts/pager.tsx";
+import { Empty, Loaded } from "../parts/notice.tsx";
+import { Pager, pageOffsetIn } from "../parts/pager.tsx";
 import { Search } from "../parts/search.tsx";
 import { type Column, Table } from "../parts/table.tsx";
-import { Foreign } from "../parts/text.tsx";
+import { Untrusted } from "../parts/text.tsx";
 
 const PAGE = 100;
 
@@ -19,7 +19,7 @@ const COLUMNS: readonly Column<Topic>[] = [
     head: "Topic",
     cell: (topic) => (
       <a href={linkTo(["topics", topic.name])}>
-        <Foreign text={topic.name} />
+        <Untrusted text={topic.name} />
       </a>
     ),
   },
@@ -36,7 +36,7 @@ const COLUMNS: readonly Column<Topic>[] = [
 
 export function TopicsView({ query }: { query: Query }) {
   const { search = "" } = query;
-  const from = placeIn(query.from);
+  const from = pageOffsetIn(query.from);
   const topics = useLive<TopicList>(`topics${queryText({ search, offset: from, limit: PAGE })}`, 5000);
   return (
     <>
@@ -48,7 +48,7 @@ export function TopicsView({ query }: { query: Query }) {
           onSearch={(text) => replaceAddress(["topics"], { search: text })}
         />
       </div>
-      <Answer of={topics}>
+      <Loaded of={topics}>
         {(data) => (
           <>
             <p class="unseen" role="status">
@@ -68,28 +68,28 @@ export function TopicsView({ query }: { query: Query }) {
             />
           </>
         )}
-      </Answer>
+      </Loaded>
     </>
   );
 }
 
 function TopicState({ topic }: { topic: Topic }) {
   if (topic.offline > 0) return <State tone="bad">{count(topic.offline)} offline</State>;
-  if (topic.underReplicated > 0) return <State tone="warn">{count(topic.underReplicated)} lack a replica</State>;
+  if (topic.underReplicated > 0) return <State tone="warn">{count(topic.underReplicated)} under-replicated</State>;
   return <State tone="good">{topic.isInternal ? "in sync, internal" : "in sync"}</State>;
 }
 
 function NoTopics({ search }: { search: string }) {
   if (search !== "") {
     return (
-      <Empty title="No topic has that in its name">
+      <Empty title="No matching topics">
         <a href="#/topics">Show all topics</a>
       </Empty>
     );
   }
   return (
     <Empty title="No topics yet" command="echo hello | chronik produce greetings">
-      A topic begins with its first record:
+      Produce a record to create one:
     </Empty>
   );
 }

@@ -31,7 +31,7 @@ export class ClientWorld {
     return this.world.cluster;
   }
 
-  /** What every client needs. */
+  /** Returns the options common to all clients. */
   client(id: string): ClientOptions {
     return {
       id,
@@ -49,13 +49,13 @@ export class ClientWorld {
     return client;
   }
 
-  /** Stops all clients and waits until they have ended what they do. */
+  /** Stops all clients and waits until they are idle. */
   stopClients(withinMs = 60_000): void {
     for (const client of this.clients) client.stop();
     this.world.until(() => this.clients.every((client) => client.idle), withinMs);
   }
 
-  /** The topic as it is now, to its end. */
+  /** Reads the whole topic. */
   readLogs(): readonly FinalLog[] {
     let logs: readonly FinalLog[] | undefined;
     const reader = new LogReader({
@@ -87,7 +87,7 @@ export class ClientWorld {
     return offsets!;
   }
 
-  /** The names and details of what is wrong. */
+  /** Checks the history and returns the name and detail of each anomaly. */
   anomalies(logs: readonly FinalLog[]): string[] {
     return checkHistory({ history: this.history, logs }).map(({ name, detail }) => `${name}: ${detail}`);
   }

@@ -21,22 +21,25 @@ const PORT = 9092;
 const LATENCY_MS = 1;
 const LENGTH_BYTES = 4;
 
-/** A request that came in, and the means to answer it. */
+/** A received request, with functions to respond to it. */
 export interface Incoming<Api extends AnyApi> {
   readonly node: number;
   readonly version: number;
   readonly body: RequestOf<Api>;
   readonly atMs: number;
   respond(body: ResponseInputOf<Api>): void;
-  /** Sends these bytes as they are. */
+  /** Sends raw bytes. */
   raw(bytes: Uint8Array): void;
-  /** Hangs up. */
+  /** Closes the connection. */
   close(): void;
 }
 
 type AnyHandler = (incoming: Incoming<AnyApi>) => void;
 
-/** Brokers of which a test says what they answer: `node1` to `node3`, each a millisecond away. ApiVersions and Metadata they know. */
+/**
+ * Mock brokers `node1` to `node3`, with 1 ms of latency, whose responses a test scripts. ApiVersions and Metadata have
+ * default handlers.
+ */
 export class ScriptedBrokers implements Dialer {
   readonly queue = new EventQueue();
   readonly history = new History(this.queue);
@@ -45,7 +48,7 @@ export class ScriptedBrokers implements Dialer {
   readonly dialled: { readonly host: string; readonly atMs: number }[] = [];
   readonly topic = "t";
   readonly topicId = "000000000000000000000000000000aa";
-  /** The most bytes in one delivery. */
+  /** Maximum bytes per delivery. */
   fragmentBytes = Number.POSITIVE_INFINITY;
   /** By partition. */
   leaders = [{ leaderId: 1, leaderEpoch: 0 }];
@@ -60,7 +63,7 @@ export class ScriptedBrokers implements Dialer {
     this.on(metadata, ({ respond }) => respond(this.#metadata()));
   }
 
-  /** Options for a client `id` of these brokers. */
+  /** Returns the options for a client of these brokers. */
   options(id: string): ClientOptions {
     const bootstrap = [{ host: "node1", port: PORT }];
     const { queue, history } = this;

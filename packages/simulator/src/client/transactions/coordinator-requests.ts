@@ -15,25 +15,26 @@ import type { ProducerIdentity } from "../producer-identity.ts";
 import { type Steps, step } from "../steps.ts";
 import { additionVerdict, coordinatorVerdict, type Verdict } from "./verdicts.ts";
 
-/** What came of a request in the end. */
-export interface Told {
+/** The final result of a request, after retries. */
+export interface CoordinatorResult {
   readonly verdict: Exclude<Verdict, "retry">;
   readonly error: number;
-  /** How often it was sent, as far as that is known: after a lost answer the first one may have taken effect. */
+  /** Number of attempts that were sent. After a lost response, an earlier attempt may have taken effect. */
   readonly attempts: number;
-  /** Where the answer names one. */
+  /** The identity in the response, if any. */
   readonly identity: ProducerIdentity | null;
 }
 
-/** An answer as all requests have it in common. */
-interface Answered {
+/** The fields common to all coordinator responses. */
+interface CoordinatorResponse {
   readonly error: number;
   readonly verdict: Verdict;
   readonly identity?: ProducerIdentity;
 }
 
 /**
- * What a transactional producer asks coordinators: one thing at a time, and again until the answer is definite. A lost answer makes it look for the coordinator anew.
+ * A transactional producer's coordinator requests. They are sent one at a time and retried until the result is
+ * definite. A lost response triggers coordinator rediscovery.
  */
 export class CoordinatorRequests {
   readonly #cluster: ClusterClient;
@@ -47,9 +48,9 @@ export class CoordinatorRequests {
     this.#transactions = new CoordinatorLink(cluster, transactionalId, "transaction");
   }
 
-  /** `expected`: who the producer has been until now, where it only wants a new epoch (KIP-360). */
-  initProducerId(timeoutMs: number, expected: ProducerIdentity | null): Steps<Told> {
-    return this.#ask(this.#transactions, initProducerId, {
+  /** `expected` is the producer's current identity if it only needs an epoch bump (KIP-360). */
+  initProducerId(timeoutMs: number, expected: ProducerIdentity | null): Steps<CoordinatorResult> {
+    return this.#request(this.#transactions, initProducerId, {
       body: (version) => ({
         transactionalId: this.#transactionalId,
         transactionTimeoutMs: timeoutMs,
@@ -62,8 +63,8 @@ export class CoordinatorRequests {
     });
   }
 
-  addPartitions(identity: ProducerIdentity, topic: string, partitions: readonly number[]): Steps<Told> {
-    return this.#ask(this.#transactions, addPartitionsToTxn, {
+  addPartitions(identity: ProducerIdentity, topic: string, partitions: readonly number[]): Steps<CoordinatorResult> {
+    return this.#request(this.#transactions, addPartitionsToTxn, {
       body: () => ({
         v3AndBelowTransactionalId: this.#transactionalId,
         v3AndBelowProducerId: identity.producerId,
@@ -79,18 +80,18 @@ export class CoordinatorRequests {
     });
   }
 
-  addOffsets(identity: ProducerIdentity, groupId: string): Steps<Told> {
-    return this.#ask(this.#transactions, addOffsetsToTxn, {
+  addOffsets(identity: ProducerIdentity, groupId: string): Steps<CoordinatorResult> {
+    return this.#request(this.#transactions, addOffsetsToTxn, {
       body: () => ({ transactionalId: this.#transactionalId, ...identity, groupId }),
       read: ({ errorCode }) => simple(errorCode),
     });
   }
 
-  /** What the transaction commits for its group, under its own name. */
-  commitOffsets(identity: ProducerIdentity, { name, offsets }: TransactionValue): Steps<Told> {
+  /** Commits the transaction's group offset, with the transaction name as metadata. */
+  commitOffsets(identity: ProducerIdentity, { name, offsets }: TransactionValue): Steps<CoordinatorResult> {
     const { group, topic, partition, offset } = offsets!;
     const committed = { partitionIndex: partition, committedOffset: offset, committedMetadata: name };
-    return this.#ask(this.#linkTo(group), txnOffsetCommit, {
+    return this.#request(this.#linkTo(group), txnOffsetCommit, {
       body: () => ({
         transactionalId: this.#transactionalId,
         groupId: group,
@@ -101,8 +102,8 @@ export class CoordinatorRequests {
     });
   }
 
-  end(identity: ProducerIdentity, commits: boolean): Steps<Told> {
-    return this.#ask(this.#transactions, endTxn, {
+  end(identity: ProducerIdentity, commits: boolean): Steps<CoordinatorResult> {
+    return this.#request(this.#transactions, endTxn, {
       body: () => ({ transactionalId: this.#transactionalId, ...identity, committed: commits }),
       read: ({ errorCode, producerId, producerEpoch }) => {
         return { ...simple(errorCode), ...(producerId >= 0 && { identity: { producerId, producerEpoch } }) };
@@ -116,27 +117,27 @@ export class CoordinatorRequests {
     return link;
   }
 
-  *#ask<Api extends AnyApi>(
+  *#request<Api extends AnyApi>(
     link: CoordinatorLink,
     api: Api,
-    how: Pick<Request<Api>, "body"> & { read: (body: ResponseBody<Api>) => Answered },
-  ): Steps<Told> {
+    how: Pick<Request<Api>, "body"> & { read: (body: ResponseBody<Api>) => CoordinatorResponse },
+  ): Steps<CoordinatorResult> {
     for (let attempts = 0; ; ) {
-      const answer = yield* step<AnswerOf<Api>>((done) => link.ask({ api, body: how.body, done }));
-      if (answer.kind !== "failed" || answer.sent) attempts++;
-      if (answer.kind === "answered") {
-        const { error, verdict, identity = null } = how.read(answer.body);
+      const response = yield* step<OutcomeOf<Api>>((done) => link.send({ api, body: how.body, done }));
+      if (response.kind !== "failed" || response.sent) attempts++;
+      if (response.kind === "responded") {
+        const { error, verdict, identity = null } = how.read(response.body);
         link.noteError(error);
         if (verdict !== "retry") return { verdict, error, attempts, identity };
       }
-      yield* step<void>((done) => this.#cluster.life.after(this.#cluster.retryBackoffMs, done));
+      yield* step<void>((done) => this.#cluster.lifecycle.after(this.#cluster.retryBackoffMs, done));
     }
   }
 }
 
-type AnswerOf<Api extends AnyApi> = Parameters<Request<Api>["done"]>[0];
-type ResponseBody<Api extends AnyApi> = Extract<AnswerOf<Api>, { kind: "answered" }>["body"];
+type OutcomeOf<Api extends AnyApi> = Parameters<Request<Api>["done"]>[0];
+type ResponseBody<Api extends AnyApi> = Extract<OutcomeOf<Api>, { kind: "responded" }>["body"];
 
-function simple(error: number): Answered {
+function simple(error: number): CoordinatorResponse {
   return { error, verdict: coordinatorVerdict(error) };
 }

@@ -1,7 +1,7 @@
 import type { History } from "../../history/history.ts";
 import type { SendOperation } from "../../history/operation.ts";
 import type { ClusterClient } from "../cluster-client.ts";
-import { errorName, isRefusal } from "../produce-errors.ts";
+import { errorName, isRejection } from "../produce-errors.ts";
 import { type BatchOutcome, sendBatches } from "../produce-request.ts";
 import { ProducerBatch } from "../producer-batch.ts";
 import type { ProducerIdentity } from "../producer-identity.ts";
@@ -13,29 +13,30 @@ export interface TransactionRecordsOptions {
   readonly topic: string;
   readonly partitions: number;
   readonly transactionalId: string;
-  /** Requests to a node that may be under way. */
+  /** Maximum in-flight requests per node. */
   readonly inFlightMax: number;
   readonly valueBytes: number;
   readonly deliveryTimeoutMs: number;
-  /** The timestamp of records that are sent now. */
+  /** Returns the timestamp for records sent now. */
   readonly stamp: () => number;
-  /** A batch was given up: its transaction cannot be committed any more. */
+  /** Called when a batch is abandoned, after which its transaction cannot be committed. */
   readonly onFailure: (verdict: "abort" | "fatal", error: string) => void;
 }
 
 interface Queue {
   readonly partition: number;
-  /** In the order of their sequences; those that are not acknowledged. */
+  /** Unacknowledged batches in sequence order. */
   readonly batches: ProducerBatch[];
   nextSequence: number;
 }
 
 /**
- * The records of a producer's transactions, on their way to the leaders of their partitions.
+ * Sends a transactional producer's records to the partition leaders.
  *
  * Invariants:
- * - A partition's sequences go on from one transaction to the next for as long as the identity is the same.
- * - A batch is sent again for as long as it may come to something and there is time; after one was given up no further one is begun, as in Kafka's own producer.
+ * - A partition's sequence numbers continue across transactions as long as the identity is unchanged.
+ * - A batch is retried while its error is retriable and it has not timed out. Once a batch is abandoned, no new batch
+ *   is started, as in Kafka's producer.
  */
 export class TransactionRecords {
   readonly #options: TransactionRecordsOptions;
@@ -56,7 +57,7 @@ export class TransactionRecords {
     options.cluster.onMetadata(() => this.#pump());
   }
 
-  /** From now on records are sent in this name; a new one begins its sequences at 0. */
+  /** Sets the identity for subsequent records. A new identity resets the sequence numbers to 0. */
   identify(identity: ProducerIdentity): void {
     const { producerId, producerEpoch } = this.#identity ?? { producerId: -1, producerEpoch: -1 };
     this.#failed = false;
@@ -68,10 +69,10 @@ export class TransactionRecords {
   /** Sends records to one partition, in one batch. */
   send(partition: number, sends: readonly SendOperation[]): void {
     const queue = this.#queues[partition]!;
-    const { life } = this.#options.cluster;
+    const { lifecycle } = this.#options.cluster;
     const batch = new ProducerBatch({
       partition,
-      createdAtMs: life.nowMs,
+      createdAtMs: lifecycle.nowMs,
       recordsMax: sends.length,
       valueBytes: this.#options.valueBytes,
       transactional: true,
@@ -81,17 +82,17 @@ export class TransactionRecords {
     batch.baseSequence = queue.nextSequence;
     queue.nextSequence += sends.length;
     queue.batches.push(batch);
-    batch.expiry = life.after(this.#options.deliveryTimeoutMs, () => this.#expire(batch));
+    batch.expiry = lifecycle.after(this.#options.deliveryTimeoutMs, () => this.#expire(batch));
     this.#pump();
   }
 
-  /** `done` is called once nothing is on its way any more. */
+  /** Calls `done` once no batch is pending. */
   whenFlushed(done: () => void): void {
     this.#onFlushed = done;
     this.#pump();
   }
 
-  /** The producer dies: tells what is known. */
+  /** Records the known outcome of all batches when the producer is killed. */
   abandon(): void {
     for (const { batches } of this.#queues) {
       for (const batch of [...batches]) this.#giveUp(batch, "the producer died");
@@ -99,9 +100,9 @@ export class TransactionRecords {
   }
 
   #pump(): void {
-    const { life } = this.#options.cluster;
-    if (life.ended) return;
-    while (this.#sendRound(life.nowMs));
+    const { lifecycle } = this.#options.cluster;
+    if (lifecycle.ended) return;
+    while (this.#sendRound(lifecycle.nowMs));
     const isWaiting = this.#queues.some(({ batches }) => batches.some(({ inFlight }) => !inFlight));
     if (isWaiting) this.#pumpLater();
     if (this.#onFlushed === null || this.#queues.some(({ batches }) => batches.length > 0)) return;
@@ -110,7 +111,7 @@ export class TransactionRecords {
     done();
   }
 
-  /** One request to each node for which there is something, with at most one batch of a partition. */
+  /** Sends one request to each node that has ready batches, with at most one batch per partition. */
   #sendRound(nowMs: number): boolean {
     const batchesByNode = new Map<number, ProducerBatch[]>();
     for (const { partition, batches } of this.#queues) {
@@ -125,7 +126,7 @@ export class TransactionRecords {
     return batchesByNode.size > 0;
   }
 
-  /** The leader, if it can take a request now. */
+  /** Returns the leader if a request can be sent to it now. */
   #nodeFor(partition: number): number | undefined {
     const { cluster, topic, inFlightMax } = this.#options;
     const leader = cluster.metadata.leader(topic, partition);
@@ -147,12 +148,12 @@ export class TransactionRecords {
     const common = { cluster, history, topic, transactionalId, acks: -1, timeoutMs, timestamp: stamp() } as const;
     sendBatches({ ...common, node, batches }, (outcomes) => {
       this.#nodeInFlight.set(node, this.#nodeInFlight.get(node)! - 1);
-      for (const [at, outcome] of outcomes.entries()) this.#answered(batches[at]!, outcome);
+      for (const [at, outcome] of outcomes.entries()) this.#onOutcome(batches[at]!, outcome);
       this.#pump();
     });
   }
 
-  #answered(batch: ProducerBatch, outcome: BatchOutcome): void {
+  #onOutcome(batch: ProducerBatch, outcome: BatchOutcome): void {
     const { cluster } = this.#options;
     batch.inFlight = false;
     if (batch.settled) return;
@@ -160,10 +161,11 @@ export class TransactionRecords {
     const verdict = outcome.kind === "failed" ? "retry" : produceVerdict(outcome.errorCode, isNext);
     if (outcome.kind === "failed") batch.uncertain ||= outcome.sent;
     else if (verdict === "ok") return this.#acked(batch, outcome.baseOffset);
-    else if (!isRefusal(outcome.errorCode)) batch.uncertain = true;
+    else if (!isRejection(outcome.errorCode)) batch.uncertain = true;
     cluster.refresh();
-    if (verdict === "retry") batch.retryAtMs = cluster.life.nowMs + cluster.retryBackoffMs;
-    else if (outcome.kind === "answered") this.#fail(batch, verdict as "abort" | "fatal", errorName(outcome.errorCode));
+    if (verdict === "retry") batch.retryAtMs = cluster.lifecycle.nowMs + cluster.retryBackoffMs;
+    else if (outcome.kind === "responded")
+      this.#fail(batch, verdict as "abort" | "fatal", errorName(outcome.errorCode));
   }
 
   #acked(batch: ProducerBatch, baseOffset: number): void {
@@ -175,7 +177,7 @@ export class TransactionRecords {
 
   #expire(batch: ProducerBatch): void {
     if (batch.settled) return;
-    this.#fail(batch, "abort", "not delivered in time");
+    this.#fail(batch, "abort", "delivery timed out");
     this.#pump();
   }
 
@@ -184,7 +186,7 @@ export class TransactionRecords {
     this.#failed = true;
     this.#giveUp(batch, error);
     if (isFirst || verdict === "fatal") this.#options.onFailure(verdict, error);
-    // What was never sent is not begun any more.
+    // Abandon the batches that were never sent.
     for (const { batches } of this.#queues) {
       for (const other of batches.filter(({ sends }) => (sends[0]?.attempts ?? 0) === 0)) this.#giveUp(other, error);
     }
@@ -209,8 +211,8 @@ export class TransactionRecords {
   #pumpLater(): void {
     if (this.#pumpTimerSet) return;
     this.#pumpTimerSet = true;
-    const { life, retryBackoffMs } = this.#options.cluster;
-    life.after(retryBackoffMs, () => {
+    const { lifecycle, retryBackoffMs } = this.#options.cluster;
+    lifecycle.after(retryBackoffMs, () => {
       this.#pumpTimerSet = false;
       this.#pump();
     });

@@ -17,7 +17,7 @@ import { TransactionalProducer, type TransactionalProducerOptions } from "./tran
 
 const PARTITIONS = 3;
 
-/** Brokers that say yes to everything, unless a test says otherwise, and count epochs as `transaction.version` wants it. */
+/** Sets up brokers that accept every request by default and bump epochs according to `transaction.version`. */
 function transacting(options: Partial<TransactionalProducerOptions> = {}) {
   const brokers = new ScriptedBrokers();
   brokers.leaders = Array.from({ length: PARTITIONS }, (_, at) => ({ leaderId: 1 + at, leaderEpoch: 0 }));
@@ -70,7 +70,7 @@ function transacting(options: Partial<TransactionalProducerOptions> = {}) {
   });
   producer.start();
   const transactions = () => brokers.history.of("transaction");
-  /** Another producer gets the same transactional id. */
+  /** Another producer takes over the transactional id. */
   const rival = () => {
     const value = { f: "init-producer", transactionalId: "id", producerId: 7, producerEpoch: 99 } as const;
     brokers.history.done("y", value);
@@ -82,7 +82,7 @@ function transacting(options: Partial<TransactionalProducerOptions> = {}) {
   return { brokers, producer, errors, transactions, rival, stop };
 }
 
-/** What a Produce says of the producer, by partition. */
+/** Returns the producer header fields of a Produce request, by partition. */
 function batchesOf(incoming: Incoming<never>) {
   const body = incoming.body as unknown as RequestOf<typeof produce>;
   return body.topicData[0]!.partitionData.map(({ index, records }) => {
@@ -95,8 +95,8 @@ function batchesOf(incoming: Incoming<never>) {
 
 const named = (brokers: ScriptedBrokers, name: string) => brokers.named(name) as unknown as Incoming<never>[];
 
-describe("a transactional producer", () => {
-  it.each([1, 2] as const)("commits and aborts, and tells the history which (version %i)", (transactionVersion) => {
+describe("TransactionalProducer", () => {
+  it.each([1, 2] as const)("commits and aborts, and records each outcome (version %i)", (transactionVersion) => {
     const { brokers, producer, transactions, stop } = transacting({ transactionVersion });
     brokers.queue.runFor(1000);
     stop();
@@ -112,7 +112,7 @@ describe("a transactional producer", () => {
     expect(brokers.history.of("report")).toEqual([]);
   });
 
-  it("with version 2 leaves it to brokers to enter partitions, and begins each transaction in the epoch that it is given", () => {
+  it("with version 2, lets brokers add partitions and starts each transaction in the returned epoch", () => {
     const { brokers, stop } = transacting();
     brokers.queue.runFor(1000);
     stop();
@@ -126,7 +126,7 @@ describe("a transactional producer", () => {
     expect(new Set(batches.map(({ epoch }) => epoch)).size).toBeGreaterThan(5);
   });
 
-  it("with version 1 enters partitions before it sends there, and goes on with its sequences", () => {
+  it("with version 1, adds partitions before producing and continues its sequences", () => {
     const { brokers, stop } = transacting({ transactionVersion: 1 });
     brokers.queue.runFor(1000);
     stop();
@@ -147,7 +147,7 @@ describe("a transactional producer", () => {
     expect(next.size).toBe(PARTITIONS);
   });
 
-  it("asks again where a commit is not answered, and takes the answer for that of the first", () => {
+  it("retries a commit that gets no response and uses the result of the retry", () => {
     const { brokers, producer, transactions, stop } = transacting({ abortPercent: 0 });
     let lost = 0;
     brokers.on(endTxn, ({ respond, close }) => {
@@ -162,11 +162,11 @@ describe("a transactional producer", () => {
     expect(transactions().some(({ type }) => type === "info")).toBe(false);
   });
 
-  it("does not know how a transaction ended that was refused after a lost answer", () => {
+  it("records an unknown outcome if a commit is rejected after a lost response", () => {
     const { brokers, producer, transactions, rival } = transacting({ abortPercent: 0 });
-    let asked = 0;
+    let requested = 0;
     brokers.on(endTxn, ({ respond, close }) =>
-      asked++ === 0 ? close() : respond({ errorCode: errorCodes.PRODUCER_FENCED }),
+      requested++ === 0 ? close() : respond({ errorCode: errorCodes.PRODUCER_FENCED }),
     );
     rival();
     brokers.queue.runFor(1000);
@@ -174,7 +174,7 @@ describe("a transactional producer", () => {
     expect(transactions().at(-1)!.type).toBe("info");
   });
 
-  it("is over when another one has its id, and what it had begun is not committed", () => {
+  it("stops when another producer takes its id, and its open transaction is not committed", () => {
     const { brokers, producer, errors, transactions, rival } = transacting({ abortPercent: 0 });
     errors.end.push(errorCodes.PRODUCER_FENCED);
     rival();
@@ -185,7 +185,7 @@ describe("a transactional producer", () => {
   });
 
   it.each([1, 2] as const)(
-    "aborts where records cannot be written, and goes on in a new epoch (version %i)",
+    "aborts if records cannot be written and continues in a new epoch (version %i)",
     (transactionVersion) => {
       const { brokers, producer, errors, transactions, stop } = transacting({ transactionVersion, abortPercent: 0 });
       errors.produce.push(errorCodes.INVALID_TXN_STATE);
@@ -201,7 +201,7 @@ describe("a transactional producer", () => {
     },
   );
 
-  it("says that a transaction may be committed if it dies while it asks for that, and else that it is not", () => {
+  it("when killed, records the transaction as indefinite during a commit and as failed otherwise", () => {
     for (const atCommit of [true, false]) {
       const { brokers, producer, transactions } = transacting({ abortPercent: 0, pauseMs: 5 });
       brokers.on(atCommit ? endTxn : produce, () => producer.kill());
@@ -211,12 +211,12 @@ describe("a transactional producer", () => {
     }
   });
 
-  it("reports an answer that nobody gets who does everything right", () => {
+  it("reports an error that a correct client never receives", () => {
     const { brokers, errors } = transacting({ abortPercent: 0 });
     errors.end.push(errorCodes.PRODUCER_FENCED);
     brokers.queue.runFor(1000);
     expect(brokers.history.of("report").map(({ name, detail }) => `${name} ${detail}`)).toEqual([
-      "unexpected-transaction-error id: EndTxn was answered PRODUCER_FENCED",
+      "unexpected-transaction-error id: EndTxn returned PRODUCER_FENCED",
     ]);
   });
 });

@@ -3,42 +3,48 @@ import { ClusterClient } from "../cluster-client.ts";
 import type { ClientOptions, ClientProcess, VersionCaps } from "../ports.ts";
 import { errorName } from "../produce-errors.ts";
 import type { ProducerIdentity } from "../producer-identity.ts";
-import { type Steps, step, walk } from "../steps.ts";
-import { CoordinatorRequests, type Told } from "./coordinator-requests.ts";
+import { runSteps, type Steps, step } from "../steps.ts";
+import { CoordinatorRequests, type CoordinatorResult } from "./coordinator-requests.ts";
 import { TransactionRecords } from "./transaction-records.ts";
 
-/** Times are milliseconds of simulated time. */
+/** Times are in simulated milliseconds. */
 export interface TransactionalProducerOptions extends ClientOptions {
-  /** Several clients may have the same: the last one that is initialised fences the others. */
+  /** May be shared by several clients. The last one to initialize fences the others. */
   readonly transactionalId: string;
   readonly topic: string;
-  /** How many partitions the topic has. */
+  /** Partition count of the topic. */
   readonly partitions: number;
-  /** Kafka's `transaction.version`: with 1 the producer enters partitions into its transactions, with 2 brokers do. Default 2. */
+  /**
+   * Kafka's `transaction.version`. With 1, the producer adds partitions to the transaction; with 2, brokers do. Default
+   * 2.
+   */
   readonly transactionVersion?: 1 | 2;
-  /** After so long the coordinator aborts a transaction. Default 3000. */
+  /** Time after which the coordinator aborts a transaction. Default 3000. */
   readonly transactionTimeoutMs?: number;
-  /** In a transaction, at most; some have none. Default 5. */
+  /** Maximum records per batch. Some transactions have no records. Default 5. */
   readonly recordsMax?: number;
-  /** Between two transactions, and between two steps of one, on average. Default 0. */
+  /** Average pause between transactions and between their steps. Default 0. */
   readonly pauseMs?: number;
-  /** How many of a hundred transactions it aborts. Default 20. */
+  /** Percentage of transactions to abort. Default 20. */
   readonly abortPercent?: number;
   /** Default 0. */
   readonly valueBytes?: number;
   /** Default 5. */
   readonly inFlightMax?: number;
-  /** How long a record is tried to be sent. Default 2000. */
+  /** How long a record is retried. Default 2000. */
   readonly deliveryTimeoutMs?: number;
-  /** The group of its own for which it commits an offset in most transactions. Default null: it has none. */
+  /** A dedicated group for which most transactions commit an offset. Default null (none). */
   readonly group?: string | null;
-  /** Whether the coordinator's clock may be so wrong that it aborts transactions before their time. Default false. */
+  /** Whether clock skew may make the coordinator abort transactions early. Default false. */
   readonly clocksMayBeWrong?: boolean;
-  /** Called between any two steps, and while a transaction ends: it may be killed or paused there. */
+  /** Called between steps and while a transaction ends. The callback may kill or pause the producer. */
   readonly onStep?: () => void;
 }
 
-/** The newest versions with which a producer enters partitions itself; nobody but brokers sends a later AddPartitionsToTxn. */
+/**
+ * The newest versions in which the producer adds partitions itself. Later AddPartitionsToTxn versions are for brokers
+ * only.
+ */
 const CAPS: Readonly<Record<1 | 2, VersionCaps>> = {
   1: { Produce: 11, EndTxn: 4, TxnOffsetCommit: 4, AddPartitionsToTxn: 3 },
   2: { AddPartitionsToTxn: 3 },
@@ -46,14 +52,15 @@ const CAPS: Readonly<Record<1 | 2, VersionCaps>> = {
 const KEYS = 8;
 const WALL_CLOCK_START_MS = 1_700_000_000_000;
 const ROUNDS_MAX = 3;
-/** The end of most transactions takes so long. */
+/** Most transactions end within this time. */
 const ENDING_MS = 10;
-/** Clocks that are right still run up to so much faster than others. */
+/** Maximum relative drift between healthy clocks. */
 const CLOCK_ERROR = 0.01;
 
 /**
- * A producer that runs one transaction after the other, as Kafka's own one does on behalf of a careful program: records to several partitions, often an offset of a
- * group with them, then a commit, or an abort. What it cannot go on after ends it, and `fenced` tells whether another one has its transactional id.
+ * Runs transactions in sequence, like Kafka's producer in a correct application. Each transaction writes to several
+ * partitions, often commits a group offset, and then commits or aborts. A fatal error stops the producer, and `fenced`
+ * reports whether fencing explains it.
  */
 export class TransactionalProducer implements ClientProcess {
   readonly id: string;
@@ -66,20 +73,20 @@ export class TransactionalProducer implements ClientProcess {
   #identity: ProducerIdentity = { producerId: -1, producerEpoch: -1 };
   #transaction: TransactionOperation | null = null;
   /** Partitions that are part of the transaction. */
-  readonly #entered = new Set<number>();
-  /** The coordinator may know of the transaction: else there is nothing to end. */
+  readonly #addedPartitions = new Set<number>();
+  /** Whether the coordinator may know of the transaction. If not, no EndTxn is needed. */
   #begun = false;
-  #commitAsked = false;
+  #commitRequested = false;
   #failure: "abort" | "fatal" | null = null;
   #running = false;
   #finished = false;
   #fenced = false;
-  /** When it last began to be initialised, in the history's order; infinite before. */
-  #initialised = Number.POSITIVE_INFINITY;
-  /** A lost InitProducerId may arrive late, and fence the one who sent it. */
+  /** History position at which the last successful initialization started; infinite until then. */
+  #initialized = Number.POSITIVE_INFINITY;
+  /** An InitProducerId request that seemed lost may arrive late and fence its own sender. */
   #mayFenceItself = false;
-  #transactionsMade = 0;
-  #recordsMade = 0;
+  #transactionCount = 0;
+  #recordCount = 0;
 
   constructor(options: TransactionalProducerOptions) {
     const { id, history, topic, partitions, transactionalId } = options;
@@ -99,16 +106,16 @@ export class TransactionalProducer implements ClientProcess {
       inFlightMax: options.inFlightMax ?? 5,
       valueBytes: options.valueBytes ?? 0,
       deliveryTimeoutMs: options.deliveryTimeoutMs ?? 2000,
-      stamp: () => WALL_CLOCK_START_MS + Math.floor(cluster.life.nowMs),
+      stamp: () => WALL_CLOCK_START_MS + Math.floor(cluster.lifecycle.nowMs),
       onFailure: (verdict, error) => this.#failed(verdict, error, "Produce"),
     });
   }
 
   get idle(): boolean {
-    return this.#finished || this.#cluster.life.ended;
+    return this.#finished || this.#cluster.lifecycle.ended;
   }
 
-  /** It cannot go on: another one has its transactional id, or the coordinator has given it up. */
+  /** Whether it stopped because another producer took its transactional id or the coordinator timed it out. */
   get fenced(): boolean {
     return this.#fenced;
   }
@@ -116,10 +123,10 @@ export class TransactionalProducer implements ClientProcess {
   start(): void {
     this.#running = true;
     this.#cluster.follow(this.#options.topic);
-    walk(this.#work());
+    runSteps(this.#work());
   }
 
-  /** Ends the transaction that is under way, and begins no other. */
+  /** Completes the current transaction and starts no new one. */
   stop(): void {
     this.#running = false;
   }
@@ -129,66 +136,66 @@ export class TransactionalProducer implements ClientProcess {
     this.#running = false;
     this.#records.abandon();
     this.#settle("the producer died");
-    this.#cluster.life.end();
+    this.#cluster.lifecycle.end();
   }
 
   pause(): void {
-    this.#cluster.life.pause();
+    this.#cluster.lifecycle.pause();
   }
 
   resume(): void {
-    this.#cluster.life.resume();
+    this.#cluster.lifecycle.resume();
   }
 
   *#work(): Steps {
-    yield* this.#initialise(null);
+    yield* this.#initialize(null);
     while (this.#running && this.#failure !== "fatal") {
       yield* this.#between();
       if (this.#running) yield* this.#runTransaction();
     }
     this.#finished = true;
-    this.#cluster.life.end();
+    this.#cluster.lifecycle.end();
     this.onIdle();
   }
 
-  /** Time passes, and whoever watches may end the process, or make it stand still. */
+  /** Waits between steps, and lets `onStep` kill or pause the process. */
   *#between(): Steps {
     const { random, pauseMs = 0, onStep } = this.#options;
-    const { life } = this.#cluster;
-    yield* step<void>((done) => life.after((pauseMs * random.below(200)) / 100, done));
+    const { lifecycle } = this.#cluster;
+    yield* step<void>((done) => lifecycle.after((pauseMs * random.below(200)) / 100, done));
     onStep?.();
-    yield* step<void>((done) => life.after(0, done));
+    yield* step<void>((done) => lifecycle.after(0, done));
   }
 
-  *#initialise(expected: ProducerIdentity | null): Steps {
+  *#initialize(expected: ProducerIdentity | null): Steps {
     const { history, transactionalId, transactionTimeoutMs = 3000 } = this.#options;
     const operation = history.invoke<InitProducerValue>(this.id, { f: "init-producer", transactionalId });
-    const told = yield* this.#requests.initProducerId(transactionTimeoutMs, expected);
+    const result = yield* this.#requests.initProducerId(transactionTimeoutMs, expected);
     this.#failure = null;
-    this.#mayFenceItself ||= told.attempts > 1;
-    if (told.verdict === "ok") {
-      this.#become(told.identity!);
-      history.ok(operation, told.identity!);
-      this.#initialised = operation.invoked;
+    this.#mayFenceItself ||= result.attempts > 1;
+    if (result.verdict === "ok") {
+      this.#setIdentity(result.identity!);
+      history.ok(operation, result.identity!);
+      this.#initialized = operation.invoked;
     } else {
-      history.info(operation, errorName(told.error));
-      this.#judge(told, "InitProducerId");
+      history.info(operation, errorName(result.error));
+      this.#checkResult(result, "InitProducerId");
       this.#failure = "fatal";
     }
   }
 
-  #become(identity: ProducerIdentity): void {
+  #setIdentity(identity: ProducerIdentity): void {
     this.#identity = identity;
     this.#records.identify(identity);
   }
 
   *#runTransaction(): Steps {
     const { history, transactionalId, random, abortPercent = 20 } = this.#options;
-    const name = `${this.id}/${this.#transactionsMade++}`;
+    const name = `${this.id}/${this.#transactionCount++}`;
     this.#transaction = history.invoke(this.id, { f: "transaction", transactionalId, name, ...this.#identity });
-    this.#entered.clear();
+    this.#addedPartitions.clear();
     this.#begun = false;
-    this.#commitAsked = false;
+    this.#commitRequested = false;
     this.#failure = null;
     const rounds = random.below(ROUNDS_MAX + 1);
     for (let round = 0; round < rounds && this.#failure === null; round++) {
@@ -197,25 +204,25 @@ export class TransactionalProducer implements ClientProcess {
     }
     if (this.#failure === null) yield* this.#commitOffsets();
     const commits = random.below(100) >= abortPercent;
-    // An abort waits, too: what is sent behind it would begin a transaction of its own.
+    // An abort also waits for the flush, because records sent after it would start a new transaction.
     yield* step<void>((done) => this.#records.whenFlushed(done));
     yield* this.#between();
     yield* this.#end(commits);
   }
 
-  /** Records to one or several partitions. */
+  /** Sends records to a random set of partitions. */
   *#produce(): Steps {
     const { random, partitions, recordsMax = 5, topic } = this.#options;
     const chosen = Array.from({ length: partitions }, (_, partition) => partition).filter(() => random.chance(0.6));
-    const isNew = (partition: number) => !this.#entered.has(partition);
+    const isNew = (partition: number) => !this.#addedPartitions.has(partition);
     if (this.#version === 1 && chosen.some(isNew)) {
-      const told = yield* this.#requests.addPartitions(this.#identity, topic, chosen.filter(isNew));
-      if (!this.#judge(told, "AddPartitionsToTxn")) return;
+      const result = yield* this.#requests.addPartitions(this.#identity, topic, chosen.filter(isNew));
+      if (!this.#checkResult(result, "AddPartitionsToTxn")) return;
       yield* this.#between();
     }
     if (this.#failure !== null) return;
     for (const partition of chosen) {
-      this.#entered.add(partition);
+      this.#addedPartitions.add(partition);
       this.#begun = true;
       const count = 1 + random.below(recordsMax);
       this.#records.send(
@@ -232,7 +239,7 @@ export class TransactionalProducer implements ClientProcess {
       topic,
       partition,
       key: `k${random.below(KEYS)}`,
-      value: `${this.id}-${this.#recordsMade++}`,
+      value: `${this.id}-${this.#recordCount++}`,
       acks: -1,
       idempotent: true,
       inFlightMax,
@@ -245,29 +252,29 @@ export class TransactionalProducer implements ClientProcess {
     if (group === null || random.chance(0.3)) return;
     const transaction = this.#transaction!;
     if (this.#version === 1) {
-      const told = yield* this.#requests.addOffsets(this.#identity, group);
-      if (!this.#judge(told, "AddOffsetsToTxn")) return;
+      const result = yield* this.#requests.addOffsets(this.#identity, group);
+      if (!this.#checkResult(result, "AddOffsetsToTxn")) return;
       yield* this.#between();
     }
     this.#begun = true;
-    transaction.offsets = { group, topic, partition: 0, offset: this.#transactionsMade };
-    const told = yield* this.#requests.commitOffsets(this.#identity, transaction);
-    this.#judge(told, "TxnOffsetCommit");
+    transaction.offsets = { group, topic, partition: 0, offset: this.#transactionCount };
+    const result = yield* this.#requests.commitOffsets(this.#identity, transaction);
+    this.#checkResult(result, "TxnOffsetCommit");
   }
 
   *#end(wantsCommit: boolean): Steps {
     const { random, onStep } = this.#options;
-    if (onStep !== undefined) this.#cluster.life.after(random.below(ENDING_MS), onStep);
+    if (onStep !== undefined) this.#cluster.lifecycle.after(random.below(ENDING_MS), onStep);
     if (wantsCommit && this.#failure === null && this.#begun) {
-      this.#commitAsked = true;
-      const told = yield* this.#requests.end(this.#identity, true);
-      if (this.#judge(told, "EndTxn")) {
+      this.#commitRequested = true;
+      const result = yield* this.#requests.end(this.#identity, true);
+      if (this.#checkResult(result, "EndTxn")) {
         this.#options.history.ok(this.#transaction!);
         this.#transaction = null;
-        return this.#renew(told);
+        return this.#renew(result);
       }
-      // Refused at the first attempt, it has not happened; after a lost answer nobody can tell.
-      this.#commitAsked = told.attempts > 1;
+      // A commit rejected at the first attempt did not happen. After a lost response, the outcome is unknown.
+      this.#commitRequested = result.attempts > 1;
     }
     yield* this.#abort();
   }
@@ -276,22 +283,22 @@ export class TransactionalProducer implements ClientProcess {
     const hasFailed = this.#failure !== null;
     yield* step<void>((done) => this.#records.whenFlushed(done));
     if (this.#begun && this.#failure !== "fatal") {
-      const told = yield* this.#requests.end(this.#identity, false);
-      if (this.#judge(told, "EndTxn")) this.#renew(told);
+      const result = yield* this.#requests.end(this.#identity, false);
+      if (this.#checkResult(result, "EndTxn")) this.#renew(result);
       else this.#failure = "fatal";
     }
     this.#settle("aborted");
-    // With version 1 sequences can only go on in a new epoch where records were given up.
-    if (hasFailed && this.#failure !== "fatal" && this.#version === 1) yield* this.#initialise(this.#identity);
+    // With version 1, abandoned records leave a sequence gap that requires a new epoch.
+    if (hasFailed && this.#failure !== "fatal" && this.#version === 1) yield* this.#initialize(this.#identity);
   }
 
-  /** With version 2 each transaction has an epoch of its own. */
-  #renew({ identity }: Told): void {
-    if (identity !== null) this.#become(identity);
+  /** With version 2, each transaction has its own epoch. */
+  #renew({ identity }: CoordinatorResult): void {
+    if (identity !== null) this.#setIdentity(identity);
   }
 
-  /** Whether it was answered as it was to be; else the transaction, or the producer, has failed. */
-  #judge({ verdict, error }: Told, api: string): boolean {
+  /** Returns whether the request succeeded. Otherwise marks the transaction or the producer as failed. */
+  #checkResult({ verdict, error }: CoordinatorResult, api: string): boolean {
     if (verdict !== "ok") this.#failed(verdict, errorName(error), api);
     return verdict === "ok";
   }
@@ -301,31 +308,34 @@ export class TransactionalProducer implements ClientProcess {
     if (verdict !== "fatal") return;
     this.#fenced = this.#hasReasonToBeFenced();
     const { history, transactionalId } = this.#options;
-    const detail = `${transactionalId}: ${api} was answered ${error}`;
-    // Nothing that a program does right is answered so.
+    const detail = `${transactionalId}: ${api} returned ${error}`;
+    // A correct client that is not fenced never receives a fatal error.
     if (!this.#fenced) history.report(this.id, "unexpected-transaction-error", detail);
   }
 
-  /** Another one has its transactional id, or its transaction has taken too long: then it may be told nearly anything. */
+  /**
+   * Returns whether another producer took the transactional id or the transaction timed out. Almost any error is then
+   * valid.
+   */
   #hasReasonToBeFenced(): boolean {
     const { history, transactionalId, transactionTimeoutMs = 3000, clocksMayBeWrong = false } = this.#options;
     if (this.#mayFenceItself || clocksMayBeWrong) return true;
-    const ageMs = this.#cluster.life.nowMs - (this.#transaction?.invokedAtMs ?? Number.POSITIVE_INFINITY);
+    const ageMs = this.#cluster.lifecycle.nowMs - (this.#transaction?.invokedAtMs ?? Number.POSITIVE_INFINITY);
     if (ageMs >= transactionTimeoutMs * (1 - CLOCK_ERROR)) return true;
     return history
       .of("init-producer")
       .some(
         (other) =>
-          other.process !== this.id && other.transactionalId === transactionalId && other.completed > this.#initialised,
+          other.process !== this.id && other.transactionalId === transactionalId && other.completed > this.#initialized,
       );
   }
 
-  /** Tells the history that the transaction is not committed, unless it may be. */
+  /** Records the transaction as failed, or as indefinite if a commit may have happened. */
   #settle(reason: string): void {
     const transaction = this.#transaction;
     this.#transaction = null;
     if (transaction === null) return;
-    if (this.#commitAsked) this.#options.history.info(transaction, reason);
+    if (this.#commitRequested) this.#options.history.info(transaction, reason);
     else this.#options.history.fail(transaction, reason);
   }
 }

@@ -2,12 +2,12 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import { isRetriable } from "../produce-errors.ts";
 
 /**
- * What a transactional producer does after an answer, as Kafka's own one (`TransactionManager`): it tries again, gives the transaction up and goes on with the
- * next one, or cannot go on at all.
+ * How a transactional producer reacts to a response, following Kafka's `TransactionManager`: continue, retry, abort the
+ * transaction, or fail permanently.
  */
 export type Verdict = "ok" | "retry" | "abort" | "fatal";
 
-/** The errors that only end the transaction, whatever was asked of the coordinator. */
+/** Errors from any coordinator request that only abort the transaction. */
 const ABORTABLE: ReadonlySet<number> = new Set([
   errorCodes.TRANSACTION_ABORTABLE,
   errorCodes.UNKNOWN_PRODUCER_ID,
@@ -17,18 +17,18 @@ const ABORTABLE: ReadonlySet<number> = new Set([
   errorCodes.ILLEGAL_GENERATION,
 ]);
 
-/** After a request to a coordinator. */
+/** Classifies the error of a coordinator request. */
 export function coordinatorVerdict(error: number): Verdict {
   if (error === errorCodes.NONE) return "ok";
   if (isRetriable(error)) return "retry";
   return ABORTABLE.has(error) ? "abort" : "fatal";
 }
 
-/** After an AddPartitionsToTxn, by the errors of its partitions: all were added, or none counts. */
+/** Classifies the per-partition errors of AddPartitionsToTxn, which succeeds only if all partitions were added. */
 export function additionVerdict(errors: readonly number[]): Verdict {
-  const told = errors.filter((error) => error !== errorCodes.NONE && error !== errorCodes.OPERATION_NOT_ATTEMPTED);
-  if (told.length === 0) return errors.every((error) => error === errorCodes.NONE) ? "ok" : "abort";
-  const verdicts = told.map(coordinatorVerdict);
+  const causes = errors.filter((error) => error !== errorCodes.NONE && error !== errorCodes.OPERATION_NOT_ATTEMPTED);
+  if (causes.length === 0) return errors.every((error) => error === errorCodes.NONE) ? "ok" : "abort";
+  const verdicts = causes.map(coordinatorVerdict);
   return verdicts.find((verdict) => verdict === "retry") ?? verdicts[0]!;
 }
 
@@ -40,9 +40,12 @@ const FATAL_TO_PRODUCE: ReadonlySet<number> = new Set([
   errorCodes.CLUSTER_AUTHORIZATION_FAILED,
 ]);
 
-/** After a Produce. `isNext`: all batches before this one are acknowledged, so nothing that is under way could make its sequence right. */
+/**
+ * Classifies a Produce error. `isNext` means that all earlier batches are acknowledged, so no in-flight batch can fill
+ * a sequence gap.
+ */
 export function produceVerdict(error: number, isNext: boolean): Verdict {
-  // DUPLICATE_SEQUENCE_NUMBER: it is in the log, but the broker does not remember where.
+  // DUPLICATE_SEQUENCE_NUMBER means that the batch is in the log, but the broker no longer knows its offset.
   if (error === errorCodes.NONE || error === errorCodes.DUPLICATE_SEQUENCE_NUMBER) return "ok";
   if (error === errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER && !isNext) return "retry";
   if (isRetriable(error)) return "retry";

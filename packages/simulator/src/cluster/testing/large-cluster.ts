@@ -1,15 +1,18 @@
 import { createTopics, encodeBatch, produce } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
-import { type PendingAnswer, TestClient } from "./test-client.ts";
+import { type PendingResponse, TestClient } from "./test-client.ts";
 import { TestCluster } from "./test-cluster.ts";
 
-/** More of them would only be more to wait for; the other nodes follow the metadata log. See docs/operations.md. */
+/**
+ * More voters would only add latency. The other nodes replicate the metadata log without voting. See
+ * docs/operations/add-a-node.md.
+ */
 export const VOTERS_MAX = 5;
 const REPLICATION_FACTOR = 3;
-/** A node takes no more than 4,096 changes of the metadata at a time; and of a log that was compacted, the last 1,000 entries are left. */
+/** A node accepts at most 4,096 pending metadata changes, and a compacted log retains only its last 1,000 entries. */
 const TOPICS_PER_REQUEST = 500;
-/** How often who waits looks again, in simulated time. */
-const LOOK_MS = 5;
+/** Polling interval while waiting, in simulated time. */
+const POLL_MS = 5;
 const WAIT_MS_MAX = 600_000;
 
 interface PartitionName {
@@ -17,7 +20,7 @@ interface PartitionName {
   readonly partition: number;
 }
 
-type Produced = PendingAnswer<typeof produce>;
+type Produced = PendingResponse<typeof produce>;
 
 export interface LargeClusterSize {
   readonly nodes: number;
@@ -25,12 +28,12 @@ export interface LargeClusterSize {
   readonly topics: number;
 }
 
-/** Many nodes with many partitions that hold nothing. What waits here waits in simulated time. */
+/** A cluster with many nodes and many empty partitions. All waiting is in simulated time. */
 export class LargeCluster {
   readonly world: TestCluster;
   readonly #client: TestClient;
   readonly #size: LargeClusterSize;
-  /** The last entry that is in `#logBytes`. */
+  /** Index of the last entry counted in `#logBytes`. */
   #notedIndex = 0;
   #logBytes = 0;
 
@@ -42,34 +45,34 @@ export class LargeCluster {
     this.#size = size;
   }
 
-  /** Who leads the metadata log. */
+  /** The leader of the metadata log. */
   get controller(): NodeId {
-    return this.#nodeThatServes().loop.basicStatus().leader;
+    return this.#readyNode().loop.basicStatus().leader;
   }
 
-  /** The last entry of the metadata log that is applied. */
+  /** Index of the last applied metadata log entry. */
   get appliedIndex(): number {
-    return this.#nodeThatServes().metadata.appliedIndex;
+    return this.#readyNode().metadata.appliedIndex;
   }
 
-  /** Bytes of all entries of the metadata log so far, without what Raft and the disk add. */
+  /** Total size of all metadata log entries so far, excluding Raft and disk overhead. */
   get logBytes(): number {
     this.#noteLog();
     return this.#logBytes;
   }
 
   get snapshotBytes(): number {
-    return this.#nodeThatServes().metadata.snapshot().length;
+    return this.#readyNode().metadata.snapshot().length;
   }
 
   /** Partitions that the node leads, according to the metadata. */
   ledBy(node: NodeId): PartitionName[] {
-    return [...this.#nodeThatServes().metadata.image.topics.values()].flatMap(({ name, partitions }) =>
+    return [...this.#readyNode().metadata.image.topics.values()].flatMap(({ name, partitions }) =>
       partitions.filter(({ leader }) => leader === node).map(({ partition }) => ({ topic: name, partition })),
     );
   }
 
-  /** Creates the topics, and waits until all replicas are there. */
+  /** Creates the topics and waits until all replicas exist. */
   createTopics(): void {
     const { partitions, topics: topicCount } = this.#size;
     const topics = Array.from({ length: topicCount }, (_, index) => {
@@ -86,22 +89,23 @@ export class LargeCluster {
       const body = { topics: topics.slice(at, at + TOPICS_PER_REQUEST), validateOnly: false };
       const response = this.#client.ask(1, createTopics, body, { withinMs: WAIT_MS_MAX });
       const failed = response?.topics.find(({ errorCode }) => errorCode !== 0);
-      if (response === undefined || failed !== undefined) throw new Error(`not created: ${JSON.stringify(failed)}`);
+      if (response === undefined || failed !== undefined)
+        throw new Error(`topic creation failed: ${JSON.stringify(failed)}`);
       this.#noteLog();
     }
-    this.#until("every replica is there", () => this.#replicaCount() === partitions * REPLICATION_FACTOR);
+    this.#until("all replicas exist", () => this.#replicaCount() === partitions * REPLICATION_FACTOR);
   }
 
-  /** Produces to all of the partitions, each time to whom the metadata names, until each has acknowledged a record with acks=all. */
+  /** Produces to the current leader of each partition until every one has acknowledged a record with acks=all. */
   produceTo(partitions: readonly PartitionName[]): void {
     let left = partitions;
-    let asked: { readonly of: readonly PartitionName[]; readonly answer: Produced }[] = [];
+    let asked: { readonly of: readonly PartitionName[]; readonly pending: Produced }[] = [];
     this.#until("every partition has acknowledged a record", () => {
-      const acknowledged = new Set(asked.flatMap(({ answer }) => acknowledgedBy(answer)));
+      const acknowledged = new Set(asked.flatMap(({ pending }) => acknowledgedBy(pending)));
       left = left.filter((name) => !acknowledged.has(keyOf(name)));
-      asked = asked.filter(({ answer }) => !answer.settled);
-      const underWay = new Set(asked.flatMap(({ of }) => of));
-      asked.push(...this.#produce(left.filter((name) => !underWay.has(name))));
+      asked = asked.filter(({ pending }) => !pending.settled);
+      const inFlight = new Set(asked.flatMap(({ of }) => of));
+      asked.push(...this.#produce(left.filter((name) => !inFlight.has(name))));
       return left.length === 0;
     });
   }
@@ -109,15 +113,15 @@ export class LargeCluster {
   /** Waits until all replicas of all partitions are in sync. */
   untilInSync(): void {
     this.#until("all replicas are in sync", () =>
-      [...this.#nodeThatServes().metadata.image.topics.values()].every(({ partitions }) =>
+      [...this.#readyNode().metadata.image.topics.values()].every(({ partitions }) =>
         partitions.every(({ isr, replicas }) => isr.length === replicas.length),
       ),
     );
   }
 
-  #produce(partitions: readonly PartitionName[]): { of: PartitionName[]; answer: Produced }[] {
+  #produce(partitions: readonly PartitionName[]): { of: PartitionName[]; pending: Produced }[] {
     const { cluster } = this.world;
-    const { image } = this.#nodeThatServes().metadata;
+    const { image } = this.#readyNode().metadata;
     const byLeader = new Map<NodeId, PartitionName[]>();
     for (const name of partitions) {
       const { leader } = image.topics.get(image.topicIdByName.get(name.topic)!)!.partitions[name.partition]!;
@@ -129,7 +133,7 @@ export class LargeCluster {
         return { name: topic, partitionData: [{ index: partition, records: ONE_RECORD.slice() }] };
       });
       const body = { acks: -1, timeoutMs: 5000, topicData };
-      return { of, answer: this.#client.send(leader, produce, body, { version: 9 }) };
+      return { of, pending: this.#client.send(leader, produce, body, { version: 9 }) };
     });
   }
 
@@ -138,11 +142,11 @@ export class LargeCluster {
     return cluster.readyNodes.reduce((sum, id) => sum + [...cluster.inspect(id)!.replicas.all()].length, 0);
   }
 
-  /** To be called now and then, since the log is compacted. */
+  /** Must be called regularly, because the log is compacted. */
   #noteLog(): void {
-    const { raftLog } = this.#nodeThatServes();
+    const { raftLog } = this.#readyNode();
     const from = this.#notedIndex + 1;
-    if (raftLog.firstIndex() > from) throw new RangeError(`entry ${from} is gone before it was counted`);
+    if (raftLog.firstIndex() > from) throw new RangeError(`entry ${from} was compacted before it was counted`);
     const entries = raftLog.entries({ from, to: raftLog.lastIndex() + 1, bytesMax: Number.POSITIVE_INFINITY });
     for (const { index, data } of entries) {
       this.#logBytes += data.length;
@@ -150,7 +154,7 @@ export class LargeCluster {
     }
   }
 
-  #nodeThatServes() {
+  #readyNode() {
     const { cluster } = this.world;
     return cluster.inspect(cluster.readyNodes[0]!)!;
   }
@@ -160,7 +164,7 @@ export class LargeCluster {
     const deadlineMs = queue.nowMs + WAIT_MS_MAX;
     while (!condition()) {
       if (queue.nowMs >= deadlineMs) throw new Error(`not within ${WAIT_MS_MAX} ms of simulated time: ${what}`);
-      queue.runFor(LOOK_MS);
+      queue.runFor(POLL_MS);
     }
   }
 }

@@ -18,8 +18,8 @@ import { UNGUARDED } from "../../network/index.ts";
 import { hostOf, KAFKA_PORT } from "../addresses.ts";
 import type { TestCluster } from "./test-cluster.ts";
 
-/** What became of a request: it is settled when its response is there, or when its connection has ended without one. */
-export interface PendingAnswer<Api extends AnyApi> {
+/** A pending request. It is settled when the response arrives or the connection closes. */
+export interface PendingResponse<Api extends AnyApi> {
   settled: boolean;
   response?: ResponseOf<Api>;
 }
@@ -30,7 +30,7 @@ interface ProducerIdentity {
   readonly baseSequence: number;
 }
 
-/** A Kafka client for tests that go step by step: one request, on a connection of its own, and one answer. */
+/** A synchronous Kafka client for step-by-step tests. Each request uses its own connection. */
 export class TestClient {
   readonly #world: TestCluster;
   readonly #sockets: Sockets;
@@ -41,7 +41,7 @@ export class TestClient {
     this.#sockets = world.network.sockets("client", UNGUARDED);
   }
 
-  /** Asks and waits for the answer; undefined where the connection ends, or the time, without one. */
+  /** Sends a request and waits for the response. Returns undefined on a timeout or disconnect. */
   ask<Api extends AnyApi>(
     node: number,
     api: Api,
@@ -53,15 +53,15 @@ export class TestClient {
     return pending.response;
   }
 
-  /** Asks, and goes on without waiting. */
+  /** Sends a request without waiting for the response. */
   send<Api extends AnyApi>(
     node: number,
     api: Api,
     body: RequestInputOf<Api>,
     options: { version?: number } = {},
-  ): PendingAnswer<Api> {
+  ): PendingResponse<Api> {
     const version = options.version ?? api.versionMax;
-    const pending: PendingAnswer<Api> = { settled: false };
+    const pending: PendingResponse<Api> = { settled: false };
     const stream: ByteStream = this.#sockets.connect({ host: hostOf(node), port: KAFKA_PORT });
     let received = new Uint8Array(0);
     stream.attach({
@@ -86,12 +86,12 @@ export class TestClient {
     return pending;
   }
 
-  /** Asks for the topic, which creates it, until it has a leader. */
+  /** Auto-creates the topic and waits until it has a leader. */
   createTopic(topic: string): void {
     this.#world.eventually(() => this.leader(topic, 0) !== undefined);
   }
 
-  /** Who leads the partition according to a node, or to any that serves clients; undefined while nobody does. */
+  /** Returns the partition's leader according to `node` (default: any ready node), or undefined if there is none. */
   leader(topic: string, partition: number, node = this.#world.cluster.readyNodes[0]): number | undefined {
     if (node === undefined) return undefined;
     const body = { topics: [{ name: topic }], allowAutoTopicCreation: true };
@@ -100,7 +100,7 @@ export class TestClient {
     return found === undefined || found.leaderId < 0 ? undefined : found.leaderId;
   }
 
-  /** Produces text records to the partition's leader; undefined where no answer came. */
+  /** Produces text records to the partition's leader. Returns undefined if there is no response. */
   produce(
     topic: string,
     values: readonly string[],
@@ -112,7 +112,7 @@ export class TestClient {
     return response?.responses[0]?.partitionResponses[0];
   }
 
-  /** Produces until it is acknowledged. */
+  /** Retries until the records are acknowledged. */
   produceAcked(topic: string, values: readonly string[]): void {
     for (let attempt = 0; attempt < 100; attempt++) {
       if (this.produce(topic, values)?.errorCode === 0) return;
@@ -139,7 +139,7 @@ export class TestClient {
     }
   }
 
-  /** ListOffsets; undefined where the answer is an error. */
+  /** Sends ListOffsets. Returns undefined on an error. */
   offset(topic: string, timestamp: number, node = this.leader(topic, 0)!): number | undefined {
     const topics = [{ name: topic, partitions: [{ partitionIndex: 0, timestamp }] }];
     const partition = this.ask(node, listOffsets, { replicaId: -1, topics }, { version: 7 })?.topics[0]?.partitions[0];
@@ -165,7 +165,7 @@ function joined(one: Uint8Array, other: Uint8Array): Uint8Array<ArrayBuffer> {
   return both;
 }
 
-/** The first frame without its length; null while it is not whole. */
+/** Returns the first frame without its length prefix, or null if it is incomplete. */
 function wholeFrame(bytes: Uint8Array): Uint8Array | null {
   if (bytes.length < 4) return null;
   const end = 4 + new DataView(bytes.buffer, bytes.byteOffset).getInt32(0);

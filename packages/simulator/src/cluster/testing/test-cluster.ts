@@ -6,14 +6,14 @@ import { Trace } from "../../world/trace.ts";
 import type { ClusterKnobs } from "../knobs.ts";
 import { type ClusterHooks, SimCluster } from "../sim-cluster.ts";
 
-/** A cluster with its world, for tests that say step by step what happens. */
+/** A cluster with its event queue and network, for step-by-step tests. */
 export class TestCluster {
   readonly queue = new EventQueue();
   readonly streams: RandomStreams;
   readonly trace: Trace;
   readonly network: SimNetwork;
   readonly cluster: SimCluster;
-  /** Why nodes ended that could not go on. */
+  /** The fatal errors of all nodes. */
   readonly fatal: Error[] = [];
   onStopped: (id: number, error: Error | null) => void = () => {};
 
@@ -46,7 +46,7 @@ export class TestCluster {
     this.until(() => this.cluster.readyNodes.length === this.cluster.ids.length);
   }
 
-  /** Lets the simulation run until the condition holds, which must only look. */
+  /** Runs the simulation until the condition holds. The condition must have no side effects. */
   until(condition: () => boolean, withinMs = 30_000): void {
     if (!this.queue.runUntil(condition, withinMs)) {
       throw new Error(`not within ${withinMs} ms of simulated time: ${condition}`);
@@ -62,13 +62,13 @@ export class TestCluster {
     }
   }
 
-  /** A replica, as its node shows it; undefined while the node does not know it. */
+  /** Returns a replica's status, or undefined if the node does not know the replica. */
   replica(node: number, topic: string, partition = 0): PartitionStatus | undefined {
     const { partitions } = this.cluster.node(node)?.status() ?? { partitions: [] };
     return partitions.find((each) => each.topic === topic && each.partition === partition);
   }
 
-  /** The ISR that a node knows of. */
+  /** Returns the ISR according to a node. */
   isr(topic: string, node: number): readonly number[] {
     return this.replica(node, topic)?.isr ?? [];
   }

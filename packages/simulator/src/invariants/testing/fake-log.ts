@@ -4,7 +4,7 @@ import type { ObservedPartition, ObservedReplica } from "../observed.ts";
 
 export const TOPIC_ID = "0".repeat(31) + 1;
 
-/** A batch of one record, as it is in a log. */
+/** Encodes a one-record batch as it is stored in a log. */
 export function batchOf(
   baseOffset: number,
   value: string,
@@ -18,7 +18,7 @@ export function batchOf(
   return bytes;
 }
 
-/** As much of a log as the invariants see. It does whatever it is told, right or wrong. */
+/** The subset of a log that the invariants use. It performs every operation without validation. */
 export class FakeLog {
   readonly topicId = TOPIC_ID;
   readonly topic = "t";
@@ -79,7 +79,7 @@ export class FakeLog {
   }
 }
 
-/** A replica that shows whatever a test wants. */
+/** A replica whose state is set by the test. */
 export class FakeReplica implements ObservedReplica {
   readonly key = { topicId: TOPIC_ID, partition: 0 };
   readonly topic = "t";

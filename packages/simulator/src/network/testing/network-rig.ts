@@ -5,12 +5,12 @@ import type { ProcessGuard } from "../process-guard.ts";
 import { SimNetwork, type SimNetworkOptions } from "../sim-network.ts";
 import type { SimSockets } from "../sim-sockets.ts";
 
-/** A process that a test can pause, and that counts what it does. */
+/** A process that a test can pause, and that counts its side effects. */
 export class TestProcess implements ProcessGuard {
   readonly sockets: SimSockets;
   readonly host: string;
   effects = 0;
-  /** Callbacks since its sockets died, which nobody should make. */
+  /** Number of callbacks after its death. Must stay 0. */
   callbacksAfterDeath = 0;
   readonly #network: SimNetwork;
   readonly #parked: (() => void)[] = [];
@@ -60,7 +60,7 @@ export interface Pair {
 
 export const PORT = 9000;
 
-/** A network with a client and a server on it. */
+/** A network with one client and one server. */
 export class NetworkRig {
   readonly queue = new EventQueue();
   readonly calls = new PortCalls();
@@ -89,7 +89,7 @@ export class NetworkRig {
     );
   }
 
-  /** A new life of the server, which listens where `listens` says so. */
+  /** Starts a new incarnation of the server, which listens if `listens` is true. */
   restartServer(listens = true): void {
     this.server = new TestProcess(this.network, "server");
     if (listens) this.listen();
@@ -116,7 +116,7 @@ export class NetworkRig {
   }
 }
 
-/** Bytes of which any two that are near each other differ. */
+/** Returns a byte sequence in which nearby bytes differ. */
 export function sequence(byteCount: number, start = 0): Uint8Array {
   return Uint8Array.from({ length: byteCount }, (_, at) => ((start + at) * 31 + ((start + at) >> 8) * 7) & 0xff);
 }

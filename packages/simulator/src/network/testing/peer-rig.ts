@@ -14,24 +14,24 @@ import { TestProcess } from "./network-rig.ts";
 
 const PORT = 9192;
 const TALK_INTERVAL_MS = 10;
-/** Two questions of so many numbers, the first one included: each goes to another node where there are three. */
-const ASK_EVERY = 50;
+/** Two consecutive rounds out of this many send a peer request, so that each peer gets one in a cluster of three. */
+const REQUEST_EVERY = 50;
 const CHANNELS = ["raft", "replication"] as const;
 type Channel = (typeof CHANNELS)[number];
 
 export const hostOf = (node: number): string => `node-${node}`;
 
-/** One process life of a peer that numbers what it sends, and checks the numbers that it gets. */
+/** One incarnation of a peer that numbers its messages and checks the numbers that it receives. */
 export class SimPeer {
   readonly node: number;
   readonly process: TestProcess;
   readonly network: TcpPeerNetwork;
   readonly events: ConnectionEvent[] = [];
   readonly warnings: string[] = [];
-  /** The last number that came from a node on a channel. */
-  readonly heard = new Map<string, number>();
-  /** The last question that a node has answered. */
-  readonly answered = new Map<number, number>();
+  /** The last number received, by node and channel. */
+  readonly lastReceived = new Map<string, number>();
+  /** The last request that each node responded to. */
+  readonly lastResponse = new Map<number, number>();
   readonly #addresses: ReadonlyMap<number, PeerAddress>;
   sent = 0;
   received = 0;
@@ -67,14 +67,14 @@ export class SimPeer {
         onReplicationMessage: (from, message) => this.#onReplication(from, message),
         onReplicationWritable: () => {},
         onConnection: (event) => this.#onConnection(event),
-        onQuestion: (question, answer) => answer(question),
+        onQuestion: (request, respond) => respond(request),
       },
     });
     void this.network.listen();
     this.network.start();
   }
 
-  /** Sends one message on each channel, and sometimes asks a question; the next number. */
+  /** Sends the next number on each channel, and sometimes a peer request. */
   speakTo(node: number): void {
     if (this.#isDead) return;
     this.sent += 1;
@@ -91,20 +91,20 @@ export class SimPeer {
       logStartOffset: 0,
       payload: new Uint8Array(round % 7 === 0 ? 5000 : 100).fill(round & 0xff),
     });
-    if (round % ASK_EVERY < 2) this.#ask(node, round);
+    if (round % REQUEST_EVERY < 2) this.#sendRequest(node, round);
   }
 
-  #ask(node: number, round: number): void {
-    const question = new Uint8Array(round % 7 === 0 ? 5000 : 100).fill(round & 0xff);
+  #sendRequest(node: number, round: number): void {
+    const request = new Uint8Array(round % 7 === 0 ? 5000 : 100).fill(round & 0xff);
     let isOver = false;
     const done = (result: Uint8Array | Error) => {
-      this.#expect(!isOver, `a second end of question ${round} to ${node}`);
+      this.#expect(!isOver, `request ${round} to ${node} completed twice`);
       isOver = true;
       if (result instanceof Error) return;
-      this.#expect(Buffer.compare(result, question) === 0, `the answer of ${node} to question ${round}`);
-      this.answered.set(node, Math.max(round, this.answered.get(node) ?? 0));
+      this.#expect(Buffer.compare(result, request) === 0, `the response of ${node} to request ${round}`);
+      this.lastResponse.set(node, Math.max(round, this.lastResponse.get(node) ?? 0));
     };
-    this.network.ask(this.#addresses.get(node)!, question, done, { moreFollow: true });
+    this.network.ask(this.#addresses.get(node)!, request, done, { moreFollow: true });
   }
 
   canReach(node: number): boolean {
@@ -132,13 +132,13 @@ export class SimPeer {
     this.#number(from, "replication", baseOffset);
   }
 
-  /** Numbers only grow within a connection, and nothing comes outside of one. */
+  /** Numbers must increase within a connection, and nothing may arrive outside one. */
   #number(from: number, channel: Channel, number: number): void {
     const key = `${from} ${channel}`;
-    const before = this.heard.get(key);
+    const before = this.lastReceived.get(key);
     this.#expect(before !== undefined, `${channel} ${number} of ${from} outside of a connection`);
-    this.#expect(before! < number, `${channel} ${number} of ${from} behind ${before}`);
-    this.heard.set(key, number);
+    this.#expect(before! < number, `${channel} ${number} of ${from} after ${before}`);
+    this.lastReceived.set(key, number);
     this.received += 1;
   }
 
@@ -147,8 +147,8 @@ export class SimPeer {
     this.#expect(event.error?.code !== "protocolViolation", String(event.error?.message));
     if (event.direction !== "incoming") return;
     const key = `${event.node} ${event.channel}`;
-    if (event.state === "up") this.heard.set(key, 0);
-    else this.heard.delete(key);
+    if (event.state === "up") this.lastReceived.set(key, 0);
+    else this.lastReceived.delete(key);
   }
 
   #expect(holds: boolean, violation: string): void {
@@ -157,11 +157,11 @@ export class SimPeer {
   }
 
   #expectAlive(): void {
-    if (this.#isDead) this.violation ??= "it was called when it was dead";
+    if (this.#isDead) this.violation ??= "a handler was called after the process died";
   }
 }
 
-/** Peers on a simulated network that speak to each other all the time. */
+/** Peers that continuously exchange messages on a simulated network. */
 export class PeerRig {
   readonly queue = new EventQueue();
   readonly streams: RandomStreams;
@@ -196,7 +196,7 @@ export class PeerRig {
     this.#peers.delete(node);
   }
 
-  /** Lets time pass while everybody speaks to everybody. */
+  /** Advances time while every peer sends to every other peer. */
   talk(durationMs: number): void {
     for (
       const untilMs = this.queue.nowMs + durationMs;
@@ -209,17 +209,20 @@ export class PeerRig {
     }
   }
 
-  /** Lets happen what is due at this moment, and no time pass. */
+  /** Runs the events that are due now, without advancing time. */
   runTurn(): void {
     this.queue.runFor(0);
   }
 
-  /** Talks until everybody has heard of everybody, on each channel, what was said after this call; the time that it took, in ms. */
-  untilWhole(limitMs: number): number {
+  /**
+   * Exchanges messages until every peer has received a new message from every other peer on each channel. Returns the
+   * elapsed milliseconds.
+   */
+  untilConnected(limitMs: number): number {
     const startMs = this.queue.nowMs;
     const before = new Map([...this.#peers].map(([node, { sent }]) => [node, sent]));
-    while (!this.#isWhole(before)) {
-      if (this.queue.nowMs - startMs > limitMs) throw new Error(`not whole within ${limitMs} ms`);
+    while (!this.#isConnected(before)) {
+      if (this.queue.nowMs - startMs > limitMs) throw new Error(`not fully connected within ${limitMs} ms`);
       this.talk(TALK_INTERVAL_MS);
     }
     return this.queue.nowMs - startMs;
@@ -229,12 +232,12 @@ export class PeerRig {
     return [...this.#peers.values(), ...this.#past].flatMap(({ violation }) => violation ?? []);
   }
 
-  #isWhole(before: ReadonlyMap<number, number>): boolean {
-    const hasHeard = (peer: SimPeer, from: number): boolean =>
-      (peer.answered.get(from) ?? 0) > before.get(peer.node)! &&
-      CHANNELS.every((channel) => (peer.heard.get(`${from} ${channel}`) ?? 0) > before.get(from)!);
+  #isConnected(before: ReadonlyMap<number, number>): boolean {
+    const hasReceived = (peer: SimPeer, from: number): boolean =>
+      (peer.lastResponse.get(from) ?? 0) > before.get(peer.node)! &&
+      CHANNELS.every((channel) => (peer.lastReceived.get(`${from} ${channel}`) ?? 0) > before.get(from)!);
     return [...this.#peers.values()].every((peer) =>
-      [...before.keys()].every((from) => from === peer.node || (peer.canReach(from) && hasHeard(peer, from))),
+      [...before.keys()].every((from) => from === peer.node || (peer.canReach(from) && hasReceived(peer, from))),
     );
   }
 }

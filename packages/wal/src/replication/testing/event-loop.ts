@@ -13,16 +13,16 @@ export class EventLoop extends ManualTime implements Timers, TurnEnd {
     this.endTurn();
   }
 
-  /** Runs all that falls due up to the given time. */
+  /** Runs all timers that are due up to the given time. */
   runUntil(atMs: number): void {
     this.advance(Math.max(0, atMs - this.elapsedMs));
   }
 
-  /** Runs until nothing is left. Throws where that takes more than `stepsMax` timers: something never comes to rest. */
+  /** Runs until idle. Throws if that takes more than `stepsMax` timers. */
   runToRest(stepsMax: number): void {
     this.endTurn();
     for (let steps = 0; this.step(); steps++) {
-      if (steps > stepsMax) throw new Error(`no rest after ${stepsMax} timers, at ${this.elapsedMs} ms`);
+      if (steps > stepsMax) throw new Error(`not idle after ${stepsMax} timers, at ${this.elapsedMs} ms`);
     }
   }
 }

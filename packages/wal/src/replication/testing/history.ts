@@ -4,8 +4,8 @@ import { type ModelBatch, modelBatch } from "./model-batch.ts";
 import { ModelLog } from "./model-log.ts";
 
 /**
- * Logs as a history of leaders leaves them: in every epoch one log leads and grows, and some others are cut to where they
- * agree with it and copy a part of it. Nothing is ever committed, so they may part anywhere.
+ * Generates logs from a random history of leaders. In each epoch one log leads and grows, and some others truncate to
+ * their common prefix with it and copy part of the rest. Nothing is committed, so logs may diverge anywhere.
  */
 export function logsOfHistory(seed: number, options: { logCount: number; epochCount: number }): ModelLog[] {
   const random = new SeededRandom(seed);
@@ -30,7 +30,7 @@ export function logsOfHistory(seed: number, options: { logCount: number; epochCo
   return logs;
 }
 
-/** The dumb way to find where two logs part: batch by batch. */
+/** Reference implementation of the common prefix: compares batch by batch. */
 export function commonBatches(left: ModelLog, right: ModelLog): ModelBatch[] {
   const firstOther = left.batches.findIndex((batch, index) => {
     const other = right.batches[index];
@@ -39,7 +39,7 @@ export function commonBatches(left: ModelLog, right: ModelLog): ModelBatch[] {
   return left.batches.slice(0, firstOther < 0 ? left.batches.length : firstOther);
 }
 
-/** Repairs a follower's log as leader and follower do between them; the rounds it took. Throws where it does not come to an end. */
+/** Runs the divergence protocol until the logs match and returns the number of rounds. Throws if it gets stuck. */
 export function repairToAgreement(follower: ModelLog, leader: ModelLog): number {
   for (let rounds = 0; ; rounds += 1) {
     const firstOffset = leader.batches[0]?.baseOffset ?? leader.logStartOffset;

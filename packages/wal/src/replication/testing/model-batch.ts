@@ -1,17 +1,17 @@
 import type { BatchFrame, BatchFraming } from "../../ports.ts";
 
-/** A batch of the model: a header that says what a log must know, then a value and filling. */
+/** A batch in the model: the header fields that a log needs, a value, and padding. */
 export interface ModelBatch {
   readonly baseOffset: number;
   readonly lastOffset: number;
   readonly leaderEpoch: number;
-  /** Tells one batch from every other that was ever appended anywhere. */
+  /** Unique across all batches ever appended to any log. */
   readonly value: number;
   readonly bytes: Uint8Array;
 }
 
 const HEADER_BYTES = 20;
-/** What a batch has that stands for removed records. */
+/** The value of an empty batch, which stands for removed records. */
 export const NO_VALUE = 0xffff_ffff;
 
 export function modelBatch(fields: {
@@ -20,7 +20,7 @@ export function modelBatch(fields: {
   value: number;
   /** Default 1. */
   recordCount?: number;
-  /** Of the whole batch; default and least: the header's size. */
+  /** Size of the whole batch. The default and minimum is the header size. */
   sizeBytes?: number;
 }): ModelBatch {
   const { baseOffset, leaderEpoch, value, recordCount = 1, sizeBytes = HEADER_BYTES } = fields;
@@ -55,7 +55,7 @@ export const modelFraming: BatchFraming = {
   },
 };
 
-/** The batches in a payload. Throws where it is not whole batches. */
+/** Decodes a payload. Throws unless it consists of whole batches. */
 export function decodeBatches(payload: Uint8Array): ModelBatch[] {
   const batches: ModelBatch[] = [];
   for (let position = 0; position < payload.byteLength; ) {

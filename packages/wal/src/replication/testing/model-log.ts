@@ -1,11 +1,11 @@
 import type { ReplicaLog } from "../ports.ts";
 import { decodeBatches, encodeBatches, type ModelBatch } from "./model-batch.ts";
 
-/** What a log holds at one time. */
+/** A log's contents at one point in time. */
 interface Image {
   readonly startOffset: number;
   readonly batches: readonly ModelBatch[];
-  /** The epoch that ended where the log starts now, when all up to there was deleted; −1 where none did. */
+  /** The epoch that ended at the log start, if all batches up to there were deleted. Otherwise −1. */
   readonly floorEpoch: number;
 }
 
@@ -18,24 +18,24 @@ export type WriteKind = "append" | "truncate" | "reset";
 interface Write {
   readonly kind: WriteKind;
   readonly apply: (image: Image) => Image;
-  /** No byte at or beyond this offset that was durable before stays so. Infinite for an append. */
+  /** The write invalidates durable data at and after this offset. Infinity for an append. */
   readonly keepsBelow: number;
   readonly done: Done;
 }
 
 /**
- * A log as an array of batches, and beside it what would be left of it after a crash: writes become durable in order, when
- * {@link syncNext} is called.
+ * A log modeled as an array of batches, with a second image of what would survive a crash. Writes become durable in
+ * order, one per {@link syncNext}.
  */
 export class ModelLog implements ReplicaLog {
-  /** Whether everything may be acknowledged at once. */
+  /** Whether appends may be acknowledged before they are durable. */
   acksEarly = false;
   #image: Image = EMPTY;
   #durable: Image = this.#image;
   #pending: Write[] = [];
   readonly #onWrite: (kind: WriteKind) => void;
 
-  /** `onWrite` after each write that wants to be made durable. */
+  /** `onWrite` is called after each write that needs a sync. */
   constructor(onWrite: (kind: WriteKind) => void = () => {}) {
     this.#onWrite = onWrite;
   }
@@ -64,7 +64,7 @@ export class ModelLog implements ReplicaLog {
     return this.#image.batches;
   }
 
-  /** What a crash leaves. */
+  /** The batches that would survive a crash. */
   get durableBatches(): readonly ModelBatch[] {
     return this.#durable.batches;
   }
@@ -99,7 +99,7 @@ export class ModelLog implements ReplicaLog {
     return encodeBatches(taken);
   }
 
-  /** As a leader does. The batches go on from the log's end. */
+  /** Appends as leader. The batches must start at the log end. */
   append(batches: readonly ModelBatch[], done: Done = () => {}): void {
     let next = this.logEndOffset;
     let epoch = this.lastEpoch;
@@ -134,20 +134,20 @@ export class ModelLog implements ReplicaLog {
     this.#write({ kind: "reset", apply: () => ({ ...EMPTY, startOffset: offset }), keepsBelow: offset, done });
   }
 
-  /** Durable at once. */
+  /** Takes effect durably and immediately. */
   deleteBefore(offset: number): void {
-    const cut = (image: Image): Image => {
+    const trim = (image: Image): Image => {
       const batches = image.batches.filter(({ lastOffset }) => lastOffset >= offset);
       const floorEpoch = batches.length > 0 ? -1 : (image.batches.at(-1)?.leaderEpoch ?? image.floorEpoch);
       return { startOffset: Math.max(image.startOffset, Math.min(offset, endOf(image))), batches, floorEpoch };
     };
     if (offset > this.logStartOffset && offset <= this.durableEndOffset) {
-      this.#image = cut(this.#image);
-      this.#durable = cut(this.#durable);
+      this.#image = trim(this.#image);
+      this.#durable = trim(this.#durable);
     }
   }
 
-  /** Makes the oldest pending write durable. False: there was none. */
+  /** Makes the oldest pending write durable. Returns false if there is none. */
   syncNext(): boolean {
     const write = this.#pending.shift();
     if (write === undefined) return false;
@@ -160,14 +160,14 @@ export class ModelLog implements ReplicaLog {
     while (this.syncNext());
   }
 
-  /** The device fails: nothing that is pending becomes durable. */
+  /** Fails all pending writes. */
   failPending(error: Error): void {
     const pending = this.#pending;
     this.#pending = [];
     for (const write of pending) write.done(error);
   }
 
-  /** Power is lost. Of the pending writes the first few may have reached the disk; nobody was told. */
+  /** Simulates a power failure. Up to `survivorsMax` pending writes reach the disk without their callbacks running. */
   crash(survivorsMax = 0): void {
     for (const write of this.#pending.slice(0, survivorsMax)) this.#durable = write.apply(this.#durable);
     this.#pending = [];

@@ -4,26 +4,26 @@ import type { ReplicationNetwork } from "../ports.ts";
 export type Kind = ReplicationMessage["kind"];
 export type OfKind<K extends Kind> = Extract<ReplicationMessage, { kind: K }>;
 
-/** Keeps what it is given, for a test to look at. */
+/** Records sent messages for a test to inspect. */
 export class RecordingNetwork implements ReplicationNetwork {
-  /** Nodes that it takes nothing for. */
+  /** Nodes for which sends are rejected. */
   readonly closed = new Set<number>();
-  /** How many more messages it takes; unlimited by default. */
-  room = Number.POSITIVE_INFINITY;
-  refusals = 0;
+  /** Number of further messages to accept. Unlimited by default. */
+  capacity = Number.POSITIVE_INFINITY;
+  rejections = 0;
   readonly #sent: { node: number; message: ReplicationMessage }[] = [];
 
   send(node: number, message: ReplicationMessage): boolean {
-    if (this.closed.has(node) || this.room <= 0) {
-      this.refusals += 1;
+    if (this.closed.has(node) || this.capacity <= 0) {
+      this.rejections += 1;
       return false;
     }
-    this.room -= 1;
+    this.capacity -= 1;
     this.#sent.push({ node, message });
     return true;
   }
 
-  /** All that was sent since the last call, to one node or to all. */
+  /** Returns the messages sent since the last call, to one node or to all. */
   take(node?: number): ReplicationMessage[] {
     const isWanted = (sent: { node: number }): boolean => node === undefined || sent.node === node;
     const taken = this.#sent.filter(isWanted).map(({ message }) => message);
@@ -32,12 +32,12 @@ export class RecordingNetwork implements ReplicationNetwork {
     return taken;
   }
 
-  /** The one message that was sent since the last call. Throws where there are more or fewer, or it is of another kind. */
+  /** Returns the only message sent since the last call. Throws unless there is exactly one, of this kind. */
   takeOne<K extends Kind>(kind: K, node?: number): OfKind<K> {
     const [message, ...more] = this.take(node);
     if (message === undefined || more.length > 0 || !isKind(message, kind)) {
       const kinds = [message, ...more].map((each) => each?.kind ?? "nothing");
-      throw new Error(`wanted one ${kind}, got ${kinds.join(", ")}`);
+      throw new Error(`expected one ${kind}, got ${kinds.join(", ")}`);
     }
     return message;
   }

@@ -5,7 +5,7 @@ import { decodeBatches, encodeBatches, type ModelBatch, modelBatch } from "./mod
 /** A new, empty log whose batches are framed by `modelFraming`. */
 export interface LogUnderTest {
   readonly log: ReplicaLog;
-  /** Makes everything durable that was written so far, and runs what follows from that. */
+  /** Makes all writes durable and runs their callbacks. */
   settle(): void;
   close(): void;
 }
@@ -15,7 +15,7 @@ interface Outcome {
   readonly errors: (Error | null)[];
 }
 
-/** What replication relies on in a log. Every implementation of the port must pass. */
+/** The contract tests for `ReplicaLog`. Every implementation must pass them. */
 export function replicaLogCompliance(
   name: string,
   makeLog: () => LogUnderTest,
@@ -40,7 +40,7 @@ export function replicaLogCompliance(
     expect(log.read({ offset: 0, bytesMax: 100 }).byteLength).toBe(0);
   });
 
-  on("an append is there at once, and durable when it says so", (log, settle) => {
+  on("an append is visible immediately and durable at its callback", (log, settle) => {
     const seen: number[] = [];
     log.appendAsFollower(payload(run(0, 3, 1)), () => seen.push(log.durableEndOffset));
     log.appendAsFollower(payload(run(3, 2, 4)), () => seen.push(log.durableEndOffset));
@@ -67,14 +67,14 @@ export function replicaLogCompliance(
     expect(upTo.map(({ baseOffset }) => baseOffset)).toEqual([0, 4]);
   });
 
-  on("what was read is the reader's to keep", (log, settle) => {
+  on("the caller owns the result of a read", (log, settle) => {
     log.appendAsFollower(payload(run(0, 2, 1)), () => {});
     settle();
     log.read({ offset: 0, bytesMax: 1e6 }).fill(0);
     expect(offsetsFrom(log, 0)).toEqual([0, 1]);
   });
 
-  on("the end offset of the largest epoch not above the one asked for", (log, settle) => {
+  on("returns the end offset of the largest epoch at or below the requested one", (log, settle) => {
     log.appendAsFollower(payload([...run(0, 2, 1), ...run(2, 3, 4)]), () => {});
     settle();
     expect(log.endOffsetForEpoch(0)).toBeUndefined();
@@ -84,7 +84,7 @@ export function replicaLogCompliance(
     expect(log.endOffsetForEpoch(9)).toEqual({ epoch: 4, endOffset: 5 });
   });
 
-  on("a truncation holds at once, in offsets and epochs, and is durable when it says so", (log, settle) => {
+  on("a truncation affects offsets and epochs immediately and is durable at its callback", (log, settle) => {
     log.appendAsFollower(payload([...run(0, 2, 1), ...run(2, 3, 4)]), () => {});
     settle();
     const errors: (Error | null)[] = [];
@@ -97,16 +97,16 @@ export function replicaLogCompliance(
     expect(offsetsFrom(log, 0)).toEqual([0, 1]);
   });
 
-  on("what takes a truncated place is not durable before it is so itself", (log, settle) => {
+  on("data that replaces truncated offsets does not inherit their durability", (log, settle) => {
     log.appendAsFollower(payload(run(0, 4, 1)), () => {});
     settle();
     const seen: number[] = [];
-    const look = (): void => {
+    const recordDurableEnd = (): void => {
       seen.push(log.durableEndOffset);
     };
-    log.appendAsFollower(payload(run(4, 2, 1)), look);
-    log.truncateTo(2, look);
-    log.appendAsFollower(payload(run(2, 4, 3)), look);
+    log.appendAsFollower(payload(run(4, 2, 1)), recordDurableEnd);
+    log.truncateTo(2, recordDurableEnd);
+    log.appendAsFollower(payload(run(2, 4, 3)), recordDurableEnd);
     expect([log.logEndOffset, log.durableEndOffset, log.lastEpoch]).toEqual([6, 2, 3]);
     settle();
     expect(seen).toHaveLength(3);
@@ -116,7 +116,7 @@ export function replicaLogCompliance(
     expect(offsetsFrom(log, 0)).toEqual([0, 1, 2, 3, 4, 5]);
   });
 
-  on("writes are done in the order in which they were asked for", (log, settle) => {
+  on("writes complete in call order", (log, settle) => {
     const outcome: Outcome = { order: [], errors: [] };
     const done = (index: number) => (error: Error | null) => {
       outcome.order.push(index);
@@ -133,7 +133,7 @@ export function replicaLogCompliance(
     expect([log.logStartOffset, log.logEndOffset, log.durableEndOffset]).toEqual([20, 21, 21]);
   });
 
-  on("a truncation at the end removes nothing, and is done after what came before", (log, settle) => {
+  on("a truncation at the end removes nothing and completes after earlier writes", (log, settle) => {
     const order: string[] = [];
     log.appendAsFollower(payload(run(0, 3, 1)), () => order.push("append"));
     log.truncateTo(3, () => order.push("truncate"));
@@ -145,9 +145,9 @@ export function replicaLogCompliance(
   for (const [where, offset] of [
     ["ahead", 20],
     ["behind", 1],
-    ["where it ends", 3],
+    ["at its end", 3],
   ] as const) {
-    on(`a reset to an offset ${where} leaves an empty log there, durable when it says so`, (log, settle) => {
+    on(`a reset to an offset ${where} leaves an empty log there, durable at its callback`, (log, settle) => {
       log.appendAsFollower(payload(run(0, 3, 1)), () => {});
       settle();
       let durableEndOffset = -1;
@@ -165,10 +165,10 @@ export function replicaLogCompliance(
 
   for (const [what, batches] of [
     ["leave a gap", run(4, 1, 1)],
-    ["are there already", run(2, 1, 1)],
+    ["are duplicates", run(2, 1, 1)],
     ["are of an older epoch", run(3, 1, 0)],
   ] as const) {
-    on(`batches that ${what} are refused without a trace`, (log, settle) => {
+    on(`batches that ${what} are rejected without effect`, (log, settle) => {
       log.appendAsFollower(payload(run(0, 3, 1)), () => {});
       settle();
       const errors: unknown[] = [];

@@ -8,16 +8,16 @@ import { ModelLog } from "./model-log.ts";
 import { RecordingNetwork } from "./recording-network.ts";
 import { partitionKey } from "./source-bench.ts";
 
-/** A follower's side whose leader is played by a test: node 1, in epoch 5. */
+/** Test harness for a sink. The test plays the leader: node 1, in epoch 5. */
 export class SinkBench {
   readonly loop = new EventLoop();
   readonly network = new RecordingNetwork();
   readonly log = new ModelLog();
   readonly progress: { partition: number; highWatermark: number; logStartOffset: number }[] = [];
-  /** Partitions that are followed no more. */
+  /** Partitions for which `durableAdvanced` was reported. */
   readonly durable: number[] = [];
   readonly failures: [partition: number, message: string][] = [];
-  readonly refusals: [partition: number, message: string][] = [];
+  readonly rejections: [partition: number, message: string][] = [];
   readonly sink: ReplicationSink;
 
   constructor(delays: Partial<SinkDelays> = {}) {
@@ -30,7 +30,7 @@ export class SinkBench {
         leaderProgress: ({ partition }, progress) => this.progress.push({ partition, ...progress }),
         durableAdvanced: ({ partition }) => this.durable.push(partition),
         followFailed: ({ partition }, error) => this.failures.push([partition, error.message]),
-        batchesRefused: ({ partition }, error) => this.refusals.push([partition, error.message]),
+        batchesRefused: ({ partition }, error) => this.rejections.push([partition, error.message]),
       },
     });
   }
@@ -45,7 +45,7 @@ export class SinkBench {
     this.loop.turn(() => this.sink.unfollow(key));
   }
 
-  /** Appends batches of one record to the follower's log, durably: what it had before. */
+  /** Fills the follower's log with durable single-record batches. */
   fill(count: number, leaderEpoch: number): void {
     for (let index = 0; index < count; index += 1) {
       const baseOffset = this.log.logEndOffset;
@@ -54,7 +54,7 @@ export class SinkBench {
     this.log.sync();
   }
 
-  /** `count` batches of one record from `baseOffset` on; 0 for none. */
+  /** Delivers `count` single-record batches starting at `baseOffset`. `count` may be 0. */
   batches(session: number, baseOffset: number, count: number, fields: Partial<Batches> = {}): void {
     const all = Array.from({ length: count }, (_, index) => {
       const offset = baseOffset + index;
@@ -90,7 +90,7 @@ export class SinkBench {
     this.loop.turn(() => this.log.sync());
   }
 
-  /** Follows, and is taken up: the session. */
+  /** Follows, accepts the subscription, and returns its session. */
   followed(highWatermark = 0): number {
     this.follow();
     const { session, logEndOffset } = this.network.takeOne("subscribe");

@@ -13,14 +13,14 @@ export const partitionKey = (partition = 0): PartitionKey => ({
   partition,
 });
 
-/** A leader's side whose followers are played by a test. It leads partition 0 in epoch 5, unless told otherwise. */
+/** Test harness for a source. The test plays the followers. By default it leads partition 0 in epoch 5. */
 export class SourceBench {
   readonly loop = new EventLoop();
   readonly network = new RecordingNetwork();
   readonly led = new PartitionMap<Leading | "notLeader" | "logError">();
-  /** What the owner was told is durable: node, partition, offset. */
+  /** The reported `followerDurable` calls. */
   readonly durable: [node: number, partition: number, offset: number][] = [];
-  /** Where it was told that followers' logs start. */
+  /** The reported `followerStart` calls. */
   readonly starts: [node: number, partition: number, offset: number][] = [];
   readonly readFailures: [partition: number, message: string][] = [];
   readonly source: ReplicationSource;
@@ -43,7 +43,7 @@ export class SourceBench {
     this.lead();
   }
 
-  /** Nodes 2 and 3 are in sync, unless told otherwise. */
+  /** By default nodes 2 and 3 are in sync. */
   lead(options: Partial<Omit<Leading, "log">> & { partition?: number; log?: ModelLog } = {}): ModelLog {
     const { partition = 0, log = new ModelLog(), leaderEpoch = 5, highWatermark = 0, inSync = [2, 3] } = options;
     this.led.set(partitionKey(partition), { log, leaderEpoch, highWatermark, inSync });
@@ -54,7 +54,7 @@ export class SourceBench {
     return (this.led.get(partitionKey(partition)) as Leading).log as ModelLog;
   }
 
-  /** Appends batches of one record, in the leader's epoch; they are durable at once. */
+  /** Appends durable single-record batches in the leader's epoch. */
   fill(options: { partition?: number; count: number; sizeBytes?: number; leaderEpoch?: number }): void {
     const { partition = 0, count, sizeBytes = 20, leaderEpoch = 5 } = options;
     const log = this.log(partition);

@@ -1,8 +1,8 @@
 import { UsageError } from "../../storage/usage-error.ts";
 
-/** Properties by name, as a file has them. The last of a name counts, and white space around a value does not, as in Kafka. */
+/** The contents of a properties file. As in Kafka, the last duplicate wins and values are trimmed. */
 export class Properties {
-  /** For those who read keystores. */
+  /** Exposed for the keystore reader. */
   readonly values: ReadonlyMap<string, string>;
   readonly #file: string;
 
@@ -11,17 +11,17 @@ export class Properties {
     this.values = new Map(settings.map(({ name, value }) => [name, value.trim()]));
   }
 
-  /** Undefined where nothing is set, or nothing stands behind the name. */
+  /** Returns undefined if the property is missing or empty. */
   get(name: string): string | undefined {
     return this.values.get(name) || undefined;
   }
 
-  /** @param words Say what to set. They come after the name, and may not have the value where that may be a secret. */
-  refuse(name: string, words: string): UsageError {
-    return this.refuseAll(`${name}: ${words}`);
+  /** @param words How to fix the property; printed after its name. Must not include a value that may be secret. */
+  invalid(name: string, words: string): UsageError {
+    return this.invalidFile(`${name}: ${words}`);
   }
 
-  refuseAll(sentence: string): UsageError {
+  invalidFile(sentence: string): UsageError {
     return new UsageError(`${this.#file}: ${sentence}`);
   }
 }

@@ -11,35 +11,35 @@ const JAAS =
   'sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required username="al" password="s3cret";';
 const SASL = "security.protocol=SASL_PLAINTEXT\nsasl.mechanism=";
 
-let folder: string;
+let directory: string;
 beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), "command-config-"));
+  directory = mkdtempSync(join(tmpdir(), "command-config-"));
 });
-afterAll(() => rmSync(folder, { recursive: true }));
+afterAll(() => rmSync(directory, { recursive: true }));
 
 function read(text: string) {
-  const file = join(folder, "client.properties");
+  const file = join(directory, "client.properties");
   writeFileSync(file, text);
   return readCommandConfig(file);
 }
 
-/** The first thing that a client says when it signs in. */
+/** Returns the client's first SASL message. */
 async function firstMessage(text: string): Promise<string> {
-  const { signIn } = (await read(text)).settings;
-  return Buffer.from(signIn!.begin().next().value!).toString();
+  const { sasl } = (await read(text)).settings;
+  return Buffer.from(sasl!.begin().next().value!).toString();
 }
 
-describe("the file of --command-config", () => {
-  it("may say nothing, or what makes no difference", async () => {
+describe("the --command-config file", () => {
+  it("may be empty or contain only irrelevant properties", async () => {
     const nothing = { settings: PLAINTEXT, servers: null, warnings: [] };
     expect(await read("")).toEqual(nothing);
     expect(await read("retries=3\nacks=all\nmax.poll.records=5\nssl.truststore.location=/not/there")).toEqual(nothing);
   });
 
-  it("says where the servers are, and how to be asked", async () => {
+  it("sets the bootstrap servers and request settings", async () => {
     const text = "bootstrap.servers=a:1, [::1]:2\nclient.id = billing \nrequest.timeout.ms=5000";
     expect(await read(text)).toMatchObject({
-      settings: { clientId: "billing", answerMsMax: 5000 },
+      settings: { clientId: "billing", requestTimeoutMs: 5000 },
       servers: [
         { host: "a", port: 1 },
         { host: "::1", port: 2 },
@@ -47,25 +47,25 @@ describe("the file of --command-config", () => {
     });
   });
 
-  it("is told what has no effect", async () => {
+  it("produces warnings for ignored properties", async () => {
     const { warnings } = await read("ssl.truststore.pasword=x\nconfig.providers=y");
     expect(warnings).toEqual([
       expect.stringMatching(/line 1: ssl.truststore.pasword has no effect: .*did you mean ssl.truststore.password\?/),
-      expect.stringMatching(/line 2: config.providers has no effect: chronik does not have it/),
+      expect.stringMatching(/line 2: config.providers has no effect: chronik does not support it/),
     ]);
   });
 
-  it("has stores for TLS", async () => {
+  it("configures TLS keystores and truststores", async () => {
     const trust = `security.protocol=ssl\nssl.truststore.location=${STORES}ca.pem\n`;
-    expect((await read(trust)).settings.tls).toMatchObject({ checksHost: true, showsCertificate: false });
+    expect((await read(trust)).settings.tls).toMatchObject({ verifiesHost: true, presentsCertificate: false });
     const more = `ssl.endpoint.identification.algorithm=\nssl.enabled.protocols=TLSv1.3\nssl.keystore.location=${STORES}encrypted.pem\nssl.key.password=key-secret`;
-    expect((await read(trust + more)).settings.tls).toMatchObject({ checksHost: false, showsCertificate: true });
+    expect((await read(trust + more)).settings.tls).toMatchObject({ verifiesHost: false, presentsCertificate: true });
   });
 
-  it("has users and tokens for each mechanism", async () => {
+  it("configures credentials for each SASL mechanism", async () => {
     expect(await firstMessage(`${SASL}PLAIN\n${JAAS}`)).toBe("\0al\0s3cret");
     expect(await firstMessage(`${SASL}SCRAM-SHA-512\n${JAAS}`)).toMatch(/^n,,n=al,r=.{32}$/);
-    const token = join(folder, "token");
+    const token = join(directory, "token");
     writeFileSync(token, "a.b.c\n");
     const options = 'sasl.jaas.config=X required extension_cluster="c1"';
     const file = `sasl.oauthbearer.token.endpoint.url=${pathToFileURL(token)}`;
@@ -76,23 +76,26 @@ describe("the file of --command-config", () => {
 
   it.each([
     ["security.protocol=TLS", /security.protocol: must be one of PLAINTEXT, SSL, SASL_PLAINTEXT, SASL_SSL/],
-    ["request.timeout.ms=soon", /request.timeout.ms: must be a whole number/],
+    ["request.timeout.ms=soon", /request.timeout.ms: must be a positive integer/],
     ["bootstrap.servers=localhost", /bootstrap.servers: "localhost" is not host:port/],
     [
       "security.protocol=SSL\nssl.truststore.location=gone.pem",
       /ssl.truststore.location=gone.pem: there is no such file/,
     ],
-    ["security.protocol=SSL\nssl.enabled.protocols=SSLv3", /ssl.enabled.protocols: SSLv3 is none of TLSv1, /],
+    ["security.protocol=SSL\nssl.enabled.protocols=SSLv3", /ssl.enabled.protocols: SSLv3 is not one of TLSv1, /],
     ["security.protocol=SSL\nssl.endpoint.identification.algorithm=x", /must be https, or empty/],
     ["security.protocol=SASL_SSL", /sasl.mechanism: must be PLAIN, SCRAM-SHA-256, /],
     [`${SASL}GSSAPI`, /sasl.mechanism: must be PLAIN/],
-    [`${SASL}PLAIN`, /sasl.jaas.config: must name a user and a password: org.apache.kafka.*PlainLoginModule/],
+    [`${SASL}PLAIN`, /sasl.jaas.config: must specify a username and a password: org.apache.kafka.*PlainLoginModule/],
     [`${SASL}PLAIN\n${JAAS.slice(0, -1)}`, /sasl.jaas.config: there is no semicolon/],
-    [`${SASL}OAUTHBEARER`, /sasl.oauthbearer.token.endpoint.url: must be the URL of a file/],
+    [`${SASL}OAUTHBEARER`, /sasl.oauthbearer.token.endpoint.url: must be the URL of a token file/],
     ["client.id=\\u12", /line 1: \\u must be followed/],
-  ])("is refused with one sentence: %j", async (text, words) => {
-    const refused = read(text);
-    await expect(refused).rejects.toThrow(words);
-    await expect(refused).rejects.toMatchObject({ name: "UsageError", message: expect.not.stringContaining("s3cret") });
+  ])("is rejected with a one-sentence error: %j", async (text, words) => {
+    const rejected = read(text);
+    await expect(rejected).rejects.toThrow(words);
+    await expect(rejected).rejects.toMatchObject({
+      name: "UsageError",
+      message: expect.not.stringContaining("s3cret"),
+    });
   });
 });

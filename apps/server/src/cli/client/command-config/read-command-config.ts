@@ -6,14 +6,14 @@ import { UsageError } from "../../storage/usage-error.ts";
 import { type ClientSettings, PLAINTEXT } from "../client-settings.ts";
 import { KNOWN_PROPERTIES, UNSUPPORTED_PROPERTIES } from "./known-properties.ts";
 import { Properties } from "./properties.ts";
-import { signInSettings } from "./sign-in-settings.ts";
+import { saslSettings } from "./sasl-settings.ts";
 import { tlsSettings } from "./tls-settings.ts";
 
 export interface CommandConfig {
   readonly settings: ClientSettings;
-  /** Null where the file names none. */
+  /** Null if the file does not set bootstrap.servers. */
   readonly servers: readonly Address[] | null;
-  /** What has no effect, or will not do, one sentence each. */
+  /** One sentence for each ignored or questionable property. */
   readonly warnings: readonly string[];
 }
 
@@ -22,9 +22,9 @@ const NO_TLS = { tls: null, warnings: [] };
 const KNOWN: ReadonlySet<string> = new Set(KNOWN_PROPERTIES);
 
 /**
- * Reads the properties of a Kafka client, as Kafka's own tools take them.
+ * Reads a Kafka client properties file in the format that Kafka's own tools accept.
  *
- * @throws UsageError that says what to change in the file.
+ * @throws UsageError explaining what to change in the file.
  */
 export async function readCommandConfig(file: string): Promise<CommandConfig> {
   const { settings, problems } = readPropertiesFile(file, process.cwd());
@@ -32,15 +32,15 @@ export async function readCommandConfig(file: string): Promise<CommandConfig> {
   const properties = new Properties(file, settings);
   const protocol = properties.get("security.protocol")?.toUpperCase() ?? "PLAINTEXT";
   if (!PROTOCOLS.includes(protocol)) {
-    throw properties.refuse("security.protocol", `must be one of ${PROTOCOLS.join(", ")}`);
+    throw properties.invalid("security.protocol", `must be one of ${PROTOCOLS.join(", ")}`);
   }
   const { tls, warnings } = protocol.endsWith("SSL") ? await tlsSettings(properties) : NO_TLS;
   return {
     settings: {
       clientId: properties.get("client.id") ?? PLAINTEXT.clientId,
-      answerMsMax: answerMsMax(properties),
+      requestTimeoutMs: requestTimeoutMs(properties),
       tls,
-      signIn: protocol.startsWith("SASL") ? signInSettings(properties) : null,
+      sasl: protocol.startsWith("SASL") ? saslSettings(properties) : null,
     },
     servers: serversOf(properties),
     warnings: [...warnings, ...settings.flatMap(warningOf)],
@@ -53,19 +53,19 @@ function warningOf({ name, origin }: Setting): string[] {
 }
 
 function withoutEffect(name: string): string | null {
-  if (UNSUPPORTED_PROPERTIES.has(name)) return "chronik does not have it";
+  if (UNSUPPORTED_PROPERTIES.has(name)) return "chronik does not support it";
   if (KNOWN.has(name)) return null;
   const nearest = nearestName(name, KNOWN_PROPERTIES);
-  return `Kafka's clients have no such property${nearest === undefined ? "" : `; did you mean ${nearest}?`}`;
+  return `unknown Kafka client property${nearest === undefined ? "" : `; did you mean ${nearest}?`}`;
 }
 
-function answerMsMax(properties: Properties): number {
+function requestTimeoutMs(properties: Properties): number {
   const name = "request.timeout.ms";
   const digits = properties.get(name);
-  if (digits === undefined) return PLAINTEXT.answerMsMax;
+  if (digits === undefined) return PLAINTEXT.requestTimeoutMs;
   const ms = Number(digits);
   if (/^\d+$/.test(digits) && ms >= 1 && ms <= 2 ** 31 - 1) return ms;
-  throw properties.refuse(name, "must be a whole number from 1 on");
+  throw properties.invalid(name, "must be a positive integer");
 }
 
 function serversOf(properties: Properties): readonly Address[] | null {
@@ -75,6 +75,6 @@ function serversOf(properties: Properties): readonly Address[] | null {
   return servers.map((server) => {
     const parsed = parseServer(server.trim());
     if (parsed.ok) return parsed.value;
-    throw properties.refuse(name, parsed.problem);
+    throw properties.invalid(name, parsed.problem);
   });
 }

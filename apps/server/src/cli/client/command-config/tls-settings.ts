@@ -4,13 +4,17 @@ import { readTlsOptions } from "../../../security/tls/tls-options.ts";
 import type { TlsSettings } from "../client-settings.ts";
 import type { Properties } from "./properties.ts";
 
-/** What `ssl.*` says, and what servers will refuse about it. @throws UsageError */
+/** Reads the `ssl.*` properties, with warnings about certificates that brokers will reject. @throws UsageError */
 export async function tlsSettings(
   properties: Properties,
 ): Promise<{ readonly tls: TlsSettings; readonly warnings: readonly string[] }> {
   const { context, keyStore } = await readOptions(properties);
   const secureContext = createSecureContext(context);
-  const tls = { context: secureContext, checksHost: checksHost(properties), showsCertificate: keyStore !== undefined };
+  const tls = {
+    context: secureContext,
+    verifiesHost: checksHost(properties),
+    presentsCertificate: keyStore !== undefined,
+  };
   return { tls, warnings: keyStore?.warnings ?? [] };
 }
 
@@ -18,15 +22,15 @@ async function readOptions(properties: Properties) {
   try {
     return await readTlsOptions(properties.values);
   } catch (error) {
-    if (error instanceof ServerError) throw properties.refuseAll(error.message);
+    if (error instanceof ServerError) throw properties.invalidFile(error.message);
     throw error;
   }
 }
 
-/** An empty value turns it off, as in Kafka. */
+/** An empty value disables host name verification, as in Kafka. */
 function checksHost(properties: Properties): boolean {
   const name = "ssl.endpoint.identification.algorithm";
   const algorithm = properties.values.get(name) ?? "https";
   if (algorithm === "" || algorithm.toLowerCase() === "https") return algorithm !== "";
-  throw properties.refuse(name, "must be https, or empty: then the host's name is not checked");
+  throw properties.invalid(name, "must be https, or empty to disable host name verification");
 }

@@ -17,12 +17,12 @@ it.each([
   expect(told(Buffer.from(text))).toEqual([encoding, text]);
 });
 
-it("shows bytes that are no text in base64, numbers among them that look like UTF-8", () => {
+it("shows binary data as base64, including numbers that are valid UTF-8", () => {
   expect(told(Buffer.from([0xff, 0xfe]))).toEqual(["base64", "//4="]);
   expect(told(Buffer.from([0, 0, 0, 5]))).toEqual(["base64", "AAAABQ=="]);
 });
 
-it("cuts between characters, and says how much there is", () => {
+it("truncates at a character boundary and reports the full size", () => {
   for (const character of ["a", "ü", "€", "😀"]) {
     for (const before of ["", "x", "xx", "xxx"]) {
       const text = before + character.repeat(5000);

@@ -3,13 +3,13 @@ import type { Content, RecordView } from "@chronik/console/api";
 import type { DecodedRecord } from "@chronik/kafka-protocol";
 
 const TEXT_BYTES_MAX = 4096;
-/** As many bytes make so much base64. */
+/** The number of bytes whose base64 is `TEXT_BYTES_MAX` long. */
 const BASE64_BYTES_MAX = (TEXT_BYTES_MAX / 4) * 3;
-/** Larger texts are not looked at for whether they are JSON: only their beginning is shown. */
+/** Larger values are not parsed as JSON. Only their beginning is shown anyway. */
 const JSON_BYTES_MAX = 64 * 1024;
 const HEADERS_MAX = 100;
 
-/** Text has lines and tabs, and no other control characters: numbers in binary look like UTF-8, too. */
+/** Binary numbers can be valid UTF-8, so control characters other than tabs and line breaks indicate binary data. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: these are the ones that are looked for.
 const CONTROL = /[\0-\x08\x0b\x0c\x0e-\x1f]/;
 
@@ -24,7 +24,7 @@ export function viewOf(partition: number, { offset, timestamp, key, value, heade
   };
 }
 
-/** Shares no memory with the bytes, which may be a small part of a large answer. */
+/** The result shares no memory with `bytes`, which may be a small view of a large response. */
 export function contentOf(bytes: Uint8Array | null): Content | null {
   if (bytes === null) return null;
   const all = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
@@ -37,16 +37,16 @@ export function contentOf(bytes: Uint8Array | null): Content | null {
   return { sizeBytes, encoding: isJson(all, text) ? "json" : "text", text };
 }
 
-/** Where to cut, so that no character is cut in two. */
+/** Returns a length at which truncation does not split a character. */
 function wholeCharacters(bytes: Uint8Array, bytesMax: number): number {
   if (bytes.length <= bytesMax) return bytes.length;
   let end = bytesMax;
-  // Bytes that go on with a character begin with the bits 10; there are three at most.
+  // UTF-8 continuation bytes start with the bits 10, and a character has at most three.
   while (end > bytesMax - 4 && (bytes[end]! & 0xc0) === 0x80) end--;
   return end;
 }
 
-/** Objects and lists: a number or a word is text to people. */
+/** Only objects and arrays count as JSON. A bare number or word is shown as text. */
 function isJson(all: Buffer, start: string): boolean {
   if (all.length > JSON_BYTES_MAX || !/^\s*[{[]/.test(start)) return false;
   try {

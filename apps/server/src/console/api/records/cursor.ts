@@ -1,6 +1,6 @@
-import { RequestError } from "../question.ts";
+import { RequestError } from "../api-request.ts";
 
-/** Where reading goes on in each partition: with the records from these offsets on, or with those below them. */
+/** A position in each partition. `newer` reads from these offsets on, and `older` reads below them. */
 export interface Cursor {
   readonly direction: "newer" | "older";
   readonly offsets: ReadonlyMap<number, number>;
@@ -8,7 +8,7 @@ export interface Cursor {
 
 const CURSOR = /^([no])((?:\.\d{1,10}\.\d{1,16})+)$/;
 
-/** As a part of a URL. */
+/** Encodes a cursor for use in a URL. */
 export function cursorText(direction: Cursor["direction"], offsets: Iterable<readonly [number, number]>): string {
   return direction[0] + [...offsets].map(([partition, offset]) => `.${partition}.${offset}`).join("");
 }
@@ -17,7 +17,7 @@ export function cursorText(direction: Cursor["direction"], offsets: Iterable<rea
 export function parseCursor(text: string): Cursor {
   const [, direction, numbers] = CURSOR.exec(text) ?? [];
   if (numbers === undefined) {
-    throw new RequestError(400, "the cursor is none: it has to be older or newer of another answer, as it was");
+    throw new RequestError(400, "invalid cursor; pass the value of older or newer from a previous response unchanged");
   }
   const parts = numbers.slice(1).split(".").map(Number);
   const offsets = new Map<number, number>();

@@ -1,7 +1,7 @@
 import { errorCodes, fetch } from "@chronik/kafka-protocol";
 import { ClientError } from "../../../cli/client/client-error.ts";
+import { type ApiRequest, RequestError, StreamedResponse } from "../api-request.ts";
 import { describeTopic, isOffline, partitionOf } from "../described-topic.ts";
-import { type Question, RequestError, StreamedAnswer } from "../question.ts";
 import { contentOf } from "./content.ts";
 import { batchesIn, fetchFrom } from "./fetching.ts";
 
@@ -10,52 +10,59 @@ const WAIT_MS = 500;
 const ENDINGS = { json: "json", text: "txt", base64: "bin" } as const;
 
 /** `GET topics/<name>/records/<partition>/<offset>/value`, or `/key` */
-export async function downloadContent(question: Question, names: readonly string[]): Promise<StreamedAnswer> {
+export async function downloadContent(request: ApiRequest, names: readonly string[]): Promise<StreamedResponse> {
   const [topic, partition, offset, part] = names as [string, string, string, string];
-  if (part !== "key" && part !== "value") throw new RequestError(404, "a record has a key and a value to download");
+  if (part !== "key" && part !== "value")
+    throw new RequestError(404, "only the key or the value of a record can be downloaded");
   if (![partition, offset].every((number) => /^\d{1,16}$/.test(number))) {
-    throw new RequestError(400, "partition and offset must be whole numbers from 0 on");
+    throw new RequestError(400, "partition and offset must be non-negative integers");
   }
-  const { downloads } = question.places;
-  if (!downloads.enter())
-    throw new RequestError(503, "others download as much as this node sends at a time: try again");
+  const { downloads } = request.limits;
+  if (!downloads.enter()) throw new RequestError(503, "too many downloads are in progress on this node; try again");
   try {
-    const place = { topic, partition: Number(partition), offset: Number(offset), part } as const;
-    return answerWith(await readContent(question, place), place, () => downloads.leave());
+    const location = { topic, partition: Number(partition), offset: Number(offset), part } as const;
+    return responseOf(await readContent(request, location), location, () => downloads.leave());
   } catch (error) {
     downloads.leave();
     throw error;
   }
 }
 
-function answerWith(bytes: Uint8Array, { topic, partition, offset, part }: Place, onEnd: () => void): StreamedAnswer {
+function responseOf(
+  bytes: Uint8Array,
+  { topic, partition, offset, part }: RecordLocation,
+  onEnd: () => void,
+): StreamedResponse {
   const name = `${topic}-${partition}-${offset}-${part}.${ENDINGS[contentOf(bytes)!.encoding]}`;
   const headers = {
     "content-type": "application/octet-stream",
     "content-length": String(bytes.length),
     "content-disposition": `attachment; filename="${name}"`,
   };
-  return new StreamedAnswer(headers, chunksOf(bytes, onEnd));
+  return new StreamedResponse(headers, chunksOf(bytes, onEnd));
 }
 
-interface Place {
+interface RecordLocation {
   readonly topic: string;
   readonly partition: number;
   readonly offset: number;
   readonly part: "key" | "value";
 }
 
-async function readContent({ cluster, ownCluster }: Question, { part, ...place }: Place): Promise<Uint8Array> {
-  const { topic, partition, offset } = place;
+async function readContent(
+  { cluster, ownCluster }: ApiRequest,
+  { part, ...location }: RecordLocation,
+): Promise<Uint8Array> {
+  const { topic, partition, offset } = location;
   const described = partitionOf(await describeTopic(cluster, topic), partition);
   if (isOffline(described))
-    throw new ClientError("NOT_NOW", `${topic}-${partition} has no leader now: is a node down?`);
+    throw new ClientError("NOT_NOW", `${topic}-${partition} currently has no leader; a node may be down`);
   const own = ownCluster();
-  // The batch that has the record, and nothing behind it.
+  // Fetch only the batch that contains the record.
   const options = { topic, waitMs: WAIT_MS, partitionBytes: 1 };
-  const found = (await fetchFrom(own, described.leaderId, [place], options)).partitions[0]!;
+  const found = (await fetchFrom(own, described.leaderId, [location], options)).partitions[0]!;
   if (![errorCodes.NONE, errorCodes.OFFSET_OUT_OF_RANGE].some((code) => code === found.errorCode)) {
-    throw own.refusal(fetch, place, found.errorCode);
+    throw own.responseError(fetch, location, found.errorCode);
   }
   for (const { records } of batchesIn(found, offset)) {
     const record = records.find((each) => each.offset === offset);

@@ -6,7 +6,7 @@ function record(value: string): RecordInput {
   return { timestamp: 1, key: null, value: Buffer.from(value) };
 }
 
-it("has nothing for batches that cannot be decompressed, for control batches, and for aborted ones; and goes on behind them", () => {
+it("skips undecodable, control and aborted batches and continues after them", () => {
   const garbage = { compress: () => Buffer.from("no gzip"), decompress: () => new Uint8Array(0) };
   const transaction = { transactional: true, producerId: 7, producerEpoch: 0 };
   const batches = [

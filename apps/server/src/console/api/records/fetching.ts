@@ -13,12 +13,12 @@ import { AbortedTransactions } from "../../../cli/client/aborted-transactions.ts
 import type { Cluster } from "../../../cli/client/cluster.ts";
 import { ISOLATION } from "../../../cli/client/isolation.ts";
 
-/** Part of a partition's log, to be read forward. */
-export interface Stretch {
+/** An offset range of a partition, read forward. */
+export interface OffsetRange {
   readonly partition: number;
-  /** Of the next record. */
+  /** The next offset to read. */
   offset: number;
-  /** Behind the last one. */
+  /** Exclusive. */
   readonly end: number;
 }
 
@@ -26,34 +26,34 @@ export type FetchedPartition = FetchResponse["responses"][number]["partitions"][
 
 export interface FetchOptions {
   readonly topic: string;
-  /** For how long the broker may wait for records. */
+  /** How long the broker may wait for records. */
   readonly waitMs: number;
-  /** Default: {@link PARTITION_BYTES}. The first batch comes however large it is. */
+  /** Default: {@link PARTITION_BYTES}. The first batch is returned regardless of its size. */
   readonly partitionBytes?: number;
 }
 
 const PARTITION_BYTES = 1024 * 1024;
-const ANSWER_BYTES = 8 * 1024 * 1024;
+const RESPONSE_BYTES = 8 * 1024 * 1024;
 
-/** What a leader has at these places, as `read_committed` sees it. In no group, and with nothing to commit. */
+/** Fetches from a leader at `read_committed`, without a consumer group. */
 export async function fetchFrom(
   cluster: Cluster,
   leader: number,
-  stretches: readonly Pick<Stretch, "partition" | "offset">[],
+  ranges: readonly Pick<OffsetRange, "partition" | "offset">[],
   { topic, waitMs, partitionBytes = PARTITION_BYTES }: FetchOptions,
 ): Promise<{ readonly partitions: readonly FetchedPartition[]; readonly isThrottled: boolean }> {
-  const partitions = stretches.map(({ partition, offset }) => {
+  const partitions = ranges.map(({ partition, offset }) => {
     return { partition, fetchOffset: offset, partitionMaxBytes: partitionBytes };
   });
-  const limits = { maxWaitMs: waitMs, minBytes: 1, maxBytes: ANSWER_BYTES };
+  const limits = { maxWaitMs: waitMs, minBytes: 1, maxBytes: RESPONSE_BYTES };
   const body = { ...limits, isolationLevel: ISOLATION.read_committed, topics: [{ topic, partitions }] };
-  // From version 13 on topics have ids in place of names.
-  const answer = await cluster.ask(leader, fetch, body, { versionMax: 12 });
-  if (answer.errorCode !== errorCodes.NONE) throw cluster.refusal(fetch, `topic ${topic}`, answer.errorCode);
-  return { partitions: answer.responses[0]?.partitions ?? [], isThrottled: answer.throttleTimeMs > 0 };
+  // Version 13 and later identify topics by id.
+  const response = await cluster.request(leader, fetch, body, { versionMax: 12 });
+  if (response.errorCode !== errorCodes.NONE) throw cluster.responseError(fetch, `topic ${topic}`, response.errorCode);
+  return { partitions: response.responses[0]?.partitions ?? [], isThrottled: response.throttleTimeMs > 0 };
 }
 
-/** The batches in an answer, with the place behind each. Nothing is in those that are control batches, or of aborted transactions. */
+/** Yields the records of each batch and the offset after it. Control batches and aborted batches have no records. */
 export function* batchesIn(
   { records, abortedTransactions }: FetchedPartition,
   from: number,
@@ -68,7 +68,7 @@ export function* batchesIn(
   }
 }
 
-/** A batch that its producer has compressed in a way that cannot be undone has no records for anybody. */
+/** Returns no records for a batch that cannot be decompressed. */
 function readable(bytes: Uint8Array, position: number): readonly DecodedRecord[] {
   try {
     return decodeRecords(bytes, position, { compression: nodeDecompression });

@@ -4,21 +4,21 @@ import { EARLIEST, keyOf, LATEST } from "../../../cli/client/partitions.ts";
 import { type DescribedTopic, partitionOf } from "../described-topic.ts";
 import { type LedPartition, lookUpOffsets, NEWEST_TIME } from "../offsets.ts";
 
-/** What there is to be read of a partition. */
+/** The readable offset range of a partition. */
 export interface LogRange extends LedPartition {
   readonly start: number;
-  /** The last stable offset: what is behind it waits for a transaction to end. */
+  /** The last stable offset. Later records wait for a transaction to end. */
   readonly end: number;
 }
 
-/** So many are read together. */
+/** Maximum number of partitions read together. */
 const PARTITIONS_MAX = 100;
 
 /**
- * The partitions to read, as far as somebody leads them.
+ * Returns the ranges of the partitions to read, omitting those without a leader.
  *
- * @param wanted Null: all; of more than can be read together, those with the newest records.
- * @throws ClientError where nobody leads any of them.
+ * @param wanted Null for all partitions. If there are too many, those with the newest records are chosen.
+ * @throws ClientError if none of them has a leader.
  */
 export async function logRanges(
   cluster: Cluster,
@@ -26,28 +26,28 @@ export async function logRanges(
   wanted: readonly number[] | null,
 ): Promise<readonly LogRange[]> {
   const chosen = wanted === null ? topic.partitions : wanted.map((number) => partitionOf(topic, number));
-  const places = chosen.map(({ partitionIndex, leaderId }) => {
+  const candidates = chosen.map(({ partitionIndex, leaderId }) => {
     return { topic: topic.name!, partition: partitionIndex, leaderId };
   });
-  const together = places.length <= PARTITIONS_MAX ? places : await newestOf(cluster, places);
+  const together = candidates.length <= PARTITIONS_MAX ? candidates : await newestOf(cluster, candidates);
   const [starts, ends] = await Promise.all([
     lookUpOffsets(cluster, together, { timestamp: EARLIEST }),
     lookUpOffsets(cluster, together, { timestamp: LATEST, isolation: "read_committed" }),
   ]);
-  const ranges = together.flatMap((place) => {
-    const [start, end] = [starts.get(keyOf(place)), ends.get(keyOf(place))];
-    return start === undefined || end === undefined ? [] : [{ ...place, start: start.offset, end: end.offset }];
+  const ranges = together.flatMap((candidate) => {
+    const [start, end] = [starts.get(keyOf(candidate)), ends.get(keyOf(candidate))];
+    return start === undefined || end === undefined ? [] : [{ ...candidate, start: start.offset, end: end.offset }];
   });
   if (ranges.length > 0) return ranges;
   const which = wanted?.length === 1 ? `partition ${wanted[0]}` : "no partition";
   const has = wanted?.length === 1 ? "has no leader" : "has a leader";
-  throw new ClientError("NOT_NOW", `${which} of ${topic.name} ${has} now: is a node down?`);
+  throw new ClientError("NOT_NOW", `${which} of ${topic.name} ${has}; a node may be down`);
 }
 
-async function newestOf(cluster: Cluster, places: readonly LedPartition[]): Promise<readonly LedPartition[]> {
-  const newest = await lookUpOffsets(cluster, places, { timestamp: NEWEST_TIME });
-  const timeOf = (place: LedPartition) => newest.get(keyOf(place))?.timestamp ?? -1;
-  return places
+async function newestOf(cluster: Cluster, candidates: readonly LedPartition[]): Promise<readonly LedPartition[]> {
+  const newest = await lookUpOffsets(cluster, candidates, { timestamp: NEWEST_TIME });
+  const timeOf = (candidate: LedPartition) => newest.get(keyOf(candidate))?.timestamp ?? -1;
+  return candidates
     .toSorted((a, b) => timeOf(b) - timeOf(a))
     .slice(0, PARTITIONS_MAX)
     .sort((a, b) => a.partition - b.partition);

@@ -5,8 +5,8 @@ import { groupBy } from "../../../cli/client/group-by.ts";
 export type ByPartition = ReadonlyMap<number, readonly RecordView[]>;
 
 /**
- * The oldest, or the newest, of all partitions together, by time. The order of a partition stays, whatever its producers have given for times: what is
- * left out of it is its end, or its beginning.
+ * Merges partitions by timestamp and returns the oldest or newest `count` records. The order within a partition is
+ * preserved regardless of producer timestamps, so only a prefix or suffix of it is taken.
  */
 export function pick(lists: ByPartition, count: number, which: "oldest" | "newest"): RecordView[] {
   const isNewest = which === "newest";
@@ -17,7 +17,7 @@ export function pick(lists: ByPartition, count: number, which: "oldest" | "newes
     let best = 0;
     for (let at = 1; at < rest.length; at++) {
       const later = (headOf(rest[at]!).timestampMs ?? 0) - (headOf(rest[best]!).timestampMs ?? 0);
-      // Of the same time they take turns: what was written at once may fill a page.
+      // Alternate on ties, because one batch with a single timestamp could fill the page.
       const isNext = later === 0 ? rest[at]!.taken < rest[best]!.taken : isNewest === later > 0;
       if (isNext) best = at;
     }

@@ -1,3 +1,7 @@
+/**
+ * Finds the newest matching records of a topic. Kafka can only fetch forward, so each partition is read in spans that
+ * move backward from its end. The span size adapts to the measured read rate, so that a page fits the time limit.
+ */
 import { setTimeout as sleep } from "node:timers/promises";
 import type { RecordView } from "@chronik/console/api";
 import { nodeClock } from "../../../adapters/node-clock.ts";
@@ -6,42 +10,42 @@ import { byPartition, pick } from "./merge.ts";
 import type { ReadOptions, ReadRecords } from "./read-forward.ts";
 import { Scan } from "./scan.ts";
 
-/** A partition that is read from its end, a span at a time. */
+/** A partition that is read backward, one span at a time. */
 interface Tail {
   readonly partition: number;
   readonly start: number;
-  /** All from here on has been read. */
+  /** Everything from this offset on has been read. */
   low: number;
-  /** What was found there, by offset. */
+  /** The matches found so far, in offset order. */
   kept: readonly RecordView[];
   /** Nothing below `low` can be among the newest. */
   isDone: boolean;
 }
 
-/** What one span had. */
+/** The result of reading one span. */
 interface Found {
   records: RecordView[];
-  /** Records before these were found, too, and left out: the first offset behind them. */
+  /** If earlier matches were dropped to stay within the limit, the offset after the last dropped one. */
   cutAt: number | null;
-  /** Of the first record, whether it matches or not. */
+  /** The timestamp of the first record, whether or not it matches. */
   firstMs: number | null;
 }
 
-/** The first span shows how quickly records come. */
+/** Time limit of the first span, which measures the read rate. */
 const FIRST_MS_MAX = 300;
-/** One record may be so large that it takes longer than a viewer waits for a page of small ones. */
+/** A single large record may take longer than the time limit of a normal page. */
 const LARGE_RECORD_MS_MAX = 10_000;
 const GROWTH = 16;
-/** What is read of a span that does not end in time is of no use. */
+/** Plan for half the remaining time, because a span that does not finish is wasted. */
 const TIME_SHARE = 0.5;
 const RETRY_MS = 50;
 
-/** The newest records below these places. */
+/** Returns the newest records below the given end offsets. */
 export async function readBackward(
-  places: readonly { readonly partition: number; readonly start: number; readonly end: number }[],
+  ranges: readonly { readonly partition: number; readonly start: number; readonly end: number }[],
   options: ReadOptions,
 ): Promise<ReadRecords> {
-  const reader = new BackwardReader(places, options);
+  const reader = new BackwardReader(ranges, options);
   await reader.run();
   return reader.result;
 }
@@ -49,16 +53,16 @@ export async function readBackward(
 class BackwardReader {
   readonly #options: ReadOptions;
   readonly #tails: readonly Tail[];
-  /** How many offsets of each partition are read next. */
+  /** Number of offsets per partition in the next span. */
   #span: number;
   #scanned = 0;
 
-  constructor(places: Parameters<typeof readBackward>[0], options: ReadOptions) {
+  constructor(ranges: Parameters<typeof readBackward>[0], options: ReadOptions) {
     this.#options = options;
-    this.#tails = places.map(({ partition, start, end }) => {
+    this.#tails = ranges.map(({ partition, start, end }) => {
       return { partition, start, low: end, kept: [], isDone: end <= start };
     });
-    this.#span = Math.ceil(options.limit / Math.max(1, places.length));
+    this.#span = Math.ceil(options.limit / Math.max(1, ranges.length));
   }
 
   get result(): ReadRecords {
@@ -81,13 +85,13 @@ class BackwardReader {
     for (let open = this.#open; open.length > 0; open = this.#open) {
       const beganMs = nodeClock.monotonicMs();
       if (beganMs >= untilMs) {
-        // However large the records are: a viewer who goes on gets at least one further.
+        // Always advance by at least one record, however large, so that paging makes progress.
         if (!hasProgress) await this.#readSpan(open.slice(0, 1), { span: 1, untilMs: beganMs + LARGE_RECORD_MS_MAX });
         return;
       }
       const { isWhole, passed } = await this.#readSpan(open, { span: this.#span, untilMs: limitMs });
       const endedMs = nodeClock.monotonicMs();
-      // A partition has lost its leader, and may have another one in a moment.
+      // A partition lost its leader and may have a new one shortly.
       if (!isWhole && endedMs < limitMs) await sleep(RETRY_MS);
       hasProgress ||= isWhole;
       limitMs = untilMs;
@@ -101,7 +105,11 @@ class BackwardReader {
     return this.#tails.filter(({ isDone }) => !isDone);
   }
 
-  /** What is read of a partition whose span does not end in time is read again later. @returns Whether all did, and how many offsets were passed. */
+  /**
+   * Reads one span of each partition. A span that does not finish in time is read again later.
+   *
+   * @returns Whether all spans finished, and how many offsets were covered.
+   */
   async #readSpan(
     tails: readonly Tail[],
     { span, untilMs }: { readonly span: number; readonly untilMs: number },
@@ -138,7 +146,7 @@ class BackwardReader {
     };
   }
 
-  /** Once there are enough, those partitions are done that go back behind the oldest of them. */
+  /** Once the page is full, finishes the partitions that have been read back past its oldest record. */
   #leaveOutOldest(found: ReadonlyMap<number, Found>): void {
     const { records } = this.result;
     if (records.length < this.#options.limit) return;

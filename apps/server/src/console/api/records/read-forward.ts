@@ -1,7 +1,7 @@
 import type { RecordView } from "@chronik/console/api";
 import type { Cluster } from "../../../cli/client/cluster.ts";
 import { viewOf } from "./content.ts";
-import type { Stretch } from "./fetching.ts";
+import type { OffsetRange } from "./fetching.ts";
 import { byPartition, pick } from "./merge.ts";
 import { Scan } from "./scan.ts";
 import type { Matches } from "./search.ts";
@@ -11,24 +11,24 @@ export interface ReadOptions {
   readonly topic: string;
   readonly limit: number;
   readonly matches: Matches;
-  /** Of the monotonic clock. */
+  /** The deadline, on the monotonic clock. */
   readonly untilMs: number;
 }
 
 export interface ReadRecords {
   readonly records: readonly RecordView[];
   readonly scanned: number;
-  /** By partition: the first record behind these, or the first one of what has been read before them. */
+  /** By partition: the offset at which the next page in the same direction continues. */
   readonly offsets: ReadonlyMap<number, number>;
 }
 
-/** The oldest records from these places on. */
+/** Returns the oldest records from the given offsets on. */
 export async function readForward(
-  places: readonly Stretch[],
+  ranges: readonly OffsetRange[],
   { cluster, topic, limit, matches, untilMs }: ReadOptions,
 ): Promise<ReadRecords> {
-  const found = new Map<number, RecordView[]>(places.map(({ partition }) => [partition, []]));
-  const stretches = places.map((place) => ({ ...place }));
+  const found = new Map<number, RecordView[]>(ranges.map(({ partition }) => [partition, []]));
+  const stretches = ranges.map((range) => ({ ...range }));
   const scan = new Scan(stretches, {
     cluster,
     topic,

@@ -1,9 +1,9 @@
 import type { RecordList } from "@chronik/console/api";
 import { nodeClock } from "../../../adapters/node-clock.ts";
 import { keyOf } from "../../../cli/client/partitions.ts";
+import { type ApiRequest, numberIn, RequestError } from "../api-request.ts";
 import { describeTopic } from "../described-topic.ts";
 import { lookUpOffsets } from "../offsets.ts";
-import { numberIn, type Question, RequestError } from "../question.ts";
 import { type Cursor, cursorText, parseCursor } from "./cursor.ts";
 import { type LogRange, logRanges } from "./log-range.ts";
 import { readBackward } from "./read-backward.ts";
@@ -14,30 +14,32 @@ const LIMIT_DEFAULT = 50;
 const LIMIT_MAX = 200;
 const READING_MS_MAX = 1000;
 
-/** Where a viewer wants to read, by partition. */
-interface Place {
+/** The position and direction that the viewer requested. */
+interface ReadPosition {
   readonly direction: Cursor["direction"];
-  /** Undefined: where the log ends, or begins. */
+  /** Undefined means the end or the start of the log. */
   readonly offsetOf: (range: LogRange) => number | undefined;
 }
 
 /** `GET topics/<name>/records` */
-export async function readRecords(question: Question, [name]: readonly string[]): Promise<RecordList> {
-  const { cluster, query } = question;
+export async function readRecords(request: ApiRequest, [name]: readonly string[]): Promise<RecordList> {
+  const { cluster, query } = request;
   const limit = Math.min(Math.max(numberIn(query, "limit") ?? LIMIT_DEFAULT, 1), LIMIT_MAX);
   const cursor = query.get("cursor") ? parseCursor(query.get("cursor")!) : null;
   const partition = numberIn(query, "partition");
   const ranges = await logRanges(cluster, await describeTopic(cluster, name!), partitionsIn({ cursor, partition }));
-  const place = await placeIn(question, cursor, ranges);
+  const position = await positionIn(request, cursor, ranges);
   const matches = searchFor(query.get("search"));
-  return question.places.lists.during(() => {
+  return request.limits.lists.during(() => {
     const untilMs = nodeClock.monotonicMs() + READING_MS_MAX;
-    const options = { cluster: question.ownCluster(), topic: name!, limit, matches, untilMs };
-    return place.direction === "older" ? listBackward(ranges, place, options) : listForward(ranges, place, options);
+    const options = { cluster: request.ownCluster(), topic: name!, limit, matches, untilMs };
+    return position.direction === "older"
+      ? listBackward(ranges, position, options)
+      : listForward(ranges, position, options);
   });
 }
 
-/** Null: all. */
+/** Returns null for all partitions. */
 export function partitionsIn(of: {
   readonly cursor: Cursor | null;
   readonly partition: number | null;
@@ -46,15 +48,15 @@ export function partitionsIn(of: {
   return of.partition === null ? null : [of.partition];
 }
 
-async function placeIn(
-  { cluster, query }: Question,
+async function positionIn(
+  { cluster, query }: ApiRequest,
   cursor: Cursor | null,
   ranges: readonly LogRange[],
-): Promise<Place> {
+): Promise<ReadPosition> {
   const offset = numberIn(query, "offset");
   const timestamp = numberIn(query, "timestamp");
   if ([cursor, offset, timestamp].filter((each) => each !== null).length > 1) {
-    throw new RequestError(400, "only one of cursor, offset and timestamp can say where to read");
+    throw new RequestError(400, "specify only one of cursor, offset and timestamp");
   }
   if (cursor !== null) {
     return { direction: cursor.direction, offsetOf: ({ partition }) => cursor.offsets.get(partition) };
@@ -73,19 +75,19 @@ async function placeIn(
 
 async function listForward(
   ranges: readonly LogRange[],
-  { offsetOf }: Place,
+  { offsetOf }: ReadPosition,
   options: ReadOptions,
 ): Promise<RecordList> {
-  const places = ranges.map(({ partition, start, end }, at) => {
+  const bounds = ranges.map(({ partition, start, end }, at) => {
     return { partition, start, offset: within(start, offsetOf(ranges[at]!) ?? start, end), end };
   });
-  const { records, scanned, offsets } = await readForward(places, options);
-  const before = places.filter(({ offset, start }) => offset > start);
+  const { records, scanned, offsets } = await readForward(bounds, options);
+  const before = bounds.filter(({ offset, start }) => offset > start);
   return {
     records,
     next: byNumber(offsets),
     scanned,
-    isAtEnd: places.every(({ partition, end }) => offsets.get(partition)! >= end),
+    isAtEnd: bounds.every(({ partition, end }) => offsets.get(partition)! >= end),
     older:
       before.length === 0
         ? null
@@ -100,17 +102,17 @@ async function listForward(
 
 async function listBackward(
   ranges: readonly LogRange[],
-  { offsetOf }: Place,
+  { offsetOf }: ReadPosition,
   options: ReadOptions,
 ): Promise<RecordList> {
-  const places = ranges.map(({ partition, start, end }, at) => {
+  const bounds = ranges.map(({ partition, start, end }, at) => {
     return { partition, start, end: within(start, offsetOf(ranges[at]!) ?? end, end) };
   });
-  const { records, scanned, offsets } = await readBackward(places, options);
-  const left = places
+  const { records, scanned, offsets } = await readBackward(bounds, options);
+  const left = bounds
     .map(({ partition, start }) => [partition, offsets.get(partition)!, start] as const)
     .filter(([, low, start]) => low > start);
-  const ends = new Map(places.map(({ partition, end }) => [partition, end]));
+  const ends = new Map(bounds.map(({ partition, end }) => [partition, end]));
   return {
     records,
     next: byNumber(ends),

@@ -2,7 +2,7 @@ import type { DecodedRecord } from "@chronik/kafka-protocol";
 
 export type Matches = (record: DecodedRecord) => boolean;
 
-/** Whether a record has the text in its key, its value or its headers, written in the same way. Every one has no text. */
+/** Returns a case-sensitive substring matcher for the key, value and headers. Empty text matches every record. */
 export function searchFor(text: string | null): Matches {
   if (!text) return () => true;
   const wanted = Buffer.from(text);

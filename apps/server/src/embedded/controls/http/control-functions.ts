@@ -4,7 +4,7 @@ import { invalid } from "../control-error.ts";
 import { Controls } from "../controls.ts";
 import type { Testbed } from "../testbed.ts";
 
-/** Takes the arguments, by name, as JSON has them. */
+/** Takes the named arguments of a parsed JSON body. */
 export type ControlFunction = (values: unknown) => unknown;
 
 const text = z.string();
@@ -34,56 +34,69 @@ const which = {
   times: z.union([number, z.literal("all").transform(() => Number.POSITIVE_INFINITY)]).optional(),
 };
 
-/** What tests can call over HTTP, by the names that it has in a program. */
+/** Returns the controls that tests can call over HTTP, keyed by their names in the Node.js API. */
 export function controlFunctions(testbed: Testbed, nodeId: number): ReadonlyMap<string, ControlFunction> {
   const kafka = new Controls(testbed);
   return new Map<string, ControlFunction>([
-    ["createTopic", taking(topic, (options) => kafka.createTopic(options as TopicOptions))],
+    ["createTopic", validated(topic, (options) => kafka.createTopic(options as TopicOptions))],
     [
       "produce",
-      taking({ topic: text, records: z.array(record) }, (each) => kafka.produce(each.topic, each.records as never)),
+      validated({ topic: text, records: z.array(record) }, (each) => kafka.produce(each.topic, each.records as never)),
     ],
     [
       "records",
-      taking({ topic: text, isolationLevel: text.optional() }, ({ topic: name, ...rest }) =>
+      validated({ topic: text, isolationLevel: text.optional() }, ({ topic: name, ...rest }) =>
         kafka.records(name, rest as never),
       ),
     ],
     [
       "failNext",
-      taking({ api: text, error: z.union([text, number]), ...which }, ({ api, error, ...rest }) =>
+      validated({ api: text, error: z.union([text, number]), ...which }, ({ api, error, ...rest }) =>
         kafka.failNext(api, error, rest as never),
       ),
     ],
     [
       "delayNext",
-      taking({ api: text, delayMs: number, ...which }, ({ api, delayMs, ...rest }) =>
+      validated({ api: text, delayMs: number, ...which }, ({ api, delayMs, ...rest }) =>
         kafka.delayNext(api, delayMs, rest as never),
       ),
     ],
-    ["disconnectNext", taking({ api: text, ...which }, ({ api, ...rest }) => kafka.disconnectNext(api, rest as never))],
-    ["loseNextAnswer", taking({ api: text, ...which }, ({ api, ...rest }) => kafka.loseNextAnswer(api, rest as never))],
-    ["resetFaults", taking({}, () => kafka.resetFaults())],
-    ["advanceTime", taking({ ms: number }, ({ ms }) => kafka.advanceTime(ms))],
+    [
+      "disconnectNext",
+      validated({ api: text, ...which }, ({ api, ...rest }) => kafka.disconnectNext(api, rest as never)),
+    ],
+    [
+      "dropNextResponse",
+      validated({ api: text, ...which }, ({ api, ...rest }) => kafka.dropNextResponse(api, rest as never)),
+    ],
+    // Deprecated alias of dropNextResponse.
+    [
+      "loseNextAnswer",
+      validated({ api: text, ...which }, ({ api, ...rest }) => kafka.loseNextAnswer(api, rest as never)),
+    ],
+    ["resetFaults", validated({}, () => kafka.resetFaults())],
+    ["advanceTime", validated({ ms: number }, ({ ms }) => kafka.advanceTime(ms))],
     [
       "untilConsumed",
-      taking({ group: text, topic: text.optional(), timeoutMs: number.optional() }, ({ group, ...rest }) =>
+      validated({ group: text, topic: text.optional(), timeoutMs: number.optional() }, ({ group, ...rest }) =>
         kafka.untilConsumed(group, rest as never),
       ),
     ],
     [
       "requests",
-      taking({ api: text.optional(), ...filter }, (each) =>
+      validated({ api: text.optional(), ...filter }, (each) =>
         kafka.requests(each as never).map((request) => ({ ...request, body: request.body })),
       ),
     ],
-    ["pause", taking({}, () => testbed.nodes.pause(nodeId))],
-    ["resume", taking({}, () => testbed.nodes.resume(nodeId))],
+    ["pause", validated({}, () => testbed.nodes.pause(nodeId))],
+    ["resume", validated({}, () => testbed.nodes.resume(nodeId))],
   ]);
 }
 
-/** @throws ControlError that names the first argument that is wrong. */
-function taking<Shape extends z.ZodRawShape>(
+/**
+ * Wraps a control with argument validation. The wrapper throws a ControlError that names the first invalid argument.
+ */
+function validated<Shape extends z.ZodRawShape>(
   shape: Shape,
   call: (values: z.output<z.ZodObject<Shape, z.core.$strict>>) => unknown,
 ): ControlFunction {

@@ -9,16 +9,16 @@ import { ChronikNode } from "../../../node/chronik-node.ts";
 import { silentLogger } from "../../silent-logger.ts";
 import { controlled } from "./controlled.ts";
 
-let folder: string;
+let directory: string;
 let node: ChronikNode;
 let admin: string;
 let client: AdminClient;
 
 beforeAll(async () => {
-  folder = mkdtempSync(join(tmpdir(), "controls-"));
-  const settings = { "log.dirs": folder, listeners: "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0" };
+  directory = mkdtempSync(join(tmpdir(), "controls-"));
+  const settings = { "log.dirs": directory, listeners: "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0" };
   const flags = Object.entries(settings).map(([name, value]) => ({ name, value, origin: "test" }));
-  const { config } = loadConfig({ file: undefined, environment: {}, overrides: [], flags, workingFolder: folder });
+  const { config } = loadConfig({ file: undefined, environment: {}, overrides: [], flags, workingDir: directory });
   const onFatal = (error: Error) => expect.unreachable(error.message);
   node = new ChronikNode({ config, logger: silentLogger, ...controlled(config), onFatal });
   const ports = await node.start();
@@ -27,7 +27,7 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   await node.stop();
-  rmSync(folder, { recursive: true });
+  rmSync(directory, { recursive: true });
 });
 
 async function call(name: string, values?: unknown, method = "POST"): Promise<[number, unknown]> {
@@ -36,7 +36,7 @@ async function call(name: string, values?: unknown, method = "POST"): Promise<[n
   return [response.status, await response.json()];
 }
 
-test("a test in any language does what one in this process does", async () => {
+test("exposes the in-process controls over HTTP", async () => {
   expect(await call("createTopic", { name: "orders", partitions: 2, records: ["1"] })).toEqual([200, null]);
   expect(await call("produce", { topic: "orders", records: [{ value: "2", partition: 1 }] })).toEqual([200, null]);
   const [, records] = await call("records", { topic: "orders" });
@@ -60,12 +60,12 @@ test("a test in any language does what one in this process does", async () => {
   expect(await call("pause")).toEqual([200, null]);
   expect(await call("records", { topic: "orders" })).toEqual([
     409,
-    { error: "no node runs: all are stopped or paused" },
+    { error: "no node is running: all are stopped or paused" },
   ]);
   expect(await call("resume")).toEqual([200, null]);
 });
 
-test("what is wrong is said in one sentence", async () => {
+test("reports errors in one sentence", async () => {
   expect(await call("records", { topic: "oders" })).toEqual([409, { error: "there is no topic oders" }]);
   expect(await call("records", {})).toEqual([
     400,
@@ -77,12 +77,12 @@ test("what is wrong is said in one sentence", async () => {
   ]);
   expect(await call("failNext", { api: "Fetch", error: "5" })).toMatchObject([
     400,
-    { error: expect.stringMatching(/^there is no error "5"/) },
+    { error: expect.stringMatching(/^unknown error "5"/) },
   ]);
   expect(await call("failNext", "{")).toMatchObject([400, { error: expect.stringMatching(/^the body is not JSON/) }]);
   expect(await call("fail")).toMatchObject([
     404,
-    { error: expect.stringMatching(/^there is no \/test\/fail; there are \/test\/createTopic, /) },
+    { error: expect.stringMatching(/^unknown route \/test\/fail; available routes: \/test\/createTopic, /) },
   ]);
   expect(await call("records", undefined, "GET")).toEqual([405, { error: "only POST is allowed at /test/records" }]);
   expect((await fetch(`${admin}/readyz`)).status).toBe(200);

@@ -8,8 +8,9 @@ const PREFIX = "/test/";
 const BODY_BYTES_MAX = 64 * 1024 * 1024;
 
 /**
- * `POST /test/<function>`, with its arguments by name as JSON, for tests in any language. Answers 200 with what the function returns, or null; else
- * `{"error": "…"}` with 404 where there is no such function, 400 where the arguments make no sense, and 409 where Kafka says no.
+ * Serves `POST /test/<function>` with named JSON arguments, for tests in any language. Responds with 200 and the
+ * function's result (or null). Errors have the body `{"error": "…"}` and status 404 for an unknown function, 400 for
+ * invalid arguments, or 409 if Kafka rejects the operation.
  */
 export function controlRoutes(testbed: Testbed, nodeId: number): MoreRoutes {
   const functions = controlFunctions(testbed, nodeId);
@@ -19,28 +20,28 @@ export function controlRoutes(testbed: Testbed, nodeId: number): MoreRoutes {
     const call = functions.get(path.slice(PREFIX.length));
     if (call === undefined) {
       const names = [...functions.keys()].map((name) => PREFIX + name).join(", ");
-      answer(response, 404, { error: `there is no ${path}; there are ${names}` });
+      respond(response, 404, { error: `unknown route ${path}; available routes: ${names}` });
     } else if (request.method !== "POST") {
-      answer(response, 405, { error: `only POST is allowed at ${path}` });
+      respond(response, 405, { error: `only POST is allowed at ${path}` });
     } else {
       argumentsIn(request)
         .then(call)
         .then(
-          (result) => answer(response, 200, result ?? null),
-          (error: Error) => answer(response, statusOf(error), { error: error.message }),
+          (result) => respond(response, 200, result ?? null),
+          (error: Error) => respond(response, statusOf(error), { error: error.message }),
         );
     }
     return true;
   };
 }
 
-/** No body stands for no arguments. */
+/** An empty body means no arguments. */
 async function argumentsIn(request: IncomingMessage): Promise<unknown> {
   const chunks: Buffer[] = [];
   let bytes = 0;
   for await (const chunk of request as AsyncIterable<Buffer>) {
     bytes += chunk.length;
-    if (bytes > BODY_BYTES_MAX) throw invalid(`a request can have ${BODY_BYTES_MAX} bytes at most`);
+    if (bytes > BODY_BYTES_MAX) throw invalid(`the request body exceeds ${BODY_BYTES_MAX} bytes`);
     chunks.push(chunk);
   }
   const body = Buffer.concat(chunks).toString();
@@ -56,13 +57,13 @@ function statusOf(error: Error): number {
   return error.code === "INVALID_ARGUMENT" ? 400 : 409;
 }
 
-function answer(response: ServerResponse, status: number, body: unknown): void {
+function respond(response: ServerResponse, status: number, body: unknown): void {
   response.writeHead(status, { "content-type": "application/json" }).end(`${JSON.stringify(body, withBytes)}\n`);
 }
 
-/** Bytes are in base64. */
+/** A JSON replacer that encodes bytes as base64. */
 function withBytes(this: unknown, name: string, value: unknown): unknown {
-  // Node's buffers have another idea of how they look in JSON, and have been asked for it already.
+  // `value` is already the result of `Buffer.toJSON`, so read the original from the holder.
   const original = (this as Record<string, unknown>)[name];
   if (!(original instanceof Uint8Array)) return value;
   return Buffer.from(original.buffer, original.byteOffset, original.byteLength).toString("base64");

@@ -3,7 +3,7 @@ import type { ChronikNodeOptions } from "../../../node/chronik-node.ts";
 import { Testbed } from "../testbed.ts";
 import { controlRoutes } from "./control-routes.ts";
 
-/** What makes a node in a process of its own one that tests control over HTTP. */
+/** Returns the options that let tests control a standalone node over HTTP. */
 export function controlled({ nodeId }: NodeConfig): Pick<ChronikNodeOptions, "createBroker" | "moreRoutes"> {
   const testbed = new Testbed();
   return { createBroker: testbed.nodes.createBroker, moreRoutes: controlRoutes(testbed, nodeId) };

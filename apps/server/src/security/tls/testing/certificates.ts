@@ -1,7 +1,7 @@
 import { constants, generateKeyPairSync, privateEncrypt } from "node:crypto";
 import forge from "node-forge";
 
-/** Somebody who has a key and a certificate. */
+/** A private key and its certificate. */
 export interface Holder {
   readonly key: string;
   readonly certificate: string;
@@ -10,12 +10,12 @@ export interface Holder {
 export interface CertificateOptions {
   /** Attributes as `shortName=value`. */
   readonly subject: readonly string[];
-  /** Default: whoever holds it signs it. */
+  /** Default: self-signed. */
   readonly issuer?: Holder;
   readonly isAuthority?: boolean;
-  /** Default: from yesterday on. */
+  /** Default: yesterday. */
   readonly fromDay?: number;
-  /** Default: until tomorrow. */
+  /** Default: tomorrow. */
   readonly toDay?: number;
 }
 
@@ -27,7 +27,7 @@ interface KeyPair {
   readonly privateKey: string;
 }
 
-/** RSA keys of 2048 bits take their time, so certificates take turns with these: more than one file of tests needs. */
+/** Generating 2048-bit RSA keys is slow, so certificates reuse a pool that is larger than any test file needs. */
 const KEYS_MAX = 16;
 const keys: KeyPair[] = [];
 
@@ -44,10 +44,10 @@ function nextKey(): KeyPair {
   return key;
 }
 
-/** What stands before a SHA-256 that RSA signs (RFC 8017, section 9.2). */
+/** The DigestInfo prefix for an RSA signature over SHA-256 (RFC 8017, section 9.2). */
 const SHA256_INFO = Buffer.from("3031300d060960864801650304020105000420", "hex");
 
-/** Signs as forge's own keys do, in a fraction of their time. */
+/** Produces the same signatures as forge's keys, much faster. */
 function signerOf(key: string): forge.pki.rsa.PrivateKey {
   const sign = (digest: forge.md.MessageDigest) => {
     const info = Buffer.concat([SHA256_INFO, Buffer.from(digest.digest().getBytes(), "latin1")]);
@@ -56,7 +56,7 @@ function signerOf(key: string): forge.pki.rsa.PrivateKey {
   return { sign } as unknown as forge.pki.rsa.PrivateKey;
 }
 
-/** Issues a certificate for localhost, whose key is none of the last fifteen. */
+/** Issues a certificate for localhost. Its key differs from those of the previous fifteen. */
 export function issue({ subject, issuer, isAuthority = false, fromDay = -1, toDay = 1 }: CertificateOptions): Holder {
   const { publicKey, privateKey } = nextKey();
   const certificate = forge.pki.createCertificate();

@@ -10,7 +10,7 @@ interface Proposal {
   readonly done: ProposalDone;
 }
 
-/** A metadata log whose proposals wait until they are committed, or dropped, by hand. */
+/** A metadata log whose proposals stay pending until the test commits or rejects them. */
 export class FakeMetadata implements Metadata {
   readonly cluster = new TestCluster();
   readonly #listeners = new Set<ImageListener>();
@@ -20,7 +20,7 @@ export class FakeMetadata implements Metadata {
     return this.cluster.image;
   }
 
-  /** What has been proposed and neither committed nor dropped. */
+  /** The pending commands. */
   get proposed(): readonly MetadataCommand[] {
     return this.#proposals.map(({ command }) => command);
   }
@@ -38,14 +38,14 @@ export class FakeMetadata implements Metadata {
     this.#proposals.push({ command, timeoutMs, done });
   }
 
-  /** Changes the image, as the command of somebody else would. */
+  /** Changes the image, as another node's command would. */
   change(action: (cluster: TestCluster) => void): void {
     const before = this.image;
     action(this.cluster);
     for (const listener of this.#listeners) listener(before, this.image);
   }
 
-  /** Applies what was proposed first. */
+  /** Applies the oldest pending proposal. */
   commit(): void {
     const { command, done } = this.#take();
     const before = this.image;
@@ -54,7 +54,7 @@ export class FakeMetadata implements Metadata {
     done(result);
   }
 
-  /** Answers what was proposed first with an error. */
+  /** Fails the oldest pending proposal. */
   refuse(error: number): void {
     this.#take().done({ error, message: "refused by the test" });
   }
@@ -66,7 +66,7 @@ export class FakeMetadata implements Metadata {
   }
 }
 
-/** Keeps what was logged, as `level message`. */
+/** Records log lines as `level message`. */
 export class FakeLogger implements Logger {
   readonly lines: string[] = [];
 

@@ -4,17 +4,17 @@ import type { TransactionEnd } from "../../../partition/transaction-end.ts";
 import type { PeerNetwork } from "../../../ports.ts";
 import { RecordingLogger } from "../../../testing/recording-connection.ts";
 import { ManualTurns } from "../../../testing/turns.ts";
-import type { PeerQuestions } from "../gathered-questions.ts";
 import { KnownPartitions } from "../known-partitions.ts";
 import { MarkerDelivery } from "../marker-delivery.ts";
 import { MarkerReceiver } from "../marker-receiver.ts";
+import type { PeerRequestPorts } from "../peer-request-batcher.ts";
+import { PeerTransactionHandler } from "../peer-transaction-handler.ts";
+import { decodeTransactionRequest, type PeerTransactionRequest } from "../peer-transaction-requests.ts";
 import type { AddPartitions, EndTransaction, TopicPartition } from "../ports.ts";
-import { TransactionAnswers } from "../transaction-answers.ts";
-import { decodeTransactionQuestion, type TransactionQuestion } from "../transaction-questions.ts";
 
 const LATENCY_MS = 1;
 
-/** What becomes of a question on its way. */
+/** What the network does with a request. */
 export type Fate = "arrives" | "questionLost" | "answerLost" | { readonly lateMs: number };
 
 interface Written {
@@ -23,22 +23,22 @@ interface Written {
   readonly producerId: number;
 }
 
-/** Three nodes that lead one partition of `orders` each, and ask each other for transactions over a network that loses what the test says. */
+/** Three nodes that each lead one partition of `orders`, connected by a network whose faults the test controls. */
 export class DeliveryWorld {
   readonly turns = new ManualTurns();
   readonly logger = new RecordingLogger();
   readonly cluster = new TestCluster().register(1, 2, 3);
-  /** Every marker, in the order in which they were written. */
+  /** All markers, in write order. */
   readonly written: Written[] = [];
-  /** What was asked over the network. */
-  readonly asked: { readonly to: number; readonly question: TransactionQuestion }[] = [];
-  /** Of each question. */
-  fate: (to: number, question: TransactionQuestion) => Fate = () => "arrives";
-  /** What a node says of a marker; null where it says nothing. */
+  /** Requests sent over the network. */
+  readonly asked: { readonly to: number; readonly question: PeerTransactionRequest }[] = [];
+  /** Decides the fate of each request. */
+  fate: (to: number, question: PeerTransactionRequest) => Fate = () => "arrives";
+  /** The error code that a node returns for a marker, or null for no response. */
   error: (node: number, at: TopicPartition, end: TransactionEnd) => number | null = () => errorCodes.NONE;
   /** The transactions that node 2 coordinates. */
   transactions: AddPartitions = { addPartitions: () => {} };
-  readonly #answers = new Map<number, TransactionAnswers>();
+  readonly #handlers = new Map<number, PeerTransactionHandler>();
 
   constructor() {
     const assignments = [
@@ -47,18 +47,18 @@ export class DeliveryWorld {
       [3, 1, 2],
     ];
     this.cluster.do(createTopic({ partitionCount: 3, replicationFactor: 3, assignments }));
-    for (const node of [1, 2, 3]) this.#answers.set(node, this.#answersOf(node));
+    for (const node of [1, 2, 3]) this.#handlers.set(node, this.#handlerOf(node));
   }
 
-  /** For node 1. */
-  readonly peers: PeerQuestions = {
+  /** Ports of node 1. */
+  readonly peers: PeerRequestPorts = {
     timers: this.turns,
     logger: this.logger,
     network: { ask: (...args) => this.#ask(...args) },
     addressOf: (node) => ({ host: "node", port: node }),
   };
 
-  /** Of the coordinator on node 1. */
+  /** Creates the marker delivery of node 1. */
   markerDelivery(): MarkerDelivery {
     const { peers, cluster } = this;
     return new MarkerDelivery({
@@ -67,18 +67,18 @@ export class DeliveryWorld {
     });
   }
 
-  /** Where the markers of a producer were written: `node: partition`. */
+  /** Lists a producer's markers as `node: partition`. */
   markersOf(producerId: number): string[] {
     return this.written.filter((marker) => marker.producerId === producerId).map(({ node, at }) => `${node}: ${at}`);
   }
 
-  #answersOf(node: number): TransactionAnswers {
+  #handlerOf(node: number): PeerTransactionHandler {
     const { turns: timers, logger, cluster } = this;
     const leadingEpoch = ({ topic, partition }: TopicPartition) => {
       const found = cluster.topic(topic).partitions[partition];
       return found?.leader === node ? found.leaderEpoch : undefined;
     };
-    return new TransactionAnswers({
+    return new PeerTransactionHandler({
       ...{ timers, logger },
       outcomes: { outcomeOf: () => "notFound" },
       logEndOffsets: () => [],
@@ -102,17 +102,17 @@ export class DeliveryWorld {
   }
 
   readonly #ask: PeerNetwork["ask"] = ({ port: to }, bytes, done, options) => {
-    const question = decodeTransactionQuestion(bytes)!;
+    const question = decodeTransactionRequest(bytes)!;
     this.asked.push({ to, question });
     const fate = this.fate(to, question);
     const arrivalMs = typeof fate === "object" ? fate.lateMs : LATENCY_MS;
-    const timer = this.turns.set(options!.timeoutMs!, () => done(new Error("no answer in time")));
+    const timer = this.turns.set(options!.timeoutMs!, () => done(new Error("request timed out")));
     if (fate === "questionLost") return;
     this.turns.set(arrivalMs, () =>
-      this.#answers.get(to)!.asked(bytes, (answer) => {
+      this.#handlers.get(to)!.asked(bytes, (response) => {
         if (fate !== "arrives") return;
         timer.cancel();
-        this.turns.set(LATENCY_MS, () => done(answer));
+        this.turns.set(LATENCY_MS, () => done(response));
       }),
     );
   };

@@ -1,25 +1,25 @@
 import type { TopicId } from "../../../metadata/image.ts";
 import { hasPartition, type Partitions } from "./owned-partitions.ts";
 
-/** A member of a group, as an assignor sees it. */
+/** A group member as input to an assignor. */
 export interface AssignedMember {
   readonly memberId: string;
   readonly instanceId: string | null;
   readonly topics: ReadonlySet<TopicId>;
-  /** What it was to own until now. */
+  /** The previous target assignment. */
   readonly before: Partitions;
 }
 
 export interface AssignorInput {
   readonly members: readonly AssignedMember[];
-  /** How many partitions each of the topics has that members are subscribed to. */
+  /** Partition count of each subscribed topic. */
   readonly partitionCounts: ReadonlyMap<TopicId, number>;
 }
 
-/** Decides what each member is to own, by member id. Each partition of a topic that somebody is subscribed to gets one owner. */
+/** Computes the target assignment by member id. Each partition of a subscribed topic gets exactly one owner. */
 export type Assignor = (input: AssignorInput) => ReadonlyMap<string, Partitions>;
 
-/** The subscribers of each topic, in the order of the members. */
+/** Returns the subscribers of each topic, in member order. */
 export function subscribersOf({ members, partitionCounts }: AssignorInput): Map<TopicId, AssignedMember[]> {
   const subscribers = new Map<TopicId, AssignedMember[]>([...partitionCounts.keys()].map((topicId) => [topicId, []]));
   for (const member of members) for (const topicId of member.topics) subscribers.get(topicId)?.push(member);

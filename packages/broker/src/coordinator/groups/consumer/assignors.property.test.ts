@@ -16,7 +16,7 @@ const members = (topics: fc.Arbitrary<ReadonlySet<string>>) =>
     .array(topics, { minLength: 1, maxLength: 6 })
     .map((all) => all.map((of, i) => ({ memberId: `m${i}`, instanceId: null, topics: of, before: NONE })));
 
-/** The same group a moment later: everybody has what they were given. */
+/** Returns the group after all members have received their assignment. */
 function later({ members, partitionCounts }: AssignorInput, assigned: ReadonlyMap<string, Partitions>): AssignorInput {
   return { partitionCounts, members: members.map((member) => ({ ...member, before: assigned.get(member.memberId)! })) };
 }
@@ -26,7 +26,7 @@ function ownersOf(topic: string, partition: number, assigned: ReadonlyMap<string
 }
 
 describe.each([...ASSIGNORS])("%s", (_name, assign) => {
-  test("each partition has one owner, who is subscribed to its topic", () => {
+  test("each partition has one owner that subscribes to its topic", () => {
     fc.assert(
       fc.property(partitionCounts, members(subscription), (counts, group) => {
         const assigned = assign({ members: group, partitionCounts: counts });
@@ -46,7 +46,7 @@ describe.each([...ASSIGNORS])("%s", (_name, assign) => {
     );
   });
 
-  test("nothing moves where nothing has changed", () => {
+  test("no partition moves if the group is unchanged", () => {
     fc.assert(
       fc.property(partitionCounts, members(subscription), (counts, group) => {
         const input = { members: group, partitionCounts: counts };
@@ -60,7 +60,7 @@ describe.each([...ASSIGNORS])("%s", (_name, assign) => {
 describe("uniform", () => {
   const assign = ASSIGNORS.get("uniform")!;
 
-  test("members with the same subscription have as many partitions, or one more", () => {
+  test("partition counts of members with the same subscription differ by at most one", () => {
     fc.assert(
       fc.property(partitionCounts, subscription, fc.nat(5), (counts, topics, others) => {
         const group = Array.from({ length: others + 1 }, (_, i) => ({
@@ -75,7 +75,7 @@ describe("uniform", () => {
     );
   });
 
-  test("who joins gets its share, and nobody else gets anything new", () => {
+  test("a new member gets its share, and no other member gains partitions", () => {
     fc.assert(
       fc.property(partitionCounts, fc.integer({ min: 1, max: 5 }), (counts, size) => {
         const topics = new Set(TOPICS);
@@ -95,7 +95,7 @@ describe("uniform", () => {
   });
 });
 
-test("range gives members the same partitions of topics that have as many, and static ones their place", () => {
+test("range co-partitions topics of equal size and keeps the position of static members", () => {
   const topics = new Set(["t", "u"]);
   const member = (memberId: string, instanceId: string) => ({ memberId, instanceId, topics, before: NONE });
   const partitionCounts = new Map([...topics].map((topic) => [topic, 5]));

@@ -3,23 +3,23 @@ import type { TopicId } from "../../../metadata/image.ts";
 import type { GenerationMember } from "../group-messages.ts";
 import type { Roster } from "./consumer-member.ts";
 
-/** Whether offsets may be committed: an error code for all of them, or a function that tells for each partition. */
+/** Result of validating a commit: one error code for all offsets, or a function that returns one per partition. */
 export type CommitVerdict = number | ((topicId: TopicId, partition: number) => number);
 
 /**
- * For OffsetCommit. While a group has members, only they move its offsets. One that has moved on to another epoch may still commit for what it has owned since
- * the one that it names (KIP-1251).
+ * Validates an OffsetCommit. While a group has members, only they may commit. A member may commit with an older epoch
+ * for partitions that it has owned since that epoch (KIP-1251).
  */
 export function commitVerdict(
   roster: Roster,
   from: GenerationMember & { readonly knowsGroupIdNotFound: boolean },
 ): CommitVerdict {
-  // The versions that know members of this protocol are those that know the error.
+  // The request versions that support this protocol are those that support GROUP_ID_NOT_FOUND.
   if (roster.has(from.memberId) && !from.knowsGroupIdNotFound) return errorCodes.UNSUPPORTED_VERSION;
   return verdict(roster, from);
 }
 
-/** For TxnOffsetCommit. Where it names no member, as before version 3, it is taken whoever is in the group. */
+/** Validates a TxnOffsetCommit. A request without a member, as before version 3, is always accepted. */
 export function transactionalCommitVerdict(roster: Roster, from: GenerationMember): CommitVerdict {
   const isNamed = from.generationId >= 0 || from.memberId !== "" || from.groupInstanceId !== null;
   return isNamed ? verdict(roster, from) : errorCodes.NONE;

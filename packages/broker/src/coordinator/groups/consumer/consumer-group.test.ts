@@ -29,7 +29,7 @@ function setUp(options: ConstructorParameters<typeof CoordinatorBench>[0] = {}) 
 const partitionCounts = (...consumers: readonly TestConsumer[]) => consumers.map(({ partitions }) => partitions.length);
 
 describe("members", () => {
-  test("share the partitions, and nobody gets one before its owner has given it up", () => {
+  test("share the partitions, and none is reassigned before its owner revokes it", () => {
     const { bench, at, a, b, describe } = setUp();
     settle(bench, at, a);
     expect(partitionCounts(a)).toEqual([4]);
@@ -38,19 +38,19 @@ describe("members", () => {
     expect(describe()).toMatchObject({ state: "Reconciling" });
     const told = a.send(at);
     bench.turns.endTurn();
-    expect(told.answer!.assignment![0]!.partitions).toHaveLength(2);
-    // It has not given them up yet.
+    expect(told.response!.assignment![0]!.partitions).toHaveLength(2);
+    // The member has not revoked them yet.
     a.send(at);
     settle(bench, at, b);
     expect(b.partitions).toEqual([]);
-    a.take(told.answer!);
+    a.take(told.response!);
     settle(bench, at, a, b);
     expect(partitionCounts(a, b)).toEqual([2, 2]);
     expect(new Set([...a.partitions, ...b.partitions]).size).toBe(4);
     expect(describe()).toMatchObject({ state: "Stable", assignor: "uniform" });
   });
 
-  test("give their partitions to others when they leave, or are silent for too long", () => {
+  test("lose their partitions when they leave or their session expires", () => {
     const { bench, at, a, b, c, describe } = setUp();
     settle(bench, at, a, b, c);
     c.leave(at);
@@ -62,26 +62,26 @@ describe("members", () => {
     settle(bench, at, a);
     expect(partitionCounts(a)).toEqual([4]);
     const late = b.send(at);
-    expect(late.answer).toMatchObject({ errorCode: UNKNOWN_MEMBER_ID });
+    expect(late.response).toMatchObject({ errorCode: UNKNOWN_MEMBER_ID });
     bench.turns.advance(SESSION_MS);
     expect(describe()).toMatchObject({ state: "Empty", members: [] });
   });
 
-  test("that do not give up their partitions in time are removed", () => {
+  test("are removed if they do not revoke partitions in time", () => {
     const { bench, at, a, b } = setUp();
     settle(bench, at, a);
     a.send(at, { rebalanceTimeoutMs: 10_000 });
     settle(bench, at, b);
     a.send(at);
     bench.turns.advance(9000);
-    expect(a.send(at).answer).toMatchObject({ errorCode: NONE });
+    expect(a.send(at).response).toMatchObject({ errorCode: NONE });
     bench.turns.advance(1000);
-    expect(a.send(at).answer).toMatchObject({ errorCode: UNKNOWN_MEMBER_ID });
+    expect(a.send(at).response).toMatchObject({ errorCode: UNKNOWN_MEMBER_ID });
     settle(bench, at, b);
     expect(partitionCounts(b)).toEqual([4]);
   });
 
-  test("may miss one answer, and no more", () => {
+  test("may miss one response, but not two", () => {
     const { bench, at, a, b } = setUp();
     settle(bench, at, a);
     const { epoch } = a;
@@ -89,23 +89,23 @@ describe("members", () => {
     a.send(at);
     const missed = a.send(at, { owned: new Map() });
     bench.turns.endTurn();
-    expect(missed.answer!.memberEpoch).toBeGreaterThan(epoch);
+    expect(missed.response!.memberEpoch).toBeGreaterThan(epoch);
     const again = a.send(at, { owned: new Map() });
     bench.turns.endTurn();
-    expect(again.answer).toMatchObject({ errorCode: NONE, memberEpoch: missed.answer!.memberEpoch });
-    expect(a.send(at).answer).toMatchObject({ errorCode: FENCED_MEMBER_EPOCH });
-    expect(a.send(at, { memberEpoch: 99 }).answer).toMatchObject({ errorCode: FENCED_MEMBER_EPOCH });
+    expect(again.response).toMatchObject({ errorCode: NONE, memberEpoch: missed.response!.memberEpoch });
+    expect(a.send(at).response).toMatchObject({ errorCode: FENCED_MEMBER_EPOCH });
+    expect(a.send(at, { memberEpoch: 99 }).response).toMatchObject({ errorCode: FENCED_MEMBER_EPOCH });
     a.epoch = 0;
     settle(bench, at, a, b);
     expect(partitionCounts(a, b)).toEqual([2, 2]);
   });
 
-  test("find no room in a group that is full", () => {
+  test("cannot join a full group", () => {
     const { bench, at, a, b } = setUp({
       groups: { consumers: { sessionTimeoutMs: SESSION_MS, heartbeatIntervalMs: 5000, sizeMax: 1 } },
     });
     settle(bench, at, a);
-    expect(b.send(at).answer).toMatchObject({ errorCode: GROUP_MAX_SIZE_REACHED });
+    expect(b.send(at).response).toMatchObject({ errorCode: GROUP_MAX_SIZE_REACHED });
     settle(bench, at, a);
     a.leave(at);
     const [first, second] = [new TestConsumer("1", "i"), new TestConsumer("2", "i")];
@@ -114,7 +114,7 @@ describe("members", () => {
     settle(bench, at, second);
   });
 
-  test("get topics that are new, and partitions that were added", () => {
+  test("are assigned new topics and added partitions", () => {
     const { bench, at, a } = setUp();
     a.send(at, { topicNames: [], topicRegex: "ord.*|new.*" });
     settle(bench, at, a);
@@ -125,26 +125,28 @@ describe("members", () => {
     bench.topicIds.delete("orders");
     settle(bench, at, a);
     expect(a.partitions).toEqual([0, 1, 2, 3].map((partition) => `${"2".repeat(32)}-${partition}`));
-    expect(a.send(at, { topicRegex: "a(" }).answer).toMatchObject({ errorCode: errorCodes.INVALID_REGULAR_EXPRESSION });
+    expect(a.send(at, { topicRegex: "a(" }).response).toMatchObject({
+      errorCode: errorCodes.INVALID_REGULAR_EXPRESSION,
+    });
   });
 });
 
 describe("static members", () => {
-  test("come back to what they had, and nobody else notices", () => {
+  test("rejoin with their assignment without affecting other members", () => {
     const { bench, at, b } = setUp();
     const [first, second] = [new TestConsumer("1", "i"), new TestConsumer("2", "i")];
     settle(bench, at, first, b);
     const { partitions } = first;
-    expect(second.send(at).answer).toMatchObject({ errorCode: UNRELEASED_INSTANCE_ID });
+    expect(second.send(at).response).toMatchObject({ errorCode: UNRELEASED_INSTANCE_ID });
     first.leave(at, { forAWhile: true });
     settle(bench, at, b);
     expect(partitionCounts(b)).toEqual([2]);
     settle(bench, at, second, b);
     expect(second.partitions).toEqual(partitions);
-    expect(first.send(at).answer).toMatchObject({ errorCode: FENCED_INSTANCE_ID });
+    expect(first.send(at).response).toMatchObject({ errorCode: FENCED_INSTANCE_ID });
   });
 
-  test("that stay away lose their partitions", () => {
+  test("lose their partitions if they do not rejoin", () => {
     const { bench, at, a } = setUp();
     const other = new TestConsumer("1", "i");
     settle(bench, at, other, a);
@@ -157,25 +159,25 @@ describe("static members", () => {
   });
 });
 
-describe("what is stored", () => {
-  test("comes before the answer that tells of it", () => {
+describe("group state", () => {
+  test("is committed before the response that exposes it", () => {
     const { bench, at, a } = setUp();
     bench.log.autoCommit = false;
     const joined = a.send(at);
     const again = a.send(at);
     bench.turns.endTurn();
-    expect([joined.answer, again.answer]).toEqual([undefined, undefined]);
+    expect([joined.response, again.response]).toEqual([undefined, undefined]);
     bench.log.commit(0);
     bench.turns.endTurn();
-    expect([joined.answer?.errorCode, again.answer?.errorCode]).toEqual([NONE, NONE]);
+    expect([joined.response?.errorCode, again.response?.errorCode]).toEqual([NONE, NONE]);
   });
 
-  test("is written again where it failed, and nothing is told before", () => {
+  test("is rewritten after a failed write, and not exposed until then", () => {
     const { bench, at, a, b } = setUp();
     bench.log.failures.push(NOT_ENOUGH_REPLICAS);
     const [failed, behind] = [a.send(at), b.send(at)];
     bench.turns.endTurn();
-    expect([failed.answer?.errorCode, behind.answer?.errorCode]).toEqual([
+    expect([failed.response?.errorCode, behind.response?.errorCode]).toEqual([
       COORDINATOR_NOT_AVAILABLE,
       COORDINATOR_NOT_AVAILABLE,
     ]);
@@ -187,7 +189,7 @@ describe("what is stored", () => {
     expect([a, b].map((consumer) => consumer.partitions)).toEqual(partitions);
   });
 
-  test("is what the next coordinator goes on with", () => {
+  test("is restored by the next coordinator", () => {
     const { bench, at, a, b, describe } = setUp();
     settle(bench, at, a, b);
     const before = describe();
@@ -201,22 +203,22 @@ describe("what is stored", () => {
     expect(next.describeConsumers("group")).toMatchObject({ state: "Empty" });
   });
 
-  test("goes when the group is deleted", () => {
+  test("is removed when the group is deleted", () => {
     const { bench, at, a } = setUp();
     settle(bench, at, a);
-    expect(deleteGroup(at).answer).toBe(errorCodes.NON_EMPTY_GROUP);
+    expect(deleteGroup(at).response).toBe(errorCodes.NON_EMPTY_GROUP);
     a.leave(at);
     bench.turns.endTurn();
     const deleted = deleteGroup(at);
     bench.turns.endTurn();
-    expect(deleted.answer).toBe(NONE);
+    expect(deleted.response).toBe(NONE);
     expect([...at.storedGroups()]).toEqual([]);
     expect(bench.lead(1).describeConsumers("group")).toBe(GROUP_ID_NOT_FOUND);
   });
 });
 
 describe("offsets", () => {
-  test("are committed by who owns the partition, also a moment after the epoch has changed", () => {
+  test("can be committed by the partition's owner, even just after an epoch change", () => {
     const { bench, at, a, b, orders } = setUp();
     settle(bench, at, a);
     const first = a.epoch;
@@ -224,7 +226,7 @@ describe("offsets", () => {
       const offset = offsetToCommit(7, { topicId: orders, partition });
       const sent = commit(at, [offset], { memberId: "a", generationId, ...more });
       bench.turns.endTurn();
-      return sent.answer![0];
+      return sent.response![0];
     };
     settle(bench, at, a, b);
     const [kept] = a.owned[0]!.partitions;
@@ -240,23 +242,23 @@ describe("offsets", () => {
     expect(offsets(at)).toEqual([`orders-${kept}=7`]);
   });
 
-  test("stay when the group changes its protocol, which it can while it has no members", () => {
+  test("survive a protocol change, which an empty group allows", () => {
     const { bench, at, a, orders } = setUp();
     const classic = stableMember(bench, at);
-    expect(a.send(at).answer).toMatchObject({ errorCode: GROUP_ID_NOT_FOUND });
+    expect(a.send(at).response).toMatchObject({ errorCode: GROUP_ID_NOT_FOUND });
     commit(at, [offsetToCommit(7, { topicId: orders })], classic);
     bench.turns.endTurn();
     at.leave("group", [{ memberId: classic.memberId, groupInstanceId: null, reason: null }]);
-    expect(a.send(at).answer).toMatchObject({ errorCode: COORDINATOR_NOT_AVAILABLE });
+    expect(a.send(at).response).toMatchObject({ errorCode: COORDINATOR_NOT_AVAILABLE });
     bench.turns.endTurn();
     settle(bench, at, a);
     expect(at.list().groups).toMatchObject([{ groupId: "group", type: "consumer", state: "Stable" }]);
-    expect(join(at).answer).toMatchObject({ errorCode: INCONSISTENT_GROUP_PROTOCOL });
+    expect(join(at).response).toMatchObject({ errorCode: INCONSISTENT_GROUP_PROTOCOL });
     expect(offsets(at)).toEqual(["orders-0=7"]);
     const next = bench.lead(1);
     expect(next.list().groups).toMatchObject([{ type: "consumer" }]);
     a.leave(next);
-    expect(join(next).answer).toMatchObject({ errorCode: COORDINATOR_NOT_AVAILABLE });
+    expect(join(next).response).toMatchObject({ errorCode: COORDINATOR_NOT_AVAILABLE });
     bench.turns.endTurn();
     commit(next, [offsetToCommit(8, { topicId: orders })]);
     bench.turns.endTurn();

@@ -7,20 +7,20 @@ import { ConsumerMember, Roster } from "./consumer-member.ts";
 import {
   type ConsumerGroupDescription,
   type ConsumerGroupState,
-  type HeartbeatAnswer,
+  failedHeartbeat,
   type HeartbeatRequest,
+  type HeartbeatResult,
   isFullRequest,
-  refusedHeartbeat,
 } from "./heartbeat-messages.ts";
 import { identify } from "./identify.ts";
 import {
+  EMPTY_METADATA,
   isSameMetadata,
-  LEAVES,
-  LEFT_FOR_A_WHILE,
+  LEAVE_GROUP_EPOCH,
+  LEAVE_STATIC_MEMBER_EPOCH,
   type MemberAssignment,
   type MemberMetadata,
   metadataAfter,
-  NOTHING_SAID,
 } from "./member.ts";
 import { NO_PARTITIONS, type Partitions, topicPartitionsOf } from "./owned-partitions.ts";
 import { reconcile } from "./reconcile.ts";
@@ -29,7 +29,7 @@ import type { Subscriptions } from "./subscriptions.ts";
 import { Targets } from "./targets.ts";
 import { type RecordKey, UnstoredRecords } from "./unstored-records.ts";
 
-/** How groups of the consumer protocol are run. */
+/** Settings of consumer protocol groups. */
 export interface ConsumerGroupOptions {
   /** `group.consumer.session.timeout.ms`. Kafka: 45,000. */
   readonly sessionTimeoutMs: number;
@@ -39,15 +39,18 @@ export interface ConsumerGroupOptions {
   readonly sizeMax: number;
 }
 
-/** What a group needs of its coordinator. */
+/** Services that the coordinator provides to a group. */
 export interface ConsumerGroupPorts {
   readonly clock: Pick<Clock, "monotonicMs">;
   readonly logger: Logger;
   readonly subscriptions: Subscriptions;
   newMemberId(): string;
-  /** The wall clock, as records have it. */
+  /** Returns the wall-clock time used in records. */
   stampMs(): number;
-  /** Writes records. `done` later, in the order of these calls, with 0 once they are committed, else with an error for clients. */
+  /**
+   * Writes records. Calls `done` asynchronously, in call order, with 0 after the commit or with a client-facing error
+   * code.
+   */
   persist(records: readonly ConsumerGroupRecord[], done: (error: number) => void): void;
 }
 
@@ -55,12 +58,12 @@ const NOT_AVAILABLE = errorCodes.COORDINATOR_NOT_AVAILABLE;
 const NO_ERROR = { errorCode: errorCodes.NONE, errorMessage: null };
 
 /**
- * One group of the consumer protocol (KIP-848) as a state machine. The group decides what each member is to own, and its members get there on their own, one
- * heartbeat after the other ({@link reconcile}).
+ * State machine of one consumer protocol group (KIP-848). The group computes a target assignment, and each member
+ * converges on it independently through heartbeats ({@link reconcile}).
  *
  * Invariants:
- * - No partition has two owners: none is given to a member before its last owner has said that it gave it up, or was removed.
- * - Nobody is told what is not committed to the log. What could not be stored is written again with what changes next.
+ * - No partition has two owners: it is reassigned only after its owner has acknowledged the revocation or was removed.
+ * - Responses expose only committed state. Records of a failed write are rewritten with the next change.
  */
 export class ConsumerGroup {
   readonly groupId: string;
@@ -75,7 +78,7 @@ export class ConsumerGroup {
   #emptySinceMs: number | null = null;
   #wakeMs = Number.POSITIVE_INFINITY;
 
-  /** `stored` is the group as its records have it; its members' sessions start anew. */
+  /** `stored` is the state loaded from the log. Sessions of its members restart. */
   constructor(init: {
     groupId: string;
     stored: StoredConsumerGroup | null;
@@ -119,55 +122,57 @@ export class ConsumerGroup {
     return !this.#isDead && this.#roster.size === 0;
   }
 
-  /** When {@link tick} has to be called next, by the monotonic clock. There may be nothing to do yet. */
+  /** Monotonic time at which {@link tick} must be called next. May be earlier than necessary. */
   get wakeMs(): number {
     return this.#wakeMs;
   }
 
-  heartbeat(request: HeartbeatRequest, respond: (answer: HeartbeatAnswer) => void): void {
-    const answer = this.#isDead ? refusedHeartbeat(NOT_AVAILABLE) : this.#beat(request);
-    if (answer.errorCode !== errorCodes.NONE) return respond(answer);
-    this.#records.store((isStored) => respond(isStored ? answer : refusedHeartbeat(NOT_AVAILABLE)));
+  heartbeat(request: HeartbeatRequest, respond: (response: HeartbeatResult) => void): void {
+    const response = this.#isDead ? failedHeartbeat(NOT_AVAILABLE) : this.#beat(request);
+    if (response.errorCode !== errorCodes.NONE) return respond(response);
+    this.#records.store((isStored) => respond(isStored ? response : failedHeartbeat(NOT_AVAILABLE)));
   }
 
-  /** Whether offsets may be committed by who says that it is in this member epoch. */
+  /** Validates the member and epoch of an OffsetCommit. */
   checkCommit(from: GenerationMember & { readonly knowsGroupIdNotFound: boolean }): CommitVerdict {
     return this.#isDead ? NOT_AVAILABLE : commitVerdict(this.#roster, from);
   }
 
-  /** The same for TxnOffsetCommit. */
+  /** Validates the member and epoch of a TxnOffsetCommit. */
   checkTransactionalCommit(from: GenerationMember): CommitVerdict {
     return this.#isDead ? NOT_AVAILABLE : transactionalCommitVerdict(this.#roster, from);
   }
 
-  /** Whether a member may ask for the group's offsets: 0, or an error code. */
+  /** Returns 0 if the member may fetch the group's offsets, otherwise an error code. */
   checkFetch({ memberId, memberEpoch }: { readonly memberId: string; readonly memberEpoch: number }): number {
     const member = this.#roster.find(memberId);
     if (member === undefined) return errorCodes.UNKNOWN_MEMBER_ID;
     return member.assignment.memberEpoch === memberEpoch ? errorCodes.NONE : errorCodes.STALE_MEMBER_EPOCH;
   }
 
-  /** What the members consume. */
   get subscribedTopics(): ReadonlySet<string> {
     return this.#ports.subscriptions.namesOf(this.#roster.all());
   }
 
-  /** The topics whose offsets do not expire now. */
+  /** Topics whose offsets currently do not expire. */
   get keptTopics(): ReadonlySet<string> {
     return this.subscribedTopics;
   }
 
-  /** Since when it has no members, by the wall clock; null where it has some, or had none when this node began to coordinate it. */
+  /** Wall-clock time at which the group became empty. Null if it has members or was already empty when loaded. */
   get emptySinceMs(): number | null {
     return this.isIdle ? this.#emptySinceMs : null;
   }
 
-  /** Whether offsets may be deleted at all: 0, or an error code. */
+  /** Returns 0 if offsets may be deleted, otherwise an error code. */
   checkOffsetDelete(): number {
     return this.#isDead ? errorCodes.GROUP_ID_NOT_FOUND : errorCodes.NONE;
   }
 
-  /** Removes members as an operator's tool asks for it, by their ids or by their instance ids alone. One outcome for each, in their order. */
+  /**
+   * Removes members on behalf of an admin client, by member id or instance id. Responds with one outcome per member, in
+   * order.
+   */
   leave(leaving: readonly LeavingMember[], respond: (outcomes: LeaveOutcome[]) => void): void {
     const outcomes = leaving.map(({ memberId, groupInstanceId }) => {
       const instance = groupInstanceId === null ? undefined : this.#roster.findInstance(groupInstanceId);
@@ -198,7 +203,7 @@ export class ConsumerGroup {
     };
   }
 
-  /** Removes the members that were not heard of in time, and those that did not give up in time what they had to. */
+  /** Removes members whose session or revocation deadline has passed. */
   tick(): void {
     const nowMs = this.#ports.clock.monotonicMs();
     const late = [...this.#roster.all()].filter(({ deadlineMs }) => deadlineMs <= nowMs);
@@ -206,11 +211,11 @@ export class ConsumerGroup {
       SIMULATION: globalThis.chronikSometimes?.("a member of the consumer protocol is removed");
       this.#remove(member);
     }
-    const isSilent = ({ sessionDeadlineMs }: ConsumerMember) => sessionDeadlineMs <= nowMs;
-    this.#tellRemoved("their session timed out", late.filter(isSilent));
-    this.#tellRemoved(
-      "they did not give up partitions within the rebalance timeout",
-      late.filter((member) => !isSilent(member)),
+    const isExpired = ({ sessionDeadlineMs }: ConsumerMember) => sessionDeadlineMs <= nowMs;
+    this.#logRemoved("their session timed out", late.filter(isExpired));
+    this.#logRemoved(
+      "they did not revoke partitions within the rebalance timeout",
+      late.filter((member) => !isExpired(member)),
     );
     this.#wakeMs = this.#firstDeadlineMs();
     if (late.length === 0) return;
@@ -218,13 +223,13 @@ export class ConsumerGroup {
     this.#records.store(() => {});
   }
 
-  #tellRemoved(why: string, members: readonly ConsumerMember[]): void {
+  #logRemoved(reason: string, members: readonly ConsumerMember[]): void {
     const memberIds = members.map(({ memberId }) => memberId);
     if (memberIds.length === 0) return;
-    this.#ports.logger.info(`group members were removed: ${why}`, { groupId: this.groupId, memberIds });
+    this.#ports.logger.info(`group members were removed: ${reason}`, { groupId: this.groupId, memberIds });
   }
 
-  /** Nobody could be heard for a while, `lateMs` at least: every wait starts anew. */
+  /** Extends all deadlines after the coordinator stalled for at least `lateMs` and could not receive heartbeats. */
   startOver(lateMs: number): void {
     for (const member of this.#roster.all()) {
       this.#renew(member);
@@ -233,13 +238,13 @@ export class ConsumerGroup {
     this.#wakeMs = this.#firstDeadlineMs();
   }
 
-  /** The end of this object. */
+  /** Marks the group as dead. The object must not be used afterwards. */
   die(_error: number): void {
     this.#isDead = true;
     this.#wakeMs = Number.POSITIVE_INFINITY;
   }
 
-  #beat(request: HeartbeatRequest): HeartbeatAnswer {
+  #beat(request: HeartbeatRequest): HeartbeatResult {
     if (request.memberEpoch < 0) return this.#leave(request);
     const member = this.#memberOf(request);
     if (!(member instanceof ConsumerMember)) return member;
@@ -248,26 +253,29 @@ export class ConsumerGroup {
     this.#renew(member);
     if (isChanged || this.#targets.areOutdated()) this.#retarget();
     this.#reconcile(member, request.owned);
-    const tellsAssignment = isFullRequest(request) || member.assignment.assigned !== assigned;
+    const includesAssignment = isFullRequest(request) || member.assignment.assigned !== assigned;
     return {
       ...NO_ERROR,
       memberId: member.memberId,
       memberEpoch: member.assignment.memberEpoch,
       heartbeatIntervalMs: this.#options.heartbeatIntervalMs,
-      assignment: tellsAssignment ? topicPartitionsOf(member.assignment.assigned) : null,
+      assignment: includesAssignment ? topicPartitionsOf(member.assignment.assigned) : null,
     };
   }
 
-  /** The member that a request comes from, or a refusal. */
-  #memberOf(request: HeartbeatRequest): ConsumerMember | HeartbeatAnswer {
+  /** Returns the member that sent the request, or an error response. */
+  #memberOf(request: HeartbeatRequest): ConsumerMember | HeartbeatResult {
     const sender = identify(this.#roster, request);
-    if (sender.kind === "refused") return sender.answer;
+    if (sender.kind === "rejected") return sender.response;
     if (sender.kind === "member") return sender.member;
     if (sender.kind === "newcomer") {
       const { size } = this.#roster;
       if (size < this.#options.sizeMax)
-        return this.#join(request.memberId, metadataAfter(request, NOTHING_SAID), NEW_ASSIGNMENT);
-      return refusedHeartbeat(errorCodes.GROUP_MAX_SIZE_REACHED, `the group has ${size} members already`);
+        return this.#join(request.memberId, metadataAfter(request, EMPTY_METADATA), NEW_ASSIGNMENT);
+      return failedHeartbeat(
+        errorCodes.GROUP_MAX_SIZE_REACHED,
+        `the group has reached its maximum size of ${size} members`,
+      );
     }
     SIMULATION: globalThis.chronikSometimes?.("a static member of the consumer protocol comes back");
     const { predecessor } = sender;
@@ -294,13 +302,17 @@ export class ConsumerGroup {
     return member;
   }
 
-  #leave({ memberId, memberEpoch, instanceId }: HeartbeatRequest): HeartbeatAnswer {
+  #leave({ memberId, memberEpoch, instanceId }: HeartbeatRequest): HeartbeatResult {
     const member = instanceId === null ? this.#roster.find(memberId) : this.#roster.findInstance(instanceId);
-    if (member === undefined) return refusedHeartbeat(errorCodes.UNKNOWN_MEMBER_ID);
-    if (member.memberId !== memberId) return refusedHeartbeat(errorCodes.FENCED_INSTANCE_ID);
+    if (member === undefined) return failedHeartbeat(errorCodes.UNKNOWN_MEMBER_ID);
+    if (member.memberId !== memberId) return failedHeartbeat(errorCodes.FENCED_INSTANCE_ID);
     const { groupId } = this;
-    this.#ports.logger.info("group member left", { groupId, memberId, isForAWhile: memberEpoch === LEFT_FOR_A_WHILE });
-    if (memberEpoch === LEAVES) {
+    this.#ports.logger.info("group member left", {
+      groupId,
+      memberId,
+      isForAWhile: memberEpoch === LEAVE_STATIC_MEMBER_EPOCH,
+    });
+    if (memberEpoch === LEAVE_GROUP_EPOCH) {
       this.#remove(member);
       this.#retarget();
     } else {
@@ -318,7 +330,7 @@ export class ConsumerGroup {
     this.#records.touch("member", member.memberId);
   }
 
-  /** Takes in what the member says of itself; returns whether that may change who is to own what. */
+  /** Applies the member's metadata. Returns true if the target assignment may have to change. */
   #update(member: ConsumerMember, request: HeartbeatRequest): boolean {
     const { metadata } = member;
     const isNewHere = member.maySee === null;
@@ -330,7 +342,7 @@ export class ConsumerGroup {
     return true;
   }
 
-  /** Where members are to own something else than before, a new epoch begins. */
+  /** Recomputes the target assignment and bumps the group epoch if it changed. */
   #retarget(): void {
     const changed = this.#targets.choose(this.#epoch);
     for (const { memberId } of changed) this.#records.touch("target", memberId);

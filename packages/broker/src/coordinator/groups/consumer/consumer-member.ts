@@ -3,18 +3,18 @@ import type { MemberAssignment, MemberMetadata } from "./member.ts";
 import type { Partitions } from "./owned-partitions.ts";
 import type { Subscriber } from "./subscriptions.ts";
 
-/** A member of a group of the consumer protocol. */
+/** A member of a consumer protocol group. */
 export class ConsumerMember implements Subscriber {
   readonly memberId: string;
   metadata: MemberMetadata;
   assignment: MemberAssignment;
-  /** What it is to own. */
+  /** The target assignment. */
   target: Partitions = new Map();
-  /** As in {@link Subscriber}. */
+  /** See {@link Subscriber}. */
   maySee: ((topic: string) => boolean) | null = null;
-  /** Something has to be heard of it until then, by the monotonic clock. */
+  /** Monotonic time at which the session expires. */
   sessionDeadlineMs = Number.POSITIVE_INFINITY;
-  /** It has to have given up what is being revoked until then; Infinity where nothing is. */
+  /** Deadline for acknowledging a revocation; Infinity if none is pending. */
   revocationDeadlineMs = Number.POSITIVE_INFINITY;
 
   constructor(memberId: string, metadata: MemberMetadata, assignment: MemberAssignment) {
@@ -29,9 +29,9 @@ export class ConsumerMember implements Subscriber {
 }
 
 /**
- * The members of a group, and who owns which partition.
+ * The members of a group and the owner of each partition.
  *
- * Invariant: a partition has one owner at most, and a static member's instance id one member.
+ * Invariant: a partition has at most one owner, and an instance id at most one member.
  */
 export class Roster {
   readonly #members = new Map<string, ConsumerMember>();
@@ -42,7 +42,7 @@ export class Roster {
     return this.#members.size;
   }
 
-  /** In the order in which they joined. */
+  /** Returns the members in join order. */
   all(): IterableIterator<ConsumerMember> {
     return this.#members.values();
   }

@@ -15,11 +15,11 @@ import type { MemberAssignment, MemberMetadata, MemberState } from "./member.ts"
 import { type OwnedPartitions, partitionsOf, topicPartitionsOf } from "./owned-partitions.ts";
 import type { ConsumerGroupRecord } from "./stored-consumer-group.ts";
 
-/** By Kafka's numbers. */
+/** Indexed by Kafka's state codes. */
 const STATES: readonly MemberState[] = ["stable", "revoking", "waiting"];
 const VERSION = 0;
 
-/** In Kafka's own formats. */
+/** Encodes a record in Kafka's format. */
 export function encodeConsumerRecord(record: ConsumerGroupRecord): CoordinatorRecord {
   const { groupId } = record;
   if (record.kind === "consumerGroup" || record.kind === "targetEpoch") return encodeEpoch(record);
@@ -80,7 +80,7 @@ function ownedTopics(owned: OwnedPartitions) {
   });
 }
 
-/** Null for a record of another kind. */
+/** Returns null for other record types. */
 export function decodeConsumerRecord({ key, value }: CoordinatorRecord): ConsumerGroupRecord | null {
   if (consumerGroupMetadataKey.accepts(key)) {
     const epoch = value && consumerGroupMetadataValue.decode(value).value.epoch;
@@ -127,7 +127,7 @@ function decodeAssignment(bytes: Uint8Array): MemberAssignment {
     new Map(
       topics
         .filter(({ partitions }) => partitions.length > 0)
-        // Older versions of Kafka do not say since when: the member may commit in its present epoch only.
+        // Older Kafka versions store no assignment epochs, so the member may commit only in its current epoch.
         .map(({ topicId, partitions, assignmentEpochs: epochs }) => [
           topicId,
           new Map(partitions.map((partition, i) => [partition, epochs?.[i] ?? memberEpoch])),

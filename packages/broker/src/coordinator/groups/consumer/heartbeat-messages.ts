@@ -1,26 +1,26 @@
-import type { MemberMetadata, MemberNews } from "./member.ts";
+import type { MemberMetadata, MemberUpdate } from "./member.ts";
 import type { Partitions, TopicPartitions } from "./owned-partitions.ts";
 
-/** ConsumerGroupHeartbeat without its versions. */
-export interface HeartbeatRequest extends MemberNews {
+/** A version-independent ConsumerGroupHeartbeat request. */
+export interface HeartbeatRequest extends MemberUpdate {
   readonly groupId: string;
   readonly memberId: string;
-  /** 0 joins the group, {@link LEAVES} and {@link LEFT_FOR_A_WHILE} leave it. */
+  /** 0 joins the group; {@link LEAVE_GROUP_EPOCH} and {@link LEAVE_STATIC_MEMBER_EPOCH} leave it. */
   readonly memberEpoch: number;
-  /** What the member owns; null where that has not changed. */
+  /** Partitions that the member owns; null if unchanged. */
   readonly owned: Partitions | null;
-  /** Whether the client may know of a topic, by its name. */
+  /** Whether the client is authorized to describe the topic. */
   maySee(topic: string): boolean;
 }
 
-export interface HeartbeatAnswer {
+export interface HeartbeatResult {
   readonly errorCode: number;
-  /** Why, where the code does not say it all. */
+  /** Details, if the error code is not enough. */
   readonly errorMessage: string | null;
   readonly memberId: string;
   readonly memberEpoch: number;
   readonly heartbeatIntervalMs: number;
-  /** Null where it is what the member knows already. */
+  /** Null if the member already has this assignment. */
   readonly assignment: readonly TopicPartitions[] | null;
 }
 
@@ -31,7 +31,7 @@ export interface ConsumerGroupDescription {
   readonly members: readonly DescribedConsumerMember[];
 }
 
-/** By the names that Kafka's tools show. */
+/** Group states, as named by Kafka's tools. */
 export type ConsumerGroupState = "Empty" | "Reconciling" | "Stable" | "Dead";
 
 export interface DescribedConsumerMember {
@@ -42,11 +42,11 @@ export interface DescribedConsumerMember {
   readonly target: readonly TopicPartitions[];
 }
 
-export function refusedHeartbeat(errorCode: number, errorMessage: string | null = null): HeartbeatAnswer {
+export function failedHeartbeat(errorCode: number, errorMessage: string | null = null): HeartbeatResult {
   return { errorCode, errorMessage, memberId: "", memberEpoch: 0, heartbeatIntervalMs: 0, assignment: null };
 }
 
-/** A member sends all fields when it joins, and after an error or a timeout: it may have missed its assignment. */
+/** A member sends all fields when it joins, and after an error or timeout, when it may have missed its assignment. */
 export function isFullRequest(request: HeartbeatRequest): boolean {
   const { memberEpoch, rebalanceTimeoutMs, topicNames, topicRegex, owned } = request;
   const hasSubscription = topicNames !== null || topicRegex !== null;

@@ -1,34 +1,34 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { ConsumerMember, Roster } from "./consumer-member.ts";
-import { type HeartbeatAnswer, type HeartbeatRequest, refusedHeartbeat } from "./heartbeat-messages.ts";
-import { LEFT_FOR_A_WHILE } from "./member.ts";
+import { failedHeartbeat, type HeartbeatRequest, type HeartbeatResult } from "./heartbeat-messages.ts";
+import { LEAVE_STATIC_MEMBER_EPOCH } from "./member.ts";
 import { areAmong } from "./owned-partitions.ts";
 
-/** Whom a heartbeat comes from. */
+/** Classification of a heartbeat's sender. */
 export type Sender =
   | { readonly kind: "member"; readonly member: ConsumerMember }
   | { readonly kind: "newcomer" }
-  /** The new process of a static member (KIP-345), which takes over what the one before it had. */
+  /** A restarted static member (KIP-345), which inherits its predecessor's assignment. */
   | { readonly kind: "successor"; readonly predecessor: ConsumerMember }
-  | { readonly kind: "refused"; readonly answer: HeartbeatAnswer };
+  | { readonly kind: "rejected"; readonly response: HeartbeatResult };
 
 const NEWCOMER: Sender = { kind: "newcomer" };
 
-/** For requests that do not leave the group. */
+/** Classifies the sender of a heartbeat that does not leave the group. */
 export function identify(roster: Roster, request: HeartbeatRequest): Sender {
   const { memberId, memberEpoch, instanceId } = request;
   const member = instanceId === null ? roster.find(memberId) : roster.findInstance(instanceId);
-  if (member === undefined) return memberEpoch === 0 ? NEWCOMER : refused(errorCodes.UNKNOWN_MEMBER_ID);
+  if (member === undefined) return memberEpoch === 0 ? NEWCOMER : rejected(errorCodes.UNKNOWN_MEMBER_ID);
   if (member.memberId === memberId)
     return isFenced(member, request) ? fenced(member, memberEpoch) : { kind: "member", member };
-  if (memberEpoch > 0) return refused(errorCodes.FENCED_INSTANCE_ID);
-  if (member.assignment.memberEpoch === LEFT_FOR_A_WHILE) return { kind: "successor", predecessor: member };
-  return refused(errorCodes.UNRELEASED_INSTANCE_ID, `member ${member.memberId} has the instance id`);
+  if (memberEpoch > 0) return rejected(errorCodes.FENCED_INSTANCE_ID);
+  if (member.assignment.memberEpoch === LEAVE_STATIC_MEMBER_EPOCH) return { kind: "successor", predecessor: member };
+  return rejected(errorCodes.UNRELEASED_INSTANCE_ID, `the instance id is in use by member ${member.memberId}`);
 }
 
 /**
- * Whether the member has to give up everything and join again. It may come with the epoch before, where the answer with the present one was lost; who joins again
- * owns nothing any more.
+ * Whether the member must drop its partitions and rejoin. The previous epoch is accepted, because the response with the
+ * current epoch may have been lost. A rejoining member owns nothing.
  */
 function isFenced({ assignment }: ConsumerMember, { memberEpoch, owned }: HeartbeatRequest): boolean {
   if (memberEpoch === 0 || memberEpoch === assignment.memberEpoch) return false;
@@ -37,10 +37,11 @@ function isFenced({ assignment }: ConsumerMember, { memberEpoch, owned }: Heartb
 }
 
 function fenced({ assignment }: ConsumerMember, memberEpoch: number): Sender {
-  const message = `the member is in epoch ${assignment.memberEpoch}, and not in ${memberEpoch}: it has to join again`;
-  return refused(errorCodes.FENCED_MEMBER_EPOCH, message);
+  const message =
+    `member epoch ${memberEpoch} does not match the current epoch ` + `${assignment.memberEpoch}; rejoin the group`;
+  return rejected(errorCodes.FENCED_MEMBER_EPOCH, message);
 }
 
-function refused(errorCode: number, message: string | null = null): Sender {
-  return { kind: "refused", answer: refusedHeartbeat(errorCode, message) };
+function rejected(errorCode: number, message: string | null = null): Sender {
+  return { kind: "rejected", response: failedHeartbeat(errorCode, message) };
 }

@@ -1,6 +1,6 @@
 import type { OwnedPartitions } from "./owned-partitions.ts";
 
-/** What a member of a group of the consumer protocol says of itself. */
+/** Metadata reported by a member of a consumer protocol group. */
 export interface MemberMetadata {
   /** Not null for a static member. */
   readonly instanceId: string | null;
@@ -8,28 +8,28 @@ export interface MemberMetadata {
   readonly clientId: string;
   readonly clientHost: string;
   readonly topicNames: readonly string[];
-  /** Null where it names its topics only. */
+  /** Null if the member subscribes only by topic name. */
   readonly topicRegex: string | null;
   readonly rebalanceTimeoutMs: number;
-  /** The name of the assignor that it prefers, or null. */
+  /** Name of the preferred assignor, or null. */
   readonly assignor: string | null;
 }
 
-/** The same in a request. What is null has not changed since the last one. */
-export interface MemberNews {
+/** Member metadata in a request. Null fields are unchanged since the previous request. */
+export interface MemberUpdate {
   readonly instanceId: string | null;
   readonly rackId: string | null;
   readonly clientId: string;
   readonly clientHost: string;
   readonly rebalanceTimeoutMs: number | null;
   readonly topicNames: readonly string[] | null;
-  /** Empty for none any more. */
+  /** An empty string clears the expression. */
   readonly topicRegex: string | null;
   readonly assignor: string | null;
 }
 
-/** Of who has not said anything yet. */
-export const NOTHING_SAID: MemberMetadata = {
+/** Metadata of a member that has not reported any yet. */
+export const EMPTY_METADATA: MemberMetadata = {
   instanceId: null,
   rackId: null,
   clientId: "",
@@ -40,8 +40,8 @@ export const NOTHING_SAID: MemberMetadata = {
   assignor: null,
 };
 
-/** What a member says of itself with this request, where it has said the rest before. */
-export function metadataAfter(request: MemberNews, before: MemberMetadata): MemberMetadata {
+/** Merges the fields of a request into the member's previous metadata. */
+export function metadataAfter(request: MemberUpdate, before: MemberMetadata): MemberMetadata {
   return {
     instanceId: request.instanceId ?? before.instanceId,
     rackId: request.rackId ?? before.rackId,
@@ -72,25 +72,25 @@ export function isSameMetadata(one: MemberMetadata, other: MemberMetadata): bool
 }
 
 /**
- * How far a member is on its way to what it is to own:
+ * Progress of a member toward its target assignment:
  *
- * - `stable`: it has arrived;
- * - `revoking`: it has to give up partitions first;
- * - `waiting`: it waits for partitions that others have to give up.
+ * - `stable`: it has reached the target;
+ * - `revoking`: it must revoke partitions first;
+ * - `waiting`: it waits for other members to revoke partitions.
  */
 export type MemberState = "stable" | "revoking" | "waiting";
 
-/** What a member owns. Until it has said that it gave up what is being revoked, it owns that, too. */
+/** A member's current assignment. It still owns the `revoking` partitions until it acknowledges the revocation. */
 export interface MemberAssignment {
-  /** {@link LEFT_FOR_A_WHILE} for a static member whose process has ended. */
+  /** {@link LEAVE_STATIC_MEMBER_EPOCH} for a static member that has left temporarily. */
   readonly memberEpoch: number;
-  /** The answer that told of the present one may be lost: the member comes with this one again. */
+  /** The member sends this epoch again if the response with the current epoch was lost. */
   readonly previousMemberEpoch: number;
   readonly state: MemberState;
   readonly assigned: OwnedPartitions;
   readonly revoking: OwnedPartitions;
 }
 
-/** The epochs by which a member says that it leaves. */
-export const LEAVES = -1;
-export const LEFT_FOR_A_WHILE = -2;
+/** Special member epochs that leave the group. */
+export const LEAVE_GROUP_EPOCH = -1;
+export const LEAVE_STATIC_MEMBER_EPOCH = -2;

@@ -1,12 +1,12 @@
 import type { TopicId } from "../../../metadata/image.ts";
 
-/** Partitions, by the ids of their topics. No topic is without any. */
+/** Partitions by topic id. The sets are never empty. */
 export type Partitions = ReadonlyMap<TopicId, ReadonlySet<number>>;
 
-/** The same, with the member epoch in which each was assigned. */
+/** Partitions by topic id, with the member epoch in which each was assigned. */
 export type OwnedPartitions = ReadonlyMap<TopicId, ReadonlyMap<number, number>>;
 
-/** Partitions as messages have them. */
+/** Partitions in the form used by protocol messages. */
 export interface TopicPartitions {
   readonly topicId: TopicId;
   readonly partitions: readonly number[];
@@ -25,7 +25,7 @@ export function partitionsOf(topics: readonly TopicPartitions[]): Partitions {
   return all;
 }
 
-/** In order, so that the same partitions are always written in the same way. */
+/** Sorts the partitions, so that equal sets are always encoded identically. */
 export function topicPartitionsOf(partitions: Partitions | OwnedPartitions): TopicPartitions[] {
   return [...partitions]
     .sort(([one], [other]) => (one < other ? -1 : 1))
@@ -36,7 +36,7 @@ export function hasPartition(partitions: Partitions | OwnedPartitions, topicId: 
   return partitions.get(topicId)?.has(partition) ?? false;
 }
 
-/** Whether they have a partition in common. */
+/** Whether the two sets share a partition. */
 export function overlap(some: Partitions, others: Partitions | OwnedPartitions): boolean {
   for (const [topicId, partitions] of some) {
     for (const partition of partitions) if (hasPartition(others, topicId, partition)) return true;
@@ -44,7 +44,7 @@ export function overlap(some: Partitions, others: Partitions | OwnedPartitions):
   return false;
 }
 
-/** Whether all of these are among those. */
+/** Whether `some` is a subset of `others`. */
 export function areAmong(some: Partitions, others: Partitions | OwnedPartitions): boolean {
   for (const [topicId, partitions] of some) {
     for (const partition of partitions) if (!hasPartition(others, topicId, partition)) return false;

@@ -3,8 +3,8 @@ import { type AssignedMember, type AssignorInput, subscribersOf } from "./assign
 import type { Partitions } from "./owned-partitions.ts";
 
 /**
- * Gives each subscriber of a topic a range of its partitions. Members with the same subscription get the same partitions of all topics that have as many:
- * so records with the same key meet in one member.
+ * Assigns each subscriber a contiguous range of a topic's partitions. Topics with equal partition counts are
+ * co-partitioned among members with the same subscription, so records with the same key reach the same member.
  */
 export function rangeAssignor(input: AssignorInput): ReadonlyMap<string, Partitions> {
   const members = [...input.members].sort((one, other) => (rank(one) < rank(other) ? -1 : 1));
@@ -22,7 +22,7 @@ export function rangeAssignor(input: AssignorInput): ReadonlyMap<string, Partiti
   return assigned;
 }
 
-/** A static member keeps its place when its process starts anew. */
+/** A static member keeps its position across restarts. */
 function rank({ instanceId, memberId }: AssignedMember): string {
   return instanceId ?? memberId;
 }

@@ -3,20 +3,20 @@ import type { MemberAssignment } from "./member.ts";
 import { hasPartition, NO_PARTITIONS, type OwnedPartitions, overlap, type Partitions } from "./owned-partitions.ts";
 
 export interface Target {
-  /** The group's. A member that has arrived is in this epoch, too. */
+  /** The group epoch. A member that has reached its target has the same epoch. */
   readonly epoch: number;
   readonly partitions: Partitions;
   /** Whether no member owns the partition. */
   isFree(topicId: TopicId, partition: number): boolean;
-  /** What the member says that it owns; null where it does not say. */
+  /** Partitions that the member reports as owned; null if not reported. */
   readonly owned: Partitions | null;
 }
 
 /**
- * Brings a member one step nearer to what it is to own (KIP-848). It gives up first and gets new partitions only after that, and each of them only when
- * nobody else owns it: so no partition has two owners.
+ * Moves a member one step toward its target assignment (KIP-848). The member revokes partitions before it gains any,
+ * and gains only unowned ones, so no partition has two owners.
  *
- * @returns The same object where it cannot move on.
+ * @returns The same object if no progress is possible.
  */
 export function reconcile(member: MemberAssignment, target: Target): MemberAssignment {
   const { owned } = target;

@@ -1,7 +1,7 @@
 import type { MemberAssignment, MemberMetadata } from "./member.ts";
 import { NO_PARTITIONS, type Partitions } from "./owned-partitions.ts";
 
-/** What a record of a group of the consumer protocol says. A null value is a tombstone. */
+/** A decoded record of a consumer protocol group. A null value is a tombstone. */
 export type ConsumerGroupRecord =
   | { readonly kind: "consumerGroup"; readonly groupId: string; readonly value: { readonly epoch: number } | null }
   | { readonly kind: "targetEpoch"; readonly groupId: string; readonly value: { readonly epoch: number } | null }
@@ -18,12 +18,12 @@ interface MemberRecord<Kind extends string, Value> {
 
 export interface StoredConsumerMember {
   metadata: MemberMetadata | null;
-  /** What it is to own. */
+  /** The target assignment. */
   target: Partitions;
   assignment: MemberAssignment;
 }
 
-/** It has joined, and owns nothing yet. */
+/** Assignment of a member that has just joined. */
 export const NEW_ASSIGNMENT: MemberAssignment = {
   memberEpoch: 0,
   previousMemberEpoch: 0,
@@ -32,9 +32,9 @@ export const NEW_ASSIGNMENT: MemberAssignment = {
   revoking: NO_PARTITIONS,
 };
 
-/** What the committed records of a group of the consumer protocol amount to. */
+/** State of a consumer protocol group, built from its committed records. */
 export class StoredConsumerGroup {
-  /** Null where the group's own record is missing. */
+  /** Null if the group's own record is missing. */
   epoch: number | null = null;
   targetEpoch: number | null = null;
   readonly members = new Map<string, StoredConsumerMember>();
@@ -55,13 +55,16 @@ export class StoredConsumerGroup {
     if (record.kind === "member") member.metadata = record.value;
     else if (record.kind === "target") member.target = record.value ?? new Map();
     else member.assignment = record.value ?? NEW_ASSIGNMENT;
-    const isGone = member.metadata === null && member.target.size === 0 && member.assignment === NEW_ASSIGNMENT;
-    if (isGone) this.members.delete(memberId);
+    const isDeleted = member.metadata === null && member.target.size === 0 && member.assignment === NEW_ASSIGNMENT;
+    if (isDeleted) this.members.delete(memberId);
     else this.members.set(memberId, member);
   }
 }
 
-/** The end of all that is stored of the group. Its own record comes last: where only a part is written, it is still there to be deleted. */
+/**
+ * Returns tombstones for all records of the group. The group's own record comes last, so that after a partial write the
+ * group still exists and can be deleted again.
+ */
 export function consumerGroupTombstones(groupId: string, stored: StoredConsumerGroup): ConsumerGroupRecord[] {
   const records = [...stored.members.keys()].flatMap((memberId) => memberTombstones(groupId, memberId));
   if (stored.targetEpoch !== null) records.push({ kind: "targetEpoch", groupId, value: null });

@@ -4,22 +4,22 @@ import type { MemberMetadata } from "./member.ts";
 import type { Partitions } from "./owned-partitions.ts";
 import type { TopicPatterns } from "./topic-patterns.ts";
 
-/** Who is subscribed to topics. */
+/** A member with a topic subscription. */
 export interface Subscriber {
   readonly metadata: MemberMetadata;
-  /** Whether it may know of a topic, by its name; null while this coordinator has not heard of it. */
+  /** Whether the member is authorized to describe a topic; null until its first heartbeat to this coordinator. */
   readonly maySee: ((topic: string) => boolean) | null;
-  /** What it is to own. */
+  /** The target assignment. */
   readonly target: Partitions;
 }
 
-/** Finds the topics that members are subscribed to, among those that there are. */
+/** Resolves subscriptions to the ids of existing topics. */
 export class Subscriptions {
   readonly #topics: TopicNames;
   readonly #patterns: TopicPatterns;
-  /** By the topics' names, as long as there are the same topics. */
+  /** Cache by joined topic names. Cleared when topics are created or deleted. */
   readonly #byNames = new Map<string, ReadonlySet<TopicId>>();
-  /** The same by the very list that a member has sent. */
+  /** The same cache, keyed by the identity of a member's list. */
   #byList = new WeakMap<readonly string[], ReadonlySet<TopicId>>();
   #byNamesVersion: unknown = null;
 
@@ -28,12 +28,14 @@ export class Subscriptions {
     this.#patterns = patterns;
   }
 
-  /** The same value for as long as there are the same topics. */
+  /** Changes when topics are created or deleted. */
   get version(): unknown {
     return this.#topics.version;
   }
 
-  /** The same object for all who name the same topics: groups are large, and most members want the same. */
+  /**
+   * Returns one shared set for identical lists of names: groups are large, and most members have the same subscription.
+   */
   topicsOf({ metadata, maySee, target }: Subscriber): ReadonlySet<TopicId> {
     const named = this.#named(metadata.topicNames);
     if (metadata.topicRegex === null) return named;
@@ -43,13 +45,13 @@ export class Subscriptions {
     const unmatched = [...target.keys()].filter((topicId) => !known.has(topicId));
     for (const topicId of [...matching, ...unmatched]) {
       const name = this.#topics.nameOf(topicId);
-      // Until it says who it is, it keeps what it has.
+      // Until its permissions are known, the member keeps its topics.
       if (name !== undefined && (maySee === null ? target.has(topicId) : maySee(name))) topics.add(topicId);
     }
     return topics;
   }
 
-  /** Of each topic that one of them is subscribed to. */
+  /** Returns the partition count of each subscribed topic. */
   partitionCounts(subscribers: Iterable<Subscriber>): ReadonlyMap<TopicId, number> {
     return this.partitionCountsOf(this.#different(subscribers));
   }
@@ -65,7 +67,7 @@ export class Subscriptions {
     return counts;
   }
 
-  /** With the names of topics that do not exist. */
+  /** Returns the subscribed topic names, including those that do not exist. */
   namesOf(subscribers: Iterable<Subscriber>): ReadonlySet<string> {
     const all = [...subscribers];
     const names = new Set(all.flatMap(({ metadata }) => metadata.topicNames));

@@ -5,18 +5,18 @@ import type { ConsumerMember, Roster } from "./consumer-member.ts";
 import { samePartitions } from "./owned-partitions.ts";
 import type { Subscriptions } from "./subscriptions.ts";
 
-/** How often a group looks whether its topics have more partitions. */
-const LOOK_INTERVAL_MS = 1000;
+/** Interval between checks for added partitions. */
+const CHECK_INTERVAL_MS = 1000;
 
-/** Decides what each member of a group is to own. */
+/** Computes a group's target assignment. */
 export class Targets {
   readonly #roster: Roster;
   readonly #clock: Pick<Clock, "monotonicMs">;
   readonly #subscriptions: Subscriptions;
-  /** What was chosen last is for these topics; null where nothing was. */
+  /** Partition counts used for the last assignment; null if it must be recomputed. */
   #partitionCounts: ReadonlyMap<TopicId, number> | null = null;
   #topicsVersion: unknown = null;
-  #lookAgainMs = 0;
+  #nextCheckMs = 0;
 
   constructor(
     roster: Roster,
@@ -27,7 +27,7 @@ export class Targets {
     this.#subscriptions = ports.subscriptions;
   }
 
-  /** The name of the assignor that most members prefer, the first one where nobody does. */
+  /** The assignor that most members prefer, or the default if none has a preference. */
   get assignor(): string {
     const votes = new Map([...ASSIGNORS.keys()].map((name) => [name, 0]));
     for (const { metadata } of this.#roster.all()) {
@@ -37,25 +37,25 @@ export class Targets {
     return [...votes].reduce((best, vote) => (vote[1] > best[1] ? vote : best))[0];
   }
 
-  /** There is another member. */
+  /** Invalidates the assignment after a member has joined. */
   membersChanged(): void {
     this.#partitionCounts = null;
   }
 
-  /** Whether members or topics have changed since targets were last chosen. */
+  /** Whether members or topics have changed since the last assignment. */
   areOutdated(): boolean {
     const known = this.#partitionCounts;
     if (known === null) return true;
     const { version } = this.#subscriptions;
     const nowMs = this.#clock.monotonicMs();
-    if (version === this.#topicsVersion && nowMs < this.#lookAgainMs) return false;
+    if (version === this.#topicsVersion && nowMs < this.#nextCheckMs) return false;
     this.#topicsVersion = version;
-    this.#lookAgainMs = nowMs + LOOK_INTERVAL_MS;
+    this.#nextCheckMs = nowMs + CHECK_INTERVAL_MS;
     const counts = this.#subscriptions.partitionCounts(this.#roster.all());
     return counts.size !== known.size || [...counts].some(([topicId, count]) => known.get(topicId) !== count);
   }
 
-  /** Gives all members new targets. Returns those that are to own something else than before, or than they would arrive at in this epoch. */
+  /** Computes new targets. Returns the members whose target changed, or who would not reach it in this epoch. */
   choose(epoch: number): readonly ConsumerMember[] {
     const members = [...this.#roster.all()].map((member) => {
       const { memberId, metadata, target: before } = member;
@@ -73,7 +73,7 @@ export class Targets {
   }
 }
 
-/** The coordinator before this one had stored a new target, and not the epoch that belongs to it: the member would not hear of it. */
+/** True if the previous coordinator stored a new target but not its epoch, so the member would never receive it. */
 function hasStrayed({ assignment, target }: ConsumerMember, epoch: number): boolean {
   if (assignment.state !== "stable" || assignment.memberEpoch !== epoch) return false;
   const assigned = new Map([...assignment.assigned].map(([topicId, owned]) => [topicId, new Set(owned.keys())]));

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { ManualTurns } from "../../../testing/turns.ts";
 import { RegexScheduler } from "../../runtime/regex-scheduler.ts";
 import type { TopicNames } from "../topic-names.ts";
-import { NOTHING_SAID } from "./member.ts";
+import { EMPTY_METADATA } from "./member.ts";
 import { Subscriptions } from "./subscriptions.ts";
 import { TopicPatterns } from "./topic-patterns.ts";
 
@@ -29,12 +29,12 @@ function setup({ topicCount, stepMs }: { topicCount: number; stepMs: number }) {
   const prepare = (regex: string) => patterns.prepare(regex, (error) => responses.push([regex, error]));
   const topicsOf = (topicRegex: string, assigned: readonly string[]) => {
     const target = new Map(assigned.map((topicId) => [topicId, new Set([0])]));
-    return [...subscriptions.topicsOf({ metadata: { ...NOTHING_SAID, topicRegex }, maySee: () => true, target })];
+    return [...subscriptions.topicsOf({ metadata: { ...EMPTY_METADATA, topicRegex }, maySee: () => true, target })];
   };
   return { turns, names, patterns, responses, prepare, topicsOf, stepCount: () => readings / 2 };
 }
 
-it("all expressions together get a third of the time, and take turns", () => {
+it("all expressions share a third of the time, round-robin", () => {
   const { turns, prepare, responses, stepCount } = setup({ topicCount: 100, stepMs: 1 });
   for (let index = 0; index < 10; index++) prepare(`t${index}.*`);
   prepare("(");

@@ -2,7 +2,7 @@ import type { TopicId } from "../../../metadata/image.ts";
 import { type AssignedMember, type AssignorInput, mayKeep, subscribersOf } from "./assignor.ts";
 import type { Partitions } from "./owned-partitions.ts";
 
-/** What a member gets, and how much that is. */
+/** The partitions assigned to one member. */
 class Share {
   readonly partitions = new Map<TopicId, Set<number>>();
   size = 0;
@@ -18,7 +18,7 @@ class Share {
     this.size++;
   }
 
-  /** Some partition of a topic of which it has one. */
+  /** Removes and returns a partition of the topic. The share must contain one. */
   take(topicId: TopicId): number {
     const ofTopic = this.partitions.get(topicId)!;
     const partition = Math.max(...ofTopic);
@@ -30,9 +30,10 @@ class Share {
 }
 
 /**
- * Gives all members as many partitions as their subscriptions allow, and leaves each partition with its owner where that is possible.
+ * Balances partitions as evenly as the subscriptions allow, and keeps each with its current owner if possible.
  *
- * Invariant of the result: no partition could move to another subscriber of its topic so that the two had less different numbers of partitions.
+ * Invariant of the result: moving a partition to another subscriber of its topic cannot improve the balance between the
+ * two members.
  */
 export function uniformAssignor(input: AssignorInput): ReadonlyMap<string, Partitions> {
   const shares = new Map(input.members.map(({ memberId }) => [memberId, new Share()]));
@@ -50,7 +51,7 @@ export function uniformAssignor(input: AssignorInput): ReadonlyMap<string, Parti
   return new Map([...shares].map(([memberId, { partitions }]) => [memberId, partitions]));
 }
 
-/** Returns what nobody keeps, by topic. */
+/** Returns the unassigned partitions by topic. */
 function keepWhatCanStay(
   { members, partitionCounts }: AssignorInput,
   shareOf: (member: AssignedMember) => Share,
@@ -82,7 +83,10 @@ function partitionsIn(topicId: TopicId, free: ReadonlyMap<TopicId, readonly numb
   return free.get(topicId)!.map((partition) => [topicId, partition]);
 }
 
-/** Among members who all want the same. Who has more than a share gives up what others lack, and nobody gets something new for something else. */
+/**
+ * Balances members with identical subscriptions. Members above their quota release the surplus, and no member both
+ * loses and gains partitions.
+ */
 function shareEqually(
   shares: readonly Share[],
   wanted: ReadonlySet<TopicId>,
@@ -101,7 +105,7 @@ function shareEqually(
   giveOut(given, shares);
 }
 
-/** Always to those who have least. */
+/** Assigns each partition to the least loaded member. */
 function giveOut(partitions: readonly TopicPartition[], shares: readonly Share[]): void {
   if (shares.length === 0) return;
   const byLoad = [...shares].sort((one, other) => one.size - other.size);
@@ -113,7 +117,7 @@ function giveOut(partitions: readonly TopicPartition[], shares: readonly Share[]
   }
 }
 
-/** Moves partitions of one topic from those who have most to those who have least; returns whether there were any to move. */
+/** Moves partitions of one topic from the most to the least loaded members. Returns whether any moved. */
 function level(topicId: TopicId, subscribers: readonly Share[]): boolean {
   let hasMoved = false;
   for (;;) {

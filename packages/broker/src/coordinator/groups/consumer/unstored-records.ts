@@ -4,14 +4,14 @@ import type { ConsumerGroupRecord } from "./stored-consumer-group.ts";
 
 type Kind = ConsumerGroupRecord["kind"];
 
-/** Names a record of a group. */
+/** Identifies a record within a group. */
 export interface RecordKey {
   readonly kind: Kind;
-  /** Empty for those of the group itself. */
+  /** Empty for group-level records. */
   readonly memberId: string;
 }
 
-/** A batch on its way. */
+/** An in-flight batch. */
 interface Batch {
   readonly number: number;
   readonly records: readonly ConsumerGroupRecord[];
@@ -19,20 +19,20 @@ interface Batch {
 }
 
 /**
- * Writes what has changed of a group, as it is when it is written.
+ * Tracks a group's dirty records and writes their values as of the time of the write.
  *
- * Invariant: a record that could not be written is written again with the next ones. Until then nothing counts as stored.
+ * Invariant: a record whose write failed is rewritten with the next batch. No write is reported as stored until then.
  */
 export class UnstoredRecords {
   readonly #recordOf: (key: RecordKey) => ConsumerGroupRecord;
   readonly #persist: (records: readonly ConsumerGroupRecord[], done: (error: number) => void) => void;
   readonly #changed = new Map<string, RecordKey>();
-  readonly #underWay: Batch[] = [];
+  readonly #inFlight: Batch[] = [];
   #batches = 0;
-  /** From this batch on, all that was written before is stored, too; Infinity while something has to be written again. */
+  /** First batch whose success implies that all earlier records are stored; Infinity while a rewrite is pending. */
   #completeFrom = 0;
 
-  /** @param persist Its `done` is called later, in the order of the calls. */
+  /** @param persist Must call `done` asynchronously, in call order. */
   constructor(
     recordOf: (key: RecordKey) => ConsumerGroupRecord,
     persist: (records: readonly ConsumerGroupRecord[], done: (error: number) => void) => void,
@@ -45,25 +45,28 @@ export class UnstoredRecords {
     this.#changed.set(`${kind} ${memberId}`, { kind, memberId });
   }
 
-  /** Calls back, now or later, when everything up to now is stored, or is known not to be. */
+  /**
+   * Writes the dirty records. Calls `done`, possibly before returning, when all changes so far are stored or have
+   * failed.
+   */
   store(done: (isStored: boolean) => void): void {
     const keys = [...this.#changed.values()];
     this.#changed.clear();
     for (const records of inBatches(keys.map(this.#recordOf))) this.#write(records);
     if (keys.length > 0 && this.#completeFrom === Number.POSITIVE_INFINITY) this.#completeFrom = this.#batches;
-    const last = this.#underWay.at(-1);
+    const last = this.#inFlight.at(-1);
     if (last === undefined) done(true);
     else last.waiting.push(done);
   }
 
   #write(records: readonly ConsumerGroupRecord[]): void {
     const batch: Batch = { number: ++this.#batches, records, waiting: [] };
-    this.#underWay.push(batch);
-    this.#persist(records, (error) => this.#answered(batch, error));
+    this.#inFlight.push(batch);
+    this.#persist(records, (error) => this.#onWritten(batch, error));
   }
 
-  #answered(batch: Batch, error: number): void {
-    this.#underWay.shift();
+  #onWritten(batch: Batch, error: number): void {
+    this.#inFlight.shift();
     if (error !== errorCodes.NONE) {
       this.#completeFrom = Number.POSITIVE_INFINITY;
       for (const record of batch.records) this.touch(record.kind, "memberId" in record ? record.memberId : "");

@@ -1,4 +1,4 @@
-/** @throws where a simulation has seen what must not be. */
+/** @throws if a simulation invariant is violated. */
 export function check(condition: boolean, message: string): asserts condition {
   if (!condition) throw new Error(message);
 }

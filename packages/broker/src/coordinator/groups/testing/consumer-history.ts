@@ -1,7 +1,7 @@
 import { check } from "./check.ts";
 import { OffsetHistory } from "./offset-history.ts";
 
-/** States that a run should come through, or it proves little. */
+/** Coverage marks that the runs must reach to be meaningful. */
 export type ReachedByConsumers =
   | "answer lost"
   | "commit acknowledged"
@@ -16,19 +16,20 @@ export type ReachedByConsumers =
   | "removed without knowing"
   | "told by a leader that was none";
 
-/** A member of a group, as it sees itself. */
+/** A group member from the client's point of view. */
 export interface Owner {
   readonly name: string;
-  /** Whether the coordinator may have removed it by now: something was not heard of it in time, or an operator wanted it to go. */
+  /** Whether the coordinator may have removed the member, after a timeout or at an operator's request. */
   readonly mayBeRemoved: boolean;
 }
 
 /**
- * What members of the consumer protocol have been told, and whether it may be true:
+ * Checks the responses that consumer protocol members receive:
  *
- * - A partition has one owner: a member from the answer that gives it until it has given it up, or until the coordinator could remove it.
- * - Commits are acknowledged to nobody but the owner.
- * - Offsets are as {@link OffsetHistory} has it.
+ * - A partition has one owner. Ownership lasts from the assigning response until the member revokes the partition or
+ *   may have been removed.
+ * - Only the owner's commits are acknowledged.
+ * - Offsets satisfy {@link OffsetHistory}.
  */
 export class ConsumerHistory {
   readonly offsets = new OffsetHistory();
@@ -39,11 +40,11 @@ export class ConsumerHistory {
     this.reached.set(reached, (this.reached.get(reached) ?? 0) + 1);
   }
 
-  /** The group's coordinator says that the member owns the partition. */
+  /** Records that the coordinator assigned the partition to the member. */
   given(owner: Owner, partition: string): void {
     const before = this.#owners.get(partition) ?? owner;
     if (before !== owner) {
-      check(before.mayBeRemoved, `${partition} is given to ${owner.name}, and ${before.name} has not given it up`);
+      check(before.mayBeRemoved, `${partition} was assigned to ${owner.name} before ${before.name} revoked it`);
       this.mark("removed without knowing");
     }
     this.#owners.set(partition, owner);

@@ -6,7 +6,7 @@ import type { StoredRecord } from "../stored-record.ts";
 import { check } from "./check.ts";
 import { ConsumerHistory } from "./consumer-history.ts";
 import { GROUP_OPTIONS } from "./group-transcript.ts";
-import { SESSION_TIMEOUT_MS, SimConsumer, type Surroundings } from "./sim-consumer.ts";
+import { type ConsumerContext, SESSION_TIMEOUT_MS, SimConsumer } from "./sim-consumer.ts";
 import { type Destination, NODE_COUNT, PARTITION_COUNT, SimCoordinators } from "./sim-coordinators.ts";
 import { SimTransactions } from "./sim-producer.ts";
 import { ORDERS, SimTopics } from "./sim-topics.ts";
@@ -15,7 +15,7 @@ const GROUP_IDS = ["a", "b", "c"];
 const MEMBERS_PER_GROUP = 4;
 const HEARTBEAT_INTERVAL_MS = 1000;
 
-/** As {@link GroupSimulation}, with groups of the consumer protocol, and topics that come and go. */
+/** Like {@link GroupSimulation}, with consumer protocol groups and with topics being created and deleted. */
 export class ConsumerSimulation {
   readonly history = new ConsumerHistory();
   readonly #random: SeededRandom;
@@ -23,7 +23,7 @@ export class ConsumerSimulation {
   readonly #topics: SimTopics;
   readonly #coordinators: SimCoordinators;
   readonly #members: SimConsumer[] = [];
-  /** What the log says, or has said, that a member owns. */
+  /** Every assignment that has been committed to the log. */
   readonly #stored = new Set<string>();
 
   constructor(seed: number) {
@@ -42,7 +42,7 @@ export class ConsumerSimulation {
       transactions: new SimTransactions(this.#turns, this.#random),
     });
     this.#coordinators.onCommitted = (record) => this.#noteStored(record);
-    const around: Surroundings = {
+    const around: ConsumerContext = {
       random: this.#random,
       history: this.history,
       nowMs: () => this.#turns.nowMs,
@@ -51,7 +51,7 @@ export class ConsumerSimulation {
       told: (groupId, { memberId, memberEpoch, assignment }) => {
         this.#coordinators.replay(partitionOfKey(groupId, PARTITION_COUNT));
         const what = described(groupId, memberId, memberEpoch, assignment);
-        check(this.#stored.has(what), `a member was told what is not stored: ${what}`);
+        check(this.#stored.has(what), `a member received an assignment that is not stored: ${what}`);
       },
     };
     for (const groupId of GROUP_IDS) {
@@ -70,7 +70,7 @@ export class ConsumerSimulation {
     }
   }
 
-  /** Nothing goes wrong any more: each partition gets an owner, and all members of a group arrive in the same epoch. */
+  /** Stops injecting faults, then checks that each partition gets an owner and all members reach the same epoch. */
   heal(): void {
     this.#coordinators.log.failures.length = 0;
     this.#coordinators.hearOfAll();
@@ -82,7 +82,7 @@ export class ConsumerSimulation {
       this.#turns.advance(HEARTBEAT_INTERVAL_MS / 2);
     }
     for (const groupId of GROUP_IDS) this.#checkGroup(groupId);
-    check(this.#turns.timerCount < 50, "timers pile up");
+    check(this.#turns.timerCount < 50, "timers are leaking");
   }
 
   #step(dice: number): void {

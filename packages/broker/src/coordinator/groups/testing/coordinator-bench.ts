@@ -10,12 +10,12 @@ import type { CoordinatorDirectory } from "../../runtime/ports.ts";
 import { LogModel } from "../../runtime/testing/log-model.ts";
 import { type Box, box } from "../../testing/box.ts";
 import { GroupCoordinator } from "../group-coordinator.ts";
-import type { JoinAnswer, JoinRequest, SyncAnswer } from "../group-messages.ts";
+import type { JoinRequest, JoinResult, SyncResult } from "../group-messages.ts";
 import type { GroupOptions } from "../group-options.ts";
 import type {
   CommitRequest,
-  DeleteOffsetsAnswer,
-  FetchOffsetsAnswer,
+  DeleteOffsetsResult,
+  FetchOffsetsResult,
   OffsetToCommit,
   TransactionalCommitRequest,
 } from "../offset-messages.ts";
@@ -25,7 +25,7 @@ import { GROUP_OPTIONS } from "./group-transcript.ts";
 /** 2026-01-01. */
 const WALL_START_MS = 1_767_225_600_000;
 
-/** Nodes with coordinators over one replicated log, under the test's control. */
+/** Test fixture: coordinators on several nodes that share one modeled log. */
 export class CoordinatorBench {
   readonly turns = new ManualTurns();
   readonly log = new LogModel(this.turns);
@@ -36,9 +36,9 @@ export class CoordinatorBench {
   readonly partitionCount: number;
   /** Partitions of `__consumer_offsets`; 0 while the topic does not exist. */
   existingPartitionCount: number;
-  /** What the transactions' coordinators say, and what they were asked. */
+  /** Fake transaction coordinators that record their requests. */
   readonly transactions = new HeldTransactions();
-  /** How far the wall clock is off. */
+  /** Offset of the wall clock. */
   wallSkewMs = 0;
   #nextUuid = 1;
 
@@ -73,7 +73,7 @@ export class CoordinatorBench {
     return partitionOfKey(groupId, this.partitionCount);
   }
 
-  /** Moves all partitions to a node, tells everyone, and loads. */
+  /** Moves all partitions to a node, notifies the coordinators and loads the groups. */
   lead(node: number): GroupCoordinator {
     for (let partition = 0; partition < this.partitionCount; partition++) {
       const before = this.log.leaderOf(partition);
@@ -102,10 +102,10 @@ export class CoordinatorBench {
   }
 }
 
-/** Transactions' coordinators that agree at once, or when they are told to. */
+/** Fake transaction coordinators that respond immediately or on demand. */
 export class HeldTransactions implements AddPartitions {
   readonly asked: AddPartitionsRequest[] = [];
-  /** What the next ones are answered with, instead of 0. */
+  /** Error codes for the next requests, instead of 0. */
   readonly errors: number[] = [];
   isHeld = false;
   readonly #held: (() => void)[] = [];
@@ -113,17 +113,17 @@ export class HeldTransactions implements AddPartitions {
   addPartitions(request: AddPartitionsRequest, done: (errors: readonly number[]) => void): void {
     this.asked.push(request);
     const error = this.errors.shift() ?? errorCodes.NONE;
-    const answer = () => done(request.partitions.map(() => error));
-    if (this.isHeld) this.#held.push(answer);
-    else answer();
+    const response = () => done(request.partitions.map(() => error));
+    if (this.isHeld) this.#held.push(response);
+    else response();
   }
 
-  answerAll(): void {
-    for (const answer of this.#held.splice(0)) answer();
+  respondToAll(): void {
+    for (const response of this.#held.splice(0)) response();
   }
 }
 
-export function join(at: GroupCoordinator, request: Partial<JoinRequest> = {}): Box<JoinAnswer> {
+export function join(at: GroupCoordinator, request: Partial<JoinRequest> = {}): Box<JoinResult> {
   return box((respond) => at.join(joinRequest(request), respond));
 }
 
@@ -147,26 +147,26 @@ export function joinRequest(request: Partial<JoinRequest> = {}): JoinRequest {
 
 export function sync(
   at: GroupCoordinator,
-  { memberId, generationId }: JoinAnswer,
+  { memberId, generationId }: JoinResult,
   assignments: readonly { memberId: string; assignment: Uint8Array }[],
   groupId = "group",
-): Box<SyncAnswer> {
+): Box<SyncResult> {
   const protocol = { protocolType: null, protocolName: null, groupInstanceId: null };
   return box((respond) => at.sync({ groupId, memberId, generationId, assignments, ...protocol }, respond));
 }
 
-/** One member, joined and with an assignment. */
+/** Joins one member and completes its assignment. */
 export function stableMember(
   bench: CoordinatorBench,
   at: GroupCoordinator,
   request: Partial<JoinRequest> = {},
-): JoinAnswer {
+): JoinResult {
   const joined = join(at, request);
   bench.turns.advance(3000);
-  const { memberId } = joined.answer!;
-  sync(at, joined.answer!, [{ memberId, assignment: Uint8Array.of(7) }], request.groupId);
+  const { memberId } = joined.response!;
+  sync(at, joined.response!, [{ memberId, assignment: Uint8Array.of(7) }], request.groupId);
   bench.turns.endTurn();
-  return joined.answer!;
+  return joined.response!;
 }
 
 export function offsetToCommit(offset: number, more: Partial<OffsetToCommit> = {}): OffsetToCommit {
@@ -183,7 +183,7 @@ export function commit(
   return box((respond) => at.commitOffsets(whole, respond));
 }
 
-/** A TxnOffsetCommit of producer 7, by default as Kafka's newest clients send it. */
+/** Sends a TxnOffsetCommit for producer 7, by default as the latest Kafka clients do. */
 export function commitInTransaction(
   at: GroupCoordinator,
   offsets: readonly OffsetToCommit[],
@@ -204,15 +204,15 @@ export function endTransaction(
   return box((respond) => at.endTransaction(partition, marker, respond));
 }
 
-export function fetch(at: GroupCoordinator, groupId = "group", requireStable = false): Box<FetchOffsetsAnswer> {
+export function fetch(at: GroupCoordinator, groupId = "group", requireStable = false): Box<FetchOffsetsResult> {
   return box((respond) => at.fetchOffsets({ groupId, topics: null, requireStable }, respond));
 }
 
-/** `topic-partition=offset` of all that a group has committed. */
+/** Lists a group's committed offsets as `topic-partition=offset`. */
 export function offsets(at: GroupCoordinator, groupId = "group"): string[] {
-  const { answer } = fetch(at, groupId);
-  if (answer?.errorCode !== errorCodes.NONE) throw new Error(`no offsets: ${answer?.errorCode}`);
-  return answer.topics.flatMap(({ topic, partitions }) =>
+  const { response } = fetch(at, groupId);
+  if (response?.errorCode !== errorCodes.NONE) throw new Error(`no offsets: ${response?.errorCode}`);
+  return response.topics.flatMap(({ topic, partitions }) =>
     partitions.map(({ partition, committed }) => `${topic}-${partition}=${committed?.offset}`),
   );
 }
@@ -221,6 +221,6 @@ export function deleteGroup(at: GroupCoordinator, groupId = "group"): Box<number
   return box((respond) => at.deleteGroup(groupId, respond));
 }
 
-export function deleteOffsets(at: GroupCoordinator, topic: string, partitions: number[]): Box<DeleteOffsetsAnswer> {
+export function deleteOffsets(at: GroupCoordinator, topic: string, partitions: number[]): Box<DeleteOffsetsResult> {
   return box((respond) => at.deleteOffsets({ groupId: "group", topics: [{ topic, partitions }] }, respond));
 }

@@ -1,10 +1,10 @@
 import { check } from "./check.ts";
 import { OffsetHistory } from "./offset-history.ts";
 
-/** Partitions of the one topic that the groups of a simulation consume. */
+/** Partitions of the only topic in the simulation. */
 export const TOPIC_PARTITIONS = [0, 1, 2, 3, 4, 5];
 
-/** States that a run should come through, or it proves little. */
+/** Coverage marks that the runs must reach to be meaningful. */
 export type Reached =
   | "assigned"
   | "commit acknowledged"
@@ -22,11 +22,11 @@ export type Reached =
   | "offsets held by a transaction";
 
 /**
- * What the clients of a simulation have been told, and whether it may be true:
+ * Checks the responses that simulated clients receive:
  *
- * - A partition has one owner in each generation of its group, whichever coordinator said so.
- * - A commit is acknowledged only to members of the newest generation that anyone was given partitions in.
- * - Offsets are as {@link OffsetHistory} has it.
+ * - A partition has one owner per generation, across all coordinators.
+ * - Only commits from the latest generation with a delivered assignment are acknowledged.
+ * - Offsets satisfy {@link OffsetHistory}.
  */
 export class GroupHistory {
   readonly offsets = new OffsetHistory();
@@ -39,7 +39,7 @@ export class GroupHistory {
     this.reached.set(reached, (this.reached.get(reached) ?? 0) + 1);
   }
 
-  /** `identity` outlives the restart of a static member. */
+  /** `identity` is stable across restarts of a static member. */
   assigned(member: { groupId: string; generationId: number; identity: string }, partitions: readonly number[]): void {
     const { groupId, generationId, identity } = member;
     const key = `${groupId} generation ${generationId} member ${identity}`;
@@ -69,7 +69,7 @@ export class GroupHistory {
   ): void {
     const { groupId, partition, offset, generationId } = commit;
     const old = generationId >= 0 && generationId < newestAtIssue;
-    check(!old, `generation ${generationId} of ${groupId} committed when there was ${newestAtIssue}`);
+    check(!old, `generation ${generationId} of ${groupId} committed after generation ${newestAtIssue} started`);
     this.offsets.acknowledged(groupId, partition, offset);
     this.mark("commit acknowledged");
   }

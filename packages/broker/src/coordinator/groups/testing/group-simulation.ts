@@ -21,7 +21,7 @@ const NO_TOPICS: TopicNames = {
   version: 0,
 };
 
-/** Three nodes that coordinate groups, their replicated log, and consumers; everything that can go wrong does, as the seed has it. */
+/** Simulates three group coordinators, their replicated log and consumers, with faults chosen by the seed. */
 export class GroupSimulation {
   readonly history = new GroupHistory();
   readonly #random: SeededRandom;
@@ -41,7 +41,7 @@ export class GroupSimulation {
     this.#coordinators = new SimCoordinators({
       random: this.#random,
       turns: this.#turns,
-      // Groups are not removed here: their generations would begin anew.
+      // Groups must not expire here, because their generations would restart.
       groups: { ...GROUP_OPTIONS, initialRebalanceDelayMs: 500, offsetsRetentionCheckIntervalMs: 2 ** 31 - 1 },
       topics: () => NO_TOPICS,
       transactions: this.#transactions,
@@ -53,7 +53,7 @@ export class GroupSimulation {
         this.#members.push(new SimMember({ groupId, groupInstanceId, history, random: this.#random }));
       }
     }
-    // Someone starts a second process for each static member.
+    // Start a duplicate process for each static member.
     const doubles = this.#members.filter(({ groupInstanceId }) => groupInstanceId !== null);
     for (const { groupId, groupInstanceId } of doubles) {
       this.#members.push(new SimMember({ groupId, groupInstanceId, history: this.history, random: this.#random }));
@@ -69,7 +69,10 @@ export class GroupSimulation {
     }
   }
 
-  /** Nothing goes wrong any more: each group settles, with an owner for every partition, and nobody is left waiting. */
+  /**
+   * Stops injecting faults, then checks that each group stabilizes, every partition has an owner and no request is
+   * pending.
+   */
   heal(): void {
     this.#coordinators.log.failures.length = 0;
     for (const double of this.#members.splice(GROUP_IDS.length * MEMBERS_PER_GROUP)) double.restart();
@@ -95,19 +98,19 @@ export class GroupSimulation {
       this.#producers.every(({ isIdle }) => isIdle),
       "a transaction does not end",
     );
-    check(this.#turns.timerCount < 50, "timers pile up");
+    check(this.#turns.timerCount < 50, "timers are leaking");
   }
 
   #step(dice: number): void {
     const partition = this.#random.below(PARTITION_COUNT);
     if (dice < 450) this.#act();
     else if (dice < 570) this.#produce(this.#random.pick(this.#producers), { right: this.#random.percent(80) });
-    else if (dice < 600) this.#lookAtTransactions();
+    else if (dice < 600) this.#fetchStableOffsets();
     else if (dice < 850) this.#coordinators.log.commit(partition, 1 + this.#random.below(4));
     else if (dice < 940) this.#turns.advance(this.#random.below(this.#random.percent(5) ? 15_000 : 2000));
     else if (dice < 950) this.#random.pick(this.#members).restart();
     else if (dice < 955) this.#failoverTwice(partition);
-    else if (dice < 965) this.#look(this.#random.pick(GROUP_IDS));
+    else if (dice < 965) this.#fetchOffsets(this.#random.pick(GROUP_IDS));
     else if (dice < 970) this.#failover(partition, this.#random.below(NODE_COUNT));
     else if (dice < 975) this.#restartNode(this.#random.below(NODE_COUNT));
     else if (dice < 985) this.#failAppend();
@@ -116,7 +119,7 @@ export class GroupSimulation {
 
   #act(): void {
     const member = this.#random.pick(this.#members);
-    // The second process of a static member would keep its group from ever settling.
+    // A constantly active duplicate of a static member would keep its group from stabilizing.
     const isDouble = this.#members.indexOf(member) >= GROUP_IDS.length * MEMBERS_PER_GROUP;
     if (isDouble && this.#random.percent(90)) return;
     member.act(this.#destination(member.groupId, { right: this.#random.percent(80) }), { calm: false });
@@ -126,23 +129,23 @@ export class GroupSimulation {
     producer.act(this.#destination(producer.groupId, { right }), partitionOfKey(producer.groupId, PARTITION_COUNT));
   }
 
-  #lookAtTransactions(): void {
+  #fetchStableOffsets(): void {
     const producer = this.#random.pick(this.#producers);
-    producer.look(this.#destination(producer.groupId, { right: true }));
+    producer.checkOffsets(this.#destination(producer.groupId, { right: true }));
   }
 
-  /** A tool asks the coordinator what a group has committed. */
-  #look(groupId: string): void {
+  /** Fetches a group's committed offsets, as an admin client would. */
+  #fetchOffsets(groupId: string): void {
     const { coordinator } = this.#destination(groupId, { right: true });
     const topics = [{ topic: "orders", partitions: TOPIC_PARTITIONS }];
-    coordinator.fetchOffsets({ groupId, topics, requireStable: false }, (answer) => {
-      for (const { partition, committed } of answer.topics[0]?.partitions ?? []) {
+    coordinator.fetchOffsets({ groupId, topics, requireStable: false }, (response) => {
+      for (const { partition, committed } of response.topics[0]?.partitions ?? []) {
         this.history.offsets.seen(groupId, partition, committed?.offset ?? 0);
       }
     });
   }
 
-  /** What the second leader shows may not depend on what only it and the first one have. */
+  /** The second leader must not expose records that only it and the first leader have. */
   #failoverTwice(partition: number): void {
     this.history.mark("two failovers in a row");
     this.#failover(partition, this.#random.below(NODE_COUNT));
@@ -150,13 +153,13 @@ export class GroupSimulation {
       this.#act();
       this.#turns.endTurn();
     }
-    for (const groupId of GROUP_IDS) this.#look(groupId);
+    for (const groupId of GROUP_IDS) this.#fetchOffsets(groupId);
     this.#failover(partition, this.#random.below(NODE_COUNT));
     this.#turns.endTurn();
-    for (const groupId of GROUP_IDS) this.#look(groupId);
+    for (const groupId of GROUP_IDS) this.#fetchOffsets(groupId);
   }
 
-  /** The next append is refused, or written without enough replicas. */
+  /** Makes the next append fail, or be written without enough replicas. */
   #failAppend(): void {
     if (this.#coordinators.failAppend()) this.history.mark("commit in doubt");
   }
@@ -175,7 +178,7 @@ export class GroupSimulation {
     return this.#coordinators.destination(groupId, { right });
   }
 
-  /** A coordinator says what its log says: nothing that is not committed, and everything that is. */
+  /** Checks that a coordinator exposes exactly the committed state of its log. */
   #checkMemoryAgainstLog(): void {
     for (const groupId of GROUP_IDS) {
       const partition = partitionOfKey(groupId, PARTITION_COUNT);

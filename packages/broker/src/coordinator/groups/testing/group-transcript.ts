@@ -3,7 +3,7 @@ import { expect } from "vitest";
 import { RecordingLogger } from "../../../testing/recording-connection.ts";
 import { ManualTurns } from "../../../testing/turns.ts";
 import { Group } from "../group.ts";
-import type { JoinAnswer, SyncAnswer } from "../group-messages.ts";
+import type { JoinResult, SyncResult } from "../group-messages.ts";
 import type { GroupMetadata } from "../group-metadata.ts";
 import type { GroupOptions } from "../group-options.ts";
 
@@ -18,19 +18,20 @@ export const GROUP_OPTIONS: GroupOptions = {
   consumers: { sessionTimeoutMs: 45_000, heartbeatIntervalMs: 5000, sizeMax: 100 },
 };
 
-/** `key=value` words of a command. */
+/** The `key=value` arguments of a command. */
 type Words = ReadonlyMap<string, string>;
 
 /**
- * Plays a conversation with one group. A script has one command a line, after `> `; {@link transcript} returns the same
- * script with what the group did below each command, so that a test is a text to read:
+ * Runs a script against one group. Each command is a line that starts with `> `. {@link play} returns the script with
+ * the group's output below each command, so a test reads as a transcript:
  *
- * - `join NAME [protocols=a,b] [metadata=x] [type=t] [static=ID] [session=MS] [rebalance=MS] [old] [v8] [fresh]`: with the
- *   member id that NAME was last given; `fresh` forgets it; `old` does not know MEMBER_ID_REQUIRED, `v8` not skipAssignment
- * - `sync NAME [gen=N] [type=t] [protocol=p] [NAME:ASSIGNMENT …]`, `heartbeat NAME [gen=N]`, `commit NAME [gen=N]`, `commit -`
- * - `leave NAME …`, `leave static=ID`
- * - `store [ERROR]`: the log answers the oldest write; `wait MS`; `delete`; `unload`; `reload [max=N]`: a new coordinator
- *   from what is stored, with another group.max.size
+ * - `join NAME [protocols=a,b] [metadata=x] [type=t] [static=ID] [session=MS] [rebalance=MS] [old] [v8] [fresh]`: joins
+ *   with NAME's last member id. `fresh` discards that id; `old` lacks MEMBER_ID_REQUIRED; `v8` lacks skipAssignment.
+ * - `sync NAME [gen=N] [type=t] [protocol=p] [NAME:ASSIGNMENT …]`
+ * - `heartbeat NAME [gen=N]`, `commit NAME [gen=N]`, `commit -`, `leave NAME …`, `leave static=ID`
+ * - `store [ERROR]`: completes the oldest write.
+ * - `wait MS`, `delete`, `unload`
+ * - `reload [max=N]`: loads the stored state into a new coordinator, optionally with another `group.max.size`.
  */
 export class GroupTranscript {
   readonly turns = new ManualTurns();
@@ -69,8 +70,8 @@ export class GroupTranscript {
     const [name = ""] = words;
     if (verb === "join") this.#join(name, named, new Set(words));
     else if (verb === "sync") this.#sync(name, named, words);
-    else if (verb === "heartbeat") this.#say(name, "heartbeat", this.group.heartbeat(this.#from(name, named)));
-    else if (verb === "commit") this.#say(name, "commit", this.group.checkCommit(this.#from(name, named)));
+    else if (verb === "heartbeat") this.#print(name, "heartbeat", this.group.heartbeat(this.#from(name, named)));
+    else if (verb === "commit") this.#print(name, "commit", this.group.checkCommit(this.#from(name, named)));
     else if (verb === "leave") this.#leave(words);
     else if (verb === "store") this.#store(Number(name));
     else if (verb === "wait") this.#wait(Number(name));
@@ -80,7 +81,7 @@ export class GroupTranscript {
       const groupSizeMax = Number(named.get("max") ?? this.#options.groupSizeMax);
       this.#options = { ...this.#options, groupSizeMax };
       this.group = this.#load();
-    } else throw new Error(`no command ${verb}`);
+    } else throw new Error(`unknown command ${verb}`);
   }
 
   #join(name: string, named: Words, words: ReadonlySet<string>): void {
@@ -101,23 +102,23 @@ export class GroupTranscript {
       knowsSkipAssignment: !words.has("v8"),
       reason: null,
     };
-    this.group.join(request, (answer) => this.#joined(name, answer));
+    this.group.join(request, (response) => this.#joined(name, response));
   }
 
-  #joined(name: string, answer: JoinAnswer): void {
-    if (answer.errorCode === 0 || answer.errorCode === 79) this.#ids.set(name, answer.memberId);
-    if (answer.errorCode !== 0) {
-      const id = answer.memberId === "" ? "" : ` ${answer.memberId}`;
-      this.#lines.push(`${name} <- join ${errorInfo(answer.errorCode)?.name}${id}`);
+  #joined(name: string, response: JoinResult): void {
+    if (response.errorCode === 0 || response.errorCode === 79) this.#ids.set(name, response.memberId);
+    if (response.errorCode !== 0) {
+      const id = response.memberId === "" ? "" : ` ${response.memberId}`;
+      this.#lines.push(`${name} <- join ${errorInfo(response.errorCode)?.name}${id}`);
       return;
     }
-    this.#generations.set(name, answer.generationId);
-    const members = answer.members.map(({ memberId }) => memberId).join(" ");
+    this.#generations.set(name, response.generationId);
+    const members = response.members.map(({ memberId }) => memberId).join(" ");
     const parts = [
-      `${name} <- ${answer.memberId} joined generation ${answer.generationId}`,
-      `leader ${answer.leader}`,
-      `${answer.protocolType}/${answer.protocolName}`,
-      ...(answer.skipAssignment ? ["skip assignment"] : []),
+      `${name} <- ${response.memberId} joined generation ${response.generationId}`,
+      `leader ${response.leader}`,
+      `${response.protocolType}/${response.protocolName}`,
+      ...(response.skipAssignment ? ["skip assignment"] : []),
       ...(members === "" ? [] : [`members ${members}`]),
     ];
     this.#lines.push(parts.join(", "));
@@ -135,12 +136,12 @@ export class GroupTranscript {
       protocolName: named.get("protocol") ?? null,
       assignments,
     };
-    this.group.sync(request, (answer) => this.#synced(name, answer));
+    this.group.sync(request, (response) => this.#synced(name, response));
   }
 
-  #synced(name: string, answer: SyncAnswer): void {
-    if (answer.errorCode !== 0) this.#say(name, "sync", answer.errorCode);
-    else this.#lines.push(`${name} <- assigned [${new TextDecoder().decode(answer.assignment)}]`);
+  #synced(name: string, response: SyncResult): void {
+    if (response.errorCode !== 0) this.#print(name, "sync", response.errorCode);
+    else this.#lines.push(`${name} <- assigned [${new TextDecoder().decode(response.assignment)}]`);
   }
 
   #leave(words: readonly string[]): void {
@@ -150,7 +151,7 @@ export class GroupTranscript {
       return { memberId: this.#ids.get(word) ?? word, groupInstanceId: null, reason: null };
     });
     this.group.leave(members).forEach(({ errorCode }, i) => {
-      this.#say(words[i]!, "leave", errorCode);
+      this.#print(words[i]!, "leave", errorCode);
     });
   }
 
@@ -162,7 +163,7 @@ export class GroupTranscript {
     };
   }
 
-  #say(name: string, what: string, error: number): void {
+  #print(name: string, what: string, error: number): void {
     this.#lines.push(`${name} <- ${what} ${error === 0 ? "ok" : errorInfo(error)?.name}`);
   }
 
@@ -214,7 +215,7 @@ function describe({ generationId, leaderId, members }: GroupMetadata): string {
   return `generation ${generationId}, leader ${leaderId ?? "nobody"}, [${assignments.join(" ")}]`;
 }
 
-/** Asserts that playing the script's commands gives the script. */
+/** Asserts that running the script's commands reproduces the script. */
 export function expectTranscript(script: string, options?: Partial<GroupOptions>): void {
   expect(new GroupTranscript(options).play(script)).toBe(trimmed(script));
 }

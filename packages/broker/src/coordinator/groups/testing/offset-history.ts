@@ -1,15 +1,12 @@
 import { check } from "./check.ts";
 
-/**
- * The offsets that the clients of a simulation commit: what a group's coordinator says is committed is never less than what was acknowledged, or than what it
- * said before.
- */
+/** Checks that a committed offset never falls below one that was acknowledged or previously fetched. */
 export class OffsetHistory {
   readonly #issued = new Set<string>();
   readonly #leastVisible = new Map<string, number>();
   #lastOffset = 0;
 
-  /** An offset that nobody has committed before: later commits are of greater offsets. */
+  /** Returns a new offset, greater than all earlier ones. */
   issue(groupId: string, partition: number): number {
     this.#lastOffset++;
     this.#issued.add(`${groupId} ${partition} ${this.#lastOffset}`);
@@ -20,12 +17,12 @@ export class OffsetHistory {
     this.#raise(`${groupId} ${partition}`, offset);
   }
 
-  /** What the coordinator of the group says is committed; 0 for nothing. */
+  /** Records a fetched offset; 0 means none. */
   seen(groupId: string, partition: number, offset: number): void {
     const key = `${groupId} ${partition}`;
     const least = this.#leastVisible.get(key) ?? 0;
     check(offset >= least, `the committed offset of ${key} went back from ${least} to ${offset}`);
-    check(offset === 0 || this.#issued.has(`${key} ${offset}`), `nobody has committed ${offset} for ${key}`);
+    check(offset === 0 || this.#issued.has(`${key} ${offset}`), `offset ${offset} was never committed for ${key}`);
     this.#raise(key, offset);
   }
 

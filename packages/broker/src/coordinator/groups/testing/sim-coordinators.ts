@@ -12,27 +12,27 @@ import { decodeRecord, type StoredRecord } from "../stored-record.ts";
 import type { TopicNames } from "../topic-names.ts";
 
 export const NODE_COUNT = 3;
-/** Of `__consumer_offsets`. */
+/** Partition count of `__consumer_offsets`. */
 export const PARTITION_COUNT = 2;
 
 /** Where a client sends its next request. */
 export interface Destination {
   readonly coordinator: GroupCoordinator;
-  /** Whether it really coordinates the group at this moment. */
+  /** Whether the node currently coordinates the group. */
   readonly isLeader: () => boolean;
-  /** Answers do not come through any more. */
+  /** Whether the node has crashed, so that its responses are lost. */
   readonly isDead: () => boolean;
 }
 
 interface SimNode {
   coordinator: GroupCoordinator;
-  /** Grows with each restart of the process. */
-  life: number;
+  /** Incremented at each restart. */
+  incarnation: number;
 }
 
 const SILENT: Logger = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
 
-/** Three nodes that coordinate groups, over one replicated log. They fail over, and hear late of it. */
+/** Three group coordinators that share one replicated log. A deposed leader learns of the failover with a delay. */
 export class SimCoordinators {
   readonly log: LogModel;
   readonly #random: SeededRandom;
@@ -43,11 +43,11 @@ export class SimCoordinators {
     readonly transactions: AddPartitions;
   };
   readonly #nodes: SimNode[];
-  /** Ends of leaderships that the node concerned has not heard of. */
+  /** Lost leaderships that have not been reported to their node yet. */
   #unheard: { node: number; partition: number; leaderEpoch: number }[] = [];
   readonly #led = new Map<string, number>();
   readonly #replayed = Array.from({ length: PARTITION_COUNT }, () => ({ image: new ShardImage(), batchCount: 0 }));
-  /** Called with each record that is committed, when {@link replay} comes to it. */
+  /** Called for each committed record when {@link replay} reaches it. */
   onCommitted: (record: StoredRecord) => void = () => undefined;
 
   constructor(options: {
@@ -62,7 +62,10 @@ export class SimCoordinators {
     this.#options = options;
     this.log = new LogModel(options.turns);
     this.log.autoCommit = false;
-    this.#nodes = Array.from({ length: NODE_COUNT }, (_, node) => ({ coordinator: this.#coordinator(node), life: 0 }));
+    this.#nodes = Array.from({ length: NODE_COUNT }, (_, node) => ({
+      coordinator: this.#coordinator(node),
+      incarnation: 0,
+    }));
   }
 
   start(): void {
@@ -73,15 +76,15 @@ export class SimCoordinators {
     return this.#nodes[node]!.coordinator;
   }
 
-  /** With `right`, the one that coordinates the group; else any. */
+  /** Returns the group's coordinator if `right` is set, otherwise a random node. */
   destination(groupId: string, { right }: { right: boolean }): Destination {
     const partition = partitionOfKey(groupId, PARTITION_COUNT);
     const node = right ? this.log.leaderOf(partition) : this.#random.below(NODE_COUNT);
-    const { coordinator, life } = this.#nodes[node]!;
+    const { coordinator, incarnation } = this.#nodes[node]!;
     return {
       coordinator,
       isLeader: () => this.log.leaderOf(partition) === node,
-      isDead: () => this.#nodes[node]!.life !== life,
+      isDead: () => this.#nodes[node]!.incarnation !== incarnation,
     };
   }
 
@@ -100,7 +103,7 @@ export class SimCoordinators {
 
   hearOfOne(): void {
     const heard = this.#unheard.shift();
-    // It may lead again by now: then it has heard of that, and the old leadership ended with it.
+    // The node may have been re-elected since, which already ended the old leadership.
     if (heard === undefined || this.#led.get(`${heard.node} ${heard.partition}`) !== heard.leaderEpoch) return;
     this.#nodes[heard.node]!.coordinator.resigned(heard.partition);
   }
@@ -109,10 +112,10 @@ export class SimCoordinators {
     while (this.#unheard.length > 0) this.hearOfOne();
   }
 
-  /** kill -9: whoever waits there waits in vain, and others take over. */
+  /** Simulates `kill -9`: pending requests get no response, and other nodes take over. */
   restartNode(node: number): void {
     const { coordinator } = this.#nodes[node]!;
-    this.#nodes[node] = { coordinator: this.#coordinator(node), life: this.#nodes[node]!.life + 1 };
+    this.#nodes[node] = { coordinator: this.#coordinator(node), incarnation: this.#nodes[node]!.incarnation + 1 };
     coordinator.close();
     this.#unheard = this.#unheard.filter((unheard) => unheard.node !== node);
     for (let partition = 0; partition < PARTITION_COUNT; partition++) {
@@ -122,14 +125,14 @@ export class SimCoordinators {
     }
   }
 
-  /** The next append is refused, or written without enough replicas: then it returns true. */
+  /** Makes the next append fail. Returns true if it will be written anyway, without enough replicas. */
   failAppend(): boolean {
     const after = this.#random.percent(50);
     this.log.failures.push(after ? errorCodes.NOT_ENOUGH_REPLICAS_AFTER_APPEND : errorCodes.NOT_ENOUGH_REPLICAS);
     return after;
   }
 
-  /** What a coordinator would load now. */
+  /** Returns the state that a coordinator would load now. */
   replay(partition: number): ShardImage {
     const replayed = this.#replayed[partition]!;
     for (const batch of this.log.committed(partition, replayed.batchCount)) {

@@ -1,19 +1,19 @@
 import { errorCodes, ZERO_UUID } from "@chronik/kafka-protocol";
 import type { SeededRandom } from "@chronik/testkit";
 import type { GroupCoordinator } from "../group-coordinator.ts";
-import type { JoinAnswer, SyncAnswer } from "../group-messages.ts";
+import type { JoinResult, SyncResult } from "../group-messages.ts";
 import { check } from "./check.ts";
 import { joinRequest } from "./coordinator-bench.ts";
 import { type GroupHistory, TOPIC_PARTITIONS } from "./group-history.ts";
 import type { Destination } from "./sim-coordinators.ts";
 
-type FetchAnswer = Parameters<Parameters<GroupCoordinator["fetchOffsets"]>[1]>[0];
+type FetchResult = Parameters<Parameters<GroupCoordinator["fetchOffsets"]>[1]>[0];
 
 const { UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION, REBALANCE_IN_PROGRESS, FENCED_INSTANCE_ID, GROUP_ID_NOT_FOUND } =
   errorCodes;
 const { NOT_COORDINATOR, COORDINATOR_NOT_AVAILABLE, COORDINATOR_LOAD_IN_PROGRESS } = errorCodes;
 
-/** What makes a consumer join its group again. */
+/** Errors that make a consumer rejoin its group. */
 const REJOIN_ERRORS: ReadonlySet<number> = new Set([
   UNKNOWN_MEMBER_ID,
   ILLEGAL_GENERATION,
@@ -29,7 +29,7 @@ const EXPECTED_ERRORS: ReadonlySet<number> = new Set([
   COORDINATOR_LOAD_IN_PROGRESS,
 ]);
 
-/** A consumer: it joins, asks for its assignment, sends heartbeats, commits; it loses patience, and its process dies and comes back. */
+/** Simulates a classic consumer that joins, syncs, sends heartbeats and commits. It can time out, crash and restart. */
 export class SimMember {
   readonly groupId: string;
   readonly groupInstanceId: string | null;
@@ -37,12 +37,12 @@ export class SimMember {
   readonly #random: SeededRandom;
   readonly #modern: boolean;
   #memberId = "";
-  #joined: JoinAnswer | null = null;
-  /** The generation before: commits of it may still be under way. */
-  #before: JoinAnswer | null = null;
+  #joined: JoinResult | null = null;
+  /** The previous generation, whose commits may still be in flight. */
+  #before: JoinResult | null = null;
   #partitions: readonly number[] | null = null;
   #metadata = 0;
-  /** Names the request that is answered next; answers to others are ignored. */
+  /** Number of the current request. Responses to other requests are ignored. */
   #request = 0;
   #busy = false;
   #waitingAt: Destination | null = null;
@@ -65,7 +65,7 @@ export class SimMember {
     return this.#partitions;
   }
 
-  /** The process dies: it forgets everything, and its connections break. */
+  /** Simulates a crash: the member loses its state and connections. */
   restart(): void {
     this.#giveUp();
     this.#memberId = "";
@@ -73,7 +73,7 @@ export class SimMember {
     this.#before = null;
   }
 
-  /** A connection to a dead node breaks. */
+  /** Drops the pending request if its node has died. */
   notice(): void {
     if (this.#busy && this.#waitingAt?.isDead()) this.#giveUp();
   }
@@ -87,7 +87,7 @@ export class SimMember {
     else this.#work(to, this.#joined, this.#random.below(calm ? 80 : 100));
   }
 
-  #work(to: Destination, joined: JoinAnswer, what: number): void {
+  #work(to: Destination, joined: JoinResult, what: number): void {
     if (what < 40) this.#heartbeat(to, joined);
     else if (what < 80) this.#commit(to, joined);
     else if (what < 90) {
@@ -108,33 +108,33 @@ export class SimMember {
       knowsSkipAssignment: this.#modern,
       rebalanceTimeoutMs: 20_000,
     });
-    const answered = this.#ask(to, (answer: JoinAnswer) => this.#onJoin(answer));
-    to.coordinator.join(request, answered);
+    const complete = this.#track(to, (response: JoinResult) => this.#onJoin(response));
+    to.coordinator.join(request, complete);
   }
 
-  #onJoin(answer: JoinAnswer): void {
-    const { errorCode } = answer;
-    if (errorCode === errorCodes.MEMBER_ID_REQUIRED) this.#memberId = answer.memberId;
+  #onJoin(response: JoinResult): void {
+    const { errorCode } = response;
+    if (errorCode === errorCodes.MEMBER_ID_REQUIRED) this.#memberId = response.memberId;
     else if (errorCode !== errorCodes.NONE) this.#onError(errorCode);
     else {
-      this.#memberId = answer.memberId;
-      this.#joined = answer;
-      if (answer.skipAssignment) this.#history.mark("skipped assignment");
+      this.#memberId = response.memberId;
+      this.#joined = response;
+      if (response.skipAssignment) this.#history.mark("skipped assignment");
     }
   }
 
-  #sync(to: Destination, joined: JoinAnswer): void {
+  #sync(to: Destination, joined: JoinResult): void {
     const leads = joined.leader === joined.memberId && !joined.skipAssignment;
     const memberIds = joined.members.map(({ memberId }) => memberId);
     const assignments = leads ? this.#assign(memberIds) : [];
     const protocol = { protocolType: "consumer", protocolName: "range" };
     const { groupId, groupInstanceId } = this;
     const { memberId, generationId } = joined;
-    const answered = this.#ask(to, (answer: SyncAnswer) => this.#onSync(answer, generationId));
-    to.coordinator.sync({ groupId, groupInstanceId, memberId, generationId, ...protocol, assignments }, answered);
+    const complete = this.#track(to, (response: SyncResult) => this.#onSync(response, generationId));
+    to.coordinator.sync({ groupId, groupInstanceId, memberId, generationId, ...protocol, assignments }, complete);
   }
 
-  /** Different each time: a second assignment in one generation would be noticed. */
+  /** Randomized, so that a second assignment in one generation is detected. */
   #assign(memberIds: readonly string[]): { memberId: string; assignment: Uint8Array }[] {
     const partitions = this.#random.shuffled(TOPIC_PARTITIONS);
     return memberIds.map((memberId, i) => ({
@@ -143,60 +143,60 @@ export class SimMember {
     }));
   }
 
-  #onSync(answer: SyncAnswer, generationId: number): void {
-    if (answer.errorCode !== errorCodes.NONE) return this.#onError(answer.errorCode);
-    this.#partitions = [...answer.assignment];
+  #onSync(response: SyncResult, generationId: number): void {
+    if (response.errorCode !== errorCodes.NONE) return this.#onError(response.errorCode);
+    this.#partitions = [...response.assignment];
     const identity = this.groupInstanceId ?? this.#memberId;
     this.#history.assigned({ groupId: this.groupId, generationId, identity }, this.#partitions);
   }
 
-  #heartbeat(to: Destination, joined: JoinAnswer): void {
+  #heartbeat(to: Destination, joined: JoinResult): void {
     const error = to.coordinator.heartbeat({ ...this.#from(joined), groupId: this.groupId });
     if (error !== errorCodes.NONE) this.#onError(error);
     else if (!to.isLeader()) this.#history.mark("told by a leader that was none");
   }
 
-  #commit(to: Destination, joined: JoinAnswer): void {
-    const hear = this.#ask(to, (error: number) => {
+  #commit(to: Destination, joined: JoinResult): void {
+    const done = this.#track(to, (error: number) => {
       if (error !== errorCodes.NONE) this.#onError(error);
     });
-    this.#sendCommit(to, joined, hear);
+    this.#sendCommit(to, joined, done);
   }
 
-  /** A request that was sent before the member joined again. Nobody waits for its answer. */
-  #commitLate(to: Destination, before: JoinAnswer): void {
+  /** Sends a delayed commit from before the member rejoined. The response is ignored. */
+  #commitLate(to: Destination, before: JoinResult): void {
     this.#history.mark("commit of an old generation");
     this.#sendCommit(to, before, () => undefined);
   }
 
-  #sendCommit(to: Destination, joined: JoinAnswer, hear: (error: number) => void): void {
+  #sendCommit(to: Destination, joined: JoinResult, done: (error: number) => void): void {
     const { groupId } = this;
     const partition = this.#random.pick(TOPIC_PARTITIONS);
     const offset = this.#history.offsets.issue(groupId, partition);
     const newestAtIssue = this.#history.newestGeneration(groupId);
     const from = this.#from(joined);
-    const answered = ([error]: readonly number[]) => {
+    const complete = ([error]: readonly number[]) => {
       if (error === errorCodes.NONE) this.#history.acknowledged({ ...from, groupId, partition, offset }, newestAtIssue);
       else this.#history.mark("commit refused");
-      hear(error!);
+      done(error!);
     };
     const committed = { topic: "orders", topicId: ZERO_UUID, partition, offset, leaderEpoch: -1, metadata: "" };
     const request = { ...from, groupId, retentionMs: -1, knowsGroupIdNotFound: true, offsets: [committed] };
-    to.coordinator.commitOffsets(request, answered);
+    to.coordinator.commitOffsets(request, complete);
   }
 
   #fetch(to: Destination): void {
     const { groupId } = this;
     const topics = [{ topic: "orders", partitions: TOPIC_PARTITIONS }];
     const requireStable = this.#random.percent(50);
-    const answered = this.#ask(to, (answer: FetchAnswer) => {
-      if (answer.errorCode !== errorCodes.NONE) return this.#onError(answer.errorCode);
+    const complete = this.#track(to, (response: FetchResult) => {
+      if (response.errorCode !== errorCodes.NONE) return this.#onError(response.errorCode);
       if (!to.isLeader()) return;
-      for (const { partition, committed } of answer.topics[0]!.partitions) {
+      for (const { partition, committed } of response.topics[0]!.partitions) {
         this.#history.offsets.seen(groupId, partition, committed?.offset ?? 0);
       }
     });
-    to.coordinator.fetchOffsets({ groupId, topics, requireStable }, answered);
+    to.coordinator.fetchOffsets({ groupId, topics, requireStable }, complete);
   }
 
   #leave(to: Destination): void {
@@ -211,7 +211,7 @@ export class SimMember {
     if (error === FENCED_INSTANCE_ID || error === UNKNOWN_MEMBER_ID || error === errorCodes.GROUP_ID_NOT_FOUND) {
       this.#memberId = "";
     }
-    check(EXPECTED_ERRORS.has(error), `a member was told ${error}`);
+    check(EXPECTED_ERRORS.has(error), `a member received unexpected error ${error}`);
     if (REJOIN_ERRORS.has(error)) this.#joinAgain();
   }
 
@@ -226,22 +226,22 @@ export class SimMember {
     this.#busy = false;
   }
 
-  /** Marks the member busy until the answer, which may come only once. */
-  #ask<Answer>(to: Destination, then: (answer: Answer) => void): (answer: Answer) => void {
+  /** Marks the member as busy and returns the response callback, which may be called only once. */
+  #track<Result>(to: Destination, then: (response: Result) => void): (response: Result) => void {
     const request = ++this.#request;
     this.#busy = true;
     this.#waitingAt = to;
-    let answered = false;
-    return (answer) => {
-      check(!answered, "a request was answered twice");
-      answered = true;
+    let complete = false;
+    return (response) => {
+      check(!complete, "a request received two responses");
+      complete = true;
       if (request !== this.#request || to.isDead()) return;
       this.#busy = false;
-      then(answer);
+      then(response);
     };
   }
 
-  #from({ memberId, generationId }: JoinAnswer) {
+  #from({ memberId, generationId }: JoinResult) {
     return { memberId, generationId, groupInstanceId: this.groupInstanceId };
   }
 }

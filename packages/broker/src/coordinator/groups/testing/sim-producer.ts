@@ -2,17 +2,17 @@ import { errorCodes, ZERO_UUID } from "@chronik/kafka-protocol";
 import type { SeededRandom } from "@chronik/testkit";
 import type { Timers } from "../../../ports.ts";
 import type { AddPartitions, AddPartitionsRequest } from "../../delivery/ports.ts";
-import type { FetchOffsetsAnswer } from "../offset-messages.ts";
+import type { FetchOffsetsResult } from "../offset-messages.ts";
 import { check } from "./check.ts";
 import type { GroupHistory } from "./group-history.ts";
 import type { Destination } from "./sim-coordinators.ts";
 
-/** Each transaction commits the same offset for all of them, in requests of their own. */
+/** Each transaction commits the same offset for these partitions, in separate requests. */
 const PARTITIONS = [0, 1, 2];
 
 type Result = "commit" | "abort";
 
-/** The coordinators of transactions. What they say may be outdated when it arrives. */
+/** Simulated transaction coordinators. A response may be stale when it arrives. */
 export class SimTransactions implements AddPartitions {
   /** The epoch of the open transaction, by producer. */
   readonly open = new Map<number, number>();
@@ -33,11 +33,11 @@ export class SimTransactions implements AddPartitions {
 }
 
 /**
- * A producer that commits a group's offsets in transactions, and looks at what becomes of them:
+ * Simulates a producer that commits a group's offsets in transactions, and checks that:
  *
- * - Of a transaction, all offsets show or none. None of an aborted one ever does.
- * - Once its end is acknowledged, a committed one shows.
- * - Who wants stable offsets is never given others while a transaction holds them.
+ * - A transaction's offsets are all visible or all invisible, and those of an aborted one are never visible.
+ * - A committed transaction is visible once its marker is acknowledged.
+ * - A fetch that requires stable offsets flags those that an open transaction holds.
  */
 export class SimProducer {
   readonly groupId: string;
@@ -47,9 +47,9 @@ export class SimProducer {
   readonly #history: GroupHistory;
   readonly #random: SeededRandom;
   readonly #committed = new Set([0]);
-  /** Of the last transaction that was committed, with an answer. */
+  /** Offset of the last transaction whose commit was acknowledged. */
   #leastVisible = 0;
-  /** Its number is its epoch, and the offset that it commits. */
+  /** The transaction number is also its epoch and the offset that it commits. */
   #transaction = 0;
   #left: number[] = [];
   #result: Result | null = null;
@@ -81,29 +81,29 @@ export class SimProducer {
     else this.#sendOffset(to, this.#random.pick(this.#left));
   }
 
-  /** Asks for the offsets as a tool does, or as a consumer that takes partitions over. */
-  look(to: Destination): void {
+  /** Fetches and checks the offsets, like an admin client or a consumer with a new assignment. */
+  checkOffsets(to: Destination): void {
     const transaction = this.#transaction;
     const holds = this.#left.length === 0 && this.#result === null && transaction > 0 && !this.isIdle;
     const requireStable = this.#random.percent(50);
     const request = { groupId: this.groupId, topics: [{ topic: this.#topic, partitions: PARTITIONS }], requireStable };
     const leastVisible = this.#leastVisible;
-    to.coordinator.fetchOffsets(request, (answer) => {
-      if (answer.errorCode !== errorCodes.NONE || !to.isLeader()) return;
+    to.coordinator.fetchOffsets(request, (response) => {
+      if (response.errorCode !== errorCodes.NONE || !to.isLeader()) return;
       const isStill = this.#transaction === transaction && this.#result === null;
-      this.#check(answer, { leastVisible, mustBeUnstable: requireStable && holds && isStill });
+      this.#check(response, { leastVisible, mustBeUnstable: requireStable && holds && isStill });
     });
   }
 
-  #check({ topics }: FetchOffsetsAnswer, is: { leastVisible: number; mustBeUnstable: boolean }): void {
+  #check({ topics }: FetchOffsetsResult, is: { leastVisible: number; mustBeUnstable: boolean }): void {
     const partitions = topics[0]!.partitions;
     const shown = partitions.map(({ committed }) => committed?.offset ?? 0);
     const [offset = 0] = shown;
-    check(new Set(shown).size === 1, `${this.#topic}: a part of a transaction shows: ${shown}`);
-    check(this.#committed.has(offset), `${this.#topic}: ${offset} shows, which was not committed`);
-    check(offset >= is.leastVisible, `${this.#topic}: ${offset} shows after ${is.leastVisible} was committed`);
+    check(new Set(shown).size === 1, `${this.#topic}: a transaction is partially visible: ${shown}`);
+    check(this.#committed.has(offset), `${this.#topic}: uncommitted offset ${offset} is visible`);
+    check(offset >= is.leastVisible, `${this.#topic}: ${offset} is visible after ${is.leastVisible} was committed`);
     const isUnstable = partitions.every((partition) => partition.isUnstable);
-    check(isUnstable || !is.mustBeUnstable, `${this.#topic} is held by a transaction, and is said to be stable`);
+    check(isUnstable || !is.mustBeUnstable, `${this.#topic} is pending in a transaction but reported as stable`);
     if (isUnstable) this.#history.mark("offsets held by a transaction");
   }
 
@@ -129,15 +129,15 @@ export class SimProducer {
       ...{ transactionVersion: 2, offsets: [offset] },
     };
     to.coordinator.commitInTransaction(request, ([error]) => {
-      const isRefused = error === errorCodes.INVALID_TXN_STATE || error === errorCodes.INVALID_PRODUCER_EPOCH;
+      const isRejected = error === errorCodes.INVALID_TXN_STATE || error === errorCodes.INVALID_PRODUCER_EPOCH;
       const isOpen = this.#transactions.open.get(this.#producerId) === transaction;
-      check(!isOpen || !isRefused, `${this.#topic}: a transaction that is open was refused`);
-      if (isRefused) this.#history.mark("too late for a transaction");
+      check(!isOpen || !isRejected, `${this.#topic}: an open transaction was rejected`);
+      if (isRejected) this.#history.mark("too late for a transaction");
       if (isOpen && error === errorCodes.NONE) this.#left = this.#left.filter((other) => other !== partition);
     });
   }
 
-  /** From here on the transaction's coordinator sends markers, until one is acknowledged. */
+  /** From now on, markers are sent until one is acknowledged. */
   #end(result: Result): void {
     this.#result = result;
     this.#transactions.open.delete(this.#producerId);

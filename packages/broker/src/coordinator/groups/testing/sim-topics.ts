@@ -9,16 +9,16 @@ const COMING_AND_GOING = ["payments", "parcels", "people"];
 const PARTITIONS_MAX = 8;
 
 interface Image {
-  /** The same object for as long as there are the same topics. */
+  /** Replaced only when a topic is created or deleted. */
   readonly ids: ReadonlyMap<string, TopicId>;
   readonly partitionCounts: ReadonlyMap<string, number>;
 }
 
-/** Topics that appear, grow and are deleted. Each node hears of it a while later. */
+/** Simulates topics that are created, expanded and deleted. Each node sees the changes with a delay. */
 export class SimTopics {
   readonly #random: SeededRandom;
   readonly #images: Image[];
-  /** Which image each node has. */
+  /** Index of each node's current image. */
   readonly #heard: number[];
 
   constructor(random: SeededRandom, nodeCount: number) {
@@ -62,7 +62,7 @@ export class SimTopics {
     }
   }
 
-  /** The node hears of the next change, if there is one. */
+  /** Applies the next change, if any, on the node. */
   hear(node: number, coordinator: GroupCoordinator): void {
     const heard = this.#heard[node]!;
     const next = this.#images[heard + 1];

@@ -1,16 +1,16 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { type Box, box } from "../../testing/box.ts";
-import type { HeartbeatAnswer, HeartbeatRequest } from "../consumer/heartbeat-messages.ts";
-import { LEAVES, LEFT_FOR_A_WHILE } from "../consumer/member.ts";
+import type { HeartbeatRequest, HeartbeatResult } from "../consumer/heartbeat-messages.ts";
+import { LEAVE_GROUP_EPOCH, LEAVE_STATIC_MEMBER_EPOCH } from "../consumer/member.ts";
 import { partitionsOf, type TopicPartitions } from "../consumer/owned-partitions.ts";
 import type { GroupCoordinator } from "../group-coordinator.ts";
 
-/** A member of `group` that speaks the consumer protocol, and does nothing by itself. */
+/** A consumer protocol member of `group` that is driven entirely by the test. */
 export class TestConsumer {
   readonly memberId: string;
   readonly instanceId: string | null;
   epoch = 0;
-  /** As it knows from answers. */
+  /** The assignment from the last response. */
   owned: readonly TopicPartitions[] = [];
 
   constructor(memberId: string, instanceId: string | null = null) {
@@ -18,12 +18,12 @@ export class TestConsumer {
     this.instanceId = instanceId;
   }
 
-  /** `topic id-partition` of all that it owns. */
+  /** The owned partitions as `topicId-partition`. */
   get partitions(): string[] {
     return this.owned.flatMap(({ topicId, partitions }) => partitions.map((partition) => `${topicId}-${partition}`));
   }
 
-  /** What it sends; the first time it subscribes to `orders`. */
+  /** Builds a heartbeat. The first one subscribes to `orders`. */
   request(more: Partial<HeartbeatRequest> = {}): HeartbeatRequest {
     const joins = this.epoch === 0;
     return {
@@ -44,21 +44,21 @@ export class TestConsumer {
     };
   }
 
-  send(at: GroupCoordinator, more: Partial<HeartbeatRequest> = {}): Box<HeartbeatAnswer> {
+  send(at: GroupCoordinator, more: Partial<HeartbeatRequest> = {}): Box<HeartbeatResult> {
     return box((respond) => at.heartbeatOfConsumer(this.request(more), respond));
   }
 
-  take({ memberEpoch, assignment }: HeartbeatAnswer): void {
+  take({ memberEpoch, assignment }: HeartbeatResult): void {
     this.epoch = memberEpoch;
     this.owned = assignment ?? this.owned;
   }
 
-  leave(at: GroupCoordinator, { forAWhile = false } = {}): Box<HeartbeatAnswer> {
-    return this.send(at, { memberEpoch: forAWhile ? LEFT_FOR_A_WHILE : LEAVES });
+  leave(at: GroupCoordinator, { forAWhile = false } = {}): Box<HeartbeatResult> {
+    return this.send(at, { memberEpoch: forAWhile ? LEAVE_STATIC_MEMBER_EPOCH : LEAVE_GROUP_EPOCH });
   }
 }
 
-/** The consumers send heartbeats in turn, and do as they are told, until nothing changes any more. */
+/** Sends heartbeats and applies the responses until no assignment changes. */
 export function settle(
   { turns }: { readonly turns: { endTurn(): void } },
   at: GroupCoordinator,
@@ -66,9 +66,9 @@ export function settle(
 ): void {
   for (let round = 0, before = ""; round < 20; round++) {
     for (const consumer of consumers) {
-      const { answer } = answered(turns, consumer.send(at));
-      if (answer.errorCode !== errorCodes.NONE) throw new Error(`${consumer.memberId}: ${answer.errorCode}`);
-      consumer.take(answer);
+      const { response } = responseOf(turns, consumer.send(at));
+      if (response.errorCode !== errorCodes.NONE) throw new Error(`${consumer.memberId}: ${response.errorCode}`);
+      consumer.take(response);
     }
     const now = JSON.stringify(consumers);
     if (now === before) return;
@@ -77,8 +77,8 @@ export function settle(
   throw new Error("the group does not settle");
 }
 
-function answered(turns: { endTurn(): void }, sent: Box<HeartbeatAnswer>): { answer: HeartbeatAnswer } {
+function responseOf(turns: { endTurn(): void }, sent: Box<HeartbeatResult>): { response: HeartbeatResult } {
   turns.endTurn();
-  if (sent.answer === undefined) throw new Error("a heartbeat is not answered");
-  return { answer: sent.answer };
+  if (sent.response === undefined) throw new Error("a heartbeat got no response");
+  return { response: sent.response };
 }

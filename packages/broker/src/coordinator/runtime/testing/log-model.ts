@@ -5,7 +5,7 @@ import type { CoordinatorLog, CoordinatorRecord, LedPartition, LoggedBatch, Veri
 
 interface Batch {
   readonly logged: LoggedBatch;
-  /** Null once it is answered, or where nobody is left to be. */
+  /** Null once called, or after a leader change. */
   done: ((error: number) => void) | null;
 }
 
@@ -19,25 +19,25 @@ interface PartitionModel {
 }
 
 interface ModelVerification extends Verification {
-  /** Markers of the producer that the log had. */
+  /** Number of the producer's markers in the log at verification time. */
   readonly endCount: number;
 }
 
-/** Batches that one `read` returns: few, so that a load takes several. */
+/** Batches per `read`. Small, so that a load takes several reads. */
 const READ_BATCHES = 2;
 
 /**
- * The replicated log of a coordinators' topic as all nodes see it: what is committed stays, what is not may be cut off by a
- * failover. A leader that has not heard of its successor goes on appending, and is never answered.
+ * Models the replicated internal topic shared by all nodes. Committed batches are permanent; a failover may truncate
+ * the others. Appends of a deposed leader never complete.
  */
 export class LogModel {
   /** Commits every batch in the turn in which it is appended. */
   autoCommit = true;
-  /** What the next appends are answered with, instead of being committed. NOT_ENOUGH_REPLICAS_AFTER_APPEND leaves the batch in the log. */
+  /** Error codes for the next appends. NOT_ENOUGH_REPLICAS_AFTER_APPEND leaves the batch in the log. */
   readonly failures: number[] = [];
-  /** Batches of at least this many records are MESSAGE_TOO_LARGE. */
+  /** Batches with at least this many records fail with MESSAGE_TOO_LARGE. */
   recordsMax = Number.POSITIVE_INFINITY;
-  /** Batches that have arrived in the files of the log. */
+  /** Number of batches that have reached the segment files. */
   readableCount = Number.POSITIVE_INFINITY;
   /** Partitions that cannot be read. */
   readonly unreadable = new Set<number>();
@@ -48,7 +48,7 @@ export class LogModel {
     this.#timers = timers;
   }
 
-  /** Makes a node the leader. Of what is not committed, the first `keep` batches have reached it. Returns the new epoch. */
+  /** Elects a leader that has the first `keep` uncommitted batches. Returns the new epoch. */
   elect(partition: number, leader: number, keep = 0): number {
     const model = this.#partition(partition);
     model.leader = leader;
@@ -69,7 +69,7 @@ export class LogModel {
     return model.batches.length - model.committedCount;
   }
 
-  /** The high watermark advances over `count` batches. */
+  /** Advances the high watermark by `count` batches. */
   commit(partition: number, count: number = Number.POSITIVE_INFINITY): void {
     const model = this.#partition(partition);
     const until = Math.min(model.batches.length, model.committedCount + count);
@@ -88,7 +88,7 @@ export class LogModel {
     return this.#partition(partition).committedCount;
   }
 
-  /** The committed batches from one on. */
+  /** Returns the committed batches from `fromBatch` on. */
   committed(partition: number, fromBatch: number): LoggedBatch[] {
     const model = this.#partition(partition);
     return model.batches.slice(fromBatch, model.committedCount).map(({ logged }) => logged);
@@ -101,11 +101,11 @@ export class LogModel {
     if (this.autoCommit) this.commit(partition);
   }
 
-  /** What one node sees of it. */
+  /** Returns one node's view of the log. */
   seenBy(node: number): CoordinatorLog {
     return {
       append: (at, records, done, producer) => {
-        const error = this.#refusal(at.partition, records.length, producer);
+        const error = this.#validate(at.partition, records.length, producer);
         if (error !== errorCodes.NONE && this.#leads(node, at)) return this.#timers.defer(() => done(error));
         const ofTransaction = producer && { producerId: producer.producerId, producerEpoch: producer.producerEpoch };
         this.#append(node, at, { kind: "records", records, producer: ofTransaction ?? null }, done);
@@ -135,8 +135,8 @@ export class LogModel {
     };
   }
 
-  /** A transaction opens with a verification that no marker of its producer has followed. */
-  #refusal(partition: number, recordCount: number, producer: VerifiedProducer | undefined): number {
+  /** Opening a transaction requires a verification that is newer than the producer's last marker. */
+  #validate(partition: number, recordCount: number, producer: VerifiedProducer | undefined): number {
     if (recordCount >= this.recordsMax) return errorCodes.MESSAGE_TOO_LARGE;
     if (producer === undefined) return errorCodes.NONE;
     const { producerId, producerEpoch } = producer;

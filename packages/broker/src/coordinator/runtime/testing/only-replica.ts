@@ -13,7 +13,7 @@ export function image(fields: Partial<PartitionImage> = {}): PartitionImage {
   return { partition: 0, replicas: [1], isr: [1], leader: 1, leaderEpoch: FIRST_EPOCH, partitionEpoch: 0, ...fields };
 }
 
-/** The coordinators' log on the only replica of its partition, which leads in epoch 5. */
+/** Creates a coordinator log on a single-replica partition that leads in epoch 5. */
 export function onlyReplica(turns: ManualTurns) {
   const log = new MemoryPartitionLog();
   const partition = new Partition({
@@ -40,7 +40,7 @@ export function onlyReplica(turns: ManualTurns) {
       nowMs: () => turns.nowMs,
       defer: (callback) => turns.defer(callback),
       liveIncarnation: () => undefined,
-      hasRoom: () => true,
+      hasFreeSpace: () => true,
       connectedIncarnation: () => undefined,
       proposeIsr: () => {},
       appended: () => {},
@@ -55,7 +55,7 @@ export function onlyReplica(turns: ManualTurns) {
     nowMs: () => turns.nowMs,
     timers: turns,
   });
-  /** What was written is durable, and who waits for that has heard it. */
+  /** Syncs the log and runs the waiting callbacks. */
   const settle = () => {
     turns.endTurn();
     log.sync();

@@ -10,9 +10,9 @@ export interface Delivery {
   isGivenUp: boolean;
 }
 
-/** Markers that arrive when the test says so. */
+/** A marker delivery that the test completes. */
 export class FakeDelivery implements MarkerDelivery {
-  /** Answers each delivery in the turn in which it is asked for. */
+  /** If true, each delivery succeeds in the same event loop turn. */
   arrives = true;
   readonly deliveries: Delivery[] = [];
   readonly #timers: Pick<Timers, "defer">;
@@ -24,13 +24,13 @@ export class FakeDelivery implements MarkerDelivery {
   deliver(end: TransactionEnd, partitions: readonly TopicPartition[], done: (error: number) => void): () => void {
     const delivery: Delivery = { end, partitions, done, isGivenUp: false };
     this.deliveries.push(delivery);
-    if (this.arrives) this.#timers.defer(() => this.answer(delivery));
+    if (this.arrives) this.#timers.defer(() => this.response(delivery));
     return () => {
       delivery.isGivenUp = true;
     };
   }
 
-  answer({ done, isGivenUp }: Delivery, error = 0): void {
+  response({ done, isGivenUp }: Delivery, error = 0): void {
     if (!isGivenUp) done(error);
   }
 }

@@ -7,17 +7,17 @@ import type { MarkerDelivery } from "../ports.ts";
 import type { ProducerIdentity } from "../transaction-metadata.ts";
 import type { TransactionHistory } from "./transaction-history.ts";
 
-/** What a partition knows of a producer. */
+/** A partition's state for one producer. */
 interface KnownProducer {
   producerEpoch: number;
   coordinatorEpoch: number;
-  /** Transactions that have written here, and wait for their marker. */
+  /** Transactions with records here and no marker yet. */
   open: Set<string>;
 }
 
 /**
- * The partitions that producers write to, as far as transactions go, and the way there: markers come late, are lost, or their answers are. What has been given
- * up may arrive all the same.
+ * Models the transactional state of data partitions and the network to them. Markers and their responses can be delayed
+ * or lost, and a canceled marker may still arrive.
  */
 export class MarkedPartitions implements MarkerDelivery {
   readonly #random: SeededRandom;
@@ -31,18 +31,18 @@ export class MarkedPartitions implements MarkerDelivery {
     this.#history = history;
   }
 
-  /** Writes records of a transaction; false where the producer has been fenced. */
+  /** Writes transactional records. Returns false if the producer is fenced. */
   write(at: TopicPartition, { producerId, producerEpoch }: ProducerIdentity, transaction: string): boolean {
     const known = this.#known(at, producerId);
     if (producerEpoch < known.producerEpoch) return false;
     const others = [...known.open].filter((one) => one !== transaction);
-    this.#history.check(others.length === 0, `${transaction} writes where ${others} is open`);
+    this.#history.check(others.length === 0, `${transaction} writes while ${others} is open`);
     known.producerEpoch = producerEpoch;
     known.open.add(transaction);
     return true;
   }
 
-  /** Those that wait for their marker. */
+  /** Transactions that still need a marker. */
   get open(): readonly string[] {
     return [...this.#producers.values()].flatMap(({ open }) => [...open]);
   }
@@ -50,7 +50,7 @@ export class MarkedPartitions implements MarkerDelivery {
   deliver(end: TransactionEnd, partitions: readonly TopicPartition[], done: (error: number) => void): () => void {
     const left = new Set(partitions);
     let isOver = false;
-    const answered = (at: TopicPartition, error: number) => {
+    const onResult = (at: TopicPartition, error: number) => {
       if (isOver || !left.has(at)) return;
       if (error !== errorCodes.NONE) {
         isOver = true;
@@ -63,12 +63,12 @@ export class MarkedPartitions implements MarkerDelivery {
     };
     const send = (at: TopicPartition): void => {
       this.#timers.set(this.#random.below(this.#random.percent(5) ? 5000 : 50), () => {
-        // Lost on its way there, or back.
+        // Either the request or the response is lost.
         const isLost = this.#random.percent(10);
         const error = isLost && this.#random.percent(50) ? null : this.#mark(at, end);
         if (isLost || error === null) {
           if (!isOver) send(at);
-        } else answered(at, error);
+        } else onResult(at, error);
       });
     };
     for (const at of partitions) send(at);
@@ -77,7 +77,7 @@ export class MarkedPartitions implements MarkerDelivery {
     };
   }
 
-  /** As Kafka's partitions take markers. */
+  /** Validates and applies a marker as Kafka does. */
   #mark(at: TopicPartition, end: TransactionEnd): number {
     const known = this.#known(at, end.producerId);
     if (end.coordinatorEpoch < known.coordinatorEpoch) return errorCodes.TRANSACTION_COORDINATOR_FENCED;

@@ -18,7 +18,7 @@ export function transaction(fields: Partial<TransactionMetadata> = {}): Transact
   };
 }
 
-/** A transaction that has begun, with one partition. */
+/** An ongoing transaction with one partition. */
 export function ongoing(fields: Partial<TransactionMetadata> = {}): TransactionMetadata {
   return transaction({ status: "Ongoing", startedMs: 1000, partitions: new Map([["t", new Set([0])]]), ...fields });
 }

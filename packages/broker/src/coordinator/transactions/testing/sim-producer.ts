@@ -4,12 +4,12 @@ import type { Timers } from "../../../ports.ts";
 import type { TopicPartition } from "../../delivery/ports.ts";
 import type { TransactionCoordinator } from "../transaction-coordinator.ts";
 import type { ProducerIdentity } from "../transaction-metadata.ts";
-import type { ProducerAnswer } from "../transaction-shard.ts";
+import type { ProducerResult } from "../transaction-shard.ts";
 import type { TransactionResult } from "../transitions.ts";
 import type { MarkedPartitions } from "./marked-partitions.ts";
 import type { TransactionHistory } from "./transaction-history.ts";
 
-/** After these a producer sends the same request again. */
+/** Errors after which a producer retries. */
 const RETRIABLE: ReadonlySet<number> = new Set([
   errorCodes.CONCURRENT_TRANSACTIONS,
   errorCodes.COORDINATOR_LOAD_IN_PROGRESS,
@@ -17,16 +17,16 @@ const RETRIABLE: ReadonlySet<number> = new Set([
   errorCodes.NOT_COORDINATOR,
 ]);
 
-/** These end a producer: another one has come, or its transaction took too long. */
+/** Errors that are fatal for a producer: it was replaced, or its transaction timed out. */
 const FENCED: ReadonlySet<number> = new Set([
   errorCodes.PRODUCER_FENCED,
   errorCodes.INVALID_PRODUCER_ID_MAPPING,
   errorCodes.INVALID_TXN_STATE,
 ]);
 
-type Answered = (answer: ProducerAnswer) => void;
-/** Sends a request, as often as it is called. */
-type Send = (to: TransactionCoordinator, answered: Answered) => void;
+type OnResponse = (response: ProducerResult) => void;
+/** Sends the request on each call. */
+type Send = (to: TransactionCoordinator, onResponse: OnResponse) => void;
 
 interface World {
   readonly random: SeededRandom;
@@ -36,21 +36,22 @@ interface World {
 }
 
 /**
- * A transactional producer: it sends one request at a time, again and again until it has an answer that counts, and its process dies and comes back.
+ * Simulates a transactional producer. It sends one request at a time, retries until it gets a final response, and can
+ * crash and restart.
  */
 export class SimProducer {
   readonly transactionalId: string;
   readonly #name: string;
   readonly #world: World;
-  /** From 2 on it takes its next epoch from the answer to EndTxn. */
+  /** From version 2 on, the next epoch comes from the EndTxn response. */
   readonly #transactionVersion: number;
-  #life = 0;
+  #incarnation = 0;
   #identity: ProducerIdentity | null = null;
-  /** Names what it writes now; null between transactions. */
+  /** Name of the current transaction; null between transactions. */
   #transaction: string | null = null;
   #transactionCount = 0;
-  #request: { readonly send: Send; readonly done: Answered } | null = null;
-  /** Answers to earlier attempts are ignored. */
+  #request: { readonly send: Send; readonly done: OnResponse } | null = null;
+  /** Responses to earlier attempts are ignored. */
   #attempt = 0;
   #waits = false;
 
@@ -61,9 +62,9 @@ export class SimProducer {
     this.#world = options.world;
   }
 
-  /** The process dies: it forgets everything. */
+  /** Simulates a crash: the producer loses all state. */
   restart(): void {
-    this.#life++;
+    this.#incarnation++;
     this.#identity = null;
     this.#transaction = null;
     this.#request = null;
@@ -71,7 +72,7 @@ export class SimProducer {
     this.#waits = false;
   }
 
-  /** Does the next thing, or tries the last one again. */
+  /** Sends the next request or retries the last one. */
   act(coordinator: TransactionCoordinator): void {
     const { random, history } = this.#world;
     if (this.#waits) {
@@ -93,18 +94,18 @@ export class SimProducer {
   #init(expected: ProducerIdentity | null): void {
     const { random, history } = this.#world;
     const request = { transactionalId: this.transactionalId, timeoutMs: 1000 + random.below(20_000), expected };
-    this.#ask(
-      (to, answered) => to.initProducerId(request, answered),
-      (answer) => {
+    this.#setRequest(
+      (to, onResponse) => to.initProducerId(request, onResponse),
+      (response) => {
         if (expected !== null) history.mark("went on after an error");
-        this.#goOnWith(answer);
+        this.#useIdentity(response);
       },
     );
   }
 
   #write(identity: ProducerIdentity): void {
     const { random, partitions } = this.#world;
-    this.#transaction ??= `${this.#name}.${this.#life} ${this.#transactionCount++}`;
+    this.#transaction ??= `${this.#name}.${this.#incarnation} ${this.#transactionCount++}`;
     const transaction = this.#transaction;
     const at: TopicPartition = { topic: "t", partition: random.below(3) };
     const request = {
@@ -114,8 +115,9 @@ export class SimProducer {
       verifyOnly: false,
       partitions: [at],
     };
-    this.#ask(
-      (to, answered) => to.addPartitions(request, ([errorCode]) => answered({ ...identity, errorCode: errorCode! })),
+    this.#setRequest(
+      (to, onResponse) =>
+        to.addPartitions(request, ([errorCode]) => onResponse({ ...identity, errorCode: errorCode! })),
       () => {
         if (!partitions.write(at, identity, transaction)) this.#fenced();
       },
@@ -126,21 +128,21 @@ export class SimProducer {
     const transaction = this.#transaction!;
     const { transactionalId } = this;
     const request = { ...identity, transactionalId, transactionVersion: this.#transactionVersion, result };
-    this.#ask(
-      (to, answered) => to.end(request, answered),
-      (answer) => {
+    this.#setRequest(
+      (to, onResponse) => to.end(request, onResponse),
+      (response) => {
         this.#world.history.promised(transaction, result);
         this.#transaction = null;
-        if (this.#transactionVersion >= 2) this.#goOnWith(answer);
+        if (this.#transactionVersion >= 2) this.#useIdentity(response);
       },
     );
   }
 
-  #goOnWith({ producerId, producerEpoch }: ProducerIdentity): void {
+  #useIdentity({ producerId, producerEpoch }: ProducerIdentity): void {
     const { history } = this.#world;
     if (this.#identity !== null && this.#identity.producerId !== producerId) history.mark("another producer id");
     this.#identity = { producerId, producerEpoch };
-    history.identified(this.#identity, `${this.#name}.${this.#life}`);
+    history.identified(this.#identity, `${this.#name}.${this.#incarnation}`);
   }
 
   #fenced(): void {
@@ -148,7 +150,7 @@ export class SimProducer {
     this.restart();
   }
 
-  #ask(send: Send, done: Answered): void {
+  #setRequest(send: Send, done: OnResponse): void {
     this.#request = { send, done };
   }
 
@@ -157,19 +159,19 @@ export class SimProducer {
     const { send, done } = this.#request!;
     const attempt = ++this.#attempt;
     this.#waits = true;
-    const answered: Answered = (answer) => {
+    const onResponse: OnResponse = (response) => {
       if (attempt !== this.#attempt) return;
       this.#waits = false;
-      const { errorCode } = answer;
+      const { errorCode } = response;
       if (RETRIABLE.has(errorCode)) return;
       this.#request = null;
       if (FENCED.has(errorCode)) return this.#fenced();
       history.check(errorCode === errorCodes.NONE, `${this.#name} got ${errorInfo(errorCode)?.name}`);
-      done(answer);
+      done(response);
     };
-    // Before KIP-890 a request that comes late could hit the next transaction, with Kafka's coordinators as well.
+    // Before KIP-890, a delayed request could affect the next transaction, in Kafka too.
     const comesLate = this.#transactionVersion >= 2 && random.percent(20);
-    if (comesLate) timers.set(random.below(3000), () => send(coordinator, answered));
-    if (!comesLate || random.percent(50)) send(coordinator, answered);
+    if (comesLate) timers.set(random.below(3000), () => send(coordinator, onResponse));
+    if (!comesLate || random.percent(50)) send(coordinator, onResponse);
   }
 }

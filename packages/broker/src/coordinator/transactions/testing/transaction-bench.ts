@@ -24,10 +24,10 @@ export const TRANSACTION_OPTIONS: TransactionOptions = {
 };
 
 const WALL_START_MS = 1_767_225_600_000;
-/** Partitions of every topic that there is. */
+/** Partition count of every topic. */
 const PARTITION_COUNT = 4;
 
-/** Two nodes that coordinate transactions over one replicated log, under the test's control. */
+/** Test fixture: two transaction coordinators that share one modeled log. */
 export class TransactionBench {
   readonly turns = new ManualTurns();
   readonly log = new LogModel(this.turns);
@@ -35,9 +35,9 @@ export class TransactionBench {
   readonly delivery = new FakeDelivery(this.turns);
   readonly nodes: readonly TransactionCoordinator[];
   transactionVersion: number;
-  /** What the next requests for a producer id are answered with. */
+  /** Error codes for the next producer id allocations. */
   readonly producerIdErrors: number[] = [];
-  /** How far the wall clock is off. */
+  /** Offset of the wall clock. */
   wallSkewMs = 0;
   /** Partitions of `__consumer_offsets`; 0 while the topic does not exist. */
   offsetsPartitionCount = PARTITION_COUNT;
@@ -48,7 +48,7 @@ export class TransactionBench {
     this.nodes = [0, 1].map((node) => this.#coordinator(node));
   }
 
-  /** Moves the partition to a node, tells everyone, and loads. */
+  /** Moves the partition to a node, notifies the coordinators and loads the state. */
   lead(node: number, keep = 0): TransactionCoordinator {
     const before = this.log.leaderOf(0);
     const leaderEpoch = this.log.elect(0, node, keep);
@@ -92,11 +92,11 @@ export class TransactionBench {
   }
 }
 
-/** One client, whose requests are answered in the same turn, with errors by their names. */
+/** A client whose requests complete in the same event loop turn. Errors are returned by name. */
 export class TransactionClient {
   readonly #bench: TransactionBench;
   readonly transactionalId: string;
-  /** Which client it is: from `transaction.version` 2 on it takes its epoch from each EndTxn. */
+  /** From `transaction.version` 2 on, the client takes its epoch from each EndTxn response. */
   readonly transactionVersion: number;
   at: TransactionCoordinator;
   identity: ProducerIdentity = { producerId: -1, producerEpoch: -1 };
@@ -115,11 +115,11 @@ export class TransactionClient {
   }
 
   add(...partitions: TopicPartition[]): string {
-    return this.#answer(this.asksToAdd(...partitions));
+    return this.#resultOf(this.startAdd(...partitions));
   }
 
-  /** Without waiting for the answer. */
-  asksToAdd(...partitions: TopicPartition[]): Box<number> {
+  /** Like {@link add}, without waiting for the response. */
+  startAdd(...partitions: TopicPartition[]): Box<number> {
     const { transactionalId, transactionVersion, identity } = this;
     const added = partitions.length === 0 ? [{ topic: "t", partition: 0 }] : partitions;
     const request = { transactionalId, transactionVersion, ...identity, verifyOnly: false, partitions: added };
@@ -134,25 +134,25 @@ export class TransactionClient {
     return this.#identified((respond) => this.at.end(request, respond));
   }
 
-  /** Status and identity, as the coordinator says; or the error. */
+  /** The status and identity reported by the coordinator, or the error name. */
   get state(): string {
     const found = this.at.describe(this.transactionalId);
     if (typeof found === "number") return errorInfo(found)!.name;
     return `${found.status} ${found.producerId}/${found.producerEpoch}`;
   }
 
-  #identified(ask: (respond: (answer: ProducerIdentity & { errorCode: number }) => void) => void): string {
-    const given = box(ask);
+  #identified(call: (respond: (answer: ProducerIdentity & { errorCode: number }) => void) => void): string {
+    const given = box(call);
     this.#bench.turns.endTurn();
-    if (given.answer === undefined) return "waits";
-    const { errorCode, producerId, producerEpoch } = given.answer;
+    if (given.response === undefined) return "waits";
+    const { errorCode, producerId, producerEpoch } = given.response;
     if (errorCode !== 0) return errorInfo(errorCode)!.name;
     this.identity = { producerId, producerEpoch };
     return `${producerId}/${producerEpoch}`;
   }
 
-  #answer(given: Box<number>): string {
+  #resultOf(given: Box<number>): string {
     this.#bench.turns.endTurn();
-    return given.answer === undefined ? "waits" : errorInfo(given.answer)!.name;
+    return given.response === undefined ? "waits" : errorInfo(given.response)!.name;
   }
 }

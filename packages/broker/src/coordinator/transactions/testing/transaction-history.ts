@@ -1,7 +1,7 @@
 import type { ProducerIdentity } from "../transaction-metadata.ts";
 import type { TransactionResult } from "../transitions.ts";
 
-/** States that a run should come through, or it proves little. */
+/** Coverage marks that the runs must reach to be meaningful. */
 export type Reached =
   | "committed"
   | "aborted"
@@ -14,11 +14,11 @@ export type Reached =
   | "loaded while a transaction ends";
 
 /**
- * What producers have been told, what became of their transactions, and whether both can be true:
+ * Checks the responses to producers against the outcome of their transactions:
  *
- * - What a transaction has written is committed everywhere, or aborted everywhere.
- * - A producer that has been told of the end of its transaction was told the truth.
- * - No two producers are ever given the same id and epoch.
+ * - A transaction is committed in all its partitions or aborted in all of them.
+ * - The outcome acknowledged to a producer is the actual one.
+ * - No two producers get the same id and epoch.
  */
 export class TransactionHistory {
   readonly reached = new Map<Reached, number>();
@@ -34,7 +34,7 @@ export class TransactionHistory {
     if (!condition) throw new Error(problem);
   }
 
-  /** A partition has the transaction's marker. */
+  /** Records a marker written to a partition. */
   ended(transaction: string, result: TransactionResult): void {
     for (const known of [this.#results.get(transaction), this.#promised.get(transaction)]) {
       this.check(
@@ -45,12 +45,12 @@ export class TransactionHistory {
     this.#results.set(transaction, result);
   }
 
-  /** The producer has been told. */
+  /** Records the outcome acknowledged to the producer. */
   promised(transaction: string, result: TransactionResult): void {
     const known = this.#results.get(transaction);
     this.check(
       known === undefined || known === result,
-      `${transaction}: the producer is told ${result}, and it has ${known}`,
+      `${transaction}: ${result} was acknowledged, but the outcome is ${known}`,
     );
     this.#promised.set(transaction, result);
     this.mark(result === "commit" ? "committed" : "aborted");

@@ -19,7 +19,7 @@ const PARTITION_COUNT = 2;
 const IDS = ["a", "b", "c"];
 const PRODUCERS_PER_ID = 2;
 
-/** Three nodes that coordinate transactions, their replicated log, and producers; everything that can go wrong does, as the seed has it. */
+/** Simulates three transaction coordinators, their replicated log and producers, with faults chosen by the seed. */
 export class TransactionSimulation {
   readonly history = new TransactionHistory();
   readonly #random: SeededRandom;
@@ -29,7 +29,7 @@ export class TransactionSimulation {
   readonly #nodes: TransactionCoordinator[];
   readonly #producers: SimProducer[];
   readonly #transactionVersion: number;
-  /** Ends of leaderships that the node concerned has not heard of. */
+  /** Lost leaderships that have not been reported to their node yet. */
   #unheard: { node: number; partition: number; leaderEpoch: number }[] = [];
   readonly #led = new Map<string, number>();
   #nextProducerId = 100;
@@ -60,7 +60,7 @@ export class TransactionSimulation {
     }
   }
 
-  /** Nothing goes wrong any more, and no producer goes on: each transaction comes to its end. */
+  /** Stops faults and producers, then checks that every transaction completes. */
   heal(): void {
     this.#log.failures.length = 0;
     while (this.#unheard.length > 0) this.#hearOfOne();
@@ -90,7 +90,7 @@ export class TransactionSimulation {
 
   #act(): void {
     const producer = this.#random.pick(this.#producers);
-    // The second one of an id would keep the first one from ever ending a transaction.
+    // A constantly active second producer would keep fencing the first.
     if (this.#producers.indexOf(producer) % PRODUCERS_PER_ID !== 0 && this.#random.percent(95)) return;
     const isRight = this.#random.percent(90);
     producer.act(isRight ? this.#leaderOf(producer.transactionalId) : this.#random.pick(this.#nodes));
@@ -100,7 +100,7 @@ export class TransactionSimulation {
     return this.#nodes[this.#log.leaderOf(partitionOfKey(transactionalId, PARTITION_COUNT))]!;
   }
 
-  /** The next append is refused, or written without enough replicas. */
+  /** Makes the next append fail, or be written without enough replicas. */
   #failAppend(): void {
     const after = this.#random.percent(50);
     if (after) this.history.mark("record in doubt");
@@ -123,12 +123,12 @@ export class TransactionSimulation {
 
   #hearOfOne(): void {
     const heard = this.#unheard.shift();
-    // It may lead again by now: then it has heard of that, and the old leadership ended with it.
+    // The node may have been re-elected since, which already ended the old leadership.
     if (heard === undefined || this.#led.get(`${heard.node} ${heard.partition}`) !== heard.leaderEpoch) return;
     this.#nodes[heard.node]!.resigned(heard.partition);
   }
 
-  /** A coordinator says what its log says: nothing that is not committed, and everything that is. */
+  /** Checks that a coordinator exposes exactly the committed state of its log. */
   #checkMemoryAgainstLog(): void {
     for (const transactionalId of IDS) {
       const partition = partitionOfKey(transactionalId, PARTITION_COUNT);
@@ -145,7 +145,7 @@ export class TransactionSimulation {
     }
   }
 
-  /** What a coordinator would load now. */
+  /** Returns the state that a coordinator would load now. */
   #replay(partition: number): TransactionState {
     const state = new TransactionState();
     for (const batch of this.#log.committed(partition, 0)) {
@@ -154,7 +154,7 @@ export class TransactionSimulation {
     return state;
   }
 
-  /** As if the ids had been used tens of thousands of times. */
+  /** Starts the ids close to the maximum epoch. */
   #useUpEpochs(): void {
     for (const [index, transactionalId] of IDS.entries()) {
       const value = transaction({ producerId: index, producerEpoch: EPOCH_MAX - 4 - this.#random.below(20) });

@@ -1,25 +1,25 @@
 import { type AnyApi, errorCodes, type RequestInputOf, type ResponseInputOf } from "@chronik/kafka-protocol";
 
-/** A request of a client who may not do everything. */
+/** A request from a client that lacks some permissions. */
 export interface Case<Api extends AnyApi = AnyApi> {
   readonly api: Api;
-  /** Default: the newest. */
+  /** Default: the latest version. */
   readonly version?: number;
-  /** What the client may not do, as in `read topic secret` or `alter cluster`. */
-  readonly refused: readonly string[];
+  /** The denied actions, such as `read topic secret` or `alter cluster`. */
+  readonly denied: readonly string[];
   readonly request: RequestInputOf<Api>;
-  /** What the handler gets. Default: it is not asked. */
+  /** The request that reaches the handler. Default: the handler is not called. */
   readonly handled?: RequestInputOf<Api>;
-  /** What it says. Default: nothing. */
+  /** The handler's response. Default: empty. */
   readonly says?: ResponseInputOf<Api>;
-  readonly answer: ResponseInputOf<Api>;
+  readonly response: ResponseInputOf<Api>;
 }
 
 export function when<Api extends AnyApi>(api: Api, ...some: readonly Omit<Case<Api>, "api">[]): Case[] {
   return some.map((one) => ({ api, ...one }) as Case);
 }
 
-/** There are two topics. */
+/** Ids of the two test topics. */
 export const OPEN_ID = "1".repeat(32);
 export const SECRET_ID = "2".repeat(32);
 
@@ -34,4 +34,4 @@ export const partition = { partitionIndex: 0 };
 export const partitions = [partition];
 export const openWithPartitions = { topics: [{ name: "open", partitions }] };
 export const bothWithPartitions = { topics: ["secret", "open"].map((name) => ({ name, partitions })) };
-export const secretRefused = { topics: [{ name: "secret", partitions: [{ ...partition, errorCode: NO_TOPIC }] }] };
+export const secretDenied = { topics: [{ name: "secret", partitions: [{ ...partition, errorCode: NO_TOPIC }] }] };

@@ -13,95 +13,95 @@ const aclFilter = {
   ...{ principalFilter: null, hostFilter: null, operation: 1, permissionType: 1 },
 };
 
-/** Requests that concern the cluster alone. */
+/** Cases for requests that need only a cluster permission. */
 export const CLUSTER_CASES: readonly Case[] = [
-  ...when(kafka.apiVersions, { refused: ["describe cluster"], request: {}, handled: {}, answer: {} }),
+  ...when(kafka.apiVersions, { denied: ["describe cluster"], request: {}, handled: {}, response: {} }),
   ...when(kafka.saslHandshake, {
-    refused: ["describe cluster"],
+    denied: ["describe cluster"],
     request: { mechanism: "PLAIN" },
     handled: { mechanism: "PLAIN" },
-    answer: {},
+    response: {},
   }),
   ...when(kafka.saslAuthenticate, {
-    refused: ["describe cluster"],
+    denied: ["describe cluster"],
     request: { authBytes: new Uint8Array(1) },
     handled: {},
-    answer: {},
+    response: {},
   }),
   ...when(kafka.describeCluster, {
-    refused: ["alter cluster"],
+    denied: ["alter cluster"],
     request: { includeClusterAuthorizedOperations: true },
     handled: {},
     says: { clusterAuthorizedOperations: (1 << 7) | (1 << 8) },
-    answer: { clusterAuthorizedOperations: 1 << 8 },
+    response: { clusterAuthorizedOperations: 1 << 8 },
   }),
-  ...when(kafka.describeQuorum, { refused: ["describe cluster"], request: {}, answer: NOT_ON_CLUSTER }),
-  ...when(kafka.addRaftVoter, { refused: ["alter cluster"], request: { voterId: 7 }, answer: NOT_ON_CLUSTER }),
-  ...when(kafka.removeRaftVoter, { refused: ["alter cluster"], request: { voterId: 7 }, answer: NOT_ON_CLUSTER }),
-  ...when(kafka.unregisterBroker, { refused: ["alter cluster"], request: { brokerId: 7 }, answer: NOT_ON_CLUSTER }),
-  ...when(kafka.updateFeatures, { refused: ["alter cluster"], request: {}, answer: NOT_ON_CLUSTER }),
+  ...when(kafka.describeQuorum, { denied: ["describe cluster"], request: {}, response: NOT_ON_CLUSTER }),
+  ...when(kafka.addRaftVoter, { denied: ["alter cluster"], request: { voterId: 7 }, response: NOT_ON_CLUSTER }),
+  ...when(kafka.removeRaftVoter, { denied: ["alter cluster"], request: { voterId: 7 }, response: NOT_ON_CLUSTER }),
+  ...when(kafka.unregisterBroker, { denied: ["alter cluster"], request: { brokerId: 7 }, response: NOT_ON_CLUSTER }),
+  ...when(kafka.updateFeatures, { denied: ["alter cluster"], request: {}, response: NOT_ON_CLUSTER }),
   ...when(kafka.alterPartitionReassignments, {
-    refused: ["alter cluster"],
+    denied: ["alter cluster"],
     request: { topics: [{ name: "secret", partitions: [{ ...partition, replicas: [1] }] }] },
-    answer: {
+    response: {
       ...NOT_ON_CLUSTER,
       responses: [{ name: "secret", partitions: [{ ...partition, ...NOT_ON_CLUSTER }] }],
     },
   }),
-  ...when(kafka.listPartitionReassignments, { refused: ["describe cluster"], request: {}, answer: NOT_ON_CLUSTER }),
+  ...when(kafka.listPartitionReassignments, { denied: ["describe cluster"], request: {}, response: NOT_ON_CLUSTER }),
   ...when(
     kafka.electLeaders,
-    { refused: ["alter cluster"], request: election, answer: NOT_ON_CLUSTER },
+    { denied: ["alter cluster"], request: election, response: NOT_ON_CLUSTER },
     {
       version: 0,
-      refused: ["alter cluster"],
+      denied: ["alter cluster"],
       request: election,
-      answer: {
+      response: {
         replicaElectionResults: [{ topic: "secret", partitionResult: [{ partitionId: 0, ...NOT_ON_CLUSTER }] }],
       },
     },
   ),
-  ...when(kafka.describeLogDirs, { refused: ["describe cluster"], request: { topics: null }, answer: NOT_ON_CLUSTER }),
+  ...when(kafka.describeLogDirs, { denied: ["describe cluster"], request: { topics: null }, response: NOT_ON_CLUSTER }),
   ...when(kafka.alterReplicaLogDirs, {
-    refused: ["alter cluster"],
+    denied: ["alter cluster"],
     request: { dirs: [{ path: "/x", topics: [{ name: "secret", partitions: [0] }] }] },
-    answer: { results: [{ topicName: "secret", partitions: [{ ...partition, errorCode: NO_CLUSTER }] }] },
+    response: { results: [{ topicName: "secret", partitions: [{ ...partition, errorCode: NO_CLUSTER }] }] },
   }),
-  ...when(kafka.listConfigResources, { refused: ["describeConfigs cluster"], request: {}, answer: NOT_ON_CLUSTER }),
-  ...when(kafka.describeClientQuotas, { refused: ["describeConfigs cluster"], request: {}, answer: NOT_ON_CLUSTER }),
+  ...when(kafka.listConfigResources, { denied: ["describeConfigs cluster"], request: {}, response: NOT_ON_CLUSTER }),
+  ...when(kafka.describeClientQuotas, { denied: ["describeConfigs cluster"], request: {}, response: NOT_ON_CLUSTER }),
   ...when(kafka.alterClientQuotas, {
-    refused: ["alterConfigs cluster"],
+    denied: ["alterConfigs cluster"],
     request: { entries: [{ entity: [{ entityType: "user", entityName: "a" }] }] },
-    answer: { entries: [{ ...NOT_ON_CLUSTER, entity: [{ entityType: "user", entityName: "a" }] }] },
+    response: { entries: [{ ...NOT_ON_CLUSTER, entity: [{ entityType: "user", entityName: "a" }] }] },
   }),
-  ...when(kafka.describeUserScramCredentials, { refused: ["describe cluster"], request: {}, answer: NOT_ON_CLUSTER }),
+  ...when(kafka.describeUserScramCredentials, { denied: ["describe cluster"], request: {}, response: NOT_ON_CLUSTER }),
   ...when(kafka.alterUserScramCredentials, {
-    refused: ["alter cluster"],
+    denied: ["alter cluster"],
     request: { deletions: [{ name: "alice", mechanism: 1 }], upsertions: [{ name: "alice", mechanism: 2 }] },
-    answer: { results: [{ user: "alice", ...NOT_ON_CLUSTER }] },
+    response: { results: [{ user: "alice", ...NOT_ON_CLUSTER }] },
   }),
   ...when(kafka.describeAcls, {
-    refused: ["describe cluster"],
+    denied: ["describe cluster"],
     request: { resourceTypeFilter: 6, patternTypeFilter: 1, operation: 1, permissionType: 1 },
-    answer: NOT_ON_CLUSTER,
+    response: NOT_ON_CLUSTER,
   }),
   ...when(kafka.createAcls, {
-    refused: ["alter cluster"],
+    denied: ["alter cluster"],
     request: { creations: [acl] },
-    answer: { results: [NOT_ON_CLUSTER] },
+    response: { results: [NOT_ON_CLUSTER] },
   }),
   ...when(kafka.deleteAcls, {
-    refused: ["alter cluster"],
+    denied: ["alter cluster"],
     request: { filters: [aclFilter, aclFilter] },
-    answer: { filterResults: [NOT_ON_CLUSTER, NOT_ON_CLUSTER] },
+    response: { filterResults: [NOT_ON_CLUSTER, NOT_ON_CLUSTER] },
   }),
   ...when(
     kafka.writeTxnMarkers,
-    { refused: ["clusterAction cluster"], request: { markers: [marker] }, handled: { markers: [marker] }, answer: {} },
+    { denied: ["clusterAction cluster"], request: { markers: [marker] }, handled: { markers: [marker] }, response: {} },
     {
-      refused: ["alter cluster", "clusterAction cluster"],
+      denied: ["alter cluster", "clusterAction cluster"],
       request: { markers: [marker] },
-      answer: {
+      response: {
         markers: [
           { producerId: 5, topics: [{ name: "secret", partitions: [{ ...partition, errorCode: NO_CLUSTER }] }] },
         ],

@@ -13,20 +13,20 @@ const resourceErrors = resources.map((resource, index) => ({
 const withoutConfigs = (operation: string) =>
   ["cluster", "topic secret", "group hidden"].map((on) => `${operation} ${on}`);
 
-/** Requests for configurations. */
+/** Cases for configuration requests. */
 export const CONFIG_CASES: readonly Case[] = [
   ...when(kafka.describeConfigs, {
-    refused: withoutConfigs("describeConfigs"),
+    denied: withoutConfigs("describeConfigs"),
     request: { resources },
-    answer: { results: resourceErrors },
+    response: { results: resourceErrors },
   }),
   ...[kafka.alterConfigs, kafka.incrementalAlterConfigs].flatMap((api) =>
     when(api as typeof kafka.alterConfigs, {
-      refused: withoutConfigs("alterConfigs"),
+      denied: withoutConfigs("alterConfigs"),
       request: {
         resources: resources.map((resource) => ({ ...resource, configs: [{ name: "retention.ms", value: "5" }] })),
       },
-      answer: { responses: resourceErrors },
+      response: { responses: resourceErrors },
     }),
   ),
 ];

@@ -8,29 +8,29 @@ import { GROUP_CASES } from "./group-cases.ts";
 import { TOPIC_CASES } from "./topic-cases.ts";
 import { TRANSACTION_CASES } from "./transaction-cases.ts";
 
-/** Which ACLs there are when a case is tried; each has those that it is about, by what it says is refused. */
+/** The ACL setups under which each case runs. The ACLs cover the case's denied actions. */
 export const SETTINGS = ["no rule", "allow", "deny", "prefix"] as const;
 export type Setting = (typeof SETTINGS)[number];
 
-/** What Apache Kafka answers, by the title of a case. */
+/** Apache Kafka's results, by case title. */
 export type KafkaCodes = Readonly<Record<string, Readonly<Record<Setting, readonly string[]>>>>;
 
 const USER = "User:ANONYMOUS";
 
-/** All requests that rules are tested with. Titles stay as they are where others are added. */
+/** Returns all cases by title. Titles are stable when cases are added. */
 export function titledCases(): ReadonlyMap<string, Case> {
   const titled = new Map<string, Case>();
   for (const one of [...CLUSTER_CASES, ...CONFIG_CASES, ...TOPIC_CASES, ...GROUP_CASES, ...TRANSACTION_CASES]) {
-    const { api, version = api.versionMax, refused } = one;
-    const title = `${api.name} v${version}: ${refused.join(", ")}`;
+    const { api, version = api.versionMax, denied } = one;
+    const title = `${api.name} v${version}: ${denied.join(", ")}`;
     titled.set(titled.has(title) ? `${title} ${JSON.stringify(one.request)}` : title, one);
   }
   return titled;
 }
 
-export function aclsFor(setting: Setting, { refused }: Case): readonly Acl[] {
+export function aclsFor(setting: Setting, { denied }: Case): readonly Acl[] {
   if (setting === "no rule") return [];
-  const acls = refused.map((words) => aclOf(words, setting));
+  const acls = denied.map((words) => aclOf(words, setting));
   if (setting !== "deny") return acls;
   const everything = Object.values(RESOURCE_TYPE).map((resourceType) => ({
     ...{ resourceType, patternType: PATTERN.literal, principal: USER, host: "*" },
@@ -40,7 +40,7 @@ export function aclsFor(setting: Setting, { refused }: Case): readonly Acl[] {
   return [...everything, ...acls];
 }
 
-/** @param words As in `read topic secret`, `alter cluster` or `write any topic`. */
+/** @param words An action such as `read topic secret`, `alter cluster` or `write any topic`. */
 function aclOf(words: string, setting: Setting): Acl {
   const [operation, first, second] = words.split(" ") as [ResourceOperation, string, string | undefined];
   const type = (first === "any" ? second : first) as ResourceType;
@@ -71,25 +71,28 @@ const TOPICS: ReadonlyMap<unknown, string> = new Map([
 ]);
 const NOT_ASKED = -2147483648;
 
-/** What of an answer depends on permissions: refusals by what was refused, authorized operations, and which of the two topics are named. */
-export function outcomeOf(answer: unknown): readonly string[] {
+/**
+ * Extracts the parts of a response that depend on permissions: authorization errors by resource, authorized operations,
+ * and which test topics appear.
+ */
+export function outcomeOf(response: unknown): readonly string[] {
   const found = new Set<string>();
-  const look = (value: unknown, owner: string): void => {
-    if (Array.isArray(value)) for (const item of value) look(item, owner);
+  const visit = (value: unknown, owner: string): void => {
+    if (Array.isArray(value)) for (const item of value) visit(item, owner);
     else if (typeof value === "object" && value !== null && !ArrayBuffer.isView(value)) {
       const fields = value as Readonly<Record<string, unknown>>;
       const given = NAMES.map((name) => fields[name]).find((name) => typeof name === "string" && !/^0*$/.test(name));
       const name = given === undefined ? owner : (TOPICS.get(given) ?? String(given));
-      // There are some from when they are first used.
+      // Internal topics exist only after their first use.
       if (name.startsWith("__")) return;
       if (name === "open" || name === "secret") found.add(name);
       for (const [field, inner] of Object.entries(fields)) {
         if (/errorCode$/i.test(field) && AUTHORIZATION_ERRORS.includes(inner as number)) found.add(`${name}: ${inner}`);
         else if (/authorizedOperations$/i.test(field) && inner !== NOT_ASKED) found.add(`${name}: operations ${inner}`);
-        else look(inner, name);
+        else visit(inner, name);
       }
     }
   };
-  look(answer, "request");
+  visit(response, "request");
   return [...found].sort();
 }

@@ -4,18 +4,18 @@ import { type Case, when } from "./case.ts";
 const alice = { ownerPrincipalType: "User", ownerPrincipalName: "alice" };
 const token = { principalType: "User", principalName: "alice" };
 
-/** Requests for delegation tokens, of a client who has not signed in: the handlers refuse those. */
+/** Cases for delegation token requests. The client is unauthenticated, so the handlers reject them. */
 export const TOKEN_CASES: readonly Case[] = [
   ...when(kafka.createDelegationToken, {
-    refused: ["createTokens user User:alice"],
+    denied: ["createTokens user User:alice"],
     request: alice,
     handled: alice,
-    answer: {},
+    response: {},
   }),
-  ...when(kafka.renewDelegationToken, { refused: [], request: {}, handled: {}, answer: {} }),
-  ...when(kafka.expireDelegationToken, { refused: [], request: {}, handled: {}, answer: {} }),
+  ...when(kafka.renewDelegationToken, { denied: [], request: {}, handled: {}, response: {} }),
+  ...when(kafka.expireDelegationToken, { denied: [], request: {}, handled: {}, response: {} }),
   ...when(kafka.describeDelegationToken, {
-    refused: ["describe delegationToken hidden", "describeTokens user User:alice"],
+    denied: ["describe delegationToken hidden", "describeTokens user User:alice"],
     request: { owners: null },
     handled: { owners: null },
     says: {
@@ -24,6 +24,6 @@ export const TOKEN_CASES: readonly Case[] = [
         { ...token, tokenId: "open" },
       ],
     },
-    answer: { tokens: [{ ...token, tokenId: "open" }] },
+    response: { tokens: [{ ...token, tokenId: "open" }] },
   }),
 ];

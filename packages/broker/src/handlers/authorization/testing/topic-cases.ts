@@ -9,7 +9,7 @@ import {
   openWithPartitions,
   partition,
   SECRET_ID,
-  secretRefused,
+  secretDenied,
   when,
 } from "./case.ts";
 
@@ -18,30 +18,30 @@ const batch = (options: Partial<kafka.BatchInput> = {}) =>
 const epochs = { topics: [{ topic: "secret", partitions: [{ partition: 0 }] }] };
 const created = { numPartitions: 1, replicationFactor: 1 };
 
-/** Requests for topics. */
+/** Cases for topic requests. */
 export const TOPIC_CASES: readonly Case[] = [
   ...when(
     kafka.produce,
     {
       version: 12,
-      refused: ["write topic secret"],
+      denied: ["write topic secret"],
       request: {
         acks: 1,
         topicData: ["secret", "open"].map((name) => ({ name, partitionData: [{ index: 0, records: batch() }] })),
       },
       handled: { topicData: [{ name: "open" }] },
-      answer: {
+      response: {
         responses: [{ name: "secret", partitionResponses: [{ index: 0, errorCode: NO_TOPIC, baseOffset: -1 }] }],
       },
     },
     {
-      refused: ["write topic secret"],
+      denied: ["write topic secret"],
       request: { acks: 1, topicData: [{ topicId: SECRET_ID, partitionData: [{ index: 0, records: batch() }] }] },
-      answer: { responses: [{ topicId: SECRET_ID, partitionResponses: [{ index: 0, errorCode: NO_TOPIC }] }] },
+      response: { responses: [{ topicId: SECRET_ID, partitionResponses: [{ index: 0, errorCode: NO_TOPIC }] }] },
     },
     {
       version: 12,
-      refused: ["write transactionalId t"],
+      denied: ["write transactionalId t"],
       request: {
         acks: -1,
         transactionalId: "t",
@@ -54,12 +54,12 @@ export const TOPIC_CASES: readonly Case[] = [
           },
         ],
       },
-      answer: { responses: [{ name: "open", partitionResponses: [{ index: 0, errorCode: NO_TRANSACTION }] }] },
+      response: { responses: [{ name: "open", partitionResponses: [{ index: 0, errorCode: NO_TRANSACTION }] }] },
     },
   ),
   ...when(kafka.fetch, {
     version: 12,
-    refused: ["read topic secret"],
+    denied: ["read topic secret"],
     request: {
       maxWaitMs: 5000,
       minBytes: 1,
@@ -67,53 +67,53 @@ export const TOPIC_CASES: readonly Case[] = [
     },
     handled: {},
     says: { responses: [{ topic: "secret", partitions: [{ partitionIndex: 0, errorCode: NO_TOPIC }] }] },
-    answer: { responses: [{ topic: "secret", partitions: [{ partitionIndex: 0, errorCode: NO_TOPIC }] }] },
+    response: { responses: [{ topic: "secret", partitions: [{ partitionIndex: 0, errorCode: NO_TOPIC }] }] },
   }),
   ...when(kafka.listOffsets, {
-    refused: ["describe topic secret"],
+    denied: ["describe topic secret"],
     request: bothWithPartitions,
     handled: openWithPartitions,
-    answer: secretRefused,
+    response: secretDenied,
   }),
   ...when(
     kafka.offsetForLeaderEpoch,
-    { refused: ["describe topic secret"], request: epochs, handled: epochs, answer: {} },
+    { denied: ["describe topic secret"], request: epochs, handled: epochs, response: {} },
     {
-      refused: ["describe topic secret", "clusterAction cluster"],
+      denied: ["describe topic secret", "clusterAction cluster"],
       request: epochs,
-      answer: { topics: [{ topic: "secret", partitions: [{ partition: 0, errorCode: NO_TOPIC }] }] },
+      response: { topics: [{ topic: "secret", partitions: [{ partition: 0, errorCode: NO_TOPIC }] }] },
     },
   ),
   ...when(kafka.describeProducers, {
-    refused: ["read topic secret"],
+    denied: ["read topic secret"],
     request: { topics: ["secret", "open"].map((name) => ({ name, partitionIndexes: [0] })) },
     handled: { topics: [{ name: "open", partitionIndexes: [0] }] },
-    answer: secretRefused,
+    response: secretDenied,
   }),
   ...when(kafka.deleteRecords, {
-    refused: ["delete topic secret"],
+    denied: ["delete topic secret"],
     request: { topics: [{ name: "secret", partitions: [{ ...partition, offset: -1 }] }], timeoutMs: 1000 },
-    answer: { topics: [{ name: "secret", partitions: [{ ...partition, lowWatermark: -1, errorCode: NO_TOPIC }] }] },
+    response: { topics: [{ name: "secret", partitions: [{ ...partition, lowWatermark: -1, errorCode: NO_TOPIC }] }] },
   }),
   ...when(kafka.createPartitions, {
-    refused: ["alter topic secret"],
+    denied: ["alter topic secret"],
     request: { topics: [{ name: "secret", count: 9, assignments: null }], timeoutMs: 1000 },
-    answer: { results: [{ name: "secret", errorCode: NO_TOPIC }] },
+    response: { results: [{ name: "secret", errorCode: NO_TOPIC }] },
   }),
   ...when(
     kafka.createTopics,
     {
-      refused: ["create cluster", "create topic hidden"],
+      denied: ["create cluster", "create topic hidden"],
       request: { topics: ["hidden", "mine"].map((name) => ({ name, ...created })), timeoutMs: 1000 },
       handled: { topics: [{ name: "mine" }] },
-      answer: { topics: [{ name: "hidden", errorCode: NO_TOPIC }] },
+      response: { topics: [{ name: "hidden", errorCode: NO_TOPIC }] },
     },
     {
-      refused: ["describeConfigs topic other"],
+      denied: ["describeConfigs topic other"],
       request: { topics: [{ name: "other", ...created }], timeoutMs: 1000 },
       handled: { topics: [{ name: "other" }] },
       says: { topics: [{ name: "other", ...created, configs: [{ name: "retention.ms", value: "1" }] }] },
-      answer: {
+      response: {
         topics: [{ name: "other", errorCode: 0, topicConfigErrorCode: NO_TOPIC, numPartitions: -1, configs: null }],
       },
     },
@@ -121,10 +121,10 @@ export const TOPIC_CASES: readonly Case[] = [
   ...when(
     kafka.deleteTopics,
     {
-      refused: ["delete cluster", "delete topic secret"],
+      denied: ["delete cluster", "delete topic secret"],
       request: { topics: [{ topicId: SECRET_ID }, { name: "secret" }, { name: "none" }], timeoutMs: 1000 },
       handled: { topics: [{ name: "none" }] },
-      answer: {
+      response: {
         responses: [
           { name: null, topicId: SECRET_ID, errorCode: NO_TOPIC },
           { name: "secret", errorCode: NO_TOPIC },
@@ -133,52 +133,52 @@ export const TOPIC_CASES: readonly Case[] = [
     },
     {
       version: 5,
-      refused: ["delete cluster", "describe topic secret", "describe topic none"],
+      denied: ["delete cluster", "describe topic secret", "describe topic none"],
       request: { topicNames: ["secret", "none"], timeoutMs: 1000 },
-      answer: { responses: ["secret", "none"].map((name) => ({ name, errorCode: NO_TOPIC })) },
+      response: { responses: ["secret", "none"].map((name) => ({ name, errorCode: NO_TOPIC })) },
     },
   ),
   ...when(
     kafka.metadata,
     {
-      refused: ["describe topic secret", "describe topic none"],
+      denied: ["describe topic secret", "describe topic none"],
       request: { topics: [{ name: "secret" }, { name: "none" }, { name: "open" }] },
       handled: { topics: [{ name: "open" }] },
-      answer: {
+      response: {
         topics: ["secret", "none"].map((name) => ({ name, topicId: kafka.ZERO_UUID, errorCode: NO_TOPIC })),
       },
     },
     {
-      refused: ["describe topic secret"],
+      denied: ["describe topic secret"],
       request: { topics: [SECRET_ID, OPEN_ID].map((topicId) => ({ name: "", topicId })) },
       handled: { topics: [{ topicId: OPEN_ID }] },
-      answer: { topics: [{ name: null, topicId: SECRET_ID, errorCode: NO_TOPIC }] },
+      response: { topics: [{ name: null, topicId: SECRET_ID, errorCode: NO_TOPIC }] },
     },
     {
-      refused: ["create cluster", "create topic hidden"],
+      denied: ["create cluster", "create topic hidden"],
       request: { topics: [{ name: "hidden" }], allowAutoTopicCreation: true },
       handled: { topics: [] },
-      answer: { topics: [{ name: "hidden", errorCode: NO_TOPIC }] },
+      response: { topics: [{ name: "hidden", errorCode: NO_TOPIC }] },
     },
     ...[0, 13].map((version) => ({
       version,
-      refused: ["describe topic secret"],
+      denied: ["describe topic secret"],
       request: { topics: version === 0 ? [] : null },
       handled: {},
       says: { topics: [{ name: "secret" }, { name: "open" }] },
-      answer: { topics: [{ name: "open" }] },
+      response: { topics: [{ name: "open" }] },
     })),
     {
       version: 0,
-      refused: ["describe topic secret"],
+      denied: ["describe topic secret"],
       request: { topics: [{ name: "secret" }] },
       handled: { topics: [] },
       says: { topics: [{ name: "secret" }, { name: "open" }] },
-      answer: { topics: [{ name: "secret", errorCode: NO_TOPIC, partitions: [] }] },
+      response: { topics: [{ name: "secret", errorCode: NO_TOPIC, partitions: [] }] },
     },
     {
       version: 8,
-      refused: ["describe cluster", "write topic open"],
+      denied: ["describe cluster", "write topic open"],
       request: {
         topics: [{ name: "open" }],
         includeClusterAuthorizedOperations: true,
@@ -189,23 +189,23 @@ export const TOPIC_CASES: readonly Case[] = [
         topics: [{ name: "open", topicAuthorizedOperations: (1 << 3) | (1 << 4) }],
         clusterAuthorizedOperations: 1 << 7,
       },
-      answer: { topics: [{ name: "open", topicAuthorizedOperations: 1 << 3 }], clusterAuthorizedOperations: 0 },
+      response: { topics: [{ name: "open", topicAuthorizedOperations: 1 << 3 }], clusterAuthorizedOperations: 0 },
     },
   ),
   ...when(
     kafka.describeTopicPartitions,
     {
-      refused: ["describe topic secret"],
+      denied: ["describe topic secret"],
       request: { topics: [{ name: "open" }, { name: "secret" }], responsePartitionLimit: 9 },
       handled: { topics: [{ name: "open" }] },
-      answer: { topics: [{ name: "secret", topicId: kafka.ZERO_UUID, errorCode: NO_TOPIC }] },
+      response: { topics: [{ name: "secret", topicId: kafka.ZERO_UUID, errorCode: NO_TOPIC }] },
     },
     {
-      refused: ["describe topic secret", "describe topic __consumer_offsets", "read topic open"],
+      denied: ["describe topic secret", "describe topic __consumer_offsets", "read topic open"],
       request: { topics: [], responsePartitionLimit: 99 },
       handled: { topics: expect.arrayContaining([{ name: "open" }]) },
       says: { topics: [{ name: "open", topicAuthorizedOperations: (1 << 3) | (1 << 4) }] },
-      answer: { topics: [{ name: "open", topicAuthorizedOperations: 1 << 4 }] },
+      response: { topics: [{ name: "open", topicAuthorizedOperations: 1 << 4 }] },
     },
   ),
 ];

@@ -8,7 +8,7 @@ import {
   NO_TRANSACTION,
   openWithPartitions,
   partition,
-  secretRefused,
+  secretDenied,
   when,
 } from "./case.ts";
 
@@ -25,92 +25,92 @@ const additionErrors = (...errors: number[]) => ({
 });
 const inTransaction = { transactionalId: "t", groupId: "hidden" };
 
-/** Requests of producers that have ids. */
+/** Cases for idempotent and transactional producers. */
 export const TRANSACTION_CASES: readonly Case[] = [
   ...when(
     kafka.initProducerId,
     {
-      refused: ["write transactionalId t"],
+      denied: ["write transactionalId t"],
       request: { transactionalId: "t" },
-      answer: { ...NOT_IN_TRANSACTION, producerId: -1 },
+      response: { ...NOT_IN_TRANSACTION, producerId: -1 },
     },
-    { refused: ["idempotentWrite cluster"], request: { transactionalId: null }, handled: {}, answer: {} },
+    { denied: ["idempotentWrite cluster"], request: { transactionalId: null }, handled: {}, response: {} },
     {
-      refused: ["idempotentWrite cluster", "write any topic"],
+      denied: ["idempotentWrite cluster", "write any topic"],
       request: { transactionalId: null },
-      answer: { errorCode: NO_CLUSTER, producerId: -1, producerEpoch: -1 },
+      response: { errorCode: NO_CLUSTER, producerId: -1, producerEpoch: -1 },
     },
   ),
   ...when(
     kafka.addPartitionsToTxn,
     {
-      refused: ["clusterAction cluster"],
+      denied: ["clusterAction cluster"],
       request: { transactions: [{ transactionalId: "t", topics: [{ name: "open", partitions: [0] }] }] },
-      answer: { errorCode: NO_CLUSTER },
+      response: { errorCode: NO_CLUSTER },
     },
     {
       version: 3,
-      refused: ["write topic secret"],
+      denied: ["write topic secret"],
       request: additions,
-      answer: additionErrors(NO_TOPIC, kafka.errorCodes.OPERATION_NOT_ATTEMPTED),
+      response: additionErrors(NO_TOPIC, kafka.errorCodes.OPERATION_NOT_ATTEMPTED),
     },
     {
       version: 3,
-      refused: ["write transactionalId t"],
+      denied: ["write transactionalId t"],
       request: additions,
-      answer: additionErrors(NO_TRANSACTION, NO_TRANSACTION),
+      response: additionErrors(NO_TRANSACTION, NO_TRANSACTION),
     },
   ),
   ...when(
     kafka.addOffsetsToTxn,
-    { refused: ["write transactionalId t"], request: inTransaction, answer: NOT_IN_TRANSACTION },
-    { refused: ["read group hidden"], request: inTransaction, answer: { errorCode: NO_GROUP } },
+    { denied: ["write transactionalId t"], request: inTransaction, response: NOT_IN_TRANSACTION },
+    { denied: ["read group hidden"], request: inTransaction, response: { errorCode: NO_GROUP } },
   ),
   ...when(kafka.endTxn, {
-    refused: ["write transactionalId t"],
+    denied: ["write transactionalId t"],
     request: { transactionalId: "t" },
-    answer: NOT_IN_TRANSACTION,
+    response: NOT_IN_TRANSACTION,
   }),
   ...when(
     kafka.txnOffsetCommit,
     {
       version: 5,
-      refused: ["read topic secret"],
+      denied: ["read topic secret"],
       request: { ...inTransaction, topics: bothWithPartitions.topics },
       handled: openWithPartitions,
-      answer: secretRefused,
+      response: secretDenied,
     },
     ...[
-      { refused: ["write transactionalId t", "read group hidden"], errorCode: NO_TRANSACTION },
-      { refused: ["read group hidden"], errorCode: NO_GROUP },
-    ].map(({ refused, errorCode }) => ({
+      { denied: ["write transactionalId t", "read group hidden"], errorCode: NO_TRANSACTION },
+      { denied: ["read group hidden"], errorCode: NO_GROUP },
+    ].map(({ denied, errorCode }) => ({
       version: 5,
-      refused,
+      denied,
       request: { ...inTransaction, ...openWithPartitions },
-      answer: { topics: [{ name: "open", partitions: [{ ...partition, errorCode }] }] },
+      response: { topics: [{ name: "open", partitions: [{ ...partition, errorCode }] }] },
     })),
   ),
   ...when(
     kafka.describeTransactions,
     {
-      refused: ["describe transactionalId t"],
+      denied: ["describe transactionalId t"],
       request: { transactionalIds: ["t", "mine"] },
       handled: { transactionalIds: ["mine"] },
-      answer: { transactionStates: [{ transactionalId: "t", ...NOT_IN_TRANSACTION }] },
+      response: { transactionStates: [{ transactionalId: "t", ...NOT_IN_TRANSACTION }] },
     },
     {
-      refused: ["describe topic secret"],
+      denied: ["describe topic secret"],
       request: { transactionalIds: ["mine"] },
       handled: {},
       says: { transactionStates: [{ transactionalId: "mine", topics: [{ topic: "secret" }, { topic: "open" }] }] },
-      answer: { transactionStates: [{ transactionalId: "mine", topics: [{ topic: "open" }] }] },
+      response: { transactionStates: [{ transactionalId: "mine", topics: [{ topic: "open" }] }] },
     },
   ),
   ...when(kafka.listTransactions, {
-    refused: ["describe transactionalId t"],
+    denied: ["describe transactionalId t"],
     request: {},
     handled: {},
     says: { transactionStates: [{ transactionalId: "t" }, { transactionalId: "mine" }] },
-    answer: { transactionStates: [{ transactionalId: "mine" }] },
+    response: { transactionStates: [{ transactionalId: "mine" }] },
   }),
 ];

@@ -1,5 +1,6 @@
 #!/bin/sh
-# Makes the files here, with a CA, a certificate of it and their key, as the tools that people have write them. Needs OpenSSL 3 and the keytool of Java 17.
+# Generates the stores in this directory (a CA, a certificate and its key) with common tools.
+# Requires OpenSSL 3 and Java 17's keytool.
 set -e
 cd "$(dirname "$0")"
 rm -f *.p12 *.jks *.pem
@@ -16,7 +17,7 @@ cat "$work/encrypted" "$work/leaf.pem" > encrypted.pem
 export_p12() { openssl pkcs12 -export -in "$work/leaf.pem" -inkey "$work/key.pem" -certfile ca.pem -passout pass:store-secret "$@"; }
 export_p12 -out openssl3.p12
 export_p12 -legacy -out openssl-legacy.p12
-# Java's usual 10,000 and 50,000 would make tests slow.
+# Java's default iteration counts of 10,000 and 50,000 would slow down the tests.
 few=$(for one in mac certPbe keyPbe; do printf -- "-J-Dkeystore.pkcs12.${one}IterationCount=100 "; done)
 old='-J-Dkeystore.pkcs12.certProtectionAlgorithm=PBEWithSHA1AndRC2_40 -J-Dkeystore.pkcs12.keyProtectionAlgorithm=PBEWithSHA1AndDESede -J-Dkeystore.pkcs12.macAlgorithm=HmacPBESHA1'
 convert() { keytool $few $legacy -importkeystore -srckeystore openssl3.p12 -srcstorepass store-secret -deststorepass store-secret -noprompt "$@"; }
@@ -27,7 +28,7 @@ trust -keystore truststore-java17.p12
 legacy=$old trust -keystore truststore-java-legacy.p12
 trust -keystore truststore.jks -storetype JKS
 openssl pkcs12 -export -nokeys -in ca.pem -passout pass:store-secret -out truststore-openssl3.p12
-# A client whose certificate was revoked, and a truststore that says so.
+# A client with a revoked certificate, and a truststore with the revocation list.
 key "$work/revoked.key"
 openssl req -new -key "$work/revoked.key" -subj /CN=revoked -out "$work/revoked.csr"
 openssl x509 -req -in "$work/revoked.csr" -CA ca.pem -CAkey "$work/ca.key" -set_serial 77 -days 36500 -out "$work/revoked.crt"

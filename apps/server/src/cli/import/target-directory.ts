@@ -1,0 +1,113 @@
+import { existsSync, realpathSync, rmSync, statfsSync, statSync, writeFileSync } from "node:fs";
+import { basename, dirname, join, sep } from "node:path";
+import { createDurableDirectory } from "@chronik/wal/node";
+import { nodeDisk } from "../../adapters/node-disk.ts";
+import { foreignEntries } from "../../data-dir/data-dir.ts";
+import { DirectoryLock } from "../../data-dir/directory-lock.ts";
+import { type MetaProperties, readMetaProperties, writeMetaProperties } from "../../data-dir/meta-properties.ts";
+import { ImportRejectedError } from "./import-rejected-error.ts";
+
+/** Marks a directory whose entire contents belong to an unfinished import. */
+const MARKER = "import.unfinished";
+
+/**
+ * The destination of an import. It becomes a data directory atomically at the end. Until then no node can start from
+ * it, and a new import starts over.
+ */
+export class TargetDirectory {
+  readonly path: string;
+  readonly #lock: DirectoryLock;
+
+  private constructor(path: string, lock: DirectoryLock) {
+    this.path = path;
+    this.#lock = lock;
+  }
+
+  /**
+   * Locks the directory and removes the remains of an interrupted import. @throws ImportRejectedError as
+   * {@link requireFree} does.
+   */
+  static async open(path: string): Promise<TargetDirectory> {
+    createDurableDirectory(path);
+    const lock = await DirectoryLock.acquire(path);
+    const target = new TargetDirectory(path, lock);
+    try {
+      requireFree(path);
+      target.#empty();
+      writeFileSync(
+        join(path, MARKER),
+        "chronik import is writing to this directory, or was interrupted. Run it again.\n",
+      );
+      nodeDisk.syncFolderNow(path);
+      return target;
+    } catch (error) {
+      await lock.release();
+      throw error;
+    }
+  }
+
+  async finish(meta: MetaProperties): Promise<void> {
+    writeMetaProperties(this.path, meta);
+    rmSync(join(this.path, MARKER));
+    nodeDisk.syncFolderNow(this.path);
+    await this.#lock.release();
+  }
+
+  /** Deletes the partial import to free its disk space. */
+  async discard(): Promise<void> {
+    this.#empty();
+    await this.#lock.release();
+  }
+
+  /** Removes the marker last, because files left without it would look like the user's own. */
+  #empty(): void {
+    const names = foreignEntries(this.path).filter((name) => name !== MARKER);
+    for (const name of [...names, MARKER]) rmSync(join(this.path, name), { recursive: true, force: true });
+  }
+}
+
+/** @throws ImportRejectedError if the directory is not empty. */
+export function requireFree(path: string): void {
+  if (!existsSync(path)) return;
+  if (!statSync(path).isDirectory())
+    throw new ImportRejectedError(`${path} is not a directory; choose another with --data`);
+  const meta = readMetaProperties(path);
+  if (meta !== null) {
+    const sentence = `${path} already contains the data of node ${meta.nodeId}; choose a new directory with --data`;
+    throw new ImportRejectedError(sentence);
+  }
+  const names = foreignEntries(path);
+  if (names.length === 0 || names.includes(MARKER)) return;
+  throw new ImportRejectedError(`${path} is not empty (${names[0]}); choose another directory with --data`);
+}
+
+/** Rejects a destination inside one of Kafka's directories, which are never modified. @throws ImportRejectedError */
+export function requireOutside(path: string, kafkaDirs: readonly string[]): void {
+  const target = realPath(path) + sep;
+  const around = kafkaDirs.find((directory) => target.startsWith(realpathSync(directory) + sep));
+  if (around !== undefined) {
+    throw new ImportRejectedError(
+      `${path} is inside Kafka's directory ${around}, which must not be modified; choose another with --data`,
+    );
+  }
+}
+
+/** Returns the free space on the file system that will contain the path. */
+export function freeBytes(path: string): number {
+  const { bavail, bsize } = statfsSync(existingParent(path));
+  return bavail * bsize;
+}
+
+/** Whether both paths are on the same device, as hard links require. */
+export function isOnSameDevice(path: string, other: string): boolean {
+  return statSync(existingParent(path)).dev === statSync(other).dev;
+}
+
+/** Like `realpath`, but the path need not exist yet. */
+function realPath(path: string): string {
+  return existsSync(path) ? realpathSync(path) : join(realPath(dirname(path)), basename(path));
+}
+
+function existingParent(path: string): string {
+  return existsSync(path) ? path : existingParent(dirname(path));
+}

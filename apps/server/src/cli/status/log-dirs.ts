@@ -1,0 +1,82 @@
+import { describeLogDirs, errorCodes, type ResponseOf } from "@chronik/kafka-protocol";
+import { ClientError } from "../client/client-error.ts";
+import type { Cluster } from "../client/cluster.ts";
+import { groupBy } from "../client/group-by.ts";
+import { keyOf } from "../client/partitions.ts";
+import { within } from "../client/within.ts";
+import type { DiskStatus } from "./cluster-status.ts";
+import { isUnderReplicated, type ReplicatedPartition } from "./replicas.ts";
+
+/** A node's DescribeLogDirs results. */
+export interface LogDirs {
+  readonly disk: DiskStatus | null;
+  /** Replica sizes by partition name, for under-replicated partitions only. */
+  readonly sizes: ReadonlyMap<string, number>;
+}
+
+/** How long a live node may take to respond. */
+const TIMEOUT_MS = 5000;
+/** The size of a journal file. With less free space a node cannot create the next one, and rejects writes. */
+const NEEDED_BYTES = 64 * 1024 * 1024;
+
+/** @returns Null if the node does not respond. */
+export async function readLogDirs(
+  cluster: Cluster,
+  nodeId: number,
+  partitions: readonly ReplicatedPartition[],
+): Promise<LogDirs | null> {
+  const asked = partitions.filter((each) => isUnderReplicated(each) && each.replicas.includes(nodeId));
+  const topics = [...groupBy(asked, ({ topic }) => topic)].map(([topic, own]) => {
+    return { topic, partitions: own.map(({ partition }) => partition) };
+  });
+  try {
+    const response = await within(TIMEOUT_MS, cluster.request(nodeId, describeLogDirs, { topics }));
+    if (response.errorCode !== errorCodes.NONE)
+      throw cluster.responseError(describeLogDirs, `node ${nodeId}`, response.errorCode);
+    return { disk: diskOf(response.results), sizes: sizesOf(response.results) };
+  } catch (error) {
+    if (error instanceof ClientError && error.code !== "REFUSED") return null;
+    throw error;
+  }
+}
+
+type LogDir = ResponseOf<typeof describeLogDirs>["results"][number];
+
+/**
+ * Returns the disk with the least free space, since Kafka brokers can have several. Null if the API version does not
+ * report it.
+ */
+function diskOf(logDirs: readonly LogDir[]): DiskStatus | null {
+  const known = logDirs.filter(({ totalBytes }) => totalBytes >= 0);
+  const [least] = known.sort((a, b) => a.usableBytes - b.usableBytes);
+  if (least === undefined) return null;
+  const { totalBytes, usableBytes: freeBytes } = least;
+  return { totalBytes, freeBytes, isFull: freeBytes < NEEDED_BYTES };
+}
+
+function sizesOf(logDirs: readonly LogDir[]): ReadonlyMap<string, number> {
+  const replicas = logDirs.flatMap(({ topics }) =>
+    topics.flatMap(({ name, partitions }) =>
+      partitions.map(({ partitionIndex, partitionSize }) => {
+        return [keyOf({ topic: name, partition: partitionIndex }), partitionSize] as const;
+      }),
+    ),
+  );
+  return new Map(replicas);
+}
+
+/** Estimates how much a node must copy to bring its replicas in sync. */
+export function catchingUp(
+  nodeId: number,
+  partitions: readonly ReplicatedPartition[],
+  logDirs: ReadonlyMap<number, LogDirs | null>,
+): { readonly partitions: number; readonly bytes: number } {
+  const late = partitions.filter(
+    (each) => isUnderReplicated(each) && each.replicas.includes(nodeId) && !each.inSync.includes(nodeId),
+  );
+  const sizeOn = (node: number, partition: ReplicatedPartition) => {
+    return logDirs.get(node)?.sizes.get(keyOf(partition)) ?? 0;
+  };
+  const missing = late.map((each) => Math.max(0, sizeOn(each.leader!, each) - sizeOn(nodeId, each)));
+  return { partitions: late.length, bytes: missing.reduce((sum, bytes) => sum + bytes, 0) };
+}

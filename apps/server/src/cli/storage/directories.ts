@@ -1,0 +1,110 @@
+import { existsSync, readdirSync, statSync } from "node:fs";
+import { basename, dirname, join, resolve } from "node:path";
+import { kafkaBatchFraming } from "@chronik/broker";
+import { inspectWal, type StoredLog, type StoredWal } from "@chronik/wal";
+import { nodeDisk } from "../../adapters/node-disk.ts";
+import { META_FILE } from "../../data-dir/meta-properties.ts";
+import { isSegmentName } from "./segment-names.ts";
+import { UsageError } from "./usage-error.ts";
+
+/** Which of a node's two journals this is. */
+export type JournalRole = "partitions" | "raft";
+
+export interface JournalLocation {
+  readonly role: JournalRole;
+  readonly folder: string;
+  /** Null if the journal is not inside a data directory. */
+  readonly dataFolder: string | null;
+}
+
+/** A log to inspect, with its checkpointed state if there is any. */
+export interface LogLocation {
+  /** `<topic>-<partition>`. */
+  readonly name: string;
+  readonly folder: string;
+  readonly stored: StoredLog | null;
+}
+
+export interface LogLocations {
+  readonly logs: readonly LogLocation[];
+  /** Null if the partition directory is not inside a data directory. */
+  readonly wal: StoredWal | null;
+}
+
+const JOURNAL_FILE = /^\d{20}\.journal$/;
+const PARTITION_DIRECTORY = /^(.+)-(\d+)$/;
+
+/** Returns the absolute path. @throws UsageError if the directory does not exist. */
+export function existingDirectory(argument: string): string {
+  const directory = resolve(argument);
+  if (!statSync(directory, { throwIfNoEntry: false })?.isDirectory())
+    throw new UsageError(`directory ${directory} does not exist`);
+  return directory;
+}
+
+/** Whether this is a data directory, as set in `log.dirs`. */
+export function isDataDir(directory: string): boolean {
+  return [META_FILE, "journal", "checkpoint"].some((name) => existsSync(join(directory, name)));
+}
+
+/** Finds the journals in a data directory or a journal directory. @throws UsageError if the path is neither. */
+export function findJournals(argument: string, role: JournalRole | null): JournalLocation[] {
+  const directory = existingDirectory(argument);
+  if (readdirSync(directory).some((name) => JOURNAL_FILE.test(name))) {
+    const own: JournalRole = role ?? (basename(directory) === "raft" ? "raft" : "partitions");
+    const parent = dirname(directory);
+    return [{ role: own, folder: directory, dataFolder: isDataDir(parent) ? parent : null }];
+  }
+  if (!isDataDir(directory)) throw new UsageError(`${directory} is neither a data directory nor a journal directory`);
+  const all: JournalLocation[] = [
+    { role: "partitions", folder: join(directory, "journal"), dataFolder: directory },
+    { role: "raft", folder: join(directory, "raft"), dataFolder: directory },
+  ];
+  return all.filter((journal) => (role === null || journal.role === role) && existsSync(journal.folder));
+}
+
+/**
+ * Finds the logs in a data directory or a partition directory, optionally only one. @throws UsageError if there is no
+ * match.
+ */
+export function findLogs(argument: string, partition: string | null): LogLocations {
+  const directory = existingDirectory(argument);
+  const names = readdirSync(directory);
+  if (names.some(isSegmentName)) {
+    const alone: LogLocations = { logs: [{ name: basename(directory), folder: directory, stored: null }], wal: null };
+    const parent = dirname(directory);
+    const found = isDataDir(parent) ? findLogs(parent, null) : alone;
+    const own = found.logs.filter((log) => log.folder === directory);
+    // A log that startup recovery set aside does not belong to the enclosing data directory.
+    const locations = own.length > 0 ? { ...found, logs: own } : alone;
+    const { name } = locations.logs[0]!;
+    if (partition !== null && partition !== name) throw new UsageError(`${directory} is the directory of ${name}`);
+    return locations;
+  }
+  if (!isDataDir(directory)) throw new UsageError(`${directory} is neither a data directory nor a partition directory`);
+  const wal = inspectWal(nodeDisk, directory, kafkaBatchFraming);
+  const logs = wal.logs.map((stored) => {
+    return { name: `${stored.topic}-${stored.partition}`, folder: stored.folder, stored };
+  });
+  const known = new Set(logs.map((log) => basename(log.folder)));
+  const strays = names
+    .filter((name) => PARTITION_DIRECTORY.test(name) && !known.has(name) && hasSegments(join(directory, name)))
+    .map((name) => ({ name, folder: join(directory, name), stored: null }));
+  const all = [...logs, ...strays];
+  if (partition === null) return { logs: all, wal };
+  const asked = all.filter(({ name }) => name === partition);
+  if (asked.length === 0) throw new UsageError(`${directory} has no partition ${partition}${hint(all)}`);
+  return { logs: asked, wal };
+}
+
+function hasSegments(directory: string): boolean {
+  return statSync(directory).isDirectory() && readdirSync(directory).some(isSegmentName);
+}
+
+const NAMED_MAX = 20;
+
+function hint(logs: readonly LogLocation[]): string {
+  if (logs.length === 0) return "; it has no partitions";
+  const names = logs.slice(0, NAMED_MAX).map(({ name }) => name);
+  return `; it has ${names.join(", ")}${logs.length > NAMED_MAX ? ", …" : ""}`;
+}

@@ -1,0 +1,38 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { systemErrorCode } from "../../error.ts";
+
+const ATTEMPTS_MAX = 5;
+const PAUSE_MS = 200;
+
+/** Gives a running node time to finish a write. */
+const shortPause = () => sleep(PAUSE_MS);
+
+/**
+ * Scans files that a running node may be changing. Partial writes and renames disappear on the next scan, while real
+ * corruption is found again at the same position.
+ *
+ * @param scan Returns its result and one string per problem, identifying its position.
+ * @returns The first result that is clean or confirms the previous one, or else the last attempt's.
+ */
+export async function scanUntilStable<Result>(
+  scan: () => { readonly result: Result; readonly wrong: readonly string[] },
+  pause: () => Promise<void> = shortPause,
+): Promise<Result> {
+  let before: ReadonlySet<string> | null = null;
+  for (let attempt = 1; ; attempt++) {
+    try {
+      const { result, wrong } = scan();
+      const same = before !== null && wrong.every((what) => before!.has(what));
+      if (wrong.length === 0 || same || attempt === ATTEMPTS_MAX) return result;
+      before = new Set(wrong);
+    } catch (error) {
+      if (!isGone(error) || attempt === ATTEMPTS_MAX) throw error;
+    }
+    await pause();
+  }
+}
+
+/** Whether the error means that a file was renamed or removed during the scan, as a running node does. */
+export function isGone(error: unknown): boolean {
+  return systemErrorCode(error) === "ENOENT";
+}

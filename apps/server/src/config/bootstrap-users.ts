@@ -1,0 +1,91 @@
+import { pbkdf2Sync, randomBytes } from "node:crypto";
+import type { BootstrapUser, ParsedConfig } from "@chronik/broker";
+
+const ITERATIONS = { min: 4096, max: 16_384 } as const;
+const SALT_BYTES = 32;
+const HASHES = {
+  "SCRAM-SHA-256": { name: "sha256", bytes: 32 },
+  "SCRAM-SHA-512": { name: "sha512", bytes: 64 },
+} as const;
+const KNOWN = ["name", "password", "saltedpassword", "salt", "iterations"];
+
+type Mechanism = keyof typeof HASHES;
+
+/**
+ * Parses users in the format of `kafka-storage format --add-scram`, such as
+ * `SCRAM-SHA-256=[name=admin,password=secret]`, separated by commas, semicolons or newlines. Error messages never quote
+ * anything that may be secret.
+ */
+export function parseBootstrapUsers(text: string): ParsedConfig<readonly BootstrapUser[]> {
+  const items = text
+    .trim()
+    .replace(/[,;]$/, "")
+    .split(/(?<=\])\s*[,;\s]\s*(?=[\w-]+=\[)/);
+  const users: BootstrapUser[] = [];
+  for (const [index, item] of items.entries()) {
+    const user = parseUser(item.trim());
+    if (typeof user === "string") return { ok: false, problem: `user ${index + 1} of ${items.length}: ${user}` };
+    users.push(user);
+  }
+  const keys = users.map(({ mechanism, name }) => `${name} for ${mechanism}`);
+  const duplicate = keys.find((key, index) => keys.indexOf(key) < index);
+  return duplicate === undefined ? { ok: true, value: users } : { ok: false, problem: `duplicate user ${duplicate}` };
+}
+
+/** Returns the user, or an error message. */
+function parseUser(text: string): BootstrapUser | string {
+  const [, mechanism = "", list] = /^([\w-]+)=\[(.*)\]$/s.exec(text) ?? [];
+  if (list === undefined) return "must be SCRAM-SHA-256=[name=…,password=…]";
+  if (!isMechanism(mechanism)) return `the mechanism must be ${Object.keys(HASHES).join(" or ")}`;
+  const parts = partsOf(list);
+  if (parts === undefined) return "each part between the brackets must be name=value; quote a value that has a comma";
+  const unknown = [...parts.keys()].some((name) => !KNOWN.includes(name));
+  if (unknown) return `has a key other than ${KNOWN.join(", ")}; quote a value that has a comma`;
+  const name = parts.get("name");
+  if (!name) return "has no name";
+  const iterations = Number(parts.get("iterations") ?? ITERATIONS.min);
+  if (!Number.isInteger(iterations) || iterations < ITERATIONS.min || iterations > ITERATIONS.max) {
+    return `iterations must be a whole number from ${ITERATIONS.min} to ${ITERATIONS.max}`;
+  }
+  const secret = saltedPassword(parts, mechanism, iterations);
+  return typeof secret === "string" ? secret : { name, mechanism, iterations, ...secret };
+}
+
+function isMechanism(text: string): text is Mechanism {
+  return Object.hasOwn(HASHES, text);
+}
+
+function partsOf(list: string): ReadonlyMap<string, string> | undefined {
+  const part = /\s*(\w+)=("[^"]*"|[^,]*)(?:,|$)/y;
+  const parts = new Map<string, string>();
+  while (part.lastIndex < list.length) {
+    const [, name, value] = part.exec(list) ?? [];
+    if (name === undefined) return undefined;
+    parts.set(name, value!.replace(/^"(.*)"$/s, "$1"));
+  }
+  return parts;
+}
+
+/** Accepts either a password, or a salted password together with its salt. */
+function saltedPassword(
+  parts: ReadonlyMap<string, string>,
+  mechanism: Mechanism,
+  iterations: number,
+): Pick<BootstrapUser, "salt" | "saltedPassword"> | string {
+  const hash = HASHES[mechanism];
+  const given = parts.get("salt");
+  const salt = given === undefined ? randomBytes(SALT_BYTES) : fromBase64(given);
+  if (salt === undefined) return "the salt must be base64";
+  const password = parts.get("password");
+  if (password) return { salt, saltedPassword: pbkdf2Sync(password, salt, iterations, hash.bytes, hash.name) };
+  const salted = parts.get("saltedpassword");
+  if (!salted) return "has no password";
+  if (given === undefined) return "has no salt, which saltedpassword needs";
+  const bytes = fromBase64(salted);
+  if (bytes?.length !== hash.bytes) return `saltedpassword must be ${hash.bytes} bytes in base64`;
+  return { salt, saltedPassword: bytes };
+}
+
+function fromBase64(text: string): Uint8Array | undefined {
+  return /^[A-Za-z0-9+/]+={0,2}$/.test(text) ? Buffer.from(text, "base64") : undefined;
+}

@@ -1,0 +1,81 @@
+import type { Cluster } from "../../cli/client/cluster.ts";
+import type { NodeFacts } from "../thread/messages.ts";
+import type { MinIsr } from "./min-isr.ts";
+import type { Semaphore } from "./semaphore.ts";
+
+export interface ReadLimits {
+  readonly lists: Semaphore;
+  readonly downloads: Semaphore;
+}
+
+/** The context of one API request. */
+export interface ApiRequest {
+  /** A client with the viewer's identity. Its requests are canceled when this request ends. */
+  readonly cluster: Cluster;
+  /** Returns a client with dedicated connections, for slow or large requests. */
+  readonly ownCluster: () => Cluster;
+  readonly query: URLSearchParams;
+  readonly body: Uint8Array;
+  readonly facts: NodeFacts;
+  /** Shared by all viewers, as is `minIsr`. */
+  readonly limits: ReadLimits;
+  readonly minIsr: MinIsr;
+  /** Aborted when the viewer disconnects. */
+  readonly signal: AbortSignal;
+}
+
+/** A response that is streamed instead of sent as one JSON body. */
+export class StreamedResponse {
+  readonly headers: Readonly<Record<string, string>>;
+  readonly chunks: AsyncIterable<Uint8Array>;
+
+  constructor(headers: Readonly<Record<string, string>>, chunks: AsyncIterable<Uint8Array>) {
+    this.headers = headers;
+    this.chunks = chunks;
+  }
+}
+
+/** The request is invalid or refers to something that does not exist. */
+export class RequestError extends Error {
+  override readonly name = "RequestError";
+  readonly status: 400 | 404 | 405 | 409 | 410 | 413 | 503;
+
+  constructor(status: RequestError["status"], message: string) {
+    super(message);
+    this.status = status;
+  }
+}
+
+const DIGITS = /^\d{1,16}$/;
+
+/**
+ * Parses a non-negative integer parameter.
+ *
+ * @throws RequestError if it is invalid.
+ */
+export function numberIn(query: URLSearchParams, name: string): number | null {
+  const text = query.get(name);
+  if (text === null || text === "") return null;
+  const number = Number(text);
+  if (DIGITS.test(text) && Number.isSafeInteger(number)) return number;
+  throw new RequestError(400, `${name} must be a non-negative integer, not "${text.slice(0, 40)}"`);
+}
+
+export interface Page {
+  readonly offset: number;
+  readonly limit: number;
+}
+
+/**
+ * Parses `offset` and `limit`.
+ *
+ * @throws RequestError if either is invalid.
+ */
+export function pageIn(query: URLSearchParams, limitMax: number): Page {
+  const limit = numberIn(query, "limit") ?? limitMax;
+  return { offset: numberIn(query, "offset") ?? 0, limit: Math.min(limit, limitMax) };
+}
+
+export function paginate<Item>(items: readonly Item[], { offset, limit }: Page): Item[] {
+  return items.slice(offset, offset + limit);
+}

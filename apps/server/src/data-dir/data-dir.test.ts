@@ -1,0 +1,220 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { createServer, Server } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import type { ServerError, ServerErrorCode } from "../error.ts";
+import { asServerError, type DataDir, type DataDirOptions, openDataDir, renewDirectoryId } from "./data-dir.ts";
+import { DirectoryLock } from "./directory-lock.ts";
+
+let root: string;
+let path: string;
+const opened: DataDir[] = [];
+beforeEach(() => {
+  root = mkdtempSync(join(tmpdir(), "chronik-folder-"));
+  path = join(root, "a/b");
+});
+afterEach(async () => {
+  for (const directory of opened.splice(0)) await directory.release();
+  rmSync(root, { recursive: true });
+});
+
+async function open(options: Partial<DataDirOptions> = {}): Promise<DataDir> {
+  const directory = await openDataDir({ path, nodeId: 1, clusterId: null, ...options });
+  opened.push(directory);
+  return directory;
+}
+
+async function release(): Promise<void> {
+  for (const directory of opened.splice(0)) await directory.release();
+}
+
+async function expectError(code: ServerErrorCode, sentence: string | RegExp, options: Partial<DataDirOptions> = {}) {
+  const error = (await open(options).catch((caught: unknown) => caught)) as ServerError;
+  expect(error.message).toMatch(sentence);
+  expect(error.code).toBe(code);
+}
+
+describe("meta.properties", () => {
+  it("is written at the first start and read at the next", async () => {
+    const first = await open();
+    expect(first).toMatchObject({ isNew: true, nodeId: 1 });
+    expect(first.clusterId).toMatch(/^[\w-]{22}$/);
+    await release();
+    const text = readFileSync(join(path, "meta.properties"), "utf8");
+    expect(text).toContain(
+      `\nversion=1\ncluster.id=${first.clusterId}\nnode.id=1\ndirectory.id=${first.directoryId}\n`,
+    );
+    const { clusterId, directoryId } = first;
+    expect(await open()).toMatchObject({ isNew: false, nodeId: 1, clusterId, directoryId });
+  });
+
+  it("uses the configured cluster id", async () => {
+    expect((await open({ clusterId: "mine" })).clusterId).toBe("mine");
+    await release();
+    expect((await open({ clusterId: "mine" })).clusterId).toBe("mine");
+  });
+
+  it("rejects a directory of another node or cluster", async () => {
+    await open({ clusterId: "mine" });
+    await release();
+    await expectError("FOLDER_OF_ANOTHER_NODE", /belongs to node 1, but this is node 2; set node\.id=1, or/, {
+      nodeId: 2,
+    });
+    await expectError("FOLDER_OF_ANOTHER_CLUSTER", /belongs to cluster mine, but cluster\.id is yours; correct/, {
+      clusterId: "yours",
+    });
+    await open();
+  });
+
+  it("rejects an Apache Kafka directory and a corrupt file", async () => {
+    mkdirSync(path, { recursive: true });
+    writeFileSync(join(path, "meta.properties"), "version=1\ncluster.id=x\nnode.id=1\ndirectory.id=y\n");
+    await expectError(
+      "FOLDER_DAMAGED",
+      /is an Apache Kafka data directory; .*choose an empty directory with log\.dirs/,
+    );
+    writeFileSync(join(path, "meta.properties"), "");
+    await expectError("FOLDER_DAMAGED", /\(version, cluster\.id, node\.id, directory\.id, chronik\.format\.version\)/);
+  });
+
+  it("accepts the format of a killed node, keeps it with a new id, and rejects a newer one", async () => {
+    const file = join(path, "meta.properties");
+    const setFormat = (version: number) => {
+      const text = readFileSync(file, "utf8");
+      writeFileSync(file, text.replace(/format\.version=\d/, `format.version=${version}`));
+    };
+    await open();
+    await release();
+    setFormat(2);
+    renewDirectoryId(await open(), { keepsLogs: true });
+    expect(readFileSync(file, "utf8")).toMatch(/^chronik\.format\.version=2$/m);
+    await release();
+    setFormat(3);
+    await expectError(
+      "FOLDER_DAMAGED",
+      /needs a newer version of Chronik \(chronik\.format\.version=3\); .*start the newer one/,
+    );
+  });
+
+  it("rejects a non-empty directory, but ignores crash leftovers and lost+found", async () => {
+    mkdirSync(join(path, "lost+found"), { recursive: true });
+    writeFileSync(join(path, "meta.properties.tmp"), "vers");
+    writeFileSync(join(path, "thesis.tex"), "");
+    await expectError("FOLDER_DAMAGED", /is not empty \(thesis\.tex\) and has no meta\.properties/);
+    rmSync(join(path, "thesis.tex"));
+    expect((await open()).isNew).toBe(true);
+  });
+});
+
+describe("a directory that cannot be used", () => {
+  it("because a file is in the way", async () => {
+    writeFileSync(join(root, "a"), "");
+    await expectError(
+      "FOLDER_NOT_USABLE",
+      /a\/b cannot be used: it or one of its parents is a file; fix this or choose another/,
+    );
+  });
+
+  it.each([
+    ["EACCES", "permission denied"],
+    ["EROFS", "the file system is read-only"],
+    ["ENOSPC", "no space is left on the device"],
+    ["EIO", "i/o error"],
+  ])("because of %s", (code, reason) => {
+    const error = asServerError(Object.assign(new Error("i/o error"), { code }), "/x");
+    expect(error.message).toBe(
+      `the data directory /x cannot be used: ${reason}; fix this or choose another with log.dirs (--data)`,
+    );
+  });
+});
+
+/** Starts another process that locks the directory and prints a line once it has. */
+async function lockElsewhere(directory: string) {
+  const module = new URL("./directory-lock.ts", import.meta.url).pathname;
+  const script = `import { ${DirectoryLock.name} as Lock } from ${JSON.stringify(module)};
+    globalThis.lock = await Lock.acquire(process.argv[1]); console.log("locked"); setInterval(() => {}, 1000);`;
+  const tsx = import.meta.resolve("tsx");
+  const child = spawn(
+    process.execPath,
+    ["--conditions=source", "--import", tsx, "--input-type=module", "-e", script, directory],
+    {
+      stdio: ["ignore", "pipe", "inherit"],
+    },
+  );
+  await once(child.stdout, "data");
+  return child;
+}
+
+describe("the lock", () => {
+  it("is held against others in this process until it is released", async () => {
+    await open();
+    await expectError(
+      "FOLDER_IN_USE",
+      `is in use by process ${process.pid}; stop it, or choose another directory with log.dirs`,
+    );
+    await release();
+    expect(readdirSync(path)).toEqual(["meta.properties"]);
+    await open();
+  });
+
+  it("is held by a live process, even a suspended one, and is released by kill -9", async () => {
+    mkdirSync(path, { recursive: true });
+    const child = await lockElsewhere(path);
+    try {
+      await expectError("FOLDER_IN_USE", `is in use by process ${child.pid};`);
+      child.kill("SIGSTOP");
+      await expectError("FOLDER_IN_USE", "is in use by another process;");
+    } finally {
+      child.kill("SIGKILL");
+      await once(child, "exit");
+    }
+    expect(readdirSync(path).filter((name) => name.startsWith(".lock"))).toEqual([".lock.1"]);
+    await open();
+    expect(readdirSync(path).filter((name) => name.startsWith(".lock"))).toEqual([".lock.2"]);
+  });
+
+  it("is granted to at most one concurrent contender, and eventually to one", async () => {
+    mkdirSync(path, { recursive: true });
+    for (let round = 0; round < 10; round++) {
+      const results = await Promise.allSettled(Array.from({ length: 8 }, () => DirectoryLock.acquire(path)));
+      const winners = results.flatMap((result) => (result.status === "fulfilled" ? [result.value] : []));
+      expect(winners.length).toBeLessThanOrEqual(1);
+      for (const winner of winners) await winner.release();
+      await (await DirectoryLock.acquire(path)).release();
+    }
+  });
+
+  it("works in a directory whose path is too long for a socket address", async () => {
+    path = join(root, "x".repeat(60), "y".repeat(60));
+    await open();
+    await expectError("FOLDER_IN_USE", "is in use by process");
+    await release();
+    expect(existsSync(join(path, ".lock.1"))).toBe(false);
+    await open();
+  });
+
+  it.each(["EPERM", "EIO"])("works on a file system that rejects sockets with %s", async (code) => {
+    const { listen } = Server.prototype;
+    vi.spyOn(Server.prototype, "listen").mockImplementation(function (this: Server, ...to: unknown[]) {
+      if (!String(to[0]).includes(".lock.")) return listen.apply(this, to as Parameters<typeof listen>);
+      process.nextTick(() => this.emit("error", Object.assign(new Error(code), { code })));
+      return this;
+    });
+    await open();
+    await expectError("FOLDER_IN_USE", `is in use by process ${process.pid};`);
+    await release();
+    expect(readdirSync(path)).toEqual(["meta.properties"]);
+    await open();
+  });
+
+  it("does not treat a slow holder as dead", async () => {
+    mkdirSync(path, { recursive: true });
+    const silent = createServer(() => {});
+    await new Promise<void>((resolve) => silent.listen(join(path, ".lock.7"), resolve));
+    await expectError("FOLDER_IN_USE", "is in use by another process;");
+    silent.close();
+  });
+});

@@ -1,0 +1,134 @@
+import { readdirSync } from "node:fs";
+import { drawKafkaUuid } from "@chronik/broker/node";
+import { createDurableDirectory } from "@chronik/wal/node";
+import { ServerError, systemErrorCode } from "../error.ts";
+import { DirectoryLock, type DirectoryLockOptions } from "./directory-lock.ts";
+import { META_FILE, type MetaProperties, readMetaProperties, writeMetaProperties } from "./meta-properties.ts";
+
+/** A data directory that this process has locked. */
+export interface DataDir extends MetaProperties {
+  readonly path: string;
+  /** Whether the directory was formatted by this call. */
+  readonly isNew: boolean;
+  /** See {@link DirectoryLock.requireHeld}. */
+  requireHeld(): void;
+  release(): Promise<void>;
+}
+
+export interface DataDirOptions extends DirectoryLockOptions {
+  /** An absolute path. Created if it does not exist. */
+  readonly path: string;
+  readonly nodeId: number;
+  /** Null means the id stored in the directory, or a new one. */
+  readonly clusterId: string | null;
+}
+
+/**
+ * Locks the directory and checks that it belongs to this node. Formats it if it is empty.
+ *
+ * @throws ServerError if the directory cannot be used.
+ */
+export async function openDataDir(options: DataDirOptions): Promise<DataDir> {
+  const lock = await lockDirectory(options);
+  try {
+    const known = readMetaProperties(options.path);
+    if (known !== null) checkOwner(known, options);
+    const meta = known ?? claim(options);
+    const held = { requireHeld: () => lock.requireHeld(), release: () => lock.release() };
+    return { ...meta, path: options.path, isNew: known === null, ...held };
+  } catch (error) {
+    await lock.release();
+    throw asServerError(error, options.path);
+  }
+}
+
+async function lockDirectory({ path, ...options }: DataDirOptions): Promise<DirectoryLock> {
+  try {
+    createDurableDirectory(path);
+    return await DirectoryLock.acquire(path, options);
+  } catch (error) {
+    throw asServerError(error, path);
+  }
+}
+
+function checkOwner(meta: MetaProperties, { path, nodeId, clusterId }: DataDirOptions): void {
+  if (meta.nodeId !== nodeId) {
+    const message =
+      `the data directory ${path} belongs to node ${meta.nodeId}, but this is node ${nodeId}; set ` +
+      `node.id=${meta.nodeId}, or choose another directory with log.dirs (--data)`;
+    throw new ServerError("FOLDER_OF_ANOTHER_NODE", message);
+  }
+  if (clusterId !== null && meta.clusterId !== clusterId) {
+    const message =
+      `the data directory ${path} belongs to cluster ${meta.clusterId}, but cluster.id is ${clusterId}; correct ` +
+      "cluster.id, or choose another directory with log.dirs (--data)";
+    throw new ServerError("FOLDER_OF_ANOTHER_CLUSTER", message);
+  }
+}
+
+/** Entries allowed in an unused directory: lock files, a partial meta file left by a crash, and lost+found. */
+const HARMLESS = new RegExp(`^(\\.(lock|owner)\\.\\d+|${META_FILE}\\.tmp|lost\\+found)$`);
+
+/** Returns the entries that prevent a directory from being formatted as a data directory. */
+export function foreignEntries(path: string): string[] {
+  return readdirSync(path).filter((name) => !HARMLESS.test(name));
+}
+
+/** Formats an empty directory for this node. */
+function claim({ path, nodeId, clusterId }: DataDirOptions): MetaProperties {
+  const [foreign] = foreignEntries(path);
+  if (foreign !== undefined) {
+    const message =
+      `${path} is not a data directory: it is not empty (${foreign}) and has no ${META_FILE}; choose ` +
+      "another with log.dirs (--data)";
+    throw new ServerError("FOLDER_DAMAGED", message);
+  }
+  const meta = { clusterId: clusterId ?? drawKafkaUuid(), nodeId, directoryId: drawKafkaUuid() };
+  writeMetaProperties(path, meta);
+  return meta;
+}
+
+/**
+ * Assigns a new directory id after the node lost state that other nodes rely on.
+ *
+ * @param keepsLogs Whether all partition logs are intact.
+ */
+export function renewDirectoryId(directory: DataDir, forgotten: { readonly keepsLogs: boolean }): DataDir {
+  const renewed = withNewDirectoryId(directory, forgotten);
+  directory.requireHeld();
+  writeMetaProperties(directory.path, renewed);
+  return renewed;
+}
+
+/** Like {@link renewDirectoryId}, but does not write to disk. */
+export function withNewDirectoryId(directory: DataDir, { keepsLogs }: { readonly keepsLogs: boolean }): DataDir {
+  const { earlierDirectoryIds, ...rest } = directory;
+  const earlier = keepsLogs && { earlierDirectoryIds: [...(earlierDirectoryIds ?? []), directory.directoryId] };
+  return { ...rest, directoryId: drawKafkaUuid(), ...earlier };
+}
+
+/** Converts a file system error into a message that names the directory and the remedy. */
+export function asServerError(error: unknown, path: string): ServerError {
+  if (error instanceof ServerError) return error;
+  const message =
+    `the data directory ${path} cannot be used: ${reason(error)}; fix this or choose ` +
+    "another with log.dirs (--data)";
+  return new ServerError("FOLDER_NOT_USABLE", message, { cause: error });
+}
+
+function reason(error: unknown): string {
+  switch (systemErrorCode(error)) {
+    case "EACCES":
+    case "EPERM":
+      return "permission denied";
+    case "EROFS":
+      return "the file system is read-only";
+    case "ENOSPC":
+      return "no space is left on the device";
+    case "ENOTDIR":
+    case "EEXIST":
+      return "it or one of its parents is a file";
+    default:
+      return (error as Error).message;
+  }
+}

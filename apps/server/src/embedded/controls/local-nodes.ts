@@ -1,0 +1,115 @@
+import { BrokerNode, type BrokerNodeInit, type InterceptRequest } from "@chronik/broker";
+import type { AnyApi, RequestInputOf, ResponseOf } from "@chronik/kafka-protocol";
+import type { Broker } from "../../node/broker.ts";
+import { ControlError } from "./control-error.ts";
+import { ControlledBroker } from "./controlled-broker.ts";
+import { Gate } from "./gate.ts";
+import { sendLocalRequest } from "./local-request.ts";
+import type { SkippedTime } from "./skipped-time.ts";
+
+interface LocalNode {
+  readonly broker: ControlledBroker;
+  readonly gate: Gate;
+  /** Aborted when the node stops or is paused, which cancels the wait for its responses. */
+  requests: AbortController;
+}
+
+export interface LocalNodesOptions {
+  readonly time: SkippedTime;
+  /** Returns the request interceptor for a node. */
+  readonly interceptOf: (nodeId: number) => InterceptRequest;
+}
+
+/** Tracks the brokers that are running in this process and sends requests to them. */
+export class LocalNodes {
+  readonly #options: LocalNodesOptions;
+  readonly #running = new Map<number, LocalNode>();
+
+  constructor(options: LocalNodesOptions) {
+    this.#options = options;
+  }
+
+  /** Called by `ChronikNode` each time a node starts. */
+  readonly createBroker = (init: BrokerNodeInit): Broker => {
+    const { time, interceptOf } = this.#options;
+    const { nodeId } = init.options;
+    const gate = new Gate();
+    const clientTime = {
+      get skippedMs() {
+        return time.skippedMs;
+      },
+      timers: gate.timers(time.timers),
+      looks: gate.timers(time.looks),
+      recordsNowMs: (nowMs: number, ageMs: number) => time.recordsNowMs(nowMs, ageMs),
+    };
+    const ports = { ...init.ports, timers: gate.timers(init.ports.timers), clientTime, intercept: interceptOf(nodeId) };
+    const onShutdown = () => {
+      abortRequests(node, `node ${nodeId} was stopped before it responded`);
+      if (this.#running.get(nodeId) === node) this.#running.delete(nodeId);
+    };
+    const broker = new ControlledBroker({ node: new BrokerNode({ ...init, ports }), gate, onShutdown });
+    const node: LocalNode = { broker, gate, requests: new AbortController() };
+    this.#running.set(nodeId, node);
+    return broker;
+  };
+
+  /** The ids of the nodes that are running and not paused. */
+  get responsive(): readonly number[] {
+    return [...this.#running].filter(([, { gate }]) => !gate.isClosed).map(([nodeId]) => nodeId);
+  }
+
+  pause(nodeId: number): void {
+    const node = this.#require(nodeId);
+    node.gate.close();
+    abortRequests(node, `node ${nodeId} was paused before it responded`);
+  }
+
+  resume(nodeId: number): void {
+    this.#require(nodeId).gate.open();
+  }
+
+  /** Call before stopping the nodes, which would otherwise wait for the paused ones. */
+  resumeAll(): void {
+    for (const { gate } of this.#running.values()) gate.open();
+  }
+
+  /**
+   * Sends a client request that bypasses injected faults.
+   *
+   * @throws ControlError NOT_NOW if the node is unavailable and another may take over, or NOT_RUNNING if it stops while
+   * the request is in flight.
+   */
+  ask<Api extends AnyApi>(
+    nodeId: number,
+    api: Api,
+    body: RequestInputOf<Api>,
+    version: number = api.versionMax,
+  ): Promise<ResponseOf<Api>> {
+    const node = this.#running.get(nodeId);
+    if (node === undefined || node.gate.isClosed) {
+      const why = node === undefined ? "is not running in this process" : "is paused";
+      return Promise.reject(new ControlError("NOT_NOW", `the responsible node ${nodeId} ${why}`));
+    }
+    const { broker, requests } = node;
+    const listener = broker.endpoints[0]?.listener ?? "";
+    return sendLocalRequest(broker, listener, { api, version, body, signal: requests.signal });
+  }
+
+  /** Sends the request to any responsive node. */
+  askAny<Api extends AnyApi>(api: Api, body: RequestInputOf<Api>, version?: number): Promise<ResponseOf<Api>> {
+    const [nodeId] = this.responsive;
+    if (nodeId !== undefined) return this.ask(nodeId, api, body, version);
+    return Promise.reject(new ControlError("NOT_RUNNING", "no node is running: all are stopped or paused"));
+  }
+
+  #require(nodeId: number): LocalNode {
+    const node = this.#running.get(nodeId);
+    if (node === undefined) throw new ControlError("NOT_RUNNING", `node ${nodeId} is not running`);
+    return node;
+  }
+}
+
+function abortRequests(node: LocalNode, why: string): void {
+  node.requests.abort(new ControlError("NOT_RUNNING", why));
+  node.requests = new AbortController();
+}

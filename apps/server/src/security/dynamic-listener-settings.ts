@@ -1,0 +1,54 @@
+import type { ListenerSettings, Logger } from "@chronik/broker";
+import { ownPrefix, ownSettings } from "../config/listener-security.ts";
+import { misplacementOf } from "../config/prefixed-settings.ts";
+import type { ListenerGuard } from "./listener-guard.ts";
+
+/** Applies dynamic changes to the certificates and PLAIN users of client listeners. */
+export function dynamicListenerSettings(gates: readonly ListenerGuard[], logger: Logger): ListenerSettings {
+  const changed = ({ listener }: ListenerGuard, settings: ReadonlyMap<string, string>) =>
+    new Map([...listener.security.settings, ...ownSettings(listener.name, settings)]);
+  return {
+    whyIneffective: (name) => whyIneffective(name, gates),
+    check(settings, done) {
+      const problems = gates.map(
+        (gate) => usersFault(gate, changed(gate, settings)) ?? gate.tls?.check(changed(gate, settings)) ?? null,
+      );
+      void Promise.all(problems).then((all) => done(all.find((problem) => problem !== null) ?? null));
+    },
+    use(settings) {
+      // An earlier version may have stored them, or the listeners may have changed since.
+      for (const name of settings.keys()) {
+        const reason = whyIneffective(name, gates);
+        if (reason !== null) logger.warn("a dynamic configuration has no effect; delete it", { name, reason });
+      }
+      for (const gate of gates) {
+        gate.signIn?.change(changed(gate, settings));
+        void gate.tls?.reload(changed(gate, settings));
+      }
+    },
+  };
+}
+
+function whyIneffective(name: string, gates: readonly ListenerGuard[]): string | null {
+  const listeners = gates.map(({ listener }) => ({ ...listener, role: "client" }) as const);
+  if (!listeners.some((listener) => name.startsWith(ownPrefix(listener.name)))) {
+    const prefixes = listeners.map((listener) => `${ownPrefix(listener.name)}*`).join(", ");
+    return (
+      `only client listeners (${prefixes}) can be changed dynamically; for the controller or admin listener, ` +
+      "replace the certificate file, which the node reloads"
+    );
+  }
+  const misplacement = misplacementOf({ name }, listeners);
+  if (misplacement !== undefined) return misplacement.reason;
+  const isOtherMechanism = name.endsWith(".sasl.jaas.config") && !name.endsWith(".plain.sasl.jaas.config");
+  return isOtherMechanism ? "only the PLAIN mechanism reads sasl.jaas.config" : null;
+}
+
+function usersFault({ listener, signIn }: ListenerGuard, settings: ReadonlyMap<string, string>): string | null {
+  try {
+    signIn?.check(settings);
+    return null;
+  } catch (error) {
+    return `listener ${listener.name}: ${(error as Error).message}`;
+  }
+}

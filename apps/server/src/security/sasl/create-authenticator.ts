@@ -1,0 +1,95 @@
+import type { SaslProvider } from "@chronik/broker";
+import type { AuthenticatorTools, Mechanism } from "./mechanism.ts";
+import { oauthBearer } from "./oauth-bearer.ts";
+import { plain } from "./plain.ts";
+import { plainUsers } from "./plain-users.ts";
+import { SaslSettings } from "./sasl-settings.ts";
+import { scram } from "./scram.ts";
+import { tokenRules } from "./token-rules.ts";
+
+/** The SASL authenticator of one listener, whose PLAIN users can change at runtime. */
+export interface DynamicAuthenticator extends SaslProvider {
+  /**
+   * Validates new settings without applying them.
+   *
+   * @throws ServerError (INVALID_CONFIGURATION) if their users are invalid.
+   */
+  check(settings: ReadonlyMap<string, string>): void;
+  /** Applies new settings to future authentications. If they are invalid, logs an error and keeps the current users. */
+  change(settings: ReadonlyMap<string, string>): void;
+}
+
+const PLAIN = "PLAIN";
+
+const MECHANISMS: Readonly<Record<string, (settings: SaslSettings, tools: AuthenticatorTools) => Mechanism>> = {
+  PLAIN: (settings) => plain(plainUsers(settings)),
+  "SCRAM-SHA-256": (settings) => builtInScram("SCRAM-SHA-256", settings),
+  "SCRAM-SHA-512": (settings) => builtInScram("SCRAM-SHA-512", settings),
+  OAUTHBEARER: (settings, tools) => oauthBearer(tokenRules(settings, tools)),
+};
+
+const ENABLED = "sasl.enabled.mechanisms";
+
+/**
+ * Creates the SASL authenticator of one listener.
+ *
+ * @param settings The listener's effective settings, without the `listener.name.<name>.` prefix.
+ * @throws ServerError (INVALID_CONFIGURATION) if a setting is invalid.
+ */
+export function createAuthenticator(
+  settings: ReadonlyMap<string, string>,
+  tools: AuthenticatorTools,
+): DynamicAuthenticator {
+  const all = new SaslSettings(settings);
+  const names = enabledMechanisms(all);
+  const mechanisms = new Map(
+    names.map((name) => {
+      const own = new SaslSettings(settings, name);
+      const sessionMsMax = own.number("connections.max.reauth.ms", 0);
+      return [name, { begin: MECHANISMS[name]!(own, tools), sessionMsMax }];
+    }),
+  );
+  let plainNames = new Set(mechanisms.has(PLAIN) ? plainUsers(new SaslSettings(settings, PLAIN)).keys() : []);
+  return {
+    mechanisms: names,
+    isUserRemoved: (mechanism, user) => mechanism === PLAIN && !plainNames.has(user),
+    begin: (mechanism, credentials) => mechanisms.get(mechanism)!.begin(credentials),
+    requestBytesMax: all.number("sasl.server.max.receive.size", 512 * 1024),
+    failureDelayMs: all.number("connection.failed.authentication.delay.ms", 100),
+    sessionMsMax: (mechanism) => mechanisms.get(mechanism)!.sessionMsMax,
+    check(changed) {
+      if (mechanisms.has(PLAIN)) plainUsers(new SaslSettings(changed, PLAIN));
+    },
+    change(changed) {
+      const before = mechanisms.get(PLAIN);
+      if (before === undefined) return;
+      try {
+        const users = plainUsers(new SaslSettings(changed, PLAIN));
+        mechanisms.set(PLAIN, { ...before, begin: plain(users) });
+        plainNames = new Set(users.keys());
+      } catch (error) {
+        tools.logger.error(`keeping the current PLAIN users: ${(error as Error).message}`);
+      }
+    },
+  };
+}
+
+/** A custom callback handler decides who may authenticate, so it must not be ignored. */
+function builtInScram(name: Parameters<typeof scram>[0], settings: SaslSettings): Mechanism {
+  const setting = "sasl.server.callback.handler.class";
+  const handler = settings.own(setting);
+  if (handler === null || handler.endsWith(".ScramServerCallbackHandler")) return scram(name);
+  throw settings.problem(setting, "Java classes cannot be loaded; remove it and create SCRAM users with kafka-configs");
+}
+
+function enabledMechanisms(settings: SaslSettings): readonly string[] {
+  const known = Object.keys(MECHANISMS);
+  const names = settings.list(ENABLED);
+  const choice = `set it to one or more of ${known.join(", ")}`;
+  if (names.length === 0)
+    throw settings.problem(ENABLED, `this listener uses SASL, but no mechanism is enabled: ${choice}`);
+  if (names.includes("GSSAPI")) throw settings.problem(ENABLED, `Kerberos (GSSAPI) is not supported: ${choice}`);
+  const unknown = names.find((name) => !known.includes(name));
+  if (unknown !== undefined) throw settings.problem(ENABLED, `unknown mechanism ${unknown}: ${choice}`);
+  return names;
+}

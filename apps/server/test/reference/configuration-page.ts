@@ -1,0 +1,25 @@
+import { type ConfigDefinition, NODE_CONFIGS, TOPIC_CONFIGS } from "@chronik/broker";
+import { wrap } from "./markdown.ts";
+
+type Definitions = Readonly<Record<string, ConfigDefinition<unknown>>>;
+
+/** Returns the page with its two generated lists brought up to date. */
+export function configurationPage(current: string): string {
+  return fill(fill(current, "node", NODE_CONFIGS), "topic", TOPIC_CONFIGS);
+}
+
+function fill(page: string, kind: string, definitions: Definitions): string {
+  const begin = `<!-- generated: ${kind} configurations -->\n`;
+  const [before, rest] = page.split(begin);
+  if (rest === undefined) throw new Error(`the configuration page has no marker ${begin}`);
+  return `${before}${begin}\n${list(definitions)}\n\n${rest.slice(rest.indexOf("<!-- end -->"))}`;
+}
+
+function list(definitions: Definitions): string {
+  const sorted = Object.entries(definitions).sort(([a], [b]) => (a < b ? -1 : 1));
+  const items = sorted
+    .filter(([, { kept }]) => !kept)
+    .map(([name, { default: value, doc }]) => wrap(`- \`${name}\`${value === null ? "" : ` (\`${value}\`)`}: ${doc}`));
+  const ignored = sorted.filter(([, { kept }]) => kept).map(([name]) => `\`${name}\``);
+  return [...items, "", wrap(`These are validated and stored, but have no effect: ${ignored.join(", ")}.`)].join("\n");
+}

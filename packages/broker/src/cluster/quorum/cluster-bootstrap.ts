@@ -1,0 +1,199 @@
+/**
+ * Decides whether this node bootstraps the cluster. A node with an empty Raft log cannot tell whether it is new or has
+ * lost its disk, so it queries every other initial voter before it takes part in elections:
+ *
+ * - No node has a cluster, or only one that this node has not joined yet: it takes part.
+ * - A node knows a cluster in which this node had another data directory: it must join instead (`cluster-finder.ts`).
+ *   Only a new response from that node, or a restart, changes this decision.
+ * - Some nodes do not respond: a majority waits for a limited time and then bootstraps. A node that listens but does
+ *   not respond yet (it is recovering or stalled) is awaited indefinitely.
+ *
+ * Queries continue until the log has entries, because a previously unreachable node may know more.
+ */
+import type { MessageLoop, NodeId } from "@chronik/raft-core";
+import type { TimerHandle } from "@chronik/wal";
+import type { Address, Clock, Logger, PeerNetwork, Timers } from "../../ports.ts";
+import {
+  decodeIntroductionResponse,
+  encodePeerRequest,
+  type Introduction,
+  type IntroductionResponse,
+  type Knowledge,
+} from "./peer-requests.ts";
+
+/**
+ * How long a majority waits for the other initial voters. Nodes started together come up within seconds of each other,
+ * and a missing node must not block the first start forever.
+ */
+export const INITIAL_VOTERS_WAIT_MS = 5000;
+const INTERVAL_MS = 100;
+/** Interval after the decision is made. */
+const DECIDED_INTERVAL_MS = 1000;
+/** Time for the other voters to decide too, so that the first can campaign without waiting for an election timeout. */
+const CAMPAIGN_AFTER_MS = 50;
+/** Shorter waits are not logged. */
+const SILENT_MS = 1000;
+
+export interface ClusterBootstrapOptions {
+  readonly introduction: () => Introduction;
+  /** The initial voters, including this node. */
+  readonly voters: ReadonlyMap<NodeId, Address>;
+  readonly loop: Pick<MessageLoop, "status" | "setInitialVoters" | "campaign">;
+  readonly network: Pick<PeerNetwork, "ask">;
+  readonly clock: Clock;
+  readonly timers: Timers;
+  readonly logger: Logger;
+}
+
+export class ClusterBootstrap {
+  readonly #options: ClusterBootstrapOptions;
+  readonly #others: readonly NodeId[];
+  readonly #responses = new Map<NodeId, Knowledge>();
+  readonly #inFlight = new Set<NodeId>();
+  /** Nodes that accept connections but do not respond yet. */
+  readonly #starting = new Set<NodeId>();
+  #decision: "undecided" | "bootstraps" | "joins" = "undecided";
+  #timer: TimerHandle | null = null;
+  #startedMs = 0;
+  /** Since when a majority has been available; null while there is none. */
+  #majoritySinceMs: number | null = null;
+  #loggedMissing = "";
+
+  constructor(options: ClusterBootstrapOptions) {
+    this.#options = options;
+    const { nodeId } = options.introduction();
+    this.#others = [...options.voters.keys()].filter((voter) => voter !== nodeId);
+  }
+
+  /** Whether this node has yet to decide between bootstrapping and joining. */
+  get isUndecided(): boolean {
+    return this.#timer !== null && this.#decision === "undecided";
+  }
+
+  start(): void {
+    this.#startedMs = this.#options.clock.monotonicMs();
+    this.#check();
+  }
+
+  stop(): void {
+    this.#timer?.cancel();
+    this.#timer = null;
+  }
+
+  /** Called on a request from another initial voter, which implies that its log is empty. */
+  askedBy(node: NodeId): void {
+    if (this.#timer !== null && this.#others.includes(node)) this.#onResponse(node, "nothing");
+  }
+
+  #check(): void {
+    const { loop, timers } = this.#options;
+    const { configurationIndex, lastIndex } = loop.status();
+    if (configurationIndex > 0 || (lastIndex > 0 && this.#decision !== "undecided")) return this.stop();
+    const delayMs = this.#decision === "undecided" ? INTERVAL_MS : DECIDED_INTERVAL_MS;
+    this.#timer = timers.set(delayMs, () => this.#check());
+    for (const node of this.#others) if (!this.#inFlight.has(node)) this.#ask(node);
+    this.#decide();
+    this.#logMissingVoters();
+  }
+
+  #ask(node: NodeId): void {
+    const { network, voters, introduction, logger } = this.#options;
+    this.#inFlight.add(node);
+    network.ask(voters.get(node)!, encodePeerRequest(introduction()), (result) => {
+      this.#inFlight.delete(node);
+      if (this.#timer === null) return;
+      try {
+        if (result instanceof Error) this.#onNoResponse(node, result);
+        else this.#onResponse(node, knowledgeOf(decodeIntroductionResponse(result)));
+      } catch (error) {
+        logger.warn("invalid response from another node", { node, reason: (error as Error).message });
+        this.#onNoResponse(node, error as Error);
+      }
+    });
+  }
+
+  #onResponse(node: NodeId, knowledge: Knowledge): void {
+    this.#responses.set(node, knowledge);
+    this.#starting.delete(node);
+    this.#decide();
+  }
+
+  #onNoResponse(node: NodeId, error: Error & { readonly code?: unknown }): void {
+    if (this.#responses.get(node) !== "closed") this.#responses.delete(node);
+    if (error.code === "handshakeTimeout") this.#starting.add(node);
+    else this.#starting.delete(node);
+    this.#decide();
+  }
+
+  #decide(): void {
+    const knowing = this.#others.filter((node) => this.#responses.get(node) === "closed");
+    if (knowing.length > 0) return this.#join(knowing);
+    if (this.#decision === "bootstraps") return;
+    const silent = this.#silent();
+    const { clock, voters } = this.#options;
+    const nowMs = clock.monotonicMs();
+    if (this.#starting.size > 0 || 2 * (voters.size - silent.length) <= voters.size) this.#majoritySinceMs = null;
+    else this.#majoritySinceMs ??= nowMs;
+    const hasWaited = this.#majoritySinceMs !== null && nowMs - this.#majoritySinceMs >= INITIAL_VOTERS_WAIT_MS;
+    if (silent.length === 0 || hasWaited) this.#bootstrap(silent);
+  }
+
+  #bootstrap(silent: readonly NodeId[]): void {
+    const { loop, voters, logger, timers } = this.#options;
+    this.#decision = "bootstraps";
+    if (!loop.setInitialVoters([...voters.keys()])) return;
+    const first = [...voters.keys()].find((voter) => !silent.includes(voter));
+    if (first !== undefined && !this.#others.includes(first)) timers.set(CAMPAIGN_AFTER_MS, () => this.#campaign());
+    if (silent.length === 0) return;
+    logger.warn(
+      `no response from ${nodesText(silent)} within ${INITIAL_VOTERS_WAIT_MS / 1000} s: the remaining voters start a ` +
+        "new cluster, unless one exists already; a node with data of an earlier cluster will not join it",
+      { nodes: silent },
+    );
+  }
+
+  /** Campaigns only if no leader has appeared yet. */
+  #campaign(): void {
+    const { loop } = this.#options;
+    if (this.#decision === "bootstraps" && loop.status().lastIndex === 0) loop.campaign();
+  }
+
+  #join(knowing: readonly NodeId[]): void {
+    const { loop, logger } = this.#options;
+    if (this.#decision === "joins") return;
+    if (!loop.setInitialVoters([])) return this.stop();
+    this.#decision = "joins";
+    SIMULATION: globalThis.chronikSometimes?.("an initial voter that lost its disk does not bootstrap");
+    const who = `${nodesText(knowing)} ${knowing.length === 1 ? "knows" : "know"}`;
+    logger.warn(
+      `this data directory is empty, and ${who} a cluster to which this node belonged with another data ` +
+        "directory: it waits to join that cluster again",
+      { nodes: knowing },
+    );
+  }
+
+  #silent(): NodeId[] {
+    return this.#others.filter((node) => !this.#responses.has(node));
+  }
+
+  #logMissingVoters(): void {
+    const { clock, logger } = this.#options;
+    if (this.#decision !== "undecided" || clock.monotonicMs() - this.#startedMs < SILENT_MS) return;
+    const missing = [
+      ...this.#silent().filter((node) => !this.#starting.has(node)),
+      ...Array.from(this.#starting, (node) => `${node} (starting)`),
+    ].join(", ");
+    if (missing === this.#loggedMissing) return;
+    this.#loggedMissing = missing;
+    logger.info(`waiting for the other voters before starting a new cluster: no response from node ${missing}`);
+  }
+}
+
+/** Older versions omit `knowledge`; they accept an introduction only once they have a cluster. */
+function knowledgeOf({ knowledge, rejection }: IntroductionResponse): Knowledge {
+  return knowledge ?? (rejection === "upgrade" ? "nothing" : "closed");
+}
+
+export function nodesText(nodes: readonly NodeId[]): string {
+  return `${nodes.length === 1 ? "node" : "nodes"} ${nodes.join(", ")}`;
+}

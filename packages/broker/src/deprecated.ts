@@ -1,0 +1,37 @@
+/** Old names that still work. New code should use the replacements that the tags name. */
+
+/** The former name of `startBroker`'s `dataDir`. */
+export interface DeprecatedStartBrokerOptions {
+  /** @deprecated Use `dataDir`. */
+  readonly folder: string;
+}
+
+/** The former name of `oneNodeOptions`'s `dataDir`. */
+export interface DeprecatedOneNodeOptions {
+  /** @deprecated Use `dataDir`. */
+  readonly dataFolder: string;
+}
+
+/** Returns the data directory under its current or a former name. The current name takes precedence. */
+export function dataDirOf(options: {
+  readonly dataDir?: string;
+  readonly dataFolder?: string;
+  readonly folder?: string;
+}): string {
+  const dataDir = options.dataDir ?? options.dataFolder ?? options.folder;
+  if (dataDir === undefined) throw new TypeError("the option dataDir is missing: set it to the path of a directory");
+  return dataDir;
+}
+
+export type {
+  /** @deprecated Use `ConnectionLifetime`. */
+  ConnectionLifetime as ConnectionLife,
+  /** @deprecated Use `ResponseMemoryBudget`. */
+  ResponseMemoryBudget as AnswerRoom,
+  /** @deprecated Use `SaslExchange`. */
+  SaslExchange as SignInExchange,
+  /** @deprecated Use `SaslProvider`. */
+  SaslProvider as SignIn,
+  /** @deprecated Use `SaslStep`. */
+  SaslStep as SignInStep,
+} from "./ports.ts";

@@ -1,0 +1,73 @@
+/** The peer request with which monitoring gets the high watermarks of partitions that another node leads. */
+import { array, Codec, int32, int64, ProtocolError, uuid } from "@chronik/kafka-protocol";
+import type { PartitionKey } from "@chronik/wal";
+import { asPeerRequest, KINDS } from "../../cluster/quorum/peer-requests.ts";
+
+const VERSION = 0;
+const ONLY = { versions: "0", flexible: "0+" } as const;
+
+const requestCodec = new Codec({
+  name: "HighWatermarksQuestion",
+  ...ONLY,
+  fields: { topics: array({ of: { topicId: uuid(), partitions: array({ of: int32() }) } }) },
+});
+
+const responseCodec = new Codec({
+  name: "HighWatermarksAnswer",
+  ...ONLY,
+  fields: {
+    topics: array({
+      of: { topicId: uuid(), partitions: array({ of: { partition: int32(), highWatermark: int64() } }) },
+    }),
+  },
+});
+
+/** Partitions of the same topic must be adjacent. */
+export function encodeHighWatermarksRequest(partitions: readonly PartitionKey[]): Uint8Array {
+  const topics: { readonly topicId: string; readonly partitions: number[] }[] = [];
+  for (const { topicId, partition } of partitions) {
+    const last = topics.at(-1);
+    if (last?.topicId === topicId) last.partitions.push(partition);
+    else topics.push({ topicId, partitions: [partition] });
+  }
+  return asPeerRequest(KINDS.highWatermarks, requestCodec.encode({ topics }, VERSION));
+}
+
+/** Calls back with each high watermark in the response. Ignores a malformed response. */
+export function readHighWatermarks(bytes: Uint8Array, call: (key: PartitionKey, highWatermark: number) => void): void {
+  for (const { topicId, partitions } of decoded(() => responseCodec.decode(bytes, VERSION).topics) ?? []) {
+    for (const { partition, highWatermark } of partitions) call({ topicId, partition }, highWatermark);
+  }
+}
+
+/**
+ * Handles the request, or returns false if it is of another kind. A malformed request gets no response.
+ *
+ * @param highWatermark Returns undefined for a partition that this node does not lead, which is then omitted.
+ */
+export function handleHighWatermarksRequest(
+  bytes: Uint8Array,
+  respond: (bytes: Uint8Array) => void,
+  highWatermark: (topicId: string, partition: number) => number | undefined,
+): boolean {
+  if (bytes[0] !== KINDS.highWatermarks) return false;
+  const topics = decoded(() => requestCodec.decode(bytes, VERSION, 1).topics)?.map(({ topicId, partitions }) => ({
+    topicId,
+    partitions: partitions.flatMap((partition) => {
+      const known = highWatermark(topicId, partition);
+      return known === undefined ? [] : [{ partition, highWatermark: known }];
+    }),
+  }));
+  if (topics !== undefined) respond(responseCodec.encode({ topics }, VERSION));
+  return true;
+}
+
+/** Returns undefined for malformed input from a peer. */
+function decoded<Value>(decode: () => Value): Value | undefined {
+  try {
+    return decode();
+  } catch (error) {
+    if (error instanceof ProtocolError) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,83 @@
+import type { NodeId } from "@chronik/raft-core";
+import { type PartitionKey, PartitionMap } from "@chronik/wal";
+import { type MetadataImage, NO_LEADER } from "../../metadata/image.ts";
+import type { Address, PeerNetwork } from "../../ports.ts";
+import { encodeHighWatermarksRequest, readHighWatermarks } from "./high-watermark-requests.ts";
+
+/** Timeout of a request to another node. */
+const TIMEOUT_MS = 1000;
+/** Maximum number of partitions that fit in one response. */
+const PARTITIONS_PER_REQUEST = 50_000;
+/** A partition is dropped after this many polls without being read. */
+const IDLE_POLLS_MAX = 3;
+
+/** What is needed to reach the other nodes. */
+export interface OtherNodes {
+  readonly image: MetadataImage;
+  /** Returns undefined if the address is unknown. */
+  readonly addressOf: (node: NodeId) => Address | undefined;
+  readonly network: Pick<PeerNetwork, "ask">;
+}
+
+interface Wanted extends PartitionKey {
+  /** Undefined if the leader did not return it in the last poll. */
+  highWatermark: number | undefined;
+  asksLeft: number;
+}
+
+/**
+ * Caches the high watermarks of partitions without a local replica. Each poll asks the leaders for the partitions that
+ * were recently read.
+ */
+export class RemotePartitions {
+  readonly #wanted = new PartitionMap<Wanted>();
+
+  highWatermark(topicId: string, partition: number): number | undefined {
+    const key = { topicId, partition };
+    const known = this.#wanted.get(key);
+    if (known === undefined) this.#wanted.set(key, { ...key, highWatermark: undefined, asksLeft: IDLE_POLLS_MAX });
+    else known.asksLeft = IDLE_POLLS_MAX;
+    return known?.highWatermark;
+  }
+
+  /** Polls the leaders. Calls `done` when all requests have completed, unless the node has stopped. */
+  ask({ image, addressOf, network }: OtherNodes, done: () => void): void {
+    const requests = [...this.#byLeader(image)].flatMap(([leader, wanted]) => {
+      const address = addressOf(leader);
+      return address === undefined ? [] : [{ address, wanted }];
+    });
+    let open = requests.length;
+    if (open === 0) return done();
+    for (const { address, wanted } of requests) {
+      const onResult = (result: Uint8Array | Error) => {
+        for (const one of wanted) one.highWatermark = undefined;
+        if (!(result instanceof Error)) this.#update(result);
+        if (--open === 0) done();
+      };
+      network.ask(address, encodeHighWatermarksRequest(wanted), onResult, { moreFollow: true, timeoutMs: TIMEOUT_MS });
+    }
+  }
+
+  #update(response: Uint8Array): void {
+    readHighWatermarks(response, (key, highWatermark) => {
+      const wanted = this.#wanted.get(key);
+      if (wanted !== undefined) wanted.highWatermark = highWatermark;
+    });
+  }
+
+  #byLeader({ topics }: MetadataImage): ReadonlyMap<NodeId, readonly Wanted[]> {
+    const byLeader = new Map<NodeId, Wanted[]>();
+    for (const wanted of this.#wanted.list()) {
+      if (wanted.asksLeft-- === 0) {
+        this.#wanted.delete(wanted);
+        continue;
+      }
+      const leader = topics.get(wanted.topicId)?.partitions[wanted.partition]?.leader ?? NO_LEADER;
+      const others = byLeader.get(leader);
+      if (leader === NO_LEADER) wanted.highWatermark = undefined;
+      else if (others === undefined) byLeader.set(leader, [wanted]);
+      else if (others.length < PARTITIONS_PER_REQUEST) others.push(wanted);
+    }
+    return byLeader;
+  }
+}

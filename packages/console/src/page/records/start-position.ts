@@ -1,0 +1,38 @@
+import type { Query } from "../address.ts";
+
+/** The start position of the list: backward from the newest record, or forward from a given point. */
+export const START_POSITIONS = ["newest", "oldest", "offset", "time"] as const;
+export type StartPosition = (typeof START_POSITIONS)[number];
+
+export function startPositionOf({ from, live }: Query): StartPosition {
+  if (live !== undefined) return "newest";
+  return START_POSITIONS.find((position) => position === from) ?? "newest";
+}
+
+/** Builds the API query from the address. Invalid values are ignored. */
+export function recordQueryOf(query: Query): Readonly<Record<string, string | undefined>> {
+  const position = startPositionOf(query);
+  const timestampMs = Date.parse(query.time ?? "");
+  return {
+    partition: whole(query.partition),
+    search: query.search,
+    offset: position === "oldest" ? "0" : position === "offset" ? (whole(query.offset) ?? "0") : undefined,
+    timestamp: position === "time" ? String(Number.isNaN(timestampMs) ? 0 : timestampMs) : undefined,
+  };
+}
+
+export function whole(text: string | undefined): string | undefined {
+  return /^\d{1,19}$/.test(text ?? "") ? text : undefined;
+}
+
+/** Converts the address's UTC time, which is the same for all viewers, to local time for the input field. */
+export function toField(utc: string | undefined): string {
+  const ms = Date.parse(utc ?? "");
+  if (Number.isNaN(ms)) return "";
+  return new Date(ms - new Date(ms).getTimezoneOffset() * 60_000).toISOString().slice(0, 19);
+}
+
+export function fromField(local: string): string {
+  const ms = Date.parse(local);
+  return Number.isNaN(ms) ? "" : new Date(ms).toISOString().replace(".000Z", "Z");
+}

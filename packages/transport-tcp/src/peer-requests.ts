@@ -1,0 +1,90 @@
+/**
+ * Sends peer requests to any address; the nodes need not be peers. Each request uses its own connection unless
+ * `moreFollow` is set, which reuses one because connecting costs more than most responses.
+ */
+import { TransportError } from "./errors.ts";
+import { addressOf } from "./frame-socket.ts";
+import type { Context } from "./options.ts";
+import type { PeerAddress } from "./peer-address.ts";
+import { RequestConnection } from "./request-connection.ts";
+
+export interface PeerRequestOptions {
+  /**
+   * Keeps the connection open for 30 seconds after each response, for further requests. The request may then be as
+   * large as a response, if the other node's version supports it. Default false.
+   */
+  readonly moreFollow?: boolean;
+  /**
+   * How long to wait for the response. Default: `handshakeTimeoutMs`, which is also how long the receiver keeps the
+   * connection of a single request open.
+   */
+  readonly timeoutMs?: number;
+}
+
+/** Maximum number of idle connections per address. Extra connections from a burst are closed. */
+const FREE_MAX = 4;
+
+export class PeerRequests {
+  readonly #context: Context;
+  readonly #open = new Set<RequestConnection>();
+  /** The kept-alive connections. `#free` holds the idle ones by address. */
+  readonly #kept = new Set<RequestConnection>();
+  readonly #free = new Map<string, RequestConnection[]>();
+
+  constructor(context: Context) {
+    this.#context = context;
+  }
+
+  /** Sends a request. `done` is called once, never synchronously. */
+  ask(
+    address: PeerAddress,
+    request: Uint8Array,
+    done: (result: Uint8Array | TransportError) => void,
+    { moreFollow = false, timeoutMs = this.#context.limits.handshakeTimeoutMs }: PeerRequestOptions = {},
+  ): void {
+    const free = moreFollow ? this.#free.get(keyOf(address))?.pop() : undefined;
+    const connection = free ?? this.#connect(address, moreFollow);
+    connection.ask({ bytes: request, timeoutMs, done });
+  }
+
+  /** To be called once per ping interval. */
+  tick(): void {
+    for (const connection of [...this.#kept]) connection.tick();
+  }
+
+  /** Closes every connection synchronously. */
+  endAll(error: TransportError): void {
+    for (const connection of [...this.#open]) connection.destroy(error);
+  }
+
+  #connect(address: PeerAddress, isKept: boolean): RequestConnection {
+    const connection: RequestConnection = new RequestConnection(this.#context, {
+      address,
+      isKept,
+      onFree: () => this.#freed(connection, keyOf(address)),
+      onClosed: () => this.#closed(connection, keyOf(address)),
+    });
+    this.#open.add(connection);
+    if (isKept) this.#kept.add(connection);
+    return connection;
+  }
+
+  #freed(connection: RequestConnection, key: string): void {
+    const free = this.#free.get(key) ?? [];
+    this.#free.set(key, free);
+    free.push(connection);
+    if (free.length > FREE_MAX) free[0]!.destroy(new TransportError("closed", "no longer needed"));
+  }
+
+  #closed(connection: RequestConnection, key: string): void {
+    this.#open.delete(connection);
+    this.#kept.delete(connection);
+    const free = (this.#free.get(key) ?? []).filter((other) => other !== connection);
+    if (free.length > 0) this.#free.set(key, free);
+    else this.#free.delete(key);
+  }
+}
+
+function keyOf({ host, port }: PeerAddress): string {
+  return addressOf(host, port);
+}

@@ -1,0 +1,148 @@
+import { type Checkpoint, EMPTY_CHECKPOINT, readCheckpoint } from "../checkpoint/checkpoint.ts";
+import { CorruptionError } from "../errors.ts";
+import type { LogIdentity, Replacement } from "../frames.ts";
+import { JOURNAL_DIRECTORY } from "../journal/layout.ts";
+import { type JournalFrame, scanJournal } from "../journal/scan.ts";
+import { logDirectoryName } from "../log/kafka-files.ts";
+import { LeaderEpochs } from "../log/leader-epochs.ts";
+import type { SegmentState } from "../log/segment-state.ts";
+import type { EpochStart, LogFault } from "../log/types.ts";
+import type { BatchFraming, Disk } from "../ports.ts";
+import type { StoredFrame } from "../recovery/kept-batches.ts";
+import { type LogPlan, neededStored, ReplayPlan } from "../recovery/replay-plan.ts";
+import { WalFrameReader } from "./wal-frames.ts";
+
+/**
+ * The part of a log, below `endOffset`, that a checkpoint made durable and that has not changed since. Anything after
+ * it may be garbage, because recovery rewrites it from the journal.
+ */
+export interface CheckpointedLog {
+  readonly endOffset: number;
+  /** Oldest first. The last may extend past `endOffset`. */
+  readonly segments: readonly SegmentState[];
+  readonly epochs: readonly EpochStart[];
+  /** Replacements, oldest first, whose files may not have been renamed into place yet. */
+  readonly replacements: readonly Replacement[];
+}
+
+/** A log as the checkpoint and the journal describe it. */
+export interface StoredLog extends LogIdentity {
+  /** Absolute path of the log directory. */
+  readonly folder: string;
+  readonly logStartOffset: number;
+  /** Includes everything in the journal. */
+  readonly logEndOffset: number;
+  readonly vouched: CheckpointedLog;
+  /** Whether the journal has frames for this log after the checkpoint. */
+  readonly journaled: boolean;
+  /** Batches appended after the checkpoint that are stored only in segments. The journal holds their locations. */
+  readonly inPlace?: {
+    readonly at: { readonly folder: string; readonly logFolder: string; readonly stream: number };
+    readonly frames: readonly StoredFrame[];
+  };
+  /** Corruption that a node detected. If set, the log is quarantined. */
+  readonly fault: LogFault | null;
+}
+
+export interface StoredWal {
+  /** Sorted by directory name. Unreliable if `damage` is set. */
+  readonly logs: readonly StoredLog[];
+  /** Sequence number at which recovery starts to replay the journal. */
+  readonly replayFrom: number;
+  /** The logs in the checkpoint, by stream number. */
+  readonly names: ReadonlyMap<number, LogIdentity>;
+  /** Corruption in the checkpoint or the journal that prevents opening this WAL. */
+  readonly damage: CorruptionError | null;
+}
+
+/**
+ * Reads the checkpoint and the journal of a WAL without changing anything. Corruption is reported, not thrown.
+ *
+ * @throws The disk's error if a file cannot be read, including `ENOENT` after a concurrent rename.
+ */
+export function inspectWal(disk: Disk, directory: string, framing: BatchFraming): StoredWal {
+  let checkpoint: Checkpoint = EMPTY_CHECKPOINT;
+  let corruption: CorruptionError | null = null;
+  try {
+    checkpoint = readCheckpoint(disk, directory);
+  } catch (error) {
+    corruption = asCorruption(error);
+  }
+  const { replayFrom } = checkpoint;
+  const names = new Map<number, LogIdentity>(
+    checkpoint.entries.map(({ stream, topicId, topic, partition, folderName }) => {
+      return [stream, { topicId, topic, partition, folderName }];
+    }),
+  );
+  const plan = new ReplayPlan(checkpoint);
+  const ends = new Map(checkpoint.entries.map(({ stream, logEndOffset }) => [stream, logEndOffset]));
+  const reader = new WalFrameReader(framing, names);
+  const onFrame = (frame: JournalFrame): void => {
+    plan.see(frame);
+    moveEnd(ends, frame, { plan, reader });
+  };
+  try {
+    if (corruption === null)
+      scanJournal({ disk, directory: `${directory}/${JOURNAL_DIRECTORY}`, from: replayFrom }, onFrame);
+  } catch (error) {
+    corruption = asCorruption(error);
+  }
+  const logs = [...plan.logs.values()].map((log) => storedLog(log, { directory, endOffset: ends.get(log.stream)! }));
+  logs.sort((a, b) => (a.folder < b.folder ? -1 : 1));
+  return { logs, replayFrom, names, damage: corruption };
+}
+
+function asCorruption(error: unknown): CorruptionError {
+  if (error instanceof CorruptionError) return error;
+  throw error;
+}
+
+/** Updates a log's end offset as replaying this frame would. */
+function moveEnd(
+  ends: Map<number, number>,
+  frame: JournalFrame,
+  { plan, reader }: { plan: ReplayPlan; reader: WalFrameReader },
+): void {
+  const { stream, sequence } = frame;
+  const { frame: meaning } = reader.read(frame);
+  const log = plan.logs.get(stream);
+  if (log === undefined) return;
+  if (meaning.kind === "create" && !ends.has(stream)) ends.set(stream, meaning.startOffset);
+  if (meaning.kind === "reset" && sequence + 1 === log.applyFrom) ends.set(stream, meaning.offset);
+  if (sequence < log.applyFrom) return;
+  if (meaning.kind === "append") ends.set(stream, meaning.lastOffset + 1);
+  else if (meaning.kind === "truncate") ends.set(stream, Math.min(ends.get(stream)!, meaning.offset));
+}
+
+function storedLog(plan: LogPlan, { directory, endOffset }: { directory: string; endOffset: number }): StoredLog {
+  const { identity, logStartOffset, touched, fault } = plan;
+  const logDirectory = `${directory}/${logDirectoryName(identity)}`;
+  const frames = neededStored(plan);
+  return {
+    ...identity,
+    folder: logDirectory,
+    logStartOffset,
+    logEndOffset: endOffset,
+    vouched: checkpointedPartOf(plan),
+    journaled: touched,
+    fault,
+    ...(frames.length > 0 && {
+      inPlace: { at: { folder: directory, logFolder: logDirectory, stream: plan.stream }, frames },
+    }),
+  };
+}
+
+/** Returns the part of the checkpointed segments that recovery keeps. */
+function checkpointedPartOf(plan: LogPlan): CheckpointedLog {
+  const { entry, wipe, touched, stableOffset, logStartOffset, replacements } = plan;
+  if (entry === null || wipe || (touched && stableOffset <= logStartOffset)) {
+    return { endOffset: stableOffset, segments: [], epochs: [], replacements: [] };
+  }
+  const last = plan.segments.length - 1;
+  const segments = plan.segments
+    .filter((segment, at) => segment.endOffset > logStartOffset || at === last)
+    .filter(({ baseOffset }, at) => baseOffset < stableOffset || at === 0);
+  const epochs = new LeaderEpochs(entry.epochs);
+  if (stableOffset < entry.logEndOffset) epochs.truncateEnd(stableOffset);
+  return { endOffset: stableOffset, segments, epochs: epochs.entries, replacements };
+}

@@ -1,0 +1,23 @@
+import { existsSync, mkdirSync } from "node:fs";
+import { dirname } from "node:path";
+import { nodeDisk } from "./node-disk.ts";
+
+/**
+ * Creates a directory and any missing parents, and syncs them so that they survive a power failure.
+ *
+ * @param path An absolute path.
+ */
+export function createDurableDirectory(path: string): void {
+  if (existsSync(path)) return;
+  const parent = dirname(path);
+  createDurableDirectory(parent);
+  try {
+    // Avoid `recursive`: Node retries forever if the system reports ENOENT although the parent exists, as in /proc.
+    mkdirSync(path);
+  } catch (error) {
+    // Nodes that start together race to create the parent of their data directories.
+    const isCreatedConcurrently = (error as NodeJS.ErrnoException).code === "EEXIST" && existsSync(path);
+    if (!isCreatedConcurrently) throw error;
+  }
+  nodeDisk.syncFolderNow(parent);
+}

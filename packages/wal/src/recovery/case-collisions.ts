@@ -1,0 +1,43 @@
+import { logDirectoryName, PARTITION_METADATA, partitionMetadata, uniqueDirectoryName } from "../log/kafka-files.ts";
+import type { Disk } from "../ports.ts";
+import { asciiText } from "../text.ts";
+import type { LogPlan } from "./replay-plan.ts";
+
+/**
+ * Repairs a defect of earlier versions, which put topics that differ only in case into the same directory on a
+ * case-insensitive disk. The log that owns the directory keeps it. Each other log gets its own directory and is rebuilt
+ * from the journal. If the journal lacks some of its data, that log is quarantined.
+ */
+export function separateCaseCollisions(disk: Disk, directory: string, logs: readonly LogPlan[]): void {
+  const sharing = new Map<string, LogPlan[]>();
+  for (const log of logs) {
+    const key = logDirectoryName(log.identity).toLowerCase();
+    sharing.set(key, [...(sharing.get(key) ?? []), log]);
+  }
+  for (const colliding of sharing.values()) {
+    if (colliding.length < 2) continue;
+    const owner = colliding.find(({ identity }) =>
+      isOwnedBy(disk, `${directory}/${logDirectoryName(identity)}`, identity.topicId),
+    );
+    for (const other of colliding) {
+      if (other === (owner ?? colliding[0])) continue;
+      other.identity = {
+        ...other.identity,
+        folderName: uniqueDirectoryName(logDirectoryName(other.identity), other.stream),
+      };
+    }
+  }
+}
+
+function isOwnedBy(disk: Disk, directory: string, topicId: string): boolean {
+  const path = `${directory}/${PARTITION_METADATA}`;
+  if (!disk.exists(path)) return false;
+  const file = disk.open(path, "read");
+  try {
+    const bytes = new Uint8Array(file.size());
+    file.read(bytes, 0);
+    return asciiText(bytes) === asciiText(partitionMetadata(topicId));
+  } finally {
+    file.close();
+  }
+}

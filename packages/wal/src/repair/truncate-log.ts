@@ -1,0 +1,147 @@
+import {
+  CHECKPOINT_FILE,
+  type Checkpoint,
+  type CheckpointEntry,
+  encodeCheckpoint,
+  NEXT_CHECKPOINT_FILE,
+  readCheckpoint,
+} from "../checkpoint/checkpoint.ts";
+import { type DirectoryOption, directoryOf } from "../deprecated.ts";
+import { WalError } from "../errors.ts";
+import { inspectWal } from "../inspect/wal-directory.ts";
+import { LEADER_EPOCH_CHECKPOINT, leaderEpochCheckpoint, segmentFileName, snapshotOffset } from "../log/kafka-files.ts";
+import { LeaderEpochs } from "../log/leader-epochs.ts";
+import { copyFile } from "../move.ts";
+import type { BatchFraming, Disk } from "../ports.ts";
+import { writeFile } from "../write-file.ts";
+import type { TruncationPlan } from "./plan-truncation.ts";
+
+/** Subdirectory of the WAL for backups of truncated data. A log's own directory may be removed at any startup. */
+export const BACKUP_DIRECTORY = "damaged";
+
+export interface TruncationInit extends DirectoryOption {
+  readonly disk: Disk;
+  /** The WAL directory, which must not be open. */
+  readonly directory?: string;
+  readonly framing: BatchFraming;
+}
+
+/**
+ * Durably copies the data that a truncation will remove to `damaged/<topic>-<partition>/<segment>.log.<position>` in
+ * the WAL directory. Each file holds that segment's bytes from that position on.
+ *
+ * @returns The files that were written.
+ * @throws The disk's error. No partial copy is left behind.
+ */
+export function backUpTruncatedData(init: Omit<TruncationInit, "framing">, { log, lost }: TruncationPlan): string[] {
+  const { disk } = init;
+  const directory = directoryOf(init);
+  if (lost.length === 0) return [];
+  const parent = `${directory}/${BACKUP_DIRECTORY}`;
+  const target = `${parent}${log.folder.slice(log.folder.lastIndexOf("/"))}`;
+  const written: string[] = [];
+  disk.makeFolder(target);
+  try {
+    for (const { file, position } of lost) {
+      const path = freeName(disk, `${target}${file.slice(file.lastIndexOf("/"))}.${position}`);
+      written.push(path);
+      copyFile(disk, { from: file, position }, path);
+    }
+    for (const each of [target, parent, directory]) disk.syncFolderNow(each);
+  } catch (error) {
+    for (const path of written) disk.remove(path);
+    throw error;
+  }
+  return written;
+}
+
+/**
+ * Truncates a log as planned by {@link planTruncation} and lifts its quarantine.
+ *
+ * The commit point is the rename of the checkpoint, which defines the log end. The files are truncated afterwards. A
+ * crash therefore leaves the log either unchanged or truncated, and the next `Wal.open` sets aside any surplus data.
+ *
+ * @throws WalError `notAtRest` if the journal has frames for the log after the checkpoint. Open and close the WAL
+ * first.
+ * @throws CorruptionError if the checkpoint or the journal is corrupt. Nothing is changed.
+ */
+export function truncateLog(init: TruncationInit, plan: TruncationPlan): void {
+  const { disk, framing } = init;
+  const directory = directoryOf(init);
+  const { log, place, segments } = plan;
+  const stored = inspectWal(disk, directory, framing);
+  if (stored.damage) throw stored.damage;
+  const checkpoint = readCheckpoint(disk, directory);
+  const entry = checkpoint.entries.find(({ topicId, partition }) => {
+    return topicId === log.topicId && partition === log.partition;
+  });
+  const now = stored.logs.find(({ topicId, partition }) => topicId === log.topicId && partition === log.partition);
+  if (!entry || !now || now.journaled || entry.logEndOffset !== log.logEndOffset) {
+    throw new WalError("notAtRest", `the journal has changes to ${log.folder} that are not checkpointed`);
+  }
+  const epochs = new LeaderEpochs(entry.epochs);
+  epochs.truncateEnd(place.offset);
+  const truncated: CheckpointEntry = {
+    ...entry,
+    logStartOffset: Math.min(entry.logStartOffset, place.offset),
+    logEndOffset: place.offset,
+    epochs: epochs.entries,
+    segments,
+    fault: null,
+  };
+  removeStatesBeyond(disk, log.folder, place.offset);
+  // If the first segment is missing, create an empty one.
+  const first = `${log.folder}/${segmentFileName(segments[0]!.baseOffset, "log")}`;
+  if (!disk.exists(first)) writeFile(disk, first, new Uint8Array(0));
+  const epochsFile = `${log.folder}/${LEADER_EPOCH_CHECKPOINT}`;
+  writeFile(disk, `${epochsFile}.tmp`, leaderEpochCheckpoint(truncated.epochs));
+  disk.rename(`${epochsFile}.tmp`, epochsFile);
+  disk.syncFolderNow(log.folder);
+  replaceCheckpoint(disk, directory, {
+    ...checkpoint,
+    entries: checkpoint.entries.map((other) => (other === entry ? truncated : other)),
+  });
+  removeTruncatedData(disk, plan);
+}
+
+function removeTruncatedData(disk: Disk, { log, lost, segments }: TruncationPlan): void {
+  const kept = new Set(segments.map(({ baseOffset }) => `${log.folder}/${segmentFileName(baseOffset, "log")}`));
+  for (const { file, position } of lost) {
+    // The indexes are rebuilt from the remaining data.
+    for (const kind of ["index", "timeindex"]) disk.remove(file.replace(/log$/, kind));
+    if (kept.has(file)) truncate(disk, file, position);
+    else disk.remove(file);
+  }
+  disk.syncFolderNow(log.folder);
+}
+
+function truncate(disk: Disk, path: string, sizeBytes: number): void {
+  const file = disk.open(path, "open");
+  try {
+    file.truncate(sizeBytes);
+    file.datasyncNow();
+  } finally {
+    file.close();
+  }
+}
+
+/** Removes snapshots past the new end, which would look valid once the log grows back. */
+function removeStatesBeyond(disk: Disk, directory: string, offset: number): void {
+  for (const name of disk.list(directory)) {
+    const endOffset = snapshotOffset(name);
+    if (endOffset !== null && endOffset > offset) disk.remove(`${directory}/${name}`);
+  }
+}
+
+function replaceCheckpoint(disk: Disk, directory: string, checkpoint: Checkpoint): void {
+  const next = `${directory}/${NEXT_CHECKPOINT_FILE}`;
+  writeFile(disk, next, encodeCheckpoint(checkpoint));
+  disk.rename(next, `${directory}/${CHECKPOINT_FILE}`);
+  disk.syncFolderNow(directory);
+}
+
+function freeName(disk: Disk, wanted: string): string {
+  let path = wanted;
+  for (let count = 2; disk.exists(path); count++) path = `${wanted}-${count}`;
+  return path;
+}
