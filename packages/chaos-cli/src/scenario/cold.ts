@@ -50,7 +50,14 @@ async function run({ cluster, client, steps, run: name, signal }: RunContext): P
   const tookMs = performance.now() - restartedMs;
   steps.step(`restarted: all ready after ${ms(readyMs)}, first new ack after ${ms(tookMs)}`);
 
-  const committed = await client.committedOffset(topic, groupId);
+  // KafkaJS does not retry this request while the restarted coordinator is still loading its offsets.
+  const loaded = { what: "the group coordinator to load its offsets", timeoutMs: WARM_UP_MS_MAX, signal };
+  const committed = await waitFor(loaded, () =>
+    client.committedOffset(topic, groupId).catch((error: { type?: string }) => {
+      if (error.type === "GROUP_LOAD_IN_PROGRESS") return undefined;
+      throw error;
+    }),
+  );
   const termAfter = await largestTerm(cluster);
   const after = await cluster.waitForPartition(topic, leads(topic));
   const problems = [
