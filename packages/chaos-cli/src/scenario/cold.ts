@@ -52,12 +52,7 @@ async function run({ cluster, client, steps, run: name, signal }: RunContext): P
 
   // KafkaJS does not retry this request while the restarted coordinator is still loading its offsets.
   const loaded = { what: "the group coordinator to load its offsets", timeoutMs: WARM_UP_MS_MAX, signal };
-  const committed = await waitFor(loaded, () =>
-    client.committedOffset(topic, groupId).catch((error: { type?: string }) => {
-      if (error.type === "GROUP_LOAD_IN_PROGRESS") return undefined;
-      throw error;
-    }),
-  );
+  const committed = await waitFor(loaded, () => client.committedOffset(topic, groupId));
   const termAfter = await largestTerm(cluster);
   const after = await cluster.waitForPartition(topic, leads(topic));
   const problems = [
