@@ -7,7 +7,7 @@ const NAMED = BUG.test!;
 
 test("an injected bug fails the test that it names, but not other tests in that file", { tags: "long" }, () => {
   expect(failureOf({ ...BUG, test: NAMED })).toContain("AssertionError");
-  expect(failureOf({ ...BUG, test: { ...NAMED, name: "refuses a fenced member (KIP-841)" } })).toBeNull();
+  expect(failureOf({ ...BUG, test: { ...NAMED, name: "rejects a fenced member (KIP-841)" } })).toBeNull();
 });
 
 test("a missing test is an error", { tags: "long" }, () => {
