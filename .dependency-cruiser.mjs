@@ -2,17 +2,17 @@
  * The import rules of docs/internals/architecture.md. `scripts/architecture.mjs` runs them, and checks that modules
  * were actually read and that injected violations are detected.
  */
-const production = "\\.(test|bench)\\.ts$|/testing/|/fuzz/|/bench/|/test/|/tla/|/real-disk/|\\.config\\.ts$";
+const nonProduction = "\\.(test|bench)\\.ts$|/testing/|/fuzz/|/bench/|/test/|/tla/|/real-disk/|\\.config\\.ts$";
 
 /** Restricts a package to importing itself and the listed workspace packages. */
 function boundary(directory, mayImport) {
   const name = directory.split("/")[1];
   const allowed = [directory, ...mayImport.map((other) => `packages/${other}`)].join("|");
   return {
-    name: `room-${name}`,
+    name: `boundary-${name}`,
     comment: `${directory} may import only: ${mayImport.join(", ") || "no other package of this repository"}`,
     severity: "error",
-    from: { path: `^${directory}/`, pathNot: production },
+    from: { path: `^${directory}/`, pathNot: nonProduction },
     to: { path: "^(packages|apps)/", pathNot: `^(${allowed})/` },
   };
 }
@@ -20,10 +20,10 @@ function boundary(directory, mayImport) {
 /** Core packages depend only on their ports: no direct I/O, clock or process access. */
 const core = "^packages/(kafka-protocol|raft-core|wal|broker)/src/";
 /** Node.js adapters for the core's ports, each exported as a subpath of its package. */
-const forNode = "^packages/[^/]+/src/nodejs/";
+const nodeAdapters = "^packages/[^/]+/src/nodejs/";
 
 /** The broker's directories from top to bottom. Each may import only from those below it. */
-export const brokerFolders = [
+export const brokerLayers = [
   "nodejs",
   "inspect",
   "node",
@@ -48,26 +48,26 @@ const broker = "^packages/broker/src/";
 const brokerBase = ["ports\\.ts$", "monitoring-ports\\.ts$", "errors\\.ts$", "deprecated\\.ts$"];
 
 function below(directory, index) {
-  const allowed = [...brokerFolders.slice(index).map((name) => `${name}/`), ...brokerBase].join("|");
+  const allowed = [...brokerLayers.slice(index).map((name) => `${name}/`), ...brokerBase].join("|");
   return {
     name: `broker-${directory}`,
     comment: `${directory}/ may import only from broker directories below it`,
     severity: "error",
-    from: { path: `${broker}${directory}/`, pathNot: production },
+    from: { path: `${broker}${directory}/`, pathNot: nonProduction },
     to: { path: broker, pathNot: `${broker}(${allowed})` },
   };
 }
 
 export default {
   forbidden: [
-    ...brokerFolders.map(below),
+    ...brokerLayers.map(below),
     {
       name: "broker-base",
       comment:
         "ports.ts, monitoring-ports.ts and errors.ts are below all broker directories; add a new " +
         "directory to the layer order",
       severity: "error",
-      from: { path: broker, pathNot: `${production}|${broker}(index\\.ts$|(${brokerFolders.join("|")})/)` },
+      from: { path: broker, pathNot: `${nonProduction}|${broker}(index\\.ts$|(${brokerLayers.join("|")})/)` },
       to: { path: broker, pathNot: `${broker}(${brokerBase.join("|")})` },
     },
     boundary("packages/testkit", []),
@@ -93,36 +93,36 @@ export default {
       name: "transport-imports-types-only",
       comment: "transport-tcp carries the messages of raft-core and wal; it runs none of their code",
       severity: "error",
-      from: { path: "^packages/transport-tcp/src/", pathNot: production },
+      from: { path: "^packages/transport-tcp/src/", pathNot: nonProduction },
       to: { path: "^packages/(raft-core|wal)/", dependencyTypesNot: ["type-only"] },
     },
     {
       name: "wal-imports-raft-types-only",
       comment: "wal provides a log for Raft and runs none of raft-core's code",
       severity: "error",
-      from: { path: "^packages/wal/src/", pathNot: production },
+      from: { path: "^packages/wal/src/", pathNot: nonProduction },
       to: { path: "^packages/raft-core/", dependencyTypesNot: ["type-only"] },
     },
     {
       name: "core-without-node",
       comment: "core packages do I/O only through ports; their Node.js adapters are in nodejs/",
       severity: "error",
-      from: { path: core, pathNot: `${production}|${forNode}` },
+      from: { path: core, pathNot: `${nonProduction}|${nodeAdapters}` },
       to: { dependencyTypes: ["core"] },
     },
     {
       name: "core-without-its-adapters",
       severity: "error",
-      from: { path: core, pathNot: `${production}|${forNode}` },
-      to: { path: forNode },
+      from: { path: core, pathNot: `${nonProduction}|${nodeAdapters}` },
+      to: { path: nodeAdapters },
     },
     {
-      name: "one-door-to-sockets",
+      name: "sockets-only-through-port",
       comment: "transport-tcp uses sockets only through its port, so that simulations can replace them",
       severity: "error",
       from: {
         path: "^packages/transport-tcp/src/",
-        pathNot: `${production}|/(node-sockets|receive)\\.ts$|/src/secure/`,
+        pathNot: `${nonProduction}|/(node-sockets|receive)\\.ts$|/src/secure/`,
       },
       to: { path: "^(node:)?(net|tls)$" },
     },
@@ -137,7 +137,7 @@ export default {
     {
       name: "production-without-tests",
       severity: "error",
-      from: { path: "^(packages|apps)/[^/]+/src/", pathNot: production },
+      from: { path: "^(packages|apps)/[^/]+/src/", pathNot: nonProduction },
       to: { path: "\\.(test|bench)\\.ts$|/(fuzz|bench|real-disk)/" },
     },
   ],

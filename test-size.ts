@@ -1,7 +1,7 @@
-/** Set by `npm run prove tests`. */
+/** Set by `npm run verify tests`. */
 const isWhole = process.env.CHRONIK_WHOLE_TESTS === "1";
 
-/** Scales a run count: all runs in `npm run prove tests`, and a third of them in `npm test`. */
+/** Scales a run count: all runs in `npm run verify tests`, and a third of them in `npm test`. */
 export const runs = (whole: number): number => (isWhole ? whole : Math.ceil(whole / 3));
 
 /** Returns the scaled number of seeds, starting at 1. */

@@ -1,7 +1,7 @@
 import type { ViteUserConfig } from "vitest/config";
 
 /**
- * Slow tests that `npm test` skips and `npm run prove tests` runs: multi-process clusters, and tests of the
+ * Slow tests that `npm test` skips and `npm run verify tests` runs: multi-process clusters, and tests of the
  * verification tools.
  */
 export const LONG = [{ name: "long" }];

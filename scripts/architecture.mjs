@@ -4,7 +4,7 @@ import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join, relative } from "node:path";
 import { cruise } from "dependency-cruiser";
 import extractTSConfig from "dependency-cruiser/config-utl/extract-ts-config";
-import rules, { brokerFolders } from "../.dependency-cruiser.mjs";
+import rules, { brokerLayers } from "../.dependency-cruiser.mjs";
 import { root } from "./bootstrap.mjs";
 
 const MODULES_MIN = 50;
@@ -19,14 +19,14 @@ const mark = /^\s*SIMULATION: globalThis\.chronikSometimes\?\.\(""\);$/;
 process.chdir(root);
 const failures = [];
 
-const selfTest = await violationsIn("scripts/planted");
+const selfTest = await violationsIn("scripts/architecture-violations");
 for (const rule of [
-  ...brokerFolders.map((directory) => `broker-${directory}`),
+  ...brokerLayers.map((directory) => `broker-${directory}`),
   "broker-base",
   "core-without-node",
-  "room-raft-core",
+  "boundary-raft-core",
   "transport-imports-types-only",
-  "one-door-to-sockets",
+  "sockets-only-through-port",
   "no-cycles",
   "resolvable",
 ]) {
@@ -53,7 +53,7 @@ console.log(
 );
 
 async function violationsIn(...directories) {
-  const isSelfTest = directories[0] === "scripts/planted";
+  const isSelfTest = directories[0] === "scripts/architecture-violations";
   const ruleSet = isSelfTest ? retarget(rules) : rules;
   const result = await cruise(
     directories,
@@ -72,7 +72,9 @@ async function violationsIn(...directories) {
 /** Applies the same rules to the files with deliberate violations. */
 function retarget({ forbidden }) {
   return {
-    forbidden: forbidden.map((rule) => (rule.from.path ? { ...rule, from: { path: "^scripts/planted/" } } : rule)),
+    forbidden: forbidden.map((rule) =>
+      rule.from.path ? { ...rule, from: { path: "^scripts/architecture-violations/" } } : rule,
+    ),
   };
 }
 

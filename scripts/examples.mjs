@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { ensureInstalled, root, run } from "./bootstrap.mjs";
 import { checkDeployFiles } from "./examples/deploy.mjs";
-import { followFirstHour } from "./examples/first-hour.mjs";
+import { followFirstCluster } from "./examples/first-cluster.mjs";
 import { installFromGit } from "./examples/git.mjs";
 import { tryImage } from "./examples/image.mjs";
 import { followOperations } from "./examples/operations.mjs";
@@ -19,7 +19,7 @@ import { followTutorial } from "./examples/tutorial.mjs";
 
 const HELP = `npm run examples -- [--only <name>] [--confluent] [--keep]
 
-  --only <name>  Run one of vitest, jest, node-test, git, tutorial, first-hour, operations, security, image, deploy
+  --only <name>  Run one of vitest, jest, node-test, git, tutorial, first-cluster, operations, security, image, deploy
   --confluent    Also test @confluentinc/kafka-javascript. npm downloads its native addon from GitHub, or compiles
                  it in a few minutes with npm_config_build_from_source=true and CKJS_LINKING=dynamic
   --keep         Keep the working directories`;
@@ -36,7 +36,7 @@ try {
     ...exampleSteps({ directory, tarball, confluent: flags.confluent }),
     git: installFromGit,
     tutorial: followTutorial,
-    "first-hour": followFirstHour,
+    "first-cluster": followFirstCluster,
     operations: followOperations,
     security: followSecurity,
     image: tryImage,

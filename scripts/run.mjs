@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { ensureInstalled, root, run, toolEnvironment } from "./bootstrap.mjs";
 
-/** The checks of `npm run prove <name>`. Each has a command of the same name below. */
+/** The checks of `npm run verify <name>`. Each has a command of the same name below. */
 const checks = {
   "raft:fuzz": "Fuzz Raft groups with random faults, checking every invariant after each step",
   "raft:bugs": "Inject known bugs into Raft and verify that each is caught",
@@ -22,7 +22,7 @@ const checks = {
 };
 
 const [first, ...others] = process.argv.slice(2);
-const [command, ...rest] = first === "prove" && Object.hasOwn(checks, others[0] ?? "") ? others : [first, ...others];
+const [command, ...rest] = first === "verify" && Object.hasOwn(checks, others[0] ?? "") ? others : [first, ...others];
 const tsx = join(root, "node_modules/tsx/dist/cli.mjs");
 const turbo = (...tasks) => run("turbo", ["run", ...tasks, "--output-logs=errors-only", "--log-order=grouped"]);
 
@@ -128,8 +128,8 @@ const commands = {
     run("node", [join(root, "scripts/release-check/main.mjs"), ...rest]);
   },
   /** Reached if no known check is named. */
-  prove() {
-    console.log("npm run prove <name> -- [options], where <name> is one of");
+  verify() {
+    console.log("npm run verify <name> -- [options], where <name> is one of");
     for (const [name, what] of Object.entries(checks)) console.log(`  ${name.padEnd(15)}${what}`);
     if (rest.length === 0 || rest[0] === "--help") return;
     console.error(`unknown check ${rest[0]}`);
@@ -145,10 +145,10 @@ const commands = {
     runSource(programs[rest[0]], rest.slice(1));
   },
   console() {
-    foreground(join(root, "scripts/prove-console.mjs"), rest);
+    foreground(join(root, "scripts/verify-console.mjs"), rest);
   },
   tests() {
-    foreground(join(root, "scripts/prove-tests.mjs"), rest);
+    foreground(join(root, "scripts/verify-tests.mjs"), rest);
   },
   "raft:fuzz"() {
     foreground(tsx, ["packages/raft-core/fuzz/main.ts", ...rest]);
@@ -236,7 +236,7 @@ function simulator(...args) {
 }
 
 function storageChecks(...args) {
-  runSource("packages/simulator/src/proofs/main.ts", args);
+  runSource("packages/simulator/src/verification/main.ts", args);
 }
 
 function runSource(file, args, nodeFlags = []) {

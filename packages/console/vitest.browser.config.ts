@@ -1,7 +1,7 @@
 import { defineConfig } from "vitest/config";
 import { baseConfig } from "../../vitest.base.ts";
 
-/** Tests in a real browser: `npm run prove console`. */
+/** Tests in a real browser: `npm run verify console`. */
 export default defineConfig({
   ...baseConfig,
   test: {

@@ -3,7 +3,7 @@ import { parseArgs } from "node:util";
 
 /** The parsed command line. */
 export interface Arguments {
-  readonly mode: "fuzz" | "planted" | "hashes" | "help";
+  readonly mode: "fuzz" | "bugs" | "hashes" | "help";
   readonly from: number;
   /** Undefined: as many as `minutes` allow. */
   readonly seeds: number | undefined;
@@ -84,7 +84,7 @@ export function parseArguments(argv: readonly string[]): Arguments {
   const seed = values.seed === undefined ? undefined : integer("seed", values.seed, 0, SEED_MAX);
   const seeds = values.minutes === undefined ? integer("seeds", values.seeds ?? `${fallback}`, 1, SEED_MAX) : undefined;
   return {
-    mode: values.help ? "help" : planted ? "planted" : hashes ? "hashes" : "fuzz",
+    mode: values.help ? "help" : planted ? "bugs" : hashes ? "hashes" : "fuzz",
     from: seed ?? integer("from", values.from ?? "1", 0, SEED_MAX),
     seeds: seed === undefined ? seeds : 1,
     seed,

@@ -1,8 +1,8 @@
 import { fileURLToPath } from "node:url";
-import { bundle, hunt, plantAll, WorkerPool } from "@chronik/testkit/proofs";
+import { bundle, checkBugs, detectBug, WorkerPool } from "@chronik/testkit/verification";
 import type { SeedOptions, SeedResult } from "../test/simulation/run-seed.ts";
 import type { Arguments } from "./arguments.ts";
-import { INJECTED_BUGS, NOT_INJECTABLE } from "./planted-bugs.ts";
+import { INJECTED_BUGS, NOT_INJECTABLE } from "./injected-bugs.ts";
 import { Tally } from "./tally.ts";
 import { timeline } from "./timeline.ts";
 import type { SeedJob, SeedReply } from "./worker.ts";
@@ -26,8 +26,8 @@ export async function fuzz(args: Arguments): Promise<number> {
 /** Injects each bug and prints whether it was caught. Returns the exit code. */
 export async function injectBugs(args: Arguments): Promise<number> {
   const options = seedOptionsOf(args);
-  const code = await plantAll(INJECTED_BUGS, args, (bug) =>
-    hunt<SeedJob, SeedReply>(bug, {
+  const code = await checkBugs(INJECTED_BUGS, args, (bug) =>
+    detectBug<SeedJob, SeedReply>(bug, {
       worker: WORKER,
       tasks: Array.from({ length: args.seeds! }, (_, at) => ({ seed: args.from + at, options })),
       taskMsMax: SEED_MS_MAX,

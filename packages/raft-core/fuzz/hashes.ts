@@ -1,5 +1,5 @@
 import { spawn } from "node:child_process";
-import { bundle } from "@chronik/testkit/proofs";
+import { bundle } from "@chronik/testkit/verification";
 import type { Arguments } from "./arguments.ts";
 import { seedOptionsOf, WORKER } from "./fuzz.ts";
 import type { HashesJob } from "./worker.ts";

@@ -19,7 +19,7 @@ async function main(argv: readonly string[]): Promise<number> {
     case "help":
       console.log(planted ? BUGS_HELP : FUZZ_HELP);
       return 0;
-    case "planted":
+    case "bugs":
       return injectBugs(wanted);
     case "hashes":
       return hashes(wanted);

@@ -1,7 +1,7 @@
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { bundle } from "@chronik/testkit/proofs";
+import { bundle } from "@chronik/testkit/verification";
 import { expect, test } from "vitest";
-import { READ_BUGS } from "../fuzz/planted/reads.ts";
+import { READ_BUGS } from "../fuzz/injected-bugs/reads.ts";
 import type { runSeed as RunSeed } from "./simulation/run-seed.ts";
 
 /*

@@ -5,9 +5,9 @@
 import { parseArgs } from "node:util";
 import { SeededRandom } from "@chronik/testkit";
 import type { TraceEvent } from "../src/index.ts";
+import { INJECTED_NAMES, recordInjected } from "./injected-bugs.ts";
 import { findJar, findJava, MissingTool } from "./java.ts";
 import { MUTATIONS, mutate } from "./mutations.ts";
-import { INJECTED_NAMES, recordInjected } from "./planted.ts";
 import { record, SCENARIOS } from "./scenarios.ts";
 import { checkModel, type Tools, validate } from "./tlc.ts";
 import type { TraceData } from "./trace-module.ts";

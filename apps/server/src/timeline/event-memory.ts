@@ -1,6 +1,6 @@
 import type { Clock, ClusterEvent, LogFields } from "@chronik/broker";
 import type { TimelineEvent, TimelineKind } from "@chronik/console/timeline";
-import { eventText, type ReportedEvent, withEnds } from "@chronik/console/timeline/told";
+import { eventText, type ReportedEvent, withEnds } from "@chronik/console/timeline/reported-events";
 
 /** A limit per kind, so that a night of ISR changes does not evict earlier elections. */
 export const EVENTS_PER_KIND_MAX = 2000;

@@ -17,8 +17,8 @@ const SOURCES: Readonly<Record<string, string>> = {
   "raft:tla": "packages/raft-core/tla/main.ts",
   sim: "packages/simulator/src/command/flags.ts",
   "sim:bugs": "packages/simulator/src/command/flags.ts",
-  "wal:bitflip": "packages/simulator/src/proofs/flags.ts",
-  "wal:crash": "packages/simulator/src/proofs/flags.ts",
+  "wal:bitflip": "packages/simulator/src/verification/flags.ts",
+  "wal:crash": "packages/simulator/src/verification/flags.ts",
   "wal:disk": "apps/server/real-disk/main.ts",
 };
 
@@ -47,7 +47,7 @@ export class Commands {
     const behind = args.slice(args.indexOf("--") + 1);
     if (args[0] === "start") return args.includes("--") ? chronikProblems(this.#chronik, behind) : [];
     // A proof is a script of its own, too.
-    if (args[0] === "run" && args[1] === "prove" && args[2] !== undefined) args.splice(1, 1);
+    if (args[0] === "run" && args[1] === "verify" && args[2] !== undefined) args.splice(1, 1);
     const script = args[0] === "run" ? args[1] : args[0] === "test" ? "test" : undefined;
     if (script === undefined) return [];
     if (!Object.hasOwn(this.#scripts, script)) return [`there is no npm run ${script}`];

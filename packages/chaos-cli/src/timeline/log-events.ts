@@ -1,4 +1,4 @@
-import { eventText, type ReportedEvent } from "@chronik/console/timeline/told";
+import { eventText, type ReportedEvent } from "@chronik/console/timeline/reported-events";
 
 type Fields = Readonly<Record<string, string>>;
 

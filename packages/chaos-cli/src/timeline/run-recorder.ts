@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Timeline, TimelineEvent, TimelineSeries } from "@chronik/console/timeline";
 import { highestOf, ratesOf, type Sample, stepsOf } from "@chronik/console/timeline/measure";
-import { byTime, mergeReports, type ReportedEvent, withEnds } from "@chronik/console/timeline/told";
+import { byTime, mergeReports, type ReportedEvent, withEnds } from "@chronik/console/timeline/reported-events";
 import type { NodeFate } from "../cluster.ts";
 import type { Report } from "../report.ts";
 import { eventsOfLog } from "./log-events.ts";

@@ -1,8 +1,8 @@
 /* The simulator's command-line entry point. See `--help`. */
 import { readFileSync } from "node:fs";
 import { ReportFile } from "@chronik/console/timeline/report-file";
-import { bundle, WorkerPool } from "@chronik/testkit/proofs";
-import { runPlantedBugs } from "../planted/run.ts";
+import { bundle, WorkerPool } from "@chronik/testkit/verification";
+import { runInjectedBugs } from "../injected-bugs/run.ts";
 import { generate } from "../scenario/generate.ts";
 import type { Outcome } from "../scenario/outcome.ts";
 import type { Plan } from "../scenario/plan.ts";
@@ -36,7 +36,7 @@ async function main(args: readonly string[]): Promise<number> {
     case "seeds":
       return runSeeds(command.work);
     case "bugs":
-      return runPlantedBugs(command);
+      return runInjectedBugs(command);
     case "one":
       return runOne(command);
   }

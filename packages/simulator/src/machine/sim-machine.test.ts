@@ -142,7 +142,7 @@ describe("SimMachine", () => {
 
   it("reports exceptions from its program", () => {
     const { machine, thrown, queue } = makeMachine();
-    machine.plant({ on: "write", code: "EIO" });
+    machine.injectDiskFault({ on: "write", code: "EIO" });
     machine.start();
     queue.runFor(1);
     expect(thrown).toMatchObject([{ code: "EIO" }]);
@@ -192,7 +192,7 @@ describe("SimMachine", () => {
     const { machine, queue } = makeMachine();
     machine.start();
     expect(machine.storageWasFaulty).toBe(false);
-    const lift = machine.plant({ on: "read", code: "EIO" });
+    const lift = machine.injectDiskFault({ on: "read", code: "EIO" });
     lift();
     lift();
     expect(machine.storageWasFaulty).toBe(true);
@@ -200,7 +200,7 @@ describe("SimMachine", () => {
     expect(machine.storageWasFaulty).toBe(false);
     machine.start();
     queue.runFor(2);
-    machine.plant({ on: "write", lost: true })();
+    machine.injectDiskFault({ on: "write", lost: true })();
     machine.kill();
     expect(machine.storageWasFaulty).toBe(true);
     machine.wipe();

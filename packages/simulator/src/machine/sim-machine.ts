@@ -72,7 +72,7 @@ export class SimMachine {
   readonly id: number;
   readonly clock: SimClock;
   readonly device: LatencyDevice;
-  /** Exposed for fault injection; see also {@link plant}. */
+  /** Exposed for fault injection; see also {@link injectDiskFault}. */
   readonly disk: SimDisk;
   readonly #init: SimMachineInit;
   readonly #random: SeededRandom;
@@ -222,7 +222,7 @@ export class SimMachine {
    * Injects a disk fault and returns a function that removes it. The node may fail fatally while the fault is active
    * and for the rest of that incarnation. If the fault leaves corrupt bytes, this applies until the disk is replaced.
    */
-  plant(fault: DiskFault): () => void {
+  injectDiskFault(fault: DiskFault): () => void {
     const lift = this.disk.plant(fault);
     const lasts = fault.on === "write" && !("code" in fault);
     this.#storageWasFaulty = true;

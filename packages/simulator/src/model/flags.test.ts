@@ -22,7 +22,7 @@ test("budget flags override the bounds of the scopes", () => {
 });
 
 test("parses --planted and --help", () => {
-  expect(parseModelFlags(["--planted", "--only", "KIP"])).toMatchObject({ mode: "planted", only: "KIP" });
+  expect(parseModelFlags(["--planted", "--only", "KIP"])).toMatchObject({ mode: "bugs", only: "KIP" });
   expect(parseModelFlags(["--help"]).mode).toBe("help");
 });
 

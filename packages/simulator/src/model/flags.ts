@@ -7,8 +7,8 @@ import { SCOPES } from "./scopes.ts";
 export class FlagError extends Error {}
 
 export interface ModelFlags {
-  readonly mode: "help" | "scopes" | "planted";
-  /** Substring filter for scope names, or for bug names in `planted` mode. */
+  readonly mode: "help" | "scopes" | "bugs";
+  /** Substring filter for scope names, or for bug names in `bugs` mode. */
   readonly only: string;
   /** Overrides of the scopes' budgets. */
   readonly budgets: Partial<Record<Budget, number>>;
@@ -59,7 +59,7 @@ export function parseModelFlags(args: readonly string[]): ModelFlags {
   const minutes = Number(values.minutes ?? MINUTES_DEFAULT);
   if (!(minutes > 0)) throw new FlagError(`--minutes takes a number above 0, not "${values.minutes}"`);
   return {
-    mode: values.help ? "help" : planted ? "planted" : "scopes",
+    mode: values.help ? "help" : planted ? "bugs" : "scopes",
     only: values.only ?? "",
     budgets,
     minutes,

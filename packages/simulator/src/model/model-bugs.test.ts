@@ -1,10 +1,10 @@
-import { plant } from "@chronik/testkit/proofs";
+import { injectBug } from "@chronik/testkit/verification";
 import { expect, test } from "vitest";
 import { MODEL_BUGS } from "./model-bugs.ts";
 import { scopeNamed } from "./scopes.ts";
 
 test.each(MODEL_BUGS)("the bug can be injected: $name", (bug) => {
-  expect(plant(bug).size).toBe(1);
+  expect(injectBug(bug).size).toBe(1);
   expect(scopeNamed(bug.scope).what).not.toBe("");
 });
 

@@ -1,7 +1,7 @@
-import type { PlantedBug } from "@chronik/testkit/proofs";
+import type { InjectedBug } from "@chronik/testkit/verification";
 
 /** A bug that exploring a given scope must find. */
-export interface ModelBug extends PlantedBug {
+export interface ModelBug extends InjectedBug {
   /** The name of the scope. */
   readonly scope: string;
 }

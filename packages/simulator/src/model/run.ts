@@ -1,5 +1,5 @@
 import { fileURLToPath } from "node:url";
-import { bundle, type PlantedBug, plantAll, WorkerPool } from "@chronik/testkit/proofs";
+import { bundle, checkBugs, type InjectedBug, WorkerPool } from "@chronik/testkit/verification";
 import type { Bounds } from "./bounds.ts";
 import type { Exploration } from "./explore.ts";
 import type { ModelFlags } from "./flags.ts";
@@ -54,8 +54,8 @@ export async function runScopes({ only, budgets, minutes, jobs }: ModelFlags): P
 }
 
 /** Injects each bug and prints the result. Returns exit code 0 if all were detected. */
-export function runPlanted({ minutes, ...order }: ModelFlags): Promise<number> {
-  return plantAll(MODEL_BUGS, order, async ({ scope, ...bug }) => {
+export function runModelBugs({ minutes, ...order }: ModelFlags): Promise<number> {
+  return checkBugs(MODEL_BUGS, order, async ({ scope, ...bug }) => {
     const found = await exploreWith(bug, scopeNamed(scope).bounds, minutes);
     const end =
       found.violation?.rule ?? (found.complete ? "not found in any state" : "not found within the time limit");
@@ -64,7 +64,7 @@ export function runPlanted({ minutes, ...order }: ModelFlags): Promise<number> {
 }
 
 /** Runs an exploration in a worker process, optionally with an injected bug. */
-export async function exploreWith(bug: PlantedBug | undefined, bounds: Bounds, minutes: number): Promise<Exploration> {
+export async function exploreWith(bug: InjectedBug | undefined, bounds: Bounds, minutes: number): Promise<Exploration> {
   const { file, remove } = await bundle(WORKER, { openFields: true, bug });
   const waiting = [taskOf(bounds, minutes)];
   const results: Exploration[] = [];

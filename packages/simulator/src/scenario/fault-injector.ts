@@ -218,7 +218,7 @@ export class FaultInjector {
             : fault.on === "datasync" && random.chance(0.5)
               ? { forgets: true as const }
               : {};
-        return machine.plant({ on: fault.on, code: "EIO", ...how });
+        return machine.injectDiskFault({ on: fault.on, code: "EIO", ...how });
       }
       case "diskFull":
         machine.limitFreeBytes(fault.freeBytes, fault);

@@ -1,7 +1,13 @@
 import type { ClusterEvent } from "@chronik/broker";
 import type { Timeline, TimelineEvent, TimelineSeries } from "@chronik/console/timeline";
 import { highestOf, ratesOf, type Sample, stepsOf } from "@chronik/console/timeline/measure";
-import { byTime, eventText, mergeReports, type ReportedEvent, withEnds } from "@chronik/console/timeline/told";
+import {
+  byTime,
+  eventText,
+  mergeReports,
+  type ReportedEvent,
+  withEnds,
+} from "@chronik/console/timeline/reported-events";
 import type { ClusterHooks } from "../cluster/sim-cluster.ts";
 import type { History } from "../history/index.ts";
 import type { Death } from "../machine/sim-process.ts";

@@ -10,7 +10,7 @@ import { gather } from "../../../transport-tcp/src/gather.ts";
 import { encodeHello, type Hello } from "../../../transport-tcp/src/handshake.ts";
 import { encodeRaftMessage } from "../../../transport-tcp/src/raft-codec.ts";
 import { encodeReplicationMessage } from "../../../transport-tcp/src/replication-codec.ts";
-import { sampleDirectory } from "../../src/proofs/bitflip-sample.ts";
+import { sampleDirectory } from "../../src/verification/bitflip-sample.ts";
 import { COMMANDS, HELLO, RAFT_MESSAGES, REPLICATION_MESSAGES } from "./samples.ts";
 
 /** The writes to the recorded data directory. They use only features that every release can read. */

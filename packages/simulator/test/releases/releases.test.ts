@@ -14,8 +14,8 @@ import { FrameReader } from "../../../transport-tcp/src/frame-reader.ts";
 import { decodeHello } from "../../../transport-tcp/src/handshake.ts";
 import { decodeRaftMessage } from "../../../transport-tcp/src/raft-codec.ts";
 import { decodeReplicationMessage } from "../../../transport-tcp/src/replication-codec.ts";
-import { checkCorruption } from "../../src/proofs/bitflip-check.ts";
-import { sampleDirectory } from "../../src/proofs/bitflip-sample.ts";
+import { checkCorruption } from "../../src/verification/bitflip-check.ts";
+import { sampleDirectory } from "../../src/verification/bitflip-sample.ts";
 import { encodeSamples, proposalOf, type RecordedFormats, sampleImage, WRITTEN } from "./formats.ts";
 import { COMMANDS, HELLO, RAFT_MESSAGES, REPLICATION_MESSAGES } from "./samples.ts";
 

@@ -1,0 +1,18 @@
+import type { InjectedBug as SourceBug } from "@chronik/testkit/verification";
+import type { FaultKind } from "../scenario/fault-plan.ts";
+
+/** A source mutation that removes one safeguard, and how to detect it. */
+export interface InjectedBug extends SourceBug {
+  /** The only fault kind that exposes the bug. The seeds then use only this kind. */
+  readonly fault?: FaultKind;
+  /**
+   * Number of seeds to try for a bug that needs several rare events, unless the command line overrides it. Default:
+   * `SEEDS_MAX`.
+   */
+  readonly seedsMax?: number;
+  /**
+   * The test that must fail, for a bug that random seeds are unlikely to trigger. `file` is relative to the repository
+   * root.
+   */
+  readonly test?: { readonly file: string; readonly name: string };
+}

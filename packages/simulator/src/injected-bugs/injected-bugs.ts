@@ -1,0 +1,11 @@
+import { BROKER_BUGS } from "./broker-bugs.ts";
+import type { InjectedBug } from "./injected-bug.ts";
+import { STORAGE_BUGS } from "./storage-bugs.ts";
+import { TESTED_BUGS } from "./tested-bugs.ts";
+
+/**
+ * One entry for each way to lose, duplicate or reorder records. The simulator must detect each of them; otherwise a
+ * passing run says nothing about that safeguard. The bugs are text replacements in a copy of the source, so the
+ * packages contain no switches for them.
+ */
+export const INJECTED_BUGS: readonly InjectedBug[] = [...STORAGE_BUGS, ...BROKER_BUGS, ...TESTED_BUGS];

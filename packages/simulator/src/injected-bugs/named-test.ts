@@ -1,0 +1,52 @@
+import { spawnSync } from "node:child_process";
+import { fileURLToPath } from "node:url";
+import type { InjectedBug } from "./injected-bug.ts";
+
+const ROOT = fileURLToPath(new URL("../../../..", import.meta.url));
+const CONFIG = fileURLToPath(new URL("vitest.injected-bug.ts", import.meta.url));
+const VITEST = fileURLToPath(new URL("../../../../node_modules/vitest/vitest.mjs", import.meta.url));
+
+/**
+ * Injects a bug and runs the test that it names. Returns the failure message, or null if the test passes.
+ *
+ * @throws {Error} if the test does not exist or cannot run.
+ */
+export function failureOf(bug: InjectedBug & Required<Pick<InjectedBug, "test">>): string | null {
+  const { file, name } = bug.test;
+  const pattern = name.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");
+  const args = [VITEST, "run", file, "-t", pattern, "--config", CONFIG, "--root", ROOT, "--reporter", "json"];
+  const { stdout, stderr } = spawnSync(process.execPath, args, {
+    cwd: ROOT,
+    encoding: "utf8",
+    env: { ...process.env, CHRONIK_INJECTED_BUG: bug.name },
+    maxBuffer: 64 * 1024 * 1024,
+  });
+  const report = readReport(stdout);
+  if (report === null) throw new Error(`the test for "${bug.name}" could not run: ${stderr.slice(-2000)}`);
+  if (report.numPassedTests + report.numFailedTests === 0) throw new Error(`${file} has no test "${name}"`);
+  const failed = report.testResults.flatMap(({ assertionResults }) => assertionResults).find(isFailed);
+  return failed === undefined ? null : (failed.failureMessages[0]?.split("\n")[0] ?? "it failed");
+}
+
+interface Assertion {
+  readonly status: string;
+  readonly failureMessages: readonly string[];
+}
+
+interface Report {
+  readonly numPassedTests: number;
+  readonly numFailedTests: number;
+  readonly testResults: readonly { readonly assertionResults: readonly Assertion[] }[];
+}
+
+function isFailed({ status }: Assertion): boolean {
+  return status === "failed";
+}
+
+function readReport(text: string): Report | null {
+  try {
+    return JSON.parse(text.slice(text.indexOf("{"))) as Report;
+  } catch {
+    return null;
+  }
+}

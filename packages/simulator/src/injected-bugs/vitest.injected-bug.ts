@@ -1,0 +1,22 @@
+/** Vitest configuration that injects the bug named by an environment variable. */
+
+import { defineConfig } from "vitest/config";
+import { baseConfig } from "../../../../vitest.base.ts";
+import { injectBug } from "../../../testkit/src/verification/inject-bug.ts";
+import { INJECTED_BUGS } from "./injected-bugs.ts";
+
+const bug = INJECTED_BUGS.find(({ name }) => name === process.env.CHRONIK_INJECTED_BUG);
+if (bug === undefined) throw new Error("CHRONIK_INJECTED_BUG is not the name of an injected bug");
+const mutated = injectBug(bug);
+
+export default defineConfig({
+  ...baseConfig,
+  test: { ...baseConfig.test, include: ["packages/*/{src,test}/**/*.test.ts"], env: { CHRONIK_WHOLE_TESTS: "1" } },
+  plugins: [
+    {
+      name: "injected bug",
+      enforce: "pre",
+      transform: (_, id) => mutated.get(id),
+    },
+  ],
+});

@@ -1,0 +1,3 @@
+import { violations } from "./clock.ts";
+
+export const cycle = violations;

@@ -1,0 +1,52 @@
+// Follows docs/operations/first-cluster.md exactly, except that the server comes from the packed tarball and all ports
+// are free ones.
+import { mkdirSync, readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { globalEnvironment } from "./command.mjs";
+import { followPage } from "./follow.mjs";
+import { TARBALL_IN_DOCS } from "./pack.mjs";
+import { freePorts } from "./ports.mjs";
+
+/** Kafka, Raft and admin ports. */
+const PORTS_OF_PAGE = ["9092", "9093", "9094", "9192", "9193", "9194", "9292", "9293", "9294"];
+
+export async function followFirstCluster({ steps, directory, tarball, root }) {
+  const project = join(directory, "first-cluster");
+  mkdirSync(project);
+  const ports = await freePorts(PORTS_OF_PAGE.length);
+  await steps.try("first-cluster: docs/operations/first-cluster.md, word by word", async () => {
+    try {
+      await followPage({
+        page: join(root, "docs/operations/first-cluster.md"),
+        project,
+        environment: globalEnvironment(directory),
+        toOwn: (code) => exchange(code, PORTS_OF_PAGE, ports).replaceAll(TARBALL_IN_DOCS, tarball),
+        asOnPage: (output) => exchange(output, ports, PORTS_OF_PAGE),
+      });
+    } catch (error) {
+      throw new Error(`${error.message}\n${logs(project)}`);
+    } finally {
+      killNodes(project);
+    }
+  });
+}
+
+function exchange(text, from, to) {
+  return text.replaceAll(/\b\d{4,5}\b/g, (number) => to[from.indexOf(number)] ?? number);
+}
+
+/** Kills nodes that are still running because the page was not completed. */
+function killNodes(project) {
+  for (const name of readdirSync(project).filter((file) => file.endsWith(".pid"))) {
+    try {
+      process.kill(Number(readFileSync(join(project, name), "utf8")), "SIGKILL");
+    } catch {
+      // The process has already exited.
+    }
+  }
+}
+
+function logs(project) {
+  const names = readdirSync(project).filter((file) => file.endsWith(".log"));
+  return names.map((name) => `${name}:\n${readFileSync(join(project, name), "utf8").slice(-3000)}`).join("\n");
+}

@@ -1,7 +1,0 @@
-// Deliberate violations: scripts/architecture.mjs must detect each of these imports. Nothing else reads this directory.
-import { readFileSync } from "node:fs";
-import * as wal from "../../packages/wal/src/ports.ts";
-import { cycle } from "./cycle.ts";
-import { missing } from "./missing.ts";
-
-export const planted = [readFileSync, missing, cycle, wal];

@@ -1,3 +1,0 @@
-import { planted } from "./clock.ts";
-
-export const cycle = planted;
