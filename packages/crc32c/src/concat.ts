@@ -7,10 +7,10 @@ import { POLYNOMIAL_REVERSED } from "./slicing.ts";
  */
 
 /**
- * `moves[k * 128 + at * 16 + four]` is the result of advancing over 2^k zero bytes a CRC whose only nonzero nibble is
- * `four`, at nibble position `at` (0 is the least significant).
+ * `advanceTable[k * 128 + at * 16 + nibble]` is a CRC after advancing over 2^k zero bytes. The CRC before that has the
+ * value `nibble` at nibble position `at` (0 is the least significant) and is zero elsewhere.
  */
-const moves = buildMoves();
+const advanceTable = buildAdvanceTable();
 
 /**
  * Returns the CRC-32C of two concatenated parts from their CRCs, without reading their bytes. Takes about 0.1 µs for
@@ -22,14 +22,14 @@ const moves = buildMoves();
  * @returns An unsigned 32-bit integer.
  */
 export function crc32cConcat(first: number, second: number, secondBytes: number): number {
-  let moved = first;
+  let advanced = first;
   for (let left = secondBytes, k = 0; left > 0; left >>>= 1, k++) {
-    if (left & 1) moved = move(moves, k * 128, moved);
+    if (left & 1) advanced = advance(advanceTable, k * 128, advanced);
   }
-  return (moved ^ second) >>> 0;
+  return (advanced ^ second) >>> 0;
 }
 
-function move(table: Int32Array, from: number, crc: number): number {
+function advance(table: Int32Array, from: number, crc: number): number {
   return (
     table[from + (crc & 15)]! ^
     table[from + 16 + ((crc >>> 4) & 15)]! ^
@@ -42,7 +42,7 @@ function move(table: Int32Array, from: number, crc: number): number {
   );
 }
 
-function buildMoves(): Int32Array {
+function buildAdvanceTable(): Int32Array {
   const built = new Int32Array(32 * 128);
   for (let bit = 0; bit < 32; bit++) {
     let crc = 1 << bit;
@@ -51,13 +51,13 @@ function buildMoves(): Int32Array {
   }
   for (let k = 1; k < 32; k++) {
     const [once, twice] = [(k - 1) * 128, k * 128];
-    for (let bit = 0; bit < 32; bit++) setBit(built, twice, bit, move(built, once, move(built, once, 1 << bit)));
+    for (let bit = 0; bit < 32; bit++) setBit(built, twice, bit, advance(built, once, advance(built, once, 1 << bit)));
   }
   return built;
 }
 
 /** XORs the advanced value of a single-bit CRC into every table entry that has that bit set. */
-function setBit(table: Int32Array, from: number, bit: number, moved: number): void {
+function setBit(table: Int32Array, from: number, bit: number, advanced: number): void {
   const entries = from + (bit >>> 2) * 16;
-  for (let four = 0; four < 16; four++) if ((four >>> (bit & 3)) & 1) table[entries + four]! ^= moved;
+  for (let nibble = 0; nibble < 16; nibble++) if ((nibble >>> (bit & 3)) & 1) table[entries + nibble]! ^= advanced;
 }

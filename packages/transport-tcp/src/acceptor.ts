@@ -185,10 +185,10 @@ export class Acceptor {
     }
     let hasResponded = false;
     // Copy, because the frame is a view of the receive buffer and the handler may retain the request.
-    this.#handlers.onQuestion(new Uint8Array(request), (respond) => {
+    this.#handlers.onQuestion(new Uint8Array(request), (response) => {
       if (hasResponded || frames.isClosed) return;
       hasResponded = true;
-      frames.write([encodeResponse(respond)]);
+      frames.write([encodeResponse(response)]);
       frames.end();
     });
     return false;
@@ -227,11 +227,11 @@ export class Acceptor {
     if (hello.acceptorNodeId !== nodeId) return "wrongNode";
     if (!this.#isPeer(hello.nodeId)) return "unknownNode";
     if (this.#context.registeredIncarnations.get(hello.nodeId) === hello.incarnation) return null;
-    const incumbents = this.#connectionsOfOtherProcess(hello);
+    const existing = this.#connectionsOfOtherProcess(hello);
     // The connections may be half-open after a power loss. A rebooted machine responds to the ping with a reset, so
     // that the dialer's next attempt succeeds without waiting for the ping timeout.
-    for (const { socket } of incumbents) socket.ping();
-    return incumbents.length > 0 ? "superseded" : null;
+    for (const { socket } of existing) socket.ping();
+    return existing.length > 0 ? "superseded" : null;
   }
 
   #connectionsOfOtherProcess({ nodeId, incarnation }: Hello): IncomingConnection[] {
@@ -249,7 +249,7 @@ export class Acceptor {
       // A joining node may connect just before this node learns of it. It logs a warning itself if that persists.
       const level = reason === "unknownNode" ? "info" : "warn";
       const why = reason === "superseded" ? "another process with this node id is still connected" : reason;
-      this.#log(level, `refused ${who} at ${address} (${why})`, { reason, address });
+      this.#log(level, `rejected ${who} at ${address} (${why})`, { reason, address });
     }
     this.#handlers.onRefused({ direction: "incoming", node, address, reason });
   }

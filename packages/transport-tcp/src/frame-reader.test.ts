@@ -93,7 +93,7 @@ describe("FrameReader", () => {
   test.each([
     ["a length too small for the preamble", [0, 0, 0, 3, 1, 0, 0, 0]],
     ["a header longer than the frame", [0, 0, 0, 8, 1, 0, 0, 5]],
-  ])("refuses %s", (_, bytes) => {
+  ])("rejects %s", (_, bytes) => {
     const { reader, got } = readerOf();
     expect(reader.push(Uint8Array.from(bytes))?.code).toBe("protocolViolation");
     expect(got).toEqual([]);

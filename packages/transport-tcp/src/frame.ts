@@ -6,7 +6,7 @@
  *      0     4  length of all that follows, big-endian
  *      4     1  frame type
  *      5     3  length of the header, big-endian
- *      8        header: one protobuf message, which one the frame type says
+ *      8        header: one protobuf message, determined by the frame type
  *               payload: raw bytes up to the end of the frame
  * ```
  *

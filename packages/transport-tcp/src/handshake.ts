@@ -116,7 +116,7 @@ export function encodeRefusal(reason: RefusalReason): Frame {
 export function decodeRefusal(header: Uint8Array): RefusalReason {
   const { reason } = decode(() => chronik.peer.v1.Refusal.decode(header));
   const name = (Object.keys(REASON_CODES) as RefusalReason[]).find((key) => REASON_CODES[key] === reason);
-  if (name === undefined) throw violation(`refused for reason ${reason}`);
+  if (name === undefined) throw violation(`unknown rejection reason ${reason}`);
   return name;
 }
 
@@ -155,7 +155,7 @@ function applicationOf(fields: {
   directoryId?: string | null;
   directoryStarts?: number | null;
 }) {
-  const directoryStarts = naturalOf(fields.directoryStarts ?? 0, "count of starts");
+  const directoryStarts = naturalOf(fields.directoryStarts ?? 0, "start count");
   return { featureLevel: fields.featureLevel ?? 0, directoryId: fields.directoryId ?? "", directoryStarts };
 }
 

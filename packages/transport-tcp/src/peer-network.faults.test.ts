@@ -20,13 +20,13 @@ describe("a peer that dies", () => {
     expect(a.network.replication.send(2, acknowledge(1))).toBe(false);
     expect(a.network.status()[0]!.reachable).toBe(false);
 
-    const reborn = await nodeOf({ nodeId: 2, port: b.port, incarnation: 201 });
-    introduce(a, reborn);
-    await eventually(() => a.canReach(2) && reborn.canReach(1));
+    const restarted = await nodeOf({ nodeId: 2, port: b.port, incarnation: 201 });
+    introduce(a, restarted);
+    await eventually(() => a.canReach(2) && restarted.canReach(1));
     expect(a.connections.at(-1)).toMatchObject({ state: "up", incarnation: 201 });
     expect(a.writable).toEqual([2]);
     a.network.raft.send(heartbeat(1, 2));
-    await eventually(() => reborn.raft.length === 1);
+    await eventually(() => restarted.raft.length === 1);
   });
 
   test("is detected immediately when its connection is reset, as by a killed process", async () => {

@@ -53,7 +53,7 @@ describe("an acceptor", () => {
     expect(node.connections).toEqual([]);
     expect(node.refusals).toHaveLength(3);
     expect(node.refusals[0]).toMatchObject({ direction: "incoming", node: hello.nodeId, reason });
-    expect(node.logged(/refused node/)).toHaveLength(1);
+    expect(node.logged(/rejected node/)).toHaveLength(1);
     expect(node.network.refusals).toBe(3);
   });
 
@@ -64,7 +64,7 @@ describe("an acceptor", () => {
       const peer = await join(acceptorNodeId);
       await eventually(() => peer.isClosed || peer.isWelcome);
     }
-    expect(node.logged(/refused node 2/)).toHaveLength(2);
+    expect(node.logged(/rejected node 2/)).toHaveLength(2);
   });
 
   test("does not wait forever for a rejected client to disconnect", async () => {
@@ -144,7 +144,7 @@ describe("a dialer", () => {
     introduce(a, b);
     await eventually(() => a.refusals.length >= 4 && b.refusals.length >= 4);
     expect(a.logged(/rejected the connection: it belongs to another cluster/)).toHaveLength(2);
-    expect(a.logged(/refused node 2 .*wrongCluster/)).toHaveLength(1);
+    expect(a.logged(/rejected node 2 .*wrongCluster/)).toHaveLength(1);
     expect(a.connections).toEqual([]);
   });
 

@@ -57,15 +57,15 @@ export class PeerRequests {
     for (const connection of [...this.#open]) connection.destroy(error);
   }
 
-  #connect(address: PeerAddress, isKept: boolean): RequestConnection {
+  #connect(address: PeerAddress, keepAlive: boolean): RequestConnection {
     const connection: RequestConnection = new RequestConnection(this.#context, {
       address,
-      isKept,
+      keepAlive,
       onFree: () => this.#freed(connection, keyOf(address)),
       onClosed: () => this.#closed(connection, keyOf(address)),
     });
     this.#open.add(connection);
-    if (isKept) this.#kept.add(connection);
+    if (keepAlive) this.#kept.add(connection);
     return connection;
   }
 

@@ -87,7 +87,7 @@ const REASON_OF = new Map<number, Reason>(Object.entries(REASONS).map(([reason, 
 
 function reasonOf(code: number | null | undefined): Reason {
   const reason = REASON_OF.get(code ?? 0);
-  if (reason === undefined) throw violation(`refused for reason ${code}`);
+  if (reason === undefined) throw violation(`unknown rejection reason ${code}`);
   return reason;
 }
 

@@ -31,7 +31,7 @@ export interface PeerRequest {
 export interface RequestConnectionOptions {
   readonly address: PeerAddress;
   /** Whether to keep the connection open for further requests. */
-  readonly isKept: boolean;
+  readonly keepAlive: boolean;
   /** The connection is free for the next request. Called before `done` of the previous one. */
   readonly onFree: () => void;
   readonly onClosed: () => void;
@@ -84,7 +84,7 @@ export class RequestConnection {
 
   #firstFrames(request: Uint8Array) {
     const { clusterId } = this.#context.identity;
-    const { isKept: moreFollow } = this.#options;
+    const { keepAlive: moreFollow } = this.#options;
     if (!moreFollow || request.byteLength <= FIRST_REQUEST_BYTES_MAX) {
       return [encodeRequest(clusterId, request, { moreFollow })];
     }
@@ -108,7 +108,7 @@ export class RequestConnection {
     const response = new Uint8Array(payload);
     this.#request = null;
     this.#cancelTimer();
-    if (this.#options.isKept && isMoreWelcome(header)) this.#options.onFree();
+    if (this.#options.keepAlive && acceptsMoreRequests(header)) this.#options.onFree();
     else this.destroy(new TransportError("closed", "request completed"));
     request.done(response);
   }
@@ -123,7 +123,7 @@ export class RequestConnection {
 }
 
 /** A response with an unreadable header is still valid, but ends the connection. */
-function isMoreWelcome(header: Uint8Array): boolean {
+function acceptsMoreRequests(header: Uint8Array): boolean {
   try {
     return decodeResponse(header);
   } catch {

@@ -1,7 +1,7 @@
 /*
  * Benchmarks the WAL on the local disk against a bare loop of writes and syncs:
  *
- *   npm run bench -- wal [--only text] [--rounds 5] [--folder path] [--json]
+ *   npm run bench -- wal [--only text] [--rounds 5] [--directory path] [--json]
  *
  * Measures the built package (`dist`) with the server's file system adapter. `--only` selects the measurements whose
  * printed name contains the text.
@@ -20,6 +20,8 @@ const { values } = parseArgs({
   options: {
     only: { type: "string", default: "" },
     rounds: { type: "string", default: "5" },
+    directory: { type: "string" },
+    // Deprecated alias of --directory.
     folder: { type: "string", default: tmpdir() },
     json: { type: "boolean", default: false },
     help: { type: "boolean", default: false },
@@ -30,10 +32,10 @@ const HELP = `npm run bench -- wal [options]
 
 Measure durable appends against a bare write-and-sync loop on the same disk, recovery time, and event loop delay.
 
-  --only <text>      measurements whose name contains it, e.g. "64 KiB"
-  --rounds <n>       measured rounds, each paired with a bare-loop round (default 5)
-  --folder <path>    directory on the disk to measure; needs up to 4 GB (default: the temporary directory)
-  --json             one JSON document instead of the table`;
+  --only <text>         measurements whose name contains it, e.g. "64 KiB"
+  --rounds <n>          measured rounds, each paired with a bare-loop round (default 5)
+  --directory <path>    directory on the disk to measure; needs up to 4 GB (default: the temporary directory)
+  --json                one JSON document instead of the table`;
 
 const KiB = 1024;
 const MiB = 1024 * KiB;
@@ -123,7 +125,7 @@ async function run(): Promise<void> {
     console.log(`Node ${environment.node}, ${environment.cores} × ${environment.cpu}; median (min–max)`);
   for (const [name, measure] of chosen) {
     const load = loadavg()[0]!;
-    const directory = mkdtempSync(join(values.folder, "chronik-bench-"));
+    const directory = mkdtempSync(join(values.directory ?? values.folder, "chronik-bench-"));
     try {
       const { found, lines } = await measure(directory, rounds);
       measurements.push({ name, load, found });

@@ -1,8 +1,19 @@
-import { describe, expect, test } from "vitest";
+import { describe, expect, expectTypeOf, test } from "vitest";
 import { framing, makeBatch } from "../test/kafka-batch.ts";
 import { makeMachine } from "../test/rig.ts";
-import type { DirectoryOption } from "./deprecated.ts";
-import { inspectJournal, inspectLog, Journal, Wal } from "./index.ts";
+import type { DirectoryOption } from "./directory-option.ts";
+import {
+  type CutInit,
+  inspectJournal,
+  inspectLog,
+  Journal,
+  type JournalInit,
+  type JournalInspection,
+  type LogInspection,
+  Wal,
+  type WalInit,
+} from "./index.ts";
+import type { DurableRaftLogOptions } from "./raft/index.ts";
 
 const KEY = { topicId: "0".repeat(32), partition: 0 };
 
@@ -39,7 +50,24 @@ describe("the deprecated folder option", () => {
     expect(ports.disk.list("/data")).toEqual(["new"]);
   });
 
-  test("or directory must be given", () => {
+  test("is a required string in the released option types", () => {
+    type Released = WalInit | JournalInit | JournalInspection | LogInspection | CutInit | DurableRaftLogOptions;
+    expectTypeOf<Released["folder"]>().toEqualTypeOf<string>();
+    const init: WalInit = { ...setUp().ports, folder: "/data/wal" };
+    Wal.open(init);
+    expect(init.disk.exists(init.folder)).toBe(true);
+  });
+
+  test("is required if directory is not set", () => {
     expect(() => setUp().open({})).toThrow('the "directory" option is missing');
   });
+});
+
+test("the deprecated farewell property returns the shutdown marker", () => {
+  const { ports, scheduler, open } = setUp();
+  open({ directory: "/data/wal" }).close(() => {}, "stopped");
+  Journal.open({ ...ports, directory: "/data/journal" }, () => {}).close(() => {}, Uint8Array.of(7));
+  scheduler.drain();
+  expect(open({ directory: "/data/wal" }).farewell).toBe("stopped");
+  expect(Journal.open({ ...ports, directory: "/data/journal" }, () => {}).farewell).toEqual(Uint8Array.of(7));
 });

@@ -16,7 +16,7 @@ function create(fixture: WalFixture, topic: string, topicId: string): PartitionL
 /** Returns the fill character of a log's only record. */
 const fillOf = (log: PartitionLog | undefined) => String.fromCharCode(readAll(log!)[0]!.bytes.at(-1)!);
 
-const foldersOf = (fixture: WalFixture) => fixture.disk.list(WAL_DIRECTORY).filter((name) => /-\d/.test(name));
+const directoriesOf = (fixture: WalFixture) => fixture.disk.list(WAL_DIRECTORY).filter((name) => /-\d/.test(name));
 
 describe("topics whose names differ only in case", () => {
   test("keep their records separate on a case-insensitive disk, across every kind of restart", () => {
@@ -27,7 +27,7 @@ describe("topics whose names differ only in case", () => {
     const read = () => ["a", "b"].map((id) => fillOf(fixture.wal.partition({ topicId: ID(id), partition: 0 })));
     create(fixture, "Orders", ID("a"));
     create(fixture, "orders", ID("b"));
-    expect(foldersOf(fixture)).toEqual(["Orders-0", "orders-0.2"]);
+    expect(directoriesOf(fixture)).toEqual(["Orders-0", "orders-0.2"]);
     expect(read()).toEqual(["O", "o"]);
     fixture.kill();
     expect(read()).toEqual(["O", "o"]);
@@ -47,7 +47,7 @@ describe("topics whose names differ only in case", () => {
     const fixture = new WalFixture();
     create(fixture, "Orders", ID("a"));
     create(fixture, "orders", ID("b"));
-    expect(foldersOf(fixture)).toEqual(["Orders-0", "orders-0"]);
+    expect(directoriesOf(fixture)).toEqual(["Orders-0", "orders-0"]);
   });
 
   test("that an earlier version put in one directory no longer overwrite each other", () => {
@@ -77,7 +77,7 @@ describe("names of 249 characters, Kafka's maximum", () => {
     fixture.wal.deletePartition({ topicId: ID("a"), partition: 0 });
     create(fixture, topic, ID("b"));
     fixture.scheduler.advance(60_000);
-    expect(foldersOf(fixture)).toEqual([`${topic}-0`]);
+    expect(directoriesOf(fixture)).toEqual([`${topic}-0`]);
     expect(fixture.faults).toEqual([]);
   });
 
@@ -99,7 +99,7 @@ describe("directories from a container image, which cannot be renamed", () => {
     fixture.wal.deletePartition({ topicId: ID("a"), partition: 0 });
     expect(fillOf(create(fixture, "orders", ID("b")))).toBe("o");
     fixture.scheduler.advance(60_000);
-    expect(foldersOf(fixture)).toEqual(["orders-0"]);
+    expect(directoriesOf(fixture)).toEqual(["orders-0"]);
     expect(fixture.faults).toEqual([]);
   });
 

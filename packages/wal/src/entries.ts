@@ -36,7 +36,7 @@ export interface NewEntry {
   readonly leaderEpoch?: number;
 }
 
-/** The `WalInit.framing` for logs of batches created by {@link entryBatch}. */
+/** The `OpenWalOptions.framing` for logs of batches created by {@link entryBatch}. */
 export const entryFraming: BatchFraming = {
   headerBytes: HEADER_BYTES,
   frame: frameAt,

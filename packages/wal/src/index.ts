@@ -1,11 +1,14 @@
 export * from "./adopt/index.ts";
 export { replaceFile } from "./checkpoint/replace-file.ts";
-export type { DirectoryOption } from "./deprecated.ts";
 export {
+  adoptedFolder,
   type BatchPlace,
   DamageError,
   type DamagePlace,
+  type JournalInit,
+  type WalInit,
 } from "./deprecated.ts";
+export type { DirectoryOption } from "./directory-option.ts";
 export { entriesIn, entryBatch, entryFraming, type LogEntry, type NewEntry } from "./entries.ts";
 export {
   CorruptionError,
@@ -17,7 +20,7 @@ export {
 export type { LogIdentity } from "./frames.ts";
 export * from "./inspect/index.ts";
 export { Journal } from "./journal/journal.ts";
-export type { JournalAppend, JournalInit } from "./journal/journal-init.ts";
+export type { JournalAppend, OpenJournalOptions } from "./journal/journal-init.ts";
 export type { JournalOptions } from "./journal/options.ts";
 export type { JournalFrame } from "./journal/scan.ts";
 export type { AppendAhead } from "./log/append-ahead.ts";
@@ -44,5 +47,5 @@ export * from "./repair/index.ts";
 export * from "./replication/index.ts";
 export type { RetainedCopy } from "./retained/retained-copy.ts";
 export { inspectRetained } from "./retained/retained-logs.ts";
-export { type NewPartition, Wal, type WalInit, type WalStats } from "./wal.ts";
+export { type NewPartition, type OpenWalOptions, Wal, type WalStats } from "./wal.ts";
 export type { WalOptions } from "./wal-options.ts";

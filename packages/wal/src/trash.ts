@@ -35,22 +35,22 @@ export class Trash {
     // An earlier directory with this name may still await removal.
     const nameOf = (name: string, count: number) =>
       deletedDirectoryName(name, count === 0 ? `${stream}` : `${stream}.${count}`);
-    const doomed = unusedDirectory(this.#disk, directory, nameOf);
+    const renamed = unusedDirectory(this.#disk, directory, nameOf);
     try {
-      this.#disk.rename(directory, doomed);
+      this.#disk.rename(directory, renamed);
     } catch (error) {
       if ((error as { code?: unknown }).code !== "EXDEV") throw error;
       // A directory from a container image cannot be renamed. Remove it now, so that its name can be reused.
       for (const name of this.#disk.list(directory)) this.#disk.remove(`${directory}/${name}`);
       return this.#disk.remove(directory);
     }
-    this.add(doomed);
+    this.add(renamed);
   }
 
   /** Queues a directory for removal. */
   add(directory: string): void {
     this.#directories.push(directory);
-    this.#plan();
+    this.#schedule();
   }
 
   /** Stops. The remaining directories are removed after the next startup. */
@@ -61,7 +61,7 @@ export class Trash {
     this.#delays.clear();
   }
 
-  #plan(): void {
+  #schedule(): void {
     if (this.#directories.length + this.#empty.length > 0) this.#next ??= this.#timers.set(0, () => this.#step());
   }
 
@@ -69,34 +69,35 @@ export class Trash {
   #step(): void {
     this.#next = null;
     const empty = this.#empty.shift();
-    if (empty !== undefined) this.#removing(empty, () => this.#disk.remove(empty));
+    if (empty !== undefined) this.#tryRemove(empty, () => this.#disk.remove(empty));
     const directory = this.#directories.peek();
     if (directory !== undefined) {
-      this.#removing(directory, () => {
+      this.#tryRemove(directory, () => {
         const name = this.#disk.list(directory)[0];
         if (name === undefined) this.#removeAfterDelay(this.#directories.shift()!);
         else this.#disk.remove(`${directory}/${name}`);
       });
     }
-    this.#plan();
+    this.#schedule();
   }
 
   #removeAfterDelay(directory: string): void {
     const delay = this.#timers.set(EMPTY_DIRECTORY_DELAY_MS, () => {
       this.#delays.delete(delay);
       this.#empty.push(directory);
-      this.#plan();
+      this.#schedule();
     });
     this.#delays.add(delay);
   }
 
-  #removing(directory: string, work: () => void): void {
+  #tryRemove(directory: string, work: () => void): void {
     try {
       work();
     } catch (error) {
       if (this.#directories.peek() === directory) this.#directories.shift();
       const { message } = error as Error;
       this.#log("warn", "cannot remove the directory of a deleted partition; the next startup will retry", {
+        directory,
         folder: directory,
         error: message,
       });

@@ -2,12 +2,12 @@ import { describe, expect, test } from "vitest";
 import { concatenated, makeBatch } from "../test/kafka-batch.ts";
 import { segmentFile, TOPIC_ID, WalFixture } from "../test/wal-fixture.ts";
 import { readAll, SMALL, WAL_DIRECTORY } from "../test/wal-rig.ts";
-import type { WalInit } from "./wal.ts";
+import type { OpenWalOptions } from "./wal.ts";
 
 const rejection = (code: string) => expect.objectContaining({ code });
 
 /** Ten batches of 100 bytes in two segments: offsets 0 to 6 and 7 to 9. */
-function tenBatches(init: Partial<WalInit> = {}): WalFixture {
+function tenBatches(init: Partial<OpenWalOptions> = {}): WalFixture {
   const fixture = new WalFixture(init);
   const log = fixture.create();
   for (let count = 0; count < 10; count++) fixture.append(log, { payloadBytes: 39 });

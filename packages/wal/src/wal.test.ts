@@ -147,8 +147,8 @@ describe("partitions", () => {
       ["deleted", null],
     ]);
     fixture.scheduler.advance(10);
-    const doomed = fixture.disk.list(WAL_DIRECTORY).filter((name) => name.startsWith("topic"));
-    expect(doomed.map((name) => fixture.disk.list(`${WAL_DIRECTORY}/${name}`))).toEqual([[]]);
+    const renamed = fixture.disk.list(WAL_DIRECTORY).filter((name) => name.startsWith("topic"));
+    expect(renamed.map((name) => fixture.disk.list(`${WAL_DIRECTORY}/${name}`))).toEqual([[]]);
     fixture.scheduler.advance(5_000);
     expect(fixture.disk.list(WAL_DIRECTORY)).toEqual(["checkpoint", "checkpoint.next", "journal"]);
     fixture.kill();
@@ -211,21 +211,21 @@ describe("partitions", () => {
   });
 });
 
-describe("the farewell message", () => {
+describe("the shutdown marker", () => {
   test("comes from the previous incarnation only", () => {
     const fixture = new WalFixture();
-    expect(fixture.wal.farewell).toBeNull();
+    expect(fixture.wal.shutdownMarker).toBeNull();
     fixture.wal.close(fixture.outcomes.done("close"), "first");
     fixture.settle();
     fixture.cutPower(1);
-    expect(fixture.wal.farewell).toBe("first");
+    expect(fixture.wal.shutdownMarker).toBe("first");
     // This incarnation wrote only its resume frame.
     fixture.cutPower(2);
-    expect(fixture.wal.farewell).toBeNull();
+    expect(fixture.wal.shutdownMarker).toBeNull();
     fixture.close();
     fixture.settle();
     fixture.kill();
-    expect(fixture.wal.farewell).toBe("");
+    expect(fixture.wal.shutdownMarker).toBe("");
   });
 
   test("is absent if the power fails before everything is durable", () => {
@@ -234,7 +234,7 @@ describe("the farewell message", () => {
     fixture.append(log, { records: 1 });
     fixture.wal.close(fixture.outcomes.done("close"), "hasty");
     fixture.cutPower(3);
-    expect([fixture.outcomes.names, fixture.wal.farewell]).toEqual([[], null]);
+    expect([fixture.outcomes.names, fixture.wal.shutdownMarker]).toEqual([[], null]);
   });
 });
 
@@ -268,22 +268,22 @@ describe("appends", () => {
     const fixture = new WalFixture();
     const log = fixture.create();
     const good = [makeBatch({ baseOffset: 0, records: 2 }), makeBatch({ baseOffset: 2 })];
-    const rotten = concatenated(good);
-    rotten[rotten.length - 1]! ^= 1;
-    log.appendAsFollower(rotten, fixture.outcomes.done("rotten"));
+    const corrupt = concatenated(good);
+    corrupt[corrupt.length - 1]! ^= 1;
+    log.appendAsFollower(corrupt, fixture.outcomes.done("corrupt"));
     log.appendAsFollower(concatenated(good).subarray(0, 100), fixture.outcomes.done("torn"));
     log.appendAsFollower(new Uint8Array(0), fixture.outcomes.done("empty"));
     expect(fixture.outcomes.calls).toEqual([]);
     log.appendAsFollower(concatenated(good), fixture.outcomes.done("good"));
     fixture.settle();
-    for (const name of ["rotten", "torn", "empty"]) {
+    for (const name of ["corrupt", "torn", "empty"]) {
       expect(fixture.outcomes.errorOf(name), name).toMatchObject({ code: "badBatch" });
     }
     expect(fixture.outcomes.errorOf("good")).toBeNull();
     expect(fixture.offsets(log)).toEqual([0, 2]);
   });
 
-  test("are durable only when the journal says so", () => {
+  test("are durable only when the journal reports it", () => {
     const fixture = new WalFixture();
     const log = fixture.create();
     fixture.append(log, { records: 2 });

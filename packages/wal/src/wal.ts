@@ -1,6 +1,6 @@
 import { NEXT_CHECKPOINT_FILE } from "./checkpoint/checkpoint.ts";
 import { Checkpointer, type LogRecord, makeNextCheckpointFile } from "./checkpoint/checkpointer.ts";
-import { type DirectoryOption, directoryOf } from "./deprecated.ts";
+import { type DirectoryOption, directoryOf } from "./directory-option.ts";
 import { startFailure, WalError } from "./errors.ts";
 import type { LogIdentity } from "./frames.ts";
 import type { Journal } from "./journal/journal.ts";
@@ -28,7 +28,7 @@ import { asciiBytes, asciiText } from "./text.ts";
 import { Trash } from "./trash.ts";
 import { type WalOptions, walOptions } from "./wal-options.ts";
 
-export interface WalInit extends DirectoryOption {
+export interface OpenWalOptions extends DirectoryOption {
   readonly disk: Disk;
   /** Absolute path of the WAL directory. Created if missing. Its parent must exist and be durable. */
   readonly directory?: string;
@@ -81,9 +81,14 @@ export interface WalStats {
 /**
  * The write-ahead log of one node. It owns one journal shared by all partitions and one log per partition, recovers
  * them at startup, and runs the checkpoints that make journaled data durable in the logs.
+ *
+ * An append is durable once the journal is synced, so one sync covers any number of partitions. The segments are synced
+ * later, by a checkpoint, which then releases the journal files that it covers. After a crash, recovery replays the
+ * journal from the last checkpoint. Large appends can bypass the journal: they are synced "in place" in their segment,
+ * and the journal records only their location.
  */
 export class Wal {
-  readonly #init: WalInit;
+  readonly #init: OpenWalOptions;
   readonly #directory: string;
   readonly #options: WalOptions;
   readonly #context: SegmentContext;
@@ -104,7 +109,7 @@ export class Wal {
   readonly #awaitingFiles: LogsAwaitingFiles;
   #nextStream: number;
   readonly #inPlace: InPlace;
-  /** See `Recovered`. */
+  /** Sequence number of the last in-place frame that recovery found, or 0 if there was none. */
   readonly #lastStored: number;
   #bytesAtCheckpoint = 0;
   #deletions = 0;
@@ -121,7 +126,7 @@ export class Wal {
    * Batches that do not fit in their segments wait in memory instead. All files are closed, nothing is lost, and the
    * same call succeeds once there is space.
    */
-  static open(init: WalInit): Wal {
+  static open(init: OpenWalOptions): Wal {
     try {
       return new Wal(init);
     } catch (error) {
@@ -129,7 +134,7 @@ export class Wal {
     }
   }
 
-  private constructor(init: WalInit) {
+  private constructor(init: OpenWalOptions) {
     this.#init = init;
     this.#options = walOptions(init.options);
     this.#log = init.log ?? (() => {});
@@ -168,7 +173,7 @@ export class Wal {
         options: this.#options.journal,
         onFailure: (error) => init.onFailure(error),
         onDiskFull: () => this.#onJournalFull(),
-        onRefused: () => this.#blocked.refused(),
+        onRefused: () => this.#blocked.onRejected(),
         onGroup: () => this.#onGroup(),
         places: this.#inPlace,
       },
@@ -195,13 +200,13 @@ export class Wal {
       stateSnapshotBytes: this.#options.stateSnapshotBytes,
       log: this.#log,
     });
-    this.#tidy();
+    this.#finishStartup();
     this.#retained.load((key) => this.#records.has(keyOf(key)));
     pool.syncsNow = false;
     // Logs with batches that recovery had no space for report the full disk, and are retried from now on.
     for (const { log } of recovered.records) if (log.hasBacklog) log.retry();
     if (recovered.replayed) this.#startCheckpoint();
-    this.#planCheckpoint();
+    this.#scheduleCheckpoint();
   }
 
   /** Whether the caller should throttle appends. At twice this backlog, appends are rejected. */
@@ -221,7 +226,7 @@ export class Wal {
 
   /**
    * Whether the next startup needs in-place frames, whose batches older versions would discard. Exact once the WAL is
-   * closed. See `WalInit.beforeInPlace`.
+   * closed. See `OpenWalOptions.beforeInPlace`.
    */
   get namesPlaces(): boolean {
     const last = Math.max(this.#inPlace.lastSequence, this.#lastStored);
@@ -230,9 +235,14 @@ export class Wal {
   }
 
   /** The message passed to the previous {@link close}, or null after a kill or power failure. */
+  get shutdownMarker(): string | null {
+    const { shutdownMarker } = this.#journal;
+    return shutdownMarker === null ? null : asciiText(shutdownMarker);
+  }
+
+  /** @deprecated Use `shutdownMarker`. */
   get farewell(): string | null {
-    const { farewell } = this.#journal;
-    return farewell === null ? null : asciiText(farewell);
+    return this.shutdownMarker;
   }
 
   /** The logs of all partitions, in no particular order. */
@@ -255,11 +265,11 @@ export class Wal {
     this.#requireOpen();
     const { topicId, topic, partition: number, logStartOffset = 0 } = partition;
     if (!/^[0-9a-f]{32}$/.test(topicId)) throw new RangeError(`illegal topic id: ${topicId}`);
-    const isThere = this.#names.has(partition);
-    if (isThere || this.#records.has(keyOf(partition))) {
+    const isNameTaken = this.#names.has(partition);
+    if (isNameTaken || this.#records.has(keyOf(partition))) {
       throw new WalError(
         "partitionExists",
-        `${topic}-${number}, or a partition with topic id ${topicId}, exists already`,
+        `${topic}-${number}, or a partition with topic id ${topicId}, already exists`,
       );
     }
     const contents = { logStartOffset, logEndOffset: logStartOffset, epochs: [], coveredEndOffset: logStartOffset };
@@ -327,18 +337,18 @@ export class Wal {
    * Rejects further operations, makes accepted ones durable, writes a checkpoint, and closes all files. If the
    * checkpoint exceeds `closingCheckpointMsMax`, the next startup replays the journal instead.
    *
-   * @param farewell An ASCII message that is available as {@link farewell} after reopening.
+   * @param shutdownMarker An ASCII message that is available as {@link shutdownMarker} after reopening.
    * @throws WalError `closed` if already called.
    */
-  close(done: Done, farewell = ""): void {
+  close(done: Done, shutdownMarker = ""): void {
     this.#requireOpen();
     this.#closing = true;
     this.#checkpointTimer?.cancel();
     this.#blocked.close();
-    for (const { log } of this.#records.values()) log.refuse();
+    for (const { log } of this.#records.values()) log.rejectOperations();
     this.#checkpointer.stateSnapshotBytes = 0;
     const { closingCheckpointMsMax } = this.#options;
-    const timeout = this.#init.timers.set(closingCheckpointMsMax, () => this.#checkpointer.giveUp());
+    const timeout = this.#init.timers.set(closingCheckpointMsMax, () => this.#checkpointer.abort());
     this.checkpoint((error) => {
       timeout.cancel();
       if (error)
@@ -352,7 +362,7 @@ export class Wal {
         this.#awaitingFiles.close();
         for (const { log } of this.#records.values()) log.close();
         done(closeError);
-      }, asciiBytes(farewell));
+      }, asciiBytes(shutdownMarker));
     });
   }
 
@@ -390,7 +400,7 @@ export class Wal {
     return {
       journal,
       retained: this.#retained,
-      syncFolder: (directory, done) => syncDirectory(this.#init, directory, done),
+      syncDirectory: (directory, done) => syncDirectory(this.#init, directory, done),
       faulted: (log, error) => this.#onFault(log, error),
       blocked: (log) => (log.awaitsFile ? this.#awaitingFiles : this.#blocked).add(log),
       admitBlocked: (log, sizeBytes) => this.#awaitingFiles.admit(log, sizeBytes),
@@ -410,7 +420,7 @@ export class Wal {
     if (!this.#closing) this.#init.onPartitionFault?.(log, error);
   }
 
-  /** A checkpoint frees journal files for reuse. */
+  /** Starts a checkpoint, which frees journal files for reuse. */
   #onJournalFull(): void {
     if (!this.#closing && !this.#checkpointer.running) this.#startCheckpoint();
   }
@@ -424,8 +434,8 @@ export class Wal {
   /** Removes recovery's copies once a checkpoint covers their batches. */
   #removeKept(): void {
     if (this.#lastStored === 0) return;
-    const behind = [...this.#records.values()].filter(({ neededFrom }) => neededFrom <= this.#lastStored);
-    const needed = new Set(behind.map(({ log }) => log.stream));
+    const uncovered = [...this.#records.values()].filter(({ neededFrom }) => neededFrom <= this.#lastStored);
+    const needed = new Set(uncovered.map(({ log }) => log.stream));
     try {
       removeKept({ disk: this.#init.disk, directory: this.#directory }, (stream) => needed.has(stream));
     } catch (error) {
@@ -440,15 +450,15 @@ export class Wal {
     this.checkpoint((error) => {
       // A full disk is already reported, and the retries would flood the log.
       if (!error || this.failure || this.diskFull) return;
-      this.#log("warn", "a checkpoint failed; the journal grows", { error: error.message });
+      this.#log("warn", "a checkpoint failed; the journal keeps growing until one succeeds", { error: error.message });
     });
   }
 
-  #planCheckpoint(): void {
+  #scheduleCheckpoint(): void {
     this.#checkpointTimer = this.#init.timers.set(this.#options.checkpointIntervalMs, () => {
       if (this.#closing) return;
       if (this.#changed() && !this.#checkpointer.running) this.#startCheckpoint();
-      this.#planCheckpoint();
+      this.#scheduleCheckpoint();
     });
   }
 
@@ -459,7 +469,7 @@ export class Wal {
   }
 
   /** Queues leftover deleted directories for removal and preallocates the next checkpoint file. */
-  #tidy(): void {
+  #finishStartup(): void {
     const { disk } = this.#init;
     const directory = this.#directory;
     for (const name of disk.list(directory)) if (isDeletedDirectoryName(name)) this.#trash.add(`${directory}/${name}`);

@@ -1,7 +1,7 @@
 import { expect } from "vitest";
 import type { WalError } from "../src/errors.ts";
 import { Journal } from "../src/journal/journal.ts";
-import type { JournalInit } from "../src/journal/journal-init.ts";
+import type { OpenJournalOptions } from "../src/journal/journal-init.ts";
 import { journalFileName } from "../src/journal/layout.ts";
 import type { SimDisk } from "../src/testing/sim-disk.ts";
 import type { SimScheduler } from "../src/testing/sim-scheduler.ts";
@@ -27,12 +27,12 @@ export class JournalRig {
   diskFullCalls = 0;
   journal: Journal;
 
-  constructor(options: Partial<JournalInit["options"]> = {}) {
+  constructor(options: Partial<OpenJournalOptions["options"]> = {}) {
     this.journal = this.open({ options: { ...JOURNAL_OPTIONS, ...options } });
     this.scheduler.drain();
   }
 
-  open(init: Partial<JournalInit> = {}): Journal {
+  open(init: Partial<OpenJournalOptions> = {}): Journal {
     this.replayed.length = 0;
     this.journal = Journal.open(
       {

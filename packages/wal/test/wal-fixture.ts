@@ -2,7 +2,7 @@ import type { WalError } from "../src/errors.ts";
 import type { PartitionLog } from "../src/log/partition-log.ts";
 import type { SimDisk } from "../src/testing/sim-disk.ts";
 import type { SimScheduler } from "../src/testing/sim-scheduler.ts";
-import type { Wal, WalInit } from "../src/wal.ts";
+import type { OpenWalOptions, Wal } from "../src/wal.ts";
 import { type BatchSpec, makeBatch } from "./kafka-batch.ts";
 import { makeMachine, Outcomes } from "./rig.ts";
 import { openWal, readAll, WAL_DIRECTORY } from "./wal-rig.ts";
@@ -19,14 +19,14 @@ export class WalFixture {
   readonly faults: [partition: number, error: WalError][] = [];
   readonly events: string[] = [];
   wal: Wal;
-  #init: Partial<WalInit>;
+  #init: Partial<OpenWalOptions>;
 
-  constructor(init: Partial<WalInit> = {}) {
+  constructor(init: Partial<OpenWalOptions> = {}) {
     this.#init = init;
     this.wal = this.open();
   }
 
-  open(init: Partial<WalInit> = this.#init): Wal {
+  open(init: Partial<OpenWalOptions> = this.#init): Wal {
     this.#init = init;
     this.wal = openWal(this.disk, this.scheduler, {
       onFailure: (error) => this.failures.push(error),

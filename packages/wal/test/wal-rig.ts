@@ -1,7 +1,7 @@
 import type { PartitionLog } from "../src/log/partition-log.ts";
 import type { SimDisk } from "../src/testing/sim-disk.ts";
 import type { SimScheduler } from "../src/testing/sim-scheduler.ts";
-import { Wal, type WalInit } from "../src/wal.ts";
+import { type OpenWalOptions, Wal } from "../src/wal.ts";
 import { framing } from "./kafka-batch.ts";
 import { digestOf } from "./model-log.ts";
 
@@ -17,9 +17,9 @@ export const SMALL = {
   inPlaceBytesMin: 300,
   journal: { fileBytes: 8192, firstFileBytes: 4096, readyFilesMax: 2, groupBytesMax: 4096, reserveBytes: 1024 },
   log: { segmentBytesMax: 700, indexIntervalBytes: 150 },
-} satisfies WalInit["options"];
+} satisfies OpenWalOptions["options"];
 
-export function openWal(disk: SimDisk, scheduler: SimScheduler, init: Partial<WalInit> = {}): Wal {
+export function openWal(disk: SimDisk, scheduler: SimScheduler, init: Partial<OpenWalOptions> = {}): Wal {
   return Wal.open({
     disk,
     directory: WAL_DIRECTORY,

@@ -11,7 +11,7 @@ import {
 import { SeededRandom } from "../src/testing/random.ts";
 import { SimDisk } from "../src/testing/sim-disk.ts";
 import { SimScheduler } from "../src/testing/sim-scheduler.ts";
-import type { Wal, WalInit } from "../src/wal.ts";
+import type { OpenWalOptions, Wal } from "../src/wal.ts";
 import { inspectIntact, requirePredicted } from "./inspection.ts";
 import { concatenated, emptyBatch, framing, makeBatch } from "./kafka-batch.ts";
 import { ModelLog } from "./model-log.ts";
@@ -96,7 +96,7 @@ export class WalWorld implements CrashSubject {
   readonly reached: WalReached;
   readonly #random: SeededRandom;
   readonly #scheduler: SimScheduler;
-  readonly #options: WalInit["options"] & {};
+  readonly #options: OpenWalOptions["options"] & {};
   #wal: Wal;
   #models = new Map<string, ModelLog>();
   /** What all logs should hold after each operation. */
@@ -160,10 +160,10 @@ export class WalWorld implements CrashSubject {
   }
 
   #draw(): WalStep {
-    let dice = this.#random.below(TOTAL);
+    let roll = this.#random.below(TOTAL);
     const found = WEIGHTS.find(([, weight]) => {
-      dice -= weight;
-      return dice < 0;
+      roll -= weight;
+      return roll < 0;
     });
     return found![0];
   }
@@ -514,7 +514,7 @@ function compacted(
 }
 
 /** Random options with small files, so that rolls and checkpoints happen early. */
-function someOptions(random: SeededRandom): WalInit["options"] & {} {
+function someOptions(random: SeededRandom): OpenWalOptions["options"] & {} {
   return {
     ...SMALL,
     checkpointBytes: random.pick([3000, 6000, 6000, 20_000]),

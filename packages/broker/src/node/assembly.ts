@@ -143,7 +143,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
   const quorum = new Quorum({
     ...{ options, ports, connections, metadata, loop, bootstrapsLater, directoryStarts, formerProducers, onRemoved },
     // An empty log cannot have lost anything.
-    hasCrashed: wal.farewell === null && raftLog.lastIndex() > 0,
+    hasCrashed: wal.shutdownMarker === null && raftLog.lastIndex() > 0,
     logged: directoriesIn(raftLog),
     logEnd: () => {
       const lastIndex = raftLog.lastIndex();
@@ -387,7 +387,7 @@ function makeRegistration(
     ...(options.machine !== undefined && options.machine !== options.nodeId && { machine: options.machine }),
     minInsyncReplicas: options.topicDefaults.minInsyncReplicas,
     controller: options.peering.address,
-    stoppedIncarnation: wal.farewell,
+    stoppedIncarnation: wal.shutdownMarker,
     directoryStarts: memory.starts,
     earlierDirectoryIds: options.earlierDirectoryIds ?? [],
     unsyncedReplicas: () => unsyncedReplicas(metadata.image, { self: options.nodeId, wal }),

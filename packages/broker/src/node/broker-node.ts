@@ -371,7 +371,7 @@ export class BrokerNode {
     const { nodeId, incarnation } = this.#options;
     // A process that never registered changed nothing, so the previous clean-shutdown marker still applies.
     const isRegistered = metadata.image.nodes.get(nodeId)?.incarnation === incarnation;
-    const shutdownMarker = isRegistered ? incarnation : (wal.farewell ?? "");
+    const shutdownMarker = isRegistered ? incarnation : (wal.shutdownMarker ?? "");
     registration.stop();
     opened.diskReport.stop();
     controller.stop();

@@ -40,7 +40,7 @@ export interface StorageInit {
   readonly onFailure: (code: "storageFailed", error: Error) => void;
 }
 
-/** See `WalInit`. */
+/** See `OpenWalOptions`. */
 export interface StorageListeners {
   readonly onPartitionFault: (log: PartitionLog, error: WalError) => void;
   readonly onDiskFull: (diskFull: boolean) => void;

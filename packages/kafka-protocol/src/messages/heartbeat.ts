@@ -2,7 +2,7 @@ import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, t
 import { int16, int32, string } from "../schema/field.ts";
 
 /**
- * Keeps a group member alive, and tells it when the group rebalances.
+ * Keeps a group member alive, and notifies it when the group rebalances.
  */
 export const heartbeat = defineApi({
   key: 12,

@@ -193,7 +193,7 @@ export function isTransactionalBatch(attributes: number): boolean {
   return (attributes & ATTRIBUTE_TRANSACTIONAL) !== 0;
 }
 
-/** Whether the batch holds a control record (a transaction marker, say), which consumers do not see. */
+/** Whether the batch holds a control record (such as a transaction marker), which consumers do not see. */
 export function isControlBatch(attributes: number): boolean {
   return (attributes & ATTRIBUTE_CONTROL) !== 0;
 }

@@ -162,7 +162,7 @@ describe("checkBatchRecords", () => {
       ok: false,
       kind: "broken",
       index: -1,
-      message: "the compressed records cannot be read, gzip failed: no sense",
+      message: "the compressed records cannot be read: gzip failed: no sense",
     });
   });
 

@@ -80,7 +80,7 @@ export function checkBatchRecords(
       };
     }
     const reason = cause instanceof Error ? `: ${cause.message}` : "";
-    return broken(-1, `the compressed records cannot be read, ${message}${reason}`);
+    return broken(-1, `the compressed records cannot be read: ${message}${reason}`);
   }
 }
 
@@ -150,18 +150,18 @@ function checkFrom(
     const start = at;
     // 0x80 or more means that a varint is too long for the fast path or is unexpectedly negative. Bytes beyond the end
     // read as undefined and count as 0.
-    let unusual = 0;
+    let slowPathBits = 0;
     let coded = payload[at++]!;
     if (coded >= 0x80) {
-      unusual |= payload[at]!;
+      slowPathBits |= payload[at]!;
       coded = (coded & 0x7f) | (payload[at++]! << 7);
     }
     const recordEnd = at + (coded >>> 1);
-    unusual |= (coded & 1) << 7;
+    slowPathBits |= (coded & 1) << 7;
     at++; // Skip the record attributes; none are defined.
     coded = payload[at++]!;
     if (coded >= 0x80) {
-      unusual |= payload[at]!;
+      slowPathBits |= payload[at]!;
       coded = (coded & 0x7f) | (payload[at++]! << 7);
     }
     let timestamp = baseTimestamp + ((coded >>> 1) ^ -(coded & 1));
@@ -169,31 +169,31 @@ function checkFrom(
     if (coded >= 0x80) {
       coded = (coded & 0x7f) | (payload[at++]! << 7);
       if (coded >= 0x4000) {
-        unusual |= payload[at]!;
+        slowPathBits |= payload[at]!;
         coded = (coded & 0x3fff) | (payload[at++]! << 14);
       }
     }
     const isInOrder = coded === index * 2;
     coded = payload[at++]!;
     if (coded >= 0x80) {
-      unusual |= payload[at]!;
+      slowPathBits |= payload[at]!;
       coded = (coded & 0x7f) | (payload[at++]! << 7);
     }
     let hasKey = coded !== 1;
     if (hasKey) {
       at += coded >>> 1;
-      unusual |= (coded & 1) << 7;
+      slowPathBits |= (coded & 1) << 7;
     }
     coded = payload[at++]!;
     if (coded >= 0x80) {
-      unusual |= payload[at]!;
+      slowPathBits |= payload[at]!;
       coded = (coded & 0x7f) | (payload[at++]! << 7);
     }
     if (coded !== 1) {
       at += coded >>> 1;
-      unusual |= (coded & 1) << 7;
+      slowPathBits |= (coded & 1) << 7;
     }
-    if (unusual >= 0x80 || !isInOrder || payload[at++] !== 0 || at !== recordEnd) {
+    if (slowPathBits >= 0x80 || !isInOrder || payload[at++] !== 0 || at !== recordEnd) {
       const problem = readRecord(payload, start, index);
       if (problem !== null) return broken(index, problem);
       at = next;
@@ -203,10 +203,11 @@ function checkFrom(
     }
     if (timestamp > maxTimestamp) maxTimestamp = timestamp;
     if (timestamp <= timestampMax && timestamp >= timestampMin && (hasKey || !keysNeeded)) continue;
-    const lacksKey = keysNeeded && !hasKey;
-    if (timestamp === NO_TIMESTAMP && !lacksKey) continue;
+    const isKeyMissing = keysNeeded && !hasKey;
+    if (timestamp === NO_TIMESTAMP && !isKeyMissing) continue;
     faults ??= [];
-    if (faultCount++ < FAULTS_MAX) faults.push(lacksKey ? keyFault(index) : timestampFault(index, timestamp, rules));
+    if (faultCount++ < FAULTS_MAX)
+      faults.push(isKeyMissing ? keyFault(index) : timestampFault(index, timestamp, rules));
   }
   if (progress !== null && index < recordsCount) {
     Object.assign(progress, { index, at, maxTimestamp, faults, faultCount });
@@ -274,7 +275,7 @@ function skipHeaders(bytes: Uint8Array, recordEnd: number): void {
   }
 }
 
-/** A signed integer of at most 32 bits, as the lengths in a record are. */
+/** Reads a signed varint of up to 32 bits, such as a length in a record. */
 function varint(bytes: Uint8Array, at: number): number {
   const first = bytes[at]!;
   if (first < 0x80) {

@@ -99,7 +99,7 @@ function readRecord(reader: Reader, header: BatchHeader): DecodedRecord {
   const value = readNullableBytes(reader);
   const headers = readHeaders(reader);
   if (reader.position !== end) {
-    throw new ProtocolError("INVALID_LENGTH", `record ends at ${reader.position}, its length says ${end}`);
+    throw new ProtocolError("INVALID_LENGTH", `record ends at ${reader.position}, expected ${end}`);
   }
   return {
     offset: header.baseOffset + offsetDelta,

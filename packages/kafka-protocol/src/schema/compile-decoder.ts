@@ -9,40 +9,40 @@
 import type { Reader } from "../wire/reader.ts";
 import { EMPTY_BYTES } from "./empty.ts";
 import type { FieldSpec, Fields } from "./field.ts";
-import { bodyFields, bytesMin, type Edition, isNullable, methodName, nullStruct, taggedFields } from "./layout.ts";
+import { bodyFields, bytesMin, isNullable, methodName, nullStruct, taggedFields, type WireVersion } from "./layout.ts";
 
 export type Decoder = (reader: Reader) => unknown;
 
-export function compileDecoder(fields: Fields, edition: Edition): Decoder {
-  const compiler = new DecoderCompiler(edition);
+export function compileDecoder(fields: Fields, wireVersion: WireVersion): Decoder {
+  const compiler = new DecoderCompiler(wireVersion);
   const root = compiler.structFunction(fields);
   return new Function("EMPTY_BYTES", `"use strict";\n${compiler.functions.join("\n")}\nreturn ${root};`)(EMPTY_BYTES);
 }
 
 class DecoderCompiler {
   readonly functions: string[] = [];
-  readonly #edition: Edition;
+  readonly #wireVersion: WireVersion;
   #names = 0;
 
-  constructor(edition: Edition) {
-    this.#edition = edition;
+  constructor(wireVersion: WireVersion) {
+    this.#wireVersion = wireVersion;
   }
 
   /** Adds a function that reads a structure; returns its name. */
   structFunction(fields: Fields): string {
     const name = `struct${this.#names++}`;
-    const body = new Map(bodyFields(fields, this.#edition));
+    const body = new Map(bodyFields(fields, this.#wireVersion));
     const lines = Object.entries(fields).map(([fieldName, field]) => {
       return `let ${fieldName}_ = ${body.has(fieldName) ? this.#read(field) : defaultSource(field)};`;
     });
-    if (this.#edition.flexible) lines.push(...this.#tagLines(fields));
+    if (this.#wireVersion.flexible) lines.push(...this.#tagLines(fields));
     const literal = Object.keys(fields).map((fieldName) => `${fieldName}: ${fieldName}_`);
     this.functions.push(`function ${name}(r) {\n${lines.join("\n")}\nreturn { ${literal.join(", ")} };\n}`);
     return name;
   }
 
   #tagLines(fields: Fields): string[] {
-    const tagged = taggedFields(fields, this.#edition);
+    const tagged = taggedFields(fields, this.#wireVersion);
     if (tagged.length === 0) return ["r.skipTags();"];
     return [
       "for (let left = r.tagsCount(); left > 0; left--) {",
@@ -59,13 +59,13 @@ class DecoderCompiler {
 
   /** An expression that reads a field. */
   #read(field: FieldSpec): string {
-    const nullable = isNullable(field, this.#edition);
+    const nullable = isNullable(field, this.#wireVersion);
     switch (field.kind) {
       case "string":
-        return `r.${methodName("string", nullable, this.#edition)}()`;
+        return `r.${methodName("string", nullable, this.#wireVersion)}()`;
       case "bytes":
       case "records":
-        return `r.${methodName("bytes", nullable, this.#edition)}()`;
+        return `r.${methodName("bytes", nullable, this.#wireVersion)}()`;
       case "array":
         return `${this.#arrayFunction(field.element!, nullable)}(r)`;
       case "struct": {
@@ -79,9 +79,9 @@ class DecoderCompiler {
 
   #arrayFunction(element: FieldSpec, nullable: boolean): string {
     const name = `array${this.#names++}`;
-    const count = methodName("arrayCount", nullable, this.#edition);
+    const count = methodName("arrayCount", nullable, this.#wireVersion);
     // Without a minimum of one byte per element, any count would pass the bounds check.
-    const elementBytesMin = Math.max(1, bytesMin(element, this.#edition));
+    const elementBytesMin = Math.max(1, bytesMin(element, this.#wireVersion));
     this.functions.push(
       `function ${name}(r) {
 const count = r.${count}(${elementBytesMin});

@@ -7,15 +7,23 @@ import { ProtocolError } from "../error.ts";
 import type { Writer } from "../wire/writer.ts";
 import { EMPTY_BYTES } from "./empty.ts";
 import type { FieldSpec, Fields } from "./field.ts";
-import { absentFields, bodyFields, type Edition, isNullable, methodName, nullStruct, taggedFields } from "./layout.ts";
+import {
+  absentFields,
+  bodyFields,
+  isNullable,
+  methodName,
+  nullStruct,
+  taggedFields,
+  type WireVersion,
+} from "./layout.ts";
 
 export type Encoder = (writer: Writer, value: never) => void;
 
 const NO_ELEMENTS: readonly never[] = [];
 const NO_FIELDS = {};
 
-export function compileEncoder(fields: Fields, edition: Edition): Encoder {
-  const compiler = new EncoderCompiler(edition);
+export function compileEncoder(fields: Fields, wireVersion: WireVersion): Encoder {
+  const compiler = new EncoderCompiler(wireVersion);
   const root = compiler.structFunction(fields);
   const source = `"use strict";\n${compiler.functions.join("\n")}\nreturn ${root};`;
   const parameters = ["EMPTY_BYTES", "NO_ELEMENTS", "NO_FIELDS", "failNull", "failAbsent"];
@@ -32,34 +40,34 @@ function failAbsent(name: string): never {
 
 class EncoderCompiler {
   readonly functions: string[] = [];
-  readonly #edition: Edition;
+  readonly #wireVersion: WireVersion;
   #names = 0;
 
-  constructor(edition: Edition) {
-    this.#edition = edition;
+  constructor(wireVersion: WireVersion) {
+    this.#wireVersion = wireVersion;
   }
 
   /** Adds a function that writes a structure; returns its name. */
   structFunction(fields: Fields): string {
     const name = `struct${this.#names++}`;
     const lines: string[] = [];
-    for (const [fieldName, field] of absentFields(fields, this.#edition)) {
+    for (const [fieldName, field] of absentFields(fields, this.#wireVersion)) {
       if (field.ignorable) continue;
       const value = `v.${fieldName}`;
       lines.push(`if (${value} !== undefined && !(${this.#isDefault(field, value)})) failAbsent("${fieldName}");`);
     }
-    for (const [fieldName, field] of bodyFields(fields, this.#edition)) {
+    for (const [fieldName, field] of bodyFields(fields, this.#wireVersion)) {
       lines.push(`let ${fieldName}_ = v.${fieldName};`);
       lines.push(`if (${fieldName}_ === undefined) ${fieldName}_ = ${inputDefaultSource(field)};`);
       lines.push(this.#write(field, `${fieldName}_`, fieldName));
     }
-    if (this.#edition.flexible) lines.push(...this.#tagLines(fields));
+    if (this.#wireVersion.flexible) lines.push(...this.#tagLines(fields));
     this.functions.push(`function ${name}(w, v) {\n${lines.join("\n")}\n}`);
     return name;
   }
 
   #tagLines(fields: Fields): string[] {
-    const tagged = taggedFields(fields, this.#edition);
+    const tagged = taggedFields(fields, this.#wireVersion);
     if (tagged.length === 0) return ["w.uvarint(0);"];
     const present = (name: string) => `${name}_is`;
     return [
@@ -81,12 +89,12 @@ class EncoderCompiler {
 
   /** A statement that writes `value`, the expression of a field's value. */
   #write(field: FieldSpec, value: string, name: string): string {
-    const nullable = isNullable(field, this.#edition);
+    const nullable = isNullable(field, this.#wireVersion);
     switch (field.kind) {
       case "string":
       case "bytes":
       case "records": {
-        const call = `w.${methodName(field.kind, nullable, this.#edition)}(${value});`;
+        const call = `w.${methodName(field.kind, nullable, this.#wireVersion)}(${value});`;
         return nullable ? call : guardNull(value, name) + call;
       }
       case "array": {
@@ -106,7 +114,7 @@ class EncoderCompiler {
 
   #arrayFunction(element: FieldSpec, nullable: boolean, name: string): string {
     const functionName = `array${this.#names++}`;
-    const { flexible } = this.#edition;
+    const { flexible } = this.#wireVersion;
     const writeNull = nullable ? `if (v === null) { w.${flexible ? "uvarint(0)" : "int32(-1)"}; return; }` : "";
     this.functions.push(
       `function ${functionName}(w, v) {
@@ -119,7 +127,7 @@ for (let i = 0; i < count; i++) { const e = v[i]; ${this.#write(element, "e", na
     return functionName;
   }
 
-  /** An expression that tells whether `value`, which is not undefined, is the field's default. */
+  /** Returns an expression that tests whether `value`, which is not undefined, is the field's default. */
   #isDefault(field: FieldSpec, value: string): string {
     if (field.default === null) return `${value} === null`;
     switch (field.kind) {

@@ -199,7 +199,7 @@ export class Reader {
   /** Checks that a tagged field's value matched its declared size. */
   closeTagged(end: number): void {
     if (this.position !== end) {
-      throw new ProtocolError("INVALID_LENGTH", `tagged field ends at ${this.position}, its size says ${end}`);
+      throw new ProtocolError("INVALID_LENGTH", `tagged field ends at ${this.position}, expected ${end}`);
     }
   }
 

@@ -109,7 +109,8 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     name: "corruption right after a shutdown is mistaken for the end of the journal",
     package: "wal",
     find: "    if ((state.expected ?? 1) <= this.#upTo) this.#requireTornTail(all, end);",
-    replace: "    if (state.farewell === null && (state.expected ?? 1) <= this.#upTo) this.#requireTornTail(all, end);",
+    replace:
+      "    if (state.shutdownMarker === null && (state.expected ?? 1) <= this.#upTo) this.#requireTornTail(all, end);",
     test: {
       file: "packages/wal/src/journal/scan.test.ts",
       name: "bit rot in the first group after a shutdown is not mistaken for the end",

@@ -1,4 +1,4 @@
-import type { PartitionLog, Wal, WalInit } from "@chronik/wal";
+import type { OpenWalOptions, PartitionLog, Wal } from "@chronik/wal";
 import { SeededRandom, SimDisk, SimScheduler } from "@chronik/wal/testing";
 import { fingerprint, openRaftLog } from "../../../broker/test/raft-log-world.ts";
 import { type BatchSpec, makeBatch } from "../../../wal/test/kafka-batch.ts";
@@ -10,7 +10,7 @@ const SEED = 1;
 const PARTITIONS = 3;
 
 /** Small limits, so that 64 KiB hold several segments, entries in all indexes and several journal files. */
-const OPTIONS: WalInit["options"] & {} = {
+const OPTIONS: OpenWalOptions["options"] & {} = {
   checkpointBytes: 1024 * 1024,
   checkpointIntervalMs: 3_600_000,
   journal: {

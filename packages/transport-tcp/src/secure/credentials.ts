@@ -27,7 +27,7 @@ export interface PeerCertificates {
 
 export interface Credentials {
   /** Returns whether a ClientHello is meant for these credentials, if several kinds are configured. */
-  readonly suits: (hello: Buffer) => boolean;
+  readonly matchesHello: (hello: Buffer) => boolean;
   /** Returns the options for each attempt. If the other side rejects one, the next is tried. */
   readonly dialling: () => readonly ConnectionOptions[];
   /** Called for each connection. A new object replaces the previous options. */
@@ -66,8 +66,8 @@ export function keyedCredentials(keys: readonly ClusterKey[]): Credentials {
     return { secureContext, pskCallback: () => ({ identity: id, psk: bytes }), checkServerIdentity };
   });
   // The ClientHello contains the key id in plaintext.
-  const suits = (hello: Buffer) => keys.some(({ id }) => hello.includes(id));
-  return { suits, dialling: () => dialling, accepting: () => accepting, judge: () => null };
+  const matchesHello = (hello: Buffer) => keys.some(({ id }) => hello.includes(id));
+  return { matchesHello, dialling: () => dialling, accepting: () => accepting, judge: () => null };
 }
 
 export function certifiedCredentials({ context, checksHost = true, judge }: PeerCertificates): Credentials {
@@ -85,7 +85,7 @@ export function certifiedCredentials({ context, checksHost = true, judge }: Peer
     return { dialling: [{ secureContext, checkServerIdentity: identify }], accepting };
   });
   return {
-    suits: () => true,
+    matchesHello: () => true,
     dialling: () => current().dialling,
     accepting: () => current().accepting,
     judge: (socket) => {

@@ -22,7 +22,7 @@ export function missingPrivateTls(server: Server, secured: TLSSocket): string[] 
     [_parent !== undefined, "TLSSocket._parent: connections are found by their addresses"],
     [_handle?.receive !== undefined, "TLSSocket._handle.receive: with TLS 1.3, rejected clients get no alert"],
   ];
-  return parts.filter(([isThere]) => !isThere).map(([, name]) => name);
+  return parts.filter(([isPresent]) => !isPresent).map(([, name]) => name);
 }
 
 /**

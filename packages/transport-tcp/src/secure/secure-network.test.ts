@@ -28,7 +28,7 @@ async function pairOf(one: Sockets | undefined, other: Sockets | undefined): Pro
   return [a, b];
 }
 
-async function expectTalk(a: TestNode, b: TestNode): Promise<void> {
+async function expectMessagesBothWays(a: TestNode, b: TestNode): Promise<void> {
   await eventually(() => a.canReach(b.nodeId) && b.canReach(a.nodeId));
   a.network.raft.send(heartbeat(a.nodeId, b.nodeId));
   b.network.raft.send(heartbeat(b.nodeId, a.nodeId));
@@ -41,7 +41,7 @@ async function expectTalk(a: TestNode, b: TestNode): Promise<void> {
   expect(responses).toEqual([request]);
 }
 
-describe("nodes talk to each other", () => {
+describe("nodes exchange messages", () => {
   const cases: [string, Sockets | undefined, Sockets | undefined][] = [
     ["with the same key", keyed([first]), keyed([first])],
     ["while a new key is rolled out", keyed([second, first]), keyed([first])],
@@ -51,7 +51,7 @@ describe("nodes talk to each other", () => {
     ["while plaintext is being disabled", keyed([first]), keyed([first], { plaintext: true })],
   ];
   test.each(cases)("%s", async (_, one, other) => {
-    await expectTalk(...(await pairOf(one, other)));
+    await expectMessagesBothWays(...(await pairOf(one, other)));
   });
 });
 
@@ -139,7 +139,7 @@ describe("certificates", () => {
     });
 
   test("from a mutually trusted CA authenticate nodes", async () => {
-    await expectTalk(...(await pairOf(certified({}), certified({}))));
+    await expectMessagesBothWays(...(await pairOf(certified({}), certified({}))));
   });
 
   test.each([
@@ -147,7 +147,7 @@ describe("certificates", () => {
     ["a node that has both, too", () => both()],
     ["a node that has only certificates", () => certified({})],
   ])("can replace a key, or the reverse: a node with both talks to %s", async (_, other) => {
-    await expectTalk(...(await pairOf(both(), other())));
+    await expectMessagesBothWays(...(await pairOf(both(), other())));
   });
 
   test("combined with a key do not admit a client that names the key but lacks it", async () => {
@@ -162,7 +162,7 @@ describe("certificates", () => {
     const [a, b] = await pairOf(certified({ context: () => context }), certified({}));
     await eventually(() => a.refusals.length + a.logged(/does not trust it/).length > 0);
     context = { ...PAIR, ca: PAIR.cert };
-    await expectTalk(a, b);
+    await expectMessagesBothWays(a, b);
   });
 
   test("of a non-node are rejected, and both sides log it", async () => {

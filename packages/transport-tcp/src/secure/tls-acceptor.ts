@@ -95,7 +95,7 @@ export class TlsAcceptor {
       return;
     }
     // Use the last match, because certificates come first and match every client.
-    const selected = this.#servers.findLast(({ credentials }) => credentials.suits(bytes)) ?? this.#servers[0]!;
+    const selected = this.#servers.findLast(({ credentials }) => credentials.matchesHello(bytes)) ?? this.#servers[0]!;
     const accepting = selected.credentials.accepting();
     if (accepting !== selected.accepting) {
       // Disable session tickets, so that a client that is no longer trusted cannot resume a session.

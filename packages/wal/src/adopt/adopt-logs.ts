@@ -4,7 +4,7 @@
  */
 
 import { CHECKPOINT_FILE, encodeCheckpoint } from "../checkpoint/checkpoint.ts";
-import { type DirectoryOption, directoryOf } from "../deprecated.ts";
+import { type DirectoryOption, directoryOf } from "../directory-option.ts";
 import type { LogIdentity } from "../frames.ts";
 import {
   LEADER_EPOCH_CHECKPOINT,

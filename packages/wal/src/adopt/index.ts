@@ -1,3 +1,2 @@
 export { type AdoptedLog, adoptedLogDirectory, adoptLogs, completeAdoptedLog } from "./adopt-logs.ts";
-export { adoptedFolder } from "./deprecated.ts";
 export { SegmentSurvey } from "./segment-survey.ts";

@@ -1,4 +1,4 @@
-import { type DirectoryOption, directoryOf } from "../deprecated.ts";
+import { type DirectoryOption, directoryOf } from "../directory-option.ts";
 import { FilePool } from "../log/file-pool.ts";
 import { SegmentIndexes } from "../log/segment-indexes.ts";
 import type { SegmentState } from "../log/segment-state.ts";

@@ -96,7 +96,7 @@ export class Checkpointer {
   }
 
   /** Stops syncing files and writing checkpoints. A running checkpoint fails, and the previous one remains valid. */
-  giveUp(): void {
+  abort(): void {
     this.#abandoned = true;
   }
 

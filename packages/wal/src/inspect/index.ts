@@ -1,5 +1,6 @@
-export type { CutPlace, VouchedLog } from "./deprecated.ts";
+export type { CutPlace, JournalInspection, LogInspection, VouchedLog } from "../deprecated.ts";
 export {
+  type InspectJournalOptions,
   inspectJournal,
   type JournalControl,
   type JournalEnd,
@@ -7,15 +8,14 @@ export {
   type JournalFileRole,
   type JournalFrameReport,
   type JournalGroupReport,
-  type JournalInspection,
   type JournalReport,
   type JournalVisitor,
 } from "./journal.ts";
 export {
   type BatchReport,
+  type InspectLogOptions,
   inspectLog,
   type LogFinding,
-  type LogInspection,
   type LogReport,
   type LogVisitor,
   type SegmentReport,

@@ -1,4 +1,4 @@
-import { type DirectoryOption, directoryOf } from "../deprecated.ts";
+import { type DirectoryOption, directoryOf } from "../directory-option.ts";
 import { CorruptionError } from "../errors.ts";
 import {
   alignedToSector,
@@ -97,7 +97,7 @@ export interface JournalVisitor {
   frame?(frame: JournalFrameReport): void;
 }
 
-export interface JournalInspection extends DirectoryOption {
+export interface InspectJournalOptions extends DirectoryOption {
   readonly disk: Disk;
   /** The journal directory. */
   readonly directory?: string;
@@ -113,7 +113,7 @@ export interface JournalInspection extends DirectoryOption {
  *
  * @throws The disk's error if a file cannot be read, including `ENOENT` after a concurrent rename.
  */
-export function inspectJournal(inspection: JournalInspection, visitor: JournalVisitor = {}): JournalReport {
+export function inspectJournal(inspection: InspectJournalOptions, visitor: JournalVisitor = {}): JournalReport {
   const { disk, from } = inspection;
   const directory = directoryOf(inspection);
   let groups = 0;
@@ -168,8 +168,8 @@ function controlOf(kind: number, payload: Uint8Array): JournalControl | null {
   return { kind: "release", sequence: getUint53(view, 0) };
 }
 
-function endOf(directory: string, { farewell, torn }: JournalScan): JournalEnd {
-  if (torn === null) return { kind: farewell === null ? "open" : "closed" };
+function endOf(directory: string, { shutdownMarker, torn }: JournalScan): JournalEnd {
+  if (torn === null) return { kind: shutdownMarker === null ? "open" : "closed" };
   const { firstSequence, frameCount } = torn.header;
   const file = `${directory}/${journalFileName(torn.fileNumber)}`;
   return { kind: "torn", file, position: torn.position, firstSequence, frameCount };

@@ -1,4 +1,4 @@
-import { type DirectoryOption, directoryOf } from "../deprecated.ts";
+import { type DirectoryOption, directoryOf } from "../directory-option.ts";
 import { WindowReader } from "../journal/window-reader.ts";
 import { replacementSuffix, segmentFileName } from "../log/kafka-files.ts";
 import type { SegmentState } from "../log/segment-state.ts";
@@ -75,7 +75,7 @@ export interface LogVisitor {
   finding?(finding: LogFinding): void;
 }
 
-export interface LogInspection extends DirectoryOption {
+export interface InspectLogOptions extends DirectoryOption {
   readonly disk: Disk;
   readonly framing: BatchFraming;
   /** Absolute path of the log directory. */
@@ -92,12 +92,12 @@ export interface LogInspection extends DirectoryOption {
  *
  * @throws The disk's error if a file cannot be read.
  */
-export function inspectLog(inspection: LogInspection, visitor: LogVisitor = {}): LogReport {
+export function inspectLog(inspection: InspectLogOptions, visitor: LogVisitor = {}): LogReport {
   return new LogInspector(inspection, visitor).inspect();
 }
 
 class LogInspector {
-  readonly #init: LogInspection;
+  readonly #init: InspectLogOptions;
   readonly #directory: string;
   readonly #visitor: LogVisitor;
   #segments = 0;
@@ -111,7 +111,7 @@ class LogInspector {
   /** The end of the last batch read. */
   #point: TruncationPoint = { offset: 0, baseOffset: 0, position: 0 };
 
-  constructor(init: LogInspection, visitor: LogVisitor) {
+  constructor(init: InspectLogOptions, visitor: LogVisitor) {
     this.#init = init;
     this.#directory = directoryOf(init);
     this.#visitor = visitor;

@@ -32,6 +32,7 @@ export interface StoredLog extends LogIdentity {
   readonly logStartOffset: number;
   /** Includes everything in the journal. */
   readonly logEndOffset: number;
+  /** The part of the log that a checkpoint made durable. */
   readonly vouched: CheckpointedLog;
   /** Whether the journal has frames for this log after the checkpoint. */
   readonly journaled: boolean;
@@ -79,7 +80,7 @@ export function inspectWal(disk: Disk, directory: string, framing: BatchFraming)
   const reader = new WalFrameReader(framing, names);
   const onFrame = (frame: JournalFrame): void => {
     plan.see(frame);
-    moveEnd(ends, frame, { plan, reader });
+    updateEndOffset(ends, frame, { plan, reader });
   };
   try {
     if (corruption === null)
@@ -98,20 +99,20 @@ function asCorruption(error: unknown): CorruptionError {
 }
 
 /** Updates a log's end offset as replaying this frame would. */
-function moveEnd(
+function updateEndOffset(
   ends: Map<number, number>,
   frame: JournalFrame,
   { plan, reader }: { plan: ReplayPlan; reader: WalFrameReader },
 ): void {
   const { stream, sequence } = frame;
-  const { frame: meaning } = reader.read(frame);
+  const { frame: decoded } = reader.read(frame);
   const log = plan.logs.get(stream);
   if (log === undefined) return;
-  if (meaning.kind === "create" && !ends.has(stream)) ends.set(stream, meaning.startOffset);
-  if (meaning.kind === "reset" && sequence + 1 === log.applyFrom) ends.set(stream, meaning.offset);
+  if (decoded.kind === "create" && !ends.has(stream)) ends.set(stream, decoded.startOffset);
+  if (decoded.kind === "reset" && sequence + 1 === log.applyFrom) ends.set(stream, decoded.offset);
   if (sequence < log.applyFrom) return;
-  if (meaning.kind === "append") ends.set(stream, meaning.lastOffset + 1);
-  else if (meaning.kind === "truncate") ends.set(stream, Math.min(ends.get(stream)!, meaning.offset));
+  if (decoded.kind === "append") ends.set(stream, decoded.lastOffset + 1);
+  else if (decoded.kind === "truncate") ends.set(stream, Math.min(ends.get(stream)!, decoded.offset));
 }
 
 function storedLog(plan: LogPlan, { directory, endOffset }: { directory: string; endOffset: number }): StoredLog {

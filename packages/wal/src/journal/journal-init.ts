@@ -1,4 +1,4 @@
-import type { DirectoryOption } from "../deprecated.ts";
+import type { DirectoryOption } from "../directory-option.ts";
 import type { WalError } from "../errors.ts";
 import type { Defer, Disk, Timers } from "../ports.ts";
 import type { PendingFrame } from "./group-encoder.ts";
@@ -16,7 +16,7 @@ export interface PayloadPlaces {
   settle(frames: readonly PendingFrame[], done: (frames: readonly PendingFrame[]) => void): boolean;
 }
 
-export interface JournalInit extends DirectoryOption {
+export interface OpenJournalOptions extends DirectoryOption {
   readonly disk: Disk;
   /**
    * Absolute path of a directory used only by the journal. Created if missing. Its parent must exist and be durable.

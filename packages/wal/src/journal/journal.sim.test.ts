@@ -84,11 +84,11 @@ class World {
 
   run(steps: number): void {
     for (let step = 0; step < steps; step++) {
-      const dice = this.random.below(100);
-      if (dice < 45) this.#append();
-      else if (dice < 90) this.scheduler.step();
-      else if (dice < 95) this.#release();
-      else if (dice < 97) this.scheduler.advance(1000);
+      const roll = this.random.below(100);
+      if (roll < 45) this.#append();
+      else if (roll < 90) this.scheduler.step();
+      else if (roll < 95) this.#release();
+      else if (roll < 97) this.scheduler.advance(1000);
       else this.#restart();
     }
     this.scheduler.advance(1);

@@ -1,11 +1,11 @@
-import { directoryOf } from "../deprecated.ts";
+import { directoryOf } from "../directory-option.ts";
 import { assert, isOutOfSpace, WalError } from "../errors.ts";
 import { slice } from "../log/slice.ts";
 import type { DiskFile } from "../ports.ts";
 import { CommitDelay } from "./commit-delay.ts";
 import { JournalFiles } from "./files.ts";
 import { type EncodedGroup, GroupEncoder, type PendingFrame, payloadChecksum, sizeOf } from "./group-encoder.ts";
-import type { JournalAppend, JournalInit } from "./journal-init.ts";
+import type { JournalAppend, OpenJournalOptions } from "./journal-init.ts";
 import {
   CONTROL_CLOSE,
   CONTROL_RELEASE,
@@ -41,8 +41,8 @@ export class Journal {
    * The payload passed to the last {@link close}, or null after a crash. Opening writes a durable resume frame before
    * accepting appends, so a crash cannot expose the payload of an earlier incarnation.
    */
-  readonly farewell: Uint8Array | null;
-  readonly #init: JournalInit;
+  readonly shutdownMarker: Uint8Array | null;
+  readonly #init: OpenJournalOptions;
   readonly #options: JournalOptions;
   readonly #files: JournalFiles;
   readonly #encoder: GroupEncoder;
@@ -69,11 +69,11 @@ export class Journal {
    * @throws CorruptionError if durable data cannot be read. Nothing is changed.
    * @throws WalError `diskFull` if there is no space for the first file.
    */
-  static open(init: JournalInit, onFrame: (frame: JournalFrame) => void): Journal {
+  static open(init: OpenJournalOptions, onFrame: (frame: JournalFrame) => void): Journal {
     return new Journal(init, onFrame);
   }
 
-  private constructor(init: JournalInit, onFrame: (frame: JournalFrame) => void) {
+  private constructor(init: OpenJournalOptions, onFrame: (frame: JournalFrame) => void) {
     this.#init = init;
     this.#options = journalOptions(init.options);
     const { groupBytesMax, fileBytes, commitDelayMsMax } = this.#options;
@@ -97,7 +97,7 @@ export class Journal {
       },
       scan,
     );
-    this.farewell = scan.farewell;
+    this.shutdownMarker = scan.shutdownMarker;
     this.#lastSequence = scan.lastSequence;
     this.#durableSequence = scan.lastSequence;
     this.#incarnation = scan.incarnation + 1;
@@ -216,19 +216,24 @@ export class Journal {
     });
   }
 
+  /** @deprecated Use `shutdownMarker`. */
+  get farewell(): Uint8Array | null {
+    return this.shutdownMarker;
+  }
+
   /**
    * Makes all accepted appends durable, then closes the files. Later appends are rejected.
    *
-   * @param farewell A payload that is available as {@link farewell} when the journal is reopened.
+   * @param shutdownMarker A payload that is available as {@link shutdownMarker} when the journal is reopened.
    * @throws WalError `closed` if already called.
    */
-  close(done: (error: Error | null) => void, farewell: Uint8Array = new Uint8Array(0)): void {
+  close(done: (error: Error | null) => void, shutdownMarker: Uint8Array = new Uint8Array(0)): void {
     if (this.#state === "closing" || this.#state === "closed") throw new WalError("closed", "the journal is closed");
     if (this.#state === "failed") {
       this.#init.defer(() => done(this.#failure));
       return;
     }
-    this.#control(CONTROL_CLOSE, [farewell], (error) => {
+    this.#control(CONTROL_CLOSE, [shutdownMarker], (error) => {
       if (!error) {
         this.#state = "closed";
         this.#files.close();

@@ -1,3 +1,11 @@
+/**
+ * Reads a journal at startup or for inspection, and finds where its valid data ends.
+ *
+ * The scan follows groups with consecutive sequence numbers until one is missing or fails its checksum. That is either
+ * a torn write, which was never acknowledged, or corruption. Each group header records the last sequence number that
+ * was durable when it was written, so the scan searches the remaining sectors for a header that proves that the
+ * unreadable group had been durable. If there is one, the journal is corrupt. Otherwise it simply ends there.
+ */
 import { crc32c } from "@chronik/crc32c";
 import { CorruptionError } from "../errors.ts";
 import type { Disk } from "../ports.ts";
@@ -65,10 +73,10 @@ export interface JournalScan {
   readonly lastSequence: number;
   /** The highest incarnation seen, or 0 if the journal has no frames. */
   readonly incarnation: number;
-  /** Everything below was released. */
+  /** All frames with a lower sequence number were released. */
   readonly releasedSequence: number;
   /** Payload of the close frame if it is the last frame, otherwise null. */
-  readonly farewell: Uint8Array | null;
+  readonly shutdownMarker: Uint8Array | null;
   /** A partly written group at the end, or null if none was detected. */
   readonly torn: Omit<JournalGroup, "bytes"> | null;
   /** The first group header of each file that has one, by file number. */
@@ -91,7 +99,7 @@ interface ScanState {
   expected: number | null;
   incarnation: number;
   released: number;
-  farewell: Uint8Array | null;
+  shutdownMarker: Uint8Array | null;
   torn: Omit<JournalGroup, "bytes"> | null;
 }
 
@@ -119,7 +127,7 @@ class JournalScanner {
     expected: null,
     incarnation: 0,
     released: 1,
-    farewell: null,
+    shutdownMarker: null,
     torn: null,
   };
 
@@ -166,7 +174,7 @@ class JournalScanner {
       lastSequence: (state.expected ?? 1) - 1,
       incarnation: state.incarnation,
       releasedSequence: state.released,
-      farewell: state.farewell,
+      shutdownMarker: state.shutdownMarker,
       torn: state.torn,
       firsts: this.#firsts,
     };
@@ -206,7 +214,7 @@ class JournalScanner {
       if (!header || !this.#continues(header)) return position;
       const sizeBytes = GROUP_HEADER_BYTES + header.frameBytes;
       const group = reader.peek(position, sizeBytes);
-      if (!group || !wholeGroup(group, header)) {
+      if (!group || !isGroupIntact(group, header)) {
         SIMULATION: globalThis.chronikSometimes?.("a torn group ends the journal");
         this.#state.torn = { fileNumber: number, position, header };
         return position;
@@ -241,10 +249,10 @@ class JournalScanner {
       const frame = readFrameHeader(view, at);
       const payloadAt = at + FRAME_HEADER_BYTES;
       at = payloadAt + frame.payloadBytes;
-      state.farewell = null;
+      state.shutdownMarker = null;
       if (frame.origin === ORIGIN_JOURNAL) {
         if (frame.kind === CONTROL_RELEASE) state.released = getUint53(view, payloadAt);
-        if (frame.kind === CONTROL_CLOSE) state.farewell = group.slice(payloadAt, at);
+        if (frame.kind === CONTROL_CLOSE) state.shutdownMarker = group.slice(payloadAt, at);
       } else if (frame.sequence >= (this.#from ?? 0)) {
         const { sequence, stream, kind } = frame;
         this.#onFrame({ sequence, stream, kind, payload: group.subarray(payloadAt, at) });
@@ -261,25 +269,27 @@ class JournalScanner {
     const later = all.filter((number) => number >= end.number).slice(0, 2);
     for (const number of later) {
       const from = number === end.number ? end.position : 0;
-      const witness = this.#read(number, (reader) => this.#witness(reader, number, from));
-      if (witness === null) continue;
+      const proofPosition = this.#read(number, (reader) => this.#findDurabilityProof(reader, number, from));
+      if (proofPosition === null) continue;
       throw this.#corruption(
         this.#locate(end, number),
-        `the data is unreadable, but was durable when byte ${witness} of ${journalFileName(number)} was written`,
+        `the data is unreadable, but was durable when byte ${proofPosition} of ${journalFileName(number)} was written`,
       );
     }
   }
 
   /**
-   * Locates the missing group. It is at the start of the witness's file, unless that file starts with a later group.
+   * Locates the missing group. If the proof of its durability is in the next file, the group is at the start of that
+   * file, unless that file starts with a later group. In all other cases it is at `end`.
    */
-  #locate(end: { number: number; position: number }, witnessNumber: number): { number: number; position: number } {
-    const first = this.#firsts.get(witnessNumber);
-    const elsewhere = witnessNumber !== end.number && (!first || first.firstSequence === this.#state.expected);
-    return elsewhere ? { number: witnessNumber, position: 0 } : end;
+  #locate(end: { number: number; position: number }, proofFileNumber: number): { number: number; position: number } {
+    const first = this.#firsts.get(proofFileNumber);
+    const elsewhere = proofFileNumber !== end.number && (!first || first.firstSequence === this.#state.expected);
+    return elsewhere ? { number: proofFileNumber, position: 0 } : end;
   }
 
-  #witness(reader: WindowReader, number: number, from: number): number | null {
+  /** Returns the position of a group header that was written after the missing group was durable, or null. */
+  #findDurabilityProof(reader: WindowReader, number: number, from: number): number | null {
     const expected = this.#state.expected ?? 1;
     for (let position = from; position + SECTOR_BYTES <= reader.sizeBytes; position += SECTOR_BYTES) {
       const header = headerAt(reader, position, number);
@@ -348,7 +358,7 @@ function headerAt(reader: WindowReader, position: number, fileNumber: number): G
   return header.fileNumber === fileNumber && header.frameCount > 0 ? header : null;
 }
 
-function wholeGroup(group: Uint8Array, header: GroupHeader): boolean {
+function isGroupIntact(group: Uint8Array, header: GroupHeader): boolean {
   const view = viewOf(group);
   const seed = view.getUint32(GROUP_CHECKSUM_AT, true);
   let at = GROUP_HEADER_BYTES;

@@ -37,11 +37,11 @@ export class BlockedLogs {
 
   add(log: OwnedLog): void {
     this.#blocked.add(log);
-    this.refused();
+    this.onRejected();
   }
 
   /** Records that there was no space for an append. */
-  refused(): void {
+  onRejected(): void {
     if (this.#closed) return;
     this.#retryTimer ??= this.#init.timers.set(this.#init.retryMs, () => this.#retry());
     if (this.#diskFull) return;
@@ -66,7 +66,7 @@ export class BlockedLogs {
     this.#blocked.clear();
     for (const waiting of blocked) waiting.retry();
     if (this.#blocked.size > 0) return;
-    if (this.#init.journalFull()) return this.refused();
+    if (this.#init.journalFull()) return this.onRejected();
     this.#diskFull = false;
     this.#init.log("info", "the disk has free space again");
     this.#init.onChange(false);

@@ -80,7 +80,7 @@ export class WriteEffect {
 export type Effect = WriteEffect | DestructiveEffect;
 
 /** Applies the effects of an {@link EffectQueue}. A method that throws must have changed nothing. */
-export interface EffectPerformer {
+export interface EffectExecutor {
   write(frames: readonly BatchFrame[], buffers: readonly Uint8Array[]): readonly WrittenRun[];
   perform(effect: DestructiveEffect): void;
 }
@@ -129,15 +129,15 @@ export class EffectQueue {
   }
 
   /** Applies ready effects in order, combining consecutive writes. If one throws, it and all later ones stay queued. */
-  run(performer: EffectPerformer): void {
+  run(executor: EffectExecutor): void {
     for (;;) {
       const effect = this.#effects.peek();
       if (effect === undefined) return;
       if (effect.kind === "write") {
-        this.#write(performer);
+        this.#write(executor);
       } else {
         if (!effect.durable) return;
-        performer.perform(effect);
+        executor.perform(effect);
         this.#effects.shift();
         this.#destructiveCount--;
       }
@@ -206,7 +206,7 @@ export class EffectQueue {
     }
   }
 
-  #write(performer: EffectPerformer): void {
+  #write(executor: EffectExecutor): void {
     const frames: BatchFrame[] = [];
     const buffers: Uint8Array[] = [];
     let count = 0;
@@ -216,7 +216,7 @@ export class EffectQueue {
       for (const bytes of effect.buffers) buffers.push(bytes);
       count++;
     }
-    const locator = new WriteLocator(performer.write(frames, buffers));
+    const locator = new WriteLocator(executor.write(frames, buffers));
     for (; count > 0; count--) {
       const write = this.#effects.shift() as WriteEffect;
       write.place = locator.next(write.frames);

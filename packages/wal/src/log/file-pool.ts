@@ -8,7 +8,7 @@ const DIRTY_SHARE_MAX = 3 / 4;
 /** Above this fraction, dirty files are synced so that they can be closed. */
 const DIRTY_SHARE_SYNCED = 1 / 2;
 /** Number of oldest dirty files queued for a sync at that point. */
-const FILES_RELIEVED = 2;
+const FILES_SYNCED_UNDER_PRESSURE = 2;
 
 /**
  * An LRU cache of open file descriptors.
@@ -129,7 +129,7 @@ export class FilePool {
     let count = 0;
     for (const file of this.#dirty) {
       if (file.syncable) this.#writeback.add(file);
-      if (++count === FILES_RELIEVED) return;
+      if (++count === FILES_SYNCED_UNDER_PRESSURE) return;
     }
   }
 }

@@ -4,13 +4,13 @@ import { framing } from "../../test/kafka-batch.ts";
 import { segmentFile, WalFixture } from "../../test/wal-fixture.ts";
 import { SMALL, WAL_DIRECTORY } from "../../test/wal-rig.ts";
 import { inspectWal } from "../inspect/wal-directory.ts";
-import type { WalInit } from "../wal.ts";
+import type { OpenWalOptions } from "../wal.ts";
 
 const OPTIONS = { ...SMALL, checkpointBytes: 1e9, checkpointIntervalMs: 1e9, inPlaceBytesMin: 300 };
 const LARGE = { records: 2, payloadBytes: 400 };
 
 /** A log with one small batch, followed by a first large one. */
-function started(init: Partial<WalInit> = {}): WalFixture {
+function started(init: Partial<OpenWalOptions> = {}): WalFixture {
   const fixture = new WalFixture({ options: OPTIONS, ...init });
   const log = fixture.create();
   for (const spec of [{ payloadBytes: 20 }, LARGE]) {
@@ -53,7 +53,7 @@ test("small appends to many logs go through the journal, regardless of their num
 });
 
 describe("the journal holds the full payload", () => {
-  test.each<[string, Partial<WalInit>]>([
+  test.each<[string, Partial<OpenWalOptions>]>([
     ["if older versions cannot be locked out of the directory", { beforeInPlace: undefined as never }],
     ["if locking them out fails", { beforeInPlace: (done) => done(new Error("read-only")) }],
     ["until they are locked out", { beforeInPlace: () => {} }],

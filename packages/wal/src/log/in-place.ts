@@ -23,8 +23,7 @@ export class PlacedAppend {
 /** The operations on a log's files that in-place appends need. */
 export interface InPlaceTarget {
   readonly directory: string;
-  /** Syncs a directory. */
-  syncFolder(directory: string, done: Done): void;
+  syncDirectory(directory: string, done: Done): void;
   /** Writes all pending appends and returns the store, or null if that is not possible now. */
   written(): SegmentStore | null;
   /** Takes the log out of service after a file error. */
@@ -68,14 +67,14 @@ export class InPlaceLog {
     const { segmentsCreated } = store;
     if (this.#synced?.store === store && this.#synced.segmentsCreated === segmentsCreated) return done(null);
     const { directory } = this.#target;
-    this.#target.syncFolder(directory, (error) => {
+    this.#target.syncDirectory(directory, (error) => {
       if (error !== null) return done(error);
       const named: Done = (parentError) => {
         if (parentError === null) this.#synced = { store, segmentsCreated };
         done(parentError);
       };
       if (this.#synced?.store === store) named(null);
-      else this.#target.syncFolder(directory.slice(0, directory.lastIndexOf("/")), named);
+      else this.#target.syncDirectory(directory.slice(0, directory.lastIndexOf("/")), named);
     });
   }
 }
@@ -88,7 +87,7 @@ export class InPlace implements PayloadPlaces {
   readonly #framing: BatchFraming;
   /** Minimum bytes of one log in a group that justify a separate sync. */
   readonly #bytesMin: number;
-  /** See `WalInit.beforeInPlace`. */
+  /** See `OpenWalOptions.beforeInPlace`. */
   readonly #prepare: ((done: Done) => void) | undefined;
   /** Sequence number of the last in-place frame, or 0 if there is none. */
   lastSequence = 0;

@@ -124,7 +124,7 @@ export class JournaledLog implements OwnedLog {
     });
     this.#inPlace = new InPlaceLog({
       directory: log.home.directory,
-      syncFolder: (directory, done) => owner.syncFolder(directory, done),
+      syncDirectory: (directory, done) => owner.syncDirectory(directory, done),
       written: () => this.#written(),
       fail: (error) => this.fail(error),
     });
@@ -354,7 +354,7 @@ export class JournaledLog implements OwnedLog {
   delete(done: Done): void {
     this.#files.forget();
     this.#journal(FRAME_OF_EFFECT.delete, [], { done, effect: { kind: "delete", offset: 0, durable: false } });
-    this.refuse();
+    this.rejectOperations();
     this.#deleted = true;
   }
 
@@ -362,12 +362,12 @@ export class JournaledLog implements OwnedLog {
   setAside(reason: string, done: Done): void {
     const effect: DestructiveEffect = { kind: "setAside", offset: 0, reason, durable: false };
     this.#journal(FRAME_OF_EFFECT.setAside, [reasonPayload(reason)], { done, effect });
-    this.refuse();
+    this.rejectOperations();
     this.#deleted = true;
   }
 
   /** Rejects all further operations. Accepted ones continue. */
-  refuse(): void {
+  rejectOperations(): void {
     this.replaceable.abort();
     this.#condition.close();
   }
@@ -389,7 +389,7 @@ export class JournaledLog implements OwnedLog {
 
   /** Closes the files. No work may be pending. */
   close(): void {
-    this.refuse();
+    this.rejectOperations();
     this.#onFiles((files) => files.store?.close());
   }
 

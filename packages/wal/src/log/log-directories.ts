@@ -35,6 +35,7 @@ export class LogDirectories {
     } else if (disk.exists(directory)) {
       const aside = this.#moveAside(log);
       logEvent("warn", "renamed an unknown directory that had the name of a new partition", {
+        directory,
         folder: directory,
         aside,
       });
@@ -62,6 +63,7 @@ export class LogDirectories {
     } catch (error) {
       const { message } = error as Error;
       logEvent("error", `cannot rename the log directory of ${partition}; the next startup will retry`, {
+        directory,
         folder: directory,
         error: message,
       });

@@ -2,7 +2,7 @@ import { assert, isOutOfDescriptors, isShortage } from "../errors.ts";
 import type { BatchFrame } from "../ports.ts";
 import {
   type DestructiveEffect,
-  type EffectPerformer,
+  type EffectExecutor,
   EffectQueue,
   type WriteEffect,
   type WrittenRun,
@@ -28,7 +28,7 @@ export interface DirectoryOwner {
  * Applies a log's operations to its files, slightly after the log itself. Writes are gathered until the end of the turn
  * or the next read. A destructive operation waits until its frame is durable, and blocks everything after it.
  */
-export class LogFiles implements EffectPerformer {
+export class LogFiles implements EffectExecutor {
   readonly #owner: DirectoryOwner;
   readonly #effects = new EffectQueue();
   #store: SegmentStore | null;

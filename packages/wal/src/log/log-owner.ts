@@ -41,7 +41,7 @@ export interface LogOwner {
   readonly journal: Journal;
   readonly retained: RetainedCopies;
   /** Syncs a directory. */
-  syncFolder(directory: string, done: Done): void;
+  syncDirectory(directory: string, done: Done): void;
   /** Reports that the log went offline or was quarantined. */
   faulted(log: OwnedLog, error: WalError): void;
   /** Reports that a corrupt state snapshot was removed. */

@@ -7,7 +7,7 @@ import { nodeDisk } from "./node-disk.ts";
 
 let root: string;
 beforeEach(() => {
-  root = mkdtempSync(join(tmpdir(), "chronik-durable-folder-"));
+  root = mkdtempSync(join(tmpdir(), "chronik-durable-directory-"));
 });
 afterEach(() => {
   vi.restoreAllMocks();

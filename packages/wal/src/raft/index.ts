@@ -1,4 +1,5 @@
+export type { DurableRaftLogOptions } from "./deprecated.ts";
 export { LogRecovery } from "./log-recovery.ts";
 export { type RaftEntries, type RaftFrame, RaftFrameReader } from "./raft-frames.ts";
-export { DurableRaftLog, type DurableRaftLogOptions, type RaftLogEnd } from "./raft-log.ts";
+export { DurableRaftLog, type OpenRaftLogOptions, type RaftLogEnd } from "./raft-log.ts";
 export { RaftLogError } from "./raft-log-error.ts";

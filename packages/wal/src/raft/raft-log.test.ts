@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { Journal } from "../index.ts";
 import { SeededRandom, SimDisk, SimScheduler } from "../testing/index.ts";
 import { encodeWrite } from "./log-codec.ts";
-import { DurableRaftLog, type DurableRaftLogOptions } from "./raft-log.ts";
+import { DurableRaftLog, type OpenRaftLogOptions } from "./raft-log.ts";
 import { RaftLogError } from "./raft-log-error.ts";
 
 const DIRECTORY = "/data/raft";
@@ -15,7 +15,7 @@ function setup() {
   disk.makeFolder("/data");
   disk.syncFolderNow("/");
   const failures: Error[] = [];
-  const options: Omit<DurableRaftLogOptions, "mirror"> = {
+  const options: Omit<OpenRaftLogOptions, "mirror"> = {
     disk,
     directory: DIRECTORY,
     defer: scheduler.defer,

@@ -11,7 +11,7 @@
  */
 
 import type { Entry, HardState, LogMirror, LogReader, LogWrite, RaftLog, Snapshot } from "@chronik/raft-core";
-import { type DirectoryOption, directoryOf } from "../deprecated.ts";
+import { type DirectoryOption, directoryOf } from "../directory-option.ts";
 import { WalError } from "../errors.ts";
 import { Journal } from "../journal/journal.ts";
 import type { JournalOptions } from "../journal/options.ts";
@@ -37,7 +37,7 @@ export interface RaftLogEnd {
   readonly lastIndex: number;
 }
 
-export interface DurableRaftLogOptions extends DirectoryOption {
+export interface OpenRaftLogOptions extends DirectoryOption {
   /** A `new LogMirror()` from `@chronik/raft-core`. The log takes ownership and keeps the journal's contents in it. */
   readonly mirror: LogMirror;
   readonly disk: Disk;
@@ -68,11 +68,11 @@ export class DurableRaftLog implements RaftLog {
    * @throws CorruptionError if durable data cannot be read. Nothing is changed.
    * @throws RaftLogError if the data is readable but invalid.
    */
-  static open(options: DurableRaftLogOptions): DurableRaftLog {
+  static open(options: OpenRaftLogOptions): DurableRaftLog {
     return new DurableRaftLog(options);
   }
 
-  private constructor(options: DurableRaftLogOptions) {
+  private constructor(options: OpenRaftLogOptions) {
     const { mirror, disk, defer, timers, onFailure, onDurable, journal } = options;
     const directory = directoryOf(options);
     this.#onDurable = onDurable;

@@ -2,7 +2,7 @@ import { readCheckpoint } from "../checkpoint/checkpoint.ts";
 import type { LogRecord } from "../checkpoint/checkpointer.ts";
 import { isOutOfSpace, WalError } from "../errors.ts";
 import { Journal } from "../journal/journal.ts";
-import type { JournalInit } from "../journal/journal-init.ts";
+import type { OpenJournalOptions } from "../journal/journal-init.ts";
 import { JOURNAL_DIRECTORY } from "../journal/layout.ts";
 import { scanJournal } from "../journal/scan.ts";
 import { ignoresCase } from "../log/directory-names.ts";
@@ -37,7 +37,7 @@ export interface RecoveryInit {
   readonly framing: BatchFraming;
   /** The pool that {@link home} opens files with. */
   readonly pool: FilePool;
-  readonly journal: Omit<JournalInit, "disk" | "directory" | "from">;
+  readonly journal: Omit<OpenJournalOptions, "disk" | "directory" | "from">;
   readonly home: (directory: string) => LogHome;
   /** Called once the journal is open. */
   readonly owner: (journal: Journal) => LogOwner;
@@ -97,13 +97,13 @@ function removeSpareFiles(journal: Journal): boolean {
   return isRemoved;
 }
 
-/** The second pass. The journal is open. */
+/** Runs the second pass, which applies the frames of the open journal to the logs. */
 function recoverLogs(init: RecoveryInit, first: FirstPass): Recovered {
   const { disk, directory, log: logEvent } = init;
   const { plan, unknown, journal } = first;
   if (first.ignoresCase) separateCaseCollisions(disk, directory, [...plan.logs.values()]);
-  forgetMoved(disk, directory, plan);
-  const closed = journal.farewell !== null;
+  skipRenamedLogs(disk, directory, plan);
+  const closed = journal.shutdownMarker !== null;
   const logs = new Map<number, RecoveringLog>();
   for (const logPlan of [...plan.logs.values(), ...plan.aside.keys()]) {
     const home = init.home(`${directory}/${logDirectoryName(logPlan.identity)}`);
@@ -153,20 +153,20 @@ function recoverLogs(init: RecoveryInit, first: FirstPass): Recovered {
 /**
  * Skips set-aside logs that were already renamed. A directory with the old name belongs to another log or is unknown.
  */
-function forgetMoved(disk: Disk, directory: string, plan: ReplayPlan): void {
+function skipRenamedLogs(disk: Disk, directory: string, plan: ReplayPlan): void {
   const used = new Set([...plan.logs.values()].map(({ identity }) => logDirectoryName(identity)));
   for (const log of plan.aside.keys()) {
     const name = logDirectoryName(log.identity);
     const aside = `${directory}/${strayDirectoryName(name, `${log.stream}`)}`;
     // If a power failure lost a new directory, all of its contents are still in the journal.
-    const comesBack = log.wipe && !disk.exists(aside);
-    if (used.has(name) || !(disk.exists(`${directory}/${name}`) || comesBack)) plan.aside.delete(log);
+    const isRecreated = log.wipe && !disk.exists(aside);
+    if (used.has(name) || !(disk.exists(`${directory}/${name}`) || isRecreated)) plan.aside.delete(log);
   }
 }
 
 /** Removes the directories of deleted logs, unless a later log has the same name. */
-function removeDeleted(disk: Disk, directory: string, { plan, ignoresCase: folds }: FirstPass): void {
-  const key = (name: string) => (folds ? name.toLowerCase() : name);
+function removeDeleted(disk: Disk, directory: string, { plan, ignoresCase: isCaseInsensitive }: FirstPass): void {
+  const key = (name: string) => (isCaseInsensitive ? name.toLowerCase() : name);
   const used = new Set(
     [...plan.logs.values(), ...plan.aside.keys()].map(({ identity }) => key(logDirectoryName(identity))),
   );

@@ -69,7 +69,7 @@ export class UnknownBytes {
   of({ identity, touched }: LogPlan, closed: boolean): readonly SurplusPart[] {
     const name = logDirectoryName(identity);
     // If recovery is retried for lack of space, the first attempt may already have set it aside.
-    if (touched) return (this.#candidates.get(name) ?? []).filter((candidate) => this.#isThere(name, candidate));
+    if (touched) return (this.#candidates.get(name) ?? []).filter((candidate) => this.#isOnDisk(name, candidate));
     const surplus = this.#surplusIn(name);
     return closed ? surplus : surplus.filter((part) => this.#candidateOf(name, part) !== null);
   }
@@ -111,7 +111,7 @@ export class UnknownBytes {
       .filter((part) => this.#read(`${directory}/${part.name}`, part.position, 1) !== null);
   }
 
-  #isThere(directory: string, candidate: Candidate): boolean {
+  #isOnDisk(directory: string, candidate: Candidate): boolean {
     if (!this.#disk.exists(`${this.#directory}/${directory}/${candidate.name}`)) return false;
     const now = this.#candidateOf(directory, candidate);
     return now !== null && sameBytes(now.header, candidate.header);

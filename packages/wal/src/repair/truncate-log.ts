@@ -6,7 +6,7 @@ import {
   NEXT_CHECKPOINT_FILE,
   readCheckpoint,
 } from "../checkpoint/checkpoint.ts";
-import { type DirectoryOption, directoryOf } from "../deprecated.ts";
+import { type DirectoryOption, directoryOf } from "../directory-option.ts";
 import { WalError } from "../errors.ts";
 import { inspectWal } from "../inspect/wal-directory.ts";
 import { LEADER_EPOCH_CHECKPOINT, leaderEpochCheckpoint, segmentFileName, snapshotOffset } from "../log/kafka-files.ts";
@@ -43,7 +43,7 @@ export function backUpTruncatedData(init: Omit<TruncationInit, "framing">, { log
   disk.makeFolder(target);
   try {
     for (const { file, position } of lost) {
-      const path = freeName(disk, `${target}${file.slice(file.lastIndexOf("/"))}.${position}`);
+      const path = unusedPath(disk, `${target}${file.slice(file.lastIndexOf("/"))}.${position}`);
       written.push(path);
       copyFile(disk, { from: file, position }, path);
     }
@@ -75,8 +75,8 @@ export function truncateLog(init: TruncationInit, plan: TruncationPlan): void {
   const entry = checkpoint.entries.find(({ topicId, partition }) => {
     return topicId === log.topicId && partition === log.partition;
   });
-  const now = stored.logs.find(({ topicId, partition }) => topicId === log.topicId && partition === log.partition);
-  if (!entry || !now || now.journaled || entry.logEndOffset !== log.logEndOffset) {
+  const current = stored.logs.find(({ topicId, partition }) => topicId === log.topicId && partition === log.partition);
+  if (!entry || !current || current.journaled || entry.logEndOffset !== log.logEndOffset) {
     throw new WalError("notAtRest", `the journal has changes to ${log.folder} that are not checkpointed`);
   }
   const epochs = new LeaderEpochs(entry.epochs);
@@ -89,7 +89,7 @@ export function truncateLog(init: TruncationInit, plan: TruncationPlan): void {
     segments,
     fault: null,
   };
-  removeStatesBeyond(disk, log.folder, place.offset);
+  removeSnapshotsAfter(disk, log.folder, place.offset);
   // If the first segment is missing, create an empty one.
   const first = `${log.folder}/${segmentFileName(segments[0]!.baseOffset, "log")}`;
   if (!disk.exists(first)) writeFile(disk, first, new Uint8Array(0));
@@ -126,7 +126,7 @@ function truncate(disk: Disk, path: string, sizeBytes: number): void {
 }
 
 /** Removes snapshots past the new end, which would look valid once the log grows back. */
-function removeStatesBeyond(disk: Disk, directory: string, offset: number): void {
+function removeSnapshotsAfter(disk: Disk, directory: string, offset: number): void {
   for (const name of disk.list(directory)) {
     const endOffset = snapshotOffset(name);
     if (endOffset !== null && endOffset > offset) disk.remove(`${directory}/${name}`);
@@ -140,7 +140,7 @@ function replaceCheckpoint(disk: Disk, directory: string, checkpoint: Checkpoint
   disk.syncFolderNow(directory);
 }
 
-function freeName(disk: Disk, wanted: string): string {
+function unusedPath(disk: Disk, wanted: string): string {
   let path = wanted;
   for (let count = 2; disk.exists(path); count++) path = `${wanted}-${count}`;
   return path;

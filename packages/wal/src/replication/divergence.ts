@@ -70,8 +70,8 @@ export function repairFor(log: ReplicaLog, point: DivergencePoint & { readonly l
   const ownEndOffset = log.endOffsetForEpoch(point.epoch)?.endOffset ?? log.logStartOffset;
   const offset = Math.min(ownEndOffset, point.endOffset);
   if (point.epoch === NO_EPOCH || offset < log.logStartOffset || offset < point.logStartOffset) {
-    const isThere = log.logStartOffset === point.logStartOffset && log.logEndOffset === point.logStartOffset;
-    return isThere ? { kind: "none" } : { kind: "reset", offset: point.logStartOffset };
+    const isAlreadyReset = log.logStartOffset === point.logStartOffset && log.logEndOffset === point.logStartOffset;
+    return isAlreadyReset ? { kind: "none" } : { kind: "reset", offset: point.logStartOffset };
   }
   return offset < log.logEndOffset ? { kind: "truncate", offset } : { kind: "none" };
 }

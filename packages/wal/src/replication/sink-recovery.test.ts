@@ -290,7 +290,7 @@ describe("a log that fails", () => {
     expect(bench.failures).toEqual([[0, "the log threw a value that is not an Error"]]);
   });
 
-  test.each(["throws", "says so later"])("only for lack of space (%s) is retried until there is space", (how) => {
+  test.each(["throws", "reports it later"])("only for lack of space (%s) is retried until there is space", (how) => {
     const bench = new SinkBench(delays);
     const append = bench.log.appendAsFollower.bind(bench.log);
     const full = new WalError("diskFull", "no space left on device");

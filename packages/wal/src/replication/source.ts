@@ -16,7 +16,7 @@ import { TurnWork } from "./turn-work.ts";
 const UNREADABLE_DELAY_MS = 5;
 
 /** A subscription, or a request for one. */
-type Addressee = PartitionKey & { readonly session: number; readonly leaderEpoch: number };
+type SubscriptionKey = PartitionKey & { readonly session: number; readonly leaderEpoch: number };
 
 /**
  * The leader side of replication for one node. Serves all followers of all partitions that the node leads.
@@ -75,7 +75,7 @@ export class ReplicationSource {
     this.#flushes = new TurnWork({
       turnEnd: options.timers,
       work: (stream) => this.#sender.flush(stream),
-      afterwards: () => this.#reader.forget(),
+      onFinished: () => this.#reader.forget(),
     });
     this.#pace = new CatchUpPace({
       timers: options.timers,
@@ -156,7 +156,7 @@ export class ReplicationSource {
 
   /**
    * Reports that a connection to or from the node broke, possibly some time ago. Its sessions end, since messages may
-   * be lost. The node is notified now if possible, and after every reconnection until it shows that it knows.
+   * be lost. The node is notified now if possible, and after every reconnection until it subscribes or unsubscribes.
    */
   nodeDown(node: number): void {
     const stream = this.#streams.get(node);
@@ -224,7 +224,7 @@ export class ReplicationSource {
   /** Accepts a subscription whose log matches. From now on the follower's acknowledgements count. */
   #accept(stream: FollowerStream, message: Subscribe, leading: Leading): void {
     const { topicId, partition, session, leaderEpoch, logEndOffset, durableEndOffset } = message;
-    const credible = durableEndOffset <= logEndOffset;
+    const isDurableEndValid = durableEndOffset <= logEndOffset;
     const subscription = new Subscription({
       topicId,
       partition,
@@ -232,7 +232,7 @@ export class ReplicationSource {
       session,
       leaderEpoch,
       logEndOffset,
-      durableEndOffset: credible ? durableEndOffset : -1,
+      durableEndOffset: isDurableEndValid ? durableEndOffset : -1,
     });
     stream.add(subscription);
     stream.notices.add(subscription);
@@ -244,7 +244,7 @@ export class ReplicationSource {
     }
     followers.set(stream.node, subscription);
     this.#host.followerStart(stream.node, subscription, subscription.followerStartOffset);
-    if (credible) this.#host.followerDurable(stream.node, subscription, durableEndOffset);
+    if (isDurableEndValid) this.#host.followerDurable(stream.node, subscription, durableEndOffset);
   }
 
   #unsubscribe(node: number, message: Unsubscribe): void {
@@ -280,7 +280,7 @@ export class ReplicationSource {
    * Returns the partition if this node leads it in exactly that epoch, or the rejection reason. Older epochs are fenced
    * (KIP-320).
    */
-  #admit(follower: Addressee): Leading | Refused["reason"] {
+  #admit(follower: SubscriptionKey): Leading | Refused["reason"] {
     const leading = this.#host.leading(follower);
     if (leading === "unknown") return "unknownPartition";
     if (leading === "notLeader" || leading === "logError") return leading;
@@ -288,7 +288,7 @@ export class ReplicationSource {
     return follower.leaderEpoch < leading.leaderEpoch ? "fencedEpoch" : "unknownEpoch";
   }
 
-  #rejection(follower: Addressee, reason: Refused["reason"]): Refused {
+  #rejection(follower: SubscriptionKey, reason: Refused["reason"]): Refused {
     const { topicId, partition, session } = follower;
     const leading = this.#host.leading(follower);
     const leaderEpoch = typeof leading === "string" ? follower.leaderEpoch : leading.leaderEpoch;

@@ -155,8 +155,8 @@ export class StreamSender {
       if (leading === null) continue;
       // With a backlog, the high watermark goes with the next batches, but a subscription response must not wait for
       // them.
-      const lacksBatches = stream.backlog.has(subscription) || stream.behind.has(subscription);
-      const goesWithBatches = lacksBatches && !subscription.responseDue;
+      const hasUnsentBatches = stream.backlog.has(subscription) || stream.behind.has(subscription);
+      const goesWithBatches = hasUnsentBatches && !subscription.responseDue;
       if (!goesWithBatches && !this.#send(subscription, leading, NO_BYTES)) return false;
       stream.notices.delete(subscription);
     }

@@ -6,13 +6,13 @@ export class TurnWork<Item> {
   readonly #turnEnd: TurnEnd;
   readonly #work: (item: Item) => void;
   readonly #run = (): void => this.#endTurn();
-  readonly #afterwards: () => void;
+  readonly #onFinished: () => void;
   #due = false;
 
-  constructor(options: { turnEnd: TurnEnd; work: (item: Item) => void; afterwards?: () => void }) {
+  constructor(options: { turnEnd: TurnEnd; work: (item: Item) => void; onFinished?: () => void }) {
     this.#turnEnd = options.turnEnd;
     this.#work = options.work;
-    this.#afterwards = options.afterwards ?? (() => {});
+    this.#onFinished = options.onFinished ?? (() => {});
   }
 
   add(item: Item): void {
@@ -34,6 +34,6 @@ export class TurnWork<Item> {
       this.#items.delete(item);
       this.#work(item);
     }
-    this.#afterwards();
+    this.#onFinished();
   }
 }

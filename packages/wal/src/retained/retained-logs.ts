@@ -14,7 +14,7 @@
  * Invariant: while its partition exists on this node, a retained record is deleted only if the new log holds it
  * durably or has a higher log start offset.
  */
-import { type DirectoryOption, directoryOf } from "../deprecated.ts";
+import { type DirectoryOption, directoryOf } from "../directory-option.ts";
 import { isShortage, WalError } from "../errors.ts";
 import { isLogFileName, isRetainedDirectoryName, retainedDirectoryName } from "../log/kafka-files.ts";
 import { unusedStrayDirectory } from "../log/log-directories.ts";

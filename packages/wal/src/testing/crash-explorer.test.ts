@@ -73,7 +73,7 @@ function write(disk: SimDisk, count: number, sync: boolean): void {
     file.write([Uint8Array.of(count)], 0);
   } catch (cause) {
     if ((cause as { code?: string }).code !== "ENOSPC") throw cause;
-    throw Object.assign(new Error("no room", { cause }), { code: "diskFull" });
+    throw Object.assign(new Error("disk full", { cause }), { code: "diskFull" });
   }
   if (sync) file.datasyncNow();
   file.close();

@@ -120,13 +120,13 @@ function fileTests(test: RigTest): void {
     file.readLater?.(target, 2, (error, sizeBytes) =>
       results.push(`${error}, ${target.subarray(0, sizeBytes).join()}`),
     );
-    const isThere = file.readLater !== undefined;
+    const isSupported = file.readLater !== undefined;
     equal(results.length, 0);
     file.close();
     disk.remove(path);
     withFile(disk, path, "create", (other) => other.write([bytes(9, 9, 9, 9, 9)], 0));
-    await until(() => results.length > 0 || !isThere);
-    equal(results.join(), isThere ? "null, 3,4,5" : "");
+    await until(() => results.length > 0 || !isSupported);
+    equal(results.join(), isSupported ? "null, 3,4,5" : "");
   });
 
   test("truncate shortens a file, or extends it with zeros", ({ disk, folder: directory }) => {

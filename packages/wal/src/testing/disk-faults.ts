@@ -1,4 +1,4 @@
-import type { WriteMishap } from "./sim-inode.ts";
+import type { WriteFaultEffect } from "./sim-inode.ts";
 
 export type DiskOperation =
   | "create"
@@ -36,7 +36,7 @@ export interface FailingFault extends FaultFilter {
 }
 
 /** A write that appears to succeed. The fault shows only once the page cache is dropped. */
-export interface MishapFault extends FaultFilter, WriteMishap {
+export interface MishapFault extends FaultFilter, WriteFaultEffect {
   readonly on: "write";
 }
 

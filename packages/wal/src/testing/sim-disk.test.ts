@@ -279,10 +279,10 @@ describe("SimDisk as a whole", () => {
     disk.makeFolder("/data");
     const outcomes = new Outcomes();
     for (const name of ["a", "b"]) disk.open(`/data/${name}`, "create").datasync(outcomes.done(name));
-    disk.syncFolder("/data", outcomes.done("folder"));
+    disk.syncFolder("/data", outcomes.done("directory"));
     expect(waiting.map(({ path }) => path)).toEqual(["/data/a", "/data/b", "/data"]);
     for (const { callback } of waiting.reverse()) callback();
-    expect(outcomes.names).toEqual(["folder", "b", "a"]);
+    expect(outcomes.names).toEqual(["directory", "b", "a"]);
   });
 });
 

@@ -21,7 +21,7 @@ interface SizeVersion {
 export type Survival = "nothing" | "everything" | "any";
 
 /** A silent write fault. */
-export interface WriteMishap {
+export interface WriteFaultEffect {
   /** The device writes the bytes this far from their position. The page cache is correct. */
   readonly misdirectedBytes?: number;
   /** The device never writes them; the page cache has them. */
@@ -61,7 +61,7 @@ export class SimInode {
   }
 
   /** Takes ownership of `bytes`, which must not change afterwards. */
-  write(bytes: Uint8Array, position: number, operation: number, mishap: WriteMishap = {}): void {
+  write(bytes: Uint8Array, position: number, operation: number, mishap: WriteFaultEffect = {}): void {
     if (bytes.length === 0) return;
     const end = position + bytes.length;
     this.#cache.write(bytes, position);
