@@ -1,8 +1,8 @@
 /** Set by `npm run verify tests`. */
-const isWhole = process.env.CHRONIK_WHOLE_TESTS === "1";
+const isFullRun = process.env.CHRONIK_FULL_TESTS === "1";
 
 /** Scales a run count: all runs in `npm run verify tests`, and a third of them in `npm test`. */
-export const runs = (whole: number): number => (isWhole ? whole : Math.ceil(whole / 3));
+export const runs = (count: number): number => (isFullRun ? count : Math.ceil(count / 3));
 
 /** Returns the scaled number of seeds, starting at 1. */
-export const seeds = (whole: number): number[] => Array.from({ length: runs(whole) }, (_, at) => at + 1);
+export const seeds = (count: number): number[] => Array.from({ length: runs(count) }, (_, at) => at + 1);

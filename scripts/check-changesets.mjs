@@ -11,7 +11,7 @@ const bundled = Object.keys(devDependencies).filter((name) => name.startsWith("@
 
 const fixtures = [
   { id: "silent", releases: [{ name: bundled[0], type: "patch" }] },
-  { id: "outspoken", releases: [bundled[0], SERVER].map((name) => ({ name, type: "patch" })) },
+  { id: "explicit", releases: [bundled[0], SERVER].map((name) => ({ name, type: "patch" })) },
 ];
 if (missingServer(fixtures).join() !== "silent")
   throw new Error("self-test failed: the invalid changeset was not detected");
@@ -26,14 +26,14 @@ for (const id of silent) {
 }
 // Changesets bump a package's major version when one of its peer dependencies leaves the declared range.
 const asked = changesets.flatMap((one) => one.releases).filter(({ type }) => type === "major");
-const unasked = releases.filter(({ name, type }) => type === "major" && !asked.some((one) => one.name === name));
-for (const { name, newVersion } of unasked) {
+const unrequested = releases.filter(({ name, type }) => type === "major" && !asked.some((one) => one.name === name));
+for (const { name, newVersion } of unrequested) {
   console.error(
     `${name} would become ${newVersion}, which no changeset requests: widen the range of its peer dependencies`,
   );
 }
-console.log(`changesets: ${changesets.length} read, ${silent.length + unasked.length} invalid`);
-if (silent.length + unasked.length > 0) process.exit(1);
+console.log(`changesets: ${changesets.length} read, ${silent.length + unrequested.length} invalid`);
+if (silent.length + unrequested.length > 0) process.exit(1);
 
 function missingServer(all) {
   const names = ({ releases }) => releases.map(({ name }) => name);

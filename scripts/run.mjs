@@ -154,7 +154,7 @@ const commands = {
     foreground(tsx, ["packages/raft-core/fuzz/main.ts", ...rest]);
   },
   "raft:bugs"() {
-    foreground(tsx, ["packages/raft-core/fuzz/main.ts", "--planted", ...rest]);
+    foreground(tsx, ["packages/raft-core/fuzz/main.ts", "--bugs", ...rest]);
   },
   "docs:api"() {
     run("node", [join(root, "scripts/api-docs.mjs"), ...rest]);

@@ -12,7 +12,7 @@ if (args.includes("--help")) {
 }
 ensureInstalled();
 run("turbo", ["run", "build", "--filter=@chronik/server", "--output-logs=errors-only", "--log-order=grouped"]);
-const env = { ...toolEnvironment(), CHRONIK_WHOLE_TESTS: "1" };
+const env = { ...toolEnvironment(), CHRONIK_FULL_TESTS: "1" };
 run("vitest", ["run", ...partialTests(), ...args], { env });
 run("vitest", ["run", "--config", "vitest.integration.config.ts", "--tags-filter=long", ...args], {
   env,

@@ -27,8 +27,8 @@ export async function fillDisk({ steps, directory, environment }) {
 
 async function fill({ project, disk, environment }) {
   const cluster = await Cluster.prepare(project, environment);
-  const ask = async (path) => (await fetch(`http://localhost:${cluster.port(NODE, 9292)}${path}`)).text();
-  const says = (path, words) => until(`${path} says: ${words}`, async () => (await ask(path)).includes(words));
+  const get = async (path) => (await fetch(`http://localhost:${cluster.port(NODE, 9292)}${path}`)).text();
+  const waitForText = (path, text) => until(`${path} reports: ${text}`, async () => (await get(path)).includes(text));
   try {
     await cluster.start((node) => (node === NODE ? join(disk, "data") : `data${node}`));
     await cluster.run("chronik topics create orders --partitions 3 --config min.insync.replicas=2");
@@ -37,12 +37,12 @@ async function fill({ project, disk, environment }) {
     const { bavail, bsize } = statfsSync(disk);
     writeFileSync(join(disk, "filler"), Buffer.alloc(bavail * bsize - 4 * MIB));
     await cluster.run(`yes ${"x".repeat(1000)} | head -n 50000 | chronik produce orders`);
-    await says("/readyz", "ready for fetch requests only: the disk is full");
-    await says("/status", '"diskFull": true');
-    await says("/in-sync", "replicas are not in sync");
+    await waitForText("/readyz", "ready for fetch requests only: the disk is full");
+    await waitForText("/status", '"diskFull": true');
+    await waitForText("/in-sync", "replicas are not in sync");
     await cluster.run("echo meanwhile | chronik produce orders");
     rmSync(join(disk, "filler"));
-    await says("/in-sync", "in sync: 3 replicas");
+    await waitForText("/in-sync", "in sync: 3 replicas");
     const records = await cluster.run("chronik consume orders | grep -c -v xxx");
     if (records.trim() !== "2") throw new Error(`expected 2 records, found ${records}`);
   } catch (error) {

@@ -106,26 +106,26 @@ public class SecureClient {
 
     private static String judge(Exception thrown) {
         Throwable error = thrown;
-        while (error.getCause() != null && !isAnswer(error)) error = error.getCause();
+        while (error.getCause() != null && !isDefinitive(error)) error = error.getCause();
         StringBuilder words = new StringBuilder(error.toString());
         for (Throwable cause = error.getCause(); cause != null; cause = cause.getCause()) words.append(": ").append(cause.getMessage());
         return outcome(error, words.toString()) + "\t" + words.toString().replaceAll("\\s+", " ");
     }
 
-    private static boolean isAnswer(Throwable error) {
+    private static boolean isDefinitive(Throwable error) {
         return error instanceof SaslAuthenticationException || error instanceof SslAuthenticationException
             || error instanceof UnsupportedSaslMechanismException || error instanceof TimeoutException;
     }
 
     private static String outcome(Throwable error, String words) {
-        if (error instanceof UnsupportedSaslMechanismException) return "mechanism refused";
+        if (error instanceof UnsupportedSaslMechanismException) return "mechanism rejected";
         if (error instanceof IllegalSaslStateException) return "illegal SASL state";
         if (error instanceof SaslAuthenticationException) return "authentication failed";
-        if (error instanceof TimeoutException || error instanceof java.util.concurrent.TimeoutException) return "no answer";
+        if (error instanceof TimeoutException || error instanceof java.util.concurrent.TimeoutException) return "no response";
         if (!(error instanceof SslAuthenticationException)) return error.getClass().getSimpleName();
         if (words.contains("No subject alternative")) return "wrong host";
         if (words.contains("PKIX path")) return "server not trusted";
-        return "refused in the TLS handshake";
+        return "rejected in the TLS handshake";
     }
 
     /** Passes the token unchanged. Kafka's own handlers validate it first and would not send an invalid one. */
@@ -161,7 +161,7 @@ public class SecureClient {
 
         @Override
         public String principalName() {
-            return "whoever the token names";
+            return "token-subject";
         }
 
         @Override

@@ -124,7 +124,7 @@ public class TransactionalCopy {
 
   private void checkOutput() {
     var expected = IntStream.range(0, RECORDS).boxed().toList();
-    expectSame("what was committed", read(OUTPUT, "read_committed").stream().sorted().toList(), expected);
+    expectSame("committed records", read(OUTPUT, "read_committed").stream().sorted().toList(), expected);
     var all = read(OUTPUT, "read_uncommitted");
     expectSame("all values", List.copyOf(new TreeSet<>(all)), expected);
     if (all.size() == RECORDS) throw new IllegalStateException("nothing of the aborted transactions is in the log");
@@ -149,7 +149,7 @@ public class TransactionalCopy {
       }
       second.commitTransaction();
     }
-    expectSame("what was committed", read(FENCED, "read_committed"), List.of(2));
+    expectSame("committed records", read(FENCED, "read_committed"), List.of(2));
   }
 
   private void createTopics(String... names) throws Exception {

@@ -15,7 +15,7 @@ const JAVA_MS_MAX = 90_000;
 const PERFORMANCE_RECORDS = 20_000;
 
 /** Source files that `java` compiles on launch. */
-const RECREATED_TOPIC = join(root, "scripts/foreign-clients/TopicMadeAgain.java");
+const RECREATED_TOPIC = join(root, "scripts/foreign-clients/RecreatedTopic.java");
 const NEARBY = join(root, "scripts/foreign-clients/NearbyConsumer.java");
 const CONSUMER_PROTOCOL = join(root, "scripts/foreign-clients/ConsumerProtocol.java");
 /** `KNOWN_APIS` is this program's recorded output, which a test compares with a node. */
@@ -303,13 +303,13 @@ async function checkChanges({ check, command, directory: workDir }) {
     await run(command(CONFIGS, "--alter", ...topic, "--add-config", "retention.ms=86400000,segment.ms=3600000"));
     await run(command(CONFIGS, "--alter", ...topic, "--delete-config", "segment.ms"));
     const { stdout } = await run(command(TOPICS, "--describe", "--topic", TOPIC));
-    matches("what is set", stdout, /Configs: (?!\S*segment\.ms)\S*retention\.ms=86400000/);
+    matches("topic configs", stdout, /Configs: (?!\S*segment\.ms)\S*retention\.ms=86400000/);
   });
   await check("kafka-configs --alter of a broker", async (run) => {
     const broker = ["--entity-type", "brokers", "--entity-name", "1"];
     await run(command(CONFIGS, "--alter", ...broker, "--add-config", "log.retention.ms=86400000"));
     matches(
-      "what is set",
+      "topic configs",
       (await run(command(CONFIGS, "--describe", ...broker))).stdout,
       /log\.retention\.ms=86400000/,
     );
@@ -320,7 +320,7 @@ async function checkChanges({ check, command, directory: workDir }) {
     await run(command(CONFIGS, "--alter", ...alice, "--add-config", "SCRAM-SHA-256=[iterations=8192,password=secret]"));
     matches("the credential", await credential(), /SCRAM-SHA-256=iterations=8192/);
     await run(command(CONFIGS, "--alter", ...alice, "--delete-config", "SCRAM-SHA-256"));
-    same("what is left", linesOf(await credential()), []);
+    same("remaining credentials", linesOf(await credential()), []);
   });
   await check("kafka-delete-records", async (run) => {
     const offsets = join(workDir, "delete-records.json");

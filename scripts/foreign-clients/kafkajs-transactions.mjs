@@ -17,7 +17,7 @@ export async function checkKafkaJsTransactions(checks, kafka) {
       const [{ partitions }] = await admin.fetchOffsets({ groupId: COPIERS, topics: [INPUT] });
       same("the committed offset", partitions[0].offset, `${RECORDS}`);
       await plain.send({ topic: OUTPUT, messages: [{ value: "end" }] });
-      same("what was committed", await readToEnd(kafka, OUTPUT), values);
+      same("committed records", await readToEnd(kafka, OUTPUT), values);
     }),
   );
   await checks.check("KafkaJS", "a second producer takes over a transactional id", () => {
@@ -32,7 +32,7 @@ export async function checkKafkaJsTransactions(checks, kafka) {
       const [end] = await Promise.allSettled([leftOpen.commit()]);
       if (end.status === "fulfilled") throw new Error("the first producer was not fenced");
       await plain.send({ topic: TAKEN_OVER, messages: [{ value: "end" }] });
-      same("what was committed", await readToEnd(kafka, TAKEN_OVER), ["taken over"]);
+      same("committed records", await readToEnd(kafka, TAKEN_OVER), ["taken over"]);
     });
   });
 }

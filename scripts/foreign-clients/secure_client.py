@@ -21,11 +21,11 @@ LIBRDKAFKA = {
     "password": "sasl.password",
 }
 OUTCOMES = {
-    "Unsupported SASL mechanism": "mechanism refused",
+    "Unsupported SASL mechanism": "mechanism rejected",
     "not valid in current SASL state": "illegal SASL state",
     # librdkafka reports a host name mismatch with the same message.
     "certificate verify failed": "server not trusted",
-    " alert ": "refused in the TLS handshake",
+    " alert ": "rejected in the TLS handshake",
 }
 
 
@@ -69,16 +69,16 @@ def there_and_back(case):
         raise Failed("consumed a different record")
 
 
-def wait_for(answers, errors, poll):
+def wait_for(responses, errors, poll):
     deadline = time.monotonic() + SECONDS_MAX
-    while not answers:
+    while not responses:
         poll()
         # "All brokers are down" is only a consequence, and does not give the cause.
         for error in errors:
             if error.code() != KafkaError._ALL_BROKERS_DOWN:
                 raise Failed(error)
         if time.monotonic() > deadline:
-            raise Failed("no answer")
+            raise Failed("no response")
 
 
 def judge(error):

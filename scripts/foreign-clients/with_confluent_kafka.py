@@ -119,7 +119,7 @@ def send_while_made_again(topic, replicas):
         send()
     assert producer.flush(WAIT_S) == 0, "not all records were acknowledged in time"
     lost = [failure for failure in failed if failure[0] >= again]
-    assert not lost, f"refused after the topic was made again: {lost[:3]}"
+    assert not lost, f"rejected after the topic was recreated: {lost[:3]}"
     reader = consumer(f"{topic}-group")
     reader.assign([TopicPartition(topic, 0, 0)])
     _, end = reader.get_watermark_offsets(TopicPartition(topic, 0), timeout=WAIT_S)

@@ -45,7 +45,7 @@ if (failed > 0 || passed === 0) process.exit(1);
 
 function publish(address) {
   const userconfig = join(scratch, "npmrc");
-  writeFileSync(userconfig, `//${new URL(address).host}/:_authToken=nobody\n`);
+  writeFileSync(userconfig, `//${new URL(address).host}/:_authToken=unused\n`);
   const env = { ...toolEnvironment(), npm_config_registry: address, npm_config_userconfig: userconfig };
   command(process.execPath, [join(root, "scripts/release.mjs"), "--rehearse"], { cwd: root, env });
 }

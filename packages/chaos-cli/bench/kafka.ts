@@ -37,7 +37,7 @@ Compare Chronik with Apache Kafka, and with a null broker that does the minimum 
   --only <text>          Run only cases whose name contains this text
   --seconds <n>          Duration of each load (default 5)
   --rounds <n>           Measured rounds, after one warm-up round (default 3)
-  --folder <path>        Directory for data (default: a temporary directory)
+  --directory <path>     Directory for data (default: a temporary directory)
   --keep                 Keep data and logs (always kept after an error)
   --json                 Print one JSON document instead of the table
   --plot <file.svg>      Also plot the medians`;
@@ -54,7 +54,8 @@ const { values } = parseArgs({
     only: { type: "string", default: "" },
     seconds: { type: "string", default: "5" },
     rounds: { type: "string", default: "3" },
-    folder: { type: "string", default: tmpdir() },
+    directory: { type: "string" },
+    folder: { type: "string" }, // Deprecated alias of --directory.
     keep: { type: "boolean", default: false },
     json: { type: "boolean", default: false },
     plot: { type: "string" },
@@ -91,29 +92,32 @@ async function run(): Promise<void> {
   });
   if (chosen.length === 0)
     throw new Error(`no case matches; available cases: ${CASES.map(({ name }) => name).join("; ")}`);
-  await inTempDir({ parent: values.folder, keep: values.keep }, async (directory, signal) => {
-    const context = { ...tools, seconds: Number(values.seconds), signal };
-    const diskBytesPerS = await bareDisk(directory, context.seconds);
-    const turns: Turn[] = [];
-    const clusters: Started[] = [];
-    for (const [index, cases] of byCluster(chosen).entries()) {
-      const measured = await measure(cases, join(directory, `${index + 1}`), context);
-      turns.push(...measured.turns);
-      clusters.push(...measured.clusters);
-    }
-    const rows = summarize(chosen, turns);
-    if (values.plot !== undefined) writeFileSync(values.plot, plot(rows));
-    const machine = { cpus: cpus().length, load: loadavg(), diskBytesPerS };
-    if (values.json) return console.log(JSON.stringify({ ...machine, clusters, rows, turns }));
-    console.log(`the disk alone: ${(diskBytesPerS / 1e6).toFixed(0)} MB/s\n${formatTable(rows)}`);
-    for (const { name, nodes, partitions, readyMs, memoryBytes } of clusters) {
-      const seconds = (readyMs / 1000).toFixed(1);
-      console.log(
-        `${name}, ${nodes === 1 ? "1 node" : `${nodes} nodes`}, ${partitions} partitions: topics ready after ` +
-          `${seconds} s, peak memory ${megabytes(memoryBytes)}`,
-      );
-    }
-  });
+  await inTempDir(
+    { parent: values.directory ?? values.folder ?? tmpdir(), keep: values.keep },
+    async (directory, signal) => {
+      const context = { ...tools, seconds: Number(values.seconds), signal };
+      const diskBytesPerS = await bareDisk(directory, context.seconds);
+      const turns: Turn[] = [];
+      const clusters: Started[] = [];
+      for (const [index, cases] of byCluster(chosen).entries()) {
+        const measured = await measure(cases, join(directory, `${index + 1}`), context);
+        turns.push(...measured.turns);
+        clusters.push(...measured.clusters);
+      }
+      const rows = summarize(chosen, turns);
+      if (values.plot !== undefined) writeFileSync(values.plot, plot(rows));
+      const machine = { cpus: cpus().length, load: loadavg(), diskBytesPerS };
+      if (values.json) return console.log(JSON.stringify({ ...machine, clusters, rows, turns }));
+      console.log(`the disk alone: ${(diskBytesPerS / 1e6).toFixed(0)} MB/s\n${formatTable(rows)}`);
+      for (const { name, nodes, partitions, readyMs, memoryBytes } of clusters) {
+        const seconds = (readyMs / 1000).toFixed(1);
+        console.log(
+          `${name}, ${nodes === 1 ? "1 node" : `${nodes} nodes`}, ${partitions} partitions: topics ready after ` +
+            `${seconds} s, peak memory ${megabytes(memoryBytes)}`,
+        );
+      }
+    },
+  );
 }
 
 /**

@@ -138,7 +138,7 @@ async function migrate(setup: Setup): Promise<boolean> {
     await contents(setup, "dump", join(directory, "kafka.txt"));
     await requireRejection(setup);
     console.log("Kafka is filled, and the import is rejected while it runs");
-    clients = spawn(...java(libs, "LivingClients.java", address), { stdio: ["pipe", "pipe", "inherit"], signal });
+    clients = spawn(...java(libs, "LiveClients.java", address), { stdio: ["pipe", "pipe", "inherit"], signal });
     clients.stdout!.setEncoding("utf8");
     const [line] = await once(clients.stdout!, "data", { signal });
     if (!String(line).startsWith("begun")) throw new Error(`the clients did not start: ${line}`);

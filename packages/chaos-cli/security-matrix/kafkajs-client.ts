@@ -80,13 +80,13 @@ function classify(error: Error): [outcome: string, words: string] {
   const words = `${error.name}: ${error.message}`;
   const outcomes: readonly [RegExp, string][] = [
     [/KafkaJSSASLAuthenticationError/, "authentication failed"],
-    [/does not support the requested SASL mechanism/, "mechanism refused"],
+    [/does not support the requested SASL mechanism/, "mechanism rejected"],
     [/current SASL state/, "illegal SASL state"],
     [/does not match certificate/, "wrong host"],
     [/unable to verify|self-signed certificate/, "server not trusted"],
-    [/alert/, "refused in the TLS handshake"],
+    [/alert/, "rejected in the TLS handshake"],
     [/Closed connection|socket disconnected/, "disconnected"],
-    [/waited|timeout/, "no answer"],
+    [/waited|timeout/, "no response"],
   ];
   return [outcomes.find(([pattern]) => pattern.test(words))?.[1] ?? error.name, words];
 }

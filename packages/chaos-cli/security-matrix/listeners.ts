@@ -45,7 +45,8 @@ export function serverProperties(plan: ServerPlan): string {
     "node.id=1",
     `log.dirs=${join(plan.directory, "data")}`,
     `listeners=${NAMES.map((name) => `${name}://${addressOf(plan, name)}`).join(",")},${CONTROLLER}://${controller}`,
-    `listener.security.protocol.map=${NAMES.map((name) => `${name}:${LISTENERS[name]}`).join(",")},${CONTROLLER}:PLAINTEXT`,
+    `listener.security.protocol.map=${NAMES.map((name) => `${name}:${LISTENERS[name]}`).join(",")},` +
+      `${CONTROLLER}:PLAINTEXT`,
     `controller.listener.names=${CONTROLLER}`,
     `controller.quorum.voters=1@${controller}`,
     "inter.broker.listener.name=OPEN",

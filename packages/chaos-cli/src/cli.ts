@@ -194,7 +194,7 @@ function parseChronik(path: string): ChronikCommand {
 
 function parseCount(text: string): number {
   if (/^[1-9]\d{0,5}$/.test(text)) return Number(text);
-  throw new InvalidArgumentError("It must be a whole number from 1 to 999999.");
+  throw new InvalidArgumentError("It must be an integer from 1 to 999999.");
 }
 
 function parseAmount(text: string): number {
@@ -204,13 +204,13 @@ function parseAmount(text: string): number {
 
 function parseNodes(text: string): number {
   if (/^[3-9]$/.test(text)) return Number(text);
-  throw new InvalidArgumentError("It must be a whole number from 3 to 9.");
+  throw new InvalidArgumentError("It must be an integer from 3 to 9.");
 }
 
 function parsePort(text: string): number {
   const port = Number(text);
   if (/^\d+$/.test(text) && port >= 1 && port + PORTS_MAX - 1 <= 65_535) return port;
-  throw new InvalidArgumentError("It must be a whole number from 1 to 65509.");
+  throw new InvalidArgumentError("It must be an integer from 1 to 65509.");
 }
 
 /** Reads this package's version. The source and the bundle are at the same depth. */

@@ -12,11 +12,11 @@ import { waitFor, within } from "./wait-for.ts";
 import type { Address } from "./wire.ts";
 
 /** A lifecycle action applied to a node. */
-export type NodeFate = "started" | "killed" | "stopped" | "paused" | "resumed";
+export type NodeAction = "started" | "killed" | "stopped" | "paused" | "resumed";
 
 export interface CurrentClusterOptions {
   readonly chronik: Command;
-  /** The nodes' data and logs go here. */
+  /** Directory for the nodes' data and logs. */
   readonly directory: string;
   /** Default 3. */
   readonly nodeCount?: number | undefined;
@@ -27,7 +27,9 @@ export interface CurrentClusterOptions {
   /** Whether to use mutual TLS between nodes, and TLS with SASL for clients. Default false. */
   readonly secure?: boolean | undefined;
   /** Called for each lifecycle action. */
-  readonly onFate?: ((nodeId: number, fate: NodeFate) => void) | undefined;
+  readonly onNodeAction?: ((nodeId: number, action: NodeAction) => void) | undefined;
+  /** @deprecated Use `onNodeAction`. */
+  readonly onFate?: ((nodeId: number, action: NodeAction) => void) | undefined;
   readonly signal: AbortSignal;
 }
 
@@ -50,7 +52,7 @@ const METADATA_MS_MAX = 500;
 const SYNC_MS_MAX = 60_000;
 
 /** A condition to poll for. */
-interface Wanted<Value> {
+interface WaitCondition<Value> {
   readonly what: string;
   readonly timeoutMs: number;
   is(value: Value): boolean;
@@ -63,10 +65,12 @@ export class Cluster {
   readonly #processes = new Map<number, NodeProcess>();
   readonly #clusterId = `chaos-${process.pid}`;
   readonly #security: ClusterSecurity | undefined;
+  readonly #onNodeAction: CurrentClusterOptions["onNodeAction"];
   #chronik: Command;
 
   private constructor(options: CurrentClusterOptions, ports: ReadonlyMap<number, Ports>, security?: ClusterSecurity) {
     this.#options = options;
+    this.#onNodeAction = options.onNodeAction ?? options.onFate;
     this.#security = security;
     this.#chronik = options.chronik;
     this.#ports = ports;
@@ -116,7 +120,7 @@ export class Cluster {
       const logFile = join(directory, `node-${nodeId}.log`);
       const node = new NodeProcess({ nodeId, command: this.#command(nodeId), logFile });
       this.#processes.set(nodeId, node);
-      this.#options.onFate?.(nodeId, "started");
+      this.#onNodeAction?.(nodeId, "started");
       return node;
     });
     const limit = { what: `nodes ${nodeIds.join(", ")} to be ready`, timeoutMs: READY_MS_MAX };
@@ -139,19 +143,19 @@ export class Cluster {
   /** Suspends a node with SIGSTOP. Its connections stay open. */
   pause(nodeId: number): void {
     this.#processes.get(nodeId)?.signal("SIGSTOP");
-    this.#options.onFate?.(nodeId, "paused");
+    this.#onNodeAction?.(nodeId, "paused");
   }
 
   /** Resumes a node with SIGCONT. */
   resume(nodeId: number): void {
     this.#processes.get(nodeId)?.signal("SIGCONT");
-    this.#options.onFate?.(nodeId, "resumed");
+    this.#onNodeAction?.(nodeId, "resumed");
   }
 
   /** Returns those of the nodes that are running, and reports the action for each. */
-  #running(nodeIds: readonly number[], fate: NodeFate): NodeProcess[] {
+  #running(nodeIds: readonly number[], action: NodeAction): NodeProcess[] {
     const nodes = nodeIds.flatMap((nodeId) => this.#processes.get(nodeId) ?? []).filter((node) => node.isRunning);
-    for (const { nodeId } of nodes) this.#options.onFate?.(nodeId, fate);
+    for (const { nodeId } of nodes) this.#onNodeAction?.(nodeId, action);
     return nodes;
   }
 
@@ -186,20 +190,20 @@ export class Cluster {
   }
 
   /** Waits until some running node's view of the topic's first partition meets the condition. */
-  async waitForPartition(topic: string, wanted: Wanted<PartitionMetadata>): Promise<PartitionMetadata> {
-    const is = ([first]: readonly PartitionMetadata[]) => first !== undefined && wanted.is(first);
-    return (await this.waitForPartitions(topic, { ...wanted, is }))[0]!;
+  async waitForPartition(topic: string, condition: WaitCondition<PartitionMetadata>): Promise<PartitionMetadata> {
+    const is = ([first]: readonly PartitionMetadata[]) => first !== undefined && condition.is(first);
+    return (await this.waitForPartitions(topic, { ...condition, is }))[0]!;
   }
 
   /** Waits until some running node's view of the topic's partitions meets the condition. */
   waitForPartitions(
     topic: string,
-    wanted: Wanted<readonly PartitionMetadata[]>,
+    condition: WaitCondition<readonly PartitionMetadata[]>,
   ): Promise<readonly PartitionMetadata[]> {
-    return waitFor({ ...wanted, signal: this.#options.signal }, async () => {
-      const views = this.#awake().map((nodeId) => this.partitions(topic, nodeId));
+    return waitFor({ ...condition, signal: this.#options.signal }, async () => {
+      const views = this.#responsiveNodes().map((nodeId) => this.partitions(topic, nodeId));
       for (const view of await Promise.allSettled(views)) {
-        if (view.status === "fulfilled" && wanted.is(view.value)) return view.value;
+        if (view.status === "fulfilled" && condition.is(view.value)) return view.value;
       }
       return undefined;
     });
@@ -209,12 +213,12 @@ export class Cluster {
   async waitForSync(topic: string): Promise<readonly PartitionMetadata[]> {
     const limits = { timeoutMs: SYNC_MS_MAX, signal: this.#options.signal };
     return waitFor({ what: `all replicas of ${topic} to be in sync`, ...limits }, async () => {
-      const views = await Promise.all(this.#awake().map((nodeId) => this.partitions(topic, nodeId)));
+      const views = await Promise.all(this.#responsiveNodes().map((nodeId) => this.partitions(topic, nodeId)));
       return views.every((partitions) => partitions.every(isInSync)) ? views[0] : undefined;
     });
   }
 
-  #awake(): number[] {
+  #responsiveNodes(): number[] {
     return [...this.#processes.values()].filter((node) => node.isAwake).map(({ nodeId }) => nodeId);
   }
 
@@ -240,11 +244,12 @@ export class Cluster {
   #command(nodeId: number): Command {
     const { kafka, raft, admin } = this.#ports.get(nodeId)!;
     const voters = [...this.#ports].map(([id, ports]) => `${id}@${HOST}:${ports.raft}`);
+    const listener = this.#security === undefined ? "PLAINTEXT" : "CLIENTS";
     const overrides = [
       `node.id=${nodeId}`,
       `cluster.id=${this.#clusterId}`,
       `log.dirs=${join(this.#options.directory, `node-${nodeId}`)}`,
-      `listeners=${this.#security === undefined ? "PLAINTEXT" : "CLIENTS"}://${HOST}:${kafka},CONTROLLER://${HOST}:${raft}`,
+      `listeners=${listener}://${HOST}:${kafka},CONTROLLER://${HOST}:${raft}`,
       `controller.quorum.voters=${voters.join(",")}`,
       `chronik.admin.port=${admin}`,
       "default.replication.factor=3",

@@ -116,8 +116,8 @@ describe("fetchTopicMetadata", () => {
     const silent = await serve(() => {});
     await expect(fetchTopicMetadata(silent, { topic: "t", timeoutMs: 50 })).rejects.toThrow("no response within 50 ms");
     server?.close();
-    const rude = await serve((socket) => socket.end());
-    await expect(fetchTopicMetadata(rude, options)).rejects.toThrow("closed before the response");
+    const closing = await serve((socket) => socket.end());
+    await expect(fetchTopicMetadata(closing, options)).rejects.toThrow("closed before the response");
     server?.close();
     const mad = await serve((socket) => socket.write(Buffer.from("7fffffff", "hex")));
     await expect(fetchTopicMetadata(mad, options)).rejects.toThrow("invalid response");

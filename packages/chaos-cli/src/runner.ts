@@ -94,9 +94,9 @@ async function runOnce(scenario: Scenario, options: OneRun): Promise<RunResult> 
 
 async function runToEnd(scenario: Scenario, options: OneRun): Promise<RunResult> {
   const { signal, chronik, directory, basePort, verbose, secure, run, print, recorder } = options;
-  const { onFate, onAcked, onRead } = recorder ?? {};
+  const { onNodeAction, onAcked, onRead } = recorder ?? {};
   const { nodeCount, overrides = [] } = scenario;
-  const setup = { chronik, directory, basePort, nodeCount, overrides: () => overrides, secure, onFate, signal };
+  const setup = { chronik, directory, basePort, nodeCount, overrides: () => overrides, secure, onNodeAction, signal };
   const cluster = await Cluster.prepare(setup);
   const { bootstrapServers, clientSecurity: security } = cluster;
   const client = new KafkaClient({ bootstrapServers, verbose, security, onAcked, onRead, signal });

@@ -111,10 +111,10 @@ export function judge(acked: readonly AckedRecord[], consumed: readonly Consumed
 
 /** Formats a verdict as `100 distinct of 100`, followed by the ids of any problem records. */
 export function formatVerdict(verdict: Verdict): string {
-  const troubles = (["missing", "duplicated", "outOfOrder", "damaged", "misplaced"] as const)
-    .filter((trouble) => verdict[trouble].length > 0)
-    .map((trouble) => `; ${WORDS[trouble]}: ${formatIds(verdict[trouble])}`);
-  return `${verdict.distinct} distinct of ${verdict.acked}${troubles.join("")}`;
+  const categories = (["missing", "duplicated", "outOfOrder", "damaged", "misplaced"] as const)
+    .filter((category) => verdict[category].length > 0)
+    .map((category) => `; ${WORDS[category]}: ${formatIds(verdict[category])}`);
+  return `${verdict.distinct} distinct of ${verdict.acked}${categories.join("")}`;
 }
 
 const WORDS = {

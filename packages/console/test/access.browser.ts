@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { PASSWORD, TOKEN } from "./mock/server.ts";
-import { heading, visitors } from "./visit.ts";
+import { browserSessions, heading } from "./visit.ts";
 
-const visit = visitors();
+const visit = browserSessions();
 
 test("asks for the admin token, then shows the requested view", async () => {
   const { page } = await visit("#/topics", { prepare: ({ state }) => Object.assign(state, { needsToken: true }) });

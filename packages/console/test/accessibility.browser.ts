@@ -5,9 +5,9 @@ import { gzipSync } from "node:zlib";
 import type axe from "axe-core";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { visitors } from "./visit.ts";
+import { browserSessions } from "./visit.ts";
 
-const visit = visitors();
+const visit = browserSessions();
 const AXE = createRequire(import.meta.url).resolve("axe-core/axe.min.js");
 const DOWNLOAD_MAX = 60_000;
 

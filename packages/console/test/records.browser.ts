@@ -2,9 +2,9 @@ import { readFile } from "node:fs/promises";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { HUGE_BYTES, MARKUP, recordAt, TOPICS } from "./mock/topics.ts";
-import { visitors } from "./visit.ts";
+import { browserSessions } from "./visit.ts";
 
-const visit = visitors();
+const visit = browserSessions();
 const orders = TOPICS[0]!;
 const FIRST = 'tbody tr:first-child a[class="row-link"]';
 
@@ -106,8 +106,8 @@ test("following shows new records, and buffers them while the viewer is reading"
 
   mock.emit("skipped", { count: 1200 });
   await page.getByText("1,200 skipped because they arrived too fast.").waitFor();
-  mock.emit("end", { error: "The topic is gone." });
-  await page.getByText("The topic is gone.").waitFor();
+  mock.emit("end", { error: "The topic was deleted." });
+  await page.getByText("The topic was deleted.").waitFor();
   await page.getByRole("button", { name: "Follow" }).click();
   await expect.poll(() => mock.followerCount).toBe(0);
 });
@@ -117,7 +117,7 @@ test("produces a record, and keeps the input if it is rejected", async () => {
   await page.getByRole("button", { name: "Produce a record" }).click();
   const dialog = page.getByRole("dialog", { name: "Produce to quiet" });
   await dialog.getByRole("textbox", { name: "Key" }).fill("ada");
-  await dialog.getByLabel("Value", { exact: true }).fill("refuse");
+  await dialog.getByLabel("Value", { exact: true }).fill("reject");
   await dialog.getByLabel("Headers").fill("no equals sign");
   await dialog.getByRole("button", { name: "Produce" }).click();
   await dialog.getByText("Headers must have the form name=value: no equals sign").waitFor();

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { MARKUP } from "./mock/topics.ts";
-import { heading, visitors } from "./visit.ts";
+import { browserSessions, heading } from "./visit.ts";
 
-const visit = visitors();
+const visit = browserSessions();
 
 test("shows the cluster's health first and keeps it up to date", async () => {
   const { page, mock } = await visit("#/");

@@ -19,7 +19,7 @@ interface Wanted extends BrowserContextOptions {
 }
 
 /** Returns a function that opens the page with a separate mock cluster and browser session for each test. */
-export function visitors(): (hash: string, wanted?: Wanted) => Promise<Visit> {
+export function browserSessions(): (hash: string, wanted?: Wanted) => Promise<Visit> {
   let browser: Browser;
   beforeAll(async () => {
     browser = await openBrowser();

@@ -67,11 +67,11 @@ function cellsOf(measurement: Measurement): string[] {
     nameOf(measurement),
     spreadOf(commitsPerSecond),
     spreadOf(commitsByAllPerSecond),
-    whole(measurement.nanosecondsPerCommit),
-    whole(measurement.cpuNanosecondsPerCommit),
+    formatInteger(measurement.nanosecondsPerCommit),
+    formatInteger(measurement.cpuNanosecondsPerCommit),
     [firstIndex, lastIndex, term, entries].map((reads) => reads.toFixed(2)).join(" "),
     messages.toFixed(2),
-    whole(allocatedBytes),
+    formatInteger(allocatedBytes),
   ];
 }
 
@@ -80,10 +80,10 @@ function nameOf({ driver, inFlight, payloadBytes }: Scenario): string {
 }
 
 function spreadOf({ median, min, max }: Measurement["commitsPerSecond"]): string {
-  return `${whole(median)} (${whole(min)}–${whole(max)})`;
+  return `${formatInteger(median)} (${formatInteger(min)}–${formatInteger(max)})`;
 }
 
-function whole(value: number): string {
+function formatInteger(value: number): string {
   return Math.round(value).toLocaleString("en");
 }
 

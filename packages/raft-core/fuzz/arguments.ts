@@ -66,7 +66,7 @@ Exit code: 0 if every bug was caught, 1 if one was missed, 2 for invalid argumen
 /** @throws {UsageError} */
 export function parseArguments(argv: readonly string[]): Arguments {
   const values = parse(argv);
-  const planted = values.planted === true;
+  const injectsBugs = values.bugs === true || values.planted === true;
   const across = values["across-nodes"];
   const hashes = values.hashes === true || across !== undefined;
   if (values.seed !== undefined && (values.seeds !== undefined || values.minutes !== undefined)) {
@@ -77,14 +77,15 @@ export function parseArguments(argv: readonly string[]): Arguments {
   }
   if (hashes && values.minutes !== undefined) throw new UsageError("--hashes needs --seeds, not --minutes");
   if (hashes && values.twice) throw new UsageError("--hashes and --twice exclude each other");
-  for (const name of planted ? FUZZ_ONLY : BUGS_ONLY) {
-    if (values[name] !== undefined) throw new UsageError(`--${name} belongs to ${planted ? "raft:fuzz" : "raft:bugs"}`);
+  for (const name of injectsBugs ? FUZZ_ONLY : BUGS_ONLY) {
+    if (values[name] !== undefined)
+      throw new UsageError(`--${name} belongs to ${injectsBugs ? "raft:fuzz" : "raft:bugs"}`);
   }
-  const fallback = planted ? BUGS_SEEDS : hashes ? HASHES_SEEDS : FUZZ_SEEDS;
+  const fallback = injectsBugs ? BUGS_SEEDS : hashes ? HASHES_SEEDS : FUZZ_SEEDS;
   const seed = values.seed === undefined ? undefined : integer("seed", values.seed, 0, SEED_MAX);
   const seeds = values.minutes === undefined ? integer("seeds", values.seeds ?? `${fallback}`, 1, SEED_MAX) : undefined;
   return {
-    mode: values.help ? "help" : planted ? "bugs" : hashes ? "hashes" : "fuzz",
+    mode: values.help ? "help" : injectsBugs ? "bugs" : hashes ? "hashes" : "fuzz",
     from: seed ?? integer("from", values.from ?? "1", 0, SEED_MAX),
     seeds: seed === undefined ? seeds : 1,
     seed,
@@ -121,7 +122,8 @@ function parse(argv: readonly string[]) {
         "across-nodes": { type: "string" },
         twice: { type: "boolean" },
         hashes: { type: "boolean" },
-        planted: { type: "boolean" },
+        bugs: { type: "boolean" },
+        planted: { type: "boolean" }, // Deprecated alias of --bugs.
         "history-alone": { type: "boolean" },
         help: { type: "boolean", short: "h" },
       },

@@ -29,11 +29,11 @@ export const NOT_INJECTABLE: readonly { readonly name: string; readonly why: str
   },
   {
     name: "a follower commits beyond what the message covers (figure 2, AppendEntries 5)",
-    why: "a leader's appends start where the logs diverge, so they truncate what must not be committed; a unit test covers the rule",
+    why: "appends start where the logs diverge and truncate the stale entries; a unit test covers the rule",
   },
   {
     name: "a heartbeat changes the term while another thread appends, as found (hashicorp #695)",
-    why: "calls are serial, and a response keeps the term in which it was created; the injected bug uses the term at send time",
+    why: "calls are serial, and a response keeps its original term; the injected bug uses the term at send time",
   },
   {
     name: "an election counts while a committed change is not applied, as found (etcd #12133)",

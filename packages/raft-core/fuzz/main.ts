@@ -6,7 +6,7 @@ import { hashes } from "./hashes.ts";
 process.exitCode = await main(process.argv.slice(2));
 
 async function main(argv: readonly string[]): Promise<number> {
-  const planted = argv.includes("--planted");
+  const injectsBugs = argv.includes("--bugs") || argv.includes("--planted");
   let wanted: Arguments;
   try {
     wanted = parseArguments(argv);
@@ -17,7 +17,7 @@ async function main(argv: readonly string[]): Promise<number> {
   }
   switch (wanted.mode) {
     case "help":
-      console.log(planted ? BUGS_HELP : FUZZ_HELP);
+      console.log(injectsBugs ? BUGS_HELP : FUZZ_HELP);
       return 0;
     case "bugs":
       return injectBugs(wanted);

@@ -2,10 +2,12 @@ import type { Caution, LogEnd } from "./caution.ts";
 import type { RaftCore } from "./core.ts";
 import { NO_NODE } from "./entry.ts";
 
+/** Applies the voting restrictions of a {@link Caution}, or lifts them if it is null. */
 export function setCaution(core: RaftCore, caution: Caution | null): void {
   core.caution = caution;
   if (caution === null || core.role === "leader") return;
   if (caution.term > core.term) core.becomeFollower(caution.term, NO_NODE);
+  // Voting for itself uses up the vote that this server may already have cast in this term.
   if (core.vote === NO_NODE && caution.term === core.term) core.setVote(core.id);
 }
 

@@ -171,7 +171,7 @@ export class RaftCore {
 
   commitTo(index: number): void {
     if (index <= this.commit) return;
-    invariant(index <= this.log.lastIndex, "only what is in the log is committed");
+    invariant(index <= this.log.lastIndex, "commit index is within the log");
     this.commit = index;
     if (this.leading !== undefined) traceState(this, "Commit");
   }

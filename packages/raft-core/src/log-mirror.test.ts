@@ -85,7 +85,7 @@ describe("LogMirror", () => {
       name: "entries lost without a snapshot",
       write: { entries: [], compaction: { snapshot: snapshot(1, 1), keepFrom: 3 } },
     },
-  ])("refuses $name", ({ write }) => {
+  ])("rejects $name", ({ write }) => {
     expect(() => mirrorOf(1, 1).write(write)).toThrowError(expect.objectContaining({ code: "RAFT_INVARIANT_BROKEN" }));
   });
 
@@ -141,6 +141,6 @@ describe("MemoryLog", () => {
     for (const index of [1, 2, 3])
       log.append({ entries: [entry(index, 1)] }, () => expect.fail("the callback must not be called"));
     expect(log.crash(2).lastIndex()).toBe(2);
-    expect(() => new MemoryLog().crash(1)).toThrow("only what was written");
+    expect(() => new MemoryLog().crash(1)).toThrow("survivors do not exceed");
   });
 });

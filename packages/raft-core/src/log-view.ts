@@ -62,7 +62,7 @@ export class LogView {
     const { from, bytesMax } = range;
     const to = Math.min(range.to, this.lastIndex + 1);
     if (from >= to) return [];
-    invariant(from >= this.firstIndex, "only what is in the log is read");
+    invariant(from >= this.firstIndex, "read range is within the log");
     const pendingFrom = this.#pending[0]?.index ?? Number.POSITIVE_INFINITY;
     const stored = from < pendingFrom ? this.#reader.entries({ from, to: Math.min(to, pendingFrom), bytesMax }) : [];
     if (stored.length > 0 && from + stored.length < pendingFrom) return stored;

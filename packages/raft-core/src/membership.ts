@@ -50,8 +50,8 @@ export function changeMembership(
   changes: readonly MemberChange[],
   transition: Transition,
 ): MembershipResult {
-  const refusal = rejectionReason(core);
-  if (refusal !== undefined) return { ok: false, reason: refusal };
+  const reason = rejectionReason(core);
+  if (reason !== undefined) return { ok: false, reason };
   if (isJoint(core.configuration)) return { ok: false, reason: "joint" };
   if (changesWitnessRole(core.configuration, changes)) return { ok: false, reason: "witness" };
   if (changesIdentity(core.configuration, changes)) return { ok: false, reason: "identity" };
@@ -59,8 +59,8 @@ export function changeMembership(
 }
 
 export function leaveJointMembership(core: RaftCore): MembershipResult {
-  const refusal = rejectionReason(core);
-  if (refusal !== undefined) return { ok: false, reason: refusal };
+  const reason = rejectionReason(core);
+  if (reason !== undefined) return { ok: false, reason };
   if (!isJoint(core.configuration)) return { ok: false, reason: "notJoint" };
   return append(core, leaveJoint(core.configuration));
 }

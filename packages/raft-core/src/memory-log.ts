@@ -89,7 +89,7 @@ export class MemoryLog implements RaftLog {
    * the recovered log. This instance never completes those writes.
    */
   crash(survivors = 0): MemoryLog {
-    invariant(survivors <= this.#waiting.length, "only what was written survives");
+    invariant(survivors <= this.#waiting.length, "survivors do not exceed the pending writes");
     for (const { write } of this.#waiting.slice(0, survivors)) this.#durable.write(write);
     this.#waiting = [];
     const next = new MemoryLog(this.#schedule === undefined ? {} : { schedule: this.#schedule });

@@ -135,7 +135,7 @@ export interface InstallSnapshotResponse extends Envelope {
   readonly offset: number;
 }
 
-/** Leadership transfer: campaign at once (thesis, section 3.10). */
+/** Leadership transfer: campaign immediately (thesis, section 3.10). */
 export interface TimeoutNowRequest extends Envelope {
   readonly kind: "timeoutNowRequest";
 }

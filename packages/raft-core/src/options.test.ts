@@ -27,7 +27,7 @@ describe("resolveOptions", () => {
     [{ heartbeatTicks: Number.NaN }, "heartbeatTicks is NaN: not an integer of at least 1"],
     [{ heartbeatTicks: 10 }, "heartbeatTicks must be less than electionTimeoutTicks"],
     [{ lease: { clock: { nowMs: () => 0 }, durationMs: 0 } }, "lease.durationMs must be positive"],
-  ])("refuses %j", (wrong, message) => {
+  ])("rejects %j", (wrong, message) => {
     expect(() => resolveOptions({ ...given, ...wrong })).toThrowError(rejected(message));
   });
 });

@@ -225,7 +225,7 @@ export class RawNode {
   /** Reports that the state machine has applied everything up to `index`. */
   applied(index: number): void {
     const core = this.#enter();
-    invariant(index <= core.applying, "only what was handed out is applied");
+    invariant(index <= core.applying, "applied index is within the entries handed out");
     core.applied = Math.max(core.applied, index);
     this.#settle();
   }

@@ -19,7 +19,7 @@ export function tickLeader(core: RaftCore, leading: Leading): void {
   const { electionTimeoutTicks, heartbeatTicks } = core.options;
   core.resetElectionElapsed();
   for (const progress of leading.progress.values()) progress.ticksSinceContact++;
-  if (!quorumHeard(core, leading)) {
+  if (!hasActiveQuorum(core, leading)) {
     core.becomeFollower(core.term, NO_NODE);
     return;
   }
@@ -29,6 +29,7 @@ export function tickLeader(core: RaftCore, leading: Leading): void {
   if (++leading.heartbeatElapsedTicks >= heartbeatTicks) broadcastHeartbeat(core, leading);
 }
 
+/** Starts a heartbeat round. A quorum of responses confirms leadership for the reads that are waiting. */
 export function broadcastHeartbeat(core: RaftCore, leading: Leading): void {
   leading.heartbeatElapsedTicks = 0;
   const round = ++leading.heartbeatRound;
@@ -153,7 +154,8 @@ function witnessLastIndex({ id: self, configuration, leading, log }: RaftCore): 
   return Math.min(durableIndex, heldBySuccessor);
 }
 
-function quorumHeard(core: RaftCore, leading: Leading): boolean {
+/** Returns whether a quorum has responded within the election timeout. */
+function hasActiveQuorum(core: RaftCore, leading: Leading): boolean {
   const limit = core.options.electionTimeoutTicks;
   return quorumActive(core.configuration, (id) => {
     if (id === core.id) return isVoter(core.configuration, id);
@@ -161,6 +163,7 @@ function quorumHeard(core: RaftCore, leading: Leading): boolean {
   });
 }
 
+/** Subtracts the newly committed commands from the bytes that count toward `uncommittedBytesMax`. */
 function releaseUncommitted(core: RaftCore, leading: Leading, commit: number): void {
   let from = Math.max(core.commit + 1, leading.noopIndex);
   while (from <= commit) {

@@ -25,16 +25,16 @@ test("chunks of any size reassemble despite reordering and duplicates, with boun
       fc.uint8Array({ maxLength: 300 }),
       fc.array(fc.nat(40)),
       fc.infiniteStream(fc.nat(3)),
-      (data, cuts, luck) => {
+      (data, cuts, choices) => {
         const totalBytes = data.length;
         const receiver = new SnapshotReceiver(piece({ totalBytes, offset: 0, data }));
         let at = 0;
         for (const cut of [...cuts, totalBytes]) {
           const end = Math.min(at + cut, totalBytes);
           const next = piece({ totalBytes, offset: at, data: data.subarray(at, end) });
-          if (luck.next().value === 0) receiver.take({ ...next, offset: at + 1 });
+          if (choices.next().value === 0) receiver.take({ ...next, offset: at + 1 });
           receiver.take(next);
-          if (luck.next().value === 0 && end > at) receiver.take(next);
+          if (choices.next().value === 0 && end > at) receiver.take(next);
           at = end;
           expect(receiver.offset).toBe(at);
           expect(receiver.capacityBytes).toBeLessThanOrEqual(Math.min(totalBytes, 2 * at));

@@ -20,7 +20,7 @@ export class SnapshotReceiver {
     return this.#offset;
   }
 
-  /** What is allocated, in bytes. */
+  /** Allocated size in bytes. */
   get capacityBytes(): number {
     return this.#data.length;
   }
@@ -48,7 +48,7 @@ export class SnapshotReceiver {
     this.#offset = end;
   }
 
-  /** The whole snapshot once every byte is there. */
+  /** The complete snapshot, once every byte has arrived. */
   get complete(): Snapshot | undefined {
     const { snapshotIndex: index, snapshotTerm: term, configuration, totalBytes, dataOmitted } = this.#first;
     if (this.#offset < totalBytes) return undefined;

@@ -18,7 +18,7 @@ import { withoutData } from "./witness.ts";
 export function startSnapshot(core: RaftCore, to: NodeId, progress: Progress): void {
   if (progress.ticksSinceContact >= core.options.electionTimeoutTicks) return;
   const { snapshot } = core.log;
-  invariant(snapshot !== undefined, "what is compacted is in a snapshot");
+  invariant(snapshot !== undefined, "a compacted log has a snapshot");
   progress.becomeSnapshot(isWitness(core.configuration, to) ? withoutData(snapshot) : snapshot);
 }
 

@@ -57,7 +57,7 @@ function admitLaterTerm(core: RaftCore, message: Message): boolean {
 }
 
 /**
- * Tells a stale sender the current term. A stale leader must learn it, or a server that is ahead could never rejoin,
+ * Sends the current term to a stale sender. A stale leader must learn it, or a server that is ahead could never rejoin,
  * because the others ignore its campaigns (etcd #9586). So must a stale candidate (etcd #8501).
  */
 function respondToEarlierTerm(core: RaftCore, message: Message): void {

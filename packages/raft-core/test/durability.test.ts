@@ -110,7 +110,7 @@ describe("nothing is promised before it is durable (Raft paper, figure 2)", () =
     expect(lab.applied(1)).toEqual(["a", "b", "c"]);
   });
 
-  test("a Ready's write that was not handed over is noticed", () => {
+  test("detects a Ready whose write was not passed to the log", () => {
     const node = new RawNode({ id: 1, voters: [1], random: { below: () => 0 }, log: logWithTerms([1], { term: 1 }) });
     node.campaign();
     node.appended(node.ready().seq);

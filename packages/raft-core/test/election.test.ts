@@ -228,15 +228,15 @@ describe("check-quorum (thesis, section 6.2)", () => {
 test("election priority: a node with a longer delay lets the others go first", () => {
   const options = { voters: [1, 2, 3], random: { below: () => 0 } };
   const eager = new RawNode({ ...options, id: 1, log: new MemoryLog() });
-  const patient = new RawNode({ ...options, id: 2, log: new MemoryLog(), electionDelayTicks: 5 });
+  const delayed = new RawNode({ ...options, id: 2, log: new MemoryLog(), electionDelayTicks: 5 });
   for (let tick = 0; tick < 10; tick++) {
     eager.tick();
-    patient.tick();
+    delayed.tick();
   }
   expect(eager.status().role).toBe("preCandidate");
-  expect(patient.status().role).toBe("follower");
-  for (let tick = 0; tick < 5; tick++) patient.tick();
-  expect(patient.status().role).toBe("preCandidate");
+  expect(delayed.status().role).toBe("follower");
+  for (let tick = 0; tick < 5; tick++) delayed.tick();
+  expect(delayed.status().role).toBe("preCandidate");
 });
 
 test("forgetLeader allows an immediate vote, except with leases", () => {

@@ -236,7 +236,7 @@ describe("replication", () => {
     expect(lab.inFlight.map(describeMessage)).toEqual(["2>1 match t1 1", "2>3 match t2 2"]);
   });
 
-  test("what is committed is applied from the log as it is, not from what a write is about to replace", () => {
+  test("committed entries are applied from the current log, not from entries that a write is about to replace", () => {
     const log = logWithTerms([1, 1], { term: 1 });
     const node = new RawNode({ id: 2, voters: [1, 2, 3], random: { below: () => 0 }, log });
     node.step(append({ term: 2, prevLogIndex: 1, prevLogTerm: 1, entries: [entry(2, 2)], leaderCommit: 2 }));
@@ -331,10 +331,10 @@ describe("replication", () => {
     lab.deliver({ kind: "heartbeatRequest", from: 3, to: 2, term: 2, leaderCommit: 0, round: 1 });
     lab.flush(2);
     // The acknowledgment goes to the leader of term 1 and carries term 1. It claims nothing about term 2.
-    expect(lab.inFlight.map(describeMessage)).toEqual(["2>1 match t1 1", "2>3 heard t2"]);
+    expect(lab.inFlight.map(describeMessage)).toEqual(["2>1 match t1 1", "2>3 heartbeat-ack t2"]);
   });
 
-  test("a prev that is compacted here is no conflict: it is committed (openraft #511)", () => {
+  test("a compacted prevLogIndex is committed and does not conflict (openraft #511)", () => {
     const lab = new Lab({ nodes: [1, 2] });
     lab.elect(1);
     lab.propose(1, "a", "b", "c");

@@ -9,6 +9,7 @@ import { MARKS, type Mark } from "./simulation/marks.ts";
 describe("the command line", () => {
   test("has a default for everything", () => {
     expect(parseArguments([])).toMatchObject({ mode: "fuzz", from: 1, seeds: 100, chaosMs: 3_000, walks: 25 });
+    expect(parseArguments(["--bugs"])).toMatchObject({ mode: "bugs", seeds: 1_000, only: "" });
     expect(parseArguments(["--planted"])).toMatchObject({ mode: "bugs", seeds: 1_000, only: "" });
     expect(parseArguments(["--seed", "42"])).toMatchObject({ mode: "fuzz", from: 42, seeds: 1, seed: 42 });
     expect(parseArguments(["--minutes", "0.5"])).toMatchObject({ seeds: undefined, minutes: 0.5 });
@@ -33,7 +34,7 @@ describe("the command line", () => {
     [["--hashes", "--twice"], "exclude each other"],
     [["--across-nodes", "18"], "--across-nodes takes major versions of Node"],
     [["--only", "x"], "--only belongs to raft:bugs"],
-    [["--planted", "--twice"], "--twice belongs to raft:fuzz"],
+    [["--bugs", "--twice"], "--twice belongs to raft:fuzz"],
   ])("%j is rejected with a one-sentence error", (argv, sentence) => {
     expect(() => parseArguments(argv)).toThrow(UsageError);
     expect(() => parseArguments(argv)).toThrow(sentence);

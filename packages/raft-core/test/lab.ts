@@ -263,7 +263,7 @@ export function describeMessage(message: Message): string {
     case "heartbeatRequest":
       return `${head} heartbeat ${t} commit ${message.leaderCommit}`;
     case "heartbeatResponse":
-      return `${head} heard ${t}`;
+      return `${head} heartbeat-ack ${t}`;
     case "installSnapshotRequest":
       return (
         `${head} snapshot ${t} ${message.snapshotIndex}/${message.snapshotTerm} at ` +

@@ -13,7 +13,7 @@ describe("ReadIndex (thesis, section 6.4)", () => {
     expect(lab.reads(1)).toEqual([]);
     lab.cut(1, 3);
     lab.settle();
-    expect(lab.transcript).toEqual(["1>2 heartbeat t1 commit 1", "2>1 heard t1"]);
+    expect(lab.transcript).toEqual(["1>2 heartbeat t1 commit 1", "2>1 heartbeat-ack t1"]);
     expect(lab.reads(1)).toEqual([{ ok: true, readId: 7, readIndex: 1 }]);
   });
 
@@ -58,7 +58,7 @@ describe("ReadIndex (thesis, section 6.4)", () => {
     for (const message of lab.intercept("heartbeatRequest")) lab.deliver(message);
     for (const message of lab.intercept("heartbeatResponse")) lab.deliver(message);
     // The follower confirmed the leader, but the leader's commit index may be stale.
-    expect(lab.transcript.at(-1)).toBe("3>2 heard t2");
+    expect(lab.transcript.at(-1)).toBe("3>2 heartbeat-ack t2");
     expect(lab.reads(2)).toEqual([]);
     lab.settle();
     lab.tick(2);
@@ -79,7 +79,7 @@ describe("ReadIndex (thesis, section 6.4)", () => {
     lab.heal();
     lab.inFlight.push(...early);
     lab.settle();
-    expect(lab.transcript.at(-1)).toBe("2>1 heard t1");
+    expect(lab.transcript.at(-1)).toBe("2>1 heartbeat-ack t1");
     expect(lab.reads(1)).toEqual([]);
     lab.tick(1);
     lab.settle();

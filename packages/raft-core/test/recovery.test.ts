@@ -107,7 +107,7 @@ describe("a group that permanently lost its majority", () => {
     expect(lab.entries(5)).toEqual(lab.entries(4));
   });
 
-  test("what was proposed and never committed takes effect, and the report names it", () => {
+  test("uncommitted proposals take effect and are listed in the report", () => {
     const before = new Lab({ nodes: [1, 2, 3] });
     before.elect(1);
     before.cutOff(1);

@@ -23,7 +23,7 @@ describe("log replication (Raft paper, section 5.3)", () => {
     }
   });
 
-  test("what is proposed between two Readys goes out as one append", () => {
+  test("proposals between two Readys are sent as one append", () => {
     const lab = three();
     lab.elect(1);
     lab.node(1).propose([bytesOf("a")]);
@@ -80,7 +80,7 @@ describe("log replication (Raft paper, section 5.3)", () => {
     lab.tick(1);
     expect(settled(lab)).toEqual([
       "1>2 heartbeat t1 commit 1",
-      "2>1 heard t1",
+      "2>1 heartbeat-ack t1",
       "1>2 append t1 after 2/1 [] commit 1",
       "2>1 no match t1 2 hint 1/1",
       "1>2 append t1 after 1/1 [2/1 a] commit 1",
@@ -91,7 +91,7 @@ describe("log replication (Raft paper, section 5.3)", () => {
     expect(lab.applied(2)).toEqual(["a"]);
   });
 
-  test("a commit update detects it as well", () => {
+  test("a commit update also detects a lost append", () => {
     const lab = three();
     lab.elect(1);
     lab.propose(1, "a");
@@ -185,7 +185,7 @@ describe("log replication (Raft paper, section 5.3)", () => {
   });
 });
 
-describe("a follower that comes back with an empty disk", () => {
+describe("a follower that restarts with an empty disk", () => {
   test("is sent the whole log again instead of being probed forever at its old match index", () => {
     const lab = new Lab({ nodes: [1, 2, 3], voters: [1, 2], learners: [3] });
     lab.elect(1);

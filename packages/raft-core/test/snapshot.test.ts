@@ -74,7 +74,7 @@ describe("snapshots for followers (thesis, section 5.3)", () => {
     lab.settle();
     expect(lab.transcript).toEqual([
       "1>3 heartbeat t1 commit 1",
-      "3>1 heard t1",
+      "3>1 heartbeat-ack t1",
       "1>3 append t1 after 5/1 [] commit 5",
       "3>1 no match t1 5 hint 1/1",
       "1>3 snapshot t1 5/1 at 0+10/17",

@@ -16,7 +16,7 @@ describe("reports a missing prerequisite", () => {
     expect(findJava).toThrow("install a JRE");
   });
 
-  test("a jar that was named", () => {
+  test("an explicitly specified jar", () => {
     expect(() => findJar("/nowhere/tla2tools.jar")).toThrow("/nowhere/tla2tools.jar does not exist");
   });
 

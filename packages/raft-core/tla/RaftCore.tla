@@ -183,7 +183,7 @@ StepDown(i) == role[i] # Follower /\ FollowIn(i, term[i])
 UpdateTerm(i, m) == m.to = i /\ m.term > term[i] /\ FollowIn(i, m.term)
 
 \* A later term from a message that is otherwise not modeled (a rejected pre-vote, a read).
-HearOfTerm(i, t) ==
+LearnTerm(i, t) ==
   /\ t > term[i]
   /\ \E j \in Server \ {i} : TermSafe(j, t)
   /\ FollowIn(i, t)
@@ -385,7 +385,7 @@ Next ==
        \/ BecomeCandidate(i)
        \/ BecomeLeader(i)
        \/ StepDown(i)
-       \/ \E j \in Server : HearOfTerm(i, durable[j].term)
+       \/ \E j \in Server : LearnTerm(i, durable[j].term)
        \/ Replicate(i)
        \/ \E d \in Confs : ChangeConf(i, d)
        \/ \E n \in 1..Len(log[i]) : AdvanceCommit(i, n)
@@ -423,7 +423,7 @@ AcknowledgedIsDurable ==
     \A j \in Server : match[i][j] > 0 => Safe(j, match[i][j], log[i][match[i][j]].term)
 
 \* No state that a server can restart with contradicts a message that it sent.
-TermsToldAreDurable == \A m \in messages : TermSafe(m.from, m.term)
+SentTermsAreDurable == \A m \in messages : TermSafe(m.from, m.term)
 
 Safety ==
   /\ ElectionSafety
@@ -432,7 +432,7 @@ Safety ==
   /\ StateMachineSafety
   /\ CommitInLog
   /\ AcknowledgedIsDurable
-  /\ TermsToldAreDurable
+  /\ SentTermsAreDurable
 
 \* Action properties: commits are permanent; on disk, terms never decrease and votes never change in a term.
 Monotonic ==

@@ -86,7 +86,7 @@ CommitLine == Is("Commit") /\ AdvanceCommit(Line.nid, Line.commit) /\ Keep
 BecomeFollowerLine ==
   LET i == Line.nid IN
   /\ Is("BecomeFollower")
-  /\ \/ arriving = <<>> /\ (StepDown(i) \/ HearOfTerm(i, Line.term))
+  /\ \/ arriving = <<>> /\ (StepDown(i) \/ LearnTerm(i, Line.term))
      \/ arriving # <<>> /\ (UpdateTerm(i, arriving[1]) \/ ReturnToFollower(i, arriving[1]))
      \* A pre-candidate, or a server that was already a follower in this term.
      \/ role[i] = Follower /\ Stutter

@@ -18,9 +18,9 @@ const SEEDS_FOR_MUTATIONS = 20;
 const SEEDS_AT_A_TIME = 2;
 const HELP = `npm run raft:tla -- [options]
 
-  --seeds N    Record N traces of each kind (default 6; up to 40 with --planted)
+  --seeds N    Record N traces of each kind (default 6; up to 40 with --bugs)
   --seed S     Start at seed S (default 1)
-  --planted    Check only that traces of code with injected bugs are rejected
+  --bugs       Check only that traces of code with injected bugs are rejected
   --keep       Keep TLC's working directories, with the traces as TLA+ modules
   --jar PATH   Use this tla2tools.jar instead of the pinned one
   --help       Show this help`;
@@ -29,13 +29,15 @@ const { values } = parseArgs({
   options: {
     seeds: { type: "string" },
     seed: { type: "string", default: "1" },
-    planted: { type: "boolean", default: false },
+    bugs: { type: "boolean", default: false },
+    planted: { type: "boolean", default: false }, // Deprecated alias of --bugs.
     keep: { type: "boolean", default: false },
     jar: { type: "string" },
     help: { type: "boolean", default: false },
   },
 });
-const seeds = Number(values.seeds ?? (values.planted ? 40 : 6));
+const injectsBugs = values.bugs || values.planted;
+const seeds = Number(values.seeds ?? (injectsBugs ? 40 : 6));
 const firstSeed = Number(values.seed);
 
 if (values.help) console.log(HELP);
@@ -45,7 +47,7 @@ else await main();
 async function main(): Promise<void> {
   try {
     const tools = { java: findJava(), jar: findJar(values.jar), keep: values.keep };
-    const failures = values.planted
+    const failures = injectsBugs
       ? await validateInjected(tools)
       : (await checkModels(tools)) + (await validateTraces(tools)) + (await validateMutations(tools));
     console.log(failures === 0 ? "\nall checks passed" : `\n${failures} checks failed`);
@@ -87,7 +89,7 @@ async function validateTraces(tools: Tools): Promise<number> {
   );
   const consumed = await validate(
     tools,
-    runs.map(({ events }) => whole(events)),
+    runs.map(({ events }) => completeTrace(events)),
   );
   let failures = 0;
   for (const { name } of SCENARIOS) {
@@ -152,7 +154,7 @@ function changedTraces(): ChangedTraces {
         end: mutate(events, mutation, random),
       }));
       if (ends.every(({ end }) => end === undefined)) continue;
-      const base = found.traces.push(whole(events));
+      const base = found.traces.push(completeTrace(events));
       const middle = events.length >> 1;
       const rest = found.traces.push({ base, start: middle + 1, events: events.slice(middle) });
       found.untouched.push(base - 1, rest - 1);
@@ -189,7 +191,7 @@ async function firstRejected(tools: Tools, name: string): Promise<string | undef
       firstSeed: seed,
       seeds: Math.min(SEEDS_AT_A_TIME, firstSeed + seeds - seed),
     });
-    const traces = runs.map(({ events }) => whole(events));
+    const traces = runs.map(({ events }) => completeTrace(events));
     const consumed = await validate(tools, traces);
     for (const [at, { run, seed: rejected, events }] of runs.entries()) {
       if (consumed[at]! < events.length) {
@@ -200,7 +202,7 @@ async function firstRejected(tools: Tools, name: string): Promise<string | undef
   return undefined;
 }
 
-function whole(events: readonly TraceEvent[]): TraceData {
+function completeTrace(events: readonly TraceEvent[]): TraceData {
   return { base: 0, start: 1, events };
 }
 

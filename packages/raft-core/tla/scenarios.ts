@@ -41,7 +41,7 @@ const USUAL: Weights = {
   compact: 0,
 };
 /** Membership changes are most dangerous during leader changes. */
-const UPSET = { restart: 1, campaign: 2, partition: 2 };
+const FAULTS = { restart: 1, campaign: 2, partition: 2 };
 const THREE = [1, 2, 3];
 const FIVE = [1, 2, 3, 4, 5];
 const BASE = { voters: [THREE, THREE, FIVE], duplicate: 0.05, transitions: [] };
@@ -51,11 +51,11 @@ export const SCENARIOS: readonly Scenario[] = [
   { ...BASE, name: "replication", weights: { ...USUAL, propose: 10, lose: 6 }, duplicate: 0.2 },
   { ...BASE, name: "restarts", weights: { ...USUAL, flush: 20, restart: 2, campaign: 2, propose: 8 } },
   { ...BASE, name: "partitions", weights: { ...USUAL, partition: 2, campaign: 2, propose: 8 } },
-  { ...BASE, name: "membership", weights: { ...USUAL, ...UPSET, change: 6, propose: 3 }, transitions: ["auto"] },
+  { ...BASE, name: "membership", weights: { ...USUAL, ...FAULTS, change: 6, propose: 3 }, transitions: ["auto"] },
   {
     ...BASE,
     name: "joint",
-    weights: { ...USUAL, ...UPSET, change: 6, propose: 3 },
+    weights: { ...USUAL, ...FAULTS, change: 6, propose: 3 },
     transitions: ["auto", "jointAuto", "jointExplicit"],
   },
   { ...BASE, name: "snapshots", weights: { ...USUAL, compact: 6, partition: 4, propose: 9, tick: 4 } },

@@ -43,11 +43,11 @@ func create(ctx context.Context) error {
 		return err
 	}
 	defer client.Close()
-	answers, err := kadm.NewClient(client).CreateTopics(ctx, partitions, 3, nil, input, output, fenced)
+	responses, err := kadm.NewClient(client).CreateTopics(ctx, partitions, 3, nil, input, output, fenced)
 	if err != nil {
 		return err
 	}
-	return answers.Error()
+	return responses.Error()
 }
 
 func writeInput(ctx context.Context) error {
@@ -160,7 +160,7 @@ func checkFencing(ctx context.Context) error {
 		return err
 	}
 	if values["taken over"] != 1 {
-		return fmt.Errorf("instead of what was committed came %v", values)
+		return fmt.Errorf("expected the committed records, got %v", values)
 	}
 	return nil
 }

@@ -38,7 +38,7 @@ export interface Case {
   /** The tool that this case requires. */
   readonly needs?: keyof Tools;
   /** @param topic The case's topic, or a variant of it. */
-  run(target: Target, surroundings: BenchContext, topic: string): Promise<Result>;
+  run(target: Target, context: BenchContext, topic: string): Promise<Result>;
 }
 
 interface Result {

@@ -64,7 +64,8 @@ export function formatTable(rows: readonly Row[]): string {
         const cost = Number.isNaN(cpuSPerGb) ? "" : `${cpuSPerGb.toFixed(1)} s CPU/GB`;
         const compared = index === 0 ? "" : `x ${ratio.toFixed(2)}`;
         const doubt = stolen > STOLEN_MAX ? `  (${(stolen * 100).toFixed(0)} % CPU steal)` : "";
-        return `  ${name.padEnd(30)}${rounded(middle).padStart(8)}${range.padStart(16)}${cost.padStart(18)}${compared.padStart(10)}${doubt}`;
+        const figures = `${rounded(middle).padStart(8)}${range.padStart(16)}${cost.padStart(18)}`;
+        return `  ${name.padEnd(30)}${figures}${compared.padStart(10)}${doubt}`;
       }),
     ])
     .join("\n");

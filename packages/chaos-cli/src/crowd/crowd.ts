@@ -73,7 +73,7 @@ export class Crowd {
     return { idle: open("idle"), slow: open("slow"), deaf: open("deaf"), steady: open("steady") };
   }
 
-  disperse(): void {
+  disconnect(): void {
     clearInterval(this.#timer);
     for (const socket of Object.values(this.#sockets).flat()) socket.destroy();
   }

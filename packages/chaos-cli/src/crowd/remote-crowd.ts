@@ -29,7 +29,7 @@ export class RemoteCrowd {
       await within({ what: "the crowd to connect", ...limits }, Promise.race([once(child, "message"), ended]));
       return crowd;
     } catch (error) {
-      await crowd.disperse();
+      await crowd.disconnect();
       throw error;
     }
   }
@@ -43,7 +43,7 @@ export class RemoteCrowd {
   }
 
   /** Resolves when the process has exited, which closes all its connections. */
-  async disperse(): Promise<void> {
+  async disconnect(): Promise<void> {
     if (this.#child.exitCode !== null || this.#child.signalCode !== null) return;
     const ended = once(this.#child, "exit");
     this.#child.kill("SIGKILL");

@@ -44,7 +44,7 @@ async function run(context: RunContext, sizes: CrowdSizes): Promise<RunResult> {
   await cluster.start();
   const broker = cluster.address(cluster.nodeIds[0]!);
   const topics = await createTopics(context, broker);
-  const probes = Array.from({ length: PROBE_CLIENTS }, () => new ProbeClient(broker, topics.honest));
+  const probes = Array.from({ length: PROBE_CLIENTS }, () => new ProbeClient(broker, topics.probe));
   const measure: Measure = async (forMs) =>
     (await Promise.all(probes.map((each) => each.measure(forMs, signal)))).flat();
 
@@ -63,7 +63,7 @@ async function run(context: RunContext, sizes: CrowdSizes): Promise<RunResult> {
 type Measure = (forMs: number) => Promise<number[]>;
 
 async function createTopics({ client, run: name }: RunContext, broker: Address) {
-  const topics = { honest: `honest-${name}`, crowd: `crowd-${name}` };
+  const topics = { probe: `probe-${name}`, crowd: `crowd-${name}` };
   for (const topic of Object.values(topics)) await client.createTopic(topic, 1, 1);
   const record = encodeProduceRequest(topics.crowd, STORED_BYTES);
   for (let count = 0; count < STORED_RECORDS; count++)
@@ -93,7 +93,7 @@ async function measureAmong(
       throw new Error(`the node closed ${options.steady - steady} connections that were reading slowly but steadily`);
     return times;
   } finally {
-    await crowd.disperse();
+    await crowd.disconnect();
   }
 }
 

@@ -35,7 +35,7 @@ function fakeContext({ electedMs = 0, isr = [3, 1, 2], start = async () => {} })
       return [1, 2, 3].map(() => view(2, 1, 2, 3));
     },
     waitForPartition: async (_: string, wanted: { what: string; is(partition: PartitionMetadata): boolean }) => {
-      if (!wanted.is(partition)) throw new Error(`waited in vain for ${wanted.what}`);
+      if (!wanted.is(partition)) throw new Error(`timed out waiting for ${wanted.what}`);
       return partition;
     },
   };

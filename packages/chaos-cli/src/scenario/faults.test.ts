@@ -35,11 +35,11 @@ class FakeCluster {
   }
 }
 
-function strike(name: string, cluster = new FakeCluster()) {
+function inject(name: string, cluster = new FakeCluster()) {
   const fault = FAULTS.find((each) => each.name === name)!;
   const random = new SeededRandom(5);
   const context = { cluster: cluster as unknown as Cluster, random, leader: 2, sleep: async () => {} };
-  return { cluster, killed: fault.strike(context) };
+  return { cluster, killed: fault.inject(context) };
 }
 
 describe("a fault", () => {
@@ -48,13 +48,13 @@ describe("a fault", () => {
     ["kill -9 of both followers", ["kill 1,3", "start 1,3"]],
     ["kill -9 of all three", ["kill 1,2,3", "start 1,2,3"]],
   ])("%s performs its actions and counts its kills", async (name, done) => {
-    const { cluster, killed } = strike(name);
+    const { cluster, killed } = inject(name);
     expect(await killed).toBe(done[0]!.split(",").length);
     expect(cluster.done).toEqual(done);
   });
 
   it.each(FAULTS.map(({ name }) => name))("%s leaves every node running", async (name) => {
-    const { cluster, killed } = strike(name);
+    const { cluster, killed } = inject(name);
     expect(await killed).toBe(
       cluster.done.filter((each) => each.startsWith("kill")).flatMap((each) => each.split(",")).length,
     );
@@ -64,7 +64,7 @@ describe("a fault", () => {
   it("fails if a node does not stop cleanly", async () => {
     const cluster = new FakeCluster();
     cluster.unclean = ["node 1 (exit code 1)"];
-    await expect(strike("graceful restart", cluster).killed).rejects.toThrow(
+    await expect(inject("graceful restart", cluster).killed).rejects.toThrow(
       "did not stop cleanly: node 1 (exit code 1)",
     );
   });

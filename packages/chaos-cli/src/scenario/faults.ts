@@ -24,17 +24,17 @@ export interface Fault {
   /** Relative probability of being chosen. */
   readonly weight: number;
   /** Injects the fault. Resolves to the number of killed processes once every node is running again. */
-  strike(context: FaultContext): Promise<number>;
+  inject(context: FaultContext): Promise<number>;
 }
 
 export const FAULTS: readonly Fault[] = [
-  { name: "kill -9 of a leader", weight: 8, strike: (context) => kill(context, [context.leader]) },
-  { name: "kill -9 of a follower", weight: 4, strike: (context) => kill(context, [aFollower(context)]) },
-  { name: "kill -9 of both followers", weight: 2, strike: (context) => kill(context, followers(context)) },
-  { name: "kill -9 of all three", weight: 2, strike: (context) => kill(context, context.cluster.nodeIds) },
-  { name: "restart loop", weight: 1, strike: loop },
-  { name: "SIGSTOP", weight: 2, strike: pause },
-  { name: "graceful restart", weight: 2, strike: restart },
+  { name: "kill -9 of a leader", weight: 8, inject: (context) => kill(context, [context.leader]) },
+  { name: "kill -9 of a follower", weight: 4, inject: (context) => kill(context, [aFollower(context)]) },
+  { name: "kill -9 of both followers", weight: 2, inject: (context) => kill(context, followers(context)) },
+  { name: "kill -9 of all three", weight: 2, inject: (context) => kill(context, context.cluster.nodeIds) },
+  { name: "restart loop", weight: 1, inject: loop },
+  { name: "SIGSTOP", weight: 2, inject: pause },
+  { name: "graceful restart", weight: 2, inject: restart },
 ];
 
 export function chooseFault(random: SeededRandom): Fault {

@@ -41,10 +41,10 @@ async function run(context: RunContext, { kills, seed }: SoakOptions): Promise<R
   try {
     await traffic.flows();
     steps.step(`${PARTITION_COUNT} partitions are accepting records; ${kills} kills, chosen by --seed ${seed}`);
-    const strikes = await strikeUntil(context, { topic, traffic, kills, random: new SeededRandom(seed) });
+    const strikes = await injectFaults(context, { topic, traffic, kills, random: new SeededRandom(seed) });
     const killed = countKilled(strikes);
     steps.step(`killed ${killed} processes; longest gap in a partition's acknowledgments, by fault:`);
-    for (const line of formatStrikes(strikes)) steps.progress(line);
+    for (const line of formatFaultResults(strikes)) steps.progress(line);
     const verdict = await traffic.close();
     steps.step(`read everything back: ${formatVerdict(verdict)}`);
     const tookMs = Math.max(...strikes.map(({ gapMs }) => gapMs));
@@ -56,7 +56,7 @@ async function run(context: RunContext, { kills, seed }: SoakOptions): Promise<R
 }
 
 /** The result of one injected fault. */
-interface Strike {
+interface FaultResult {
   readonly fault: string;
   /** Number of processes killed with SIGKILL. */
   readonly killed: number;
@@ -66,17 +66,17 @@ interface Strike {
   readonly syncMs: number;
 }
 
-async function strikeUntil(
+async function injectFaults(
   context: RunContext,
   { topic, traffic, kills, random }: { topic: string; traffic: Traffic; kills: number; random: SeededRandom },
-): Promise<Strike[]> {
-  const strikes: Strike[] = [];
+): Promise<FaultResult[]> {
+  const strikes: FaultResult[] = [];
   let audited = 0;
   let printedMs = performance.now();
   while (countKilled(strikes) < kills) {
     const fault = chooseFault(random);
     strikes.push(
-      await strike(context, { topic, traffic, random, fault }).catch((error: unknown) => {
+      await inject(context, { topic, traffic, random, fault }).catch((error: unknown) => {
         const before = `${countKilled(strikes)} killed, then ${fault.name}`;
         throw new Error(`${before}: ${(error as Error).message}`, { cause: error });
       }),
@@ -95,13 +95,13 @@ async function strikeUntil(
 }
 
 /** Injects one fault. Starts and ends with all replicas in sync and records flowing. */
-async function strike(
+async function inject(
   { cluster, signal }: RunContext,
   { topic, traffic, random, fault }: { topic: string; traffic: Traffic; random: SeededRandom; fault: Fault },
-): Promise<Strike> {
+): Promise<FaultResult> {
   const { leader } = random.pick(await cluster.waitForSync(topic));
   traffic.takeLongestGapMs();
-  const killed = await fault.strike({
+  const killed = await fault.inject({
     cluster,
     random,
     leader,
@@ -114,12 +114,12 @@ async function strike(
   return { fault: fault.name, killed, gapMs: traffic.takeLongestGapMs(), syncMs };
 }
 
-function countKilled(strikes: readonly Strike[]): number {
+function countKilled(strikes: readonly FaultResult[]): number {
   return strikes.reduce((sum, { killed }) => sum + killed, 0);
 }
 
 /** Returns one line per kind of fault. */
-export function formatStrikes(strikes: readonly Strike[]): string[] {
+export function formatFaultResults(strikes: readonly FaultResult[]): string[] {
   return FAULTS.flatMap(({ name }) => {
     const gaps = strikes.filter(({ fault }) => fault === name).map(({ gapMs }) => gapMs);
     const middle = median(gaps);

@@ -3,13 +3,13 @@ import { requireFiles } from "../crowd/remote-crowd.ts";
 import { judge } from "./crowd.ts";
 import { formatErrors } from "./rolling.ts";
 import { formatIdle } from "./scale.ts";
-import { formatStrikes } from "./soak.ts";
-import { formatTransactionStrikes } from "./transactions.ts";
+import { formatFaultResults } from "./soak.ts";
+import { formatTransactionFaultResults } from "./transactions.ts";
 
 describe("scenario summaries", () => {
   it("soak: one line per kind of fault, including those never injected", () => {
     const fault = "kill -9 of a leader";
-    const lines = formatStrikes([
+    const lines = formatFaultResults([
       { fault, killed: 1, gapMs: 300, syncMs: 1 },
       { fault, killed: 1, gapMs: 500, syncMs: 1 },
     ]);
@@ -21,7 +21,9 @@ describe("scenario summaries", () => {
   it("transactions: one line per kind of fault that was injected", () => {
     const fault = "kill -9 of a producer";
     const strikes = [300, 500].map((gapMs) => ({ fault, killed: 1, gapMs }));
-    expect(formatTransactionStrikes(strikes)).toEqual(["kill -9 of a producer: 2 times, median 400 ms, worst 500 ms"]);
+    expect(formatTransactionFaultResults(strikes)).toEqual([
+      "kill -9 of a producer: 2 times, median 400 ms, worst 500 ms",
+    ]);
   });
 
   it("rolling: the errors that producers retried", () => {

@@ -60,14 +60,14 @@ describe("transaction faults", () => {
   ])("%s", async (name, killed, expected) => {
     const { done, context } = setup();
     const fault = TRANSACTION_FAULTS.find((each) => each.name === name)!;
-    expect(await fault.strike(context)).toBe(killed);
+    expect(await fault.inject(context)).toBe(killed);
     expect(done).toEqual(expected);
   });
 
   it("graceful restart", async () => {
     const { done, context } = setup();
     const fault = TRANSACTION_FAULTS.find(({ name }) => name === "graceful restart")!;
-    expect(await fault.strike(context)).toBe(0);
+    expect(await fault.inject(context)).toBe(0);
     const [stop, start] = done.map((line) => line.split(" "));
     expect([stop![0], start]).toEqual(["stop", ["start", stop![1]]]);
   });

@@ -11,7 +11,7 @@ const PRODUCER_DEAD_MS_MAX = 200;
 const PAUSED_MS_MIN = 1000;
 const PAUSED_MS_MAX = 4000;
 /** How long two producers with the same transactional id fence each other. */
-const RIVALRY_MS_MAX = 1000;
+const ZOMBIE_OVERLAP_MS_MAX = 1000;
 /** Maximum time from one node's restart to the next kill. Its replicas may or may not be back in sync. */
 const APART_MS_MAX = 300;
 
@@ -31,23 +31,23 @@ export interface TransactionFault {
   /** Relative probability of being chosen. */
   readonly weight: number;
   /** Injects the fault. Resolves to the number of killed processes once every node and producer is running again. */
-  strike(context: TransactionFaultContext): Promise<number>;
+  inject(context: TransactionFaultContext): Promise<number>;
 }
 
 export const TRANSACTION_FAULTS: readonly TransactionFault[] = [
-  { name: "kill -9 of a partition's leader", weight: 6, strike: killLeader },
+  { name: "kill -9 of a partition's leader", weight: 6, inject: killLeader },
   {
     name: "kill -9 of a transaction's coordinator",
     weight: 6,
-    strike: (context) => killCoordinator(context, TRANSACTIONS_TOPIC),
+    inject: (context) => killCoordinator(context, TRANSACTIONS_TOPIC),
   },
-  { name: "kill -9 of a group's coordinator", weight: 4, strike: (context) => killCoordinator(context, OFFSETS_TOPIC) },
-  { name: "kill -9 of one node after the other", weight: 2, strike: killInTurn },
-  { name: "kill -9 of all three", weight: 1, strike: (context) => kill(context, context.cluster.nodeIds) },
-  { name: "kill -9 of a producer", weight: 4, strike: killProducer },
-  { name: "SIGSTOP of a transaction's coordinator", weight: 1, strike: pauseCoordinator },
-  { name: "graceful restart", weight: 2, strike: restart },
-  { name: "SIGSTOP of a producer, until another has its id", weight: 2, strike: replaceProducer },
+  { name: "kill -9 of a group's coordinator", weight: 4, inject: (context) => killCoordinator(context, OFFSETS_TOPIC) },
+  { name: "kill -9 of one node after the other", weight: 2, inject: killInTurn },
+  { name: "kill -9 of all three", weight: 1, inject: (context) => kill(context, context.cluster.nodeIds) },
+  { name: "kill -9 of a producer", weight: 4, inject: killProducer },
+  { name: "SIGSTOP of a transaction's coordinator", weight: 1, inject: pauseCoordinator },
+  { name: "graceful restart", weight: 2, inject: restart },
+  { name: "SIGSTOP of a producer, until another has its id", weight: 2, inject: replaceProducer },
 ];
 
 async function killLeader(context: TransactionFaultContext): Promise<number> {
@@ -100,7 +100,7 @@ async function replaceProducer({ producer, random, sleep }: TransactionFaultCont
   producer.start();
   await sleep(random.between(0, PAUSED_MS_MIN));
   old.signal("SIGCONT");
-  await sleep(random.between(0, RIVALRY_MS_MAX));
+  await sleep(random.between(0, ZOMBIE_OVERLAP_MS_MAX));
   await old.kill();
   return 1;
 }

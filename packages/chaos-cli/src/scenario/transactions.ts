@@ -52,10 +52,10 @@ async function run(context: RunContext, { kills, seed }: TransactionsOptions): P
   try {
     await load.flows();
     steps.step(`${load.producers.length} producers commit transactions; ${kills} kills, chosen by --seed ${seed}`);
-    const strikes = await strikeUntil(context, { topic, load, kills, random: new SeededRandom(seed) });
+    const strikes = await injectFaults(context, { topic, load, kills, random: new SeededRandom(seed) });
     const killed = countKilled(strikes);
     steps.step(`killed ${killed} processes; longest gap in a producer's commits, by fault:`);
-    for (const line of formatTransactionStrikes(strikes)) steps.progress(line);
+    for (const line of formatTransactionFaultResults(strikes)) steps.progress(line);
     const verdict = await load.close();
     const words = formatTransactionVerdict(verdict);
     steps.step(`read everything back: ${words}`);
@@ -69,7 +69,7 @@ async function run(context: RunContext, { kills, seed }: TransactionsOptions): P
 }
 
 /** The result of one injected fault. */
-interface Strike {
+interface FaultResult {
   readonly fault: string;
   /** Number of processes killed with SIGKILL. */
   readonly killed: number;
@@ -83,13 +83,13 @@ interface Workload {
   readonly random: SeededRandom;
 }
 
-async function strikeUntil(context: RunContext, options: Workload & { kills: number }): Promise<Strike[]> {
+async function injectFaults(context: RunContext, options: Workload & { kills: number }): Promise<FaultResult[]> {
   const { load, kills } = options;
-  const strikes: Strike[] = [];
+  const strikes: FaultResult[] = [];
   let audited = 0;
   let printedMs = performance.now();
   while (countKilled(strikes) < kills) {
-    strikes.push(await strike(context, options, countKilled(strikes)));
+    strikes.push(await inject(context, options, countKilled(strikes)));
     const killed = countKilled(strikes);
     if (killed - audited >= KILLS_PER_AUDIT) {
       const verdict = await load.audit();
@@ -104,13 +104,13 @@ async function strikeUntil(context: RunContext, options: Workload & { kills: num
 }
 
 /** Injects one fault. Starts with all replicas in sync, and ends when every producer commits again. */
-async function strike({ cluster, signal }: RunContext, workload: Workload, killedBefore: number): Promise<Strike> {
+async function inject({ cluster, signal }: RunContext, workload: Workload, killedBefore: number): Promise<FaultResult> {
   const { topic, load, random } = workload;
   const fault = random.pick(TRANSACTION_FAULTS.flatMap((each) => Array.from({ length: each.weight }, () => each)));
   try {
     await cluster.waitForSync(topic);
     load.takeLongestGapMs();
-    const killed = await fault.strike({
+    const killed = await fault.inject({
       cluster,
       random,
       topic,
@@ -124,12 +124,12 @@ async function strike({ cluster, signal }: RunContext, workload: Workload, kille
   }
 }
 
-function countKilled(strikes: readonly Strike[]): number {
+function countKilled(strikes: readonly FaultResult[]): number {
   return strikes.reduce((sum, { killed }) => sum + killed, 0);
 }
 
 /** Returns one line per kind of fault that was injected. */
-export function formatTransactionStrikes(strikes: readonly Strike[]): string[] {
+export function formatTransactionFaultResults(strikes: readonly FaultResult[]): string[] {
   return TRANSACTION_FAULTS.flatMap(({ name }) => {
     const gaps = strikes.filter(({ fault }) => fault === name).map(({ gapMs }) => gapMs);
     const middle = median(gaps);

@@ -3,13 +3,13 @@ import { join } from "node:path";
 import type { Timeline, TimelineEvent, TimelineSeries } from "@chronik/console/timeline";
 import { highestOf, ratesOf, type Sample, stepsOf } from "@chronik/console/timeline/measure";
 import { byTime, mergeReports, type ReportedEvent, withEnds } from "@chronik/console/timeline/reported-events";
-import type { NodeFate } from "../cluster.ts";
+import type { NodeAction } from "../cluster.ts";
 import type { Report } from "../report.ts";
 import { eventsOfLog } from "./log-events.ts";
 
 type What = Pick<ReportedEvent, "kind" | "phase" | "text">;
 
-const FATES: Readonly<Record<NodeFate, readonly What[]>> = {
+const ACTION_EVENTS: Readonly<Record<NodeAction, readonly What[]>> = {
   started: [{ kind: "process", text: "process starts" }],
   killed: [
     { kind: "fault", text: "kill -9" },
@@ -38,9 +38,9 @@ export class RunRecorder {
     this.#scenario = scenario;
   }
 
-  readonly onFate = (node: number, fate: NodeFate): void => {
+  readonly onNodeAction = (node: number, action: NodeAction): void => {
     this.#nodes.add(node);
-    this.#actions.push(...FATES[fate].map((what) => ({ atMs: Date.now(), node, ...what })));
+    this.#actions.push(...ACTION_EVENTS[action].map((what) => ({ atMs: Date.now(), node, ...what })));
   };
 
   readonly onAcked = (records: number, tookMs: number): void => {

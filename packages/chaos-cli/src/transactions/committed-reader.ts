@@ -42,7 +42,7 @@ export class CommittedReader {
       for (const record of records) onRecord(record);
       this.#next.set(partition, nextOffset);
       end ??= highWatermark;
-      seen = `read up to ${nextOffset}, the last stable offset is ${lastStableOffset}, the high watermark ${highWatermark}`;
+      seen = `read up to ${nextOffset}, last stable offset ${lastStableOffset}, high watermark ${highWatermark}`;
       return nextOffset >= end ? true : undefined;
     };
     await waitFor({ what, timeoutMs: STABLE_MS_MAX, signal: this.#signal }, read).catch((error: unknown) => {

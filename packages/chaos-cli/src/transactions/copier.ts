@@ -11,7 +11,7 @@ const REQUEST_MS_MAX = 2000;
 const CONNECT_MS_MAX = 1000;
 const RETRY_MS = 50;
 /** One in this many transactions is aborted, and the next one copies its input again. */
-const DOOMED_EVERY = 7;
+const ABORT_EVERY = 7;
 /** More transactions than any process runs. */
 export const ATTEMPTS_PER_PROCESS = 10_000_000;
 
@@ -88,7 +88,7 @@ export class Copier {
   async #copy(client: TransactionalClient, input: number): Promise<boolean> {
     const { producer } = this.#options;
     const attempt = this.#attempt++;
-    const doomed = attempt % DOOMED_EVERY === DOOMED_EVERY - 1;
+    const doomed = attempt % ABORT_EVERY === ABORT_EVERY - 1;
     for (let part = 0; part < PART_COUNT; part++) {
       const copied: CopiedPart = { producer, input, attempt, part, doomed };
       await client.send(partitionOf(copied), formatPart(copied));

@@ -12,6 +12,8 @@ export interface ProducerRecord {
 export interface TransactionVerdict {
   readonly passed: boolean;
   /** Number of acknowledged commits. */
+  readonly acknowledged: number;
+  /** @deprecated Same as `acknowledged`. Kept for readers of the JSON report. */
   readonly answered: number;
   /** Number of inputs that were copied completely and exactly once. */
   readonly copied: number;
@@ -19,7 +21,7 @@ export interface TransactionVerdict {
   readonly problems: readonly string[];
 }
 
-const WHOLE = (1 << PART_COUNT) - 1;
+const ALL_PARTS = (1 << PART_COUNT) - 1;
 
 interface Copy {
   readonly attempt: number;
@@ -43,18 +45,18 @@ export class TransactionAudit {
   read(partition: number, part: CopiedPart | undefined): void {
     if (part === undefined) return this.#note(`partition ${partition} contains a record that no producer sent`);
     const { producer, input, attempt } = part;
-    const words = `${nameOf(part)} (part ${part.part}, attempt ${attempt})`;
-    if (part.doomed) this.#note(`${words} is visible but was aborted`);
-    if (partition !== partitionOf(part)) this.#note(`${words} is in partition ${partition}`);
-    const lane = `${producer} ${partition}`;
-    if (input < (this.#last.get(lane) ?? 0)) this.#note(`${words} is out of order`);
-    this.#last.set(lane, input);
+    const subject = `${nameOf(part)} (part ${part.part}, attempt ${attempt})`;
+    if (part.doomed) this.#note(`${subject} is visible but was aborted`);
+    if (partition !== partitionOf(part)) this.#note(`${subject} is in partition ${partition}`);
+    const key = `${producer} ${partition}`;
+    if (input < (this.#last.get(key) ?? 0)) this.#note(`${subject} is out of order`);
+    this.#last.set(key, input);
     const copies = this.#copiesOf(producer);
     const copy = copies.get(input);
     const bit = 1 << part.part;
     if (copy === undefined) copies.set(input, { attempt, parts: bit });
-    else if (copy.attempt !== attempt) this.#note(`${words} is duplicated, also from attempt ${copy.attempt}`);
-    else if ((copy.parts & bit) !== 0) this.#note(`${words} is duplicated`);
+    else if (copy.attempt !== attempt) this.#note(`${subject} is duplicated, also from attempt ${copy.attempt}`);
+    else if ((copy.parts & bit) !== 0) this.#note(`${subject} is duplicated`);
     else copy.parts |= bit;
   }
 
@@ -69,24 +71,24 @@ export class TransactionAudit {
       const copies = this.#copiesOf(producer);
       for (let input = 0; input < offset; input++) {
         const copy = copies.get(input);
-        if (copy?.parts === WHOLE) copied++;
+        if (copy?.parts === ALL_PARTS) copied++;
         else problems.push(`${nameOf({ producer, input })} ${copy === undefined ? "is missing" : "is incomplete"}`);
       }
       for (const [input, attempt] of committed) {
         const found = copies.get(input)?.attempt;
-        const words = `${nameOf({ producer, input })} was acknowledged as committed`;
-        if (isOver && input >= offset) problems.push(`${words}, but the group's offset is ${offset}`);
-        if (found === undefined) problems.push(`${words}, but is missing`);
+        const subject = `${nameOf({ producer, input })} was acknowledged as committed`;
+        if (isOver && input >= offset) problems.push(`${subject}, but the group's offset is ${offset}`);
+        if (found === undefined) problems.push(`${subject}, but is missing`);
         else if (found !== attempt)
-          problems.push(`${words} in attempt ${attempt}, but is present from attempt ${found}`);
+          problems.push(`${subject} in attempt ${attempt}, but is present from attempt ${found}`);
       }
       if (!isOver) continue;
       for (const input of copies.keys())
         if (input >= offset)
           problems.push(`${nameOf({ producer, input })} is present, but the group's offset is ${offset}`);
     }
-    const answered = producers.reduce((sum, { committed }) => sum + committed.size, 0);
-    return { passed: problems.length === 0, answered, copied, problems };
+    const acknowledged = producers.reduce((sum, { committed }) => sum + committed.size, 0);
+    return { passed: problems.length === 0, acknowledged, answered: acknowledged, copied, problems };
   }
 
   #copiesOf(producer: number): Map<number, Copy> {
@@ -109,8 +111,8 @@ function nameOf({ producer, input }: Pick<CopiedPart, "producer" | "input">): st
 const PROBLEMS_SHOWN = 5;
 
 /** Formats the counts and the first few problems. */
-export function formatTransactionVerdict({ answered, copied, problems }: TransactionVerdict): string {
+export function formatTransactionVerdict({ acknowledged, copied, problems }: TransactionVerdict): string {
   const shown = problems.slice(0, PROBLEMS_SHOWN).map((problem) => `; ${problem}`);
   const more = problems.length > PROBLEMS_SHOWN ? `; … (${problems.length} problems in all)` : "";
-  return `${answered} commits acknowledged, ${copied} transactions complete and unique${shown.join("")}${more}`;
+  return `${acknowledged} commits acknowledged, ${copied} transactions complete and unique${shown.join("")}${more}`;
 }

@@ -36,7 +36,8 @@ export function day(ms: number): string {
 export function clock(ms: number): string {
   const date = new Date(ms);
   if (Number.isNaN(date.getTime())) return "";
-  return `${padded(date.getHours())}:${padded(date.getMinutes())}:${padded(date.getSeconds())}.${padded(date.getMilliseconds(), 3)}`;
+  const time = `${padded(date.getHours())}:${padded(date.getMinutes())}:${padded(date.getSeconds())}`;
+  return `${time}.${padded(date.getMilliseconds(), 3)}`;
 }
 
 function padded(value: number, length = 2): string {

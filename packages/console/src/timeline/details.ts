@@ -1,11 +1,11 @@
 import { type Clock, formatDuration } from "./clock.ts";
 import { html } from "./elements.ts";
-import { KIND_LOOKS } from "./kinds.ts";
+import { KIND_STYLES } from "./kinds.ts";
 import type { Spot } from "./plot.ts";
 import { nameOfLane } from "./rows.ts";
 import type { TimelineEvent } from "./timeline.ts";
 
-const GLANCE = 4;
+const HOVERED = 4;
 const PINNED = 200;
 const DISTANCE_PX = 14;
 const LIFT_PX = 18;
@@ -37,7 +37,7 @@ export class Details {
     events: readonly TimelineEvent[],
     { title, clock, pinned }: { title: string; clock: Clock; pinned: boolean },
   ): void {
-    const lines = events.slice(0, pinned ? PINNED : GLANCE).map((event) => html("p", {}, lineOf(event, clock)));
+    const lines = events.slice(0, pinned ? PINNED : HOVERED).map((event) => html("p", {}, lineOf(event, clock)));
     const rest = events.length - lines.length;
     const more =
       rest > 0 ? [html("p", { class: "chronik-timeline-quiet" }, `and ${rest} more (double-click to zoom in)`)] : [];
@@ -63,7 +63,7 @@ export class Details {
 
 function titleOf(events: readonly TimelineEvent[], clock: Clock): string {
   const [first] = events;
-  const { name } = KIND_LOOKS[first!.kind];
+  const { name } = KIND_STYLES[first!.kind];
   const where = nameOfLane(first!.node);
   if (events.length === 1) return `${clock.date(first!.atMs)} ${where}: ${name}`.trim();
   const took = formatDuration(events.at(-1)!.atMs - first!.atMs);

@@ -1,6 +1,6 @@
 import { type Clock, formatDuration } from "./clock.ts";
 import { html, svg } from "./elements.ts";
-import { KIND_LOOKS } from "./kinds.ts";
+import { KIND_STYLES } from "./kinds.ts";
 import { nameOfLane } from "./rows.ts";
 import type { TimelineEvent, TimelineKind } from "./timeline.ts";
 
@@ -62,7 +62,7 @@ export class EventList {
       { type: "button" },
       html("span", { class: "chronik-timeline-quiet" }, this.#clock!.exact(atMs)),
       symbolOf(kind),
-      html("span", {}, `${nameOfLane(node)} · ${KIND_LOOKS[kind].name}`),
+      html("span", {}, `${nameOfLane(node)} · ${KIND_STYLES[kind].name}`),
       html("span", {}, `${text}${lasted}`),
     );
     button.addEventListener("click", () => this.#onChoose(event));
@@ -76,7 +76,7 @@ function isSame(one: TimelineEvent, other: TimelineEvent | undefined): boolean {
 
 /** Returns the icon of an event kind. */
 export function symbolOf(kind: TimelineKind): SVGElement {
-  const shape = svg("path", { d: KIND_LOOKS[kind].path, class: "shape" });
+  const shape = svg("path", { d: KIND_STYLES[kind].path, class: "shape" });
   return svg(
     "svg",
     { width: 14, height: 14, viewBox: "-7.5 -7.5 15 15", class: `of-${kind}`, "aria-hidden": "true" },

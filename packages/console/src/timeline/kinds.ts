@@ -1,13 +1,13 @@
 import type { TimelineKind } from "./timeline.ts";
 
-export interface KindLook {
+export interface KindStyle {
   readonly name: string;
   /** An SVG path centered on 0, 0 that fits in a circle of radius 7. */
   readonly path: string;
 }
 
 /** The appearance of each event kind, in row order. Each has its own shape, so that color is not the only cue. */
-export const KIND_LOOKS: Readonly<Record<TimelineKind, KindLook>> = {
+export const KIND_STYLES: Readonly<Record<TimelineKind, KindStyle>> = {
   violation: {
     name: "violation",
     path: "M-6-3.5-3.5-6 0-2.5 3.5-6 6-3.5 2.5 0 6 3.5 3.5 6 0 2.5-3.5 6-6 3.5-2.5 0Z",
@@ -25,4 +25,4 @@ export const KIND_LOOKS: Readonly<Record<TimelineKind, KindLook>> = {
   disk: { name: "disk", path: "M-6-3.5C-6-6.5 6-6.5 6-3.5V3.5C6 6.5-6 6.5-6 3.5Z" },
 };
 
-export const KINDS = Object.keys(KIND_LOOKS) as readonly TimelineKind[];
+export const KINDS = Object.keys(KIND_STYLES) as readonly TimelineKind[];

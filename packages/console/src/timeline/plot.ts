@@ -4,7 +4,7 @@
  */
 import { formatValue, highestOf, pathOf, roundUp, valueAt } from "./charts.ts";
 import type { Clock } from "./clock.ts";
-import { KIND_LOOKS } from "./kinds.ts";
+import { KIND_STYLES } from "./kinds.ts";
 import { AXIS_PX, CHART_PX, type ChartBox, GUTTER_PX, type LaneBox, type Layout, SAMPLE_PX } from "./layout.ts";
 import { barsOf, MARK_PX, marksOf, reachOf } from "./marks.ts";
 import { type Palette, SERIES_COLORS } from "./palette.ts";
@@ -274,7 +274,7 @@ class Painter {
 function shapeOf(kind: TimelineKind): Path2D {
   const known = shapes.get(kind);
   if (known !== undefined) return known;
-  const shape = new Path2D(KIND_LOOKS[kind].path);
+  const shape = new Path2D(KIND_STYLES[kind].path);
   shapes.set(kind, shape);
   return shape;
 }

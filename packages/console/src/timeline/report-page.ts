@@ -2,7 +2,8 @@ import { REPORT_SCRIPT, REPORT_SCRIPT_HASH } from "./generated/report-script.ts"
 import type { Timeline } from "./timeline.ts";
 
 const STYLE =
-  "html{background:light-dark(#fff,#14171e)}body{margin:0;padding:16px 24px}h1{font:600 20px/1.4 system-ui,sans-serif;margin:0 0 12px}";
+  "html{background:light-dark(#fff,#14171e)}body{margin:0;padding:16px 24px}" +
+  "h1{font:600 20px/1.4 system-ui,sans-serif;margin:0 0 12px}";
 const STYLE_HASH = "sha256-59ovLWcGpHKIg9rwxLwu/6PE08/p6FHoKezcY7sjoZQ=";
 
 /** Allows no network access and no script other than the embedded one. */

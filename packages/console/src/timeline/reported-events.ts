@@ -38,11 +38,11 @@ export function withEnds(reported: readonly ReportedEvent[], toMs: number): Time
  * @param reports Each in ascending time order.
  */
 export function mergeReports(reports: readonly (readonly ReportedEvent[])[]): ReportedEvent[] {
-  const all = reports.flatMap((events, source) => events.map((event) => ({ event, teller: source })));
+  const all = reports.flatMap((events, source) => events.map((event) => ({ event, source })));
   all.sort((one, other) => one.event.atMs - other.event.atMs);
   const counts = reports.map(() => new Map<string, number>());
   const merged = new Map<string, number>();
-  return all.flatMap(({ event, teller: source }) => {
+  return all.flatMap(({ event, source }) => {
     const key = `${event.kind} ${event.node} ${event.text}`;
     const count = (counts[source]!.get(key) ?? 0) + 1;
     counts[source]!.set(key, count);

@@ -38,18 +38,22 @@ const STYLE = `
 }
 .chronik-timeline * { box-sizing: border-box; }
 .chronik-timeline button, .chronik-timeline input {
-  font: inherit; color: inherit; background: var(--background); border: 1px solid var(--line); border-radius: 6px; padding: 3px 8px; min-height: 28px; margin: 0;
+  font: inherit; color: inherit; background: var(--background); border: 1px solid var(--line); border-radius: 6px;
+  padding: 3px 8px; min-height: 28px; margin: 0;
 }
 .chronik-timeline button { cursor: pointer; }
 .chronik-timeline [hidden] { display: none; }
-.chronik-timeline-look [aria-pressed="true"] { border-color: var(--focus); color: var(--focus); }
+.chronik-timeline-controls [aria-pressed="true"] { border-color: var(--focus); color: var(--focus); }
 .chronik-timeline button:hover { border-color: var(--quiet); }
 .chronik-timeline :focus-visible { outline: 2px solid var(--focus); outline-offset: 1px; }
-.chronik-timeline-bar { display: flex; flex-wrap: wrap; gap: 8px 16px; align-items: center; justify-content: space-between; margin-bottom: 8px; }
+.chronik-timeline-bar {
+  display: flex; flex-wrap: wrap; gap: 8px 16px; align-items: center; justify-content: space-between;
+  margin-bottom: 8px;
+}
 .chronik-timeline-kinds { display: flex; flex-wrap: wrap; gap: 6px; }
-.chronik-timeline-look { display: flex; gap: 6px; flex: 0 1 340px; }
-.chronik-timeline-look input { flex: 1; min-width: 0; }
-.chronik-timeline-look button { min-width: 30px; }
+.chronik-timeline-controls { display: flex; gap: 6px; flex: 0 1 340px; }
+.chronik-timeline-controls input { flex: 1; min-width: 0; }
+.chronik-timeline-controls button { min-width: 30px; }
 .chronik-timeline-kind { display: inline-flex; align-items: center; gap: 6px; }
 .chronik-timeline-kind svg { flex: none; }
 .chronik-timeline-kind[aria-pressed="false"] { opacity: .55; text-decoration: line-through; }
@@ -63,8 +67,10 @@ const STYLE = `
 .chronik-timeline .shape { fill: currentColor; }
 ${COLORS.map((name) => `.chronik-timeline .of-${name} { color: var(--${name}); }`).join("\n")}
 .chronik-timeline-details {
-  position: absolute; left: 0; top: 0; z-index: 1; width: max-content; max-width: min(460px, 100%); max-height: 260px; overflow: auto; padding: 8px 10px;
-  background: var(--background); border: 1px solid var(--quiet); border-radius: 6px; box-shadow: 0 4px 16px rgb(0 0 0 / .2); overflow-wrap: anywhere; cursor: auto;
+  position: absolute; left: 0; top: 0; z-index: 1; width: max-content; max-width: min(460px, 100%); max-height: 260px;
+  overflow: auto; padding: 8px 10px;
+  background: var(--background); border: 1px solid var(--quiet); border-radius: 6px;
+  box-shadow: 0 4px 16px rgb(0 0 0 / .2); overflow-wrap: anywhere; cursor: auto;
 }
 .chronik-timeline-details:empty { display: none; }
 .chronik-timeline-details:not(.pinned) { pointer-events: none; }
@@ -73,10 +79,13 @@ ${COLORS.map((name) => `.chronik-timeline .of-${name} { color: var(--${name}); }
 .chronik-timeline-details p + p { margin-top: 4px; }
 .chronik-timeline-list { margin-top: 8px; }
 .chronik-timeline-list summary { cursor: pointer; padding: 4px 0; }
-.chronik-timeline-list ol { list-style: none; margin: 0; padding: 0; max-height: 420px; overflow: auto; border-top: 1px solid var(--line); }
+.chronik-timeline-list ol {
+  list-style: none; margin: 0; padding: 0; max-height: 420px; overflow: auto; border-top: 1px solid var(--line);
+}
 .chronik-timeline-list li { border-bottom: 1px solid var(--line); }
 .chronik-timeline-list li button {
-  display: grid; grid-template-columns: 100px 16px 130px 1fr; gap: 8px; width: 100%; text-align: left; border: 0; border-radius: 0; padding: 4px 2px; overflow-wrap: anywhere;
+  display: grid; grid-template-columns: 100px 16px 130px 1fr; gap: 8px; width: 100%; text-align: left; border: 0;
+  border-radius: 0; padding: 4px 2px; overflow-wrap: anywhere;
 }
 .chronik-timeline-list li button:hover { background: var(--lane); }
 .chronik-timeline-list li button:focus-visible { outline-offset: -2px; }
@@ -84,7 +93,7 @@ ${COLORS.map((name) => `.chronik-timeline .of-${name} { color: var(--${name}); }
 @media (max-width: 600px) {
   .chronik-timeline-list li button { grid-template-columns: 92px 16px 1fr; }
   .chronik-timeline-list li button > :last-child { grid-column: 1 / -1; }
-  .chronik-timeline-look { flex-basis: 100%; }
+  .chronik-timeline-controls { flex-basis: 100%; }
 }
 `;
 

@@ -1,6 +1,6 @@
 import { html } from "./elements.ts";
 import { symbolOf } from "./event-list.ts";
-import { KIND_LOOKS, KINDS } from "./kinds.ts";
+import { KIND_STYLES, KINDS } from "./kinds.ts";
 import type { EventFilter } from "./rows.ts";
 import type { Timeline, TimelineKind } from "./timeline.ts";
 
@@ -35,16 +35,16 @@ export class Toolbar {
       actions.setUtc(isPressed);
     });
     this.#search.addEventListener("input", () => actions.filter());
-    const look = html(
+    const controls = html(
       "div",
-      { class: "chronik-timeline-look" },
+      { class: "chronik-timeline-controls" },
       this.#search,
       this.#utc,
       button("−", "Zoom out", () => actions.zoom(2)),
       button("+", "Zoom in", () => actions.zoom(0.5)),
       button("All", "Show all events", () => actions.showAll()),
     );
-    this.element.append(this.#kinds, look);
+    this.element.append(this.#kinds, controls);
   }
 
   get filter(): EventFilter {
@@ -69,7 +69,7 @@ export class Toolbar {
       "button",
       { type: "button", class: "chronik-timeline-kind", "data-kind": kind, "aria-pressed": pressed() },
       symbolOf(kind),
-      KIND_LOOKS[kind].name,
+      KIND_STYLES[kind].name,
       html("small", {}, count.toLocaleString("en")),
     );
     element.addEventListener("click", () => {

@@ -105,7 +105,7 @@ export class MockServer {
       state.needsToken = false;
       return send(response, 200, state.session);
     }
-    if (state.needsToken) return send(response, 401, { error: "The admin port wants its token.", needsToken: true });
+    if (state.needsToken) return send(response, 401, { error: "The admin token is required.", needsToken: true });
     if (section === "session") return this.#session(request, response);
     if (section === "overview") return send(response, 200, state.overview);
     if (section === "timeline") return send(response, 200, TIMELINE);
@@ -122,7 +122,7 @@ export class MockServer {
     if (path.length > 3) return download(response);
     if (request.method === "GET") return send(response, 200, listRecords(topic, this.#writtenTo(name), query));
     const record = (await json(request)) as ProduceRecord;
-    if (record.value === "refuse") return send(response, 400, { error: "The record is too large." });
+    if (record.value === "reject") return send(response, 400, { error: "The record is too large." });
     const offset = String(topic.recordCount + state.written.length);
     const view = { partition: record.partition ?? 0, offset, timestampMs: Date.now(), headers: [] };
     const content = (value: string | null) => (value === null ? null : text(value));
@@ -183,7 +183,7 @@ const SETTINGS: readonly ConfigEntry[] = Array.from({ length: 150 }, (_, index) 
   name: `setting.number.${index}`,
   value: index === 3 ? null : String(index * 1000),
   source: index % 50 === 0 ? "static" : "default",
-  documentation: "What it does, in one or two sentences that say what it is for and when to change it.",
+  documentation: "Describes the setting in one or two sentences: its purpose, and when to change it.",
 }));
 
 function isForged({ headers }: IncomingMessage, { csrfToken }: Session): boolean {

@@ -132,7 +132,7 @@ export function detailsOf(topic: MockTopic, offset: number, limit: number): Topi
         name: "min.insync.replicas",
         value: "2",
         source: "static",
-        documentation: "How many replicas have to have a record before acks=all is answered.",
+        documentation: "Minimum number of in-sync replicas required to acknowledge a write with acks=all.",
       },
       { name: "odd.value", value: MARKUP, source: "topic", documentation: null },
     ],

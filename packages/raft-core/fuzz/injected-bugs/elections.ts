@@ -60,7 +60,7 @@ export const ELECTION_BUGS: readonly InjectedBug[] = [
   {
     name: "a leader without a quorum does not step down (openraft #2080)",
     package: "raft-core",
-    find: "if (!quorumHeard(core, leading)) {",
-    replace: "if (!quorumHeard(core, leading) && core.id === 0) {",
+    find: "if (!hasActiveQuorum(core, leading)) {",
+    replace: "if (!hasActiveQuorum(core, leading) && core.id === 0) {",
   },
 ];

@@ -68,7 +68,7 @@ async function crashAfter(
       const as = found === -1 ? "no prefix of the writes" : `only the first ${found}`;
       throw new Error(`after ${steps} steps ${durable} writes were durable, but the log matches ${as}`);
     }
-    // What was lost can be written again.
+    // The lost writes can be repeated.
     for (const write of writes.slice(found)) rig.append(write);
     await rig.settle();
     await rig.crash();

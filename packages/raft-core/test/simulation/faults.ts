@@ -1,7 +1,7 @@
 import type { Configuration, MemberChange, MembershipResult, NodeId, Transition } from "../../src/index.ts";
+import { drawConditions, linkOf } from "./conditions.ts";
 import type { Mark } from "./marks.ts";
-import type { Shape } from "./shape.ts";
-import { drawWeather, linkOf } from "./weather.ts";
+import type { RunConfig } from "./run-config.ts";
 import { drawChange } from "./witnesses.ts";
 import { TICK_MS, type World } from "./world.ts";
 
@@ -23,18 +23,18 @@ export class Faults {
   /** Set to false when the faults end, which cancels the remaining steps of multi-step faults. */
   active = true;
   readonly #world: World;
-  readonly #shape: Shape;
+  readonly #config: RunConfig;
   readonly #nodes: readonly NodeId[];
   readonly #mark: (mark: Mark) => void;
   readonly #kinds: readonly (() => void)[];
 
-  constructor(options: { world: World; shape: Shape; nodes: readonly NodeId[]; mark: (mark: Mark) => void }) {
+  constructor(options: { world: World; config: RunConfig; nodes: readonly NodeId[]; mark: (mark: Mark) => void }) {
     this.#world = options.world;
-    this.#shape = options.shape;
+    this.#config = options.config;
     this.#nodes = options.nodes;
     this.#mark = options.mark;
     const kinds = this.#allKinds();
-    this.#kinds = kinds.flatMap((fault, at) => Array<() => void>(this.#shape.faultWeights[at] ?? 0).fill(fault));
+    this.#kinds = kinds.flatMap((fault, at) => Array<() => void>(this.#config.faultWeights[at] ?? 0).fill(fault));
   }
 
   /** Injects a random fault or repairs some. */
@@ -64,15 +64,15 @@ export class Faults {
     }
   }
 
-  changeWeather(): void {
-    this.#world.network.weather = drawWeather(this.#world.random, this.#shape);
+  changeConditions(): void {
+    this.#world.network.conditions = drawConditions(this.#world.random, this.#config);
   }
 
   #allKinds(): readonly (() => void)[] {
     const { random } = this.#world;
     const anyone = () => random.pick(this.#nodes);
     const leaderOrAnyone = () => this.#world.leader()?.id ?? anyone();
-    const membersChange = this.#shape.learners.length === 0;
+    const membersChange = this.#config.learners.length === 0;
     return [
       () => this.#crash(anyone()),
       () => this.#crash(leaderOrAnyone()),
@@ -80,7 +80,7 @@ export class Faults {
       () => this.#partition(),
       () => this.#pause(random.chance(0.5) ? leaderOrAnyone() : anyone()),
       () => this.#pauseUntilReplaced(),
-      () => this.changeWeather(),
+      () => this.changeConditions(),
       () => this.#transfer(leaderOrAnyone(), anyone()),
       () => (membersChange ? this.#changeMembers(leaderOrAnyone()) : this.#wipe()),
       () => (membersChange ? this.#changeMembers(leaderOrAnyone()) : this.#wipe()),
@@ -169,13 +169,13 @@ export class Faults {
 
   #askToTransfer(from: NodeId, to: NodeId): void {
     const ok = this.#world.act(from, (loop) => loop.transferLeadership(to).ok);
-    if (ok === true) this.#mark(this.#shape.lease ? "lease transfer" : "transfer");
+    if (ok === true) this.#mark(this.#config.lease ? "lease transfer" : "transfer");
   }
 
   /** Delays TimeoutNow until the leader has aborted the transfer and is isolated. */
   #transferLate(from: NodeId, to: NodeId): void {
     const world = this.#world;
-    const timeoutMs = this.#shape.electionTimeoutTicks * TICK_MS;
+    const timeoutMs = this.#config.electionTimeoutTicks * TICK_MS;
     const lateMs = timeoutMs + world.random.between(10, 60);
     world.network.timeoutNowLateMs = lateMs;
     this.#askToTransfer(from, to);
@@ -215,7 +215,7 @@ export class Faults {
     const links = this.#nodes.flatMap((from) =>
       this.#nodes.filter((to) => apart(from) !== apart(to)).map((to) => linkOf(from, to)),
     );
-    const timeoutMs = this.#shape.electionTimeoutTicks * TICK_MS;
+    const timeoutMs = this.#config.electionTimeoutTicks * TICK_MS;
     world.network.cutFor(links, random.between(timeoutMs, 3 * timeoutMs));
     world.note(0, () => `node ${leader} is alone with node ${other}, whose disk stalls`);
     this.#mark("stranded with a slow disk");
@@ -224,7 +224,7 @@ export class Faults {
   /** Isolates the leader, then restarts its followers and asks them to campaign. */
   #forgetByRestart(leader: NodeId): void {
     const world = this.#world;
-    this.#isolate(leader, this.#shape.electionTimeoutTicks * TICK_MS);
+    this.#isolate(leader, this.#config.electionTimeoutTicks * TICK_MS);
     world.schedule(3, () => {
       if (!this.active) return;
       for (const id of this.#nodes) {
@@ -233,7 +233,7 @@ export class Faults {
         world.start(id);
         world.schedule(world.random.between(1, 20), () => this.active && world.act(id, (loop) => loop.campaign()));
       }
-      this.#mark("promises forgotten");
+      this.#mark("restart during lease");
     });
   }
 
@@ -264,13 +264,13 @@ export class Faults {
     const { late } = world.network;
     if (late.size > 0) return;
     // Shorter than the check-quorum timeout.
-    const timeoutMs = this.#shape.electionTimeoutTicks * TICK_MS;
+    const timeoutMs = this.#config.electionTimeoutTicks * TICK_MS;
     const lateMs = random.between(timeoutMs / 2, (timeoutMs * 4) / 5);
     for (const from of this.#nodes) late.set(linkOf(from, leader), lateMs);
     const heard = this.#nodes.map((to) => linkOf(leader, to));
     world.schedule(lateMs + random.between(10, 100), () => this.active && world.network.cutFor(heard, 3 * timeoutMs));
     world.schedule(lateMs + 100 + 3 * timeoutMs, () => late.clear());
-    this.#mark("old answers");
+    this.#mark("delayed responses");
   }
 
   /** Isolates a node after a short delay, so that messages just sent still arrive. */
@@ -312,7 +312,7 @@ export class Faults {
 
   #markChange(changes: readonly MemberChange[], result: MembershipResult): void {
     if (!result.ok) {
-      if (result.reason === "witness") this.#mark("turn refused");
+      if (result.reason === "witness") this.#mark("witness switch rejected");
       return;
     }
     this.#mark("membership change");
@@ -323,7 +323,7 @@ export class Faults {
     const { random } = this.#world;
     const configuration = this.#world.status(at)?.configuration ?? EMPTY_CONFIGURATION;
     return Array.from({ length: random.pick([1, 1, 2, 3]) }, () =>
-      drawChange(random, { configuration, nodes: this.#nodes, witnesses: this.#shape.witnesses }),
+      drawChange(random, { configuration, nodes: this.#nodes, witnesses: this.#config.witnesses }),
     );
   }
 
@@ -331,13 +331,13 @@ export class Faults {
   #membersInReach(at: NodeId): MemberChange[] {
     const { blocked } = this.#world.network;
     const inReach = (id: NodeId) => !blocked.has(linkOf(at, id)) && !blocked.has(linkOf(id, at));
-    const add = (id: NodeId) => (this.#shape.witnesses.includes(id) ? "addWitness" : "addVoter");
+    const add = (id: NodeId) => (this.#config.witnesses.includes(id) ? "addWitness" : "addVoter");
     return this.#nodes.map((node) => ({ kind: inReach(node) ? add(node) : "remove", node }));
   }
 
   /** Wipes only permanent learners, because a voter must not forget its vote. */
   #wipe(): void {
-    this.#world.wipe(this.#world.random.pick(this.#shape.learners));
+    this.#world.wipe(this.#world.random.pick(this.#config.learners));
     this.#mark("lost disk");
   }
 
@@ -364,7 +364,7 @@ export class Faults {
       for (const to of this.#nodes) if (random.chance(0.5)) narrow.add(linkOf(from, to));
     }
     this.#world.note(0, () => "large messages get lost on some links");
-    this.#mark("narrow links");
+    this.#mark("large messages dropped");
   }
 
   #stallClock(id: NodeId): void {

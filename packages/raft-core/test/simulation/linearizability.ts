@@ -60,7 +60,7 @@ interface Frame<S> {
   readonly candidates: readonly Moment[];
   /** The candidate that is tried next. */
   next: number;
-  /** What is taken now; undefined before the first try. */
+  /** The current choice, or undefined before the first attempt. */
   taken: Moment | undefined;
 }
 

@@ -1,8 +1,8 @@
 import type { NodeId } from "../../src/index.ts";
+import { linkOf } from "./conditions.ts";
 import type { Mark } from "./marks.ts";
-import type { Shape } from "./shape.ts";
+import type { RunConfig } from "./run-config.ts";
 import { Violation } from "./violation.ts";
-import { linkOf } from "./weather.ts";
 import { TICK_MS, type World } from "./world.ts";
 
 /** Timeout for each liveness check after the faults have ended. */
@@ -14,13 +14,13 @@ const LIVENESS_TIMEOUT_MS = 1_000 * TICK_MS;
  */
 export class LivenessCheck {
   readonly #world: World;
-  readonly #shape: Shape;
+  readonly #config: RunConfig;
   readonly #nodes: readonly NodeId[];
   readonly #mark: (mark: Mark) => void;
 
-  constructor(options: { world: World; shape: Shape; nodes: readonly NodeId[]; mark: (mark: Mark) => void }) {
+  constructor(options: { world: World; config: RunConfig; nodes: readonly NodeId[]; mark: (mark: Mark) => void }) {
     this.#world = options.world;
-    this.#shape = options.shape;
+    this.#config = options.config;
     this.#nodes = options.nodes;
     this.#mark = options.mark;
   }
@@ -30,7 +30,7 @@ export class LivenessCheck {
     const world = this.#world;
     this.#calm();
     // An entry that only a witness has can block the remaining nodes, which is safe but not available.
-    const witnessVotes = this.#shape.voters.some((id) => this.#shape.witnesses.includes(id));
+    const witnessVotes = this.#config.voters.some((id) => this.#config.witnesses.includes(id));
     const first = this.#membersNeverChanged() && !witnessVotes ? this.#bareMajority() : undefined;
     if (first !== undefined) {
       for (const id of this.#nodes) if (!first.includes(id)) world.crash(id);
@@ -41,7 +41,7 @@ export class LivenessCheck {
     for (const id of this.#nodes) world.start(id);
     if (!world.runUntil(() => this.#settled(), LIVENESS_TIMEOUT_MS)) throw this.#stuck("no leader");
     if (world.random.chance(0.5)) this.#deafenLeader();
-    if (this.#shape.learners.length === 0 && world.random.chance(0.6)) this.#retireLeader();
+    if (this.#config.learners.length === 0 && world.random.chance(0.6)) this.#retireLeader();
     this.#reachEveryMember();
     this.#readEverywhere();
   }
@@ -69,9 +69,9 @@ export class LivenessCheck {
   /** Picks a minimal majority of voters that must elect a leader on its own. Learners are down. */
   #bareMajority(): readonly NodeId[] {
     const { random } = this.#world;
-    if (this.#shape.drivenApart) return this.#driveApart();
-    const up = [...this.#shape.voters];
-    while ((up.length - 1) * 2 > this.#shape.voters.length) up.splice(random.below(up.length), 1);
+    if (this.#config.forcesDivergence) return this.#driveApart();
+    const up = [...this.#config.voters];
+    while ((up.length - 1) * 2 > this.#config.voters.length) up.splice(random.below(up.length), 1);
     return up;
   }
 
@@ -84,7 +84,7 @@ export class LivenessCheck {
     const { random } = world;
     world.runUntil(() => this.#settled(), LIVENESS_TIMEOUT_MS);
     for (const from of this.#nodes) for (const to of this.#nodes) world.network.narrow.add(linkOf(from, to));
-    const ahead = world.leader()?.id ?? random.pick(this.#shape.voters);
+    const ahead = world.leader()?.id ?? random.pick(this.#config.voters);
     for (let more = random.between(1, 3); more > 0; more--) world.propose(ahead, { kind: "put", key: 0, value: more });
     world.runFor(random.between(0, 60));
     world.crash(ahead);
@@ -97,9 +97,9 @@ export class LivenessCheck {
       world.start(winner);
     }
     world.network.narrow.clear();
-    const others = this.#shape.voters.filter((id) => id !== ahead);
+    const others = this.#config.voters.filter((id) => id !== ahead);
     const down = winner !== ahead && random.chance(0.8) ? winner : random.pick(others);
-    const up = this.#shape.voters.filter((id) => id !== down);
+    const up = this.#config.voters.filter((id) => id !== down);
     this.#markApart(ahead, up);
     return up;
   }
@@ -129,7 +129,7 @@ export class LivenessCheck {
     const replaced = () => world.leader() !== undefined && world.leader()?.id !== deaf.id;
     if (!world.runUntil(replaced, LIVENESS_TIMEOUT_MS))
       throw this.#stuck("a leader that receives no messages was not replaced");
-    this.#mark("deaf leader");
+    this.#mark("leader receives nothing");
     world.network.blocked.clear();
   }
 
@@ -180,7 +180,7 @@ export class LivenessCheck {
     const leader = world.leader();
     if (leader === undefined) return;
     for (const id of [leader.id, ...leader.peers.keys()]) for (let key = 0; key < 4; key++) world.read(id, key);
-    world.runFor(this.#shape.electionTimeoutTicks * TICK_MS);
+    world.runFor(this.#config.electionTimeoutTicks * TICK_MS);
   }
 
   #stuck(what: string): Violation {

@@ -1,7 +1,7 @@
 import type { SeededRandom } from "@chronik/testkit";
 import type { Message, NodeId } from "../../src/index.ts";
+import { type Conditions, linkOf, NO_FAULTS } from "./conditions.ts";
 import { garble } from "./garble.ts";
-import { CALM, linkOf, type Weather } from "./weather.ts";
 
 /** One in-flight copy of a message. */
 export interface Arrival {
@@ -15,7 +15,7 @@ export interface Arrival {
 
 /** The simulated network. Faults apply per link; a link is one direction (see {@link linkOf}). */
 export class Network {
-  weather: Weather = { ...CALM };
+  conditions: Conditions = { ...NO_FAULTS };
   /** Links that drop everything. */
   readonly blocked = new Set<number>();
   /** Links that drop messages with entries or snapshot chunks. */
@@ -46,19 +46,19 @@ export class Network {
   carry(message: Message, deliver: (arrival: Arrival) => void): void {
     const random = this.#random;
     const { from, to } = message;
-    const { lossChance, duplicateChance, misrouteChance, garbleChance } = this.weather;
+    const { lossProbability, duplicateProbability, misrouteProbability, garbleProbability } = this.conditions;
     const link = linkOf(from, to);
-    if (this.blocked.has(link) || this.#cut.has(link) || random.chance(lossChance)) return;
+    if (this.blocked.has(link) || this.#cut.has(link) || random.chance(lossProbability)) return;
     if (this.narrow.has(link) && isLarge(message)) return;
     deliver({ message, to, delayMs: this.#delayMs(message, to) });
-    if (duplicateChance > 0 && random.chance(duplicateChance)) {
+    if (duplicateProbability > 0 && random.chance(duplicateProbability)) {
       deliver({ message, to, delayMs: this.#delayMs(message, to) });
     }
-    if (misrouteChance > 0 && random.chance(misrouteChance)) {
+    if (misrouteProbability > 0 && random.chance(misrouteProbability)) {
       const other = random.pick(this.#nodes.filter((id) => id !== to));
       deliver({ message, to: other, delayMs: this.#delayMs(message, other), stray: "misrouted" });
     }
-    if (garbleChance > 0 && random.chance(garbleChance)) {
+    if (garbleProbability > 0 && random.chance(garbleProbability)) {
       deliver({ message: garble(message, random), to, delayMs: this.#delayMs(message, to), stray: "malformed" });
     }
   }
@@ -77,7 +77,7 @@ export class Network {
 
   /** Ends all network faults. */
   calm(): void {
-    this.weather = { ...CALM };
+    this.conditions = { ...NO_FAULTS };
     this.blocked.clear();
     this.#cut.clear();
     this.narrow.clear();
@@ -87,7 +87,7 @@ export class Network {
   }
 
   #delayMs(message: Message, to: NodeId): number {
-    const { delayMsMax, stragglerMsMax } = this.weather;
+    const { delayMsMax, stragglerMsMax } = this.conditions;
     const straggles = stragglerMsMax > 0 && this.#random.chance(0.02);
     const link = linkOf(message.from, to);
     const lateMs = message.kind === "timeoutNowRequest" ? this.timeoutNowLateMs : (this.late.get(link) ?? 0);

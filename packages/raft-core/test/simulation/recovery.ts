@@ -26,7 +26,7 @@ export function runRecovery(seed: number): { assumed: number; survivors: number 
   ]);
   const witnesses = random.chance(0.3) ? [voters.at(-1)!] : [];
   const before = new Lab({ nodes: voters, voters, witnesses });
-  disorder(before, random, voters);
+  runWithFaults(before, random, voters);
 
   const alive = survivorsOf(random, voters, witnesses);
   const ranked = rankSurvivors(
@@ -67,7 +67,7 @@ export function runRecovery(seed: number): { assumed: number; survivors: number 
   };
 }
 
-function disorder(lab: Lab, random: SeededRandom, voters: readonly NodeId[]): void {
+function runWithFaults(lab: Lab, random: SeededRandom, voters: readonly NodeId[]): void {
   for (let step = random.between(20, 120); step > 0; step--) {
     const id = random.pick(voters);
     const choice = random.below(100);

@@ -5,7 +5,7 @@ import { runScenario } from "./scenario.ts";
 import { Trace, type TraceEvent } from "./trace.ts";
 import { runWalk } from "./walk.ts";
 
-/** What is run for one seed. */
+/** Options for the runs of one seed. */
 export interface SeedOptions {
   /** Number of untimed random walks before the scenario, each with its own derived seed. */
   readonly walks: number;

@@ -4,7 +4,7 @@ import type { Verdict } from "./linearizability.ts";
 import { LivenessCheck } from "./liveness-check.ts";
 import type { Mark } from "./marks.ts";
 import { type Command, KEYS } from "./registers.ts";
-import { drawShape, type Shape } from "./shape.ts";
+import { drawRunConfig, type RunConfig } from "./run-config.ts";
 import type { Trace } from "./trace.ts";
 import { TICK_MS, World } from "./world.ts";
 
@@ -48,7 +48,7 @@ class Scenario {
   readonly #world: World;
   readonly #seed: number;
   readonly #marks = new Set<Mark>();
-  readonly #shape: Shape;
+  readonly #config: RunConfig;
   readonly #faults: Faults;
   #proposals = 0;
   #chaos = true;
@@ -57,33 +57,33 @@ class Scenario {
 
   constructor(seed: number, options: ScenarioOptions) {
     this.#seed = seed;
-    const shape = drawShape(seed * 2 + 1, NODES, FAULT_COUNT);
-    this.#shape = shape;
+    const config = drawRunConfig(seed * 2 + 1, NODES, FAULT_COUNT);
+    this.#config = config;
     this.#world = new World({
       seed,
       nodes: NODES,
-      voters: shape.voters,
-      witnesses: shape.witnesses,
-      ...(shape.learners.length === 0 ? {} : { learners: shape.learners }),
+      voters: config.voters,
+      witnesses: config.witnesses,
+      ...(config.learners.length === 0 ? {} : { learners: config.learners }),
       // Ticks here are exact or late. Subtract one, because a follower may hear the leader at any point within a tick.
-      ...(shape.lease ? { leaseMs: (shape.electionTimeoutTicks - 1) * TICK_MS } : {}),
-      node: shape.node,
-      of: (id) => shape.of[id - 1]!,
+      ...(config.lease ? { leaseMs: (config.electionTimeoutTicks - 1) * TICK_MS } : {}),
+      node: config.node,
+      of: (id) => config.of[id - 1]!,
       ...(options.trace === undefined ? {} : { trace: options.trace }),
       readsCheckedByIndex: options.readsCheckedByIndex ?? true,
     });
-    this.#faults = new Faults({ world: this.#world, shape, nodes: NODES, mark: (mark) => this.#marks.add(mark) });
+    this.#faults = new Faults({ world: this.#world, config, nodes: NODES, mark: (mark) => this.#marks.add(mark) });
     for (const id of NODES) this.#world.start(id);
   }
 
   chaos(ms: number): void {
     const world = this.#world;
     const { random } = world;
-    this.#faults.changeWeather();
+    this.#faults.changeConditions();
     const disturb = () => {
       if (!this.#chaos) return;
       this.#faults.disturb();
-      world.schedule(random.between(5, this.#shape.faultGapMsMax), disturb);
+      world.schedule(random.between(5, this.#config.faultGapMsMax), disturb);
     };
     const use = () => {
       if (!this.#chaos) return;
@@ -101,7 +101,7 @@ class Scenario {
     this.#faults.active = false;
     new LivenessCheck({
       world: this.#world,
-      shape: this.#shape,
+      config: this.#config,
       nodes: NODES,
       mark: (mark) => this.#marks.add(mark),
     }).run();
@@ -125,7 +125,7 @@ class Scenario {
 
   #use(): void {
     const world = this.#world;
-    if (this.#shape.electionFaults) this.#faults.disturbElection();
+    if (this.#config.electionFaults) this.#faults.disturbElection();
     const leader = world.leader();
     const at = leader !== undefined && world.random.chance(0.7) ? leader.id : world.random.pick(NODES);
     // Send reads to every node that believes it is the leader, especially a stale one.
@@ -134,7 +134,7 @@ class Scenario {
     else {
       const result = world.propose(at, this.#command());
       if (result?.ok && result.where === "leader") this.#marks.add("forwarded");
-      if (result?.ok === false && result.reason === "uncommittedLimit") this.#marks.add("refused for room");
+      if (result?.ok === false && result.reason === "uncommittedLimit") this.#marks.add("uncommitted limit");
     }
     if (leader !== undefined) this.#observe();
   }
@@ -146,7 +146,7 @@ class Scenario {
     world.read(id, world.random.below(KEYS));
     if (role === "follower") this.#marks.add("follower read");
     // An immediate response means that the lease was used.
-    if (this.#shape.lease && role === "leader" && world.readsDone > before) this.#marks.add("lease read");
+    if (this.#config.lease && role === "leader" && world.readsDone > before) this.#marks.add("lease read");
   }
 
   /** Draws a command. A compare-and-set expects the value on some replica, so that it often succeeds. */
@@ -167,7 +167,7 @@ class Scenario {
       if (configuration.votersOutgoing.length > 0) this.#marks.add("joint configuration");
       if (configuration.learners.length > 0) this.#marks.add("learner");
       if (configuration.witnesses.includes(id)) this.#marks.add("witness");
-      const isWitness = this.#shape.witnesses.includes(id);
+      const isWitness = this.#config.witnesses.includes(id);
       if (status.snapshotIndex > 0) this.#marks.add(isWitness ? "witness compacts" : "snapshot");
       if (status.lastIndex < (this.#lastIndexes.get(id) ?? 0)) this.#marks.add("truncation");
       this.#lastIndexes.set(id, status.lastIndex);

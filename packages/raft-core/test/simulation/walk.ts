@@ -80,7 +80,7 @@ class Walk {
     this.#trace = trace;
     const random = this.#random;
     const membersChange = random.chance(0.3);
-    const restless = random.chance(0.4);
+    const forcesElections = random.chance(0.4);
     this.#voters = random.pick(
       membersChange
         ? [
@@ -98,14 +98,14 @@ class Walk {
     for (const id of this.#witnesses) this.#checker.witnesses.ids.add(id);
     this.#simpleChanges = random.chance(0.5);
     this.#eager = random.chance(0.6);
-    this.#moves = this.#drawMoves(membersChange, restless);
+    this.#moves = this.#drawMoves(membersChange, forcesElections);
     this.#disksStall = random.chance(0.5);
     this.#drawLazy();
     this.#inOrder = random.pick([0, 0.7, 0.95]);
     this.#phaseChance = random.pick([0, 0.005, 0.01, 0.02]);
     this.#options = {
       outstandingWritesMax: random.pick(this.#disksStall ? [1, 1, 2] : [1, 2, 16]),
-      appendBytesMax: random.pick([1, 1, restless ? 1 : 1_000]),
+      appendBytesMax: random.pick([1, 1, forcesElections ? 1 : 1_000]),
       inflightCountMax: random.pick([1, 2, 16]),
     };
     this.#walkers = this.#nodes.map((id) => this.#boot(id, new MemoryLog()));
@@ -153,10 +153,10 @@ class Walk {
   }
 
   /**
-   * Returns the possible moves, repeated by weight. With `restless`, every campaign makes all nodes forget the leader,
+   * Returns the possible moves, repeated by weight. With `forcesElections`, every campaign makes all nodes forget the leader,
    * which gives many leaders with few entries each.
    */
-  #drawMoves(membersChange: boolean, restless: boolean): readonly ((walker: Walker) => void)[] {
+  #drawMoves(membersChange: boolean, forcesElections: boolean): readonly ((walker: Walker) => void)[] {
     const random = this.#random;
     const times = (count: number, move: (walker: Walker) => void) => Array<(walker: Walker) => void>(count).fill(move);
     return [
@@ -164,11 +164,11 @@ class Walk {
       ...times(this.#eager ? 8 : random.pick([10, 30, 60]), (walker) => this.#flush(walker)),
       ...times(random.pick([2, 2, 0]), ({ node }) => node.tick()),
       ...times(3, ({ node }) => node.forgetLeader()),
-      ...times(random.pick(restless ? [6, 10] : [2, 4]), (walker) => this.#campaign(walker, restless)),
+      ...times(random.pick(forcesElections ? [6, 10] : [2, 4]), (walker) => this.#campaign(walker, forcesElections)),
       ...times(random.pick([1, 4]), () => this.#propose()),
       ...times(2, (walker) => this.#read(walker)),
       ...times(random.pick([0, 4, 12]), () => this.#lose()),
-      ...times(random.pick(restless ? [2, 5] : [0, 2, 5]), (walker) => this.#restart(walker)),
+      ...times(random.pick(forcesElections ? [2, 5] : [0, 2, 5]), (walker) => this.#restart(walker)),
       ...times(random.pick([0, 1]), ({ node, registers }) => node.compact(registers.encode())),
       ...times(this.#witnesses.length > 0 ? 2 : random.pick([0, 1]), (walker) => this.#deliverMistaken(walker)),
       ...times(membersChange ? random.pick(this.#simpleChanges ? [2, 6] : [1, 3]) : 0, () => this.#changeMembers()),
@@ -199,13 +199,13 @@ class Walk {
     walker.node.step(message);
   }
 
-  #campaign(walker: Walker, restless: boolean): void {
-    for (const other of restless ? this.#walkers : []) {
+  #campaign(walker: Walker, forcesElections: boolean): void {
+    for (const other of forcesElections ? this.#walkers : []) {
       other.node.forgetLeader();
       this.#process(other);
     }
     // Two simultaneous candidates may campaign in the same term.
-    for (const candidate of restless && this.#random.chance(0.3)
+    for (const candidate of forcesElections && this.#random.chance(0.3)
       ? [walker, this.#random.pick(this.#walkers)]
       : [walker]) {
       candidate.node.campaign();

@@ -33,7 +33,7 @@ export class WitnessChecker {
   sent(message: Message, durable: LogReader): void {
     if (message.kind !== "appendRequest" || !this.ids.has(message.to)) return;
     for (const { index, term } of message.entries) {
-      // What is compacted was committed.
+      // Compacted entries were committed.
       if (index < durable.firstIndex() || durable.term(index) === term) continue;
       throw new Violation(`${message.from} sent witness ${message.to} entry ${index} before it was durable`);
     }

@@ -290,7 +290,7 @@ export class World {
     this.checker.wrote(host.id, log, write);
     this.trace.wrote(host.id, write);
     this.note(host.id, () => describeWrite(write));
-    const delayMs = this.random.below((host.diskMsMax ?? this.network.weather.diskMsMax) + 1);
+    const delayMs = this.random.below((host.diskMsMax ?? this.network.conditions.diskMsMax) + 1);
     this.#at(host, delayMs, () => {
       this.note(host.id, () => "a write is durable");
       log.complete(1);

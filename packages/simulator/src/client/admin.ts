@@ -24,7 +24,7 @@ import { errorName, isRetriable } from "./produce-errors.ts";
 export interface AdminOptions extends ClientOptions {
   /** Average interval between random operations; 0 disables them. Default 0. */
   readonly intervalMs?: number;
-  /** For the topics that it creates at random. Defaults: 1 partition and replication factor −1 (the broker default). */
+  /** Settings for randomly created topics. Defaults: 1 partition and the broker's default replication factor. */
   readonly partitions?: number;
   readonly replicationFactor?: number;
   /** How long an operation is retried. Default 10,000. */

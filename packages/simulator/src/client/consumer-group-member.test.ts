@@ -46,7 +46,7 @@ function joining(options: Partial<ConsumerGroupMemberOptions> = {}) {
   member.start();
   brokers.queue.runFor(80);
   const heartbeats = () => brokers.named("ConsumerGroupHeartbeat").map(({ body }) => body as Heartbeat);
-  return { brokers, queue: brokers.queue, history: brokers.history, member, told: scripted, heartbeats };
+  return { brokers, queue: brokers.queue, history: brokers.history, member, scripted, heartbeats };
 }
 
 const owned = ({ topicPartitions }: Heartbeat) => topicPartitions?.flatMap(({ partitions }) => partitions) ?? null;
@@ -65,7 +65,7 @@ describe("ConsumerGroupMember", () => {
   });
 
   it("commits revoked partitions and keeps the others", () => {
-    const { member, told: scripted, queue, heartbeats, history } = joining();
+    const { member, scripted, queue, heartbeats, history } = joining();
     scripted.partitions = [1];
     queue.runFor(120);
     expect([member.stable, member.assigned, member.position(0), member.position(1)]).toEqual([true, [1], undefined, 7]);
@@ -78,7 +78,7 @@ describe("ConsumerGroupMember", () => {
   it.each([errorCodes.FENCED_MEMBER_EPOCH, errorCodes.UNKNOWN_MEMBER_ID])(
     "drops its assignment after error %i and rejoins",
     (error) => {
-      const { member, told: scripted, queue, heartbeats } = joining();
+      const { member, scripted, queue, heartbeats } = joining();
       scripted.errorCode = error;
       queue.runFor(100);
       expect([member.stable, member.assigned, member.position(0)]).toEqual([false, [], undefined]);
@@ -91,7 +91,7 @@ describe("ConsumerGroupMember", () => {
   );
 
   it("sends its full state after an error, because the last heartbeat may have been lost", () => {
-    const { member, told: scripted, queue, heartbeats } = joining();
+    const { member, scripted, queue, heartbeats } = joining();
     scripted.errorCode = errorCodes.NOT_COORDINATOR;
     queue.runFor(100);
     const last = heartbeats().at(-1)!;
@@ -100,7 +100,7 @@ describe("ConsumerGroupMember", () => {
   });
 
   it("does not fetch before it knows the committed offsets", () => {
-    const { member, told: scripted, queue } = joining();
+    const { member, scripted, queue } = joining();
     scripted.offsetsError = errorCodes.NOT_COORDINATOR;
     scripted.partitions = [0, 1, 2];
     queue.runFor(120);

@@ -32,7 +32,8 @@ function running(seed: number, messageTimestampType: "LogAppendTime" | "CreateTi
     world.cluster.machine(node).clock.jumpWall(clockMs);
     world.cluster.machine(node).start();
   };
-  const whole = () => world.until(() => world.cluster.ids.every((node) => world.isr(TOPIC, node).length === 3));
+  const waitForFullIsr = () =>
+    world.until(() => world.cluster.ids.every((node) => world.isr(TOPIC, node).length === 3));
   /** The first leader is the preferred one. */
   const leadsAgain = (node: number) => {
     const topicPartitions = [{ topic: TOPIC, partitions: [0] }];
@@ -42,16 +43,16 @@ function running(seed: number, messageTimestampType: "LogAppendTime" | "CreateTi
     });
   };
   const errors = (node: number) => world.trace.lines(node).filter(({ kind }) => kind === "error");
-  return { world, client, boot, whole, leadsAgain, errors };
+  return { world, client, boot, waitForFullIsr, leadsAgain, errors };
 }
 
 describe.each(seeds(2))("a node, seed %i,", (seed) => {
   it("that boots 400 days ahead deletes nothing when it leads again, and logs an error", () => {
-    const { world, client, boot, whole, leadsAgain, errors } = running(seed);
+    const { world, client, boot, waitForFullIsr, leadsAgain, errors } = running(seed);
     const leader = client.leader(TOPIC, 0)!;
     client.produceAcked(TOPIC, ["a"]);
     boot(leader, 400 * DAY_MS);
-    whole();
+    waitForFullIsr();
     leadsAgain(leader);
     client.produceAcked(TOPIC, ["b"]);
     world.queue.runFor(5000);
@@ -60,10 +61,10 @@ describe.each(seeds(2))("a node, seed %i,", (seed) => {
   });
 
   it("that boots in the past and leads assigns no timestamps that the next leader would expire", () => {
-    const { world, client, boot, whole, leadsAgain } = running(seed);
+    const { world, client, boot, waitForFullIsr, leadsAgain } = running(seed);
     const leader = client.leader(TOPIC, 0)!;
     boot(leader, -400 * DAY_MS);
-    whole();
+    waitForFullIsr();
     leadsAgain(leader);
     client.produceAcked(TOPIC, ["a"]);
     world.cluster.machine(leader).powerCut();
@@ -73,10 +74,10 @@ describe.each(seeds(2))("a node, seed %i,", (seed) => {
   });
 
   it("that boots in the past does not date records without a timestamp by its own clock", () => {
-    const { world, client, boot, whole, leadsAgain } = running(seed, "CreateTime");
+    const { world, client, boot, waitForFullIsr, leadsAgain } = running(seed, "CreateTime");
     const leader = client.leader(TOPIC, 0)!;
     boot(leader, -400 * DAY_MS);
-    whole();
+    waitForFullIsr();
     leadsAgain(leader);
     const records = encodeBatch({ records: [{ timestamp: -1, key: null, value: Uint8Array.of(97) }] });
     const topicData = [{ name: TOPIC, partitionData: [{ index: 0, records }] }];
@@ -86,7 +87,7 @@ describe.each(seeds(2))("a node, seed %i,", (seed) => {
     world.cluster.machine(leader).terminate();
     world.until(() => !world.cluster.machine(leader).isUp);
     boot(leader, 400 * DAY_MS);
-    whole();
+    waitForFullIsr();
     leadsAgain(leader);
     world.queue.runFor(5000);
     expect(client.consume(TOPIC)).toEqual(["a"]);

@@ -1,7 +1,7 @@
 import { STANDARD_TOPIC_CONFIG } from "@chronik/broker";
 import { SeededRandom } from "@chronik/wal/testing";
 import { describe, expect, it } from "vitest";
-import { corruptSegment, type SegmentRot } from "../scenario/rot.ts";
+import { corruptSegment, type SegmentCorruption } from "../scenario/bit-rot.ts";
 import { TestClient } from "./testing/test-client.ts";
 import { TestCluster } from "./testing/test-cluster.ts";
 
@@ -47,7 +47,7 @@ function setup(seed: number) {
   produce(30);
   world.queue.runFor(500);
   const leader = client.leader(TOPIC, 0)!;
-  const whole = () => {
+  const waitForFullIsr = () => {
     // The corruption is detected shortly after startup. Until then, the node appears healthy.
     world.queue.runFor(1000);
     world.until(() => world.cluster.readyNodes.length === 3);
@@ -58,16 +58,16 @@ function setup(seed: number) {
     }
     expect(client.consume(TOPIC)).toEqual(acked);
   };
-  return { world, client, leader, machine: world.cluster.machine(leader), produce, whole };
+  return { world, client, leader, machine: world.cluster.machine(leader), produce, waitForFullIsr };
 }
 
 describe("the leader's log", () => {
-  it.each<[string, SegmentRot]>([
+  it.each<[string, SegmentCorruption]>([
     ["has a flipped bit", { path: SEGMENT, position: 100, mask: 4 }],
     ["is truncated", { path: SEGMENT, lost: "end" }],
     ["is missing a file", { path: SEGMENT, lost: "all" }],
   ])("%s: leadership moves, no corrupt data is served, and the other replicas repair it", (_, rot) => {
-    const { world, client, machine, leader, whole } = setup(1);
+    const { world, client, machine, leader, waitForFullIsr } = setup(1);
     machine.kill();
     corruptSegment(machine.disk, rot, new SeededRandom(1));
     machine.start();
@@ -75,25 +75,25 @@ describe("the leader's log", () => {
     world.until(() => world.isr(TOPIC, leader).length === 3);
     // Corruption below the producer snapshot is detected by the first read, which returns an error.
     if (client.leader(TOPIC, 0) === leader) expect(() => client.consume(TOPIC)).toThrow("fetch failed with error 56");
-    whole();
+    waitForFullIsr();
     expect(world.replica(leader, TOPIC)!.leader).not.toBe(leader);
     expect(world.fatal).toEqual([]);
   });
 
   it("is unwritable: leadership moves immediately, and it catches up once the disk works again", () => {
-    const { world, machine, leader, produce, whole } = setup(2);
+    const { world, machine, leader, produce, waitForFullIsr } = setup(2);
     const lift = machine.disk.plant({ on: "write", path: `${DIRECTORY}/`, code: "EIO" });
     produce(10);
     world.until(() => world.isr(TOPIC, leader).length === 2);
     expect(world.replica(leader, TOPIC)!.failed).toEqual([leader]);
     lift();
     produce(5);
-    whole();
+    waitForFullIsr();
     expect(world.fatal).toEqual([]);
   });
 
   it("has no free space at startup: the node starts anyway, and catches up without loss once there is space", () => {
-    const { world, machine, produce, whole } = setup(3);
+    const { world, machine, produce, waitForFullIsr } = setup(3);
     // None of these records is in a checkpoint.
     produce(3);
     machine.kill();
@@ -103,7 +103,7 @@ describe("the leader's log", () => {
     world.until(() => world.cluster.readyNodes.length === 3);
     produce(5);
     lift();
-    whole();
+    waitForFullIsr();
     expect(world.fatal).toEqual([]);
   });
 });

@@ -86,7 +86,7 @@ function lineOf([name, ...cells]: readonly string[]): string {
 function countOf(name: "nodes" | "partitions" | "topics", least: number): number {
   const count = Number(values[name]);
   if (Number.isSafeInteger(count) && count >= least) return count;
-  console.error(`--${name} must be a whole number of at least ${least}, not "${values[name]}"`);
+  console.error(`--${name} must be an integer of at least ${least}, not "${values[name]}"`);
   process.exit(1);
 }
 

@@ -42,8 +42,8 @@ describe("the command line", () => {
   });
 
   test.each([
-    [["--seeds", "many"], '--seeds must be a whole number of at least 1, not "many".'],
-    [["--seeds", "0"], '--seeds must be a whole number of at least 1, not "0".'],
+    [["--seeds", "many"], '--seeds must be an integer of at least 1, not "many".'],
+    [["--seeds", "0"], '--seeds must be an integer of at least 1, not "0".'],
     [["--minutes", "-1"], "--help lists the flags."],
     [["--minutes", "x"], '--minutes must be a number above 0, not "x".'],
     [["--sedes", "3"], "Unknown option '--sedes'; --help lists the flags."],

@@ -95,10 +95,10 @@ export function parseFlags(args: readonly string[]): Command {
     if (stray !== undefined) throw new FlagError(`--${stray} cannot be used with ${mode}.`);
   };
   if (values.help) return { kind: "help" };
-  const jobs = wholeNumber("jobs", values.jobs, 1) ?? availableParallelism();
+  const jobs = parseInteger("jobs", values.jobs, 1) ?? availableParallelism();
   if (values.bugs) {
     only(BUGS_FLAGS, "--bugs");
-    const seeds = wholeNumber("seeds", values.seeds, 1) ?? null;
+    const seeds = parseInteger("seeds", values.seeds, 1) ?? null;
     return { kind: "bugs", only: values.only ?? "", seeds, jobs };
   }
   const onlyFaults = faultKinds(values["only-faults"]);
@@ -111,17 +111,17 @@ export function parseFlags(args: readonly string[]): Command {
     if (report === "") throw new FlagError("--report needs the name of a file, such as report.html.");
     if (plan !== undefined && onlyFaults !== undefined)
       throw new FlagError("--only-faults cannot be used with --plan.");
-    const source = plan === undefined ? { seed: wholeNumber("seed", values.seed, 0)!, ...faults } : { file: plan };
+    const source = plan === undefined ? { seed: parseInteger("seed", values.seed, 0)!, ...faults } : { file: plan };
     return { kind: "one", source, trace, shrink, report };
   }
   only(SEEDS_FLAGS, "many seeds; it needs --seed or --plan");
   const minutes = positiveNumber("minutes", values.minutes);
   const seeds =
-    wholeNumber("seeds", values.seeds, 1) ?? (minutes === undefined ? SEEDS_DEFAULT : Number.POSITIVE_INFINITY);
+    parseInteger("seeds", values.seeds, 1) ?? (minutes === undefined ? SEEDS_DEFAULT : Number.POSITIVE_INFINITY);
   return {
     kind: "seeds",
     work: {
-      from: wholeNumber("from", values.from, 0) ?? 1,
+      from: parseInteger("from", values.from, 0) ?? 1,
       seeds,
       minutes: minutes ?? Number.POSITIVE_INFINITY,
       jobs,
@@ -151,11 +151,11 @@ function faultKinds(text: string | undefined): readonly FaultKind[] | undefined 
   );
 }
 
-function wholeNumber(name: string, text: string | undefined, least: number): number | undefined {
+function parseInteger(name: string, text: string | undefined, least: number): number | undefined {
   if (text === undefined) return undefined;
   const value = Number(text);
   if (/^\d+$/.test(text) && Number.isSafeInteger(value) && value >= least) return value;
-  throw new FlagError(`--${name} must be a whole number of at least ${least}, not "${text}".`);
+  throw new FlagError(`--${name} must be an integer of at least ${least}, not "${text}".`);
 }
 
 function positiveNumber(name: string, text: string | undefined): number | undefined {

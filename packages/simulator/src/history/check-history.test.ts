@@ -6,20 +6,20 @@ const ALWAYS = { mayLoseUnreplicated: () => true };
 
 describe("writes", () => {
   it("are valid if each is in the log once, at its acknowledged offset", () => {
-    const story = new HistoryBuilder().send("p-0", 0).send("p-1", 1).send("q-0", 2).log("p-0@0 p-1@1 q-0@2");
-    expect(story.anomalies()).toEqual([]);
+    const builder = new HistoryBuilder().send("p-0", 0).send("p-1", 1).send("q-0", 2).log("p-0@0 p-1@1 q-0@2");
+    expect(builder.anomalies()).toEqual([]);
   });
 
   it("with an unknown outcome may be present or absent", () => {
-    const story = new HistoryBuilder().send("p-0", null, { type: "info" }).send("p-1", null, { type: "open" });
-    expect(story.log("p-1@0").names()).toEqual([]);
-    expect(story.log("").names()).toEqual([]);
+    const builder = new HistoryBuilder().send("p-0", null, { type: "info" }).send("p-1", null, { type: "open" });
+    expect(builder.log("p-1@0").names()).toEqual([]);
+    expect(builder.log("").names()).toEqual([]);
   });
 
   it("are lost if they were acknowledged and are not in the log", () => {
-    const story = new HistoryBuilder().send("p-0", 0).send("p-1", 1).log("p-0@0");
-    expect(story.names()).toEqual(["lost-write"]);
-    expect(story.anomalies()[0]!.detail).toBe("t-0: p-1, acknowledged at 1, is not in the log");
+    const builder = new HistoryBuilder().send("p-0", 0).send("p-1", 1).log("p-0@0");
+    expect(builder.names()).toEqual(["lost-write"]);
+    expect(builder.anomalies()[0]!.detail).toBe("t-0: p-1, acknowledged at 1, is not in the log");
   });
 
   it("are lost, even without a final log, if a consumer read past them and no consumer saw them", () => {
@@ -31,36 +31,36 @@ describe("writes", () => {
 
   it("on a compacted topic may be removed only if a later record has the same key", () => {
     const compacted = { compacted: true };
-    const story = new HistoryBuilder().send("p-0", 0).send("p-1", 1).seek("c", 0).poll("c", 0, "p-0@0").seek("d", 0);
-    story.poll("d", 0, "p-1@1").log("p-1@1");
-    expect(story.names(compacted)).toEqual([]);
-    expect(story.names()).toEqual(expect.arrayContaining(["lost-write", "vanished-read", "poll-skip"]));
+    const builder = new HistoryBuilder().send("p-0", 0).send("p-1", 1).seek("c", 0).poll("c", 0, "p-0@0").seek("d", 0);
+    builder.poll("d", 0, "p-1@1").log("p-1@1");
+    expect(builder.names(compacted)).toEqual([]);
+    expect(builder.names()).toEqual(expect.arrayContaining(["lost-write", "vanished-read", "poll-skip"]));
     expect(new HistoryBuilder().send("p-0", 0).send("p-1", 1).log("p-0@0").names(compacted)).toEqual(["lost-write"]);
   });
 
   it.each([0, 1] as const)("with acks=%i count as lost only if no fault excuses the loss", (acks) => {
-    const story = new HistoryBuilder().send("p-0", acks === 0 ? null : 0, { acks, idempotent: false }).log("");
-    expect(story.names(NEVER)).toEqual(["lost-write"]);
-    expect(story.names(ALWAYS)).toEqual([]);
-    expect(story.names()).toEqual([]);
+    const builder = new HistoryBuilder().send("p-0", acks === 0 ? null : 0, { acks, idempotent: false }).log("");
+    expect(builder.names(NEVER)).toEqual(["lost-write"]);
+    expect(builder.names(ALWAYS)).toEqual([]);
+    expect(builder.names()).toEqual([]);
   });
 
   it("with acks=1 may have their offset reused after a loss", () => {
-    const story = new HistoryBuilder().send("p-0", 0, { acks: 1, idempotent: false }).send("q-0", 0).log("q-0@0");
-    expect(story.names(ALWAYS)).toEqual([]);
-    expect(story.names(NEVER)).toEqual(["inconsistent-offsets", "lost-write"]);
+    const builder = new HistoryBuilder().send("p-0", 0, { acks: 1, idempotent: false }).send("q-0", 0).log("q-0@0");
+    expect(builder.names(ALWAYS)).toEqual([]);
+    expect(builder.names(NEVER)).toEqual(["inconsistent-offsets", "lost-write"]);
   });
 
   it("may be lost, even after being read, only at offsets that an unclean election discarded", () => {
-    const story = new HistoryBuilder()
+    const builder = new HistoryBuilder()
       .send("p-0", 0)
       .send("p-1", 1)
       .seek("c", 0)
       .poll("c", 0, "p-0@0 p-1@1")
       .send("q-0", 1);
-    story.log("p-0@0 q-0@1");
-    expect(story.names({ isDiscarded: ({ offset }) => offset === 1 })).toEqual([]);
-    expect(story.names({ isDiscarded: ({ offset }) => offset === 0 })).toContain("lost-write");
+    builder.log("p-0@0 q-0@1");
+    expect(builder.names({ isDiscarded: ({ offset }) => offset === 1 })).toEqual([]);
+    expect(builder.names({ isDiscarded: ({ offset }) => offset === 0 })).toContain("lost-write");
   });
 
   it("from an idempotent producer are duplicates if they appear twice, regardless of retries", () => {
@@ -70,16 +70,16 @@ describe("writes", () => {
   });
 
   it("from an idempotent producer may reappear if they were deleted and the producer state was lost", () => {
-    const story = (attempts: number) =>
+    const builder = (attempts: number) =>
       new HistoryBuilder()
         .send("p-0", 3, { attempts })
         .seek("c", 0)
         .poll("c", 0, "p-0@0")
         .log("p-0@3", { startOffset: 3 });
     const mayForgetProducers = true;
-    expect(story(2).names({ mayForgetProducers })).not.toContain("duplicate");
-    expect(story(1).names({ mayForgetProducers })).toContain("duplicate");
-    expect(story(2).names()).toContain("duplicate");
+    expect(builder(2).names({ mayForgetProducers })).not.toContain("duplicate");
+    expect(builder(1).names({ mayForgetProducers })).toContain("duplicate");
+    expect(builder(2).names()).toContain("duplicate");
   });
 
   it("from a non-idempotent producer are duplicates only if they were sent once", () => {
@@ -90,11 +90,11 @@ describe("writes", () => {
   });
 
   it("from one producer keep their order if the producer guarantees it", () => {
-    const story = (options: object) =>
+    const builder = (options: object) =>
       new HistoryBuilder().send("p-0", 1, options).send("p-1", 0, options).log("p-1@0 p-0@1");
-    expect(story({}).names()).toEqual(["nonmonotonic-send"]);
-    expect(story({ idempotent: false, inFlightMax: 1 }).names()).toEqual(["nonmonotonic-send"]);
-    expect(story({ idempotent: false, inFlightMax: 5 }).names()).toEqual([]);
+    expect(builder({}).names()).toEqual(["nonmonotonic-send"]);
+    expect(builder({ idempotent: false, inFlightMax: 1 }).names()).toEqual(["nonmonotonic-send"]);
+    expect(builder({ idempotent: false, inFlightMax: 5 }).names()).toEqual([]);
     expect(new HistoryBuilder().send("p-0", 1).send("q-0", 0).log("q-0@0 p-0@1").names()).toEqual([]);
   });
 });
@@ -103,13 +103,13 @@ describe("reads", () => {
   const sent = () => new HistoryBuilder().send("p-0", 0).send("p-1", 1).send("p-2", 2).log("p-0@0 p-1@1 p-2@2");
 
   it("are valid if they match the log", () => {
-    const story = sent()
+    const builder = sent()
       .seek("c", 0)
       .poll("c", 0, "p-0@0")
       .poll("c", 1, "p-1@1 p-2@2")
       .seek("c", 1)
       .poll("c", 1, "p-1@1");
-    expect(story.anomalies()).toEqual([]);
+    expect(builder.anomalies()).toEqual([]);
   });
 
   it("are inconsistent if an offset has two values", () => {
@@ -122,8 +122,8 @@ describe("reads", () => {
   });
 
   it("have vanished if the final log lacks them", () => {
-    const story = new HistoryBuilder().send("p-0", null, { type: "info" }).seek("c", 0).poll("c", 0, "p-0@0").log("");
-    expect(story.names()).toEqual(["vanished-read"]);
+    const builder = new HistoryBuilder().send("p-0", null, { type: "info" }).seek("c", 0).poll("c", 0, "p-0@0").log("");
+    expect(builder.names()).toEqual(["vanished-read"]);
   });
 
   it("must match a send to that partition that did not fail, including its key", () => {
@@ -151,33 +151,33 @@ describe("reads", () => {
   });
 
   it("of two consumers are checked independently", () => {
-    const story = sent()
+    const builder = sent()
       .seek("c", 0)
       .seek("d", 0)
       .poll("c", 0, "p-0@0 p-1@1")
       .poll("d", 0, "p-0@0")
       .poll("c", 2, "p-2@2");
-    expect(story.names()).toEqual([]);
+    expect(builder.names()).toEqual([]);
   });
 
   it("are the same in every replica", () => {
     const replicas = (records: string) => ({ replicas: [{ node: 2, records: parse(records) }] });
-    const story = (records: string) =>
+    const builder = (records: string) =>
       new HistoryBuilder().send("p-0", 0).send("p-1", 1).log("p-0@0 p-1@1", replicas(records));
-    expect(story("p-0@0 p-1@1").names()).toEqual([]);
-    expect(story("p-0@0").names()).toEqual(["diverged-replica"]);
-    expect(story("p-0@0 q-1@1").names()).toEqual(["diverged-replica"]);
+    expect(builder("p-0@0 p-1@1").names()).toEqual([]);
+    expect(builder("p-0@0").names()).toEqual(["diverged-replica"]);
+    expect(builder("p-0@0 q-1@1").names()).toEqual(["diverged-replica"]);
   });
 
   it("of a deleted topic are not checked", () => {
-    const story = new HistoryBuilder().send("p-0", 0).done("a", { f: "delete-topic", topic: "t" }).log("");
-    expect(story.names()).toEqual([]);
+    const builder = new HistoryBuilder().send("p-0", 0).done("a", { f: "delete-topic", topic: "t" }).log("");
+    expect(builder.names()).toEqual([]);
   });
 });
 
 describe("groups", () => {
   it("are valid if each generation resumes where the previous one stopped", () => {
-    const story = new HistoryBuilder()
+    const builder = new HistoryBuilder()
       .assigned("m1", 1)
       .committed(1, -1)
       .commit(1, 3)
@@ -185,7 +185,7 @@ describe("groups", () => {
       .committed(2, 3)
       .commit(2, 5)
       .committed(null, 5);
-    expect(story.anomalies()).toEqual([]);
+    expect(builder.anomalies()).toEqual([]);
   });
 
   it("have one owner per partition and generation", () => {
@@ -204,10 +204,10 @@ describe("groups", () => {
   });
 
   it("with the consumer protocol accept commits from older epochs until the partition is reassigned", () => {
-    const story = () => new HistoryBuilder().moved("m1", 1, [0, 1]).moved("m2", 2, [1]);
-    expect(story().commit(1, 3).names()).toEqual([]);
-    expect(story().moved("m1", 2, [0]).commit(1, 3).names()).toEqual([]);
-    expect(story().moved("m3", 3, [0]).commit(1, 3).names()).toEqual(["fenced-commit"]);
+    const builder = () => new HistoryBuilder().moved("m1", 1, [0, 1]).moved("m2", 2, [1]);
+    expect(builder().commit(1, 3).names()).toEqual([]);
+    expect(builder().moved("m1", 2, [0]).commit(1, 3).names()).toEqual([]);
+    expect(builder().moved("m3", 3, [0]).commit(1, 3).names()).toEqual(["fenced-commit"]);
     expect(new HistoryBuilder().moved("m1", 1).moved("m2", 1).names()).toEqual(["two-owners"]);
     const late = (member: string) =>
       new HistoryBuilder().moved("m1", 1).commit(1, 3, "info").commit(2, 5, "ok", member);
@@ -224,9 +224,9 @@ describe("groups", () => {
   });
 
   it("may or may not show a commit with an unknown outcome", () => {
-    const story = () => new HistoryBuilder().commit(1, 3).commit(1, 5, "info");
-    expect(story().committed(null, 3).names()).toEqual([]);
-    expect(story().committed(null, 5).names()).toEqual([]);
+    const builder = () => new HistoryBuilder().commit(1, 3).commit(1, 5, "info");
+    expect(builder().committed(null, 3).names()).toEqual([]);
+    expect(builder().committed(null, 5).names()).toEqual([]);
     expect(new HistoryBuilder().commit(1, 5, "open").commit(1, 3).committed(null, 5).names()).toEqual([]);
   });
 
@@ -242,24 +242,24 @@ describe("groups", () => {
   });
 
   it("have received every record below their committed offset", () => {
-    const story = () =>
+    const builder = () =>
       new HistoryBuilder().send("p-0", 0).send("p-1", 1).log("p-0@0 p-1@1").seek("m1", 0).poll("m1", 0, "p-0@0", "g");
-    expect(story().commit(1, 1).names()).toEqual([]);
-    expect(story().commit(1, 2).names()).toEqual(["unseen"]);
-    expect(story().commit(1, 2, "fail").names()).toEqual([]);
-    expect(story().poll("m2", 1, "p-1@1", "h").commit(1, 2).names()).toEqual(["unseen"]);
-    expect(story().poll("m2", 1, "p-1@1", "g").commit(1, 2).names()).toEqual([]);
+    expect(builder().commit(1, 1).names()).toEqual([]);
+    expect(builder().commit(1, 2).names()).toEqual(["unseen"]);
+    expect(builder().commit(1, 2, "fail").names()).toEqual([]);
+    expect(builder().poll("m2", 1, "p-1@1", "h").commit(1, 2).names()).toEqual(["unseen"]);
+    expect(builder().poll("m2", 1, "p-1@1", "g").commit(1, 2).names()).toEqual([]);
   });
 
   it("may miss a record that compaction can remove, even if a replica still has it", () => {
-    const story = new HistoryBuilder()
+    const builder = new HistoryBuilder()
       .send("p-0", 0)
       .send("p-1", 1)
       .log("p-0@0 p-1@1")
       .seek("m1", 0)
       .poll("m1", 0, "p-1@1", "g");
-    expect(story.commit(1, 2).names({ compacted: true })).toEqual([]);
-    expect(story.names()).toContain("unseen");
+    expect(builder.commit(1, 2).names({ compacted: true })).toEqual([]);
+    expect(builder.names()).toContain("unseen");
   });
 });
 
@@ -288,25 +288,25 @@ describe("topics", () => {
     const altered = (value: string, fields = {}) =>
       ({ f: "alter-topic", topic: "x", config: "c", value, ...fields }) as const;
     const atEnd = (value: string) => ({ configsAtEnd: new Map([["x", new Map([["c", value]])]]) });
-    const story = new HistoryBuilder().done("a", altered("1")).done("a", altered("2"));
-    expect(story.names(atEnd("2"))).toEqual([]);
-    expect(story.names(atEnd("1"))).toEqual(["lost-config"]);
-    expect(story.names({ configsAtEnd: new Map([["x", new Map()]]) })).toEqual(["lost-config"]);
-    expect(story.names({ configsAtEnd: new Map() })).toEqual([]);
+    const builder = new HistoryBuilder().done("a", altered("1")).done("a", altered("2"));
+    expect(builder.names(atEnd("2"))).toEqual([]);
+    expect(builder.names(atEnd("1"))).toEqual(["lost-config"]);
+    expect(builder.names({ configsAtEnd: new Map([["x", new Map()]]) })).toEqual(["lost-config"]);
+    expect(builder.names({ configsAtEnd: new Map() })).toEqual([]);
     const late = new HistoryBuilder().done("a", altered("1", { attempts: 2 })).done("a", altered("2"));
     expect(late.names(atEnd("1"))).toEqual([]);
   });
 
   it("may be absent after a deletion with an unknown outcome", () => {
-    const story = created();
-    story.history.info(story.history.invoke("a", { f: "delete-topic", topic: "x" }), "no response");
-    expect(story.names({ topicsAtEnd: new Map() })).toEqual([]);
-    expect(story.names({ topicsAtEnd: new Map([["x", 1]]) })).toEqual([]);
+    const builder = created();
+    builder.history.info(builder.history.invoke("a", { f: "delete-topic", topic: "x" }), "no response");
+    expect(builder.names({ topicsAtEnd: new Map() })).toEqual([]);
+    expect(builder.names({ topicsAtEnd: new Map([["x", 1]]) })).toEqual([]);
   });
 });
 
 it("a client's report becomes an anomaly with the same name", () => {
-  const story = new HistoryBuilder();
-  story.history.report("c", "corrupt-batch", "t-0: batch 0–1");
-  expect(story.anomalies()).toMatchObject([{ name: "corrupt-batch", detail: "c: t-0: batch 0–1" }]);
+  const builder = new HistoryBuilder();
+  builder.history.report("c", "corrupt-batch", "t-0: batch 0–1");
+  expect(builder.anomalies()).toMatchObject([{ name: "corrupt-batch", detail: "c: t-0: batch 0–1" }]);
 });

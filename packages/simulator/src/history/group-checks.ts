@@ -136,7 +136,7 @@ function unseenBy(group: string, facts: PartitionFacts, evidence: Evidence): Ano
     (record) =>
       record.offset < end &&
       !seen.has(record.offset) &&
-      !facts.mayBeGone(record) &&
+      !facts.mayBeCompacted(record) &&
       !(readsCommitted && facts.isAborted(record.value)) &&
       !isDiscarded(facts, record.offset, evidence),
   );

@@ -1,8 +1,10 @@
 import type { Evidence, FinalLog } from "./evidence.ts";
 import type { Operation, PolledRecord, PollOperation, SendOperation } from "./operation.ts";
 
+/* Indexes the client history and the final logs by partition, for the read, write and group checks. */
+
 /** An observation of a value at an offset. */
-export interface Sighting {
+export interface Observation {
   readonly offset: number;
   readonly key: string | null;
   readonly value: string;
@@ -28,10 +30,10 @@ export interface PartitionFacts {
    * Returns whether compaction may have removed a record: the final log has a later record with its key, or its
    * transaction was aborted.
    */
-  readonly mayBeGone: (record: Gone) => boolean;
+  readonly mayBeCompacted: (record: KeyedRecord) => boolean;
 }
 
-interface Gone {
+interface KeyedRecord {
   readonly key: string | null;
   readonly value: string;
   readonly offset?: number | null;
@@ -52,10 +54,10 @@ export function partitionFacts(evidence: Evidence): PartitionFacts[] {
       const log = logs.find((candidate) => candidate.topic === topic && candidate.partition === partition) ?? null;
       const replacing = compacted ? (log?.records ?? []).filter(({ value }) => !isAborted(value)) : [];
       const last = new Map(replacing.map(({ key, offset }) => [key, offset]));
-      const mayBeGone: PartitionFacts["mayBeGone"] = ({ key, value, offset }) =>
+      const mayBeCompacted: PartitionFacts["mayBeCompacted"] = ({ key, value, offset }) =>
         (last.get(key) ?? -1) > (offset ?? -1) || (compacted && isAborted(value));
       const known = indexed(log?.records ?? []);
-      facts = { topic, partition, name, sends: [], polls: [], log, isAborted, mayBeGone, ...known };
+      facts = { topic, partition, name, sends: [], polls: [], log, isAborted, mayBeCompacted, ...known };
       byName.set(name, facts);
     }
     return facts;
@@ -112,8 +114,8 @@ export function isBinding(send: SendOperation, evidence: Evidence): boolean {
 }
 
 /** Returns every observed value with its offset, from polls, binding acknowledgments and the final log. */
-export function sightings(facts: PartitionFacts, evidence: Evidence): Sighting[] {
-  const seen: Sighting[] = [];
+export function observations(facts: PartitionFacts, evidence: Evidence): Observation[] {
+  const seen: Observation[] = [];
   for (const { offset, key, value } of facts.log?.records ?? []) {
     seen.push({ offset, key, value, by: "the final log", operation: null });
   }

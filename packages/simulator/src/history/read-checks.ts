@@ -1,16 +1,16 @@
 import type { Anomaly, Evidence } from "./evidence.ts";
 import type { Operation, PollOperation, SendOperation } from "./operation.ts";
-import { isDiscarded, type PartitionFacts, type Sighting, sightings } from "./partition-facts.ts";
+import { isDiscarded, type Observation, observations, type PartitionFacts } from "./partition-facts.ts";
 
 /** inconsistent-offsets: two different values were observed at the same offset. */
 export function inconsistentOffsets(facts: PartitionFacts, evidence: Evidence): Anomaly[] {
-  const first = new Map<number, Sighting>();
+  const first = new Map<number, Observation>();
   const reported = new Set<number>();
   const anomalies: Anomaly[] = [];
-  for (const sighting of sightings(facts, evidence)) {
-    const { offset, value, by, operation } = sighting;
+  for (const observation of observations(facts, evidence)) {
+    const { offset, value, by, operation } = observation;
     const known = first.get(offset);
-    if (known === undefined) first.set(offset, sighting);
+    if (known === undefined) first.set(offset, observation);
     if (known === undefined || known.value === value || reported.has(offset)) continue;
     reported.add(offset);
     const detail = `${facts.name} at ${offset}: ${known.value} (${known.by}) and ${value} (${by})`;
@@ -27,9 +27,10 @@ export function vanishedReads(facts: PartitionFacts, evidence: Evidence): Anomal
   const { log } = facts;
   if (log === null) return [];
   for (const poll of facts.polls) {
-    const isGone = (offset: number) => offset >= log.startOffset && !facts.valueByOffset.has(offset);
+    const isRemoved = (offset: number) => offset >= log.startOffset && !facts.valueByOffset.has(offset);
     const gone = poll.records.find(
-      (record) => isGone(record.offset) && !isDiscarded(facts, record.offset, evidence) && !facts.mayBeGone(record),
+      (record) =>
+        isRemoved(record.offset) && !isDiscarded(facts, record.offset, evidence) && !facts.mayBeCompacted(record),
     );
     if (gone === undefined) continue;
     const detail =
@@ -75,7 +76,7 @@ function whyUnsent({ key }: { key: string | null }, send: SendOperation | undefi
  *   a read_committed consumer.
  */
 export function pollOrder(facts: PartitionFacts, evidence: Evidence): Anomaly[] {
-  const there = sightings(facts, evidence).filter((sighting) => !facts.mayBeGone(sighting));
+  const there = observations(facts, evidence).filter((observation) => !facts.mayBeCompacted(observation));
   const known = offsetsOf(there);
   const committed = offsetsOf(there.filter(({ value }) => !facts.isAborted(value)));
   const anomalies: Anomaly[] = [];
@@ -103,8 +104,8 @@ export function pollOrder(facts: PartitionFacts, evidence: Evidence): Anomaly[] 
   return anomalies;
 }
 
-function offsetsOf(sightings: readonly Sighting[]): number[] {
-  return [...new Set(sightings.map(({ offset }) => offset))].sort((a, b) => a - b);
+function offsetsOf(observations: readonly Observation[]): number[] {
+  return [...new Set(observations.map(({ offset }) => offset))].sort((a, b) => a - b);
 }
 
 function orderProblem(read: { next: number; offset: number; known: readonly number[] }) {

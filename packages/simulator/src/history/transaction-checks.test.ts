@@ -48,7 +48,7 @@ describe("a transaction", () => {
 });
 
 describe("a read_committed consumer", () => {
-  const story = () =>
+  const builder = () =>
     new HistoryBuilder()
       .send("p-0", 0)
       .transaction("A", "fail")
@@ -61,14 +61,14 @@ describe("a read_committed consumer", () => {
       .seek("c", 0);
 
   it("skips only aborted records", () => {
-    expect(story().poll("c", 0, "p-0@0 x-1@2 p-1@3", null, true).names()).toEqual([]);
-    expect(story().poll("c", 0, "p-0@0 p-1@3", null, true).names()).toEqual(["int-poll-skip"]);
-    expect(story().poll("c", 0, "p-0@0 x-1@2").names()).toEqual(["int-poll-skip"]);
+    expect(builder().poll("c", 0, "p-0@0 x-1@2 p-1@3", null, true).names()).toEqual([]);
+    expect(builder().poll("c", 0, "p-0@0 p-1@3", null, true).names()).toEqual(["int-poll-skip"]);
+    expect(builder().poll("c", 0, "p-0@0 x-1@2").names()).toEqual(["int-poll-skip"]);
   });
 
   it("may commit offsets past aborted records", () => {
-    expect(story().poll("c", 0, "p-0@0 x-1@2 p-1@3", "g", true).commit(1, 4).names()).toEqual([]);
-    expect(story().poll("c", 0, "p-0@0 p-1@3", "g", true).commit(1, 4).names()).toContain("unseen");
+    expect(builder().poll("c", 0, "p-0@0 x-1@2 p-1@3", "g", true).commit(1, 4).names()).toEqual([]);
+    expect(builder().poll("c", 0, "p-0@0 p-1@3", "g", true).commit(1, 4).names()).toContain("unseen");
     const aborted = new HistoryBuilder().transaction("A", "fail").send("x-0", 0, IN_A).log("x-0@0").committedLog("");
     expect(aborted.commit(1, 1).names()).toEqual([]);
   });
@@ -76,7 +76,7 @@ describe("a read_committed consumer", () => {
 
 describe("offsets", () => {
   const at = (offset: number) => ({ offsets: { group: "g", topic: "t", partition: 0, offset } });
-  const story = (second: OutcomeType) =>
+  const builder = (second: OutcomeType) =>
     new HistoryBuilder()
       .transaction("A", "ok", at(1))
       .send("p-0", 0, IN_A)
@@ -87,21 +87,21 @@ describe("offsets", () => {
     from.done("reader", { f: "committed", group: "g", topic: "t", partition: 0, generation: null, offset, metadata });
 
   it("are those of the last committed transaction", () => {
-    expect(read(story("ok").committedLog("p-0@0 p-1@1"), 2, "B").names()).toEqual([]);
-    expect(read(story("fail").committedLog("p-0@0"), 1, "A").names()).toEqual([]);
-    expect(read(story("info").committedLog("p-0@0 p-1@1"), 2, "B").names()).toEqual([]);
-    expect(read(story("info").committedLog("p-0@0"), 1, "A").names()).toEqual([]);
+    expect(read(builder("ok").committedLog("p-0@0 p-1@1"), 2, "B").names()).toEqual([]);
+    expect(read(builder("fail").committedLog("p-0@0"), 1, "A").names()).toEqual([]);
+    expect(read(builder("info").committedLog("p-0@0 p-1@1"), 2, "B").names()).toEqual([]);
+    expect(read(builder("info").committedLog("p-0@0"), 1, "A").names()).toEqual([]);
   });
 
   it("are lost if the group has older ones or none", () => {
-    expect(read(story("ok").committedLog("p-0@0 p-1@1"), 1, "A").names()).toEqual(["lost-commit"]);
-    expect(read(story("info").committedLog("p-0@0 p-1@1"), 1, "A").names()).toEqual(["lost-commit"]);
-    expect(read(story("fail").committedLog("p-0@0"), -1, "").names()).toEqual(["lost-commit"]);
+    expect(read(builder("ok").committedLog("p-0@0 p-1@1"), 1, "A").names()).toEqual(["lost-commit"]);
+    expect(read(builder("info").committedLog("p-0@0 p-1@1"), 1, "A").names()).toEqual(["lost-commit"]);
+    expect(read(builder("fail").committedLog("p-0@0"), -1, "").names()).toEqual(["lost-commit"]);
   });
 
   it("must not be visible without the records of their transaction", () => {
-    expect(read(story("fail").committedLog("p-0@0"), 2, "B").names()).toEqual(["aborted-commit"]);
-    expect(read(story("info").committedLog("p-0@0"), 2, "B").names()).toEqual(["aborted-commit"]);
+    expect(read(builder("fail").committedLog("p-0@0"), 2, "B").names()).toEqual(["aborted-commit"]);
+    expect(read(builder("info").committedLog("p-0@0"), 2, "B").names()).toEqual(["aborted-commit"]);
   });
 });
 
@@ -110,9 +110,9 @@ describe("a fenced producer", () => {
     ({ f: "init-producer", transactionalId: "x", producerId: 1, producerEpoch }) as const;
 
   it("must not write", () => {
-    const story = () => new HistoryBuilder().done("x", initialised(0)).transaction("A", "fail").send("p-0", 0, IN_A);
-    expect(story().done("y", initialised(1)).log("p-0@0").committedLog("").names()).toEqual([]);
-    const late = story()
+    const builder = () => new HistoryBuilder().done("x", initialised(0)).transaction("A", "fail").send("p-0", 0, IN_A);
+    expect(builder().done("y", initialised(1)).log("p-0@0").committedLog("").names()).toEqual([]);
+    const late = builder()
       .done("y", initialised(1))
       .send("p-1", null, { ...IN_A, type: "info" });
     expect(late.log("p-0@0 p-1@1").committedLog("").names()).toEqual(["zombie-write"]);

@@ -1,6 +1,6 @@
 import type { Anomaly, Evidence } from "./evidence.ts";
 import type { SendOperation } from "./operation.ts";
-import { isBinding, isDiscarded, type PartitionFacts, sightings } from "./partition-facts.ts";
+import { isBinding, isDiscarded, observations, type PartitionFacts } from "./partition-facts.ts";
 
 /**
  * lost-write: an acknowledged record is not in the log. Without a final log, a record is lost if a consumer read past
@@ -11,7 +11,7 @@ export function lostWrites(facts: PartitionFacts, evidence: Evidence): Anomaly[]
   const highest = facts.polls.reduce((max, { records }) => Math.max(max, records.at(-1)?.offset ?? -1), -1);
   const isLost = (send: SendOperation): boolean => {
     const { value, offset } = send;
-    if (facts.mayBeGone(send)) return false;
+    if (facts.mayBeCompacted(send)) return false;
     if (facts.log !== null) return !facts.offsetsByValue.has(value) && (offset ?? 0) >= facts.log.startOffset;
     return typeof offset === "number" && offset < highest && !polled.has(value);
   };
@@ -30,7 +30,7 @@ export function lostWrites(facts: PartitionFacts, evidence: Evidence): Anomaly[]
  */
 export function duplicates(facts: PartitionFacts, evidence: Evidence): Anomaly[] {
   const offsets = new Map<string, Set<number>>();
-  for (const { value, offset } of sightings(facts, evidence)) {
+  for (const { value, offset } of observations(facts, evidence)) {
     const known = offsets.get(value);
     if (known === undefined) offsets.set(value, new Set([offset]));
     else known.add(offset);

@@ -5,14 +5,14 @@ import { FakeReplica } from "./testing/fake-log.ts";
 
 let replica: FakeReplica;
 let replicas: readonly FakeReplica[];
-let glance: ReplicaChangeDetector;
+let detector: ReplicaChangeDetector;
 
 beforeEach(() => {
   replica = new FakeReplica();
   replicas = [replica];
   const shadow = LogShadow.of(replica.fake.asLog);
-  glance = new ReplicaChangeDetector(() => shadow);
-  glance.note(1, replicas);
+  detector = new ReplicaChangeDetector(() => shadow);
+  detector.note(1, replicas);
 });
 
 test("replicas count as unchanged until a field that the invariants check changes", () => {
@@ -25,16 +25,16 @@ test("replicas count as unchanged until a field that the invariants check change
     () => replica.fake.deleteBefore(1, () => {}),
   ];
   for (const change of changes) {
-    expect(glance.isSame(1, replicas)).toBe(true);
+    expect(detector.isSame(1, replicas)).toBe(true);
     change();
-    expect(glance.isSame(1, replicas)).toBe(false);
-    glance.note(1, replicas);
+    expect(detector.isSame(1, replicas)).toBe(false);
+    detector.note(1, replicas);
   }
 });
 
 test("replicas of another node or incarnation count as changed", () => {
-  expect(glance.isSame(2, replicas)).toBe(false);
-  expect(glance.isSame(1, [replica])).toBe(false);
-  glance.forget(1);
-  expect(glance.isSame(1, replicas)).toBe(false);
+  expect(detector.isSame(2, replicas)).toBe(false);
+  expect(detector.isSame(1, [replica])).toBe(false);
+  detector.forget(1);
+  expect(detector.isSame(1, replicas)).toBe(false);
 });

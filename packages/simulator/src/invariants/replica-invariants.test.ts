@@ -399,7 +399,7 @@ describe("a violation is reported if", () => {
   });
 
   test("a read returns what was not appended", () => {
-    replica(2).fake.batches[1] = batchOf(1, "rotten");
+    replica(2).fake.batches[1] = batchOf(1, "corruptByte");
     replica(2).replica.log.read({ offset: 0, bytesMax: 1e6 });
     replica(2).highWatermark = 3;
     raises("a read returns what was not appended", 2);

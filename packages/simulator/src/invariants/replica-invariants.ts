@@ -51,7 +51,7 @@ export class ReplicaInvariants {
   readonly #shadows = new Map<PartitionLog, LogShadow>();
   readonly #watched = new Map<ObservedReplica, Watched>();
   /** Directory ids of lost disks. */
-  readonly #goneDirectories = new Set<string>();
+  readonly #lostDirectories = new Set<string>();
   /** For nodes whose directory was modified externally, the node epoch before the change. */
   readonly #changedIn = new Map<number, number>();
   /** Unrecoverable logs whose replicas have not been observed yet. */
@@ -110,7 +110,7 @@ export class ReplicaInvariants {
    * Records that the node's disk was replaced. `directoryId` is the old disk's id, if the node was registered with it.
    */
   forget(node: number, directoryId?: string): void {
-    if (directoryId !== undefined) this.#goneDirectories.add(directoryId);
+    if (directoryId !== undefined) this.#lostDirectories.add(directoryId);
     for (const partition of this.#partitions.values()) {
       if (partition.durableEndOffsets.delete(node)) partition.copiesWereLost = true;
     }
@@ -287,7 +287,7 @@ export class ReplicaInvariants {
   #isOutdated(topic: string, member: number, nodes: ObservedImage["nodes"]): boolean {
     if (this.#earlyAcks.isOutdated(topic, member, nodes)) return true;
     if ((nodes.get(member)?.nodeEpoch ?? 0) <= (this.#changedIn.get(member) ?? -1)) return true;
-    return this.#goneDirectories.has(nodes.get(member)?.directoryId ?? "");
+    return this.#lostDirectories.has(nodes.get(member)?.directoryId ?? "");
   }
 
   /** Compares the log with the committed records. Runs only when the whole log is known. */

@@ -1,5 +1,5 @@
 /** The components that can be delayed. Everything else is instantaneous. */
-export type SlowThing = "links" | "disks" | "metadata" | "quorum" | "controller";
+export type ComponentKind = "links" | "disks" | "metadata" | "quorum" | "controller";
 
 /**
  * The limits of an exploration. Every run within these bounds is explored, and no other.
@@ -31,7 +31,7 @@ export interface Bounds {
    */
   readonly slow:
     | "everything"
-    | { readonly count: number; readonly of: readonly SlowThing[]; readonly first?: readonly string[] };
+    | { readonly count: number; readonly of: readonly ComponentKind[]; readonly first?: readonly string[] };
   readonly minInsyncReplicas: number;
 }
 

@@ -21,17 +21,18 @@ test("budget flags override the bounds of the scopes", () => {
   expect(flags).toMatchObject({ only: "power", budgets: { records: 3, powerCuts: 0 }, minutes: 0.5, jobs: 1 });
 });
 
-test("parses --planted and --help", () => {
+test("parses --bugs and --help", () => {
+  expect(parseModelFlags(["--bugs", "--only", "KIP"])).toMatchObject({ mode: "bugs", only: "KIP" });
   expect(parseModelFlags(["--planted", "--only", "KIP"])).toMatchObject({ mode: "bugs", only: "KIP" });
   expect(parseModelFlags(["--help"]).mode).toBe("help");
 });
 
 test.each([
-  [["--records", "10"], "--records takes a whole number from 0 to 9"],
+  [["--records", "10"], "--records takes an integer from 0 to 9"],
   [["--kills", "one"], "--kills takes"],
   [["--minutes", "0"], "--minutes takes a number above 0"],
   [["--jobs", "0"], "--jobs takes"],
-  [["--planted", "--kills", "2"], "--planted cannot be used with budget flags"],
+  [["--bugs", "--kills", "2"], "--bugs cannot be used with budget flags"],
   [["--what"], "Unknown option"],
 ])("%j is rejected", (args, message) => {
   expect(() => parseModelFlags(args)).toThrow(FlagError);

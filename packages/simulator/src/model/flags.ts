@@ -38,7 +38,7 @@ export const MODEL_HELP = `Model-check replication: explore every bounded run of
 ${SCOPES.map(({ name, what }) => `                   ${name.padEnd(15)}${what}`).join("\n")}
   --records N, --kills N, --restarts N, --power-cuts N, --blackouts N, --wipes N, --suspicions N, --lags N
                  Override the scope's limit for this kind of event
-  --planted      Inject each known bug in turn and check that it is detected
+  --bugs         Inject each known bug in turn and check that it is detected
                  (--only then filters by bug name)
   --minutes M    Limit the time per scope (default ${MINUTES_DEFAULT})
   --jobs J       Run this many scopes or bugs in parallel (default: one per core)
@@ -52,18 +52,18 @@ export function parseModelFlags(args: readonly string[]): ModelFlags {
   const budgets: Partial<Record<Budget, number>> = {};
   for (const [flag, budget] of Object.entries(BUDGETS)) {
     const text = values[flag as keyof typeof BUDGETS];
-    if (text !== undefined) budgets[budget] = whole(flag, text, { least: 0, most: BUDGET_MAX });
+    if (text !== undefined) budgets[budget] = parseInteger(flag, text, { min: 0, max: BUDGET_MAX });
   }
-  const planted = values.planted === true;
-  if (planted && Object.keys(budgets).length > 0) throw new FlagError("--planted cannot be used with budget flags");
+  const injectsBugs = values.bugs === true || values.planted === true;
+  if (injectsBugs && Object.keys(budgets).length > 0) throw new FlagError("--bugs cannot be used with budget flags");
   const minutes = Number(values.minutes ?? MINUTES_DEFAULT);
   if (!(minutes > 0)) throw new FlagError(`--minutes takes a number above 0, not "${values.minutes}"`);
   return {
-    mode: values.help ? "help" : planted ? "bugs" : "scopes",
+    mode: values.help ? "help" : injectsBugs ? "bugs" : "scopes",
     only: values.only ?? "",
     budgets,
     minutes,
-    jobs: whole("jobs", values.jobs ?? String(availableParallelism()), { least: 1, most: 1000 }),
+    jobs: parseInteger("jobs", values.jobs ?? String(availableParallelism()), { min: 1, max: 1000 }),
   };
 }
 
@@ -80,7 +80,8 @@ function parse(args: readonly string[]) {
     suspicions: text,
     lags: text,
   };
-  const options = { ...budgets, only: text, minutes: text, jobs: text, planted: flag, help: flag };
+  // --planted is a deprecated alias of --bugs.
+  const options = { ...budgets, only: text, minutes: text, jobs: text, bugs: flag, planted: flag, help: flag };
   try {
     return parseArgs({ args: [...args], options }).values;
   } catch (error) {
@@ -89,8 +90,8 @@ function parse(args: readonly string[]) {
   }
 }
 
-function whole(name: string, text: string, { least, most }: { least: number; most: number }): number {
+function parseInteger(name: string, text: string, { min, max }: { min: number; max: number }): number {
   const value = Number(text);
-  if (/^\d+$/.test(text) && value >= least && value <= most) return value;
-  throw new FlagError(`--${name} takes a whole number from ${least} to ${most}, not "${text}"`);
+  if (/^\d+$/.test(text) && value >= min && value <= max) return value;
+  throw new FlagError(`--${name} takes an integer from ${min} to ${max}, not "${text}"`);
 }

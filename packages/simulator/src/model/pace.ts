@@ -1,7 +1,7 @@
-import type { Bounds, SlowThing } from "./bounds.ts";
+import type { Bounds, ComponentKind } from "./bounds.ts";
 
 /** The names of the components that can be slow, by kind. */
-export type Components = Readonly<Record<SlowThing, readonly string[]>>;
+export type Components = Readonly<Record<ComponentKind, readonly string[]>>;
 
 /** Tracks which components are currently slow. A slow component advances only when one of its steps is chosen. */
 export class Pace {
@@ -13,7 +13,7 @@ export class Pace {
 
   constructor(bounds: Bounds["slow"], components: Components) {
     this.#bounds = bounds;
-    this.#components = bounds === "everything" ? [] : bounds.of.flatMap((thing) => components[thing]);
+    this.#components = bounds === "everything" ? [] : bounds.of.flatMap((kind) => components[kind]);
   }
 
   begin(): void {

@@ -40,7 +40,7 @@ export class InFlightBytes {
   }
 
   /** Reschedules the chunks that are not due yet according to `dueMsOf`, but never later than before. */
-  hurry(nowMs: number, dueMsOf: (byteCount: number) => number): void {
+  expedite(nowMs: number, dueMsOf: (byteCount: number) => number): void {
     let lastDueMs = nowMs;
     this.#chunks = this.#chunks.map((chunk) => {
       if (chunk.dueMs <= nowMs) return chunk;

@@ -147,7 +147,7 @@ interface Run {
   readonly violations: readonly string[];
   readonly downCodes: readonly (TransportErrorCode | undefined)[];
   readonly connections: number;
-  readonly wholeMs: number;
+  readonly recoveryMs: number;
 }
 
 /** The two nodes connect, exchange messages, suffer the fault, reconnect and exchange messages again. */
@@ -165,7 +165,7 @@ function run(fault: Fault, seed: number): Run {
       violations: rig.violations,
       downCodes,
       connections: rig.network.counters.established,
-      wholeMs: recoveryMs,
+      recoveryMs,
     };
   });
 }
@@ -174,7 +174,7 @@ describe.each(FAULTS)("two nodes and $name", (fault) => {
   test("reconnect, and no message is reordered or corrupted", () => {
     const seen = new Set<TransportErrorCode | undefined>();
     for (const seed of SEEDS) {
-      const { violations, downCodes, wholeMs: recoveryMs } = run(fault, seed);
+      const { violations, downCodes, recoveryMs } = run(fault, seed);
       expect(violations, `seed ${seed}`).toEqual([]);
       expect(recoveryMs, `seed ${seed}`).toBeLessThanOrEqual(fault.recoversWithinMs);
       for (const code of downCodes) seen.add(code);

@@ -183,7 +183,7 @@ export class Pipe implements LinkWaiter, PowerWaiter {
   linkWidened(): void {
     const { queue } = this.#environment;
     if (this.#link.isNarrow && !this.#inFlight.isEmpty) this.#link.onWider(this);
-    this.#inFlight.hurry(queue.nowMs, (byteCount) => this.#link.arrivalMs(byteCount));
+    this.#inFlight.expedite(queue.nowMs, (byteCount) => this.#link.arrivalMs(byteCount));
     if (this.#ending !== null) {
       const { kind, dueMs } = this.#ending;
       this.#ending = { kind, dueMs: this.#inFlight.notBefore(Math.min(dueMs, this.#link.arrivalMs(0))) };

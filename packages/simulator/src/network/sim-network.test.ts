@@ -247,17 +247,17 @@ describe("dialling", () => {
 describe("fragmentation", () => {
   test("varies by connection: as written, merged, split, or mostly single bytes", () => {
     const rig = new NetworkRig(13);
-    const manners = new Set<string>();
+    const patterns = new Set<string>();
     for (let count = 0; count < 60; count++) {
       const { here, there } = rig.pair();
       for (let at = 0; at < 3; at++) here.write([sequence(20, at * 20)]);
       rig.until(() => there.byteCount === 60);
       expect(there.bytes).toEqual(sequence(60));
       const sizes = there.chunks.map(({ byteLength }) => byteLength).join();
-      if (sizes === "20,20,20" || sizes === "60") manners.add(sizes);
-      else manners.add(there.chunks.length > 20 ? "crumbs" : "pieces");
+      if (sizes === "20,20,20" || sizes === "60") patterns.add(sizes);
+      else patterns.add(there.chunks.length > 20 ? "crumbs" : "pieces");
     }
-    expect([...manners].sort()).toEqual(["20,20,20", "60", "crumbs", "pieces"]);
+    expect([...patterns].sort()).toEqual(["20,20,20", "60", "crumbs", "pieces"]);
   });
 
   test("respects the maximum fragment size", () => {

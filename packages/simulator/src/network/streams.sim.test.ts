@@ -58,7 +58,7 @@ class Walk {
   run(steps: number): void {
     for (let step = 0; step < steps; step++) {
       if (!this.#isServerDown && (this.#living.length === 0 || this.#random.chance(0.05))) this.#connect();
-      if (this.#living.length > 0) this.#stir(this.#random.pick(this.#living));
+      if (this.#living.length > 0) this.#exercise(this.#random.pick(this.#living));
       if (this.#random.chance(0.1)) this.#fault();
       this.rig.runFor(this.#random.pick([0, 0.1, 1, 50]));
     }
@@ -75,7 +75,7 @@ class Walk {
     this.#living.push(...directions);
   }
 
-  #stir(direction: Direction): void {
+  #exercise(direction: Direction): void {
     const draw = this.#random.below(20);
     if (draw < 14) direction.write(1 + this.#random.below(2 ** this.#random.below(16)));
     else if (draw < 16) direction.reader.pause();

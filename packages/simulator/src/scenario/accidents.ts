@@ -13,7 +13,7 @@ import type { Workload } from "./workload.ts";
 /** Longer than a clean shutdown can take. */
 const STOP_MS_MAX = 20_000;
 /** Maximum wait for a moment with no pending ISR change. */
-const CALM_MS_MAX = 1000;
+const QUIESCE_MS_MAX = 1000;
 /** Time for an operator to notice that a node does not start and to give it an empty directory. */
 const OPERATOR_MS = 1000;
 
@@ -31,7 +31,7 @@ export class Accidents {
   readonly #workload: Workload;
   readonly #knobs: Knobs;
   /** Nodes that lost data and have not been seen fully recovered since. */
-  readonly #hit = new Set<number>();
+  readonly #affectedNodes = new Set<number>();
   #isInProgress = false;
   #awaitsOperator = false;
 
@@ -41,7 +41,7 @@ export class Accidents {
     this.#view = view;
     this.#workload = options.workload;
     this.#knobs = options.knobs;
-    world.onGaveUp = (node) => this.#gaveUp(node);
+    world.onGaveUp = (node) => this.#onStartupFailure(node);
   }
 
   /** Whether an accident is in progress. Accidents are never interrupted. */
@@ -52,11 +52,11 @@ export class Accidents {
   /** Returns whether the cluster has fully recovered from all accidents. */
   isRecovered(): boolean {
     if (this.#isInProgress) return false;
-    if (this.#hit.size > 0 && this.#view.whyUnhealthy() === null) {
-      this.#hit.clear();
+    if (this.#affectedNodes.size > 0 && this.#view.whyUnhealthy() === null) {
+      this.#affectedNodes.clear();
       this.#awaitsOperator = false;
     }
-    return this.#hit.size === 0;
+    return this.#affectedNodes.size === 0;
   }
 
   /**
@@ -68,7 +68,7 @@ export class Accidents {
 
   /** Nodes that have lost no data. */
   get intactNodes(): number[] {
-    return this.#world.cluster.ids.filter((id) => !this.#hit.has(id));
+    return this.#world.cluster.ids.filter((id) => !this.#affectedNodes.has(id));
   }
 
   /** Starts an accident. Returns false if no node matches its target. */
@@ -101,7 +101,7 @@ export class Accidents {
   *#loseDisks(nodes: readonly number[], { everyMs, downMs }: Losses): Script {
     for (const node of nodes) {
       const machine = this.#world.cluster.machine(node);
-      if (yield* until(() => this.#maySpare(node), CALM_MS_MAX)) {
+      if (yield* until(() => this.#canLoseDisk(node), QUIESCE_MS_MAX)) {
         machine.hold();
         this.#replaceDisk(machine);
         this.#world.queue.after(downMs, () => releaseAndStart([machine]));
@@ -156,21 +156,21 @@ export class Accidents {
     accident: (random: ReturnType<SimWorld["streams"]["stream"]>) => string | null,
   ): Script {
     const { cluster, streams, invariants } = this.#world;
-    const absent = this.#leave(away, machine);
+    const absent = this.#takeDown(away, machine);
     yield ageMs;
     const others = all ? cluster.machines.filter((other) => other !== machine) : [];
     // With min.insync.replicas=1, the last replica to stop is the only one that may lead.
-    const isOneEnough = this.#knobs.minInsyncReplicas === 1;
-    if (isOneEnough) yield* this.#stop([machine], end);
-    const wasCalm = yield* this.#stop([machine, ...others], end);
-    const spared = (isOneEnough && !wasCalm) || !this.#hasCopies([machine.id]);
-    const done = spared ? null : accident(streams.stream("accidents"));
+    const isMinIsrOne = this.#knobs.minInsyncReplicas === 1;
+    if (isMinIsrOne) yield* this.#stop([machine], end);
+    const wasQuiescent = yield* this.#stop([machine, ...others], end);
+    const isSkipped = (isMinIsrOne && !wasQuiescent) || !this.#hasCopies([machine.id]);
+    const done = isSkipped ? null : accident(streams.stream("accidents"));
     this.#record(
       machine.id,
-      done ?? (spared ? "skipped because it is the only in-sync replica" : "nothing to corrupt"),
+      done ?? (isSkipped ? "skipped because it is the only in-sync replica" : "nothing to corrupt"),
     );
     if (done !== null) {
-      this.#hit.add(machine.id);
+      this.#affectedNodes.add(machine.id);
       invariants.directoryChanged(machine.id);
     }
     releaseAndStart([machine, ...absent]);
@@ -178,7 +178,8 @@ export class Accidents {
     releaseAndStart(cluster.machines);
   }
 
-  #leave(away: Target | null, machine: SimMachine): SimMachine[] {
+  /** Kills the node that is to miss the following writes, if there is one, and holds it down. */
+  #takeDown(away: Target | null, machine: SimMachine): SimMachine[] {
     const node = away === null ? null : this.#view.find(away);
     if (node === null || node === machine.id) return [];
     const absent = this.#world.cluster.machine(node);
@@ -192,7 +193,7 @@ export class Accidents {
    * later.
    */
   *#stop(machines: readonly SimMachine[], end: Outage["end"]): Script<boolean> {
-    const isCalm = yield* until(() => !this.#view.hasPendingProposals, CALM_MS_MAX);
+    const isQuiescent = yield* until(() => !this.#view.hasPendingProposals, QUIESCE_MS_MAX);
     for (const machine of machines) machine.hold();
     for (const machine of machines) {
       if (end === "terminate") machine.terminate();
@@ -201,12 +202,13 @@ export class Accidents {
     }
     yield* until(() => machines.every(({ isUp }) => !isUp), STOP_MS_MAX);
     for (const machine of machines) machine.kill();
-    return isCalm;
+    return isQuiescent;
   }
 
-  #maySpare(node: number): boolean {
+  /** Returns whether all committed metadata and records would survive the loss of this node's disk. */
+  #canLoseDisk(node: number): boolean {
     const { cluster } = this.#world;
-    const lost = [...this.#hit, node];
+    const lost = [...this.#affectedNodes, node];
     const committed = (id: number) => cluster.inspect(id)?.loop.basicStatus().commit ?? -1;
     const all = Math.max(...cluster.ids.map(committed));
     const hasMetadata = cluster.ids.some((id) => !lost.includes(id) && committed(id) === all);
@@ -224,18 +226,18 @@ export class Accidents {
 
   #replaceDisk(machine: SimMachine): void {
     const { invariants, cluster } = this.#world;
-    this.#hit.add(machine.id);
+    this.#affectedNodes.add(machine.id);
     const voters = cluster.ids;
-    const intact = voters.filter((voter) => !this.#hit.has(voter));
+    const intact = voters.filter((voter) => !this.#affectedNodes.has(voter));
     if (mayWaitForOperator({ voters: voters.length, intact: intact.length })) this.#awaitsOperator = true;
     invariants.diskReplaced(machine.id);
     machine.wipe();
-    this.#record(machine.id, "an empty disk");
+    this.#record(machine.id, "disk replaced with an empty one");
   }
 
   /** Simulates an operator who gives an empty directory to a node that rejects its corrupt one. */
-  #gaveUp(node: number): void {
-    if (!this.#hit.has(node)) return;
+  #onStartupFailure(node: number): void {
+    if (!this.#affectedNodes.has(node)) return;
     const machine = this.#world.cluster.machine(node);
     machine.hold();
     this.#world.queue.after(OPERATOR_MS, () => {

@@ -4,11 +4,11 @@ import { hostOf, LISTENER } from "../cluster/addresses.ts";
 import type { SimMachine } from "../machine/sim-machine.ts";
 import { oneWay, ring, split, type Way } from "../network/index.ts";
 import { Accidents } from "./accidents.ts";
+import { corruptSegment, pickJournalCorruption, pickSegmentCorruption } from "./bit-rot.ts";
 import type { ClusterView } from "./cluster-view.ts";
 import { type Accident, durationOf, type FaultPlan, isAccident, type Target } from "./fault-plan.ts";
 import { mayBegin } from "./guarantees.ts";
 import type { Knobs } from "./plan.ts";
-import { corruptSegment, rotInJournal, rotInSegment } from "./rot.ts";
 import type { SimWorld } from "./sim-world.ts";
 import type { Workload } from "./workload.ts";
 
@@ -284,7 +284,7 @@ export class FaultInjector {
   }
 
   #rot(machine: SimMachine): (() => void) | null {
-    const rot = rotInJournal(machine.disk, this.#world.streams.stream("rot"));
+    const rot = pickJournalCorruption(machine.disk, this.#world.streams.stream("rot"));
     if (rot === null) return null;
     machine.kill();
     machine.rot(rot.path, rot.position, rot.mask);
@@ -299,7 +299,7 @@ export class FaultInjector {
 
   #rotSegment(machine: SimMachine): (() => void) | null {
     const random = this.#world.streams.stream("segment rot");
-    const rot = rotInSegment(machine.disk, random);
+    const rot = pickSegmentCorruption(machine.disk, random);
     if (rot === null) return null;
     machine.kill();
     this.#isCorrupt = corruptSegment(machine.disk, rot, random);

@@ -1,12 +1,12 @@
 import type { SeededRandom } from "@chronik/wal/testing";
 import { between } from "./between.ts";
 import { DIRECTORY_PARTS } from "./directory-corruption.ts";
+import type { FaultGenerators } from "./fault-generators.ts";
 import type { Accident, Outage } from "./fault-plan.ts";
-import type { Makers } from "./makers.ts";
 import type { TargetPicker } from "./target-picker.ts";
 
 /** Random generators for accidents. */
-export const ACCIDENT_MAKERS: Makers<Accident["kind"]> = {
+export const ACCIDENT_GENERATORS: FaultGenerators<Accident["kind"]> = {
   loseDisks: (random, picker) => ({
     kind: "loseDisks",
     targets: picker.some(),

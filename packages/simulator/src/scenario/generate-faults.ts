@@ -1,8 +1,8 @@
 import type { SeededRandom } from "@chronik/wal/testing";
 import { between } from "./between.ts";
+import type { FaultGenerators } from "./fault-generators.ts";
 import type { Fault, FaultKind, FaultPlan } from "./fault-plan.ts";
-import { ACCIDENT_MAKERS } from "./generate-accidents.ts";
-import type { Makers } from "./makers.ts";
+import { ACCIDENT_GENERATORS } from "./generate-accidents.ts";
 import type { Knobs } from "./plan.ts";
 import { duration, TargetPicker } from "./target-picker.ts";
 
@@ -90,8 +90,8 @@ function chooseKinds(random: SeededRandom): readonly FaultKind[] {
   return some.length > 0 ? some : KINDS;
 }
 
-const MAKERS: Makers<FaultKind> = {
-  ...ACCIDENT_MAKERS,
+const GENERATORS: FaultGenerators<FaultKind> = {
+  ...ACCIDENT_GENERATORS,
   kill: (random, picker) => ({ kind: "kill", target: picker.one(), durationMs: duration(random) }),
   powerCut: (random, picker) => ({
     kind: "powerCut",
@@ -177,10 +177,10 @@ const MAKERS: Makers<FaultKind> = {
 };
 
 /** All fault kinds. */
-export const FAULT_KINDS = Object.keys(MAKERS) as readonly FaultKind[];
+export const FAULT_KINDS = Object.keys(GENERATORS) as readonly FaultKind[];
 
 function makeFault(kind: FaultKind, random: SeededRandom, picker: TargetPicker): Fault {
-  return MAKERS[kind](random, picker);
+  return GENERATORS[kind](random, picker);
 }
 
 function crash(random: SeededRandom, picker: TargetPicker) {

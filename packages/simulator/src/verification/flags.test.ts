@@ -8,7 +8,8 @@ describe("flags of wal:crash", () => {
 
   test("select a single seed, injected bugs or help", () => {
     expect(parseCrashFlags(["--seed", "17"])).toMatchObject({ mode: "seed", seed: 17 });
-    expect(parseCrashFlags(["--planted", "--only", "torn", "--seeds", "5"])).toMatchObject({
+    expect(parseCrashFlags(["--planted"])).toEqual(parseCrashFlags(["--bugs"]));
+    expect(parseCrashFlags(["--bugs", "--only", "torn", "--seeds", "5"])).toMatchObject({
       mode: "bugs",
       only: "torn",
       seeds: 5,
@@ -20,8 +21,8 @@ describe("flags of wal:crash", () => {
     [["--states", "0"], "--states takes"],
     [["--jobs", "two"], "--jobs takes"],
     [["--seed", "1", "--from", "2"], "--from cannot be used with --seed"],
-    [["--planted", "--states", "5"], "--states cannot be used with --planted"],
-    [["--only", "x"], "--only requires --planted"],
+    [["--bugs", "--states", "5"], "--states cannot be used with --bugs"],
+    [["--only", "x"], "--only requires --bugs"],
     [["--what"], "Unknown option"],
     [["stray"], "Unexpected argument"],
   ])("%j is rejected", (args, message) => {

@@ -31,9 +31,9 @@ export const CRASH_HELP = `Crash the WAL and the Raft log at every simulated I/O
   --from S       Start at this seed (default 1)
   --seed S       Run only this seed
   --jobs J       Use this many processes (default: one per core)
-  --planted      Inject each known bug in turn and check that it is detected
-  --only TEXT    Check only bugs whose name contains the text (with --planted)
-  --seeds N      Try at most this many seeds per bug (with --planted; default 60)
+  --bugs         Inject each known bug in turn and check that it is detected
+  --only TEXT    Check only bugs whose name contains the text (with --bugs)
+  --seeds N      Try at most this many seeds per bug (with --bugs; default 60)
   --help         Show this help
 
 A seed is one history: a scripted prefix followed by random operations. The history is crashed in several ways
@@ -61,25 +61,26 @@ export function parseCrashFlags(args: readonly string[]): CrashFlags {
     from: { type: "string" },
     seed: { type: "string" },
     jobs: { type: "string" },
-    planted: { type: "boolean" },
+    bugs: { type: "boolean" },
+    planted: { type: "boolean" }, // Deprecated alias of --bugs.
     only: { type: "string" },
     seeds: { type: "string" },
     help: { type: "boolean", short: "h" },
   });
-  const planted = values.planted === true;
+  const injectsBugs = values.bugs === true || values.planted === true;
   const reject = (names: readonly (keyof typeof values)[], why: string) => {
     const stray = names.find((name) => values[name] !== undefined);
     if (stray !== undefined) throw new FlagError(`--${stray} ${why}`);
   };
-  if (planted) reject(["states", "seed"], "cannot be used with --planted");
-  else reject(["only", "seeds"], "requires --planted");
+  if (injectsBugs) reject(["states", "seed"], "cannot be used with --bugs");
+  else reject(["only", "seeds"], "requires --bugs");
   if (values.seed !== undefined) reject(["states", "from"], "cannot be used with --seed");
   return {
-    mode: values.help ? "help" : planted ? "bugs" : values.seed === undefined ? "states" : "seed",
-    from: whole("from", values.from ?? "1", 0),
-    seed: whole("seed", values.seed ?? "0", 0),
-    states: whole("states", values.states ?? String(STATES_DEFAULT), 1),
-    seeds: whole("seeds", values.seeds ?? String(BUG_SEEDS_DEFAULT), 1),
+    mode: values.help ? "help" : injectsBugs ? "bugs" : values.seed === undefined ? "states" : "seed",
+    from: parseInteger("from", values.from ?? "1", 0),
+    seed: parseInteger("seed", values.seed ?? "0", 0),
+    states: parseInteger("states", values.states ?? String(STATES_DEFAULT), 1),
+    seeds: parseInteger("seeds", values.seeds ?? String(BUG_SEEDS_DEFAULT), 1),
     jobs: jobsOf(values.jobs),
     only: values.only ?? "",
   };
@@ -111,11 +112,11 @@ function parse<Options extends NonNullable<ParseArgsConfig["options"]>>(args: re
 }
 
 function jobsOf(text: string | undefined): number {
-  return whole("jobs", text ?? String(availableParallelism()), 1);
+  return parseInteger("jobs", text ?? String(availableParallelism()), 1);
 }
 
-function whole(name: string, text: string, least: number): number {
+function parseInteger(name: string, text: string, min: number): number {
   const value = Number(text);
-  if (/^\d+$/.test(text) && value >= least && value <= NUMBER_MAX) return value;
-  throw new FlagError(`--${name} takes a whole number from ${least} to ${NUMBER_MAX}, not "${text}"`);
+  if (/^\d+$/.test(text) && value >= min && value <= NUMBER_MAX) return value;
+  throw new FlagError(`--${name} takes an integer from ${min} to ${NUMBER_MAX}, not "${text}"`);
 }

@@ -64,13 +64,13 @@ describe("Trace", () => {
 
   it("omits noise from the lines but includes it in the hash", () => {
     const quiet = new Trace({ clock: { nowMs: 0 }, keep: true, noise: new Set(["run"]) });
-    const loud = new Trace({ clock: { nowMs: 0 }, keep: true });
-    for (const trace of [quiet, loud]) {
+    const verbose = new Trace({ clock: { nowMs: 0 }, keep: true });
+    for (const trace of [quiet, verbose]) {
       trace.event(1, "run", 5);
       trace.event(1, "start");
     }
     expect(quiet.lines().map(({ kind }) => kind)).toEqual(["start"]);
-    expect(quiet.hash()).toBe(loud.hash());
+    expect(quiet.hash()).toBe(verbose.hash());
   });
 
   it("keeps the last lines of each node and returns them in order", () => {

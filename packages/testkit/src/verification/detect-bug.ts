@@ -24,7 +24,7 @@ export async function detectBug<Task extends object, Result>(
   const { file, remove } = await bundle(worker, { bug, openFields });
   const waiting = [...tasks];
   let caught: string | undefined;
-  const catchIt = (failure: string | undefined) => {
+  const recordFailure = (failure: string | undefined) => {
     if (failure === undefined || caught !== undefined) return;
     caught = failure;
     pool.stop();
@@ -34,8 +34,8 @@ export async function detectBug<Task extends object, Result>(
     jobs: Math.min(jobs, waiting.length),
     taskMsMax,
     next: () => waiting.shift(),
-    onResult: (_, result) => catchIt(failureOf(result)),
-    onLost: (task, why) => catchIt(`${JSON.stringify(task)}: ${why}`),
+    onResult: (_, result) => recordFailure(failureOf(result)),
+    onLost: (task, why) => recordFailure(`${JSON.stringify(task)}: ${why}`),
   });
   try {
     await pool.run();

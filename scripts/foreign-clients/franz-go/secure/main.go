@@ -136,7 +136,7 @@ func outcome(err error) string {
 	case errors.Is(err, kerr.SaslAuthenticationFailed):
 		return "authentication failed"
 	case errors.Is(err, kerr.UnsupportedSaslMechanism):
-		return "mechanism refused"
+		return "mechanism rejected"
 	case errors.Is(err, kerr.IllegalSaslState):
 		return "illegal SASL state"
 	case errors.As(err, &wrongHost):
@@ -144,9 +144,9 @@ func outcome(err error) string {
 	case errors.As(err, &notTrusted):
 		return "server not trusted"
 	case strings.Contains(err.Error(), "remote error: tls: "):
-		return "refused in the TLS handshake"
+		return "rejected in the TLS handshake"
 	case errors.Is(err, context.DeadlineExceeded):
-		return "no answer"
+		return "no response"
 	case errors.Is(err, io.EOF), errors.Is(err, syscall.ECONNRESET):
 		return "disconnected"
 	case strings.Contains(err.Error(), "tls alert record"):

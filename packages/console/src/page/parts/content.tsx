@@ -8,7 +8,7 @@ import { visible, visibleLines } from "../text.ts";
 
 const PREVIEW_MAX = 300;
 /** The most text that a browser lays out without a noticeable pause. */
-const WHOLE_MAX = 1_000_000;
+const FULL_TEXT_BYTES_MAX = 1_000_000;
 
 /** A one-line preview of a key or value. With `isWhole`, shows all the text that was loaded. */
 export function Preview({ content, isWhole = false }: { content: Content | null; isWhole?: boolean }) {
@@ -29,13 +29,13 @@ interface Props {
 
 /** Shows a key or value. If it is truncated, offers to load or download the rest. */
 export function FullContent({ content, path, fileName, label }: Props) {
-  const [whole, setWhole] = useState<string>();
+  const [whole, setFullText] = useState<string>();
   const [error, setError] = useState("");
   const isTruncated = content.sizeBytes > sizeOf(content);
   const isText = content.encoding !== "base64";
   const readAll = async () => {
     try {
-      setWhole(await (await send(path)).text());
+      setFullText(await (await send(path)).text());
     } catch (failure) {
       setError((failure as Error).message);
     }
@@ -54,7 +54,7 @@ export function FullContent({ content, path, fileName, label }: Props) {
             ? `Showing the beginning of ${bytes(content.sizeBytes)}`
             : bytes(content.sizeBytes)}
         </span>
-        {isTruncated && isText && whole === undefined && content.sizeBytes <= WHOLE_MAX && (
+        {isTruncated && isText && whole === undefined && content.sizeBytes <= FULL_TEXT_BYTES_MAX && (
           <button type="button" class="quiet" onClick={readAll}>
             Show all
           </button>

@@ -2,7 +2,7 @@ import type { RefObject } from "preact";
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 
 /** Lists up to this size are rendered in full, so that the browser's find works. */
-const WHOLE_MAX = 200;
+const UNWINDOWED_ROWS_MAX = 200;
 /** Extra rows beyond the viewport, so that Tab can reach the next row. */
 const MARGIN = 20;
 
@@ -23,11 +23,11 @@ export interface RowWindow {
 export function useRowWindow(total: number): RowWindow {
   const body = useRef<HTMLTableSectionElement>(null);
   const height = useRef(0);
-  const [range, setRange] = useState({ first: 0, end: WHOLE_MAX });
+  const [range, setRange] = useState({ first: 0, end: UNWINDOWED_ROWS_MAX });
 
   const measure = useCallback(() => {
     const row = body.current?.querySelector<HTMLElement>("tr:not(.space)");
-    if (!row || total <= WHOLE_MAX) return;
+    if (!row || total <= UNWINDOWED_ROWS_MAX) return;
     height.current = row.getBoundingClientRect().height || 1;
     const top = -body.current!.getBoundingClientRect().top / height.current;
     const first = clamp(Math.floor(top) - MARGIN, 0, total - 1);
@@ -43,7 +43,7 @@ export function useRowWindow(total: number): RowWindow {
     };
   }, [measure]);
 
-  if (total <= WHOLE_MAX) return { body, first: 0, end: total, above: 0, below: 0 };
+  if (total <= UNWINDOWED_ROWS_MAX) return { body, first: 0, end: total, above: 0, below: 0 };
   const first = Math.min(range.first, total - 1);
   const end = clamp(range.end, first + 1, total);
   return { body, first, end, above: first * height.current, below: (total - end) * height.current };

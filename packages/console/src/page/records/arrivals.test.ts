@@ -24,7 +24,7 @@ test("limits the buffer and counts dropped records", () => {
 });
 
 test("ignores duplicates after a stream reconnects", () => {
-  const newcomers = new DuplicateFilter();
-  const came = [record(7), record(8), record(7), record(7, 1), record(9)].filter((one) => newcomers.isNew(one));
-  expect(came).toEqual([record(7), record(8), record(7, 1), record(9)]);
+  const filter = new DuplicateFilter();
+  const accepted = [record(7), record(8), record(7), record(7, 1), record(9)].filter((one) => filter.isNew(one));
+  expect(accepted).toEqual([record(7), record(8), record(7, 1), record(9)]);
 });

@@ -34,7 +34,7 @@ export function RecordTable({ topic, records, chosen, newRows, linkTo, choose }:
     { head: "Value", cell: (record) => <Preview content={record.value} /> },
   ];
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: the links inside are interactive; this only moves between them
+    // biome-ignore lint/a11y/noStaticElementInteractions: this only moves focus between the links inside
     <div onKeyDown={(event) => moveBetweenRows(event, chosen !== undefined, choose)}>
       <Table
         class="records"

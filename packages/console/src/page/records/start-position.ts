@@ -14,14 +14,14 @@ export function recordQueryOf(query: Query): Readonly<Record<string, string | un
   const position = startPositionOf(query);
   const timestampMs = Date.parse(query.time ?? "");
   return {
-    partition: whole(query.partition),
+    partition: integerOrUndefined(query.partition),
     search: query.search,
-    offset: position === "oldest" ? "0" : position === "offset" ? (whole(query.offset) ?? "0") : undefined,
+    offset: position === "oldest" ? "0" : position === "offset" ? (integerOrUndefined(query.offset) ?? "0") : undefined,
     timestamp: position === "time" ? String(Number.isNaN(timestampMs) ? 0 : timestampMs) : undefined,
   };
 }
 
-export function whole(text: string | undefined): string | undefined {
+export function integerOrUndefined(text: string | undefined): string | undefined {
   return /^\d{1,19}$/.test(text ?? "") ? text : undefined;
 }
 

@@ -34,7 +34,7 @@ export function headlineOf({ controller, nodes, partitions, topicCount }: Overvi
     };
   }
   if (underMinIsr > 0) {
-    const description = "Too few replicas are in sync, so producers with acks=all have to wait.";
+    const description = "Too few replicas are in sync, so producers with acks=all must wait.";
     return {
       tone: "bad",
       title: `${counted(underMinIsr, "partition")} ${underMinIsr === 1 ? "is" : "are"} under min ISR`,

@@ -143,7 +143,7 @@ function StatusLine({ pages, following, isSearching, children }: StatusLineProps
     scrollTo({ top: 0 });
   };
   return (
-    <div class="told">
+    <div class="records-status">
       <span role="status">
         {state === "on" && "Following new records."}
         {state === "broken" && "The node is not responding. Reconnecting…"}

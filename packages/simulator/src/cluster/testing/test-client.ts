@@ -68,7 +68,7 @@ export class TestClient {
       connected: () => {},
       data: (bytes) => {
         received = joined(received, bytes);
-        const frame = wholeFrame(received);
+        const frame = completeFrame(received);
         if (frame === null) return;
         pending.response = decodeResponse({ api, version, frame }).body as ResponseOf<Api>;
         pending.settled = true;
@@ -166,7 +166,7 @@ function joined(one: Uint8Array, other: Uint8Array): Uint8Array<ArrayBuffer> {
 }
 
 /** Returns the first frame without its length prefix, or null if it is incomplete. */
-function wholeFrame(bytes: Uint8Array): Uint8Array | null {
+function completeFrame(bytes: Uint8Array): Uint8Array | null {
   if (bytes.length < 4) return null;
   const end = 4 + new DataView(bytes.buffer, bytes.byteOffset).getInt32(0);
   return bytes.length < end ? null : bytes.subarray(4, end);

@@ -20,14 +20,14 @@ import org.apache.kafka.common.serialization.StringSerializer;
  * line once they have started, and stops them on a line from standard input. Then checks that each record is in the
  * log once, each transaction is complete, and the group has seen every record.
  *
- * <pre>java -cp 'jars/*' LivingClients.java bootstrap-servers</pre>
+ * <pre>java -cp 'jars/*' LiveClients.java bootstrap-servers</pre>
  */
-public class LivingClients {
+public class LiveClients {
   private static final int BEGUN_AFTER = 200;
   private static final int PER_TRANSACTION = 3;
   private static final Duration POLL = Duration.ofMillis(200);
   /** Longer than any broker downtime. */
-  private static final int PATIENCE_MS = 600_000;
+  private static final int TIMEOUT_MS = 600_000;
 
   private final String bootstrap;
   private final Set<String> sent = ConcurrentHashMap.newKeySet();
@@ -38,14 +38,14 @@ public class LivingClients {
 
   public static void main(String[] args) {
     try {
-      new LivingClients(args[0]).run();
+      new LiveClients(args[0]).run();
     } catch (Throwable error) {
       error.printStackTrace();
       System.exit(1);
     }
   }
 
-  private LivingClients(String bootstrap) {
+  private LiveClients(String bootstrap) {
     this.bootstrap = bootstrap;
   }
 
@@ -97,7 +97,7 @@ public class LivingClients {
   }
 
   private void produceInTransactions() throws Exception {
-    try (var producer = producer("transactional.id", "living", "transaction.timeout.ms", PATIENCE_MS)) {
+    try (var producer = producer("transactional.id", "living", "transaction.timeout.ms", TIMEOUT_MS)) {
       producer.initTransactions();
       while (!isOver) {
         producer.beginTransaction();
@@ -143,7 +143,7 @@ public class LivingClients {
 
   private KafkaProducer<String, String> producer(Object... more) {
     Map<String, Object> settings = settings(more);
-    settings.putAll(Map.of("delivery.timeout.ms", PATIENCE_MS, "max.block.ms", PATIENCE_MS));
+    settings.putAll(Map.of("delivery.timeout.ms", TIMEOUT_MS, "max.block.ms", TIMEOUT_MS));
     return new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
   }
 

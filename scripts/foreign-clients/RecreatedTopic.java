@@ -18,9 +18,9 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
  * A default producer sends while its topic is deleted and recreated.
- * Usage: java -cp 'jars/*' TopicMadeAgain.java bootstrap-servers
+ * Usage: java -cp 'jars/*' RecreatedTopic.java bootstrap-servers
  */
-public class TopicMadeAgain {
+public class RecreatedTopic {
   private static final int RUNS = 6;
 
   private final String topic;
@@ -33,11 +33,11 @@ public class TopicMadeAgain {
   public static void main(String[] args) throws Exception {
     Map<String, Object> cluster = Map.of("bootstrap.servers", args[0]);
     try (Admin admin = Admin.create(cluster)) {
-      for (int run = 0; run < RUNS; run++) new TopicMadeAgain(run, admin, cluster).run(run % 3 != 0);
+      for (int run = 0; run < RUNS; run++) new RecreatedTopic(run, admin, cluster).run(run % 3 != 0);
     }
   }
 
-  private TopicMadeAgain(int run, Admin admin, Map<String, Object> cluster) {
+  private RecreatedTopic(int run, Admin admin, Map<String, Object> cluster) {
     this.topic = "java-again-" + run;
     // With one replica the new topic may be on another node.
     this.newTopic = new NewTopic(topic, 1, (short) (run % 2 == 0 ? 1 : 3));
@@ -79,7 +79,7 @@ public class TopicMadeAgain {
       int value = sent;
       producer.send(new ProducerRecord<>(topic, 0, null, "" + value), (written, error) -> {
         if (error == null) acked.add(value);
-        else System.err.println(value + " was refused: " + error);
+        else System.err.println(value + " was rejected: " + error);
       });
     }
   }

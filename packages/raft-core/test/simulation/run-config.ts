@@ -6,7 +6,7 @@ import { drawWitnesses } from "./witnesses.ts";
  * The parameters of one run. Runs differ in their faults and configuration (swarm testing, Groce et al. 2012), because
  * enabling all faults and small limits at once would mask their effects.
  */
-export interface Shape {
+export interface RunConfig {
   readonly voters: readonly NodeId[];
   /** Initial learners. If there are any, the membership never changes, and learners may lose their disks. */
   readonly learners: readonly NodeId[];
@@ -17,9 +17,9 @@ export interface Shape {
   /** Restart voters during elections, and crash leaders before their first commit. */
   readonly electionFaults: boolean;
   /** Make logs and terms diverge before the liveness check. */
-  readonly drivenApart: boolean;
+  readonly forcesDivergence: boolean;
   /** Messages reach the wrong server, or arrive broken. */
-  readonly strays: boolean;
+  readonly invalidMessages: boolean;
   readonly faultGapMsMax: number;
   /** How often each kind of fault is drawn, in the order of the list of faults. */
   readonly faultWeights: readonly number[];
@@ -53,7 +53,7 @@ const INITIAL_VOTERS: readonly (readonly NodeId[])[] = [
   [1, 2, 3, 4, 5],
 ];
 
-export function drawShape(seed: number, nodes: readonly NodeId[], faultCount: number): Shape {
+export function drawRunConfig(seed: number, nodes: readonly NodeId[], faultCount: number): RunConfig {
   const random = new SeededRandom(seed);
   const withLearners = random.chance(0.12);
   const voters = withLearners ? [1, 2, 3] : random.pick(INITIAL_VOTERS);
@@ -75,13 +75,13 @@ export function drawShape(seed: number, nodes: readonly NodeId[], faultCount: nu
   return {
     voters,
     learners: withLearners ? [4, 5] : [],
-    // Uses a separate generator, so that witnesses do not affect the rest of the shape.
+    // Uses a separate generator, so that witnesses do not affect the rest of the config.
     witnesses: drawWitnesses(new SeededRandom(seed + 1), withLearners ? voters : nodes, voters),
     electionTimeoutTicks,
     lease: random.chance(0.4),
     electionFaults,
-    drivenApart: voters.length === 3 && random.chance(0.35),
-    strays: random.chance(0.3),
+    forcesDivergence: voters.length === 3 && random.chance(0.35),
+    invalidMessages: random.chance(0.3),
     faultGapMsMax: random.pick([40, 100, 300]),
     faultWeights: weights,
     node: {

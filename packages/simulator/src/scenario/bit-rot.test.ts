@@ -2,7 +2,7 @@ import { encodeBatch, stampBaseOffset } from "@chronik/kafka-protocol";
 import { CorruptionError, Journal } from "@chronik/wal";
 import { SeededRandom, SimDisk, SimScheduler } from "@chronik/wal/testing";
 import { describe, expect, test } from "vitest";
-import { corruptSegment, rotInJournal, rotInSegment } from "./rot.ts";
+import { corruptSegment, pickJournalCorruption, pickSegmentCorruption } from "./bit-rot.ts";
 
 /** Returns a node's journal after the given number of syncs. */
 function journalOf(groups: number) {
@@ -34,14 +34,14 @@ function journalOf(groups: number) {
 }
 
 test("a nearly empty journal has no middle to corrupt", () => {
-  expect(rotInJournal(journalOf(1).disk, new SeededRandom(1))).toBeNull();
+  expect(pickJournalCorruption(journalOf(1).disk, new SeededRandom(1))).toBeNull();
 });
 
 test("corruption is detected or harmless, and never mistaken for a torn tail", () => {
   let noticed = 0;
   for (let seed = 0; seed < 60; seed++) {
     const { disk, open } = journalOf(12);
-    const rot = rotInJournal(disk, new SeededRandom(seed))!;
+    const rot = pickJournalCorruption(disk, new SeededRandom(seed))!;
     disk.rot(rot.path, rot.position, rot.mask);
     try {
       // One group for each append, and one for the first opening.
@@ -69,14 +69,14 @@ describe("a segment", () => {
   };
 
   test("that is empty cannot be corrupted", () => {
-    expect(rotInSegment(diskWith(new Uint8Array(0)), new SeededRandom(1))).toBeNull();
+    expect(pickSegmentCorruption(diskWith(new Uint8Array(0)), new SeededRandom(1))).toBeNull();
   });
 
   test("is corrupted only in complete batches, not in one whose header is not written yet", () => {
     const whole = batch();
     const disk = diskWith(Uint8Array.of(...whole, ...new Uint8Array(61), ...new Uint8Array(200).fill(7)));
     const random = new SeededRandom(2);
-    const found = Array.from({ length: 20 }, () => rotInSegment(disk, random)!);
+    const found = Array.from({ length: 20 }, () => pickSegmentCorruption(disk, random)!);
     for (const rot of found) if ("position" in rot) expect(rot.position).toBeLessThan(whole.length);
     expect(found.some((rot) => "position" in rot)).toBe(true);
   });
@@ -86,7 +86,7 @@ describe("a segment", () => {
     for (let seed = 0; seed < 60; seed++) {
       const random = new SeededRandom(seed);
       const disk = diskWith(batch());
-      const rot = rotInSegment(disk, random)!;
+      const rot = pickSegmentCorruption(disk, random)!;
       const isThere = corruptSegment(disk, rot, random);
       if ("lost" in rot) {
         seen.add(rot.lost);

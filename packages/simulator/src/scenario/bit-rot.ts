@@ -1,6 +1,8 @@
 import { type LocatedBatch, ProtocolError, readBatches } from "@chronik/kafka-protocol";
 import type { SeededRandom, SimDisk } from "@chronik/wal/testing";
 
+/* Silent disk corruption (bit rot). Picks faults in journals and segments that a node must be able to detect. */
+
 const DATA_DIR = "/data";
 const JOURNAL_DIR = `${DATA_DIR}/journal`;
 /** Journal groups start at multiples of this size, with a magic number, a checksum and the file number. */
@@ -10,17 +12,17 @@ const FILE_NUMBER_AT = 8;
 const GROUPS_AFTER = 2;
 
 /** Flipped bits in a file. */
-export interface Rot {
+export interface BitFlip {
   readonly path: string;
   readonly position: number;
   readonly mask: number;
 }
 
 /** Corruption of a segment, which is detected on a read or at startup. */
-export type SegmentRot = Rot | { readonly path: string; readonly lost: "end" | "all" };
+export type SegmentCorruption = BitFlip | { readonly path: string; readonly lost: "end" | "all" };
 
 /** Picks a corruption for a segment of one of the node's logs. Returns null if they are all empty. */
-export function rotInSegment(disk: SimDisk, random: SeededRandom): SegmentRot | null {
+export function pickSegmentCorruption(disk: SimDisk, random: SeededRandom): SegmentCorruption | null {
   const paths = disk
     .list(DATA_DIR)
     .filter((name) => /-\d+$/.test(name))
@@ -29,14 +31,14 @@ export function rotInSegment(disk: SimDisk, random: SeededRandom): SegmentRot | 
   if (paths.length === 0) return null;
   const path = random.pick(paths);
   if (random.chance(0.3)) return { path, lost: random.pick(["end", "all"]) };
-  const batches = wholeBatches(disk.contents(path));
+  const batches = completeBatches(disk.contents(path));
   if (batches.length === 0) return null;
   const { header, position } = random.pick(batches);
   return { path, position: position + random.below(header.sizeBytes), mask: 1 << random.below(8) };
 }
 
 /** Stops at a large batch that is still being written, because its header is written last. */
-function wholeBatches(bytes: Uint8Array): LocatedBatch[] {
+function completeBatches(bytes: Uint8Array): LocatedBatch[] {
   const batches: LocatedBatch[] = [];
   try {
     for (const batch of readBatches(bytes)) batches.push(batch);
@@ -47,7 +49,7 @@ function wholeBatches(bytes: Uint8Array): LocatedBatch[] {
 }
 
 /** Applies the corruption. The returned function reports whether it may still be present and undetected. */
-export function corruptSegment(disk: SimDisk, rot: SegmentRot, random: SeededRandom): () => boolean {
+export function corruptSegment(disk: SimDisk, rot: SegmentCorruption, random: SeededRandom): () => boolean {
   const { path } = rot;
   if ("lost" in rot) {
     const bytes = disk.contents(path);
@@ -57,12 +59,12 @@ export function corruptSegment(disk: SimDisk, rot: SegmentRot, random: SeededRan
     return () => false;
   }
   disk.rot(path, rot.position, rot.mask);
-  const rotten = disk.contents(path)[rot.position];
-  return () => disk.exists(path) && disk.contents(path)[rot.position] === rotten;
+  const corruptByte = disk.contents(path)[rot.position];
+  return () => disk.exists(path) && disk.contents(path)[rot.position] === corruptByte;
 }
 
 /** Picks a durable position in the middle of a node's journal. Returns null if there is none yet. */
-export function rotInJournal(disk: SimDisk, random: SeededRandom): Rot | null {
+export function pickJournalCorruption(disk: SimDisk, random: SeededRandom): BitFlip | null {
   const candidates = disk
     .list(JOURNAL_DIR)
     .filter((name) => /^\d+\.journal$/.test(name))
