@@ -45,7 +45,7 @@ export const DURABILITY_BUGS: readonly InjectedBug[] = [
     replace: "",
   },
   {
-    name: "committed entries are read from what a write is about to replace",
+    name: "committed entries are read from entries that a write is about to replace",
     package: "raft-core",
     find: "this.#takeCommitted(ready);\n    this.#takeWrite(ready);",
     replace: "this.#takeWrite(ready);\n    this.#takeCommitted(ready);",

@@ -153,8 +153,8 @@ class Walk {
   }
 
   /**
-   * Returns the possible moves, repeated by weight. With `forcesElections`, every campaign makes all nodes forget the leader,
-   * which gives many leaders with few entries each.
+   * Returns the possible moves, repeated by weight. With `forcesElections`, every campaign makes all nodes forget the
+   * leader, which gives many leaders with few entries each.
    */
   #drawMoves(membersChange: boolean, forcesElections: boolean): readonly ((walker: Walker) => void)[] {
     const random = this.#random;
