@@ -1,8 +1,25 @@
 import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, it, onTestFinished } from "vitest";
+import { metadata } from "@chronik/kafka-protocol";
+import { Wal } from "@chronik/wal";
+import { expect, it, onTestFinished, vi } from "vitest";
+import { planRecovery } from "./inspect/index.ts";
+import { hasHadUsers } from "./metadata/scram-credentials.ts";
+import { TOPIC_ID } from "./metadata/testing/cluster.ts";
 import { oneNodeOptions, startBroker } from "./nodejs/index.ts";
+import { fixture } from "./partition/testing/partition-fixture.ts";
+import { ReplicasRig } from "./partition/testing/replicas-rig.ts";
+import type { RequestContext } from "./ports.ts";
+import { inspectNode } from "./testing/index.ts";
+import { SimClient } from "./testing/sim-client.ts";
+import { SimNode, type SimNodeOptions } from "./testing/sim-node.ts";
+
+function startedNode(overrides: Omit<SimNodeOptions, "seed"> = {}): SimNode {
+  const sim = new SimNode({ seed: 1, ...overrides });
+  sim.start();
+  return sim;
+}
 
 it("startBroker accepts folder as an alias of dataDir", async () => {
   const dataDir = mkdtempSync(join(tmpdir(), "chronik-broker-"));
@@ -21,4 +38,69 @@ it("oneNodeOptions accepts dataFolder as an alias of dataDir", () => {
   const options = oneNodeOptions({ ...ids, dataDir: "/data" });
   expect(options.dataFolder).toBe("/data");
   expect(oneNodeOptions({ ...ids, dataFolder: "/data" })).toEqual(options);
+});
+
+it.each(["dataDir", "dataFolder"])("BrokerNode stores its data in the directory that %s names", (name) => {
+  const { disk } = startedNode({ options: { [name]: "/other" } });
+  expect([disk.exists("/other/journal"), disk.exists("/data")]).toEqual([true, false]);
+});
+
+it("planRecovery accepts dataFolder as an alias of dataDir", () => {
+  const sim = startedNode();
+  new SimClient(sim).createTopic("t");
+  sim.cutPower();
+  const plan = planRecovery({ disk: sim.disk, nodeId: 1, dataDir: "/data" });
+  expect(plan).toEqual({ refusal: "soleVoter" });
+  expect(planRecovery({ disk: sim.disk, nodeId: 1, dataFolder: "/data" })).toEqual(plan);
+});
+
+it.each(["bootstrapUsers", "foundingUsers"])("BrokerNode creates the users that %s lists", (name) => {
+  const password = { iterations: 4096, salt: new Uint8Array(16), saltedPassword: new Uint8Array(32) };
+  const sim = startedNode({ options: { [name]: [{ name: "admin", mechanism: "SCRAM-SHA-256", ...password }] } });
+  expect(hasHadUsers(inspectNode(sim.node)!.metadata.image)).toBe(true);
+});
+
+it("a request context has room as an alias of responseMemory", () => {
+  const contexts: RequestContext[] = [];
+  const sim = startedNode({
+    ports: {
+      intercept: (request) => {
+        contexts.push(request.context);
+        request.handle((response) => request.respond(response));
+      },
+    },
+  });
+  new SimClient(sim).ask(metadata, { topics: [] });
+  expect(contexts[0]!.responseMemory).toBeDefined();
+  expect(contexts[0]!.room).toBe(contexts[0]!.responseMemory);
+});
+
+it("inspectNode's components keep whenThere and somebodyCame", () => {
+  const { foundingUsers, quorum } = inspectNode(startedNode().node)!;
+  const done = vi.fn();
+  foundingUsers.whenThere(done);
+  expect(done).toHaveBeenCalledOnce();
+  const onPeerConnected = vi.spyOn(quorum.keeper, "onPeerConnected");
+  quorum.keeper.somebodyCame();
+  expect(onPeerConnected).toHaveBeenCalledOnce();
+});
+
+it.each([
+  [{ isNewFolder: true }, 1],
+  [{ isNewDirectory: true }, 1],
+  [{ isNewFolder: false }, 0],
+])("ReplicaManager.start with %j sets aside %i logs of unknown topics", (options, count) => {
+  const rig = new ReplicasRig(1);
+  rig.append();
+  rig.metadata.cluster.do({ kind: "deleteTopic", topicId: TOPIC_ID });
+  const setAside = vi.spyOn(Wal.prototype, "setAside");
+  onTestFinished(() => setAside.mockRestore());
+  rig.restart(options);
+  expect(setAside).toHaveBeenCalledTimes(count);
+});
+
+it("Partition.fail accepts told as an alias of reported", () => {
+  const { partition, failures } = fixture();
+  partition.fail(new Error("EIO"), { told: true });
+  expect(failures).toMatchObject([{ reported: true }]);
 });

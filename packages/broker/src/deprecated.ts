@@ -12,6 +12,21 @@ export interface DeprecatedOneNodeOptions {
   readonly dataFolder: string;
 }
 
+/** The former option of `ReplicaManager.start`. */
+export interface DeprecatedReplicaStartOptions {
+  /** @deprecated Use `isNewDirectory`. */
+  readonly isNewFolder?: boolean;
+}
+
+/** The former option of `Partition.fail`. */
+export interface DeprecatedFailOptions {
+  /** @deprecated Use `reported`. */
+  readonly told?: boolean;
+}
+
+/** Accepts `dataDir` instead of `dataFolder`, its former name. If both are set, `dataDir` takes precedence. */
+export type WithDataDir<Options> = Options | (Omit<Options, "dataFolder"> & { readonly dataDir: string });
+
 /** Returns the data directory under its current or a former name. The current name takes precedence. */
 export function dataDirOf(options: {
   readonly dataDir?: string;

@@ -364,6 +364,8 @@ export interface RequestContext extends RequestOrigin {
   /** Default: no per-connection state is kept between requests. */
   readonly connection?: ConnectionLifetime;
   /** The memory budget for records in the response. Default: unlimited. */
+  readonly responseMemory?: ResponseMemoryBudget;
+  /** @deprecated Use `responseMemory`. */
   readonly room?: ResponseMemoryBudget;
   /** Called when a Fetch stops waiting for records, so that latency metrics can exclude the wait. */
   woken?(): void;
@@ -392,7 +394,7 @@ export interface InterceptedRequest {
   /** Resolves a topic id in the request to its name. */
   topicName(topicId: string): string | undefined;
   /** Handles the request normally. The callback gets the response, or null if there is none. */
-  handle(answer: (response: unknown) => void): void;
+  handle(callback: (response: unknown) => void): void;
   /** Sends a response of the API, or none for null. Call it at most once, now or later. */
   respond(response: unknown): void;
 }

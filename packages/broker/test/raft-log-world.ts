@@ -172,7 +172,7 @@ export const RAFT_DIRECTORY = "/data/raft";
 export function openRaftLog(disk: SimDisk, scheduler: SimScheduler): DurableRaftLog {
   return open({
     disk,
-    folder: RAFT_DIRECTORY,
+    directory: RAFT_DIRECTORY,
     defer: scheduler.defer,
     timers: scheduler.timers,
     onFailure: (error) => {

@@ -28,7 +28,7 @@ it("reads per-address and per-listener limits", () => {
 });
 
 it.each([
-  ["listener.name.inside.max.connections=many", "must be a whole number"],
+  ["listener.name.inside.max.connections=many", "must be an integer"],
   ["max.connections.per.ip.overrides=example.org:5", "but contains example.org:5"],
   ["max.connections.per.ip.overrides=10.0.0.1", "but contains 10.0.0.1"],
 ])("refuses %s", (setting, why) => {

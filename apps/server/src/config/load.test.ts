@@ -256,13 +256,13 @@ describe("the default controller listener", () => {
 
 describe("reports all problems at once, one sentence each", () => {
   it.each([
-    ["num.partitions=many", "--override: num.partitions=many must be a whole number from 1 to 2147483647"],
-    ["node.id=-1", "--override: node.id=-1 must be a whole number from 0 to 2147483647"],
+    ["num.partitions=many", "--override: num.partitions=many must be an integer from 1 to 2147483647"],
+    ["node.id=-1", "--override: node.id=-1 must be an integer from 0 to 2147483647"],
     [
       "remote.log.storage.system.enable=true",
       "--override: remote.log.storage.system.enable is not supported: Chronik has no tiered storage; remove it",
     ],
-    ["log.retention.ms=-2", "--override: log.retention.ms=-2 must be a whole number from -1 to 9223372036854775807"],
+    ["log.retention.ms=-2", "--override: log.retention.ms=-2 must be an integer from -1 to 9223372036854775807"],
     ["listeners=9092", '--override: listeners: "9092" is not name://host:port'],
     ["listeners=PLAINTEXT://x:70000", '--override: listeners: "PLAINTEXT://x:70000" is not name://host:port'],
     [
@@ -293,7 +293,7 @@ describe("reports all problems at once, one sentence each", () => {
       "--override: node.id=1 # the first: the comment is part of the value; put it on a line of its own",
     ],
     ["num.partitions=\u200b3", "--override: num.partitions=\\u200b3: the value contains invisible characters"],
-    ["num.partitions=", "--override: num.partitions (empty) must be a whole number from 1 to 2147483647"],
+    ["num.partitions=", "--override: num.partitions (empty) must be an integer from 1 to 2147483647"],
     [
       "advertised.listeners=PLAINTEXT://0.0.0.0:9092",
       "--override: advertised.listeners: clients cannot connect to 0.0.0.0:9092; name a host",

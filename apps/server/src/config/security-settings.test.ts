@@ -25,7 +25,7 @@ describe("a security setting prevents startup", () => {
     ["listener.name.tls.ssl.client.auth=REQUIRED", "must be none or requested or required"],
     ['listener.name.tls.ssl.client.auth="required"', "the quotes are part of the value"],
     ["listener.name.tls.ssl.client.auth=", "(empty) must be none"],
-    ["listener.name.app.plain.connections.max.reauth.ms=1h", "must be a whole number"],
+    ["listener.name.app.plain.connections.max.reauth.ms=1h", "must be an integer"],
     ["oauthbearer.sasl.oauthbearer.allow.unverified.issuer=yes", "must be true or false"],
     ["listener.security.protocol.map=TLS:SSL,APP:SSL,OPEN_HOST:SSL,TLS:PLAINTEXT", "TLS is mapped to both"],
   ])("if it is invalid: %s", (setting, problem) => {
@@ -91,7 +91,7 @@ describe("a security setting prevents startup", () => {
     ["KAFKA_LISTENER_SECURITY_PROTOCOL=SSL", "did you mean KAFKA_LISTENER_SECURITY_PROTOCOL_MAP"],
     ["KAFKA_LISTENER_NAME_OPEN_HOST_SSL_CLIENT_AUTH=required", "KAFKA_LISTENER_NAME_OPEN__HOST_*"],
     ["KAFKA_SASL_OAUTHBEARER_JWT_VALIDATOR_CLASS=org.example.Validator", "is not supported"],
-    ["KAFKA_DELEGATION_TOKEN_MAX_LIFETIME_MS=1h", "must be a whole number"],
+    ["KAFKA_DELEGATION_TOKEN_MAX_LIFETIME_MS=1h", "must be an integer"],
     ["CHRONIK_CLUSTER_SECRET=0123456789abcdef", "rename it to KAFKA_CHRONIK_CLUSTER_SECRET"],
   ])("if it comes from a variable: %s", (assignment, problem) => {
     expect(withVariable(assignment).problems).toEqual([expect.stringContaining(problem)]);

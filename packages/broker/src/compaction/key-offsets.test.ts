@@ -12,7 +12,7 @@ it("maps keys to their latest offsets up to full capacity", () => {
       const offsets = KeyOffsets.make(HASH, { bytesMax: 0, keysMax: 0 });
       const model = new Map<string, number>();
       written.forEach((key, offset) => {
-        expect(offsets.hasRoomFor(1)).toBe(true);
+        expect(offsets.hasCapacityFor(1)).toBe(true);
         offsets.set(key, offset);
         model.set(key.join(), offset);
       });
@@ -24,8 +24,8 @@ it("maps keys to their latest offsets up to full capacity", () => {
 });
 
 it("allocates no more memory than allowed or needed", () => {
-  expect(KeyOffsets.make(HASH, { bytesMax: 24_000, keysMax: 1e9 }).hasRoomFor(900)).toBe(true);
-  expect(KeyOffsets.make(HASH, { bytesMax: 24_000, keysMax: 1e9 }).hasRoomFor(901)).toBe(false);
+  expect(KeyOffsets.make(HASH, { bytesMax: 24_000, keysMax: 1e9 }).hasCapacityFor(900)).toBe(true);
+  expect(KeyOffsets.make(HASH, { bytesMax: 24_000, keysMax: 1e9 }).hasCapacityFor(901)).toBe(false);
   const few = KeyOffsets.make(HASH, { bytesMax: 2 ** 40, keysMax: 1000 });
-  expect([few.hasRoomFor(1000), few.hasRoomFor(1010)]).toEqual([true, false]);
+  expect([few.hasCapacityFor(1000), few.hasCapacityFor(1010)]).toEqual([true, false]);
 });

@@ -64,7 +64,7 @@ export class KeyOffsets {
   }
 
   /** Whether `count` new keys would fit. */
-  hasRoomFor(count: number): boolean {
+  hasCapacityFor(count: number): boolean {
     return this.#size + count <= this.#slots * LOAD_MAX;
   }
 

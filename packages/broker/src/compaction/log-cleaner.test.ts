@@ -32,7 +32,7 @@ beforeEach(() => {
   checkpoints = 0;
   const { timers, defer } = scheduler;
   wal = Wal.open({
-    ...{ disk, folder: "/data", framing: kafkaBatchFraming, timers, defer, wallClock: scheduler },
+    ...{ disk, directory: "/data", framing: kafkaBatchFraming, timers, defer, wallClock: scheduler },
     options: { journal: { fileBytes: 65_536, readyFilesMax: 1 }, log: { segmentBytesMax: SEGMENT_BYTES } },
     onFailure: (error) => {
       throw error;

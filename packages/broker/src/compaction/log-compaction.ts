@@ -257,7 +257,7 @@ export class LogCompaction {
           this.#offset = offsetAfter(header);
           continue;
         }
-        full = !this.#keys.hasRoomFor(header.recordsCount);
+        full = !this.#keys.hasCapacityFor(header.recordsCount);
         if (full) break;
         if (thread !== undefined && isExpensive(header, recordsHereMax)) {
           // Leave this batch for the start of the next step.

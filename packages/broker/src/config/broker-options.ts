@@ -92,7 +92,9 @@ export interface BrokerOptions {
    * available. Default: this node.
    */
   readonly machine?: NodeId;
-  /** Absolute path of the directory that holds all of the node's data. Locked by this process. */
+  /** Absolute path of the directory that holds all of the node's data. No other process may use it. */
+  readonly dataDir?: string;
+  /** The former name of `dataDir`, used if that is not set. `BrokerNode` requires only one of the two. */
   readonly dataFolder: string;
   /**
    * The initial voters, including this node, in ascending order. Applies until the membership changes. Empty if this
@@ -132,6 +134,8 @@ export interface BrokerOptions {
   };
   readonly transactions: TransactionOptions;
   /** The first users of a new cluster. Ignored if the cluster has ever had users. Default: none. */
+  readonly bootstrapUsers?: readonly BootstrapUser[];
+  /** @deprecated Use `bootstrapUsers`. */
   readonly foundingUsers?: readonly BootstrapUser[];
   /** Default: delegation tokens are disabled. */
   readonly delegationTokens?: DelegationTokenOptions;

@@ -23,8 +23,8 @@ describe("intConfig", () => {
     [String(INT_MAX), INT_MAX],
   ])("reads %j", (text, value) => expect(config.parse(text)).toEqual({ ok: true, value }));
 
-  it.each(["", "0", "-1", "1.5", "1e3", "0x10", "2147483648", "many"])("refuses %j", (text) =>
-    expect(config.parse(text)).toEqual({ ok: false, problem: "must be a whole number from 1 to 2147483647" }),
+  it.each(["", "0", "-1", "1.5", "1e3", "0x10", "2147483648", "many"])("rejects %j", (text) =>
+    expect(config.parse(text)).toEqual({ ok: false, problem: "must be an integer from 1 to 2147483647" }),
   );
 
   it("formats its default as text", () => expect(config.default).toBe("5"));

@@ -73,7 +73,7 @@ export function longConfig<Default extends number | null>(
       if (isLargeLong(text)) return { ok: true, value: NO_LIMIT };
       const parsed = exact.parse(text);
       if (parsed.ok) return parsed;
-      return { ok: false, problem: `must be a whole number from ${options.minTaken ?? options.min} to ${LONG_MAX}` };
+      return { ok: false, problem: `must be an integer from ${options.minTaken ?? options.min} to ${LONG_MAX}` };
     },
   };
 }
@@ -217,7 +217,7 @@ function numberConfig<Default extends number | null>(
       const digits = text.trim();
       const value = /^[+-]?\d+$/.test(digits) ? Number(digits) : Number.NaN;
       if (value >= minTaken && value <= max) return { ok: true, value: Math.max(min, value) };
-      return { ok: false, problem: `must be a whole number from ${minTaken} to ${max}` };
+      return { ok: false, problem: `must be an integer from ${minTaken} to ${max}` };
     },
   };
 }

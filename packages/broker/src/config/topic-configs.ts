@@ -20,7 +20,7 @@ const gzipLevelConfig: ConfigDefinition<number, string> = {
   doc: "The compression level to use if compression.type is gzip: 1 to 9, or -1 for the gzip default.",
   parse(text) {
     if (/^(-1|\+?[1-9])$/.test(text.trim())) return { ok: true, value: Number(text) };
-    return { ok: false, problem: "must be a whole number from 1 to 9, or -1" };
+    return { ok: false, problem: "must be an integer from 1 to 9, or -1" };
   },
 };
 

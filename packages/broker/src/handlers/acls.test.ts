@@ -99,7 +99,7 @@ it("adds thousands at once", () => {
   expect(namesOf()).toEqual([]);
 });
 
-describe("refuses", () => {
+describe("rejects", () => {
   it.each<[string, Partial<typeof readOrders>, RegExp]>([
     ["another name for the cluster", { resourceType: CLUSTER }, /kafka-cluster/],
     ["no name", { resourceName: "" }, /no name/],

@@ -108,7 +108,7 @@ describe("IncrementalAlterConfigs", () => {
     ],
     ["no topic", errorCodes.INVALID_REQUEST, [["segment.ms", SET, "1"]], ""],
     ["another kind of resource", errorCodes.INVALID_REQUEST, [["a", SET, "1"]], "1", 8],
-  ])("refuses %s", (_, errorCode, changes, name, type) => {
+  ])("rejects %s", (_, errorCode, changes, name, type) => {
     const [response] = alter([resource(changes, name, type)]);
     expect(response).toMatchObject({ errorCode, errorMessage: expect.stringMatching(/.+/) });
     expect(ownConfigs()).toEqual({});

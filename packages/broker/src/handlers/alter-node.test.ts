@@ -83,7 +83,7 @@ it("changes nothing in validate-only mode", () => {
   expect(dynamicConfigs(ALL)).toEqual({});
 });
 
-describe("refuses", () => {
+describe("rejects", () => {
   it.each<[string, string, Change, number, RegExp]>([
     ["another node", "2", ["num.io.threads", SET, "4"], errorCodes.INVALID_REQUEST, /send the request to node 2/],
     ["a static configuration", ALL, ["num.partitions", SET, "2"], errorCodes.INVALID_REQUEST, /restart it/],
@@ -107,7 +107,7 @@ describe("refuses", () => {
       /unknown configuration/,
     ],
     ["a connection limit", ALL, ["max.connections.per.ip", SET, "5"], errorCodes.INVALID_REQUEST, /restart it/],
-    ["an invalid value", "1", ["num.io.threads", SET, "0"], errorCodes.INVALID_REQUEST, /whole number/],
+    ["an invalid value", "1", ["num.io.threads", SET, "0"], errorCodes.INVALID_REQUEST, /an integer/],
     ["an append to a non-list", ALL, ["num.io.threads", APPEND, "4"], errorCodes.INVALID_CONFIG, /not a list/],
     [
       "a cluster-wide setting for one node",

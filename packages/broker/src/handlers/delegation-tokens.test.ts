@@ -169,7 +169,7 @@ it("can be created and described by other users only with permission", () => {
   expect(seen(carol, [])).toEqual([]);
 });
 
-describe("refuses", () => {
+describe("rejects", () => {
   const requests = () =>
     [
       send(createDelegationToken, client, {}),

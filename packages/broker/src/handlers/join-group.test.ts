@@ -86,7 +86,7 @@ describe("JoinGroup", () => {
     expect(groups.describe("group")).toMatchObject({ state: "CompletingRebalance", members: [{}] });
   });
 
-  test("a static member that leads is told to skip the assignment in version 9", () => {
+  test("a static member that leads receives skipAssignment in version 9", () => {
     const { join, sync, bench, joined } = member(9, { groupInstanceId: "one" });
     const assignments = [{ memberId: joined.memberId, assignment: Uint8Array.of(5) }];
     const protocol = { protocolType: "consumer", protocolName: "range", groupInstanceId: "one" };

@@ -48,7 +48,7 @@ describe("AlterPartitionReassignments", () => {
       errorMessage: "no reassignment is in progress",
     });
     const undecided = alter([{ partitionIndex: 0, replicas: [1] }]);
-    metadata.refuse(errorCodes.REQUEST_TIMED_OUT);
+    metadata.reject(errorCodes.REQUEST_TIMED_OUT);
     expect(undecided.response).toMatchObject({ errorCode: errorCodes.REQUEST_TIMED_OUT, responses: [] });
   });
 

@@ -105,7 +105,7 @@ export abstract class PendingFetch implements FetchResults {
   }
 
   #awaitMemory(): void {
-    this.received.context.room?.wait(() => {
+    this.received.context.responseMemory?.wait(() => {
       this.#hasGrant = true;
       this.refresh(this.parts);
       this.readAndRespond();
@@ -114,9 +114,9 @@ export abstract class PendingFetch implements FetchResults {
 
   /** Number of bytes that the response memory pool currently allows. */
   get #memoryBytes(): number {
-    const { room } = this.received.context;
-    if (room === undefined) return Number.POSITIVE_INFINITY;
-    return this.#hasGrant ? room.turnBytesMax : room.bytesMax;
+    const { responseMemory } = this.received.context;
+    if (responseMemory === undefined) return Number.POSITIVE_INFINITY;
+    return this.#hasGrant ? responseMemory.turnBytesMax : responseMemory.bytesMax;
   }
 
   #recordsBytes(): number {

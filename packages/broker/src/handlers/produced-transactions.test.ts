@@ -20,11 +20,11 @@ function setup({ featureLevel = FEATURE_LEVEL } = {}) {
   const transactions = new ProducedTransactions(services, {
     addPartitions: (request, done) => {
       requests.push(request);
-      const answer = () => {
-        if (state.isHeld) turns.set(1, answer);
+      const respondWhenReleased = () => {
+        if (state.isHeld) turns.set(1, respondWhenReleased);
         else done([errors.shift() ?? errorCodes.NONE]);
       };
-      turns.defer(answer);
+      turns.defer(respondWhenReleased);
     },
   });
   const partition = {
@@ -38,13 +38,13 @@ function setup({ featureLevel = FEATURE_LEVEL } = {}) {
     const header = { producerId, producerEpoch: 1, baseSequence: 0 };
     transactions.admit({ partition, header, transactionalId: "x", apiVersion }, (admission) => {
       if (admission.kind === "admitted") state.isOpen = true;
-      admitted.push(`${name}: ${said(admission)}`);
+      admitted.push(`${name}: ${observed(admission)}`);
     });
   };
   return { turns, asked: requests, errors, state, admitted, admit };
 }
 
-function said(admission: Admission): string {
+function observed(admission: Admission): string {
   if (admission.kind === "refused") return errorInfo(admission.error)!.name;
   return admission.verification === null ? "continues" : "opens";
 }

@@ -15,12 +15,12 @@ export interface Alteration {
 }
 
 interface QuotaType {
-  readonly isWhole: boolean;
+  readonly isInteger: boolean;
   readonly max: number;
 }
 
-const RATE: QuotaType = { isWhole: false, max: Number.MAX_VALUE };
-const BYTES: QuotaType = { isWhole: true, max: 2 ** 63 };
+const RATE: QuotaType = { isInteger: false, max: Number.MAX_VALUE };
+const BYTES: QuotaType = { isInteger: true, max: 2 ** 63 };
 
 /** Quotas for users, client ids and their combinations. */
 const CLIENT_QUOTAS: ReadonlyMap<string, QuotaType> = new Map([
@@ -30,11 +30,11 @@ const CLIENT_QUOTAS: ReadonlyMap<string, QuotaType> = new Map([
   ["controller_mutation_rate", RATE],
 ]);
 const ADDRESS_QUOTAS: ReadonlyMap<string, QuotaType> = new Map([
-  ["connection_creation_rate", { isWhole: true, max: INT_MAX }],
+  ["connection_creation_rate", { isInteger: true, max: INT_MAX }],
 ]);
 export const ENTITY_TYPES: readonly string[] = ["user", "client-id", "ip"] satisfies QuotaEntityType[];
-/** Kafka's tolerance for whole numbers. */
-const WHOLE_WITHIN = 1e-6;
+/** Kafka's tolerance for integers. */
+const INTEGER_TOLERANCE = 1e-6;
 
 /** Validates an entry as Kafka's controller does. Returns its changes or an error. */
 export function validateAlteration({ entity: given, ops }: Entry): Alteration | CommandResult {
@@ -67,8 +67,8 @@ function validateValues(entity: QuotaEntity, ops: Entry["ops"]): Alteration | Co
     const type = types.get(name);
     // As in Kafka, removing an unknown quota is allowed.
     if (type === undefined && !remove) {
-      const whose = entity.has("ip") ? "an ip" : "a user or client-id";
-      return reject(`unknown quota ${name} for ${whose}; use one of: ${[...types.keys()].join(", ")}`);
+      const entityText = entity.has("ip") ? "an ip" : "a user or client-id";
+      return reject(`unknown quota ${name} for ${entityText}; use one of: ${[...types.keys()].join(", ")}`);
     }
     const problem = remove ? null : valueProblem(type!, value);
     if (problem !== null) return reject(`${name} ${problem}`);
@@ -80,7 +80,7 @@ function validateValues(entity: QuotaEntity, ops: Entry["ops"]): Alteration | Co
 function valueProblem(type: QuotaType, value: number): string | null {
   if (!(value > 0)) return "must be greater than 0";
   if (value > type.max) return `must be at most ${type.max}`;
-  return type.isWhole && Math.abs(value % 1) > WHOLE_WITHIN ? "must be a whole number" : null;
+  return type.isInteger && Math.abs(value % 1) > INTEGER_TOLERANCE ? "must be an integer" : null;
 }
 
 function reject(message: string): CommandResult {

@@ -14,8 +14,8 @@ import { type Handler, handler } from "./handler.ts";
  */
 export function syncGroupHandler(groups: GroupCoordinator): Handler<typeof syncGroup> {
   return handler(syncGroup, (request, { apiVersion }, respond) => {
-    const saysProtocol = request.protocolType !== null && request.protocolName !== null;
-    if (apiVersion >= 5 && !saysProtocol) respond(failedSync(errorCodes.INCONSISTENT_GROUP_PROTOCOL));
+    const hasProtocol = request.protocolType !== null && request.protocolName !== null;
+    if (apiVersion >= 5 && !hasProtocol) respond(failedSync(errorCodes.INCONSISTENT_GROUP_PROTOCOL));
     else groups.sync(request, respond);
   });
 }

@@ -82,7 +82,7 @@ describe("errors are mapped to those that the client's version supports", () => 
 
 test("an unknown topic id is rejected", () => {
   const { commit } = setUp();
-  const { topics, ...said } = request(0);
+  const { topics, ...observed } = request(0);
   const strange = topics.map((topic) => ({ ...topic, topicId: "f".repeat(32) }));
-  expect(errorsIn(call(commit, 6, { ...said, topics: strange }).response)).toEqual([errorCodes.UNKNOWN_TOPIC_ID]);
+  expect(errorsIn(call(commit, 6, { ...observed, topics: strange }).response)).toEqual([errorCodes.UNKNOWN_TOPIC_ID]);
 });

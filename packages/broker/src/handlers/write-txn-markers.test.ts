@@ -57,8 +57,8 @@ it.each([1, 2])("responds for each partition when its marker is committed: v%i",
       { producerId: 8, topics: [] },
     ],
   });
-  const said = { ...end, result: "abort", transactionVersion: version > 1 ? 2 : 0 };
-  expect(written[2]).toEqual({ at: { topic: "b", partition: 5 }, end: said });
+  const observed = { ...end, result: "abort", transactionVersion: version > 1 ? 2 : 0 };
+  expect(written[2]).toEqual({ at: { topic: "b", partition: 5 }, end: observed });
 });
 
 it("reports the partitions whose marker did not commit in time", () => {

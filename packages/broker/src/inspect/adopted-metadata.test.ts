@@ -4,7 +4,7 @@ import { AdoptedMetadata } from "./adopted-metadata.ts";
 import { storedImages, storedRaftLog } from "./stored-metadata.ts";
 
 const TOPIC_ID = "1".repeat(32);
-const NODE = { nodeId: 0, directoryId: "folder", incarnation: "life" };
+const NODE = { nodeId: 0, directoryId: "directory", incarnation: "incarnation" };
 
 const topic = (name: string, configs: Record<string, string> = {}) => ({
   name,
@@ -36,7 +36,7 @@ it("creates a metadata log from another broker's state", () => {
   disk.makeFolder("/data");
   const { defer, timers } = scheduler;
   let result: Error | null | undefined;
-  metadata.write({ disk, dataFolder: "/data", defer, timers }, (error) => {
+  metadata.write({ disk, dataDir: "/data", defer, timers }, (error) => {
     result = error;
   });
   scheduler.drain();

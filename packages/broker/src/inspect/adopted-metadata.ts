@@ -2,12 +2,14 @@
  * Builds the metadata of a single-node cluster from another broker's topics, configurations and access rules. It
  * applies the same commands as client requests do, so an import cannot create state that a request could not.
  */
+
 import { errorCodes } from "@chronik/kafka-protocol";
 import { encodeConfiguration, type NodeId } from "@chronik/raft-core";
 import type { Defer, Disk, Timers } from "@chronik/wal";
 import { openRaftLog } from "../cluster/raft/raft-log.ts";
 import { dynamicNodeConfig, isUnknownConfig } from "../config/dynamic-node-configs.ts";
 import { isDynamicListenerConfig } from "../config/listener-configs.ts";
+import { dataDirOf, type WithDataDir } from "../deprecated.ts";
 import { aclProblem } from "../handlers/authorization/acl-problems.ts";
 import { type Acl, writeAcl } from "../handlers/authorization/acls.ts";
 import { validateAlteration } from "../handlers/quota-alterations.ts";
@@ -121,7 +123,7 @@ export class AdoptedMetadata {
     if (known === undefined) return "it cannot be changed at runtime: set it in the node's configuration";
     // These name files on the other broker's machine.
     if (isDynamicListenerConfig(name)) return "it refers to the listener's files: set it in the node's configuration";
-    if (isUnknownConfig(name)) return "it is not known";
+    if (isUnknownConfig(name)) return "it is an unknown configuration";
     const parsed = known.definition.parse(value);
     if (!parsed.ok) return `${value} ${parsed.problem}`;
     const nodeId = scope === "all" ? ALL_NODES : this.#node.nodeId;
@@ -138,11 +140,16 @@ export class AdoptedMetadata {
    * Writes the metadata to a data directory that has no metadata log. Calls `done` once it is durable or has failed.
    */
   write(
-    at: { readonly disk: Disk; readonly dataFolder: string; readonly defer: Defer; readonly timers: Timers },
+    at: WithDataDir<{
+      readonly disk: Disk;
+      readonly dataFolder: string;
+      readonly defer: Defer;
+      readonly timers: Timers;
+    }>,
     done: (error: Error | null) => void,
   ): void {
-    const { disk, dataFolder, defer, timers } = at;
-    const log = openRaftLog({ disk, folder: `${dataFolder}/raft`, defer, timers, onFailure: () => {} });
+    const { disk, defer, timers } = at;
+    const log = openRaftLog({ disk, directory: `${dataDirOf(at)}/raft`, defer, timers, onFailure: () => {} });
     const index = this.#image.appliedIndex;
     const data = encodeSnapshot({ image: this.#image, appliedRequests: [] });
     const others = { votersOutgoing: [], learners: [], learnersNext: [], witnesses: [], autoLeave: false };

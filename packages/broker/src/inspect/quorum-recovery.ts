@@ -21,6 +21,7 @@ import type { Defer, Disk, Timers } from "@chronik/wal";
 import { directoryOf } from "../cluster/quorum/directory-of.ts";
 import { configurationInNodeIds, inNodeIds } from "../cluster/raft/raft-group.ts";
 import { openRaftLog } from "../cluster/raft/raft-log.ts";
+import { dataDirOf, type WithDataDir } from "../deprecated.ts";
 import type { SeatNode } from "../metadata/command.ts";
 import { LEVELS } from "../metadata/feature-level.ts";
 import type { MetadataImage } from "../metadata/image.ts";
@@ -33,6 +34,7 @@ import { storedImages, storedRaftLog } from "./stored-metadata.ts";
 /** The data directory of a stopped node. */
 export interface RecoveryTarget {
   readonly disk: Disk;
+  /** Callers can pass `dataDir` instead. */
   readonly dataFolder: string;
   readonly nodeId: NodeId;
 }
@@ -58,9 +60,11 @@ export interface RecoveryPlan {
  *
  * @throws as `storedRaftLog` and `storedImages` do.
  */
-export function planRecovery(target: RecoveryTarget): RecoveryPlan | { readonly refusal: RecoveryRefusal } {
-  const { disk, dataFolder, nodeId } = target;
-  const log = storedRaftLog(disk, dataFolder);
+export function planRecovery(
+  target: WithDataDir<RecoveryTarget>,
+): RecoveryPlan | { readonly refusal: RecoveryRefusal } {
+  const { disk, nodeId } = target;
+  const log = storedRaftLog(disk, dataDirOf(target));
   const image = lastImage(log);
   const result = recover(log, image, nodeId);
   if (!result.ok) return { refusal: result.reason };
@@ -75,11 +79,16 @@ export function planRecovery(target: RecoveryTarget): RecoveryPlan | { readonly 
  * @param incarnation A new UUID.
  */
 export function recoverQuorum(
-  target: RecoveryTarget & { readonly incarnation: string; readonly defer: Defer; readonly timers: Timers },
+  target: WithDataDir<RecoveryTarget> & {
+    readonly incarnation: string;
+    readonly defer: Defer;
+    readonly timers: Timers;
+  },
   done: (error: Error | null) => void,
 ): void {
-  const { disk, dataFolder, nodeId, incarnation, defer, timers } = target;
-  const stored = storedRaftLog(disk, dataFolder);
+  const { disk, nodeId, incarnation, defer, timers } = target;
+  const dataDir = dataDirOf(target);
+  const stored = storedRaftLog(disk, dataDir);
   const image = lastImage(stored);
   const result = recover(stored, image, nodeId);
   if (!result.ok) throw new Error(`cannot recover from this log: ${result.reason}`);
@@ -91,13 +100,13 @@ export function recoverQuorum(
   const configuration = encodeConfiguration({ voters: [raftIdOf(nodeId)], ...others });
   // No applied request has to be remembered: after the index gap, every earlier proposal has expired.
   const snapshot = { index, term, configuration, data: encodeSnapshot({ image: advanced, appliedRequests: [] }) };
-  const seats = seatsOf(image, report).map((command, at): Entry => {
+  const entries = roleChangesOf(image, report).map((command, at): Entry => {
     const requestId = { proposer: nodeId, incarnation, sequence: at + 1 };
     const data = encodeProposal({ requestId, basisIndex: index, command });
     return { index: index + 1 + at, term, kind: "command", data };
   });
-  const log = openRaftLog({ disk, folder: `${dataFolder}/raft`, defer, timers, onFailure: () => {} });
-  log.append({ compaction: { snapshot }, entries: seats, hardState: { term, vote: 0, commit: index } }, (error) => {
+  const log = openRaftLog({ disk, directory: `${dataDir}/raft`, defer, timers, onFailure: () => {} });
+  log.append({ compaction: { snapshot }, entries, hardState: { term, vote: 0, commit: index } }, (error) => {
     if (error === null) return log.close(done);
     log.abandon();
     done(error);
@@ -126,7 +135,7 @@ function lastImage(log: LogMirror): MetadataImage {
 }
 
 /** Omits nodes that an operator has demoted or removed. */
-function seatsOf(image: MetadataImage, { excludedVoters, previousConfiguration }: RecoveryReport): SeatNode[] {
+function roleChangesOf(image: MetadataImage, { excludedVoters, previousConfiguration }: RecoveryReport): SeatNode[] {
   if (image.featureLevel < LEVELS.operations) return [];
   return excludedVoters.flatMap((nodeId): SeatNode[] => {
     if ((image.seats.get(nodeId)?.role ?? "voter") !== "voter") return [];

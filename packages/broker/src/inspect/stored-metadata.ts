@@ -15,10 +15,10 @@ const UNSUPPORTED = () => {
  * @throws CorruptionError if the journal is corrupt.
  * @throws RaftLogError if its contents are invalid.
  */
-export function storedRaftLog(disk: Disk, dataFolder: string): LogMirror {
+export function storedRaftLog(disk: Disk, dataDir: string): LogMirror {
   const recovery = new LogRecovery(new LogMirror());
   const { damage } = inspectJournal(
-    { disk, folder: `${dataFolder}/raft` },
+    { disk, directory: `${dataDir}/raft` },
     {
       frame: (frame) => {
         if (frame.control === null) recovery.take(frame);

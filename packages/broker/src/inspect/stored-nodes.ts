@@ -7,8 +7,8 @@ import { storedImages, storedRaftLog } from "./stored-metadata.ts";
  *
  * @throws as `storedRaftLog` and `storedImages` do.
  */
-export function storedNodes(disk: Disk, dataFolder: string): readonly NodeId[] {
+export function storedNodes(disk: Disk, dataDir: string): readonly NodeId[] {
   let nodes: readonly NodeId[] = [];
-  for (const image of storedImages(storedRaftLog(disk, dataFolder))) nodes = [...image.nodes.keys()];
+  for (const image of storedImages(storedRaftLog(disk, dataDir))) nodes = [...image.nodes.keys()];
   return nodes;
 }

@@ -38,7 +38,12 @@ const TOPIC_ID = "1".repeat(32);
 /** Nodes 1 to 3 hold the topic, and then node 1 is fenced. */
 const HISTORY: readonly MetadataCommand[] = [
   ...[1, 2, 3].map((nodeId): MetadataCommand => {
-    const identity = { nodeId, incarnation: `life ${nodeId}`, directoryId: `folder ${nodeId}`, previousNodeEpoch: 0 };
+    const identity = {
+      nodeId,
+      incarnation: `incarnation ${nodeId}`,
+      directoryId: `directory ${nodeId}`,
+      previousNodeEpoch: 0,
+    };
     return { kind: "registerNode", ...identity, endpoints: [], rack: null, failed: [] };
   }),
   {
@@ -62,7 +67,7 @@ function diskWith(commands: readonly MetadataCommand[], commit: number): SimDisk
   disk.syncFolderNow("/");
   let stored = false;
   const { defer, timers } = scheduler;
-  storeMetadata({ disk, dataFolder: "/data", defer, timers }, { commands, commit }, (error) => {
+  storeMetadata({ disk, dataDir: "/data", defer, timers }, { commands, commit }, (error) => {
     expect(error).toBeNull();
     stored = true;
   });

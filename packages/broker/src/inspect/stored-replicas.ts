@@ -18,9 +18,9 @@ export interface StoredReplicas {
  * @throws CorruptionError if the Raft journal is corrupt.
  * @throws RaftLogError, MetadataError if its contents are invalid.
  */
-export function storedReplicas(disk: Disk, dataFolder: string, key: PartitionKey): StoredReplicas | null {
+export function storedReplicas(disk: Disk, dataDir: string, key: PartitionKey): StoredReplicas | null {
   let found: StoredReplicas | null = null;
-  for (const image of storedImages(storedRaftLog(disk, dataFolder))) {
+  for (const image of storedImages(storedRaftLog(disk, dataDir))) {
     const partition = partitionIn(image, key);
     if (!partition) continue;
     const maybe: ReadonlySet<NodeId> = new Set([...(found?.mayLead ?? []), ...partition.isr, ...(partition.elr ?? [])]);

@@ -133,7 +133,7 @@ export class PendingProposals {
     this.#stopped = true;
     for (const pending of [...this.#pending.values()]) {
       this.#remove(pending);
-      pending.done(timedOut("this node is stopping; whether the change was made is not known"));
+      pending.done(timedOut("this node is stopping; the change may or may not have taken effect"));
     }
   }
 
@@ -165,7 +165,7 @@ export class PendingProposals {
 
   #expire(pending: Pending): void {
     this.#remove(pending);
-    pending.done(timedOut("the change was not committed in time; it may still be made"));
+    pending.done(timedOut("the change was not committed in time; it may still take effect"));
   }
 
   #remove(pending: Pending): void {

@@ -42,7 +42,7 @@ describe("validateTopicConfigs", () => {
   it.each([
     ["cleanup.policy", "compress", "cleanup.policy=compress must be delete or compact, or both"],
     ["min.cleanable.dirty.ratio", "1.5", "min.cleanable.dirty.ratio=1.5 must be a number from 0 to 1"],
-    ["retention.ms", "-2", "retention.ms=-2 must be a whole number from -1 to 9223372036854775807"],
+    ["retention.ms", "-2", "retention.ms=-2 must be an integer from -1 to 9223372036854775807"],
     [
       "remote.storage.enable",
       "true",
@@ -59,12 +59,12 @@ describe("validateTopicConfigs", () => {
       "all",
       "leader.replication.throttled.replicas=all must be * or a list of partition:node",
     ],
-    ["segment.ms", "0", "segment.ms=0 must be a whole number from 1 to 9223372036854775807"],
-    ["min.insync.replicas", "0", "min.insync.replicas=0 must be a whole number from 1 to 2147483647"],
+    ["segment.ms", "0", "segment.ms=0 must be an integer from 1 to 9223372036854775807"],
+    ["min.insync.replicas", "0", "min.insync.replicas=0 must be an integer from 1 to 2147483647"],
     ["min.insync.replica", "1", "unknown topic configuration min.insync.replica; did you mean min.insync.replicas?"],
     ["toString", "1", "unknown topic configuration toString"],
     ["segment.bytes", null, "segment.bytes has no value"],
-  ])("refuses %s=%s", (name, value, message) => expect(validate([name, value])).toBe(message));
+  ])("rejects %s=%s", (name, value, message) => expect(validate([name, value])).toBe(message));
 
   it("validates like older versions at their feature levels", () => {
     expect(validateAt(2, ["retention.ms", " -1"], ["segment.bytes", "1048576"])).toBeNull();

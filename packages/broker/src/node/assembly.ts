@@ -1,3 +1,7 @@
+/**
+ * The composition root of a node: opens the storage, creates every component, and connects metadata changes and
+ * leadership changes to the components that react to them. `BrokerNode` starts and stops the components.
+ */
 import { type Leadership, membersOf, type NodeId } from "@chronik/raft-core";
 import type { Wal } from "@chronik/wal";
 import type { DurableRaftLog } from "@chronik/wal/raft";
@@ -230,7 +234,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     }),
     groups,
     transactions,
-    transactionAnswers: links.answers,
+    transactionAnswers: links.peerHandler,
     cleaner: makeCleaner(services, { retentionTime, wal }),
     ticker,
     leaderWatch: new LeaderWatch({
@@ -266,7 +270,7 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
     foundingUsers: new BootstrapUsers({
       ...ports,
       hashing: ports.hashing,
-      users: options.foundingUsers ?? [],
+      users: options.bootstrapUsers ?? options.foundingUsers ?? [],
       metadata,
     }),
     expiredTokens: new ExpiredTokens({

@@ -187,7 +187,7 @@ describe("Produce and Fetch", () => {
     expect(ask({ replicaId: 2 }).errorCode).toBe(errorCodes.INVALID_REQUEST);
   });
 
-  it("tells a client where its log diverges", () => {
+  it("returns the diverging epoch to a client whose log diverges", () => {
     client.produceAcked("t", ["a"]);
     const partitions = [{ partition: 0, fetchOffset: 1, lastFetchedEpoch: 0, partitionMaxBytes: 1000 }];
     const read = (change: object) =>

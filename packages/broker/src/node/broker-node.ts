@@ -2,6 +2,7 @@ import { type Leadership, type Message, membersOf } from "@chronik/raft-core";
 import type { ReplicationMessage } from "@chronik/wal";
 import { PeerConnections } from "../cluster/quorum/peer-connections.ts";
 import type { BrokerOptions } from "../config/broker-options.ts";
+import { dataDirOf, type WithDataDir } from "../deprecated.ts";
 import { BrokerError, type BrokerErrorCode, ForgottenError } from "../errors.ts";
 import type { Endpoint } from "../metadata/image.ts";
 import { NO_NODE } from "../metadata/raft-id.ts";
@@ -30,7 +31,7 @@ const TRANSFER_POLL_MS = 10;
 
 export interface BrokerNodeInit {
   readonly ports: BrokerPorts;
-  readonly options: BrokerOptions;
+  readonly options: WithDataDir<BrokerOptions>;
   readonly storage?: StorageTuning;
   /** Called at most once, on a fatal error. The node acknowledges nothing afterward; exit the process. */
   readonly onFatal: (error: BrokerError) => void;
@@ -80,19 +81,19 @@ export class BrokerNode {
 
   constructor(init: BrokerNodeInit) {
     this.#ports = init.ports;
-    this.#options = init.options;
+    this.#options = { ...init.options, dataFolder: dataDirOf(init.options) };
     this.#storage = init.storage ?? {};
     this.#onFatal = init.onFatal;
     this.#onForgotten = init.onForgotten;
     const { queuedRequestBytesMax: requestBytesMax, queuedResponseBytesMax: responseBytesMax } = init.options;
     const { clock, timers } = init.ports;
-    this.metrics = new NodeMetrics({ ...init, stats: this.stats, opened: () => this.#opened });
+    this.metrics = new NodeMetrics({ ...init, options: this.#options, stats: this.stats, opened: () => this.#opened });
     this.#sessionMemory = new SessionMemory({ requestBytesMax, responseBytesMax, timers });
     const stored = () => this.#open().metadata.image.access.clientQuotas;
     this.#quotas = new QuotaKeeper({ clock, timers, stored, windows: init.options.quotaWindows });
   }
 
-  /** Startup step 2: opens and recovers the journals and the partition logs. Throws on failure. */
+  /** First startup step: opens and recovers the journals and the partition logs. Throws on failure. */
   recover(): void {
     this.#opened = assembleNode({
       ports: this.#ports,
@@ -102,11 +103,11 @@ export class BrokerNode {
       stats: this.stats,
       onLeadership: (leadership) => this.#onLeadership(leadership),
       onFailure: (code, error) => this.#fail(code, error),
-      onOutdated: () => this.#forgotten(),
+      onOutdated: () => this.#reportOutdated(),
     });
   }
 
-  /** Startup step 3: starts Raft. From now on the node accepts peer messages and ticks. */
+  /** Second startup step: starts Raft. From now on the node accepts peer messages and ticks. */
   startRaft(): void {
     const { loop, metadata, ticker, quorum, clocks } = this.#open();
     loop.start();
@@ -150,7 +151,7 @@ export class BrokerNode {
     if (!this.#hasMajority()) this.#abandonLeaving?.();
   }
 
-  /** Startup step 5: calls back once, asynchronously, when a leader is known. Returns a cancel function. */
+  /** Third startup step: calls back once, asynchronously, when a leader is known. Returns a cancel function. */
   whenLeaderKnown(callback: () => void): () => void {
     const waiter = () => {
       this.#leaderWaiters.delete(waiter);
@@ -161,12 +162,12 @@ export class BrokerNode {
     return () => this.#leaderWaiters.delete(waiter);
   }
 
-  /** Startup step 6: calls `done` once this incarnation is registered and its replicas have taken their roles. */
+  /** Last startup step: calls `done` once this incarnation is registered and its replicas have taken their roles. */
   register(endpoints: readonly Endpoint[], done: () => void): void {
     const { registration, replicas, retention, producerExpiration, metadata, quorum, cleaner, foundingUsers } =
       this.#open();
     this.#whenReady(() => {
-      if (quorum.isOutdated) return this.#forgotten();
+      if (quorum.isOutdated) return this.#reportOutdated();
       const { nodeId, directoryId } = this.#options;
       const isNewDirectory = metadata.image.nodes.get(nodeId)?.directoryId !== directoryId;
       registration.register(endpoints, () => {
@@ -182,7 +183,7 @@ export class BrokerNode {
     });
   }
 
-  /** Also compares clocks first, so that the node does not timestamp records with an unverified clock. */
+  /** Waits for current metadata and a clock comparison, so that no record is timestamped with an unverified clock. */
   #whenReady(callback: () => void): void {
     this.#whenUpToDate(() => {
       this.#open().clocks.ask(() => {
@@ -200,7 +201,7 @@ export class BrokerNode {
     });
   }
 
-  /** Startup step 7: takes over a client connection. */
+  /** Takes over a client connection. Call it only after {@link register} has completed. */
   accept(connection: ClientConnection): ClientSession {
     const { timers, logger, allocate } = this.#ports;
     const { handlers, metadata } = this.#open();
@@ -409,18 +410,15 @@ export class BrokerNode {
     new DirectoryFormat(disk, this.#options.dataFolder).lower((error) => {
       if (error !== null) {
         const { message } = error;
-        logger.warn(
-          "cannot write meta.properties: start and stop this release again before you go back to an earlier one",
-          {
-            error: message,
-          },
-        );
+        logger.warn("cannot write meta.properties: start and stop this version again before you downgrade", {
+          error: message,
+        });
       }
       next();
     });
   }
 
-  #forgotten(): void {
+  #reportOutdated(): void {
     if (this.#isOutdated || this.#isLeaving) return;
     this.#isOutdated = true;
     SIMULATION: globalThis.chronikSometimes?.("a node has a stale copy of its data directory");

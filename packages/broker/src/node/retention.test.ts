@@ -104,7 +104,7 @@ describe("DeleteRecords", () => {
     ["an invalid offset", errorCodes.OFFSET_OUT_OF_RANGE, -2],
     ["an unknown topic", errorCodes.UNKNOWN_TOPIC_OR_PARTITION, 0, "absent"],
     ["an unknown partition", errorCodes.UNKNOWN_TOPIC_OR_PARTITION, 0, "t", 7],
-  ])("refuses %s", (_, error, offset, topic, partition) => {
+  ])("rejects %s", (_, error, offset, topic, partition) => {
     expect(deleteBefore(offset, topic, partition)).toEqual([error, -1]);
     expect(offsets()).toEqual([0, 3]);
   });
@@ -118,7 +118,7 @@ describe("DeleteRecords", () => {
 
 describe("a consumer whose last record was deleted", () => {
   /** Each restart bumps the leader epoch. */
-  it("is not told of a truncation, by Fetch or by OffsetForLeaderEpoch", () => {
+  it("sees no truncation in Fetch or OffsetForLeaderEpoch", () => {
     const request = (leaderEpoch: number) => {
       return { replicaId: -1, topics: [{ topic: "t", partitions: [{ partition: 0, leaderEpoch }] }] };
     };

@@ -29,7 +29,7 @@ export interface StandingOptions {
 }
 
 export function nodeStanding({ image, self, voters, hears }: StandingOptions): NodeStanding {
-  const heard = voters.filter((node) => node === self || hears(node));
+  const connected = voters.filter((node) => node === self || hears(node));
   const isUp = image.nodes.get(self)?.fenced === false;
   const counts = { replicas: 0, behind: 0, needing: 0, alone: 0 };
   for (const { partitions, configs } of image.topics.values()) {
@@ -44,10 +44,10 @@ export function nodeStanding({ image, self, voters, hears }: StandingOptions): N
       if (isLed && partition.isr.includes(self) && othersInSync(partition, self) < wanted) counts.needing++;
     }
   }
-  const ready = heard.filter((node) => node !== self && image.nodes.get(node)?.fenced === false);
+  const ready = connected.filter((node) => node !== self && image.nodes.get(node)?.fenced === false);
   const needed = Math.min(majorityOf(voters), voters.length - 1);
   return {
-    hearsMajority: heard.length >= majorityOf(voters),
+    hearsMajority: connected.length >= majorityOf(voters),
     ...counts,
     hasDecidingVote: voters.includes(self) && ready.length < needed,
   };

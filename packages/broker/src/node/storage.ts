@@ -64,7 +64,7 @@ export function openStorage(init: StorageInit): Storage {
   const { ports, options } = init;
   const { disk, logger } = ports;
   disk.makeFolder(options.dataFolder);
-  const memory = new NodeMemory({ ...options, disk, logger });
+  const memory = new NodeMemory({ dataDir: options.dataFolder, directoryId: options.directoryId, disk, logger });
   let registered: StorageListeners | undefined;
   const listen = (listeners: StorageListeners) => {
     registered = listeners;
@@ -96,7 +96,7 @@ function openMetadataLog({ ports, options, storage, onFailure }: StorageInit, me
   try {
     raftLog = openRaftLog({
       disk,
-      folder: directory,
+      directory,
       timers,
       defer: (callback) => timers.defer(callback),
       onFailure: (error) => onFailure("storageFailed", error),
@@ -107,8 +107,8 @@ function openMetadataLog({ ports, options, storage, onFailure }: StorageInit, me
   } catch (error) {
     const isCorrupt = error instanceof CorruptionError || error instanceof RaftLogError;
     if (!isCorrupt || !hasOthers(options)) throw error;
-    const aside = putAside(disk, {
-      dataFolder: options.dataFolder,
+    const aside = setAside(disk, {
+      dataDir: options.dataFolder,
       names: ["raft"],
       suffix: `damaged-${memory.starts}`,
     });
@@ -118,35 +118,31 @@ function openMetadataLog({ ports, options, storage, onFailure }: StorageInit, me
   if (memory.raft === null || !hasForgotten(raftLog, memory.raft)) return raftLog;
   raftLog.abandon();
   SIMULATION: globalThis.chronikSometimes?.("the metadata log has lost its tail");
-  const lost = `the metadata log in ${directory} has lost its end: it was written up to entry ${memory.raft.lastIndex}`;
+  const lost = `the metadata log in ${directory} is truncated: it was written up to entry ${memory.raft.lastIndex}`;
   if (hasOthers(options)) throw new ForgottenError(lost, { keepsLogs: true });
   throw new RaftLogError(
-    `${lost}, and ends at ${raftLog.lastIndex()} now. Put the missing files back, or name other nodes of the ` +
-      `cluster with --join; to start with the remaining entries, remove ${options.dataFolder}/memory: later ` +
-      "changes, such as new topics, are lost then",
+    `${lost}, but ends at entry ${raftLog.lastIndex()}. Restore the missing files, or specify other nodes of the ` +
+      `cluster with --join. To start with the remaining entries, remove ${options.dataFolder}/memory; this ` +
+      "discards later changes, such as new topics",
   );
 }
 
 /** A directory that was used under this id must have a journal. Otherwise all logs would silently start empty. */
-function requireJournal(disk: Disk, dataFolder: string, memory: NodeMemory): void {
-  const file = `${dataFolder}/journal`;
+function requireJournal(disk: Disk, dataDir: string, memory: NodeMemory): void {
+  const file = `${dataDir}/journal`;
   if (memory.raft === null || disk.list(file).length > 0) return;
-  throw new CorruptionError("journalDamaged", { file, position: 0 }, "all of its files are missing; put them back");
+  throw new CorruptionError("journalDamaged", { file, position: 0 }, "all of its files are missing; restore them");
 }
 
 /** Renames unusable files, keeping them for inspection. Returns the new names. */
-function putAside(
+function setAside(
   disk: Disk,
-  {
-    dataFolder,
-    names,
-    suffix,
-  }: { readonly dataFolder: string; readonly names: readonly string[]; readonly suffix: string },
+  { dataDir, names, suffix }: { readonly dataDir: string; readonly names: readonly string[]; readonly suffix: string },
 ): string {
-  const found = names.filter((name) => disk.exists(`${dataFolder}/${name}`));
-  for (const name of found) disk.rename(`${dataFolder}/${name}`, `${dataFolder}/${name}.${suffix}`);
-  disk.syncFolderNow(dataFolder);
-  return found.map((name) => `${dataFolder}/${name}.${suffix}`).join(", ");
+  const found = names.filter((name) => disk.exists(`${dataDir}/${name}`));
+  for (const name of found) disk.rename(`${dataDir}/${name}`, `${dataDir}/${name}.${suffix}`);
+  disk.syncFolderNow(dataDir);
+  return found.map((name) => `${dataDir}/${name}.${suffix}`).join(", ");
 }
 
 const MIB = 1024 * 1024;
@@ -186,7 +182,7 @@ function openWal(
     requireJournal(disk, options.dataFolder, memory);
     return Wal.open({
       disk,
-      folder: options.dataFolder,
+      directory: options.dataFolder,
       framing: kafkaBatchFraming,
       timers,
       wallClock: clock,
@@ -214,7 +210,7 @@ function openWal(
     if (!(error instanceof CorruptionError) || !hasOthers(options)) throw error;
     SIMULATION: globalThis.chronikSometimes?.("a corrupt journal is set aside and the logs are fetched again");
     const names = ["journal", "checkpoint", "checkpoint.next", "recovered"];
-    const aside = putAside(disk, { dataFolder: options.dataFolder, names, suffix: `damaged-${memory.starts}` });
+    const aside = setAside(disk, { dataDir: options.dataFolder, names, suffix: `damaged-${memory.starts}` });
     const message =
       "the journal of this node is corrupt " +
       `(${error.message})${aside === "" ? "" : `; its remaining files were renamed to ${aside}`}`;

@@ -21,7 +21,7 @@ export interface TransactionLinks {
   readonly coordinators: AddPartitions;
   readonly partitions: LedPartitions;
   /** Handles requests from other nodes. */
-  readonly answers: PeerTransactionHandler;
+  readonly peerHandler: PeerTransactionHandler;
 }
 
 /** Both are created later, because they depend on the links. */
@@ -69,7 +69,7 @@ export function linkTransactions(
     partitions,
     markers: new MarkerDelivery({ ...{ self, incarnation, image, endPosition, peers }, local: partitions }),
     coordinators: new TransactionPartitions({ self, image, local, peers }),
-    answers: new PeerTransactionHandler({
+    peerHandler: new PeerTransactionHandler({
       ...{ timers, logger, transactions: local, outcomes },
       logEndOffsets: (led) =>
         image().featureLevel < LEVELS.safeRecovery ? [] : led.map((at) => endPosition(at)?.offset ?? -1),

@@ -14,7 +14,8 @@ export type OneNodeOptions = Partial<BrokerOptions> &
  * `server.properties`: every topic has one replica, and groups rebalance without an initial delay.
  */
 export function oneNodeOptions(options: OneNodeOptions): BrokerOptions {
-  const { dataDir: _, ...given } = { dataDir: undefined, ...options };
+  // The result has only `dataFolder`, so that a caller can override the directory under either name.
+  const { dataDir: _, ...given } = options;
   const nodeId = given.nodeId ?? 1;
   const address = { host: "localhost", port: 0 };
   return {

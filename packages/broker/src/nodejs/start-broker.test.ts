@@ -52,7 +52,7 @@ it("keeps records, including compressed ones, across a restart on another port",
   expect(await endOffsets(second, "t")).toEqual(["2", "2"]);
 });
 
-it("rejects a directory that is in use, another node's, or unrelated, and says what to do", async () => {
+it("rejects a directory that is in use, another node's, or unrelated, and suggests a fix", async () => {
   const broker = await start();
   const rejected = (message: string) => expect.objectContaining({ code: "folderNotUsable", message });
   await expect(startBroker({ dataDir })).rejects.toEqual(

@@ -28,7 +28,7 @@ interface Leader {
   /** Null while this node does not lead. */
   leadership(): Leadership | null;
   /** Called when a proposed ISR change is rejected. */
-  refused(): void;
+  rejected(): void;
 }
 
 /** Expands and shrinks the ISR of a partition that this node leads, one change at a time, through the metadata log. */
@@ -95,7 +95,7 @@ export class IsrMembership {
       if (overtaken || result.error === errorCodes.NONE) return;
       SIMULATION: globalThis.chronikSometimes?.("an ISR change is rejected");
       leadership.inSync.rejectPending();
-      this.#leader.refused();
+      this.#leader.rejected();
     });
   }
 }

@@ -1,6 +1,7 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import { type PartitionKey, WalError } from "@chronik/wal";
+import type { DeprecatedFailOptions } from "../deprecated.ts";
 import { neededInSync } from "../metadata/apply/eligible-replicas.ts";
 import { NO_LEADER, type PartitionImage } from "../metadata/image.ts";
 import { TopicTraffic } from "../metrics/topic-traffic.ts";
@@ -86,7 +87,7 @@ export class Partition {
     this.#unknownProducers = new UnknownProducers(this, options.host.formerProducers);
     this.#membership = new IsrMembership(this, options.host, {
       leadership: () => this.#leadership,
-      refused: () => this.#advanceHighWatermark(),
+      rejected: () => this.#advanceHighWatermark(),
     });
     this.logStart = new LogStart(this, options.host, () => {
       this.replica.forgetDeleted();
@@ -347,15 +348,16 @@ export class Partition {
   /**
    * Takes the replica offline unless the error is transient. It neither leads nor follows until it is recreated.
    *
-   * @param how `reported`: whether the metadata already records the failure. Default false.
+   * @param options `reported`: whether the metadata already records the failure. Default false.
    */
-  fail(error: Error, { reported }: { readonly reported: boolean } = { reported: false }): void {
+  fail(error: Error, options: { readonly reported?: boolean } & DeprecatedFailOptions = {}): void {
     if (this.#fault !== null || isTransient(error)) return;
     const led = this.#leadership !== null;
     this.#fault = error;
     this.#leadership = null;
     this.#failWaiters(errorCodes.KAFKA_STORAGE_ERROR);
     const { key, topic, replica } = this;
+    const reported = options.reported ?? options.told ?? false;
     this.#host.failed({ key, topic, replica, error, led, reported });
   }
 

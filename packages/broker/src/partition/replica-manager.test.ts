@@ -157,11 +157,11 @@ describe("a follower whose log fails", () => {
   it("retries a failed report unless another process has taken over", () => {
     const rig = new ReplicasRig(2, 1);
     rig.breakLog();
-    rig.refuse(errorCodes.THROTTLING_QUOTA_EXCEEDED);
+    rig.reject(errorCodes.THROTTLING_QUOTA_EXCEEDED);
     expect(rig.metadata.proposed).toEqual([]);
     rig.scheduler.advance(1000);
     expect(rig.metadata.proposed).toEqual([FAILED]);
-    rig.refuse(errorCodes.STALE_BROKER_EPOCH);
+    rig.reject(errorCodes.STALE_BROKER_EPOCH);
     rig.scheduler.advance(60_000);
     expect([rig.metadata.proposed, rig.log.state]).toEqual([[], "offline"]);
   });

@@ -12,6 +12,7 @@ import {
   type ToFollower,
 } from "@chronik/wal";
 import { connectionIncarnation } from "../cluster/quorum/incarnation.ts";
+import type { DeprecatedReplicaStartOptions } from "../deprecated.ts";
 import { electionConfigs } from "../metadata/apply/election-configs.ts";
 import { imageDelta, mayHideRemoval } from "../metadata/delta.ts";
 import { ALL_NODES, type MetadataImage, NO_LEADER, type PartitionImage, type TopicImage } from "../metadata/image.ts";
@@ -126,10 +127,11 @@ export class ReplicaManager {
    */
   start(
     image: MetadataImage,
-    { isNewDirectory }: { readonly isNewDirectory: boolean } = { isNewDirectory: false },
+    options: { readonly isNewDirectory?: boolean } & DeprecatedReplicaStartOptions = {},
     done: () => void = () => {},
   ): void {
     const { self, ports } = this.#options;
+    const isNewDirectory = options.isNewDirectory ?? options.isNewFolder ?? false;
     this.#nodeEpoch = image.nodes.get(self)!.nodeEpoch;
     this.#sink = new ReplicationSink({
       host: this.#sinkHost(),

@@ -58,7 +58,7 @@ class System {
     const identity = producerId === NO_PRODUCERS ? {} : { producerId, producerEpoch, baseSequence };
     const batch = encodeBatch({ records, ...identity, transactional: producerId >= TRANSACTIONAL });
     const checked = checkProducedBatch(batch, { bytesMax: 1e6 });
-    if (checked.kind === "refused") throw new Error(`refused: ${checked.message}`);
+    if (checked.kind === "refused") throw new Error(`rejected: ${checked.message}`);
     this.replica.appendAsLeader(checked.batch, 1, () => {});
   }
 
@@ -127,7 +127,7 @@ class System {
   #open(): Wal {
     return Wal.open({
       disk: this.disk,
-      folder: "/data",
+      directory: "/data",
       framing: kafkaBatchFraming,
       defer: this.scheduler.defer,
       timers: this.scheduler.timers,
@@ -246,7 +246,7 @@ describe("a replica's producers and transactions, across restarts", () => {
     );
   });
 
-  it("come from a snapshot, so that a start reads only what follows it", () => {
+  it("are loaded from a snapshot, so that startup reads only what follows it", () => {
     const system = new System(1);
     for (let count = 0; count < 200; count++) system.append(1 + (count % 3), 3);
     system.restart("stop", 1);

@@ -73,6 +73,9 @@ export class RetentionSchedule {
     const count = this.#deletionCount - LINES_PER_CHECK;
     this.#deletionCount = 0;
     if (count <= 0) return;
-    this.#options.logger.info("records of more partitions deleted by retention; log level debug names them", { count });
+    this.#options.logger.info(
+      "records of more partitions deleted by retention; set the log level to debug to list them",
+      { count },
+    );
   }
 }

@@ -25,13 +25,13 @@ function frame(api: AnyApi, version: number, body: object): number[] {
   return chunks.flatMap((chunk) => [...chunk]);
 }
 
-const said = (word: string) => [...new TextEncoder().encode(word)];
+const observed = (word: string) => [...new TextEncoder().encode(word)];
 const wrong = fc.constantFrom("", "open", `${KEY} `);
 const request = fc.oneof(
   fc.constant(frame(heartbeat, 0, { groupId: "g", generationId: 1, memberId: "m" })),
   fc.constantFrom(0, 1).map((version) => frame(saslHandshake, version, { mechanism: "WORD" })),
-  wrong.map((word) => frame(saslAuthenticate, 2, { authBytes: Uint8Array.from(said(word)) })),
-  wrong.map((word) => [0, 0, 0, word.length, ...said(word)]),
+  wrong.map((word) => frame(saslAuthenticate, 2, { authBytes: Uint8Array.from(observed(word)) })),
+  wrong.map((word) => [0, 0, 0, word.length, ...observed(word)]),
   fc.array(fc.nat(255), { maxLength: 12 }).map((bytes) => [0, 0, 0, bytes.length, ...bytes]),
 );
 

@@ -48,7 +48,7 @@ function names(
           const steps: Record<string, SaslStep> = {
             slowly: { kind: "goesOn", answer },
             mallory: { kind: "refused", reason: "no", log: 'user "mallory": wrong password' },
-            nobody: { kind: "refused", reason: "no", mayRetry: true },
+            unknown: { kind: "refused", reason: "no", mayRetry: true },
             late: { kind: "goesOn", answer, failure: "the token has expired" },
           };
           const { endsAtMs } = options;
@@ -91,9 +91,9 @@ describe("an unauthenticated client", () => {
 
   it("is disconnected for any other request before a handler sees it", () => {
     const guest = new Guest(sim, { signIn: names() });
-    const answer = guest.send(metadata, { topics: null }, 9);
+    const response = guest.send(metadata, { topics: null }, 9);
     sim.advance(1000);
-    expect([answer(), origin]).toEqual([undefined, null]);
+    expect([response(), origin]).toEqual([undefined, null]);
     expect(guest.closeReason).toMatch(/^the client sent Metadata before authenticating: set security.protocol/);
   });
 
@@ -102,7 +102,7 @@ describe("an unauthenticated client", () => {
     guest.handshake("NAME", 0);
     const responses = ["slowly", "alice"].map((name) => guest.sendBytes(text.encode(name)));
     sim.until(() => responses[1]!() !== undefined);
-    expect(responses.map((answer) => new TextDecoder().decode(answer()))).toEqual(["hello slowly", "hello alice"]);
+    expect(responses.map((response) => new TextDecoder().decode(response()))).toEqual(["hello slowly", "hello alice"]);
     guest.ask(listGroups, {}, 4);
     expect(origin?.principal).toBe("User:alice");
   });
@@ -110,12 +110,12 @@ describe("an unauthenticated client", () => {
   it("gets a delayed failure response and is then disconnected, with one logged reason", () => {
     const guest = new Guest(sim, { signIn: names({ failureDelayMs: 300 }) });
     guest.handshake();
-    const answer = guest.send(saslAuthenticate, { authBytes: text.encode("mallory") }, 2);
+    const response = guest.send(saslAuthenticate, { authBytes: text.encode("mallory") }, 2);
     const next = guest.send(saslAuthenticate, { authBytes: text.encode("alice") }, 2);
     sim.advance(299);
-    expect([answer(), guest.closeReason]).toEqual([undefined, null]);
+    expect([response(), guest.closeReason]).toEqual([undefined, null]);
     sim.advance(2);
-    expect(answer()).toMatchObject({ errorCode: errorCodes.SASL_AUTHENTICATION_FAILED, errorMessage: "no" });
+    expect(response()).toMatchObject({ errorCode: errorCodes.SASL_AUTHENTICATION_FAILED, errorMessage: "no" });
     expect(guest.closeReason).toBe('authentication with NAME failed: user "mallory": wrong password');
     sim.advance(1000);
     expect(next()).toBeUndefined();
@@ -133,18 +133,18 @@ describe("an unauthenticated client", () => {
     const guest = new Guest(sim, { signIn: names() });
     guest.handshake();
     expect(guest.say("late").errorCode).toBe(errorCodes.NONE);
-    const answer = guest.send(metadata, { topics: null }, 9);
+    const response = guest.send(metadata, { topics: null }, 9);
     sim.advance(1000);
-    expect(answer()).toMatchObject({ topics: [] });
+    expect(response()).toMatchObject({ topics: [] });
     expect(guest.closeReason).toBe("authentication with NAME failed: the token has expired");
   });
 
   it("is disconnected without a response after a server-side failure, so that it retries", () => {
     const guest = new Guest(sim, { signIn: names() });
     guest.handshake();
-    const answer = guest.send(saslAuthenticate, { authBytes: text.encode("nobody") }, 2);
+    const response = guest.send(saslAuthenticate, { authBytes: text.encode("unknown") }, 2);
     sim.until(() => guest.closeReason !== null);
-    expect(answer()).toBeUndefined();
+    expect(response()).toBeUndefined();
   });
 
   it("receives the enabled mechanisms if it requests another one", () => {

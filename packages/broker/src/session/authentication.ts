@@ -59,7 +59,7 @@ export interface Identity extends UsedCredential {
 /** Encodes the replies to one SASL message, either as Kafka responses or as raw bytes. */
 interface Envelope {
   accepted(encoded: Uint8Array, sessionLifetimeMs: number): readonly Uint8Array[];
-  refused(reason: string): readonly Uint8Array[];
+  rejected(reason: string): readonly Uint8Array[];
 }
 
 interface Exchange {
@@ -200,20 +200,20 @@ export class SaslAuthenticator {
       return reply(envelope.accepted(step.answer, 0));
     }
     if (step.kind === "refused") {
-      const chunks = step.mayRetry ? [] : envelope.refused(step.reason);
+      const chunks = step.mayRetry ? [] : envelope.rejected(step.reason);
       return this.#fail(failed(step.log ?? step.reason), chunks, reply);
     }
     const { principal } = step;
     const before = this.#identity?.principal ?? principal;
     if (principal !== before) {
       const reason = "re-authentication must use the same user";
-      return this.#fail(failed(`${before} cannot become ${principal}`), envelope.refused(reason), reply);
+      return this.#fail(failed(`${before} cannot become ${principal}`), envelope.rejected(reason), reply);
     }
     const { metadata: log, signIn } = this.#options;
     const used = { principal, mechanism, delegationTokenId: step.delegationTokenId };
     // The credential may have been revoked since the handshake.
     const revoked = whyRevoked(used, { before: exchange.image, after: log.image }, signIn);
-    if (revoked !== null) return this.#fail(failed(revoked), envelope.refused("the credential was revoked"), reply);
+    if (revoked !== null) return this.#fail(failed(revoked), envelope.rejected("the credential was revoked"), reply);
     this.#unsubscribe ??= log.onChange((before, after) => this.#closeIfRevoked({ before, after }));
     const lifetimeMs = this.#lifetimeMs(mechanism, step.endsAtMs);
     const endsAtMs = this.#options.clock.monotonicMs() + lifetimeMs;
@@ -286,7 +286,7 @@ const WITHOUT_HEADER: Envelope = {
     new DataView(length.buffer).setInt32(0, encoded.byteLength);
     return [length, encoded];
   },
-  refused: () => [],
+  rejected: () => [],
 };
 
 function responsesTo(header: RequestHeader): Envelope {
@@ -294,7 +294,7 @@ function responsesTo(header: RequestHeader): Envelope {
     encodeBoundedResponse(saslAuthenticate, header, { errorCode, errorMessage, authBytes, sessionLifetimeMs });
   return {
     accepted: (encoded, sessionLifetimeMs) => respond(errorCodes.NONE, null, encoded, sessionLifetimeMs),
-    refused: (reason) => respond(errorCodes.SASL_AUTHENTICATION_FAILED, reason, NO_BYTES, 0),
+    rejected: (reason) => respond(errorCodes.SASL_AUTHENTICATION_FAILED, reason, NO_BYTES, 0),
   };
 }
 

@@ -60,13 +60,13 @@ class Node {
     [produce.key, handler(produce, (_request, _context, respond) => respond({ responses: [] })) as unknown as Handler],
     [
       fetch.key,
-      handler(fetch, ({ maxBytes }, { room }, respond) => {
+      handler(fetch, ({ maxBytes }, { responseMemory }, respond) => {
         const response = { partitionIndex: 0, errorCode: 0, highWatermark: 1, abortedTransactions: null };
         const records = new Uint8Array(maxBytes);
         const send = () =>
           respond({ errorCode: 0, sessionId: 0, responses: [{ topic: "t", partitions: [{ ...response, records }] }] });
-        if (maxBytes <= room!.bytesMax) send();
-        else room!.wait(send);
+        if (maxBytes <= responseMemory!.bytesMax) send();
+        else responseMemory!.wait(send);
       }) as unknown as Handler,
     ],
   ]);
@@ -100,7 +100,7 @@ class CountingConnection extends RecordingConnection {
 
   override write(): boolean {
     this.writes.push(new Uint8Array(0));
-    return this.hasRoom;
+    return this.isWritable;
   }
 }
 
@@ -171,7 +171,7 @@ describe("the response memory pool", () => {
   /** Creates clients that fetch and never read. */
   function stalledClients(node: Node, count: number): Client[] {
     const deaf = Array.from({ length: count }, () => new Client(node, LARGE));
-    for (const { connection } of deaf) connection.hasRoom = false;
+    for (const { connection } of deaf) connection.isWritable = false;
     node.run(deaf, 100);
     return deaf;
   }
@@ -292,7 +292,7 @@ describe("unauthenticated connections", () => {
     const node = new Node();
     const { requests, responses, unauthenticated } = node.memory;
     const client = new Client(node, Buffer.concat([credentials, incomplete.subarray(0, 10 * KB)]), sasl);
-    client.connection.hasRoom = false;
+    client.connection.isWritable = false;
     node.run([client], 100);
     expect([requests.used, responses.used > 0]).toEqual([10 * KB, true]);
     expect([unauthenticated.requests.used, unauthenticated.responses.used]).toEqual([0, 0]);
@@ -304,7 +304,7 @@ describe("unauthenticated connections", () => {
     const node = new Node();
     const versions = request(apiVersions, {}, 0);
     const client = new Client(node, Buffer.concat(new Array(UNAUTHENTICATED_REQUESTS_MAX).fill(versions)), sasl);
-    client.connection.hasRoom = false;
+    client.connection.isWritable = false;
     node.run([client], 100);
     expect([client.responseCount, client.connection.closeReason, node.memory.responses.used]).toEqual([1, null, 0]);
     client.session.drained();

@@ -99,13 +99,13 @@ describe("Session", () => {
 
   it("processes no more requests while the client does not read its responses", () => {
     const { connection, turns, asked, session } = fixture();
-    connection.hasRoom = false;
+    connection.isWritable = false;
     session.data(beat(1));
     asked[0]!.respond({ errorCode: 0 });
     turns.endTurn();
     session.data(Uint8Array.from([...beat(2), ...beat(3)]));
     expect(asked.length).toBe(1);
-    connection.hasRoom = true;
+    connection.isWritable = true;
     session.drained();
     expect(asked.length).toBe(3);
   });
@@ -120,7 +120,7 @@ describe("Session", () => {
 
   it("stops reading while the client does not read its responses", () => {
     const { connection, turns, asked, session } = fixture();
-    connection.hasRoom = false;
+    connection.isWritable = false;
     session.data(beat(1));
     asked[0]!.respond({ errorCode: 0 });
     turns.endTurn();

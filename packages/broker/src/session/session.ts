@@ -215,7 +215,7 @@ export class Session implements ClientSession {
       if (hasResponded) throw new Error(`the ${handler.api.name} handler responded twice`);
       hasResponded = true;
       if (this.#closed) return;
-      const finalResponse = usage === null ? response : usage.answered(response);
+      const finalResponse = usage === null ? response : usage.onResponse(response);
       this.#respond(slot, finalResponse === null ? [] : this.#encode(handler.api, header, finalResponse));
       if (!this.#closed) requests?.answered(handler.api, header.apiVersion, beganMs, finalResponse, wokenMs);
     });
@@ -292,6 +292,7 @@ export class Session implements ClientSession {
       listener,
       isOwn,
       connection: this.#lifecycle,
+      responseMemory: this.#reader,
       room: this.#reader,
       close: (reason) => this.#close(reason),
     };

@@ -8,7 +8,7 @@ export class RecordingConnection implements ClientConnection {
   paused = false;
   closeReason: string | null = null;
   /** The return value of `write`. */
-  hasRoom = true;
+  isWritable = true;
   readonly signIn?: SaslProvider;
 
   constructor(options: { readonly signIn?: SaslProvider } = {}) {
@@ -17,7 +17,7 @@ export class RecordingConnection implements ClientConnection {
 
   write(chunks: readonly Uint8Array[]): boolean {
     this.writes.push(Uint8Array.from(chunks.flatMap((chunk) => [...chunk])));
-    return this.hasRoom;
+    return this.isWritable;
   }
 
   pause(): void {

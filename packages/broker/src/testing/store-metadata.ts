@@ -1,5 +1,6 @@
 import type { Defer, Disk, Timers } from "@chronik/wal";
 import { openRaftLog } from "../cluster/raft/raft-log.ts";
+import { dataDirOf, type WithDataDir } from "../deprecated.ts";
 import type { MetadataCommand } from "../metadata/command.ts";
 import { encodeProposal } from "../metadata/proposal-codec.ts";
 
@@ -9,14 +10,14 @@ const FRAME_BYTES_MAX = 64 * 1024;
 
 /** Creates a data directory whose metadata log holds these commands from index 1 on, as if node 1 had proposed them. */
 export function storeMetadata(
-  at: { readonly disk: Disk; readonly dataFolder: string; readonly defer: Defer; readonly timers: Timers },
+  at: WithDataDir<{ readonly disk: Disk; readonly dataFolder: string; readonly defer: Defer; readonly timers: Timers }>,
   { commands, commit }: { readonly commands: readonly MetadataCommand[]; readonly commit: number },
   done: (error: Error | null) => void,
 ): void {
   const { disk, defer, timers } = at;
-  const directory = `${at.dataFolder}/raft`;
+  const directory = `${dataDirOf(at)}/raft`;
   const sizes = { journal: JOURNAL, frameBytesMax: FRAME_BYTES_MAX };
-  const log = openRaftLog({ disk, folder: directory, defer, timers, onFailure: done, ...sizes });
+  const log = openRaftLog({ disk, directory, defer, timers, onFailure: done, ...sizes });
   const entries = commands.map((command, position) => {
     const requestId = { proposer: 1, incarnation: "life 1", sequence: position + 1 };
     const data = encodeProposal({ requestId, basisIndex: position, command });

@@ -526,7 +526,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
   {
     name: "nodes that lost their disks bootstrap a second cluster",
     package: "broker",
-    find: "    if (knowing.length > 0) return this.#join(knowing);\n",
+    find: "    if (clusterNodes.length > 0) return this.#join(clusterNodes);\n",
     replace: "",
     test: {
       file: "packages/simulator/src/cluster/bootstrap.sim.test.ts",

@@ -205,7 +205,7 @@ describe("chronik config list", () => {
   it("reports misspelled names and invalid values", () => {
     expect(() => list(["log.retentoin.ms"])).toThrow(/no such file; did you mean log.retention.ms\?$/);
     expect(() => list(["sever.properties"])).toThrow(/sever.properties: it does not exist$/);
-    expect(() => list([file("node.id=x")])).toThrow(/line 1: node.id=x must be a whole number/);
+    expect(() => list([file("node.id=x")])).toThrow(/line 1: node.id=x must be an integer/);
   });
 });
 

@@ -164,6 +164,6 @@ describe("an imported topic", () => {
 
   it("is rejected if a retention value is invalid", () => {
     const described = "Configs for topic 'orders' are retention.ms=forever";
-    expect(() => choose(null, { described })).toThrow(/topic orders: retention.ms=forever must be a whole number/);
+    expect(() => choose(null, { described })).toThrow(/topic orders: retention.ms=forever must be an integer/);
   });
 });

@@ -38,7 +38,7 @@ it("creates the users once the feature level allows it, before clients are serve
   metadata.change((cluster) => {
     cluster.image = { ...cluster.image, featureLevel };
   });
-  metadata.refuse(7);
+  metadata.reject(7);
   expect([served, hasAdmin()]).toEqual([0, false]);
   time.advance(1000);
   metadata.commit();

@@ -157,7 +157,7 @@ describe("Controller", () => {
     silence(2);
     controller.start(7);
     time.advance(2000);
-    metadata.refuse(errorCodes.REQUEST_TIMED_OUT);
+    metadata.reject(errorCodes.REQUEST_TIMED_OUT);
     expect(logger.lines.at(-1)).toContain("fencing a node failed");
     time.advance(TICK_MS);
     expect(fencing()).toEqual([2]);
@@ -185,7 +185,7 @@ describe("Controller", () => {
     controller.start(8);
     time.advance(2000);
     expect(fencing()).toEqual([2, 2]);
-    metadata.refuse(errorCodes.REQUEST_TIMED_OUT);
+    metadata.reject(errorCodes.REQUEST_TIMED_OUT);
     time.advance(2000);
     expect(fencing()).toEqual([2]);
   });

@@ -21,17 +21,17 @@ function setup() {
     logger,
     ledCount: () => (leads() ? 1 : 0),
   });
-  const said = (diskFull: boolean) => [
+  const logged = (diskFull: boolean) => [
     { kind: "setDiskFull", nodeId: 1, nodeEpoch: metadata.cluster.node(1).nodeEpoch, diskFull },
   ];
-  return { metadata, time, logger, report, said };
+  return { metadata, time, logger, report, logged };
 }
 
 describe("disk state reports", () => {
   it("reports a full disk immediately, and free space after one second", () => {
-    const { metadata, time, logger, report, said } = setup();
+    const { metadata, time, logger, report, logged } = setup();
     report.changed(true);
-    expect(metadata.proposed).toEqual(said(true));
+    expect(metadata.proposed).toEqual(logged(true));
     metadata.commit();
     expect(metadata.cluster.state).toBe("2@1 [2]");
     expect(logger.lines).toEqual([expect.stringMatching(/^warn the disk is full: this node left the ISRs/)]);
@@ -39,7 +39,7 @@ describe("disk state reports", () => {
     time.advance(999);
     expect(metadata.proposed).toEqual([]);
     time.advance(1);
-    expect(metadata.proposed).toEqual(said(false));
+    expect(metadata.proposed).toEqual(logged(false));
     metadata.commit();
     expect(logger.lines.at(-1)).toMatch(/^info the disk has free space again/);
   });
@@ -87,11 +87,11 @@ describe("disk state reports", () => {
   });
 
   it("retries a failed report unless another process has registered", () => {
-    const { metadata, time, report, said } = setup();
+    const { metadata, time, report, logged } = setup();
     report.changed(true);
-    metadata.refuse(errorCodes.REQUEST_TIMED_OUT);
+    metadata.reject(errorCodes.REQUEST_TIMED_OUT);
     time.advance(1000);
-    expect(metadata.proposed).toEqual(said(true));
+    expect(metadata.proposed).toEqual(logged(true));
     metadata.change((cluster) => cluster.restart(1));
     metadata.commit();
     time.advance(10_000);
@@ -99,13 +99,13 @@ describe("disk state reports", () => {
   });
 
   it("waits until all nodes support the command", () => {
-    const { metadata, report, said } = setup();
+    const { metadata, report, logged } = setup();
     const { image } = metadata.cluster;
     metadata.cluster.image = { ...image, featureLevel: LEVELS.keepsCopies };
     report.changed(true);
     expect(metadata.proposed).toEqual([]);
     metadata.change((cluster) => cluster.do({ kind: "setFeatureLevel", level: LEVELS.accidents }));
-    expect(metadata.proposed).toEqual(said(true));
+    expect(metadata.proposed).toEqual(logged(true));
   });
 
   it("reports nothing after stop", () => {

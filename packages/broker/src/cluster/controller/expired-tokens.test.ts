@@ -10,9 +10,9 @@ it("removes expired tokens, and the remains of a token renewed after its deletio
   const time = new VirtualTime();
   const metadata = new FakeMetadata();
   const issuedAtMs = time.nowMs();
-  const changes = [HOUR_MS / 2, HOUR_MS, 3 * HOUR_MS].flatMap((lifeMs, index) => {
+  const changes = [HOUR_MS / 2, HOUR_MS, 3 * HOUR_MS].flatMap((lifetimeMs, index) => {
     const owner = "User:alice";
-    const expiresAtMs = issuedAtMs + lifeMs;
+    const expiresAtMs = issuedAtMs + lifetimeMs;
     return issueToken(`t${index}`, {
       owner,
       requester: owner,

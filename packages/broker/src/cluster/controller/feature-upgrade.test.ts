@@ -39,9 +39,9 @@ describe("FeatureUpgrade", () => {
     expect(metadata.image.featureLevel).toBe(FEATURE_LEVEL);
   });
 
-  it.each([2, 3])("waits for node %i, registered or not, while it is offline", (away) => {
+  it.each([2, 3])("waits for node %i, registered or not, while it is offline", (offline) => {
     const { time, metadata, upgrade, levels } = setup({ 2: FEATURE_LEVEL, 3: FEATURE_LEVEL });
-    delete levels[away];
+    delete levels[offline];
     upgrade.start();
     time.advance(10_000);
     expect(metadata.proposed).toEqual([]);
@@ -58,10 +58,10 @@ describe("FeatureUpgrade", () => {
   it("retries a rejected proposal until it is stopped", () => {
     const { time, metadata, upgrade } = setup({ 2: FEATURE_LEVEL, 3: FEATURE_LEVEL });
     upgrade.start();
-    metadata.refuse(7);
+    metadata.reject(7);
     time.advance(1000);
     expect(metadata.proposed).toEqual([AGREEMENT]);
-    metadata.refuse(7);
+    metadata.reject(7);
     upgrade.stop();
     time.advance(10_000);
     expect(metadata.proposed).toEqual([]);

@@ -51,7 +51,7 @@ describe("LeaderBalance", () => {
     balance.start();
     time.advance(3 * INTERVAL_MS);
     expect(metadata.proposed).toHaveLength(1);
-    metadata.refuse(7);
+    metadata.reject(7);
     expect(logger.lines).toEqual(["warn preferred leader election failed"]);
     time.advance(INTERVAL_MS);
     expect(metadata.proposed).toHaveLength(1);

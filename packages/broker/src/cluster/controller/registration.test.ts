@@ -68,14 +68,14 @@ describe("register", () => {
     expect(metadata.proposed).toEqual([]);
     time.endTurn();
     const identity = { nodeId: 1, incarnation: "life", directoryId: "disk-1", rack: "r", endpoints: ENDPOINTS };
-    const said = {
+    const logged = {
       failed: [],
       stoppedIncarnation: null,
       directoryStarts: 3,
       minInsyncReplicas: 2,
       controller: CONTROLLER,
     };
-    expect(metadata.proposed).toEqual([{ kind: "registerNode", previousNodeEpoch: 0, ...identity, ...said }]);
+    expect(metadata.proposed).toEqual([{ kind: "registerNode", previousNodeEpoch: 0, ...identity, ...logged }]);
     expect(events).toEqual([]);
     metadata.commit();
     time.endTurn();
@@ -174,7 +174,7 @@ describe("register", () => {
     time.endTurn();
     let delayMs = retryDelayMsMin;
     for (let attempt = 0; attempt < 8; attempt++) {
-      metadata.refuse(errorCodes.REQUEST_TIMED_OUT);
+      metadata.reject(errorCodes.REQUEST_TIMED_OUT);
       time.advance(delayMs - 1);
       expect(metadata.proposed).toEqual([]);
       time.advance(1);
@@ -205,9 +205,9 @@ describe("register", () => {
     const { time, metadata, registration, events } = setup();
     registration.register(ENDPOINTS, () => events.push("registered"));
     time.endTurn();
-    const said = { incarnation: "life", minInsyncReplicas: 2, controller: CONTROLLER, directoryStarts: 3 };
-    metadata.change((cluster) => cluster.do(registerNode(1, said)));
-    metadata.refuse(errorCodes.REQUEST_TIMED_OUT);
+    const logged = { incarnation: "life", minInsyncReplicas: 2, controller: CONTROLLER, directoryStarts: 3 };
+    metadata.change((cluster) => cluster.do(registerNode(1, logged)));
+    metadata.reject(errorCodes.REQUEST_TIMED_OUT);
     time.advance(60_000);
     expect(events).toEqual(["registered"]);
     expect(metadata.proposed).toEqual([]);
@@ -334,7 +334,7 @@ describe("leave", () => {
     registration.register(ENDPOINTS, () => events.push("registered"));
     time.endTurn();
     for (let attempt = 0; attempt < 5; attempt++) {
-      metadata.refuse(errorCodes.REQUEST_TIMED_OUT);
+      metadata.reject(errorCodes.REQUEST_TIMED_OUT);
       time.advance(retryDelayMsMax);
     }
     metadata.commit();

@@ -211,8 +211,15 @@ export class Registration {
       const identity = { nodeId, incarnation, directoryId, previousNodeEpoch: node?.nodeEpoch ?? 0, endpoints, rack };
       const failed = this.#options.failedReplicas();
       const newerFields = supportsAllFields && { minInsyncReplicas, controller: this.#options.controller };
-      const place = machine !== undefined && { machine };
-      return { kind: "registerNode", ...identity, ...place, failed, ...this.#directoryState(node), ...newerFields };
+      const machineField = machine !== undefined && { machine };
+      return {
+        kind: "registerNode",
+        ...identity,
+        ...machineField,
+        failed,
+        ...this.#directoryState(node),
+        ...newerFields,
+      };
     }
     if (node === undefined || !own || node.fenced === (this.#desired.kind === "out")) return null;
     return { kind: this.#desired.kind === "out" ? "fenceNode" : "unfenceNode", nodeId, nodeEpoch: node.nodeEpoch };

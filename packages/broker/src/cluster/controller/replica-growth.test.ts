@@ -32,7 +32,7 @@ function setup(topic: Parameters<typeof createTopic>[0]) {
       cluster.do({ kind: "changeIsr", topicId: TOPIC_ID, partition, leader, leaderEpoch, partitionEpoch, isr });
     }
   };
-  return { metadata, cluster, logger, growth, look: check, catchUp };
+  return { metadata, cluster, logger, growth, check, catchUp };
 }
 
 function targets(command: MetadataCommand) {
@@ -44,7 +44,7 @@ const OFFSETS = { name: "__consumer_offsets" };
 
 describe("ReplicaGrowth", () => {
   it("adds replicas as nodes join, up to the desired replication factor", () => {
-    const { metadata, cluster, logger, look: check, catchUp } = setup(SMALL);
+    const { metadata, cluster, logger, check, catchUp } = setup(SMALL);
     expect(check()).toEqual([]);
     cluster.register(2);
     // Each of the two is to lead one of them.
@@ -67,7 +67,7 @@ describe("ReplicaGrowth", () => {
   });
 
   it("gives no machine a second replica of a partition", () => {
-    const { metadata, cluster, look: check, catchUp } = setup(SMALL);
+    const { metadata, cluster, check, catchUp } = setup(SMALL);
     for (const nodeId of [2, 3]) cluster.do(registerNode(nodeId, { machine: 1 }));
     expect(check()).toEqual([]);
     cluster.register(4);
@@ -81,7 +81,7 @@ describe("ReplicaGrowth", () => {
   });
 
   it("skips nodes that are down or whose disk is full", () => {
-    const { cluster, look: check } = setup(SMALL);
+    const { cluster, check } = setup(SMALL);
     cluster.register(2, 3, 4).fence(2);
     cluster.do({ kind: "setDiskFull", nodeId: 4, nodeEpoch: cluster.node(4).nodeEpoch, diskFull: true });
     expect(check()).toEqual([
@@ -93,8 +93,8 @@ describe("ReplicaGrowth", () => {
   it("ignores other topics, and a manually reassigned offsets topic", () => {
     const user = setup({});
     user.cluster.register(2, 3);
-    expect(user.look()).toEqual([]);
-    const { cluster, look: check } = setup(OFFSETS);
+    expect(user.check()).toEqual([]);
+    const { cluster, check } = setup(OFFSETS);
     cluster.register(2, 3);
     const reassignments = [{ topicId: TOPIC_ID, partition: 1, target: [1] }];
     cluster.do({ kind: "alterReassignments", reassignments, keepsReplicationFactor: false });
@@ -102,7 +102,7 @@ describe("ReplicaGrowth", () => {
   });
 
   it("waits for the required feature level", () => {
-    const { cluster, look: check } = setup(OFFSETS);
+    const { cluster, check } = setup(OFFSETS);
     const { image } = cluster;
     cluster.image = { ...image, featureLevel: LEVELS.keepsCopies };
     cluster.register(2, 3);
@@ -112,14 +112,14 @@ describe("ReplicaGrowth", () => {
   });
 
   it("retries a failed proposal, and does nothing once it is stopped", () => {
-    const { metadata, cluster, logger, growth, look: check } = setup(SMALL);
+    const { metadata, cluster, logger, growth, check } = setup(SMALL);
     cluster.register(2);
     check();
-    metadata.refuse(7);
+    metadata.reject(7);
     expect(logger.lines).toEqual(["warn adding replicas failed; retrying"]);
     expect(check()).toHaveLength(2);
     growth.stop();
-    metadata.refuse(7);
+    metadata.reject(7);
     expect(check()).toEqual([]);
   });
 });

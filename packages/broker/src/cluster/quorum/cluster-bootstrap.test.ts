@@ -22,7 +22,7 @@ const voters = new Map([1, 2, 3].map((node) => [node, at(node)]));
 const REQUEST: Introduction = {
   kind: "introduction",
   nodeId: 1,
-  directoryId: "folder",
+  directoryId: "directory",
   address: at(1),
   bootstraps: false,
   birth: 0,
@@ -45,7 +45,7 @@ function asked(rejection: string | null): (readonly number[])[] {
     },
     network: {
       ask: ({ port: nodeId }, request, done) => {
-        expect(oldRequest.decode(request, 0, 1)).toMatchObject({ nodeId: 1, directoryId: "folder" });
+        expect(oldRequest.decode(request, 0, 1)).toMatchObject({ nodeId: 1, directoryId: "directory" });
         scheduler.complete(() => done(oldResponse.encode({ rejection, nodeId, nodes: [] }, 0)));
       },
     },
@@ -70,7 +70,7 @@ it("round-trips its request and decodes the requests of older nodes", () => {
     ...REQUEST,
     bootstraps: true,
   });
-  const old = oldRequest.encode({ nodeId: 1, directoryId: "folder", ...at(1) }, 0);
+  const old = oldRequest.encode({ nodeId: 1, directoryId: "directory", ...at(1) }, 0);
   const read = { ...REQUEST, incarnation: 0, directoryStarts: 0 };
   expect(decodePeerRequest(Uint8Array.from([1, ...old]))).toEqual(read);
 });

@@ -32,7 +32,7 @@ const DECIDED_INTERVAL_MS = 1000;
 /** Time for the other voters to decide too, so that the first can campaign without waiting for an election timeout. */
 const CAMPAIGN_AFTER_MS = 50;
 /** Shorter waits are not logged. */
-const SILENT_MS = 1000;
+const LOG_WAIT_AFTER_MS = 1000;
 
 export interface ClusterBootstrapOptions {
   readonly introduction: () => Introduction;
@@ -126,8 +126,8 @@ export class ClusterBootstrap {
   }
 
   #decide(): void {
-    const knowing = this.#others.filter((node) => this.#responses.get(node) === "closed");
-    if (knowing.length > 0) return this.#join(knowing);
+    const clusterNodes = this.#others.filter((node) => this.#responses.get(node) === "closed");
+    if (clusterNodes.length > 0) return this.#join(clusterNodes);
     if (this.#decision === "bootstraps") return;
     const silent = this.#silent();
     const { clock, voters } = this.#options;
@@ -158,17 +158,16 @@ export class ClusterBootstrap {
     if (this.#decision === "bootstraps" && loop.status().lastIndex === 0) loop.campaign();
   }
 
-  #join(knowing: readonly NodeId[]): void {
+  #join(clusterNodes: readonly NodeId[]): void {
     const { loop, logger } = this.#options;
     if (this.#decision === "joins") return;
     if (!loop.setInitialVoters([])) return this.stop();
     this.#decision = "joins";
     SIMULATION: globalThis.chronikSometimes?.("an initial voter that lost its disk does not bootstrap");
-    const who = `${nodesText(knowing)} ${knowing.length === 1 ? "knows" : "know"}`;
     logger.warn(
-      `this data directory is empty, and ${who} a cluster to which this node belonged with another data ` +
-        "directory: it waits to join that cluster again",
-      { nodes: knowing },
+      `this data directory is empty, but according to ${nodesText(clusterNodes)}, this node belonged to a cluster with ` +
+        "another data directory: it waits to join that cluster again",
+      { nodes: clusterNodes },
     );
   }
 
@@ -178,7 +177,7 @@ export class ClusterBootstrap {
 
   #logMissingVoters(): void {
     const { clock, logger } = this.#options;
-    if (this.#decision !== "undecided" || clock.monotonicMs() - this.#startedMs < SILENT_MS) return;
+    if (this.#decision !== "undecided" || clock.monotonicMs() - this.#startedMs < LOG_WAIT_AFTER_MS) return;
     const missing = [
       ...this.#silent().filter((node) => !this.#starting.has(node)),
       ...Array.from(this.#starting, (node) => `${node} (starting)`),

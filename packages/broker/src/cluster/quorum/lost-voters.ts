@@ -3,8 +3,8 @@ import type { Logger } from "../../ports.ts";
 import { nodesText } from "./cluster-bootstrap.ts";
 
 /**
- * Logs an error when so many voters have returned with empty data directories that the rest are not a majority. They
- * cannot be readmitted then, and an operator must decide whether to continue without their data.
+ * Logs an error if voters have returned with empty data directories and the rest are not a majority. No leader can
+ * readmit them, so an operator must decide whether to continue without their data.
  */
 export class LostVoters {
   readonly #lost = new Set<NodeId>();

@@ -52,7 +52,7 @@ export function nextStep(view: QuorumView): QuorumStep | null {
   const initialVoters = votersWithoutDirectoryId(view);
   if (initialVoters.length > 0) {
     const what = `the directory ids of nodes ${initialVoters.map(({ node }) => node).join(", ")} are stored`;
-    return { kind: "change", changes: initialVoters, what, why: "they are the first voters of the cluster" };
+    return { kind: "change", changes: initialVoters, what, why: "they are the initial voters" };
   }
   for (const node of members) {
     const step = stepOfMember(view, node);
@@ -61,7 +61,7 @@ export function nextStep(view: QuorumView): QuorumStep | null {
   for (const [node, directoryId] of view.connected) {
     if (members.includes(node) || isRemoved(view.image, { nodeId: node, directoryId })) continue;
     const what = `node ${node} becomes a learner`;
-    return change({ kind: "addLearner", node, identity: directoryId }, what, "it wants to join");
+    return change({ kind: "addLearner", node, identity: directoryId }, what, "it requested to join");
   }
   return null;
 }
@@ -84,8 +84,8 @@ function change(only: MemberChange, what: string, why: string): QuorumStep {
 /** Whether the responsive voters would form a majority without this node. */
 export function canSpare({ self, raft }: Pick<QuorumView, "self" | "raft">, node: NodeId): boolean {
   const others = raft.configuration.voters.filter((voter) => voter !== node);
-  const answering = others.filter((voter) => voter === self || raft.peers.get(voter)?.recentActive === true);
-  return 2 * answering.length > others.length;
+  const responsive = others.filter((voter) => voter === self || raft.peers.get(voter)?.recentActive === true);
+  return 2 * responsive.length > others.length;
 }
 
 function stepOfMember(view: QuorumView, node: NodeId): QuorumStep | null {
@@ -106,7 +106,7 @@ function stepOfMember(view: QuorumView, node: NodeId): QuorumStep | null {
     presentDirectory === directory &&
     desired.directoryId !== directory
   ) {
-    return toVoteAgain(node, directory, "it was a voter with its earlier data directory");
+    return toVoteAgain(node, directory, "it was a voter with its previous data directory");
   }
   if (isVoter(raft.configuration, node) || image.nodes.has(node) || presentDirectory !== undefined) return null;
   return view.unregisteredMs(node) < GIVE_UP_MS ? null : removal(view, node, "it disconnected without registering");

@@ -70,7 +70,7 @@ export class OtherCluster {
     const nodes = [...this.#nodes.keys()].sort((a, b) => a - b);
     logger.error(
       `two clusters have the id ${clusterId} but were bootstrapped separately: this node is in one, ` +
-        `${nodesText(nodes)} in the other. They do not mix, and nothing is deleted. To keep the data of one, ` +
+        `${nodesText(nodes)} in the other. They stay separate, and no data is deleted. To keep the data of one, ` +
         "stop the nodes of the other; if the remaining nodes are not a majority, run chronik member recover on " +
         "one of them; then start the others with empty data directories",
       { nodes },

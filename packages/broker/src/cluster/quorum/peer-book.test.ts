@@ -12,17 +12,17 @@ const members = (voters: number[], learners: number[] = []): Configuration => {
 
 let time: VirtualTime;
 let cluster: TestCluster;
-let told: string[];
+let notified: string[];
 let book: PeerBook;
 let connected: Map<number, number>;
 
 beforeEach(() => {
   time = new VirtualTime();
   cluster = new TestCluster();
-  told = [];
+  notified = [];
   const voters = new Map([1, 2, 3].map((node) => [node, at(`static${node}`)]));
   const setPeers = (peers: ReadonlyMap<number, Address>) => {
-    told.push(Array.from(peers, ([node, { host }]) => `${node}@${host}`).join(" "));
+    notified.push(Array.from(peers, ([node, { host }]) => `${node}@${host}`).join(" "));
   };
   connected = new Map();
   const connectedIncarnation = (node: number) => connected.get(node);
@@ -39,7 +39,7 @@ beforeEach(() => {
 describe("the peers passed to the network", () => {
   it("include the other members at their configured addresses, set only once", () => {
     for (let turn = 0; turn < 3; turn++) book.update(members([1, 2, 3]), cluster.image);
-    expect(told).toEqual(["2@static2 3@static3"]);
+    expect(notified).toEqual(["2@static2 3@static3"]);
   });
 
   it("use the address in an introduction, also after the node has registered with it", () => {
@@ -49,7 +49,7 @@ describe("the peers passed to the network", () => {
     cluster.do(registerNode(3, { controller: at("introduced3") }));
     book.introduced(2, at("moved2"));
     book.update(members([1, 2, 3]), cluster.image);
-    expect(told).toEqual(["2@static2 3@introduced3", "2@moved2 3@introduced3"]);
+    expect(notified).toEqual(["2@static2 3@introduced3", "2@moved2 3@introduced3"]);
   });
 
   it("keep the last address of a member that is no longer registered", () => {
@@ -59,7 +59,7 @@ describe("the peers passed to the network", () => {
     cluster.do({ kind: "unregisterNode", nodeId: 4, nodeEpoch: cluster.node(4).nodeEpoch });
     book.update(members([2, 4]), cluster.image);
     book.update(members([2]), cluster.image);
-    expect(told).toEqual(["2@static2 4@four", "2@static2"]);
+    expect(notified).toEqual(["2@static2 4@four", "2@static2"]);
   });
 
   it("include a joining node until its introduction expires", () => {
@@ -68,7 +68,7 @@ describe("the peers passed to the network", () => {
     time.advance(10_001);
     book.update(members([1, 2], [4]), cluster.image);
     book.update(members([1, 2]), cluster.image);
-    expect(told).toEqual(["2@static2 4@four", "2@static2"]);
+    expect(notified).toEqual(["2@static2 4@four", "2@static2"]);
   });
 
   it("include nodes that admitted this one, even if its log lacks them, until they are removed", () => {
@@ -79,7 +79,7 @@ describe("the peers passed to the network", () => {
     cluster.register(2, 5);
     cluster.do({ kind: "unregisterNode", nodeId: 5, nodeEpoch: cluster.node(5).nodeEpoch });
     book.update(members([1, 2]), cluster.image);
-    expect(told).toEqual(["2@static2 5@heard5", "2@static2"]);
+    expect(notified).toEqual(["2@static2 5@heard5", "2@static2"]);
   });
 });
 
@@ -91,7 +91,7 @@ describe("a registered address", () => {
   it("does not override the configured address", () => {
     cluster.do(registerNode(2, { controller: at("stored2") }));
     update();
-    expect(told).toEqual(["2@static2 3@static3"]);
+    expect(notified).toEqual(["2@static2 3@static3"]);
     expect(unconfirmed()).toEqual([2]);
   });
 
@@ -103,7 +103,7 @@ describe("a registered address", () => {
     update();
     connected.clear();
     update();
-    expect(told).toEqual(["2@static2 3@static3", "2@moved2 3@static3"]);
+    expect(notified).toEqual(["2@static2 3@static3", "2@moved2 3@static3"]);
   });
 
   it("overrides the configured address once a peer reports the same address", () => {
@@ -112,7 +112,7 @@ describe("a registered address", () => {
     update();
     book.onAdmitted(2, new Map([[3, at("moved3")]]));
     update();
-    expect(told).toEqual(["2@static2 3@static3", "2@static2 3@moved3"]);
+    expect(notified).toEqual(["2@static2 3@static3", "2@static2 3@moved3"]);
   });
 
   it("overrides the introduction of a duplicate when the registered process connects", () => {
@@ -121,7 +121,7 @@ describe("a registered address", () => {
     update();
     connected.set(2, 0x2a);
     update();
-    expect(told).toEqual(["2@duplicate2 3@static3", "2@static2 3@static3"]);
+    expect(notified).toEqual(["2@duplicate2 3@static3", "2@static2 3@static3"]);
   });
 
   it("of a node that is not configured is ignored after this node has moved, until it is confirmed", () => {
@@ -139,7 +139,7 @@ describe("a registered address", () => {
     expect(unconfirmed()).toEqual([4]);
     book.onAdmitted(2, new Map([[4, at("stored4")]]));
     update();
-    expect(told).toEqual(["2@static2 3@static3", "2@static2 3@static3 4@stored4"]);
+    expect(notified).toEqual(["2@static2 3@static3", "2@static2 3@static3 4@stored4"]);
     expect(unconfirmed()).toEqual([]);
   });
 });

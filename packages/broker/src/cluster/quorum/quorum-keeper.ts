@@ -55,9 +55,14 @@ export class QuorumKeeper {
     this.#unregisteredSinceMs.clear();
   }
 
-  /** Leaves the slow single-node interval. */
+  /** Switches from the slow single-node check interval back to the normal one. */
   onPeerConnected(): void {
     if (this.#isAlone) this.start();
+  }
+
+  /** @deprecated Use `onPeerConnected`. */
+  somebodyCame(): void {
+    this.onPeerConnected();
   }
 
   #schedule(delayMs: number): void {

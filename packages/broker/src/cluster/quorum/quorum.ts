@@ -223,7 +223,7 @@ export class Quorum {
     const nodes = this.#book.unconfirmed(this.#init.metadata.image).map(({ nodeId }) => nodeId);
     if (!this.#book.hasMoved || nodes.length === 0) return;
     this.#init.ports.logger.warn(
-      "the address of this node has changed, so it ignores the stored addresses of other nodes and looks for them " +
+      "the address of this node has changed, so it ignores the stored addresses of other nodes and discovers them " +
         "through controller.quorum.voters and controller.quorum.bootstrap.servers",
       { nodes },
     );
@@ -242,11 +242,11 @@ export class Quorum {
       return false;
     }
     const leads = LEADER_MESSAGES.includes(kind) && birth !== 0 && birth === this.#otherCluster.birth;
-    const heard = this.#isMember(node, leads);
-    if (!heard) {
+    const isAccepted = this.#isMember(node, leads);
+    if (!isAccepted) {
       SIMULATION: globalThis.chronikSometimes?.("a node with another data directory is ignored");
     }
-    return heard;
+    return isAccepted;
   }
 
   /** Whether the node presents the member's data directory, or leads the cluster with another one. */

@@ -108,17 +108,17 @@ export class StaleStateCheck {
     if (!hasCrashed || others.length === 0) return;
     const nowMs = clock.monotonicMs();
     const hasWaited = nowMs - this.#startedMs >= SILENCE_MS_MAX;
-    const heard = others.flatMap((node) => {
+    const received = others.flatMap((node) => {
       const response = this.#responses.get(node);
       if (response === undefined || nowMs - response.atMs >= SILENCE_MS_MAX) return [];
       return hasWaited && !isHeard(node) ? [] : [response];
     });
-    const isKnown = heard.length === others.length || hasWaited;
+    const isKnown = received.length === others.length || hasWaited;
     const { term, leader } = loop.basicStatus();
     // A leader elected in the meantime had a majority and will send the missing entries.
     if (leader !== NO_NODE && !isKnown) return;
-    const least = isKnown ? heard.reduce<LogEnd>(further, { lastTerm: 0, lastIndex: 0 }) : null;
-    loop.setCaution({ least, term: Math.max(term, ...heard.map((response) => response.term)) });
+    const least = isKnown ? received.reduce<LogEnd>(further, { lastTerm: 0, lastIndex: 0 }) : null;
+    loop.setCaution({ least, term: Math.max(term, ...received.map((response) => response.term)) });
   }
 }
 

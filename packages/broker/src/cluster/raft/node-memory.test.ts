@@ -13,7 +13,7 @@ function world() {
   const warnings: string[] = [];
   const silent = () => undefined;
   const logger: Logger = { debug: silent, info: silent, warn: (message) => warnings.push(message), error: silent };
-  const open = (directoryId = "disk") => new NodeMemory({ disk, dataFolder: DIRECTORY, directoryId, logger });
+  const open = (directoryId = "disk") => new NodeMemory({ disk, dataDir: DIRECTORY, directoryId, logger });
   return { scheduler, disk, warnings, open };
 }
 

@@ -5,7 +5,7 @@
  * The file is small and overwritten in place, so it works on a full disk. It has two slots that are written
  * alternately, and each slot holds its record twice so that torn writes are detected.
  *
- * Invariant: the recorded Raft state was already durable in the log, so a shorter log has lost its end.
+ * Invariant: the recorded Raft state was already durable in the log, so a shorter log was truncated.
  */
 import type { LogReader } from "@chronik/raft-core";
 import type { Disk, DiskFile } from "@chronik/wal";
@@ -28,7 +28,7 @@ interface NodeRecord extends RaftMemory {
 
 export interface NodeMemoryInit {
   readonly disk: Disk;
-  readonly dataFolder: string;
+  readonly dataDir: string;
   /** A record with another directory id is ignored. */
   readonly directoryId: string;
   readonly logger: Logger;
@@ -55,8 +55,8 @@ export class NodeMemory {
    * Reads the file and durably counts this start. Synchronous, for startup. On a full disk the node runs without the
    * file.
    */
-  constructor({ disk, dataFolder, directoryId, logger }: NodeMemoryInit) {
-    const path = `${dataFolder}/${FILE}`;
+  constructor({ disk, dataDir, directoryId, logger }: NodeMemoryInit) {
+    const path = `${dataDir}/${FILE}`;
     this.#logger = logger;
     this.#directoryId = directoryId;
     const known = disk.exists(path) ? read(disk, path) : null;
@@ -68,7 +68,7 @@ export class NodeMemory {
       this.#file = disk.open(path, isNew ? "create" : "open");
       this.#write(this.raft ?? NOTHING, { fillsAll: isNew });
       this.#file.datasyncNow();
-      if (isNew) disk.syncFolderNow(dataFolder);
+      if (isNew) disk.syncFolderNow(dataDir);
     } catch (error) {
       this.#giveUp(error as Error);
     }

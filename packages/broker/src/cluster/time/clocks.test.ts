@@ -43,7 +43,7 @@ function cluster(ownSkewMs: number, ...others: (number | null)[]) {
   /** The error of the node's effective time, and whether retention may rely on it. */
   const state = () => [clock.nowMs() - TRUE_MS - turns.nowMs, clock.isTrusted];
   const logged = () => logger.lines.splice(0).map(({ level, message }) => `${level}: ${message}`);
-  return { turns, skews, members, clock, state, said: logged };
+  return { turns, skews, members, clock, state, observed: logged };
 }
 
 describe("a node whose clock differs from most others' by more than a minute", () => {
@@ -52,7 +52,7 @@ describe("a node whose clock differs from most others' by more than a minute", (
     [-400 * DAY_MS, "400 days behind"],
     [90_000, "90 seconds ahead of"],
   ])("uses their time, deletes nothing, and logs once: %i ms", (skewMs, difference) => {
-    const { turns, skews, state, said: logged } = cluster(skewMs, 0, 0);
+    const { turns, skews, state, observed: logged } = cluster(skewMs, 0, 0);
     expect(state()).toEqual([0, false]);
     expect(logged()).toEqual([expect.stringContaining(`error: the clock of this machine is wrong: ${difference}`)]);
     turns.advance(HOUR_MS);
@@ -71,7 +71,7 @@ describe("a node whose clock differs from most others' by more than a minute", (
   });
 
   it("is not logged repeatedly when the difference hovers around a minute", () => {
-    const { turns, skews, said: logged } = cluster(60_100, 0, 0);
+    const { turns, skews, observed: logged } = cluster(60_100, 0, 0);
     expect(logged()).toHaveLength(1);
     for (let poll = 0; poll < 10; poll++) {
       skews[0] = poll % 2 === 0 ? 59_900 : 60_100;
@@ -81,20 +81,20 @@ describe("a node whose clock differs from most others' by more than a minute", (
   });
 });
 
-it("trusts a clock that most others agree with, whatever the rest say", () => {
+it("trusts a clock that most others agree with, regardless of the rest", () => {
   for (const others of [
     [0, 400 * DAY_MS],
     [null, 30_000],
     [400 * DAY_MS, 0, -400 * DAY_MS, 0],
   ]) {
-    const { state, said: logged } = cluster(0, ...others);
+    const { state, observed: logged } = cluster(0, ...others);
     expect(state()).toEqual([0, true]);
     expect(logged()).toEqual([]);
   }
 });
 
 it("follows the majority when all their clocks are corrected", () => {
-  const { turns, skews, state, said: logged } = cluster(0, 0, 0);
+  const { turns, skews, state, observed: logged } = cluster(0, 0, 0);
   skews.fill(-DAY_MS);
   turns.advance(60_000);
   expect(state()).toEqual([-DAY_MS, true]);
@@ -107,7 +107,7 @@ describe("without an agreeing majority", () => {
       [0, -400 * DAY_MS],
       [-400 * DAY_MS, 0],
     ] as const) {
-      const { turns, skews, state, said: logged } = cluster(own, other);
+      const { turns, skews, state, observed: logged } = cluster(own, other);
       turns.advance(HOUR_MS);
       expect(state()).toEqual([0, false]);
       expect(logged()).toEqual([expect.stringContaining("error: the clocks of the nodes differ")]);
@@ -118,7 +118,7 @@ describe("without an agreeing majority", () => {
   });
 
   it("a node keeps the last agreed time when another returns with a wrong clock", () => {
-    const { turns, skews, state, said: logged } = cluster(0, 0);
+    const { turns, skews, state, observed: logged } = cluster(0, 0);
     skews[1] = 400 * DAY_MS;
     turns.advance(HOUR_MS);
     expect(state()).toEqual([0, true]);

@@ -29,7 +29,7 @@ function setup({ coordinator = 2 } = {}) {
   const partitions = new TransactionPartitions({ self: 1, image, local: world.transactions, peers: world.peers });
   const results: unknown[] = [];
   const add = (changed: Partial<AddPartitionsRequest> = {}) =>
-    partitions.addPartitions(request(changed), (said) => void results.push(said));
+    partitions.addPartitions(request(changed), (observed) => void results.push(observed));
   return { world, asked, errors, add, results };
 }
 

@@ -17,17 +17,17 @@ describe("consumer protocol groups keep their invariants", () => {
 
 test("the runs above covered the intended scenarios", () => {
   expect([...reached].sort()).toEqual([
-    "answer lost",
     "commit acknowledged",
     "commit in doubt",
-    "commit refused",
+    "commit rejected",
     "fenced",
     "instance id not released",
     "left",
-    "left for a while",
-    "partitions given up",
+    "left temporarily",
+    "partitions revoked",
     "removed by an operator",
     "removed without knowing",
-    "told by a leader that was none",
+    "response from a deposed leader",
+    "response lost",
   ]);
 });

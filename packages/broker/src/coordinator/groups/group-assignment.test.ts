@@ -100,7 +100,7 @@ test("a member omitted from the assignment gets an empty one", () => {
     b <- b-2 joined generation 1, leader a-1, consumer/range
     = CompletingRebalance 1
     > sync b
-    > sync a a:x stranger:y
+    > sync a a:x unknown:y
     log <- generation 1, leader a-1, [a-1:x b-2:]
     > store
     a <- assigned [x]

@@ -176,7 +176,7 @@ describe("loading", () => {
     const at = bench.lead(0);
     expect([at.describe("a"), at.describe("b")]).toEqual([errorCodes.NOT_COORDINATOR, errorCodes.GROUP_ID_NOT_FOUND]);
     const failure = bench.logger.lines.find(({ level }) => level === "error");
-    expect(failure?.fields).toMatchObject({ partition: 1, reason: "the disk is gone" });
+    expect(failure?.fields).toMatchObject({ partition: 1, reason: "the disk has failed" });
   });
 
   test("a corrupt record makes its partition's groups unavailable", () => {

@@ -135,7 +135,7 @@ test("an empty group survives a coordinator failover", () => {
     a <- assigned [x]
     = Stable 1
     > leave a
-    log <- generation 2, leader nobody, []
+    log <- generation 2, leader none, []
     a <- leave ok
     = Empty 2
     > store

@@ -103,7 +103,7 @@ test("only an empty group accepts commits from non-members", () => {
     > commit -
     - <- commit UNKNOWN_MEMBER_ID
     > leave a
-    log <- generation 2, leader nobody, []
+    log <- generation 2, leader none, []
     a <- leave ok
     = Empty 2
     > commit -

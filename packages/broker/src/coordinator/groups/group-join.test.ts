@@ -181,7 +181,7 @@ test("requests from unknown members are rejected", () => {
     > commit x gen=1
     x <- commit UNKNOWN_MEMBER_ID
     > leave x y a
-    log <- generation 2, leader nobody, []
+    log <- generation 2, leader none, []
     x <- leave UNKNOWN_MEMBER_ID
     y <- leave UNKNOWN_MEMBER_ID
     a <- leave ok

@@ -16,7 +16,7 @@ test("the group becomes empty when its last member leaves, and generations keep 
     a <- assigned [x]
     = Stable 1
     > leave a
-    log <- generation 2, leader nobody, []
+    log <- generation 2, leader none, []
     a <- leave ok
     = Empty 2
     > store
@@ -41,7 +41,7 @@ test("a group becomes empty even if that cannot be stored", () => {
     a <- a-1 joined generation 1, leader a-1, consumer/range, members a-1
     = CompletingRebalance 1
     > leave a
-    log <- generation 2, leader nobody, []
+    log <- generation 2, leader none, []
     a <- leave ok
     = Empty 2
     > store 15

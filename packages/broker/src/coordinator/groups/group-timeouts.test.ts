@@ -130,7 +130,7 @@ test("a commit renews the session", () => {
     a <- commit ok
     > wait 10000
     at 28000
-    log <- generation 2, leader nobody, []
+    log <- generation 2, leader none, []
     = Empty 2
     `,
     { initialRebalanceDelayMs: 0 },

@@ -279,7 +279,7 @@ export class Group {
     }
     this.#members.update(member, request);
     this.#members.awaitJoin(member, respond);
-    this.#rebalance.beginOrComplete(because(leaderAgain ? "the leader joins again" : "a member joins again", request));
+    this.#rebalance.beginOrComplete(because(leaderAgain ? "the leader rejoins" : "a member rejoins", request));
   }
 
   /** Replaces a restarted static member (KIP-345). If nothing else changes, there is no rebalance. */

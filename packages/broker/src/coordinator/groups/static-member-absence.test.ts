@@ -62,7 +62,7 @@ test("if no static member rejoins, the rebalance lasts until their sessions expi
     > wait 7000
     > wait 13000
     at 20000
-    log <- generation 2, leader nobody, []
+    log <- generation 2, leader none, []
     = Empty 2
     `,
     { initialRebalanceDelayMs: 0 },

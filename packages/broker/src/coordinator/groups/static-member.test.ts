@@ -65,7 +65,7 @@ test("a restart fences the old process without a rebalance", () => {
   );
 });
 
-test("a leader that does not support skipAssignment is told that another member leads", () => {
+test("a leader that does not support skipAssignment receives another member as the leader", () => {
   expectTranscript(
     `
     > join a static=one

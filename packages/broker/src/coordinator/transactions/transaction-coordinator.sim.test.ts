@@ -18,12 +18,12 @@ test("the runs above covered the intended scenarios", () => {
   expect([...reached].sort()).toEqual([
     "aborted",
     "another producer id",
-    "answer was lost",
     "committed",
+    "continued after an error",
     "fenced",
     "loaded while a transaction ends",
     "record in doubt",
-    "took too long",
-    "went on after an error",
+    "response was lost",
+    "timed out",
   ]);
 });

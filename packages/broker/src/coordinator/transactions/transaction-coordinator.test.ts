@@ -259,14 +259,14 @@ it.each([
   }
   const partitions = [{ topic: "t", partition: 0 }];
   const verify = () => {
-    let answer: readonly string[] = [];
+    let errorNames: readonly string[] = [];
     const identity = isKnown ? client.identity : { producerId: 7, producerEpoch: 0 };
     const request = { transactionalId: "x", transactionVersion: 1, verifyOnly: true, ...identity, partitions };
     client.at.addPartitions(request, (errors) => {
-      answer = errors.map((error) => errorInfo(error)!.name);
+      errorNames = errors.map((error) => errorInfo(error)!.name);
     });
     bench.turns.endTurn();
-    return answer;
+    return errorNames;
   };
   expect(verify()).toEqual([rejection]);
   bench.log.failures.push(errorCodes.NOT_LEADER_OR_FOLLOWER);

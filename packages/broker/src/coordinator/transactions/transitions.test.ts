@@ -156,7 +156,7 @@ describe("AddPartitionsToTxn", () => {
     ["another epoch", ongoing({ producerEpoch: 4 }), {}, "PRODUCER_FENCED"],
     ["an ending transaction", ongoing({ status: "PrepareCommit", producerEpoch: 4 }), {}, "CONCURRENT_TRANSACTIONS"],
     ["an in-flight record", ongoing({ producerId: 8 }), { busy: true }, "CONCURRENT_TRANSACTIONS"],
-  ])("refuses %s", (_, current, rest, outcome) => {
+  ])("rejects %s", (_, current, rest, outcome) => {
     expect(summarize(decideAdd(request, situation(current, rest)))).toBe(outcome);
   });
 

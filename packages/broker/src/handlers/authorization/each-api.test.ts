@@ -53,13 +53,13 @@ function prefixed(acl: Acl): Acl {
 }
 
 /** Returns what reaches the handler and what the client receives. */
-function outcome({ api, version = api.versionMax, request, says }: Case, authorizer: Authorizer) {
+function outcome({ api, version = api.versionMax, request, handlerResponse }: Case, authorizer: Authorizer) {
   const requests: unknown[] = [];
   const handler: Handler = {
     api,
     handle(body, _context, respond) {
       requests.push(body);
-      respond(says ?? {});
+      respond(handlerResponse ?? {});
     },
   };
   const clock = { monotonicMs: () => 0, nowMs: () => 0 };

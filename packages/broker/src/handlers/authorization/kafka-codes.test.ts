@@ -49,8 +49,8 @@ describe("clients get the same error codes as from Apache Kafka", () => {
     const { api, version = api.versionMax, request } = cases.get(title)!;
     const outcomes = SETTINGS.map((setting) => {
       prepare(aclsFor(setting, cases.get(title)!));
-      const answer = client.ask(api as AnyApi, request as RequestInputOf<AnyApi>, { version });
-      return [setting, outcomeOf(answer)];
+      const response = client.ask(api as AnyApi, request as RequestInputOf<AnyApi>, { version });
+      return [setting, outcomeOf(response)];
     });
     expect(Object.fromEntries(outcomes)).toEqual(codes);
   });

@@ -38,14 +38,14 @@ it("each API has a rule, and each rule has a test case", () => {
 });
 
 describe("the handler gets the allowed items, and the client gets Kafka's errors for the rest", () => {
-  it.each(cases)("$title", ({ api, version, request, handled, says, response: expected, ...one }) => {
+  it.each(cases)("$title", ({ api, version, request, handled, handlerResponse, response: expected, ...one }) => {
     world.denied = one.denied;
     const requests: unknown[] = [];
     const handler: Handler = {
       api,
       handle(body, _context, respond) {
         requests.push(body);
-        respond(says ?? {});
+        respond(handlerResponse ?? {});
       },
     };
     const services = {
@@ -64,7 +64,7 @@ describe("the handler gets the allowed items, and the client gets Kafka's errors
 });
 
 describe("a node reveals and changes nothing that is not allowed", () => {
-  const real = cases.filter(({ api, says }) => handlers.has(api.key) && says === undefined);
+  const real = cases.filter(({ api, handlerResponse }) => handlers.has(api.key) && handlerResponse === undefined);
   it.each(real)("$title", ({ api, version, request, response: expected, ...one }) => {
     world.denied = one.denied;
     const topic = metadata.image.topics.get(SECRET_ID);

@@ -52,7 +52,7 @@ it.each([
   ["min.insync.replicas of one node", 1, "min.insync.replicas", errorCodes.INVALID_CONFIG],
   ["unclean.leader.election.enable of one node", 1, "unclean.leader.election.enable", errorCodes.INVALID_CONFIG],
   ["an invalid value of an election setting", ALL_NODES, "unclean.leader.election.enable", errorCodes.INVALID_CONFIG],
-])("refuses %s", (_, nodeId, name, error) => expect(set(nodeId, name, "2")).toMatchObject({ error }));
+])("rejects %s", (_, nodeId, name, error) => expect(set(nodeId, name, "2")).toMatchObject({ error }));
 
 describe("min.insync.replicas of all nodes", () => {
   it("overrides the leader's own value, and clears an ELR that is no longer needed", () => {

@@ -98,7 +98,7 @@ describe("alterTopicConfigs", () => {
         ["bad", "set", "1"],
       ]),
     ],
-  ])("refuses %s", (_, error, command) => {
+  ])("rejects %s", (_, error, command) => {
     const cluster = withConfigs({ a: "1" });
     const { topics } = cluster.image;
     const result = cluster.apply(command);

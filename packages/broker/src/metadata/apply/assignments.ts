@@ -81,7 +81,7 @@ function validateFactor(
   if (replicationFactor <= (featureLevel >= LEVELS.accidents ? nodes.size : liveCount)) return null;
   const known = `${nodes.size} registered, ${liveCount} of them up`;
   return (
-    `replication factor ${replicationFactor} needs as many nodes, and there are ${known}; start more nodes, ` +
+    `replication factor ${replicationFactor} exceeds the number of nodes, ${known}; start more nodes, ` +
     "or ask for fewer replicas"
   );
 }

@@ -62,7 +62,7 @@ describe("changeIsr", () => {
     ["a duplicate member", errorCodes.INVALID_REQUEST, [1, 1], {}],
     ["a member that is not a replica", errorCodes.INELIGIBLE_REPLICA, [1, 4], {}],
     ["a member that is not registered", errorCodes.INELIGIBLE_REPLICA, [1, 9], {}],
-  ])("refuses %s", (_, error, isr, overrides) => {
+  ])("rejects %s", (_, error, isr, overrides) => {
     const image = cluster();
     const { topics } = image.image;
     expect(image.apply(changeIsr(image, isr, overrides)).error).toBe(error);

@@ -13,15 +13,15 @@ import { type Outcome, reject } from "./outcome.ts";
  */
 export function applyChangeIsr(image: MetadataImage, command: ChangeIsr): Outcome {
   const { image: changed, result } = applyChangeIsrs(image, { changes: [command] });
-  const [refused] = result.refused ?? [];
-  return refused === undefined ? { image: changed, result } : reject(image, refused.error, refused.message);
+  const [rejection] = result.refused ?? [];
+  return rejection === undefined ? { image: changed, result } : reject(image, rejection.error, rejection.message);
 }
 
 /** Applies several ISR changes independently. */
 export function applyChangeIsrs(image: MetadataImage, { changes }: Pick<ChangeIsrs, "changes">): Outcome {
   return changeEach(image, changes, (partition, change, configs) => {
-    const refused = validateChange(image, partition, change);
-    if (refused !== null) return refused;
+    const rejection = validateChange(image, partition, change);
+    if (rejection !== null) return rejection;
     const members = new Set(change.isr.map((member) => member.nodeId));
     const isr = partition.replicas.filter((nodeId) => members.has(nodeId));
     // A replica that caught up in this epoch, which began when it was marked failed, has a new log.

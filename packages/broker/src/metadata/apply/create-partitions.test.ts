@@ -64,7 +64,7 @@ describe("createPartitions", () => {
         ],
       },
     ],
-  ])("refuses %s", (_, error, overrides) => {
+  ])("rejects %s", (_, error, overrides) => {
     const cluster = withTwoPartitions();
     const { topics } = cluster.image;
     const result = cluster.apply(grow(overrides));
@@ -90,7 +90,7 @@ describe("createPartitions", () => {
     expect(cluster.apply(grow({})).error).toBe(errorCodes.INVALID_REPLICATION_FACTOR);
   });
 
-  it("lets new partitions grow with those of a topic that lacks nodes", () => {
+  it("lets new partitions grow with those of an under-replicated topic", () => {
     const cluster = new TestCluster().register(1);
     cluster.do(createTopic({ replicationFactor: 3, replicationFactorMin: 1 }));
     cluster.do(grow({ partitionCount: 2 }));

@@ -11,7 +11,7 @@ import { targetReplicas } from "./reassignment.ts";
 export function applyCreatePartitions(image: MetadataImage, command: CreatePartitions): Outcome {
   const topic = image.topics.get(command.topicId);
   if (topic === undefined) return reject(image, errorCodes.UNKNOWN_TOPIC_ID, `no topic with id ${command.topicId}`);
-  const placement = place(image, topic, command);
+  const placement = placeReplicas(image, topic, command);
   if ("error" in placement) return reject(image, placement.error, placement.message);
   const first = topic.partitions.length;
   const { replicasWanted } = topic.partitions[0]!;
@@ -23,7 +23,7 @@ export function applyCreatePartitions(image: MetadataImage, command: CreateParti
   return accept({ ...image, topics: image.topics.with(topic.topicId, grown) });
 }
 
-function place(image: MetadataImage, { partitions }: TopicImage, command: CreatePartitions): Placement {
+function placeReplicas(image: MetadataImage, { partitions }: TopicImage, command: CreatePartitions): Placement {
   const { partitionCount, assignments } = command;
   const problem = validateCount(partitions.length, partitionCount);
   if (problem !== null) return { error: errorCodes.INVALID_PARTITIONS, message: problem };
@@ -31,7 +31,7 @@ function place(image: MetadataImage, { partitions }: TopicImage, command: Create
   const replicationFactor = targetReplicas(partitions[0]!).length;
   if (assignments === null) return placeOnNodes(image, { ...command, partitionCount: added, replicationFactor });
   if (assignments.length !== added) {
-    const message = `${added} partitions are to be added, and the assignment is for ${assignments.length}`;
+    const message = `the request adds ${added} partitions, but the assignment lists ${assignments.length}`;
     return { error: errorCodes.INVALID_REPLICA_ASSIGNMENT, message };
   }
   return checkAssignments(image, assignments, { firstPartition: partitions.length, replicationFactor });

@@ -70,7 +70,7 @@ describe("createTopic", () => {
     ["partitions with unequal replicas", errorCodes.INVALID_REPLICA_ASSIGNMENT, { assignments: [[1], [1, 2]] }],
     ["fenced nodes only", errorCodes.INVALID_REPLICA_ASSIGNMENT, { assignments: [[3]] }],
     ["a bad configuration", errorCodes.INVALID_CONFIG, { configs: [{ name: "bad", value: "" }] }],
-  ])("refuses %s", (_, error, overrides) => {
+  ])("rejects %s", (_, error, overrides) => {
     const cluster = new TestCluster().register(1, 2, 3);
     cluster.fence(3);
     cluster.do(createTopic({ name: "a.b", topicId: OTHER_ID }));
@@ -106,7 +106,7 @@ describe("createTopic while nodes are down", () => {
     expect(cluster.topic("wide").partitions[0]).toMatchObject({ replicas: [2, 3, 1], isr: [2, 3], leader: 2 });
   });
 
-  it("prefers those in racks where the partition has no replica yet", () => {
+  it("prefers those in racks in which the partition has no replica yet", () => {
     const cluster = new TestCluster();
     for (const [index, rack] of ["a", "b", "a", "c"].entries()) cluster.do(registerNode(index + 1, { rack }));
     cluster.fence(3, 4);

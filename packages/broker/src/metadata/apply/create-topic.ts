@@ -19,7 +19,7 @@ import { metricNameOf, validateTopicName } from "./topic-name.ts";
 export function applyCreateTopic(image: MetadataImage, command: CreateTopic, rules: MetadataRules): Outcome {
   const rejected = validateCommand(image, command, rules);
   if (rejected !== null) return reject(image, rejected.error, rejected.message);
-  const placement = place(image, command);
+  const placement = placeReplicas(image, command);
   if ("error" in placement) return reject(image, placement.error, placement.message);
 
   const configs = new Map(command.configs.map(({ name, value }) => [name, value]));
@@ -59,7 +59,7 @@ function validateCommand(image: MetadataImage, command: CreateTopic, rules: Meta
   return invalidConfig === null ? null : { error: errorCodes.INVALID_CONFIG, message: invalidConfig };
 }
 
-function place(image: MetadataImage, command: CreateTopic): Placement {
+function placeReplicas(image: MetadataImage, command: CreateTopic): Placement {
   const { assignments, partitionCount } = command;
   if (assignments === null) {
     if (!isPartitionCount(partitionCount))

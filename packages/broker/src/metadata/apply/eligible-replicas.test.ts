@@ -93,7 +93,7 @@ describe("eligible leader replicas (KIP-966)", () => {
     expect(made.state).toBe("2@1 [2] eligible 3 failed 1");
   });
 
-  it("are cleared for good when min.insync.replicas lets the leader commit alone", () => {
+  it("are cleared permanently when min.insync.replicas lets the leader commit alone", () => {
     const made = cluster();
     made.changeIsr(1);
     configure(made, minIsr(1));

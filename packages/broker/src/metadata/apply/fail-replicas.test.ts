@@ -120,7 +120,7 @@ describe("a registration that names failed replicas", () => {
     expect(cluster.state).toBe("1@3 [1]");
   });
 
-  it("awaits the lost disk when it comes with another one, even if that log had failed", () => {
+  it("awaits the lost disk if the node registers with another one, even if that log had failed", () => {
     const cluster = clusterOf(1);
     cluster.fail(1);
     cluster.restart(1, "empty");

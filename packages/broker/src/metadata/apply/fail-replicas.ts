@@ -18,7 +18,7 @@ import { registrationOf } from "./registration-of.ts";
  */
 export function applyFailReplicas(image: MetadataImage, command: FailReplicas): Outcome {
   const found = registrationOf(image, command);
-  if ("refused" in found) return found.refused;
+  if ("rejection" in found) return found.rejection;
 
   const { nodeId } = command;
   const failed = new PartitionSet(command.failed);

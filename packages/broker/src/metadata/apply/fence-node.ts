@@ -10,7 +10,7 @@ import { registrationOf } from "./registration-of.ts";
  */
 export function applyFenceNode(image: MetadataImage, command: FenceNode): Outcome {
   const found = registrationOf(image, command);
-  if ("refused" in found) return found.refused;
+  if ("rejection" in found) return found.rejection;
   if (found.node.fenced) return accept(image);
 
   const { nodeId } = command;

@@ -11,7 +11,7 @@ import { awaitsOffers } from "./unclean-election.ts";
  */
 export function applyOfferReplicas(image: MetadataImage, command: OfferReplicas): Outcome {
   const found = registrationOf(image, command);
-  if ("refused" in found) return found.refused;
+  if ("rejection" in found) return found.rejection;
   const { nodeId, nodeEpoch } = command;
   const { nodes } = image;
   const offered = new Map(command.replicas.map((replica) => [partitionId(replica), replica]));

@@ -7,14 +7,14 @@ import { type Outcome, reject } from "./outcome.ts";
 export function registrationOf(
   image: MetadataImage,
   { nodeId, nodeEpoch }: { readonly nodeId: NodeId; readonly nodeEpoch: number },
-): { readonly node: NodeRegistration } | { readonly refused: Outcome } {
+): { readonly node: NodeRegistration } | { readonly rejection: Outcome } {
   const node = image.nodes.get(nodeId);
   if (node === undefined) {
-    return { refused: reject(image, errorCodes.BROKER_ID_NOT_REGISTERED, `node ${nodeId} is not registered`) };
+    return { rejection: reject(image, errorCodes.BROKER_ID_NOT_REGISTERED, `node ${nodeId} is not registered`) };
   }
   if (node.nodeEpoch !== nodeEpoch) {
     const message = `node ${nodeId} has epoch ${node.nodeEpoch}, not ${nodeEpoch}`;
-    return { refused: reject(image, errorCodes.STALE_BROKER_EPOCH, message) };
+    return { rejection: reject(image, errorCodes.STALE_BROKER_EPOCH, message) };
   }
   return { node };
 }

@@ -10,7 +10,7 @@ import { registrationOf } from "./registration-of.ts";
  */
 export function applySetDiskFull(image: MetadataImage, command: SetDiskFull): Outcome {
   const found = registrationOf(image, command);
-  if ("refused" in found) return found.refused;
+  if ("rejection" in found) return found.rejection;
   const { diskFull = false, ...rest } = found.node;
   if (diskFull === command.diskFull) return accept(image);
 

@@ -6,7 +6,7 @@ describe("whyInvalidTopicName", () => {
     expect(validateTopicName(name)).toBeNull();
   });
 
-  it.each(["", ".", "..", "a b", "a/b", "ä", "a\n", "x".repeat(TOPIC_NAME_LENGTH_MAX + 1)])("refuses %j", (name) => {
+  it.each(["", ".", "..", "a b", "a/b", "ä", "a\n", "x".repeat(TOPIC_NAME_LENGTH_MAX + 1)])("rejects %j", (name) => {
     expect(validateTopicName(name)).not.toBeNull();
   });
 });

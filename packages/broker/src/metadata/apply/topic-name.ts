@@ -4,7 +4,7 @@ export const TOPIC_NAME_LENGTH_MAX = 249;
 /** Returns why Kafka rejects this name, or null. */
 export function validateTopicName(name: string): string | null {
   if (name === "") return "the topic name is empty";
-  if (name === "." || name === "..") return `a topic cannot be called "${name}"`;
+  if (name === "." || name === "..") return `a topic cannot be named "${name}"`;
   if (name.length > TOPIC_NAME_LENGTH_MAX) return `the topic name is longer than ${TOPIC_NAME_LENGTH_MAX} characters`;
   if (!/^[a-zA-Z0-9._-]+$/.test(name)) return "a topic name consists of ASCII letters, digits, '.', '_' and '-'";
   return null;

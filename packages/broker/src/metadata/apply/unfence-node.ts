@@ -7,7 +7,7 @@ import { registrationOf } from "./registration-of.ts";
 /** Unfences a node and elects it for offline partitions that it can lead. Leaders add it to other ISRs as usual. */
 export function applyUnfenceNode(image: MetadataImage, command: UnfenceNode): Outcome {
   const found = registrationOf(image, command);
-  if ("refused" in found) return found.refused;
+  if ("rejection" in found) return found.rejection;
   if (!found.node.fenced) return accept(image);
 
   const nodes = new Map(image.nodes).set(command.nodeId, { ...found.node, fenced: false });

@@ -15,7 +15,7 @@ const NAMED_MAX = 10;
  */
 export function applyUnregisterNode(image: MetadataImage, command: UnregisterNode): Outcome {
   const found = registrationOf(image, command);
-  if ("refused" in found) return found.refused;
+  if ("rejection" in found) return found.rejection;
   const { nodeId, directoryId } = found.node;
   const held = partitionsOn(image, nodeId);
   if (held.length > 0) {

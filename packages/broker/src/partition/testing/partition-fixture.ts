@@ -78,6 +78,6 @@ export function batch(
 ): LeaderBatch {
   const records = [1, 2].map((timestamp) => ({ timestamp, key: null, value: new Uint8Array(8) }));
   const checked = checkProducedBatch(encodeBatch({ records, ...fields }), { bytesMax: 1e6 });
-  if (checked.kind === "refused") throw new Error(`batch refused: ${checked.message}`);
+  if (checked.kind === "refused") throw new Error(`batch rejected: ${checked.message}`);
   return checked.batch;
 }

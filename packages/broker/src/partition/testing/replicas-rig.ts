@@ -62,7 +62,7 @@ export class ReplicasRig {
   }
 
   /** Kills the process and starts a new one, which registers with its failed replicas. */
-  restart(): void {
+  restart(options?: Parameters<ReplicaManager["start"]>[1]): void {
     this.replicas.stop();
     this.scheduler.clear();
     this.disk.restartProcess();
@@ -72,7 +72,7 @@ export class ReplicasRig {
     const command = registerNode(SELF, { incarnation: `${incarnation}+`, previousNodeEpoch, failed });
     this.metadata.cluster.do(command);
     this.replicas = this.#manage();
-    this.#start();
+    this.#start(options);
   }
 
   /** Connects another node's registered process to this one. */
@@ -87,7 +87,7 @@ export class ReplicasRig {
     for (; count > 0; count--) {
       const records = [{ timestamp: 1, key: null, value: new Uint8Array(100) }];
       const checked = checkProducedBatch(encodeBatch({ records }), RULES);
-      if (checked.kind === "refused") throw new Error(`refused: ${checked.message}`);
+      if (checked.kind === "refused") throw new Error(`rejected: ${checked.message}`);
       const wait = { acks: "leader", deadlineMs: Number.POSITIVE_INFINITY } as const;
       const outcome = this.partition.append(checked.batch, wait, (error) => errors.push(error));
       if (outcome.kind === "refused") errors.push(outcome.error);
@@ -119,8 +119,8 @@ export class ReplicasRig {
     this.scheduler.drain();
   }
 
-  refuse(error: number): void {
-    this.metadata.refuse(error);
+  reject(error: number): void {
+    this.metadata.reject(error);
     this.scheduler.drain();
   }
 
@@ -129,8 +129,8 @@ export class ReplicasRig {
     this.scheduler.drain();
   }
 
-  #start(): void {
-    this.replicas.start(this.metadata.image);
+  #start(options?: Parameters<ReplicaManager["start"]>[1]): void {
+    this.replicas.start(this.metadata.image, options);
     this.scheduler.drain();
   }
 
@@ -138,7 +138,7 @@ export class ReplicasRig {
     const { timers, defer } = this.scheduler;
     return Wal.open({
       disk: this.disk,
-      folder: "/data",
+      directory: "/data",
       framing: kafkaBatchFraming,
       timers,
       wallClock: this.scheduler,

@@ -119,7 +119,7 @@ export class RequestUsage implements RequestQuota {
   }
 
   /** Returns the response with its throttle time, or null if there is no response. */
-  answered<Response>(response: Response | null): Response | null {
+  onResponse<Response>(response: Response | null): Response | null {
     const nowMs = this.#keeper.clock.monotonicMs();
     this.#countWork();
     const { api } = this.#request;

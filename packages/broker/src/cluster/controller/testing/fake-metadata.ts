@@ -55,8 +55,8 @@ export class FakeMetadata implements Metadata {
   }
 
   /** Fails the oldest pending proposal. */
-  refuse(error: number): void {
-    this.#take().done({ error, message: "refused by the test" });
+  reject(error: number): void {
+    this.#take().done({ error, message: "rejected by the test" });
   }
 
   #take(): Proposal {

@@ -31,9 +31,9 @@ export class DeliveryWorld {
   /** All markers, in write order. */
   readonly written: Written[] = [];
   /** Requests sent over the network. */
-  readonly asked: { readonly to: number; readonly question: PeerTransactionRequest }[] = [];
+  readonly asked: { readonly to: number; readonly request: PeerTransactionRequest }[] = [];
   /** Decides the fate of each request. */
-  fate: (to: number, question: PeerTransactionRequest) => Fate = () => "arrives";
+  fate: (to: number, request: PeerTransactionRequest) => Fate = () => "arrives";
   /** The error code that a node returns for a marker, or null for no response. */
   error: (node: number, at: TopicPartition, end: TransactionEnd) => number | null = () => errorCodes.NONE;
   /** The transactions that node 2 coordinates. */
@@ -102,9 +102,9 @@ export class DeliveryWorld {
   }
 
   readonly #ask: PeerNetwork["ask"] = ({ port: to }, bytes, done, options) => {
-    const question = decodeTransactionRequest(bytes)!;
-    this.asked.push({ to, question });
-    const fate = this.fate(to, question);
+    const request = decodeTransactionRequest(bytes)!;
+    this.asked.push({ to, request });
+    const fate = this.fate(to, request);
     const arrivalMs = typeof fate === "object" ? fate.lateMs : LATENCY_MS;
     const timer = this.turns.set(options!.timeoutMs!, () => done(new Error("request timed out")));
     if (fate === "questionLost") return;

@@ -36,14 +36,14 @@ describe("members", () => {
     settle(bench, at, b);
     expect(b.partitions).toEqual([]);
     expect(describe()).toMatchObject({ state: "Reconciling" });
-    const told = a.send(at);
+    const notified = a.send(at);
     bench.turns.endTurn();
-    expect(told.response!.assignment![0]!.partitions).toHaveLength(2);
+    expect(notified.response!.assignment![0]!.partitions).toHaveLength(2);
     // The member has not revoked them yet.
     a.send(at);
     settle(bench, at, b);
     expect(b.partitions).toEqual([]);
-    a.take(told.response!);
+    a.take(notified.response!);
     settle(bench, at, a, b);
     expect(partitionCounts(a, b)).toEqual([2, 2]);
     expect(new Set([...a.partitions, ...b.partitions]).size).toBe(4);

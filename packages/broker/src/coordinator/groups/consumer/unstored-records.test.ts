@@ -21,11 +21,11 @@ function setUp() {
     records.store((isStored) => results.push(`${name} ${isStored}`));
   };
   const callback = (error: number = errorCodes.NONE) => callbacks.shift()!(error);
-  return { written, told: results, store, response: callback };
+  return { written, notified: results, store, response: callback };
 }
 
 test("splits a large write into batches and succeeds when all are stored", () => {
-  const { written, told: results, store, response: callback } = setUp();
+  const { written, notified: results, store, response: callback } = setUp();
   store("a", "10000", "20000", "30000", "40000");
   expect(written).toEqual([["10000", "20000"], ["30000"], ["40000"]]);
   callback();
@@ -36,7 +36,7 @@ test("splits a large write into batches and succeeds when all are stored", () =>
 });
 
 test("later writes do not succeed until a failed one has been stored", () => {
-  const { written, told: results, store, response: callback } = setUp();
+  const { written, notified: results, store, response: callback } = setUp();
   store("a", "1");
   store("b", "2");
   callback(errorCodes.COORDINATOR_NOT_AVAILABLE);

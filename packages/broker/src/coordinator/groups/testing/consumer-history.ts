@@ -3,18 +3,18 @@ import { OffsetHistory } from "./offset-history.ts";
 
 /** Coverage marks that the runs must reach to be meaningful. */
 export type ReachedByConsumers =
-  | "answer lost"
+  | "response lost"
   | "commit acknowledged"
   | "commit in doubt"
-  | "commit refused"
+  | "commit rejected"
   | "fenced"
   | "instance id not released"
   | "left"
-  | "left for a while"
-  | "partitions given up"
+  | "left temporarily"
+  | "partitions revoked"
   | "removed by an operator"
   | "removed without knowing"
-  | "told by a leader that was none";
+  | "response from a deposed leader";
 
 /** A group member from the client's point of view. */
 export interface Owner {

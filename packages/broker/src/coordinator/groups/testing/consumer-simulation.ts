@@ -48,7 +48,7 @@ export class ConsumerSimulation {
       nowMs: () => this.#turns.nowMs,
       topicNames: this.#topics.names,
       ordersId: this.#topics.newest.idOf(ORDERS)!,
-      told: (groupId, { memberId, memberEpoch, assignment }) => {
+      onAssignment: (groupId, { memberId, memberEpoch, assignment }) => {
         this.#coordinators.replay(partitionOfKey(groupId, PARTITION_COUNT));
         const what = described(groupId, memberId, memberEpoch, assignment);
         check(this.#stored.has(what), `a member received an assignment that is not stored: ${what}`);
@@ -73,8 +73,8 @@ export class ConsumerSimulation {
   /** Stops injecting faults, then checks that each partition gets an owner and all members reach the same epoch. */
   heal(): void {
     this.#coordinators.log.failures.length = 0;
-    this.#coordinators.hearOfAll();
-    for (let node = 0; node < NODE_COUNT; node++) this.#topics.hearAll(node, this.#coordinators.node(node));
+    this.#coordinators.deliverAllChanges();
+    for (let node = 0; node < NODE_COUNT; node++) this.#topics.learnAll(node, this.#coordinators.node(node));
     for (let round = 0; round < 200; round++) {
       for (const member of this.#members) member.act(this.#destination(member.groupId, 100), { calm: true });
       for (let partition = 0; partition < PARTITION_COUNT; partition++) this.#coordinators.log.commit(partition);
@@ -94,11 +94,11 @@ export class ConsumerSimulation {
     else if (dice < 940) this.#random.pick(this.#members).restart();
     else if (dice < 942) this.#removeMember(this.#random.pick(this.#members));
     else if (dice < 945) this.#topics.change();
-    else if (dice < 960) this.#topics.hear(node, this.#coordinators.node(node));
+    else if (dice < 960) this.#topics.learn(node, this.#coordinators.node(node));
     else if (dice < 967) this.#coordinators.failover(partition, node);
     else if (dice < 972) this.#restartNode(node);
     else if (dice < 985) this.#failAppend();
-    else this.#coordinators.hearOfOne();
+    else this.#coordinators.deliverOneChange();
   }
 
   #act(): void {

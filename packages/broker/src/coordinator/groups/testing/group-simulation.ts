@@ -76,7 +76,7 @@ export class GroupSimulation {
   heal(): void {
     this.#coordinators.log.failures.length = 0;
     for (const double of this.#members.splice(GROUP_IDS.length * MEMBERS_PER_GROUP)) double.restart();
-    this.#coordinators.hearOfAll();
+    this.#coordinators.deliverAllChanges();
     for (let round = 0; round < 400; round++) {
       for (const member of this.#members)
         member.act(this.#destination(member.groupId, { right: true }), { calm: true });
@@ -114,7 +114,7 @@ export class GroupSimulation {
     else if (dice < 970) this.#failover(partition, this.#random.below(NODE_COUNT));
     else if (dice < 975) this.#restartNode(this.#random.below(NODE_COUNT));
     else if (dice < 985) this.#failAppend();
-    else this.#coordinators.hearOfOne();
+    else this.#coordinators.deliverOneChange();
   }
 
   #act(): void {

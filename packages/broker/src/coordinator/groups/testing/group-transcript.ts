@@ -212,7 +212,7 @@ export class GroupTranscript {
 
 function describe({ generationId, leaderId, members }: GroupMetadata): string {
   const assignments = members.map(({ memberId, assignment }) => `${memberId}:${new TextDecoder().decode(assignment)}`);
-  return `generation ${generationId}, leader ${leaderId ?? "nobody"}, [${assignments.join(" ")}]`;
+  return `generation ${generationId}, leader ${leaderId ?? "none"}, [${assignments.join(" ")}]`;
 }
 
 /** Asserts that running the script's commands reproduces the script. */

@@ -21,7 +21,7 @@ export interface ConsumerContext {
   /** Id of the topic whose offsets are committed. */
   readonly ordersId: string;
   /** Called with each assignment that a member receives. */
-  told(groupId: string, response: HeartbeatResult & { readonly assignment: readonly TopicPartitions[] }): void;
+  onAssignment(groupId: string, response: HeartbeatResult & { readonly assignment: readonly TopicPartitions[] }): void;
 }
 
 interface Subscription {
@@ -75,7 +75,7 @@ export class SimConsumer implements Owner {
     null;
   /** Whether the last heartbeat got a response from the actual coordinator. */
   #isUpToDate = false;
-  #heardMs = 0;
+  #lastResponseMs = 0;
   /** Earliest time at which the coordinator may have requested a revocation. */
   #unsettledSinceMs: number | null = null;
   /** The last request sent before the member was removed; null if it has rejoined since. */
@@ -120,7 +120,7 @@ export class SimConsumer implements Owner {
   get mayBeRemoved(): boolean {
     const nowMs = this.#context.nowMs();
     const unsettledMs = nowMs - (this.#unsettledSinceMs ?? nowMs);
-    const isLate = nowMs - this.#heardMs >= SESSION_TIMEOUT_MS || unsettledMs >= REBALANCE_TIMEOUT_MS;
+    const isLate = nowMs - this.#lastResponseMs >= SESSION_TIMEOUT_MS || unsettledMs >= REBALANCE_TIMEOUT_MS;
     return this.#removedBefore !== null || isLate;
   }
 
@@ -186,8 +186,8 @@ export class SimConsumer implements Owner {
     const sentMs = this.#context.nowMs();
     this.#unsettledSinceMs ??= sentMs;
     const hasGivenUp = this.#toRevoke.size === 0;
-    const heardMs = this.#heardMs;
-    if (to.isLeader()) this.#heardMs = sentMs;
+    const lastResponseMs = this.#lastResponseMs;
+    if (to.isLeader()) this.#lastResponseMs = sentMs;
     const onResponse = this.#track<HeartbeatResult>(to, (response) => {
       if (response.errorCode !== errorCodes.NONE) return this.#onError(to, response.errorCode);
       const isTrue = to.isLeader();
@@ -198,9 +198,9 @@ export class SimConsumer implements Owner {
     let isAtOnce = true;
     to.coordinator.heartbeatOfConsumer(request, (response) => {
       if (response.errorCode === errorCodes.NONE && response.assignment !== null)
-        this.#context.told(groupId, { ...response, assignment: response.assignment });
+        this.#context.onAssignment(groupId, { ...response, assignment: response.assignment });
       // A rejected heartbeat does not renew the session.
-      else if (response.errorCode !== errorCodes.NONE && isAtOnce) this.#heardMs = heardMs;
+      else if (response.errorCode !== errorCodes.NONE && isAtOnce) this.#lastResponseMs = lastResponseMs;
       onResponse(response);
     });
     isAtOnce = false;
@@ -211,7 +211,7 @@ export class SimConsumer implements Owner {
     if (isTrue && this.#epoch === 0 && this.#request > (this.#removedBefore ?? 0)) this.#removedBefore = null;
     this.#memberId = response.memberId;
     this.#epoch = response.memberEpoch;
-    if (!isTrue) this.#history.mark("told by a leader that was none");
+    if (!isTrue) this.#history.mark("response from a deposed leader");
     if (response.assignment !== null) this.#take(response.assignment, isTrue);
   }
 
@@ -228,7 +228,7 @@ export class SimConsumer implements Owner {
   }
 
   #revoke(): void {
-    this.#history.mark("partitions given up");
+    this.#history.mark("partitions revoked");
     for (const partition of this.#toRevoke) this.#lose(partition);
     this.#toRevoke.clear();
   }
@@ -277,7 +277,7 @@ export class SimConsumer implements Owner {
     this.#loseAll();
     const rest = { rebalanceTimeoutMs: null, topicNames: null, topicRegex: null, assignor: null, owned: null };
     to.coordinator.heartbeatOfConsumer({ ...identity, ...rest }, ({ errorCode }) => {
-      if (errorCode === errorCodes.NONE) this.#history.mark(isForAWhile ? "left for a while" : "left");
+      if (errorCode === errorCodes.NONE) this.#history.mark(isForAWhile ? "left temporarily" : "left");
     });
     this.restart();
   }
@@ -311,7 +311,7 @@ export class SimConsumer implements Owner {
         mayBeRejected,
         `${this.name} owns ${partition} in epoch ${memberEpoch}, but its commit was rejected: ${error}`,
       );
-      this.#history.mark("commit refused");
+      this.#history.mark("commit rejected");
     };
     const offsets = [{ topic: ORDERS, topicId, partition, offset, leaderEpoch: -1, metadata: "" }];
     const from = { groupId, memberId, groupInstanceId: instanceId, generationId: memberEpoch };
@@ -338,7 +338,7 @@ export class SimConsumer implements Owner {
 
   /** Simulates a disconnect or timeout, after which the member cannot know what the coordinator received. */
   #loseResponse(): void {
-    if (this.#waitingAt !== null) this.#history.mark("answer lost");
+    if (this.#waitingAt !== null) this.#history.mark("response lost");
     this.#request++;
     this.#waitingAt = null;
     this.#isUpToDate = false;

@@ -44,7 +44,7 @@ export class SimCoordinators {
   };
   readonly #nodes: SimNode[];
   /** Lost leaderships that have not been reported to their node yet. */
-  #unheard: { node: number; partition: number; leaderEpoch: number }[] = [];
+  #undelivered: { node: number; partition: number; leaderEpoch: number }[] = [];
   readonly #led = new Map<string, number>();
   readonly #replayed = Array.from({ length: PARTITION_COUNT }, () => ({ image: new ShardImage(), batchCount: 0 }));
   /** Called for each committed record when {@link replay} reaches it. */
@@ -92,8 +92,8 @@ export class SimCoordinators {
     const before = this.log.leaderOf(partition);
     if (before !== -1) {
       const leaderEpoch = this.#led.get(`${before} ${partition}`) ?? 0;
-      this.#unheard.push({ node: before, partition, leaderEpoch });
-      if (this.#random.percent(30)) this.hearOfAll();
+      this.#undelivered.push({ node: before, partition, leaderEpoch });
+      if (this.#random.percent(30)) this.deliverAllChanges();
     }
     const keep = this.#random.below(this.log.uncommittedCount(partition) + 1);
     const leaderEpoch = this.log.elect(partition, node, keep);
@@ -101,15 +101,15 @@ export class SimCoordinators {
     this.#nodes[node]!.coordinator.becameLeader(partition, leaderEpoch);
   }
 
-  hearOfOne(): void {
-    const heard = this.#unheard.shift();
+  deliverOneChange(): void {
+    const change = this.#undelivered.shift();
     // The node may have been re-elected since, which already ended the old leadership.
-    if (heard === undefined || this.#led.get(`${heard.node} ${heard.partition}`) !== heard.leaderEpoch) return;
-    this.#nodes[heard.node]!.coordinator.resigned(heard.partition);
+    if (change === undefined || this.#led.get(`${change.node} ${change.partition}`) !== change.leaderEpoch) return;
+    this.#nodes[change.node]!.coordinator.resigned(change.partition);
   }
 
-  hearOfAll(): void {
-    while (this.#unheard.length > 0) this.hearOfOne();
+  deliverAllChanges(): void {
+    while (this.#undelivered.length > 0) this.deliverOneChange();
   }
 
   /** Simulates `kill -9`: pending requests get no response, and other nodes take over. */
@@ -117,7 +117,7 @@ export class SimCoordinators {
     const { coordinator } = this.#nodes[node]!;
     this.#nodes[node] = { coordinator: this.#coordinator(node), incarnation: this.#nodes[node]!.incarnation + 1 };
     coordinator.close();
-    this.#unheard = this.#unheard.filter((unheard) => unheard.node !== node);
+    this.#undelivered = this.#undelivered.filter((undelivered) => undelivered.node !== node);
     for (let partition = 0; partition < PARTITION_COUNT; partition++) {
       if (this.log.leaderOf(partition) !== node) continue;
       this.#led.delete(`${node} ${partition}`);

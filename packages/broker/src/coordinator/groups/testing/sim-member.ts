@@ -153,7 +153,7 @@ export class SimMember {
   #heartbeat(to: Destination, joined: JoinResult): void {
     const error = to.coordinator.heartbeat({ ...this.#from(joined), groupId: this.groupId });
     if (error !== errorCodes.NONE) this.#onError(error);
-    else if (!to.isLeader()) this.#history.mark("told by a leader that was none");
+    else if (!to.isLeader()) this.#history.mark("response from a deposed leader");
   }
 
   #commit(to: Destination, joined: JoinResult): void {
@@ -177,7 +177,7 @@ export class SimMember {
     const from = this.#from(joined);
     const complete = ([error]: readonly number[]) => {
       if (error === errorCodes.NONE) this.#history.acknowledged({ ...from, groupId, partition, offset }, newestAtIssue);
-      else this.#history.mark("commit refused");
+      else this.#history.mark("commit rejected");
       done(error!);
     };
     const committed = { topic: "orders", topicId: ZERO_UUID, partition, offset, leaderEpoch: -1, metadata: "" };

@@ -19,12 +19,12 @@ export class SimTopics {
   readonly #random: SeededRandom;
   readonly #images: Image[];
   /** Index of each node's current image. */
-  readonly #heard: number[];
+  readonly #known: number[];
 
   constructor(random: SeededRandom, nodeCount: number) {
     this.#random = random;
     this.#images = [{ ids: new Map([[ORDERS, random.uuid()]]), partitionCounts: new Map([[ORDERS, 5]]) }];
-    this.#heard = Array.from({ length: nodeCount }, () => 0);
+    this.#known = Array.from({ length: nodeCount }, () => 0);
   }
 
   get names(): readonly string[] {
@@ -36,7 +36,7 @@ export class SimTopics {
   }
 
   seenBy(node: number): TopicNames {
-    return topicNames(() => this.#images[this.#heard[node]!]!);
+    return topicNames(() => this.#images[this.#known[node]!]!);
   }
 
   change(): void {
@@ -63,17 +63,17 @@ export class SimTopics {
   }
 
   /** Applies the next change, if any, on the node. */
-  hear(node: number, coordinator: GroupCoordinator): void {
-    const heard = this.#heard[node]!;
-    const next = this.#images[heard + 1];
+  learn(node: number, coordinator: GroupCoordinator): void {
+    const known = this.#known[node]!;
+    const next = this.#images[known + 1];
     if (next === undefined) return;
-    const deleted = [...this.#images[heard]!.ids.keys()].filter((name) => !next.ids.has(name));
-    this.#heard[node] = heard + 1;
+    const deleted = [...this.#images[known]!.ids.keys()].filter((name) => !next.ids.has(name));
+    this.#known[node] = known + 1;
     if (deleted.length > 0) coordinator.topicsDeleted(new Set(deleted));
   }
 
-  hearAll(node: number, coordinator: GroupCoordinator): void {
-    while (this.#heard[node]! < this.#images.length - 1) this.hear(node, coordinator);
+  learnAll(node: number, coordinator: GroupCoordinator): void {
+    while (this.#known[node]! < this.#images.length - 1) this.learn(node, coordinator);
   }
 }
 

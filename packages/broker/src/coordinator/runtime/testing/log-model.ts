@@ -125,7 +125,7 @@ export class LogModel {
         this.commit(partition, 0);
       },
       read: (partition, offset) => {
-        if (this.unreadable.has(partition)) throw new Error("the disk is gone");
+        if (this.unreadable.has(partition)) throw new Error("the disk has failed");
         const readable = this.#partition(partition).batches.slice(0, this.readableCount);
         const batches = readable.slice(offset, offset + READ_BATCHES);
         return { batches: batches.map(({ logged }) => logged), nextOffset: offset + batches.length };

@@ -77,7 +77,7 @@ export class SimProducer {
     const { random, history } = this.#world;
     if (this.#waits) {
       if (!random.percent(10)) return;
-      history.mark("answer was lost");
+      history.mark("response was lost");
     }
     if (this.#request === null) this.#decide();
     this.#try(coordinator);
@@ -97,7 +97,7 @@ export class SimProducer {
     this.#setRequest(
       (to, onResponse) => to.initProducerId(request, onResponse),
       (response) => {
-        if (expected !== null) history.mark("went on after an error");
+        if (expected !== null) history.mark("continued after an error");
         this.#useIdentity(response);
       },
     );

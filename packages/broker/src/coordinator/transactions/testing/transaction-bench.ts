@@ -141,7 +141,7 @@ export class TransactionClient {
     return `${found.status} ${found.producerId}/${found.producerEpoch}`;
   }
 
-  #identified(call: (respond: (answer: ProducerIdentity & { errorCode: number }) => void) => void): string {
+  #identified(call: (respond: (response: ProducerIdentity & { errorCode: number }) => void) => void): string {
     const given = box(call);
     this.#bench.turns.endTurn();
     if (given.response === undefined) return "waits";

@@ -6,10 +6,10 @@ export type Reached =
   | "committed"
   | "aborted"
   | "fenced"
-  | "took too long"
-  | "went on after an error"
+  | "timed out"
+  | "continued after an error"
   | "another producer id"
-  | "answer was lost"
+  | "response was lost"
   | "record in doubt"
   | "loaded while a transaction ends";
 

@@ -30,7 +30,7 @@ export class TransactionSimulation {
   readonly #producers: SimProducer[];
   readonly #transactionVersion: number;
   /** Lost leaderships that have not been reported to their node yet. */
-  #unheard: { node: number; partition: number; leaderEpoch: number }[] = [];
+  #undelivered: { node: number; partition: number; leaderEpoch: number }[] = [];
   readonly #led = new Map<string, number>();
   #nextProducerId = 100;
 
@@ -63,7 +63,7 @@ export class TransactionSimulation {
   /** Stops faults and producers, then checks that every transaction completes. */
   heal(): void {
     this.#log.failures.length = 0;
-    while (this.#unheard.length > 0) this.#hearOfOne();
+    while (this.#undelivered.length > 0) this.#deliverOneChange();
     for (let round = 0; round < 200; round++) {
       for (let partition = 0; partition < PARTITION_COUNT; partition++) this.#log.commit(partition);
       this.#turns.advance(500);
@@ -85,7 +85,7 @@ export class TransactionSimulation {
     else if (dice < 960) this.#random.pick(this.#producers).restart();
     else if (dice < 970) this.#failover(partition, this.#random.below(NODE_COUNT));
     else if (dice < 985) this.#failAppend();
-    else this.#hearOfOne();
+    else this.#deliverOneChange();
   }
 
   #act(): void {
@@ -110,8 +110,8 @@ export class TransactionSimulation {
   #failover(partition: number, node: number): void {
     const before = this.#log.leaderOf(partition);
     if (before !== -1) {
-      this.#unheard.push({ node: before, partition, leaderEpoch: this.#led.get(`${before} ${partition}`) ?? 0 });
-      if (this.#random.percent(30)) while (this.#unheard.length > 0) this.#hearOfOne();
+      this.#undelivered.push({ node: before, partition, leaderEpoch: this.#led.get(`${before} ${partition}`) ?? 0 });
+      if (this.#random.percent(30)) while (this.#undelivered.length > 0) this.#deliverOneChange();
     }
     const keep = this.#random.below(this.#log.uncommittedCount(partition) + 1);
     const leaderEpoch = this.#log.elect(partition, node, keep);
@@ -121,11 +121,11 @@ export class TransactionSimulation {
     if ([...transactions.values()].some(isEnding)) this.history.mark("loaded while a transaction ends");
   }
 
-  #hearOfOne(): void {
-    const heard = this.#unheard.shift();
+  #deliverOneChange(): void {
+    const change = this.#undelivered.shift();
     // The node may have been re-elected since, which already ended the old leadership.
-    if (heard === undefined || this.#led.get(`${heard.node} ${heard.partition}`) !== heard.leaderEpoch) return;
-    this.#nodes[heard.node]!.resigned(heard.partition);
+    if (change === undefined || this.#led.get(`${change.node} ${change.partition}`) !== change.leaderEpoch) return;
+    this.#nodes[change.node]!.resigned(change.partition);
   }
 
   /** Checks that a coordinator exposes exactly the committed state of its log. */
@@ -170,7 +170,7 @@ export class TransactionSimulation {
       warn: () => undefined,
       error: (message) => this.history.check(false, message),
       info: (message) => {
-        if (message.startsWith("a transaction took longer")) this.history.mark("took too long");
+        if (message.startsWith("a transaction took longer")) this.history.mark("timed out");
       },
     };
     return new TransactionCoordinator({

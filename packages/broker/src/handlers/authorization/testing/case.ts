@@ -11,7 +11,7 @@ export interface Case<Api extends AnyApi = AnyApi> {
   /** The request that reaches the handler. Default: the handler is not called. */
   readonly handled?: RequestInputOf<Api>;
   /** The handler's response. Default: empty. */
-  readonly says?: ResponseInputOf<Api>;
+  readonly handlerResponse?: ResponseInputOf<Api>;
   readonly response: ResponseInputOf<Api>;
 }
 

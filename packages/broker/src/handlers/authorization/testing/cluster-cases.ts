@@ -32,7 +32,7 @@ export const CLUSTER_CASES: readonly Case[] = [
     denied: ["alter cluster"],
     request: { includeClusterAuthorizedOperations: true },
     handled: {},
-    says: { clusterAuthorizedOperations: (1 << 7) | (1 << 8) },
+    handlerResponse: { clusterAuthorizedOperations: (1 << 7) | (1 << 8) },
     response: { clusterAuthorizedOperations: 1 << 8 },
   }),
   ...when(kafka.describeQuorum, { denied: ["describe cluster"], request: {}, response: NOT_ON_CLUSTER }),

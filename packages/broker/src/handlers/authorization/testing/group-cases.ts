@@ -59,12 +59,12 @@ export const GROUP_CASES: readonly Case[] = [
   ),
   ...when(
     kafka.listGroups,
-    { denied: ["describe group hidden"], request: {}, handled: {}, says: { groups }, response: { groups } },
+    { denied: ["describe group hidden"], request: {}, handled: {}, handlerResponse: { groups }, response: { groups } },
     {
       denied: ["describe cluster", "describe group hidden"],
       request: {},
       handled: {},
-      says: { groups },
+      handlerResponse: { groups },
       response: { groups: [{ groupId: "g" }] },
     },
   ),
@@ -93,7 +93,7 @@ export const GROUP_CASES: readonly Case[] = [
       denied: ["describe topic secret"],
       request: { groupIds: ["g"] },
       handled: {},
-      says: { groups: [{ groupId: "g", members: [{ subscribedTopicNames: ["secret"] }] }] },
+      handlerResponse: { groups: [{ groupId: "g", members: [{ subscribedTopicNames: ["secret"] }] }] },
       response: { groups: [{ groupId: "g", errorCode: kafka.errorCodes.TOPIC_AUTHORIZATION_FAILED, members: [] }] },
     },
   ),
@@ -109,7 +109,7 @@ export const GROUP_CASES: readonly Case[] = [
       denied: ["delete group g"],
       request: { groups: ["g"], includeAuthorizedOperations: true },
       handled: {},
-      says: { groups: [{ groupId: "g", authorizedOperations: (1 << 3) | (1 << 6) }] },
+      handlerResponse: { groups: [{ groupId: "g", authorizedOperations: (1 << 3) | (1 << 6) }] },
       response: { groups: [{ groupId: "g", authorizedOperations: 1 << 3 }] },
     },
   ),
@@ -146,7 +146,7 @@ export const GROUP_CASES: readonly Case[] = [
       denied: ["describe topic secret", "describe group hidden"],
       request: { groups: groups.map((group) => ({ ...group, topics: wantedOffsets })) },
       handled: { groups: [{ groupId: "g", topics: [{ name: "open" }] }] },
-      says: { groups: [{ groupId: "g", topics: [{ name: "open" }] }] },
+      handlerResponse: { groups: [{ groupId: "g", topics: [{ name: "open" }] }] },
       response: {
         groups: [
           { groupId: "g", topics: [{ name: "open" }, ...secretDenied.topics] },
@@ -158,7 +158,7 @@ export const GROUP_CASES: readonly Case[] = [
       denied: ["describe topic secret"],
       request: { groups: [{ groupId: "g", topics: null }] },
       handled: { groups: [{ groupId: "g", topics: null }] },
-      says: { groups: [{ groupId: "g", topics: [{ topicId: SECRET_ID }, { topicId: OPEN_ID }] }] },
+      handlerResponse: { groups: [{ groupId: "g", topics: [{ topicId: SECRET_ID }, { topicId: OPEN_ID }] }] },
       response: { groups: [{ groupId: "g", topics: [{ topicId: OPEN_ID }] }] },
     },
     {

@@ -18,7 +18,7 @@ export const TOKEN_CASES: readonly Case[] = [
     denied: ["describe delegationToken hidden", "describeTokens user User:alice"],
     request: { owners: null },
     handled: { owners: null },
-    says: {
+    handlerResponse: {
       tokens: [
         { ...token, tokenId: "hidden" },
         { ...token, tokenId: "open" },

@@ -66,7 +66,7 @@ export const TOPIC_CASES: readonly Case[] = [
       topics: [{ topic: "secret", partitions: [{ partition: 0, partitionMaxBytes: 99 }] }],
     },
     handled: {},
-    says: { responses: [{ topic: "secret", partitions: [{ partitionIndex: 0, errorCode: NO_TOPIC }] }] },
+    handlerResponse: { responses: [{ topic: "secret", partitions: [{ partitionIndex: 0, errorCode: NO_TOPIC }] }] },
     response: { responses: [{ topic: "secret", partitions: [{ partitionIndex: 0, errorCode: NO_TOPIC }] }] },
   }),
   ...when(kafka.listOffsets, {
@@ -112,7 +112,7 @@ export const TOPIC_CASES: readonly Case[] = [
       denied: ["describeConfigs topic other"],
       request: { topics: [{ name: "other", ...created }], timeoutMs: 1000 },
       handled: { topics: [{ name: "other" }] },
-      says: { topics: [{ name: "other", ...created, configs: [{ name: "retention.ms", value: "1" }] }] },
+      handlerResponse: { topics: [{ name: "other", ...created, configs: [{ name: "retention.ms", value: "1" }] }] },
       response: {
         topics: [{ name: "other", errorCode: 0, topicConfigErrorCode: NO_TOPIC, numPartitions: -1, configs: null }],
       },
@@ -165,7 +165,7 @@ export const TOPIC_CASES: readonly Case[] = [
       denied: ["describe topic secret"],
       request: { topics: version === 0 ? [] : null },
       handled: {},
-      says: { topics: [{ name: "secret" }, { name: "open" }] },
+      handlerResponse: { topics: [{ name: "secret" }, { name: "open" }] },
       response: { topics: [{ name: "open" }] },
     })),
     {
@@ -173,7 +173,7 @@ export const TOPIC_CASES: readonly Case[] = [
       denied: ["describe topic secret"],
       request: { topics: [{ name: "secret" }] },
       handled: { topics: [] },
-      says: { topics: [{ name: "secret" }, { name: "open" }] },
+      handlerResponse: { topics: [{ name: "secret" }, { name: "open" }] },
       response: { topics: [{ name: "secret", errorCode: NO_TOPIC, partitions: [] }] },
     },
     {
@@ -185,7 +185,7 @@ export const TOPIC_CASES: readonly Case[] = [
         includeTopicAuthorizedOperations: true,
       },
       handled: {},
-      says: {
+      handlerResponse: {
         topics: [{ name: "open", topicAuthorizedOperations: (1 << 3) | (1 << 4) }],
         clusterAuthorizedOperations: 1 << 7,
       },
@@ -204,7 +204,7 @@ export const TOPIC_CASES: readonly Case[] = [
       denied: ["describe topic secret", "describe topic __consumer_offsets", "read topic open"],
       request: { topics: [], responsePartitionLimit: 99 },
       handled: { topics: expect.arrayContaining([{ name: "open" }]) },
-      says: { topics: [{ name: "open", topicAuthorizedOperations: (1 << 3) | (1 << 4) }] },
+      handlerResponse: { topics: [{ name: "open", topicAuthorizedOperations: (1 << 3) | (1 << 4) }] },
       response: { topics: [{ name: "open", topicAuthorizedOperations: 1 << 4 }] },
     },
   ),

@@ -102,7 +102,9 @@ export const TRANSACTION_CASES: readonly Case[] = [
       denied: ["describe topic secret"],
       request: { transactionalIds: ["mine"] },
       handled: {},
-      says: { transactionStates: [{ transactionalId: "mine", topics: [{ topic: "secret" }, { topic: "open" }] }] },
+      handlerResponse: {
+        transactionStates: [{ transactionalId: "mine", topics: [{ topic: "secret" }, { topic: "open" }] }],
+      },
       response: { transactionStates: [{ transactionalId: "mine", topics: [{ topic: "open" }] }] },
     },
   ),
@@ -110,7 +112,7 @@ export const TRANSACTION_CASES: readonly Case[] = [
     denied: ["describe transactionalId t"],
     request: {},
     handled: {},
-    says: { transactionStates: [{ transactionalId: "t" }, { transactionalId: "mine" }] },
+    handlerResponse: { transactionStates: [{ transactionalId: "t" }, { transactionalId: "mine" }] },
     response: { transactionStates: [{ transactionalId: "mine" }] },
   }),
 ];
