@@ -1,7 +1,7 @@
 /*
  * Measures the event loop cost of fetches:
  *
- * `npm run bench -- fetch [--partitions 10000] [--rounds 10] [--folder path] [--json]`
+ * `npm run bench -- fetch [--partitions 10000] [--rounds 10] [--directory path] [--json]`
  *
  * Runs a complete node on the local disk, from request bytes to response bytes, without sockets. The fetched data was
  * written just before.
@@ -21,13 +21,15 @@ Measure the main thread time of fetching a small batch, a megabyte, and many idl
 
   --partitions <n>   Number of idle partitions (default 10000)
   --rounds <n>       Rounds per case; the fastest is reported (default 10)
-  --folder <path>    Directory for about 50 MB of temporary data (default: the system's temporary directory)
+  --directory <path> Directory for about 50 MB of temporary data (default: the system's temporary directory)
   --json             Print one JSON document instead of the table`;
 
 const { values } = parseArgs({
   options: {
     partitions: { type: "string", default: "10000" },
     rounds: { type: "string", default: "10" },
+    directory: { type: "string" },
+    // Deprecated alias of --directory.
     folder: { type: "string", default: tmpdir() },
     json: { type: "boolean", default: false },
     help: { type: "boolean", default: false },
@@ -47,7 +49,7 @@ const SESSION_FETCHES = 20_000;
 async function run(): Promise<void> {
   const rounds = Number(values.rounds);
   const partitions = Number(values.partitions);
-  const directory = mkdtempSync(join(values.folder, "chronik-bench-"));
+  const directory = mkdtempSync(join(values.directory ?? values.folder, "chronik-bench-"));
   const node = await BenchNode.start(directory);
   const client = node.connect();
   const measurements: { name: string; us: number }[] = [];

@@ -1,7 +1,7 @@
 /*
  * Measures the cost of validating a batch's records during a produce request:
  *
- * `npm run bench -- produce [--only text] [--rounds 7] [--folder path] [--json]`
+ * `npm run bench -- produce [--only text] [--rounds 7] [--directory path] [--json]`
  *
  * Runs a complete node on the local disk, from request bytes to response bytes, without sockets. Rounds with and
  * without validation alternate.
@@ -18,6 +18,8 @@ const { values } = parseArgs({
   options: {
     only: { type: "string", default: "" },
     rounds: { type: "string", default: "7" },
+    directory: { type: "string" },
+    // Deprecated alias of --directory.
     folder: { type: "string", default: tmpdir() },
     json: { type: "boolean", default: false },
     help: { type: "boolean", default: false },
@@ -30,7 +32,7 @@ Measure the cost of record validation in a produce request, for small and large 
 
   --only <text>      Run only measurements whose name contains this text, e.g. "zstd"
   --rounds <n>       Rounds with validation, and as many without (default 7)
-  --folder <path>    Directory for up to 3 GB of temporary data (default: the system's temporary directory)
+  --directory <path> Directory for up to 3 GB of temporary data (default: the system's temporary directory)
   --json             Print one JSON document instead of the table`;
 
 interface Scenario {
@@ -77,7 +79,7 @@ async function run(): Promise<void> {
       continue;
     }
     const load = loadavg()[0]!;
-    const directory = mkdtempSync(join(values.folder, "chronik-bench-"));
+    const directory = mkdtempSync(join(values.directory ?? values.folder, "chronik-bench-"));
     const node = await BenchNode.start(directory);
     try {
       const cost = await measure(node, { ...scenario, compression, rounds });
@@ -98,7 +100,7 @@ function line(name: string, { batchBytes, without, with: reading }: Cost, load: 
   return [
     name.padEnd(24),
     `${(batchBytes / 1000).toFixed(1).padStart(7)} KB`,
-    pair(without.processorUs, reading.processorUs),
+    pair(without.cpuUs, reading.cpuUs),
     pair(without.mainThreadUs, reading.mainThreadUs),
     `[load ${load.toFixed(1)}]`,
   ].join("  ");

@@ -20,7 +20,7 @@ export interface Load {
 /** CPU time per batch. The minimum over all rounds is used, since other load can only increase it. */
 interface Times {
   /** Summed over all threads. */
-  readonly processorUs: number;
+  readonly cpuUs: number;
   readonly mainThreadUs: number;
 }
 
@@ -62,7 +62,7 @@ export async function measure(node: BenchNode, load: Load): Promise<Cost> {
     const mainThreadEnd = mainThreadUs();
     const { user, system } = process.cpuUsage(cpu);
     const perBatch = (us: number) => us / load.requests;
-    return { processorUs: perBatch(user + system), mainThreadUs: perBatch(mainThreadEnd - mainThread) };
+    return { cpuUs: perBatch(user + system), mainThreadUs: perBatch(mainThreadEnd - mainThread) };
   }
 }
 
@@ -78,7 +78,9 @@ export function mainThreadUs(): number {
 function batchOf({ codec, compression, records: count, recordBytes }: Load): Uint8Array {
   const timestamp = Date.now();
   const records = Array.from({ length: count }, (_, index) => {
-    const line = `{"user":${(index * 7919) % 100_003},"path":"/products/${(index * 31) % 997}","t":${timestamp + index * 37},"agent":"`;
+    const line =
+      `{"user":${(index * 7919) % 100_003},"path":"/products/${(index * 31) % 997}",` +
+      `"t":${timestamp + index * 37},"agent":"`;
     const value = Buffer.from(line.padEnd(recordBytes - 2, "Mozilla/5.0 (X11; Linux x86_64) ").concat('"}'));
     return { timestamp: timestamp + (index >> 4), key: null, value };
   });
@@ -112,7 +114,7 @@ function requireAccepted(chunks: readonly Uint8Array[], reject: (error: Error) =
 
 function least(times: readonly Times[]): Times {
   return {
-    processorUs: Math.min(...times.map(({ processorUs }) => processorUs)),
+    cpuUs: Math.min(...times.map(({ cpuUs }) => cpuUs)),
     mainThreadUs: Math.min(...times.map(({ mainThreadUs }) => mainThreadUs)),
   };
 }

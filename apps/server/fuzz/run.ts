@@ -29,7 +29,7 @@ const TURN_MS_MAX = 20;
 /**
  * A turn below this limit must be slow repeatedly to count, since JIT compilation or cold caches can slow a single one.
  */
-const SURELY_LONG_MS = 100;
+const LONG_WAIT_MS = 100;
 const REPETITIONS = 8;
 /** Memory that the node may retain at the end of a run, for topics, groups and records. */
 const GROWTH_BYTES_MAX = 64 * 1024 * 1024;
@@ -152,7 +152,7 @@ class FuzzRun {
   /** Sends a request. If it was too expensive, repeats it and uses the lowest cost. */
   async #try(target: Target, frame: Buffer, which: string): Promise<void> {
     let { turnMs, takenBytes } = await this.#send(target, frame, which);
-    for (let again = 0; again < REPETITIONS && turnMs > TURN_MS_MAX && turnMs < SURELY_LONG_MS; again++) {
+    for (let again = 0; again < REPETITIONS && turnMs > TURN_MS_MAX && turnMs < LONG_WAIT_MS; again++) {
       turnMs = Math.min(turnMs, (await this.#send(target, frame, which)).turnMs);
     }
     for (let again = 0; again < REPETITIONS && takenBytes > TAKEN_BYTES_MAX; again++) {

@@ -18,7 +18,7 @@ type Kind = "tmpfs" | "ext4";
 export async function fullDisk(kind: Kind): Promise<void> {
   const mounted = mount(kind);
   try {
-    await fill(kind, mounted.folder);
+    await fill(kind, mounted.directory);
   } finally {
     mounted.remove();
   }
@@ -49,7 +49,7 @@ async function fill(kind: Kind, directory: string): Promise<void> {
 }
 
 /** @throws {UnsupportedHostError} If the file system cannot be mounted on this host. */
-function mount(kind: Kind): { folder: string; remove(): void } {
+function mount(kind: Kind): { directory: string; remove(): void } {
   const parent = mkdtempSync(join(tmpdir(), "chronik-full-"));
   const directory = join(parent, "disk");
   const image = join(parent, "image");
@@ -70,7 +70,7 @@ function mount(kind: Kind): { folder: string; remove(): void } {
     );
   }
   return {
-    folder: directory,
+    directory,
     remove() {
       unmount();
       rmSync(parent, { recursive: true });

@@ -1,2 +1,2 @@
-/** A check cannot run on this host. The message says why. */
+/** A check cannot run on this host. The message gives the reason. */
 export class UnsupportedHostError extends Error {}

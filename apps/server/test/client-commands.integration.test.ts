@@ -29,7 +29,7 @@ interface Ready {
   readonly bootstrapServers: string;
   readonly listeners: { readonly PLAINTEXT: number };
   readonly adminUrl: string;
-  readonly dataFolder: string;
+  readonly dataDir: string;
   readonly pid: number;
 }
 

@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import { brotliDecompressSync } from "node:zlib";
 
 /** Written by Apache Kafka 4.4: `npm run clients -- import --sample <this file>`. */
-const SAMPLE = fileURLToPath(new URL("kafka-folder.json.br", import.meta.url));
+const SAMPLE = fileURLToPath(new URL("kafka-data-dir.json.br", import.meta.url));
 
 /** A writable copy of the data directory of a stopped Kafka broker, inside a scratch directory. */
 export class KafkaSample {

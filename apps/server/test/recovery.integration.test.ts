@@ -50,10 +50,10 @@ function loseDisks(...lost: number[]): void {
   for (const node of lost) rmSync(join(cwd, `node-${node}`), { recursive: true });
 }
 
-async function recover(node: number, ...flags: string[]): Promise<{ code: number | null; said: string }> {
+async function recover(node: number, ...flags: string[]): Promise<{ code: number | null; output: string }> {
   const command = new ChronikProcess(["member", "recover", `node-${node}`, ...flags], { cwd });
   const code = await command.exited();
-  return { code, said: command.stdout + command.stderr };
+  return { code, output: command.stdout + command.stderr };
 }
 
 async function runningCluster(): Promise<SteadyProducer> {
@@ -95,16 +95,16 @@ it("recovers from the last node with a disk, and the others rejoin automatically
   await Promise.all(emptied.map((node) => node.prints("waits to join that cluster again")));
   await nodes.get(3)!.prints(/nodes 1, 2 came back with empty data directories.*chronik member recover/);
 
-  expect(await recover(3)).toMatchObject({ code: 1, said: expect.stringContaining("is in use by a running node") });
+  expect(await recover(3)).toMatchObject({ code: 1, output: expect.stringContaining("is in use by a running node") });
   await stop("SIGTERM", 3);
-  const { code, said: output } = await recover(3);
+  const { code, output } = await recover(3);
   expect(code).toBe(0);
   expect(output).toContain("Nodes 1, 2 must never be started with the old data directory again");
   expect(output).toContain("would be offline because this node has no replica: 1 (lone-0)");
   expect(output).toContain("Dry run: nothing was changed");
   expect(await recover(3, "--yes")).toMatchObject({
     code: 0,
-    said: expect.stringContaining("Node 3 is now the only voter"),
+    output: expect.stringContaining("Node 3 is now the only voter"),
   });
   start(3);
   await expectWhole(producer);
@@ -143,11 +143,11 @@ it("distinguishes two clusters with the same id, and returns to the one with the
 it("names the most up-to-date survivor, and is unnecessary if a majority has its disks", async () => {
   await runningCluster();
   await stop("SIGTERM", 1, 2, 3);
-  const { said: output } = await recover(2, "--json");
+  const { output } = await recover(2, "--json");
   writeFileSync(join(cwd, "node2.json"), output);
   expect(await recover(3, "--compare", "node2.json", "--yes")).toMatchObject({
     code: 1,
-    said: expect.stringContaining("nodes 2, 3 are a majority of the voters 1, 2, 3: start them"),
+    output: expect.stringContaining("nodes 2, 3 are a majority of the voters 1, 2, 3: start them"),
   });
   expect(await recover(2, "--compare", "node2.json")).toMatchObject({ code: 2 });
 });

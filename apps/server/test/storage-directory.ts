@@ -103,7 +103,7 @@ export class StorageDirectory {
 
   #storeMetadata(replicas: readonly number[], fenced: readonly number[]): Promise<void> {
     const commands: MetadataCommand[] = replicas.map((nodeId) => {
-      const identity = { nodeId, incarnation: `life ${nodeId}`, directoryId: `folder ${nodeId}`, previousNodeEpoch: 0 };
+      const identity = { nodeId, incarnation: `run-${nodeId}`, directoryId: `dir-${nodeId}`, previousNodeEpoch: 0 };
       return { kind: "registerNode", ...identity, endpoints: [], rack: null, failed: [] };
     });
     const counts = { partitionCount: -1, replicationFactor: -1, placementSeed: 0 };

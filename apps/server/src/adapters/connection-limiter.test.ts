@@ -85,9 +85,9 @@ it("applies per-address overrides", () => {
   const { time, limiter } = fixture({ perAddressMax: 1, addressMax: new Map([["10.0.0.2", 2]]) }, { max: 1000 });
   for (const arrival of [A, B]) limiter.take(arrival);
   expect([limiter.hasTooManyFrom(A.address), limiter.hasTooManyFrom(B.address)]).toEqual([true, false]);
-  const rejected = Array.from({ length: 11 }, () => limiter.refuse("slow"));
+  const rejected = Array.from({ length: 11 }, () => limiter.rejectionDelayMs("slow"));
   expect(rejected).toEqual([...new Array(10).fill(0), 1000]);
-  expect(limiter.refuse("other")).toBe(0);
+  expect(limiter.rejectionDelayMs("other")).toBe(0);
   time.advance(11_000);
-  expect(limiter.refuse("slow")).toBe(0);
+  expect(limiter.rejectionDelayMs("slow")).toBe(0);
 });

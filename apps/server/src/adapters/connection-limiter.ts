@@ -84,7 +84,7 @@ export class ConnectionLimiter {
    * Applies the per-address creation rate. Returns the delay in milliseconds after which to close the connection, or 0
    * to keep it.
    */
-  refuse(address: string): number {
+  rejectionDelayMs(address: string): number {
     return this.#options.pace?.of.refuse(address) ?? 0;
   }
 
@@ -113,29 +113,29 @@ export class ConnectionLimiter {
   }
 
   /** Removes a client from the queue. */
-  giveUp(client: WaitingClient): void {
+  cancelWait(client: WaitingClient): void {
     if (this.#waiting.delete(client)) count(this.#perAddress, client.address, -1);
   }
 
   /** Dismisses clients that have waited too long. */
-  dismissOld(nowMs: number): void {
+  expireWaiters(nowMs: number): void {
     for (const [client, sinceMs] of this.#waiting) {
       if (nowMs - sinceMs < WAIT_MS_MAX) return;
-      this.giveUp(client);
+      this.cancelWait(client);
       client.dismiss();
     }
   }
 
   #admitWaiters(): void {
-    const closed = new Set<string>();
+    const blocked = new Set<string>();
     for (const next of this.#waiting.keys()) {
       if (this.#taken >= this.max) return;
-      if (closed.has(next.listener)) continue;
+      if (blocked.has(next.listener)) continue;
       if (this.#mayEnter(next)) {
         this.#waiting.delete(next);
         this.#enter(next);
         next.enter();
-      } else closed.add(next.listener);
+      } else blocked.add(next.listener);
     }
   }
 

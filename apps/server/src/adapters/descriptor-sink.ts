@@ -80,7 +80,7 @@ export class DescriptorSink implements LogSink {
     } catch (error) {
       const code = systemErrorCode(error);
       if (code === "EAGAIN") return null;
-      // These errors mean that the reader or terminal is gone. Others, such as a full disk, may be transient.
+      // These errors mean that the reader or terminal closed. Others, such as a full disk, may be transient.
       if (code === "EPIPE" || code === "EIO" || code === "EBADF") this.#isClosed = true;
       return bytes.length;
     }

@@ -103,7 +103,7 @@ export class TcpClientListener {
     this.stopAccepting();
     clearInterval(this.#sweep);
     for (const [client, socket] of this.#waiting) {
-      this.#options.limiter.giveUp(client);
+      this.#options.limiter.cancelWait(client);
       socket.destroy();
     }
     this.#waiting.clear();
@@ -119,7 +119,7 @@ export class TcpClientListener {
   #accept(socket: Socket): void {
     const { name: listener, limiter, unauthenticated, handshakes, signIn } = this.#options;
     const address = canonicalAddress(socket.remoteAddress ?? "") ?? "";
-    const rejectDelayMs = limiter.refuse(address);
+    const rejectDelayMs = limiter.rejectionDelayMs(address);
     if (rejectDelayMs > 0) this.#rejectAfter(socket, rejectDelayMs);
     else if (
       limiter.hasTooManyFrom(address, unauthenticated.countFrom(address)) &&
@@ -225,7 +225,7 @@ export class TcpClientListener {
     socket.on("error", ignore);
     this.#waiting.set(client, socket);
     socket.once("close", () => {
-      if (this.#waiting.delete(client)) limiter.giveUp(client);
+      if (this.#waiting.delete(client)) limiter.cancelWait(client);
     });
     // Warn only for the first waiter.
     if (limiter.waiting > 1) return;
@@ -266,7 +266,7 @@ export class TcpClientListener {
   #closeIdle(): void {
     const { limiter, unauthenticated, idleMsMax, clock, logger } = this.#options;
     const nowMs = clock.monotonicMs();
-    limiter.dismissOld(nowMs);
+    limiter.expireWaiters(nowMs);
     unauthenticated.evictExpired(nowMs);
     for (const connection of this.#open) {
       if (connection.idleMs(nowMs) < idleMsMax) continue;

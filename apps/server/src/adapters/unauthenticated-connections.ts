@@ -70,7 +70,7 @@ export class UnauthenticatedConnections {
     const waiting = this.#delayed.get(connection);
     this.#delayed.delete(connection);
     if (waiting === undefined) this.#rateLimiter.leave(connection);
-    else this.#rateLimiter.giveUp(waiting);
+    else this.#rateLimiter.cancelWait(waiting);
   }
 
   /** Closes connections until the rest fit. Call this after accepting a connection on any listener. */
@@ -88,7 +88,7 @@ export class UnauthenticatedConnections {
 
   /** Closes connections that the creation rate has delayed for too long. */
   evictExpired(nowMs: number): void {
-    this.#rateLimiter.dismissOld(nowMs);
+    this.#rateLimiter.expireWaiters(nowMs);
   }
 
   #evict(connection: UnauthenticatedConnection): void {

@@ -10,8 +10,8 @@ export interface RestartSource {
   readonly logger: Logger;
 }
 
-interface Verdict {
-  readonly isYes: boolean;
+interface CheckResult {
+  readonly ok: boolean;
   readonly description: string;
 }
 
@@ -47,31 +47,32 @@ export function restartRoutes(source: RestartSource): MoreRoutes {
   };
 }
 
-function respond(response: ServerResponse, { isYes, description }: Verdict): void {
-  send(response, isYes ? 200 : 503, description);
+function respond(response: ServerResponse, { ok, description }: CheckResult): void {
+  send(response, ok ? 200 : 503, description);
 }
 
-function inSync({ progress }: RestartSource): Verdict {
-  const now = progress.standing;
-  if (now === null) return { isYes: false, description: progress.description };
-  if (!now.hearsMajority) return { isYes: false, description: NO_MAJORITY };
-  if (now.behind > 0) return { isYes: false, description: `${now.behind} of ${now.replicas} replicas are not in sync` };
-  return { isYes: true, description: `in sync: ${now.replicas} replicas` };
+function inSync({ progress }: RestartSource): CheckResult {
+  const state = progress.standing;
+  if (state === null) return { ok: false, description: progress.description };
+  if (!state.hearsMajority) return { ok: false, description: NO_MAJORITY };
+  if (state.behind > 0)
+    return { ok: false, description: `${state.behind} of ${state.replicas} replicas are not in sync` };
+  return { ok: true, description: `in sync: ${state.replicas} replicas` };
 }
 
-/** A node that serves no clients can always be stopped. It may be unable to start. */
-function canStop({ progress }: RestartSource): Verdict {
-  const now = progress.standing;
-  if (now === null) return { isYes: true, description: `yes: it serves no clients (${progress.description})` };
-  if (!now.hearsMajority)
-    return { isYes: false, description: "not now: this node cannot reach a majority of the voters" };
-  if (now.hasDecidingVote)
-    return { isYes: false, description: "not now: the remaining voters would not form a majority" };
-  if (now.needing > 0) {
-    return { isYes: false, description: `not now: ${now.needing} partitions have too few other replicas in sync` };
+/** A node that serves no clients can always be stopped. Otherwise, one that cannot start would block a rollout. */
+function canStop({ progress }: RestartSource): CheckResult {
+  const state = progress.standing;
+  if (state === null) return { ok: true, description: `yes: it serves no clients (${progress.description})` };
+  if (!state.hearsMajority)
+    return { ok: false, description: "not now: this node cannot reach a majority of the voters" };
+  if (state.hasDecidingVote)
+    return { ok: false, description: "not now: the remaining voters would not form a majority" };
+  if (state.needing > 0) {
+    return { ok: false, description: `not now: ${state.needing} partitions have too few other replicas in sync` };
   }
-  const alone = now.alone === 0 ? "" : `; ${now.alone} partitions have no other replica and will be unavailable`;
-  return { isYes: true, description: `yes${alone}` };
+  const alone = state.alone === 0 ? "" : `; ${state.alone} partitions have no other replica and will be unavailable`;
+  return { ok: true, description: `yes${alone}` };
 }
 
 /** Handles `/can-stop` requests, including those that wait. */
@@ -89,17 +90,17 @@ class CanStopRequests {
     if (!/^\d{1,4}$/.test(wait) || Number(wait) > WAIT_S_MAX) {
       return send(response, 400, `wait must be a number of seconds, at most ${WAIT_S_MAX}`);
     }
-    const now = canStop(this.#source);
-    if (now.isYes || wait === "0") return respond(response, now);
+    const result = canStop(this.#source);
+    if (result.ok || wait === "0") return respond(response, result);
     const address = response.req.socket.remoteAddress ?? "";
     if (this.#waiting.size >= WAITING_MAX) {
       // One host must not be able to keep the orchestrator from waiting.
-      if (this.#waiting.countFrom(address) + 1 >= this.#waiting.countMax) return respond(response, now);
+      if (this.#waiting.countFrom(address) + 1 >= this.#waiting.countMax) return respond(response, result);
       const displaced = this.#waiting.next!;
       this.#waiting.delete(displaced);
-      if (!displaced.writableEnded) respond(displaced, now);
+      if (!displaced.writableEnded) respond(displaced, result);
     }
-    this.#log(now.description);
+    this.#log(result.description);
     this.#waiting.add(response, address);
     response.once("close", () => this.#waiting.delete(response));
     this.#poll(response, performance.now() + Number(wait) * 1000);
@@ -107,14 +108,14 @@ class CanStopRequests {
 
   #poll(response: ServerResponse, deadlineMs: number): void {
     if (response.destroyed || response.writableEnded) return;
-    const now = canStop(this.#source);
-    if (now.isYes || performance.now() >= deadlineMs) return respond(response, now);
+    const result = canStop(this.#source);
+    if (result.ok || performance.now() >= deadlineMs) return respond(response, result);
     nodeTimers.set(POLL_MS, () => this.#poll(response, deadlineMs));
   }
 
-  #log(why: string): void {
+  #log(reason: string): void {
     if (performance.now() - this.#loggedAtMs < LOG_INTERVAL_MS) return;
     this.#loggedAtMs = performance.now();
-    this.#source.logger.info(`a /can-stop request is waiting: ${why}`);
+    this.#source.logger.info(`a /can-stop request is waiting: ${reason}`);
   }
 }

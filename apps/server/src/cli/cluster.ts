@@ -15,7 +15,7 @@ export interface ClusterFlags extends CommonFlags {
 /** `chronik cluster`: runs three nodes until a stop signal arrives, then exits the process. */
 export async function cluster(flags: ClusterFlags): Promise<void> {
   const { basePort } = flags;
-  const layout = { nodeIds: [1, 2, 3], basePort, dataFolder: resolve(flags.data ?? ".chronik") };
+  const layout = { nodeIds: [1, 2, 3], basePort, dataDir: resolve(flags.data ?? ".chronik") };
   const output = new DescriptorSink({ fd: nonBlocking(process.stdout) });
   const print = (line: string) => output.write(`${line}\n`);
   const overrides = await prepare(layout, flags);

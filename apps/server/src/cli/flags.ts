@@ -73,7 +73,7 @@ export function settingsOf(flags: StartFlags): Setting[] {
 export function parseBasePort(text: string): number {
   const port = Number(text);
   if (/^\d+$/.test(text) && port >= 1 && port + 202 <= 65_535) return port;
-  throw new InvalidArgumentError("It must be a whole number from 1 to 65333.");
+  throw new InvalidArgumentError("It must be an integer from 1 to 65333.");
 }
 
 function collect(value: string, before: readonly string[]): readonly string[] {

@@ -36,7 +36,7 @@ export async function startNodes(flags: StartFlags, loaded: LoadedConfig): Promi
     commands,
     readyLine: (bootstrapServers) => `all nodes are ready; bootstrap servers: ${bootstrapServers.join(",")}`,
     print,
-    printOf: (nodeId, line) => output.write(`${nodeLine(nodeId, line, format)}\n`),
+    printNodeLine: (nodeId, line) => output.write(`${nodeLine(nodeId, line, format)}\n`),
     stopMsMax: STOP_MS_MAX,
     restarts: RESTART_PAUSE,
     // The first node is the only voter on this host, and possibly in the cluster.

@@ -6,13 +6,13 @@ import { loadConfig } from "../config/load.ts";
 import { writeMetaProperties } from "../data-dir/meta-properties.ts";
 import { findClusterId, nodeOverrides } from "./layout.ts";
 
-let dataFolder: string;
+let dataDir: string;
 beforeEach(() => {
-  dataFolder = mkdtempSync(join(tmpdir(), "chronik-layout-"));
+  dataDir = mkdtempSync(join(tmpdir(), "chronik-layout-"));
 });
-afterEach(() => rmSync(dataFolder, { recursive: true }));
+afterEach(() => rmSync(dataDir, { recursive: true }));
 
-const layout = () => ({ nodeIds: [1, 2, 3], basePort: 9092, dataFolder });
+const layout = () => ({ nodeIds: [1, 2, 3], basePort: 9092, dataDir });
 
 it("gives each node its own ports and directory, with replication factor 3 and min.insync.replicas 2", () => {
   const overrides = nodeOverrides(layout(), 2, "c");
@@ -20,7 +20,7 @@ it("gives each node its own ports and directory, with replication factor 3 and m
   expect(config).toMatchObject({
     nodeId: 2,
     clusterId: "c",
-    dataFolder: join(dataFolder, "node-2"),
+    dataDir: join(dataDir, "node-2"),
     raftListener: { host: "127.0.0.1", port: 9193 },
     adminListener: { host: "127.0.0.1", port: 9293 },
     clientListeners: [{ bind: { host: "localhost", port: 9093 }, advertised: { host: "127.0.0.1", port: 9093 } }],
@@ -32,7 +32,7 @@ it("gives each node its own ports and directory, with replication factor 3 and m
 it("reuses the cluster id from any remaining data directory", () => {
   const drawn = findClusterId(layout());
   expect(drawn).toMatch(/^[\w-]{22}$/);
-  mkdirSync(join(dataFolder, "node-2"));
-  writeMetaProperties(join(dataFolder, "node-2"), { clusterId: "kept", nodeId: 2, directoryId: "d" });
+  mkdirSync(join(dataDir, "node-2"));
+  writeMetaProperties(join(dataDir, "node-2"), { clusterId: "kept", nodeId: 2, directoryId: "d" });
   expect(findClusterId(layout())).toBe("kept");
 });

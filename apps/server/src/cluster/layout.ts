@@ -7,7 +7,7 @@ export interface ClusterLayout {
   readonly nodeIds: readonly number[];
   readonly basePort: number;
   /** An absolute path with one subdirectory per node. */
-  readonly dataFolder: string;
+  readonly dataDir: string;
 }
 
 const RAFT_PORT_ABOVE = 100;
@@ -46,6 +46,6 @@ export function findClusterId(layout: ClusterLayout): string {
   return drawKafkaUuid();
 }
 
-function nodeDir({ dataFolder }: ClusterLayout, nodeId: number): string {
-  return join(dataFolder, `node-${nodeId}`);
+function nodeDir({ dataDir }: ClusterLayout, nodeId: number): string {
+  return join(dataDir, `node-${nodeId}`);
 }

@@ -16,9 +16,9 @@ function machine(...overrides: string[]) {
 }
 
 const shown = (nodes: ReturnType<typeof machine>) =>
-  nodes.map(({ nodeId, clientListeners, raftListener, adminListener, dataFolder }) => {
+  nodes.map(({ nodeId, clientListeners, raftListener, adminListener, dataDir }) => {
     const ports = clientListeners.flatMap(({ bind, advertised }) => [bind.port, advertised.port]);
-    return [nodeId, ...ports, raftListener.port, adminListener?.port, dataFolder];
+    return [nodeId, ...ports, raftListener.port, adminListener?.port, dataDir];
   });
 
 it("gives each node the next id, ports 10 higher, and its own directory", () => {

@@ -22,8 +22,8 @@ export function nodeIdsOf({ first }: MachineLayout): number[] {
 
 /** Returns a node's data directory. It is not directly in `log.dirs`, where `node-2` could be a partition directory. */
 export function dataDirOf({ first, isLogDirSet }: MachineLayout, nodeId: number): string {
-  if (nodeId === first.nodeId) return first.dataFolder;
-  return join(isLogDirSet ? join(first.dataFolder, "nodes") : dirname(first.dataFolder), `node-${nodeId}`);
+  if (nodeId === first.nodeId) return first.dataDir;
+  return join(isLogDirSet ? join(first.dataDir, "nodes") : dirname(first.dataDir), `node-${nodeId}`);
 }
 
 /**

@@ -3,10 +3,10 @@ export interface RestartPauseOptions {
   readonly minMs: number;
   readonly maxMs: number;
   /** The delay resets to the minimum after a node has run this long. */
-  readonly calmMs: number;
+  readonly stableMs: number;
 }
 
-export const RESTART_PAUSE: RestartPauseOptions = { minMs: 1000, maxMs: 60_000, calmMs: 120_000 };
+export const RESTART_PAUSE: RestartPauseOptions = { minMs: 1000, maxMs: 60_000, stableMs: 120_000 };
 
 /** Exponential backoff for restarting a node that exited unexpectedly. */
 export class RestartPause {
@@ -20,8 +20,8 @@ export class RestartPause {
 
   /** @param ranMs How long the node ran before it exited. */
   after(ranMs: number): number {
-    const { minMs, maxMs, calmMs } = this.#options;
-    const pauseMs = ranMs >= calmMs ? minMs : this.#nextMs;
+    const { minMs, maxMs, stableMs } = this.#options;
+    const pauseMs = ranMs >= stableMs ? minMs : this.#nextMs;
     this.#nextMs = Math.min(2 * pauseMs, maxMs);
     return pauseMs;
   }

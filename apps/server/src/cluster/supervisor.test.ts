@@ -77,7 +77,7 @@ it("reports a program that cannot be spawned", async () => {
   expect(lines[0]).toMatch(/^node 1 exited before it was ready \(spawn \/nowhere\/chronik ENOENT\)/);
 });
 
-const RESTARTS = { minMs: 1, maxMs: 4, calmMs: 60_000 };
+const RESTARTS = { minMs: 1, maxMs: 4, stableMs: 60_000 };
 
 it("restarts a crashed node with backoff, and reports once all nodes have been ready", async () => {
   const { supervisor, lines, done, seen } = supervise([`${READY} ${UNTIL_STOPPED}`, "process.exit(3)"], {

@@ -16,7 +16,7 @@ export interface SupervisorOptions {
   readonly readyLine: (bootstrapServers: readonly string[]) => string;
   readonly print: (line: string) => void;
   /** Prints a node's output line. Default: prefixed with the node id in brackets. */
-  readonly printOf?: (nodeId: number, line: string) => void;
+  readonly printNodeLine?: (nodeId: number, line: string) => void;
   /** How long nodes may take to stop. */
   readonly stopMsMax: number;
   /** Restart nodes that exit, with this backoff. Default: they stay down and the others keep running. */
@@ -111,8 +111,8 @@ export class Supervisor {
   }
 
   async #runOnce(nodeId: number, command: Command): Promise<NodeExit> {
-    const { print, printOf = (id, line) => print(`[${id}] ${line}`) } = this.#options;
-    const onLine = (line: string) => printOf(nodeId, line);
+    const { print, printNodeLine = (id, line) => print(`[${id}] ${line}`) } = this.#options;
+    const onLine = (line: string) => printNodeLine(nodeId, line);
     const onReady = (bootstrapServers: string) => {
       this.#ready.set(nodeId, bootstrapServers);
       this.#reportReady();
@@ -137,8 +137,8 @@ export class Supervisor {
     const ids = running.map((node) => node.nodeId).sort((a, b) => a - b);
     const others = ids.length === 0 ? "no node is left" : `still running: ${ids.join(", ")}`;
     const early = this.#ready.has(nodeId) ? "" : " before it was ready";
-    const again = pauseMs === null ? "" : ` and restarts in ${pauseMs / 1000} s`;
-    this.#options.print(`node ${nodeId} exited${early} (${description})${again}; ${others}`);
+    const restart = pauseMs === null ? "" : ` and restarts in ${pauseMs / 1000} s`;
+    this.#options.print(`node ${nodeId} exited${early} (${description})${restart}; ${others}`);
     this.#reportReady();
   }
 

@@ -45,7 +45,7 @@ function parseUser(text: string): BootstrapUser | string {
   if (!name) return "has no name";
   const iterations = Number(parts.get("iterations") ?? ITERATIONS.min);
   if (!Number.isInteger(iterations) || iterations < ITERATIONS.min || iterations > ITERATIONS.max) {
-    return `iterations must be a whole number from ${ITERATIONS.min} to ${ITERATIONS.max}`;
+    return `iterations must be an integer from ${ITERATIONS.min} to ${ITERATIONS.max}`;
   }
   const secret = saltedPassword(parts, mechanism, iterations);
   return typeof secret === "string" ? secret : { name, mechanism, iterations, ...secret };

@@ -13,7 +13,7 @@ export type Identities = Pick<BrokerOptions, "foundingUsers" | "delegationTokens
 
 interface Directories {
   readonly workingDir: string;
-  readonly dataFolder: string;
+  readonly dataDir: string;
 }
 
 export function resolveIdentities(
@@ -21,10 +21,10 @@ export function resolveIdentities(
   parser: SettingsParser,
   directories: Directories,
 ): Identities {
-  const foundingUsers = bootstrapUsersOf(values, parser, directories);
+  const users = bootstrapUsersOf(values, parser, directories);
   const secretKey = values["delegation.token.secret.key"];
   return {
-    ...(foundingUsers.length > 0 && { foundingUsers }),
+    ...(users.length > 0 && { foundingUsers: users }),
     ...(secretKey && {
       delegationTokens: {
         secretKey,
@@ -50,7 +50,7 @@ function bootstrapUsersOf(
     );
     return [];
   }
-  const text = given || (file && readUsers(resolve(directories.workingDir, file), directories.dataFolder, parser));
+  const text = given || (file && readUsers(resolve(directories.workingDir, file), directories.dataDir, parser));
   if (!text) return [];
   const parsed = parseBootstrapUsers(text);
   if (parsed.ok) return parsed.value;
@@ -58,7 +58,7 @@ function bootstrapUsersOf(
   return [];
 }
 
-/** A missing file is fine once the data directory is formatted, so that operators can delete the passwords. */
+/** A missing file is allowed once the data directory is formatted, so that operators can delete the passwords. */
 function readUsers(path: string, dataDir: string, parser: SettingsParser): string | undefined {
   try {
     return readFileSync(path, "utf8");

@@ -27,7 +27,7 @@ describe("server.properties of an Apache Kafka download", () => {
     const config = load({ text: KAFKA_SERVER_PROPERTIES });
     expect(config).toMatchObject({
       clusterId: null,
-      dataFolder: "/tmp/kraft-combined-logs",
+      dataDir: "/tmp/kraft-combined-logs",
       raftListener: { host: "", port: 9093 },
       clientListeners: [{ bind: { host: "", port: 9092 }, advertised: { host: "localhost", port: 9092 } }],
     });
@@ -97,7 +97,7 @@ describe("the variables of a compose file", () => {
     ["KAFKA_CFG_*", { ...Object.fromEntries(CFG), KAFKA_CFG_CONTROLLER_QUORUM_VOTERS: "2@kafka-2:9093" }, [2]],
   ])("%s", (_, environment, initialVoters) => {
     const config = load({ environment });
-    expect(config).toMatchObject({ nodeId: 2, clusterId: COMMON.CLUSTER_ID, dataFolder: COMMON.KAFKA_LOG_DIRS });
+    expect(config).toMatchObject({ nodeId: 2, clusterId: COMMON.CLUSTER_ID, dataDir: COMMON.KAFKA_LOG_DIRS });
     expect([...config.voters.keys()]).toEqual(initialVoters);
     expect(config.broker.peering.address).toMatchObject({ host: "kafka-2", port: 9093 });
     expect(config.clientListeners.map(({ advertised }) => advertised.port)).toEqual([19_092, 39_092]);

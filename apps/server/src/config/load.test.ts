@@ -44,7 +44,7 @@ describe("with no configuration at all", () => {
     expect(config).toMatchObject({
       nodeId: 1,
       clusterId: null,
-      dataFolder: join(directory, ".chronik/node-1"),
+      dataDir: join(directory, ".chronik/node-1"),
       raftListener: { host: "127.0.0.1", port: 9192 },
       adminListener: { host: "127.0.0.1", port: 9292 },
       clientListeners: [
@@ -138,18 +138,18 @@ describe("precedence", () => {
     });
     expect(config.broker.partitionCountDefault).toBe(1);
     expect(config.broker.rack).toBe("environment");
-    expect(config.dataFolder).toBe(join(directory, "override"));
+    expect(config.dataDir).toBe(join(directory, "override"));
     expect(config.nodeId).toBe(14);
   });
 
   it("treats Kafka's synonyms as the same setting", () => {
-    expect(overridden("broker.id=7", "log.dir=/data/x")).toMatchObject({ nodeId: 7, dataFolder: "/data/x" });
+    expect(overridden("broker.id=7", "log.dir=/data/x")).toMatchObject({ nodeId: 7, dataDir: "/data/x" });
     expect(overridden("node.id=1", "broker.id=7").nodeId).toBe(7);
   });
 
   it("prefers log.dirs to log.dir within a file, in either order", () => {
     writeFileSync(join(directory, "p"), "log.dirs=/a\nlog.dir=/b\n");
-    expect(load({ file: "p" }).config.dataFolder).toBe("/a");
+    expect(load({ file: "p" }).config.dataDir).toBe("/a");
   });
 
   it("remembers what was set and what was not", () => {
@@ -381,7 +381,7 @@ describe("warns and continues", () => {
 
   it("for quotes and comments that Java treats as part of the value", () => {
     const { config, warnings } = load({ overrides: ['log.dirs="/data"', "broker.rack=a # b"] });
-    expect([config.dataFolder, config.broker.rack]).toEqual([join(directory, '"/data"'), "a # b"]);
+    expect([config.dataDir, config.broker.rack]).toEqual([join(directory, '"/data"'), "a # b"]);
     expect(warnings).toEqual([
       "--override: broker.rack=a # b: the comment is part of the value; put it on a line of its own",
       '--override: log.dirs="/data": the quotes are part of the value; remove them',

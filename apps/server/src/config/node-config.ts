@@ -32,7 +32,7 @@ export interface NodeConfig {
   /** Null means the id stored in the data directory, or a new one. */
   readonly clusterId: string | null;
   /** An absolute path. */
-  readonly dataFolder: string;
+  readonly dataDir: string;
   /**
    * The initial voters, including this node, in ascending order of node id. Empty if this node joins a running cluster.
    */
@@ -108,8 +108,8 @@ export function resolveNodeConfig(
   checkReplicaSelector(values, parser);
   const access = resolveAccess(values, { parser, workingDir, listeners, settings: all });
   checkAcls(values, parser);
-  const dataFolder = resolvePath(workingDir, logDirOf(values));
-  const identities = resolveIdentities(values, parser, { workingDir, dataFolder });
+  const dataDir = resolvePath(workingDir, logDirOf(values));
+  const identities = resolveIdentities(values, parser, { workingDir, dataDir });
   parser.checkPrefixed(prefixed);
   if (listeners) warnOfUnusedSecurity(values, parser, listeners, access);
   const misplaced = listeners && checkPrefixedSettings(prefixed, namedListeners(listeners, access));
@@ -129,7 +129,7 @@ export function resolveNodeConfig(
     listeners,
     access,
     workingDir,
-    dataFolder,
+    dataDir,
     identities,
   };
   return { config: assemble(resolved), problems, warnings };
@@ -222,12 +222,12 @@ interface Resolved {
   readonly listeners: ListenerAddresses;
   readonly access: Access;
   readonly workingDir: string;
-  readonly dataFolder: string;
+  readonly dataDir: string;
   readonly identities: Identities;
 }
 
 function assemble(resolved: Resolved): NodeConfig {
-  const { values, settings, kept, prefixed, bootstrapServers, listeners, dataFolder, identities } = resolved;
+  const { values, settings, kept, prefixed, bootstrapServers, listeners, dataDir, identities } = resolved;
   const nodeId = values["node.id"];
   const initialVoters = initialVotersOf(resolved);
   const rollHours = settings.has("log.roll.ms") ? null : values["log.roll.hours"];
@@ -248,7 +248,7 @@ function assemble(resolved: Resolved): NodeConfig {
   return {
     nodeId,
     clusterId: values["cluster.id"] || null,
-    dataFolder,
+    dataDir,
     voters,
     raftListener: listeners.raft,
     raftSecurity: listeners.raftSecurity,
@@ -265,7 +265,7 @@ function assemble(resolved: Resolved): NodeConfig {
     broker: brokerOptions(values, {
       ...identities,
       nodeId,
-      dataFolder,
+      dataFolder: dataDir,
       segmentMs,
       retentionMs,
       voters: [...voters.keys()],

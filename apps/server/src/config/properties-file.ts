@@ -6,9 +6,9 @@ import { parseProperties } from "./properties.ts";
 import type { Settings } from "./setting.ts";
 
 /** Reads a properties file. An unreadable file is reported as a single problem. */
-export function readPropertiesFile(file: string, workingFolder: string): Settings {
+export function readPropertiesFile(file: string, workingDir: string): Settings {
   try {
-    const decoded = decodeText(readFileSync(resolve(workingFolder, file)));
+    const decoded = decodeText(readFileSync(resolve(workingDir, file)));
     if ("problem" in decoded) return { settings: [], problems: [`the configuration file ${file} ${decoded.problem}`] };
     return parseProperties(decoded.text, file);
   } catch (error) {

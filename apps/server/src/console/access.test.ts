@@ -20,7 +20,7 @@ import { scram } from "../cli/client/sasl/scram.ts";
 import { issue } from "../security/tls/testing/certificates.ts";
 import { EventMemory } from "../timeline/event-memory.ts";
 import { SESSIONS_MAX } from "./access/sessions.ts";
-import { VISITS_MAX } from "./console.ts";
+import { REQUESTS_MAX } from "./console.ts";
 import type { Reply } from "./testing/browser.ts";
 import { TestConsole, type TestConsoleOptions } from "./testing/running-console.ts";
 
@@ -238,7 +238,7 @@ async function joinWithAssignment(client: Cluster, groupId: string, topic: strin
 test("incomplete token requests do not keep viewers out", async () => {
   const running = await start({ configs: { "chronik.admin.token": TOKEN } });
   const headers = { "content-length": "100", expect: "100-continue" };
-  const stalled = Array.from({ length: VISITS_MAX }, () =>
+  const stalled = Array.from({ length: REQUESTS_MAX }, () =>
     request(`${running.url}/api/token`, { method: "POST", headers }).on("error", () => {}),
   );
   await Promise.all(stalled.map((each) => once(each, "continue")));
@@ -285,9 +285,9 @@ test("serves readiness probes while the maximum number of browsers is connected"
   const browser = running.browser();
   const follow = () => browser.fetch("/api/topics/orders/follow", { signal: gone.signal });
   const followers: Response[] = [];
-  for (let count = 0; count < VISITS_MAX; count++) followers.push(await follow());
+  for (let count = 0; count < REQUESTS_MAX; count++) followers.push(await follow());
   expect(followers.map(({ status }) => status)).toEqual(followers.map(() => 200));
-  for (let count = 0; count < VISITS_MAX; count++) {
+  for (let count = 0; count < REQUESTS_MAX; count++) {
     const { status, headers, body } = await follow();
     expect([status, headers.get("connection")]).toEqual([503, "close"]);
     await body?.cancel();

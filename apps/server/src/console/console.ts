@@ -30,7 +30,7 @@ export interface ConsoleOptions {
 const API = "/api/";
 const CSRF_HEADER = "x-chronik-console";
 /** Maximum number of concurrent requests, which leaves connections for health checks. */
-export const VISITS_MAX = 32;
+export const REQUESTS_MAX = 32;
 const BODY_BYTES_MAX = 8 * 1024 * 1024;
 const SIGN_IN_FIRST = { error: "Sign in first.", signIn: true };
 
@@ -47,7 +47,7 @@ export class Console {
   readonly #cookie: SessionCookie;
   readonly #sessionRoutes: SessionRoutes;
   readonly #sockets = new Set<Socket>();
-  #visits = 0;
+  #requestsInFlight = 0;
 
   constructor({ node, files, timeline, startThread: start }: ConsoleOptions) {
     this.#node = node;
@@ -72,7 +72,7 @@ export class Console {
     const path = request.url?.split("?")[0] ?? "";
     const isPage = isPagePath(path);
     if (!isPage && !path.startsWith(API)) return false;
-    this.#count(request, response);
+    this.#trackSocket(request, response);
     const work = isPage ? this.#servePage(request, response) : this.#serveApi(request, response);
     work.catch((error: Error) => {
       if (response.destroyed) return;
@@ -89,12 +89,12 @@ export class Console {
   }
 
   /** Disables keep-alive when many sockets are open, which leaves connections for health checks. */
-  #count({ socket }: IncomingMessage, response: ServerResponse): void {
+  #trackSocket({ socket }: IncomingMessage, response: ServerResponse): void {
     if (!this.#sockets.has(socket)) {
       this.#sockets.add(socket);
       socket.once("close", () => this.#sockets.delete(socket));
     }
-    if (this.#sockets.size > VISITS_MAX) response.setHeader("connection", "close");
+    if (this.#sockets.size > REQUESTS_MAX) response.setHeader("connection", "close");
   }
 
   /** The page has no secrets, so it is served without the token and can prompt for it. */
@@ -111,17 +111,17 @@ export class Console {
     const id = this.#cookie.read(request.headers.cookie);
     const visit = { request, response, url: request.url!.slice(API.length - 1), id, session: this.#sessions.find(id) };
     const path = visit.url.split("?")[0]!;
-    // Not counted as a visit: unauthenticated clients could otherwise use up the limit with slow request bodies.
+    // Exempt from the request limit, which unauthenticated clients could otherwise exhaust with slow request bodies.
     if (path === "/token" && request.method === "POST" && requiresToken) return this.#sessionRoutes.takeToken(visit);
     const denial = this.#denialOf(visit);
     if (denial !== null) return deny(visit, denial);
-    if (this.#visits >= VISITS_MAX) {
+    if (this.#requestsInFlight >= REQUESTS_MAX) {
       return sendError(response, 503, { error: "This node is handling too many console requests. Try again." });
     }
-    this.#visits++;
+    this.#requestsInFlight++;
     const release = this.#sessions.hold(id);
     response.once("close", () => {
-      this.#visits--;
+      this.#requestsInFlight--;
       release();
     });
     const isReading = request.method === "GET" || request.method === "HEAD";
@@ -152,7 +152,7 @@ export class Console {
     if (typeof listenerChoice === "string") return send(new Set());
     if (listenerChoice.mechanisms.length > 0 && session.signIn === null) return sendError(response, 401, SIGN_IN_FIRST);
     if (!hasAuthorizer) return send();
-    // The events of nodes are most useful when the cluster is unavailable, so they are sent even then.
+    // Node events are most useful when the cluster is unavailable, so they are sent even then.
     if (unavailableReason !== null) return send(new Set());
     const apiRequest = { method: "GET", url: "/topic-names", body: new Uint8Array(0) };
     const { status, body } = await ask(this.#thread, await this.#jobOf(apiRequest, viewerOf(visit), listenerChoice));

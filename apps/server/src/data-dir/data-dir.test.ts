@@ -13,7 +13,7 @@ let root: string;
 let path: string;
 const opened: DataDir[] = [];
 beforeEach(() => {
-  root = mkdtempSync(join(tmpdir(), "chronik-folder-"));
+  root = mkdtempSync(join(tmpdir(), "chronik-data-dir-"));
   path = join(root, "a/b");
 });
 afterEach(async () => {

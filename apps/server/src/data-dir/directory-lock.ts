@@ -33,8 +33,8 @@ export class DirectoryLock {
   static async acquire(directory: string, { onLost = () => {}, onWait = () => {} }: DirectoryLockOptions = {}) {
     const socket = await SocketLock.acquire(directory, (owner) => inUse(directory, owner));
     try {
-      const isAlone = socket !== null && isLocal(directory);
-      return new DirectoryLock(socket, await OwnerMark.acquire(directory, { isAlone, onLost, onWait }));
+      const isExclusive = socket !== null && isLocal(directory);
+      return new DirectoryLock(socket, await OwnerMark.acquire(directory, { isExclusive, onLost, onWait }));
     } catch (error) {
       await socket?.release();
       throw error;

@@ -63,7 +63,7 @@ export function readMark(path: string): FoundMark | null {
   try {
     fd = openSync(path, "r");
   } catch (error) {
-    if (isGone(error)) return null;
+    if (isMissing(error)) return null;
     throw error;
   }
   try {
@@ -76,7 +76,7 @@ export function readMark(path: string): FoundMark | null {
 }
 
 /** Returns whether the error means that the file was deleted, locally or on the file server. */
-export function isGone(error: unknown): boolean {
+export function isMissing(error: unknown): boolean {
   return ["ENOENT", "ESTALE"].includes(systemErrorCode(error) ?? "");
 }
 

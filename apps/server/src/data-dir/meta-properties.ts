@@ -61,8 +61,8 @@ export function readMetaProperties(directory: string): MetaProperties | null {
       ...(forkedFrom && { forkedFrom }),
     };
   }
-  const isKafkas = wrongNames.length === 1 && !values.has(FORMAT_NAME);
-  if (isKafkas) {
+  const isFromKafka = wrongNames.length === 1 && !values.has(FORMAT_NAME);
+  if (isFromKafka) {
     const message =
       `${directory} is an Apache Kafka data directory; convert it with chronik import, or choose an empty ` +
       "directory with log.dirs (--data)";
@@ -85,7 +85,7 @@ export function readMetaProperties(directory: string): MetaProperties | null {
 export function writeMetaProperties(directory: string, meta: MetaProperties): void {
   const path = join(directory, META_FILE);
   const lines = [
-    "# Whose data folder this is. Written at the first start; do not change or remove it.",
+    "# Identifies this data directory. Written at first startup; do not edit or delete.",
     `version=${META_VERSION}`,
     `cluster.id=${meta.clusterId}`,
     `node.id=${meta.nodeId}`,

@@ -26,7 +26,7 @@ afterEach(async () => {
 const ELSEWHERE = { ...ownIdentity(), kernel: "elsewhere", host: "host-b" };
 
 async function acquire(options: Partial<OwnerMarkOptions> = {}, path = directory): Promise<OwnerMark> {
-  const defaults = { isAlone: false, onLost: (error: ServerError) => lost.push(error), onWait: () => {} };
+  const defaults = { isExclusive: false, onLost: (error: ServerError) => lost.push(error), onWait: () => {} };
   const mark = await OwnerMark.acquire(path, { ...defaults, ...options });
   held.push(mark);
   return mark;
@@ -45,7 +45,7 @@ async function ownElsewhere(kernel = "elsewhere"): Promise<ChildProcess> {
     import { makeNodeDisk } from ${module("../adapters/node-disk.ts")};
     const own = ownIdentity();
     const identity = { ...own, kernel: ${JSON.stringify(kernel)} || own.kernel };
-    const mark = await OwnerMark.acquire(process.argv[1], { isAlone: false, onLost: () => {}, onWait: () => {}, identity });
+    const mark = await OwnerMark.acquire(process.argv[1], { isExclusive: false, onLost: () => {}, onWait: () => {}, identity });
     const file = makeNodeDisk(() => mark.requireHeld()).open(process.argv[1] + "/records", "create");
     console.log("owns it");
     setInterval(() => file.write([Buffer.from("x")], file.size()), 5);`;
@@ -108,14 +108,14 @@ describe("a contender", () => {
     await acquire();
     const copy = join(directory, "copy");
     cpSync(join(directory, ".owner.1"), join(copy, ".owner.1"));
-    await acquire({ isAlone: true }, copy);
+    await acquire({ isExclusive: true }, copy);
     expect(readdirSync(copy)).toEqual([".owner.2"]);
   });
 });
 
 describe("an owner whose file was deleted", () => {
   it("recreates it if no other process can have the directory", async () => {
-    const owner = await acquire({ isAlone: true });
+    const owner = await acquire({ isExclusive: true });
     rmSync(join(directory, ".owner.1"));
     await sleep(2500);
     expect(() => owner.requireHeld()).not.toThrow();

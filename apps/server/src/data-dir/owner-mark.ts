@@ -3,12 +3,12 @@ import { open } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import { ServerError } from "../error.ts";
 import { inUse } from "./in-use.ts";
-import { isGone, type Mark, makeMarkFile, marksIn, markText, readMark, writeMark } from "./mark-files.ts";
+import { isMissing, type Mark, makeMarkFile, marksIn, markText, readMark, writeMark } from "./mark-files.ts";
 import { livenessOf, ownIdentity, type ProcessIdentity } from "./process-identity.ts";
 
 export interface OwnerMarkOptions {
   /** The socket lock excludes other local processes, and no other machine can mount the directory. */
-  readonly isAlone: boolean;
+  readonly isExclusive: boolean;
   /** Called once if another process took over because this one stalled. Nothing may be written afterwards. */
   readonly onLost: (error: ServerError) => void;
   /** Reports why acquiring the lock is taking time. */
@@ -24,7 +24,7 @@ const LEASE_MS = 2000;
  * An owner without a heartbeat for this long is considered dead. Exceeds {@link LEASE_MS}, so by then the owner checks
  * its file before writing.
  */
-const SILENCE_MS = 4000;
+const TAKEOVER_MS = 4000;
 const POLL_MS = 250;
 
 /**
@@ -47,7 +47,7 @@ export class OwnerMark {
   readonly #identity: ProcessIdentity;
   readonly #timer: NodeJS.Timeout;
   #beat = 0;
-  #beating: Promise<void> | null = null;
+  #pendingHeartbeat: Promise<void> | null = null;
   #leaseEndMs = performance.now() + LEASE_MS;
   #isLost = false;
 
@@ -58,8 +58,8 @@ export class OwnerMark {
     this.#path = makeMarkFile(directory);
     writeMark(this.#path, { ...this.#identity, beat: 0 });
     this.#timer = setInterval(() => {
-      this.#beating ??= this.#heartbeat().finally(() => {
-        this.#beating = null;
+      this.#pendingHeartbeat ??= this.#heartbeat().finally(() => {
+        this.#pendingHeartbeat = null;
       });
     }, HEARTBEAT_MS);
     // It must not keep the process alive.
@@ -71,7 +71,7 @@ export class OwnerMark {
     const own = new OwnerMark(directory, options);
     try {
       const others = marksIn(directory).filter((path) => path !== own.#path);
-      await Promise.all(others.map((path) => own.#requireGone(path)));
+      await Promise.all(others.map((path) => own.#awaitRelease(path)));
       for (const path of others) rmSync(path, { force: true });
       return own;
     } catch (error) {
@@ -87,29 +87,29 @@ export class OwnerMark {
    */
   requireHeld(): void {
     if (performance.now() < this.#leaseEndMs) return;
-    if (this.#isLost || !this.#isThere()) throw this.#lose();
+    if (this.#isLost || !this.#ensureFileExists()) throw this.#lose();
   }
 
   async release(): Promise<void> {
     clearInterval(this.#timer);
-    await this.#beating;
+    await this.#pendingHeartbeat;
     if (!this.#isLost) rmSync(this.#path, { force: true });
   }
 
   /** Waits until the creator of this file is known to have stopped using the directory. */
-  async #requireGone(path: string): Promise<void> {
+  async #awaitRelease(path: string): Promise<void> {
     const first = readMark(path);
     if (first === null) return;
     const { mark, inode, text } = first;
     const liveness = mark === null ? "unsure" : livenessOf(mark, this.#identity);
     if (liveness === "alive" && mark?.inode === inode) throw this.#inUse(mark);
-    if (liveness === "dead" || this.#options.isAlone) return;
+    if (liveness === "dead" || this.#options.isExclusive) return;
     const where = mark === null ? "by another process" : `on ${mark.host}`;
     this.#options.onWait(
       `the data directory ${this.#directory} was last used ${where}: this node takes it over if it is not used ` +
-        `for ${SILENCE_MS / 1000} s`,
+        `for ${TAKEOVER_MS / 1000} s`,
     );
-    for (const endMs = performance.now() + SILENCE_MS; performance.now() < endMs; ) {
+    for (const endMs = performance.now() + TAKEOVER_MS; performance.now() < endMs; ) {
       await sleep(POLL_MS);
       const now = readMark(path);
       if (now === null) return;
@@ -130,21 +130,21 @@ export class OwnerMark {
       }
       if (!this.#isLost) this.#leaseEndMs = startMs + LEASE_MS;
     } catch (error) {
-      // A full disk or a lack of descriptors says nothing about ownership. Until a heartbeat succeeds, each change
-      // checks the file itself.
-      if (isGone(error) && !this.#isThere()) this.#lose();
+      // A full disk or a lack of file descriptors does not mean that the lock is lost. Until a heartbeat succeeds,
+      // `requireHeld` checks the file before each change.
+      if (isMissing(error) && !this.#ensureFileExists()) this.#lose();
     }
   }
 
   /** Returns whether the file still exists. Recreates it if it was deleted and no other process took over. */
-  #isThere(): boolean {
+  #ensureFileExists(): boolean {
     try {
       closeSync(openSync(this.#path, "r"));
       return true;
     } catch (error) {
-      if (!isGone(error)) return true;
+      if (!isMissing(error)) return true;
     }
-    if (!this.#options.isAlone) return false;
+    if (!this.#options.isExclusive) return false;
     try {
       if (marksIn(this.#directory).length > 0) return false;
       closeSync(openSync(this.#path, "wx"));
@@ -156,7 +156,7 @@ export class OwnerMark {
   }
 
   #lose(): ServerError {
-    const error = this.#whyLost();
+    const error = this.#lockLostError();
     if (!this.#isLost) {
       this.#isLost = true;
       this.#leaseEndMs = Number.NEGATIVE_INFINITY;
@@ -166,7 +166,7 @@ export class OwnerMark {
     return error;
   }
 
-  #whyLost(): ServerError {
+  #lockLostError(): ServerError {
     try {
       const owner = marksIn(this.#directory).at(-1);
       if (owner !== undefined) return this.#inUse(readMark(owner)?.mark ?? null);

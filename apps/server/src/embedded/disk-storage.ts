@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { readMetaProperties } from "../data-dir/meta-properties.ts";
 import { makeTemporaryDir } from "../data-dir/temporary-dir.ts";
 import type { Lifetime } from "../node/lifetime.ts";
-import { thisComputer } from "../node/machine.ts";
+import { realMachine } from "../node/machine.ts";
 import { nodeDirOf } from "./configs.ts";
 import { copyDataDir } from "./copy-data-dir.ts";
 import type { Storage, StorageLocation } from "./storage.ts";
@@ -30,7 +30,7 @@ export class DiskStorage implements Storage {
   }
 
   locationOf(nodeId: number): StorageLocation {
-    return { machine: thisComputer, dataDir: this.#directories.get(nodeId)! };
+    return { machine: realMachine, dataDir: this.#directories.get(nodeId)! };
   }
 
   async copy(lifetime: Lifetime): Promise<DiskStorage> {

@@ -1,10 +1,10 @@
 import { resolve } from "node:path";
+import { dataDirOf } from "../deprecated.ts";
 import { ServerError } from "../error.ts";
 import type { Lifetime } from "../node/lifetime.ts";
 import { nodeDirOf } from "./configs.ts";
 import { DiskStorage } from "./disk-storage.ts";
 import { MemoryStorage } from "./memory/memory-storage.ts";
-import { dataDirOf } from "./start-options.ts";
 import type { Storage } from "./storage.ts";
 import type { StorageOptions } from "./types.ts";
 

@@ -1,7 +1,8 @@
+import { dataDirOf } from "../deprecated.ts";
 import { invalid } from "./controls/control-error.ts";
 import { expectOptions } from "./controls/known-options.ts";
 import { visible } from "./controls/visible.ts";
-import type { ClusterOptions, NodeOptions, StorageOptions } from "./types.ts";
+import type { ClusterOptions, NodeOptions } from "./types.ts";
 
 const PORT_MAX = 65_535;
 const LEVELS = ["debug", "info", "warn", "error"] as const;
@@ -25,19 +26,9 @@ export function expectStartOptions(
   const port = "port" in options ? (options.port ?? 0) : 0;
   // A numeric string, as from an environment variable, is also accepted.
   if (!/^\d+$/.test(String(port)) || Number(port) > PORT_MAX)
-    throw invalid(`port must be a whole number from 0 to ${PORT_MAX}, not ${visible(port)}`);
+    throw invalid(`port must be an integer from 0 to ${PORT_MAX}, not ${visible(port)}`);
   if (configs !== undefined && (typeof configs !== "object" || configs === null || Array.isArray(configs)))
     throw invalid(`configs must be an object, like { "num.partitions": 3 }; not ${visible(configs)}`);
-}
-
-/**
- * Returns `dataDir` or its deprecated alias.
- *
- * @throws ControlError if both are set and differ.
- */
-export function dataDirOf({ dataFolder, dataDir = dataFolder }: StorageOptions): string | undefined {
-  if (dataFolder === undefined || dataFolder === dataDir) return dataDir;
-  throw invalid(`dataDir is ${visible(dataDir)} but its alias dataFolder is ${visible(dataFolder)}; remove dataFolder`);
 }
 
 const emitted = new Set<string>();

@@ -79,7 +79,7 @@ test("reports a port in use and invalid options", async () => {
   await expect(startNode({ configs: "num.partitions=3" as never })).rejects.toThrow("configs must be an object");
   await expect(startNode({ logger: console.log as never })).rejects.toThrow("like console");
   await expect(startNode({ dataDir: "" })).rejects.toThrow("dataDir must be the path of a directory, not ''");
-  await expect(startNode({ port: 99_999 })).rejects.toThrow("port must be a whole number from 0 to 65535, not 99999");
+  await expect(startNode({ port: 99_999 })).rejects.toThrow("port must be an integer from 0 to 65535, not 99999");
   await expect(startNode(null as never)).rejects.toThrow("startNode() takes an object");
   await expect(startCluster({ nodes: 0 })).rejects.toThrow("nodes must be an integer of at least 1, not 0");
 });

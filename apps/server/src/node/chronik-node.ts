@@ -17,13 +17,14 @@ import { openToOthers } from "../config/open-to-others.ts";
 import { startConsole } from "../console/start-console.ts";
 import type { DataDir } from "../data-dir/data-dir.ts";
 import { withDirectoryErrors } from "../data-dir/directory-errors.ts";
+import { withDeprecatedFields } from "../deprecated.ts";
 import type { NodeTelemetry } from "../telemetry/node-telemetry.ts";
 import type { Broker, BrokerFactory } from "./broker.ts";
 import { ClientListeners } from "./client-listeners.ts";
 import { type HeldPort, holdPort } from "./held-port.ts";
 import { waitForLeader } from "./leader-wait.ts";
 import { Lifetime } from "./lifetime.ts";
-import { type Machine, thisComputer } from "./machine.ts";
+import { type Machine, realMachine } from "./machine.ts";
 import { pageCacheBytes } from "./memory-shares.ts";
 import { Observers } from "./observers.ts";
 import { type OpenFiles, shareOpenFiles, warnOfLowFileLimit } from "./open-files.ts";
@@ -61,7 +62,7 @@ const LIBRARIES = {
   hashing: nodeHashing,
 } as const;
 
-/** The resources that step 1 has opened. */
+/** The resources that startup step 1 has opened. */
 interface Opened {
   readonly directory: DataDir;
   readonly listeners: ClientListeners;
@@ -77,6 +78,16 @@ interface Opened {
  * Its parts have two lifetimes. `#prepare` starts those that last as long as the node: the data directory, the ports
  * and the admin listener. `#assemble` starts those that are recreated if the node must rejoin under a new directory id:
  * the broker, the peer network and the threads.
+ *
+ * Startup logs one line for each of its steps:
+ *
+ * 1. Lock the data directory and reserve the ports.
+ * 2. Recover the journals and open the partition logs.
+ * 3. Start the Raft message loop.
+ * 4. Start receiving messages from peers.
+ * 5. Wait until the metadata quorum has a leader.
+ * 6. Register the node and apply the cluster metadata.
+ * 7. Open the Kafka listeners.
  *
  * Invariant: `stop` closes everything that `start` has opened, at whatever step it is called, and nothing is opened
  * afterwards.
@@ -102,7 +113,7 @@ export class ChronikNode {
 
   constructor(options: ChronikNodeOptions) {
     this.#options = options;
-    this.#machine = options.machine ?? thisComputer;
+    this.#machine = options.machine ?? realMachine;
     const parts = () => ({ broker: this.#broker, network: this.#network, listeners: this.#listeners });
     this.#observers = new Observers(parts, this.#machine);
     this.#files = shareOpenFiles(openFilesLimit(), options.config.connectionsMax);
@@ -167,7 +178,7 @@ export class ChronikNode {
   }
 
   /**
-   * Runs steps 2 to 6, unless the node is stopped first.
+   * Runs startup steps 2 to 6, unless the node is stopped first.
    *
    * @throws ForgottenError if the data directory lacks state that the cluster expects it to have.
    */
@@ -190,7 +201,7 @@ export class ChronikNode {
   /** Assigns a new directory id, under which the cluster admits the node again and sends it the missing state. */
   async #renew(opened: Opened, error: ForgottenError): Promise<Opened> {
     const { path, directoryId } = opened.directory;
-    const message = `${error.message}; the node joins its cluster again with another directory id`;
+    const message = `${error.message}; the node rejoins its cluster with a new directory id`;
     this.#options.logger.warn(message, { path, directoryId });
     this.#broker = undefined;
     // The node restarts whether or not this shutdown is clean.
@@ -208,10 +219,10 @@ export class ChronikNode {
   /** Step 1. Also probes the addresses, so that a port conflict is reported before any work is done. */
   async #prepare(): Promise<Opened> {
     const { logger, onFatal: onLost } = this.#options;
-    const { nodeId, clusterId, dataFolder } = this.#options.config;
+    const { nodeId, clusterId, dataDir } = this.#options.config;
     const onWait = (message: string) => logger.warn(message);
     const directory = await this.#running.start(
-      () => this.#machine.openDirectory({ path: dataFolder, nodeId, clusterId, onLost, onWait }),
+      () => this.#machine.openDirectory({ path: dataDir, nodeId, clusterId, onLost, onWait }),
       (opened) => opened.release(),
     );
     this.#directory = directory;
@@ -230,7 +241,7 @@ export class ChronikNode {
     const connectionsMax = this.#files.adminConnections;
     const source = { progress: this.#progress, status: () => this.#status(), more, open, connectionsMax };
     this.#admin = await startAdmin(this.#running, { config: given, logger, source });
-    const config = given.raftIsPrivate && this.#hasOthers(directory) ? openToOthers(given) : given;
+    const config = given.raftIsPrivate && this.#hasPeers(directory) ? openToOthers(given) : given;
     const raftPort = await this.#running.start(
       () => this.#options.raftPort ?? holdPort(config.raftListener, RAFT_LISTENER),
       (port) => port.release(),
@@ -366,25 +377,25 @@ export class ChronikNode {
     }
   }
 
-  #hasOthers(directory: DataDir): boolean {
+  #hasPeers(directory: DataDir): boolean {
     return (
       !directory.isNew && hasStoredPeers(this.#machine.diskOf(directory), directory.path, this.#options.config.nodeId)
     );
   }
 
   #status(): object {
-    const { nodeId, dataFolder } = this.#options.config;
+    const { nodeId, dataDir } = this.#options.config;
     const peers = (this.#network?.status() ?? []).map(({ node, host, port, reachable, error }) => {
       return { nodeId: node, address: formatAddress({ host, port }), reachable, error: error?.message ?? null };
     });
     const clusterId = this.#directory?.clusterId ?? null;
-    return { nodeId, clusterId, dataFolder, ...this.#broker?.status(), peers };
+    return { ...withDeprecatedFields({ nodeId, clusterId, dataDir }), ...this.#broker?.status(), peers };
   }
 }
 
 /** Replaces port 0 with the port that the listener was assigned. */
-function withPort({ host, port }: Address, listened: number): Address {
-  return { host, port: port || listened };
+function withPort({ host, port }: Address, assignedPort: number): Address {
+  return { host, port: port || assignedPort };
 }
 
 /** @throws Error if the broker did not shut down cleanly or in time. */

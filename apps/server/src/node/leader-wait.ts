@@ -29,7 +29,7 @@ export function waitForLeader(options: LeaderWaitOptions): Promise<void> {
   const { broker, unreachablePeers, joins, timers, logger, signal } = options;
   return new Promise((resolve) => {
     if (signal.aborted) return resolve();
-    const complaint = timers.set(LEADER_WAIT_MS_MAX, () => {
+    const warningTimer = timers.set(LEADER_WAIT_MS_MAX, () => {
       const unreachable = unreachablePeers();
       const why = unreachable.length > 0 ? unreachable.join("; ") : joins ? NO_CLUSTER_TO_JOIN : NO_LEADER_ELECTED;
       logger.error(`no leader after ${LEADER_WAIT_MS_MAX / 1000} s: ${why}; still waiting`);
@@ -38,7 +38,7 @@ export function waitForLeader(options: LeaderWaitOptions): Promise<void> {
     signal.addEventListener("abort", end, { once: true });
 
     function end(): void {
-      complaint.cancel();
+      warningTimer.cancel();
       if (signal.aborted) cancelWait();
       else signal.removeEventListener("abort", end);
       resolve();

@@ -38,7 +38,7 @@ export interface PrivateNetwork {
   awaitsLeader(nodeId: number, broker: Broker): void;
 }
 
-export const thisComputer: Machine = {
+export const realMachine: Machine = {
   clock: nodeClock,
   timers: nodeTimers,
   random: nodeRandom,

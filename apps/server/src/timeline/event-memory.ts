@@ -56,8 +56,8 @@ export class EventMemory {
     const values = fields?.();
     const text = eventText(message, values);
     const topic = topicOf(values);
-    const lasted = lastedMs === undefined ? {} : { atMs: nowMs - Math.round(lastedMs), endMs: nowMs };
-    this.#keep({ atMs: nowMs, node, kind, text, topic, ...(phase !== undefined && { phase }), ...lasted });
+    const interval = lastedMs === undefined ? {} : { atMs: nowMs - Math.round(lastedMs), endMs: nowMs };
+    this.#keep({ atMs: nowMs, node, kind, text, topic, ...(phase !== undefined && { phase }), ...interval });
   }
 
   /**

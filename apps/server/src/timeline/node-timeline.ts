@@ -96,9 +96,9 @@ export class NodeTimeline {
     const all = this.#events.between(fromMs, toMs, visibleTopics);
     const excess = all.length - EVENTS_MAX;
     // Never split the events of one millisecond.
-    const cutMs = excess > 0 ? all[excess - 1]!.atMs + 1 : Number.NEGATIVE_INFINITY;
-    const events = excess > 0 ? all.filter(({ atMs }) => atMs >= cutMs) : all;
-    const completeMs = Math.min(Math.max(fromMs, this.#sinceMs, cutMs), toMs);
+    const cutoffMs = excess > 0 ? all[excess - 1]!.atMs + 1 : Number.NEGATIVE_INFINITY;
+    const events = excess > 0 ? all.filter(({ atMs }) => atMs >= cutoffMs) : all;
+    const completeMs = Math.min(Math.max(fromMs, this.#sinceMs, cutoffMs), toMs);
     const others = nodesOf(broker()?.status() ?? null).filter((node) => node !== nodeId);
     return {
       title: `Timeline of node ${nodeId}`,

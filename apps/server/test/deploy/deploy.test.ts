@@ -26,7 +26,7 @@ function commented(prefix: string): [string, string][] {
 it("server.properties is a valid configuration as shipped", () => {
   const { config, warnings } = load({ file: FILE });
   expect(warnings).toEqual([]);
-  expect(config).toMatchObject({ nodeId: 1, dataFolder: "/var/lib/chronik" });
+  expect(config).toMatchObject({ nodeId: 1, dataDir: "/var/lib/chronik" });
 });
 
 it.each(commented("#"))("server.properties has the default of %s: %s", (name, value) => {

@@ -9,7 +9,7 @@ import { commandsOf, inlineCode, type Page } from "./markdown.ts";
 
 const FILES = /\.(ts|js|mjs|md|json|properties|xml|py|yml)$/;
 
-/** What looks like a configuration of a node or a topic, and is one of clients or of Kafka Connect, a feature, a metric or a quota. */
+/** Names that look like node or topic settings but are client or Connect settings, features, metrics or quotas. */
 const OTHERS = new Set([
   "SCRAM-SHA-256",
   "auto.offset.reset",
@@ -54,7 +54,7 @@ export function unknownConfigurations(page: Page): string[] {
   const variables = inlineCode(page)
     .flatMap((code) => /^KAFKA_([A-Z_]+)=\S*$/.exec(code)?.[1] ?? [])
     .map((name) => name.toLowerCase().replaceAll("_", "."));
-  // `--override name=value` says how it is written.
+  // `--override name=value` is a placeholder that shows the syntax.
   const names = [...alone, ...given, ...variables].filter((name) => name !== "name" && name !== TOPICS_VARIABLE);
   return names.filter((name) => !FILES.test(name) && !isKnown(name)).map((name) => `there is no configuration ${name}`);
 }

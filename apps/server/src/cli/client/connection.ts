@@ -110,7 +110,7 @@ export class Connection {
     const server = this.#versions.get(api.key);
     const version = Math.min(api.versionMax, options.versionMax ?? api.versionMax, server?.maxVersion ?? -1);
     if (version < Math.max(api.versionMin, server?.minVersion ?? 0)) {
-      const message = `the broker at ${this.#address} supports no version of ${api.name} that this version of chronik supports`;
+      const message = `the broker at ${this.#address} has no version of ${api.name} in common with this client`;
       return Promise.reject(new ClientError("REFUSED", message));
     }
     return this.#send(api, body, { version, timeoutMs: options.timeoutMs ?? this.#settings.requestTimeoutMs });

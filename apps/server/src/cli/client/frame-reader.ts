@@ -10,7 +10,11 @@ export class FrameReader {
   #chunks: Uint8Array[] = [];
   #bytes = 0;
 
-  /** Returns the completed frames without their length prefixes. @throws RangeError if a length is invalid. */
+  /**
+   * Returns the completed frames without their length prefixes.
+   *
+   * @throws RangeError if a length is invalid.
+   */
   push(chunk: Uint8Array): Uint8Array[] {
     this.#chunks.push(chunk);
     this.#bytes += chunk.length;

@@ -16,7 +16,11 @@ export function readCommitted(
   return withRetries(async () => committedOn(cluster, await cluster.coordinatorOf(group), group, partitions));
 }
 
-/** Reads committed offsets from a known coordinator. @throws ClientError if the coordinator has moved. */
+/**
+ * Reads committed offsets from a known coordinator.
+ *
+ * @throws ClientError if the coordinator has moved.
+ */
 export async function committedOn(
   cluster: Cluster,
   coordinator: number,

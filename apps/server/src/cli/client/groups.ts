@@ -3,14 +3,22 @@ import { type Cluster, withRetries } from "./cluster.ts";
 
 export type ListedGroup = ResponseOf<typeof listGroups>["groups"][number];
 
-/** Lists all groups, sorted by name. Waits for coordinators that are loading. @throws ClientError */
+/**
+ * Lists all groups, sorted by name. Waits for coordinators that are loading.
+ *
+ * @throws ClientError
+ */
 export async function findGroups(cluster: Cluster): Promise<ListedGroup[]> {
   const brokers = await cluster.brokers();
   const groups = await Promise.all(brokers.map((broker) => withRetries(() => groupsOn(cluster, broker))));
   return groups.flat().sort((a, b) => (a.groupId < b.groupId ? -1 : 1));
 }
 
-/** Lists the groups that one broker coordinates. @throws ClientError */
+/**
+ * Lists the groups that one broker coordinates.
+ *
+ * @throws ClientError
+ */
 export async function groupsOn(cluster: Cluster, broker: number): Promise<readonly ListedGroup[]> {
   const { errorCode, groups } = await cluster.request(broker, listGroups, {});
   if (errorCode !== errorCodes.NONE) throw cluster.responseError(listGroups, "the groups", errorCode);

@@ -40,12 +40,12 @@ export async function openSocket(address: Address, tls: TlsSettings | null, time
     const failure = tls && tlsFailure(cause);
     if (failure) throw new ClientError("REFUSED", `${where} ${failure}`, { cause });
     // Once TCP has connected, only the TLS handshake can have failed.
-    const why = hasConnected ? "no TLS response: is security.protocol correct?" : whyNot(cause);
+    const why = hasConnected ? "no TLS response: is security.protocol correct?" : failureReason(cause);
     throw new ClientError("UNREACHABLE", `${where} (${why})`, { cause });
   }
 }
 
-function whyNot(cause: unknown): string {
+function failureReason(cause: unknown): string {
   const isTooLate = (cause as Error).name === "AbortError";
   return (isTooLate ? undefined : systemErrorCode(cause)) ?? "no response";
 }

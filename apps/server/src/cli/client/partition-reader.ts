@@ -71,7 +71,11 @@ export class PartitionReader {
     return this.#positions.every(isRead);
   }
 
-  /** Returns the next records, or none after half a second. @throws ClientError if retrying cannot help. */
+  /**
+   * Returns the next records, or none after half a second.
+   *
+   * @throws ClientError if retrying cannot help.
+   */
   async next(): Promise<ConsumedRecord[]> {
     try {
       await this.#sendFetches();

@@ -48,7 +48,11 @@ function isUnknownTopic(error: unknown): boolean {
   return error instanceof ClientError && error.kafkaCode === errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
 }
 
-/** Returns the partitions currently known to one broker. @throws ClientError NOT_NOW if the topic is unknown. */
+/**
+ * Returns the partitions currently known to one broker.
+ *
+ * @throws ClientError NOT_NOW if the topic is unknown.
+ */
 export async function lookUpPartitions(cluster: Cluster, topic: string, creating = false): Promise<TopicPartition[]> {
   const described = (await cluster.describe([topic], creating)).topics[0];
   const errorCode = described?.errorCode ?? errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
@@ -68,7 +72,11 @@ export function unknownTopic(topic: string): ClientError {
   return new ClientError("REFUSED", message, { kafkaCode: errorCodes.UNKNOWN_TOPIC_OR_PARTITION });
 }
 
-/** Groups partitions by leader. @throws ClientError NOT_NOW if a partition has no leader. */
+/**
+ * Groups partitions by leader.
+ *
+ * @throws ClientError NOT_NOW if a partition has no leader.
+ */
 export async function findLeaders<Partition extends TopicPartition>(
   cluster: Cluster,
   partitions: readonly Partition[],
@@ -108,7 +116,11 @@ export function findOffsets(
   return withRetries(attempt);
 }
 
-/** Looks up offsets on one leader. @throws ClientError if it no longer leads one of the partitions. */
+/**
+ * Looks up offsets on one leader.
+ *
+ * @throws ClientError if it no longer leads one of the partitions.
+ */
 export async function offsetsOnLeader(
   cluster: Cluster,
   leader: number,

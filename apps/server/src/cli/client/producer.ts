@@ -75,7 +75,11 @@ export class Producer {
     this.#sticky = parts.first;
   }
 
-  /** Creates a producer, and the topic too if the cluster creates topics automatically. @throws ClientError */
+  /**
+   * Creates a producer, and the topic too if the cluster creates topics automatically.
+   *
+   * @throws ClientError
+   */
   static async open(cluster: Cluster, { topic, compression }: ProducerOptions): Promise<Producer> {
     const partitions = await findPartitions(cluster, topic, true);
     const producer = await withRetries(async () => {
@@ -111,7 +115,11 @@ export class Producer {
     await this.#until(() => this.#waitingBytes <= WAITING_BYTES_MAX);
   }
 
-  /** Resolves when everything is acknowledged. @throws ClientError as {@link send} does. */
+  /**
+   * Resolves when everything is acknowledged.
+   *
+   * @throws ClientError as {@link send} does.
+   */
   flush(): Promise<void> {
     return this.#until(() => this.#queues.every(({ waiting, isSending }) => waiting.length === 0 && !isSending));
   }

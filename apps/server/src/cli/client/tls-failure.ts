@@ -16,7 +16,7 @@ const UNTRUSTED: ReadonlySet<string> = new Set([
 const NO_TLS = /WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG|UNEXPECTED_MESSAGE|BAD_RECORD_TYPE/;
 const OTHER_VERSION = /ALERT_PROTOCOL_VERSION|UNSUPPORTED_PROTOCOL|NO_PROTOCOLS_AVAILABLE/;
 /** Chronik nodes reject a client certificate with BAD_RECORD_MAC. */
-const WANTS_CERTIFICATE =
+const CLIENT_CERTIFICATE_ALERT =
   /ALERT_(CERTIFICATE_REQUIRED|BAD_CERTIFICATE|CERTIFICATE_UNKNOWN|UNKNOWN_CA|CERTIFICATE_EXPIRED|UNSUPPORTED_CERTIFICATE|BAD_RECORD_MAC)/;
 
 /** Explains a TLS failure and its fix, worded to follow the broker's address. Returns null for other errors. */
@@ -35,7 +35,7 @@ export function tlsFailure(error: unknown): string | null {
   if (code === "CERT_NOT_YET_VALID")
     return "presented a certificate that is not valid yet; " + "check the clocks of both hosts";
   if (code === "CERT_REVOKED") return "presented a revoked certificate; replace it";
-  if (WANTS_CERTIFICATE.test(code)) {
+  if (CLIENT_CERTIFICATE_ALERT.test(code)) {
     return `requires a client certificate or rejected this one (${code}); check ssl.keystore.location`;
   }
   if (OTHER_VERSION.test(code)) return "supports none of the TLS versions in ssl.enabled.protocols";

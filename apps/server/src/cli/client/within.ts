@@ -1,7 +1,11 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { ClientError } from "./client-error.ts";
 
-/** Adds a timeout to a promise, such as a request including its connection setup. @throws ClientError TIMED_OUT */
+/**
+ * Adds a timeout to a promise, such as a request including its connection setup.
+ *
+ * @throws ClientError TIMED_OUT
+ */
 export async function within<Result>(msMax: number, result: Promise<Result>): Promise<Result> {
   const settled = new AbortController();
   const timeout = sleep(msMax, undefined, { signal: settled.signal }).then(() => {

@@ -1,5 +1,6 @@
 import { formatAddress } from "../../config/endpoint.ts";
 import type { NodeConfig } from "../../config/node-config.ts";
+import { withDeprecatedFields } from "../../deprecated.ts";
 import type { StartFlags } from "../flags.ts";
 import type { Output } from "../storage/output.ts";
 import { validateConfig } from "./validate-config.ts";
@@ -11,17 +12,17 @@ export interface CheckFlags extends StartFlags {
 /** `chronik config check`. Returns 0 if `chronik start` would accept the configuration. */
 export async function checkConfig(flags: CheckFlags, output: Output): Promise<number> {
   const { config, problems, warnings } = await validateConfig(flags);
-  const isAccepted = problems.length === 0;
-  if (flags.json) output.json({ valid: isAccepted, isAccepted, problems, warnings });
+  const valid = problems.length === 0;
+  if (flags.json) output.json(withDeprecatedFields({ valid, problems, warnings }));
   else {
     for (const problem of problems) output.line(`problem: ${problem}`);
     for (const warning of warnings) output.line(`warning: ${warning}`);
-    output.line(isAccepted ? `The configuration is valid: ${summaryOf(config!)}.` : "The configuration is invalid.");
+    output.line(valid ? `The configuration is valid: ${summaryOf(config!)}.` : "The configuration is invalid.");
   }
-  return isAccepted ? 0 : 1;
+  return valid ? 0 : 1;
 }
 
-function summaryOf({ nodeId, clientListeners, dataFolder }: NodeConfig): string {
+function summaryOf({ nodeId, clientListeners, dataDir }: NodeConfig): string {
   const listeners = clientListeners.map(({ name, advertised }) => `${name}://${formatAddress(advertised)}`);
-  return `node ${nodeId}, advertised listeners ${listeners.join(", ")}, data directory ${dataFolder}`;
+  return `node ${nodeId}, advertised listeners ${listeners.join(", ")}, data directory ${dataDir}`;
 }

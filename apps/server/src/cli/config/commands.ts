@@ -36,11 +36,11 @@ const WITHOUT_MEANING: ReadonlySet<keyof StartFlags> = new Set(["logFormat", "lo
 function command(program: Command, parent: Command, name: string): Command {
   const made = withUsageExit(parent.command(name));
   const start = program.commands.find((each) => each.name() === "start")!;
-  for (const option of start.options) made.addOption(isMeaningless(option) ? hidden(option) : option);
+  for (const option of start.options) made.addOption(isIrrelevant(option) ? hidden(option) : option);
   return made;
 }
 
-function isMeaningless(option: Option): boolean {
+function isIrrelevant(option: Option): boolean {
   return WITHOUT_MEANING.has(option.attributeName() as keyof StartFlags);
 }
 

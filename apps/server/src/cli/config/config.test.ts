@@ -96,7 +96,7 @@ describe("chronik config check", () => {
   });
 
   it.skipIf(openFilesLimit() === null)(
-    "warns, as a start does, if max.connections exceeds the file limit",
+    "warns if max.connections exceeds the open file limit (skipped if the platform reports no limit)",
     async () => {
       const { warnings } = await check({ override: [`max.connections=${openFilesLimit()}`] });
       expect(warnings).toEqual([expect.stringMatching(/open file limit is too low.*Set ulimit -n/)]);

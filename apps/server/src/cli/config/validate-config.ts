@@ -51,7 +51,7 @@ function problemsOfTopics({ topic = [] }: StartFlags): readonly string[] {
 }
 
 function startupWarnings(given: NodeConfig): readonly string[] {
-  const hasPeers = given.raftIsPrivate && hasStoredPeers(makeNodeDisk(rejectWrites), given.dataFolder, given.nodeId);
+  const hasPeers = given.raftIsPrivate && hasStoredPeers(makeNodeDisk(rejectWrites), given.dataDir, given.nodeId);
   const config = hasPeers ? openToOthers(given) : given;
   const files = shareOpenFiles(openFilesLimit(), config.connectionsMax);
   const warnings: string[] = [];

@@ -31,8 +31,8 @@ const DEAD = "Dead";
 
 /** @throws ClientError if the group does not exist. */
 export async function describeGroup(cluster: Cluster, group: string): Promise<GroupDescription> {
-  const { isThere, state, members, committed } = await findGroup(cluster, group);
-  if (!isThere) throw unknownGroup(group);
+  const { exists, state, members, committed } = await findGroup(cluster, group);
+  if (!exists) throw unknownGroup(group);
   const owners = new Map(members.flatMap((each) => each.partitions.map((owned) => [keyOf(owned), each.member])));
   const offsets = new Map(committed.map((each) => [keyOf(each), each.offset]));
   const assigned = members.flatMap(({ partitions }) => partitions);
@@ -78,18 +78,22 @@ interface Members extends Pick<GroupDescription, "state" | "members"> {
 /** A group as reported by its coordinator. */
 export interface GroupState extends Members {
   /** False if the coordinator does not know the group and has no offsets for it. */
-  readonly isThere: boolean;
+  readonly exists: boolean;
   readonly coordinator: number;
   readonly committed: readonly CommittedOffset[];
 }
 
-/** Retries while the coordinator is unavailable or moving. @throws ClientError */
+/**
+ * Retries while the coordinator is unavailable or moving.
+ *
+ * @throws ClientError
+ */
 export function findGroup(cluster: Cluster, group: string): Promise<GroupState> {
   return withRetries(async () => {
     const coordinator = await cluster.coordinatorOf(group);
     const members = await readMembers(cluster, coordinator, group);
     const committed = await committedOn(cluster, coordinator, group);
-    return { ...members, isThere: members.state !== DEAD || committed.length > 0, coordinator, committed };
+    return { ...members, exists: members.state !== DEAD || committed.length > 0, coordinator, committed };
   });
 }
 

@@ -29,7 +29,11 @@ const INTERNAL_TOPICS = [OFFSETS_TOPIC, TRANSACTIONS_TOPIC];
 /** Maximum number of names listed in one note. */
 const NAMED_MAX = 5;
 
-/** Converts Kafka's metadata and notes every difference. @throws ImportRejectedError if a topic cannot be created. */
+/**
+ * Converts Kafka's metadata and notes every difference.
+ *
+ * @throws ImportRejectedError if a topic cannot be created.
+ */
 export function adoptMetadata(source: KafkaSource, node: AdoptingNode, supplied: SuppliedConfigs): AdoptedCluster {
   const metadata = new AdoptedMetadata(node);
   const notes = { taken: [] as string[], differing: [] as string[], left: [] as string[] };

@@ -39,7 +39,7 @@ export function readBrokerDefaults(path: string): ReadonlyMap<string, string> {
   for (const [name, unitMs] of RETENTION_UNITS) {
     const value = values.get(name);
     if (value === undefined || values.has("log.retention.ms")) continue;
-    if (!/^[+-]?\d+$/.test(value)) throw new UsageError(`${path}: ${name}=${value} must be a whole number`);
+    if (!/^[+-]?\d+$/.test(value)) throw new UsageError(`${path}: ${name}=${value} must be an integer`);
     values.set("log.retention.ms", String(BigInt(value) * unitMs));
   }
   // Kafka treats every negative retention time as unlimited.

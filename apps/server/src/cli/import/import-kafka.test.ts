@@ -59,7 +59,7 @@ describe("imported data", () => {
   it("is available to clients, which resume at their offsets", async () => {
     const before = contents(kafka.path);
     expect(await run()).toBe(0);
-    const node = await startNode({ dataFolder: data });
+    const node = await startNode({ dataDir: data });
     try {
       for (const codec of ["none", "gzip", "snappy", "lz4", "zstd"]) {
         const records = await node.records(`plain-${codec}`);
@@ -111,7 +111,7 @@ describe("imported data", () => {
     const before = contents(kafka.path);
     await run();
     expect(printed()).toMatch(/Done: [1-9].* shared with Kafka's files/);
-    const node = await startNode({ dataFolder: data });
+    const node = await startNode({ dataDir: data });
     await node.produce("plain-none", [{ value: "new", partition: 0 }]);
     expect((await node.records("plain-none")).map(({ value }) => value)).toEqual(
       expect.arrayContaining(["later", "new"]),
@@ -135,7 +135,7 @@ describe("imported data", () => {
     rmSync(join(kafka.path, "__cluster_metadata-0"), { recursive: true });
     await run();
     expect(printed()).toMatch(/These directories have no metadata log, so they contain no configurations/);
-    const node = await startNode({ dataFolder: data });
+    const node = await startNode({ dataDir: data });
     expect(await node.records("plain-zstd")).toHaveLength(12);
     await node.close();
   });
@@ -157,7 +157,7 @@ describe("retention", () => {
       expect(output.lines).toContain(`  - ${topic}: retention.ms=-1 retention.bytes=-1 cleanup.policy=delete`);
     }
     expect(printed()).toContain("configurations of topics that are not imported: gone");
-    const node = await startNode({ dataFolder: data, configs: { "log.retention.check.interval.ms": 20 } });
+    const node = await startNode({ dataDir: data, configs: { "log.retention.check.interval.ms": 20 } });
     try {
       // The records of both topics are years old. Once one topic is empty, retention has run.
       await expect.poll(() => node.records("cut"), { timeout: 10_000 }).toEqual([]);
@@ -190,7 +190,7 @@ it("accepts writes when Kafka's log has a later leader epoch than its checkpoint
   const records = [{ timestamp: Date.now(), key: null, value: Buffer.from("old") }];
   writeFileSync(logOf("empty-0"), encodeBatch({ baseOffset: 0, partitionLeaderEpoch: 50, records }));
   await run();
-  const node = await startNode({ dataFolder: data });
+  const node = await startNode({ dataDir: data });
   try {
     await node.produce("empty", ["new"]);
     expect((await node.records("empty")).map(({ value }) => value)).toEqual(["old", "new"]);
@@ -209,7 +209,7 @@ describe("several directories", () => {
     const offsets = join(kafka.path, "recovery-point-offset-checkpoint");
     writeFileSync(offsets, readFileSync(offsets, "utf8").replace(/^cut 0 \d+$/m, "cut 0 0"));
     await run({}, [kafka.path, other]);
-    const node = await startNode({ dataFolder: data });
+    const node = await startNode({ dataDir: data });
     expect(await node.records("cut")).toHaveLength(8);
     await node.close();
   });
@@ -230,7 +230,7 @@ describe("a missing partition", () => {
     );
     expect(printed()).toContain("MISSING: no directory contains plain-gzip-1");
     await run({ acceptLoss: true });
-    const node = await startNode({ dataFolder: data });
+    const node = await startNode({ dataDir: data });
     expect(await node.records("plain-gzip")).toHaveLength(6);
     await node.produce("plain-gzip", [{ value: "new", partition: 1 }]);
     await node.close();
@@ -241,7 +241,7 @@ it("aborts a transaction that no coordinator knows, so that it does not block co
   rmSync(join(kafka.path, "__transaction_state-0"), { recursive: true });
   await run({ acceptLoss: true });
   expect(printed()).toContain("1 transaction aborted (unknown to any coordinator)");
-  const node = await startNode({ dataFolder: data });
+  const node = await startNode({ dataDir: data });
   await node.produce("transactions", ["after it"]);
   const values = (await node.records("transactions", { isolationLevel: "read_committed" })).map(({ value }) => value);
   expect(values).toContain("after it");
@@ -255,7 +255,7 @@ it("completes a decided transaction whose marker Kafka had not written when it s
   truncateSync(file, markers.at(-1)!.position);
   await run();
   expect(printed()).toContain("1 transaction completed as the coordinator had decided");
-  const node = await startNode({ dataFolder: data });
+  const node = await startNode({ dataDir: data });
   await node.produce("transactions", ["after it"]);
   const values = (await node.records("transactions", { isolationLevel: "read_committed" })).map(({ value }) => value);
   expect(values.slice(-2)).toEqual(["committed 6", "after it"]);
@@ -282,7 +282,7 @@ describe("damage", () => {
     expect(printed()).toMatch(
       /TRUNCATED: plain-none-0 at byte \d+ of .* during a broker crash; 40 bytes were not imported/,
     );
-    const node = await startNode({ dataFolder: data });
+    const node = await startNode({ dataDir: data });
     expect(await node.records("plain-none")).toHaveLength(12);
     await node.close();
   });

@@ -151,7 +151,7 @@ async function writeDataDir(plan: ImportPlan, options: WriteOptions, output: Out
     if (!placer.clones) requireFreeSpace(plan);
     const progress = new Progress(sizes.totalBytes);
     const onRead = (bytes: number) => progress.read(bytes);
-    imported = await importLogs(source, { folder: path, placer, acceptLoss, coordinators, onRead });
+    imported = await importLogs(source, { dataDir: path, placer, acceptLoss, coordinators, onRead });
     await complete(path, { cluster, logs: imported.logs, incarnation: node.incarnation });
   } catch (error) {
     await target.discard();

@@ -22,14 +22,18 @@ export interface ImportedLogs {
 }
 
 export interface LogsInit {
-  readonly folder: string;
+  readonly dataDir: string;
   readonly placer: FilePlacer;
   readonly acceptLoss: boolean;
   readonly coordinators: CoordinatorFindings;
   readonly onRead: (bytes: number) => void;
 }
 
-/** Imports all logs sequentially. @throws ImportRejectedError as {@link LogImport} does. */
+/**
+ * Imports all logs sequentially.
+ *
+ * @throws ImportRejectedError as {@link LogImport} does.
+ */
 export async function importLogs({ topics }: KafkaSource, init: LogsInit): Promise<ImportedLogs> {
   const logs: AdoptedLog[] = [];
   const lost: LostTail[] = [];
@@ -38,7 +42,7 @@ export async function importLogs({ topics }: KafkaSource, init: LogsInit): Promi
     for (const [partition, { replica }] of partitions.entries()) {
       const identity = { topicId, topic, partition };
       if (replica === null) {
-        logs.push(makeEmptyLog(identity, init.folder));
+        logs.push(makeEmptyLog(identity, init.dataDir));
         continue;
       }
       const imported = await new LogImport(replica, identity, { ...init, nowMs: nodeClock.nowMs() }).run();

@@ -1,4 +1,4 @@
-/** The import cannot proceed. The message says why and what to do. */
+/** The import cannot proceed. The message gives the reason and the fix. */
 export class ImportRejectedError extends Error {
   override readonly name = "ImportRejectedError";
   readonly code = "IMPORT_REFUSED";

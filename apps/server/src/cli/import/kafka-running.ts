@@ -29,10 +29,10 @@ export async function requireStopped(directories: readonly KafkaLogDir[], watch:
     const pid = holderOf(join(path, ".lock"));
     if (pid !== null) throw running(path, `process ${pid} holds its lock`);
   }
-  const doubtful = directories.filter(({ isClean }) => !isClean).map(({ path }) => ({ path, before: stateOf(path) }));
-  if (doubtful.length === 0) return;
+  const unclean = directories.filter(({ isClean }) => !isClean).map(({ path }) => ({ path, before: stateOf(path) }));
+  if (unclean.length === 0) return;
   await watch();
-  for (const { path, before } of doubtful)
+  for (const { path, before } of unclean)
     if (stateOf(path) !== before) throw running(path, "its files are being written");
 }
 

@@ -36,7 +36,7 @@ export interface LostTail {
 
 export interface LogImportInit {
   /** The data directory. */
-  readonly folder: string;
+  readonly dataDir: string;
   readonly placer: FilePlacer;
   /** Whether a log may be truncated at a corrupt batch. */
   readonly acceptLoss: boolean;
@@ -85,7 +85,7 @@ export class LogImport {
     this.#replica = replica;
     this.#identity = identity;
     this.#init = init;
-    this.#logDir = adoptedLogDirectory(init.folder, identity);
+    this.#logDir = adoptedLogDirectory(init.dataDir, identity);
     this.#writer = new LogWriter(this.#logDir, init.placer);
   }
 
@@ -237,7 +237,7 @@ export class LogImport {
     const logStartOffset = Math.min(Math.max(this.#replica.logStartOffset ?? 0, first), logEndOffset);
     const log = { ...this.#identity, logStartOffset, epochs: this.#epochs, segments };
     completeAdoptedLog(
-      { disk: nodeDisk, folder: this.#init.folder },
+      { disk: nodeDisk, folder: this.#init.dataDir },
       log,
       this.#producers.snapshot({ logStartOffset, logEndOffset }),
     );

@@ -128,7 +128,11 @@ type FieldsOf<Of> = Of extends Codec<infer F> ? Infer<F> : never;
 /** The only frame version that exists. */
 const FRAME_VERSION = 1;
 
-/** Returns null for record types that are not imported. @throws ProtocolError if the record is malformed. */
+/**
+ * Returns null for record types that are not imported.
+ *
+ * @throws ProtocolError if the record is malformed.
+ */
 export function decodeMetadataRecord(value: Uint8Array): MetadataRecord | null {
   const reader = new Reader(value);
   const frameVersion = reader.uvarint();

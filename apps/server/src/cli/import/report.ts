@@ -59,8 +59,8 @@ export function printPlan(plan: ImportPlan, output: Output): void {
   }
   const partitions = topics.flatMap((topic) => topic.partitions);
   output.line(
-    `  ${counted(topics.length, "topic")}, ${counted(partitions.length, "partition")}, ${sizeText(sizes.totalBytes)}; ` +
-      counted(coordinators.groups.size, "consumer group"),
+    `  ${counted(topics.length, "topic")}, ${counted(partitions.length, "partition")}, ` +
+      `${sizeText(sizes.totalBytes)}; ${counted(coordinators.groups.size, "consumer group")}`,
   );
   if (cluster.taken.length > 0) output.line(`  ${cluster.taken.join(", ")}`);
   section(output, "Differences from Kafka:", [...coordinatorNotes(plan), ...cluster.differing]);

@@ -81,7 +81,11 @@ export function requireFree(path: string): void {
   throw new ImportRejectedError(`${path} is not empty (${names[0]}); choose another directory with --data`);
 }
 
-/** Rejects a destination inside one of Kafka's directories, which are never modified. @throws ImportRejectedError */
+/**
+ * Rejects a destination inside one of Kafka's directories, which are never modified.
+ *
+ * @throws ImportRejectedError
+ */
 export function requireOutside(path: string, kafkaDirs: readonly string[]): void {
   const target = realPath(path) + sep;
   const around = kafkaDirs.find((directory) => target.startsWith(realpathSync(directory) + sep));

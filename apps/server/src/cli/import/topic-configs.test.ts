@@ -97,7 +97,7 @@ describe("server.properties", () => {
   });
 
   it("is rejected if a value is invalid or the file is not a broker's", () => {
-    expect(() => defaults("log.retention.hours=long")).toThrow("log.retention.hours=long must be a whole number");
+    expect(() => defaults("log.retention.hours=long")).toThrow("log.retention.hours=long must be an integer");
     expect(() => defaults("log.cleanup.policy=keep")).toThrow("log.cleanup.policy=keep must be");
     expect(() => readBrokerDefaults(save("process.roles=controller"))).toThrow("does not set process.roles=broker");
   });

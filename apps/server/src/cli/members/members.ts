@@ -24,7 +24,11 @@ export interface Member {
 /** How long to wait for an election, during which replica lag is unknown. */
 const ELECTION_MS_MAX = 10_000;
 
-/** Returns the members sorted by node id, waiting for a leader if necessary. @throws ClientError */
+/**
+ * Returns the members sorted by node id, waiting for a leader if necessary.
+ *
+ * @throws ClientError
+ */
 export function readMembers(cluster: Cluster): Promise<Member[]> {
   return withRetries(() => readMembersNow(cluster), { timeoutMs: ELECTION_MS_MAX });
 }
@@ -64,7 +68,11 @@ export async function readBrokers(cluster: Cluster): Promise<readonly Broker[]> 
   throw cluster.responseError(describeCluster, "the nodes", described.errorCode, described.errorMessage);
 }
 
-/** Returns the members sorted by node id. @param quorum Null if the quorum state is unavailable. */
+/**
+ * Returns the members sorted by node id.
+ *
+ * @param quorum Null if the quorum state is unavailable.
+ */
 export function membersOf(quorum: Quorum | null, described: readonly Broker[]): Omit<Member, "partitions">[] {
   const { currentVoters = [], observers = [], leaderId = -1, highWatermark = 0 } = quorum ?? {};
   const voters = new Set(currentVoters.map(({ replicaId }) => replicaId));

@@ -19,7 +19,7 @@ export interface RecoverFlags {
   readonly acceptLoss?: true;
 }
 
-/** The quorum cannot be recovered from this directory. The message says what to do instead. */
+/** The quorum cannot be recovered from this directory. The message explains what to do instead. */
 export class RecoveryRejectedError extends Error {
   override readonly name = "RecoveryRejectedError";
   readonly code = "RECOVERY_REFUSED";
@@ -47,8 +47,8 @@ export async function recoverMember(argument: string, flags: RecoverFlags, outpu
       return 0;
     }
     printPlan(plan, meta, output);
-    const danger = await compare(own, plan, flags, output);
-    if (danger !== null && !(flags.yes && flags.acceptLoss)) throw new RecoveryRejectedError(danger);
+    const objection = await compare(own, plan, flags, output);
+    if (objection !== null && !(flags.yes && flags.acceptLoss)) throw new RecoveryRejectedError(objection);
     if (!flags.yes) {
       output.line("Dry run: nothing was changed. Add --yes to recover.");
       return 0;
@@ -79,12 +79,12 @@ async function lockDirectory(directory: string): Promise<DirectoryLock> {
 function planOf(directory: string, { nodeId }: MetaProperties): RecoveryPlan {
   const plan = planRecovery({ disk: nodeDisk, dataFolder: directory, nodeId });
   if (!("refusal" in plan)) return plan;
-  const why = {
+  const reasons = {
     soleVoter: `node ${nodeId} is already the only voter of its cluster; start it normally`,
     notMember: `${directory} does not list node ${nodeId} as a cluster member. Recover from another node`,
     witness: `node ${nodeId} stores no metadata. Recover from another node`,
   } as const;
-  throw new RecoveryRejectedError(why[plan.refusal]);
+  throw new RecoveryRejectedError(reasons[plan.refusal]);
 }
 
 function printPlan(
@@ -151,9 +151,9 @@ async function compare(
   const ranked = rankAmong(records);
   output.line("Survivors, best recovery source first:");
   for (const { survivor, complete } of ranked) {
-    const lacks = complete ? "" : "; LACKS entries that another survivor knows to be committed";
+    const warning = complete ? "" : "; LACKS entries that another survivor knows to be committed";
     output.line(
-      `  node ${survivor.id}: ${survivor.lastIndex} entries, last term ${survivor.terms.at(-1)!.term}${lacks}`,
+      `  node ${survivor.id}: ${survivor.lastIndex} entries, last term ${survivor.terms.at(-1)!.term}${warning}`,
     );
   }
   const left = voters.filter((voter) => ranked.some(({ survivor }) => survivor.id === voter));

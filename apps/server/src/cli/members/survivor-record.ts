@@ -26,7 +26,11 @@ export async function readSurvivor(file: string): Promise<SurvivorRecord> {
   }
 }
 
-/** Ranks survivors, best first. @throws UsageError if they belong to different clusters. */
+/**
+ * Ranks survivors, best first.
+ *
+ * @throws UsageError if they belong to different clusters.
+ */
 export function rankAmong(records: readonly SurvivorRecord[]): readonly RankedSurvivor[] {
   const [own, ...others] = records;
   const ids = new Set(records.map(({ survivor }) => survivor.id));

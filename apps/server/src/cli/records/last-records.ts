@@ -10,7 +10,7 @@ export interface LastRecordsOptions extends PartitionReaderOptions {
 }
 
 /** Factor by which to widen the search if offsets have no records because of compaction or transaction markers. */
-const FURTHER = 8;
+const SPAN_GROWTH_FACTOR = 8;
 
 /** Returns the newest records across all partitions, oldest first. */
 export async function readLastRecords(
@@ -29,7 +29,7 @@ async function readTail(
 ): Promise<ConsumedRecord[]> {
   const start = starts.get(keyOf(partition))!;
   const end = ends.get(keyOf(partition))!;
-  for (let span = count; ; span *= FURTHER) {
+  for (let span = count; ; span *= SPAN_GROWTH_FACTOR) {
     const from = Math.max(start, end - span);
     const records: ConsumedRecord[] = [];
     const reader = new PartitionReader(cluster, [{ ...partition, offset: from, end }], options);

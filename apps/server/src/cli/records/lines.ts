@@ -21,12 +21,12 @@ const LINE_BYTES_MAX = 1024 * 1024 * 1024;
  */
 export async function* readLines(input: AsyncIterable<Uint8Array>): AsyncGenerator<Line[], void, undefined> {
   let number = 0;
-  let begun: Uint8Array[] = [];
-  let begunBytes = 0;
+  let partial: Uint8Array[] = [];
+  let partialBytes = 0;
   const line = (): Line => {
-    const bytes = begun.length === 1 ? begun[0]! : Buffer.concat(begun);
-    begun = [];
-    begunBytes = 0;
+    const bytes = partial.length === 1 ? partial[0]! : Buffer.concat(partial);
+    partial = [];
+    partialBytes = 0;
     const start = ++number === 1 && BYTE_ORDER_MARK.every((byte, index) => bytes[index] === byte) ? 3 : 0;
     return { bytes: bytes.subarray(start, bytes.at(-1) === RETURN ? -1 : undefined), number };
   };
@@ -34,14 +34,14 @@ export async function* readLines(input: AsyncIterable<Uint8Array>): AsyncGenerat
     const lines: Line[] = [];
     let start = 0;
     for (let end = chunk.indexOf(NEWLINE); end >= 0; end = chunk.indexOf(NEWLINE, start)) {
-      begun.push(chunk.subarray(start, end));
+      partial.push(chunk.subarray(start, end));
       lines.push(line());
       start = end + 1;
     }
-    if (start < chunk.length) begun.push(chunk.subarray(start));
-    begunBytes += chunk.length - start;
-    if (begunBytes > LINE_BYTES_MAX) throw new ClientError("REFUSED", `line ${number + 1} is larger than 1 GiB`);
+    if (start < chunk.length) partial.push(chunk.subarray(start));
+    partialBytes += chunk.length - start;
+    if (partialBytes > LINE_BYTES_MAX) throw new ClientError("REFUSED", `line ${number + 1} is larger than 1 GiB`);
     if (lines.length > 0) yield lines;
   }
-  if (begunBytes > 0) yield [line()];
+  if (partialBytes > 0) yield [line()];
 }

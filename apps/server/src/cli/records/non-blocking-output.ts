@@ -21,7 +21,11 @@ export class NonBlockingOutput {
     this.#writeSome = write;
   }
 
-  /** Resolves when all bytes are written. @throws OutputClosed if the reader has closed the pipe. */
+  /**
+   * Resolves when all bytes are written.
+   *
+   * @throws OutputClosed if the reader has closed the pipe.
+   */
   async write(bytes: Uint8Array): Promise<void> {
     let rest = bytes;
     for (let pauseMs = 1; rest.length > 0; ) {

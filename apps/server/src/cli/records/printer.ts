@@ -40,7 +40,11 @@ export class Printer {
     return this.#count >= this.#options.recordsMax;
   }
 
-  /** Prints records up to the limit. @throws OutputClosed if the reader has closed the pipe. */
+  /**
+   * Prints records up to the limit.
+   *
+   * @throws OutputClosed if the reader has closed the pipe.
+   */
   async print(records: readonly ConsumedRecord[]): Promise<void> {
     const wanted = records.slice(0, this.#options.recordsMax - this.#count);
     let pending: ConsumedRecord[] = [];

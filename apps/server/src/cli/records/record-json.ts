@@ -40,8 +40,8 @@ export function recordFromJson(line: Uint8Array, origin: string): JsonRecord {
     key: bytesOf(fields, "key", origin),
     value: bytesOf(fields, "value", origin),
     headers: headersOf(fields.headers, origin),
-    partition: wholeNumber(partition, `${origin}: partition`),
-    timestamp: wholeNumber(timestamp, `${origin}: timestamp`),
+    partition: expectInteger(partition, `${origin}: partition`),
+    timestamp: expectInteger(timestamp, `${origin}: timestamp`),
   };
 }
 
@@ -88,7 +88,7 @@ function headersOf(headers: unknown, origin: string): RecordHeader[] {
   });
 }
 
-function wholeNumber(value: unknown, what: string): number | null {
+function expectInteger(value: unknown, what: string): number | null {
   if (value === undefined || value === null) return null;
   if (Number.isSafeInteger(value) && (value as number) >= 0) return value as number;
   throw new BadInput(`${what} must be a non-negative integer`);

@@ -14,7 +14,11 @@ import { ServerError } from "../../error.ts";
 import type { Broker } from "../../node/broker.ts";
 import type { TopicAtStart } from "./topics-at-start.ts";
 
-/** Sends a request to the local node. @throws Error if it does not respond. */
+/**
+ * Sends a request to the local node.
+ *
+ * @throws Error if it does not respond.
+ */
 export type LocalRequest = <Api extends AnyApi>(api: Api, body: RequestInputOf<Api>) => Promise<ResponseOf<Api>>;
 
 export interface CreateTopicsOptions {

@@ -16,7 +16,8 @@ export function createEphemeralDir(parent = tmpdir()): string {
     mkdirSync(data);
     return data;
   } catch (error) {
-    const message = `cannot create a directory in ${parent} (${(error as Error).message}); set TMPDIR to another directory`;
+    const reason = (error as Error).message;
+    const message = `cannot create a directory in ${parent} (${reason}); set TMPDIR to another directory`;
     throw new ServerError("FOLDER_NOT_USABLE", message, { cause: error });
   }
 }

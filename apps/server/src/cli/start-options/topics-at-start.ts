@@ -49,7 +49,11 @@ interface TopicBegun extends TopicAtStart {
   readonly configs: { readonly name: string; value: string }[];
 }
 
-/** Parses one or more topics in {@link FORM}, separated by commas or whitespace. @throws Error if one is invalid. */
+/**
+ * Parses one or more topics in {@link FORM}, separated by commas or whitespace.
+ *
+ * @throws Error if one is invalid.
+ */
 export function parseTopics(text: string): TopicAtStart[] {
   const topics: TopicBegun[] = [];
   for (const part of text.split(/[\s,]+/).filter((each) => each !== "")) {

@@ -10,9 +10,9 @@ export async function untilRegistered(
   nodeIds: readonly number[],
   { broker, signal }: { readonly broker: () => Pick<Broker, "status">; readonly signal: AbortSignal },
 ): Promise<void> {
-  const isThere = (nodeId: number) =>
+  const isRegistered = (nodeId: number) =>
     broker()
       .status()
       ?.nodes.some((node) => node.nodeId === nodeId && !node.fenced);
-  while (!signal.aborted && !nodeIds.every(isThere)) await sleep(POLL_MS, undefined, { signal }).catch(() => {});
+  while (!signal.aborted && !nodeIds.every(isRegistered)) await sleep(POLL_MS, undefined, { signal }).catch(() => {});
 }

@@ -4,8 +4,6 @@ import type { Member } from "../members/members.ts";
 /** The output of `chronik status --json`. */
 export interface ClusterStatus {
   readonly healthy: boolean;
-  /** @deprecated Use `healthy`. */
-  readonly isWell: boolean;
   /** Why the cluster is unhealthy, one sentence each. */
   readonly problems: readonly string[];
   readonly clusterId: string | null;

@@ -11,7 +11,11 @@ const ANOTHER_NODE_MS = 1000;
 /** How long the queried node may wait for the metadata leader. */
 const LEADER_MS_MAX = 5000;
 
-/** Reads the cluster's status. @throws ClientError if no node responds or the client is not authorized. */
+/**
+ * Reads the cluster's status.
+ *
+ * @throws ClientError if no node responds or the client is not authorized.
+ */
 export function readStatus(cluster: Cluster): Promise<ClusterStatus> {
   // The queried node may be shutting down, in which case another one is tried.
   return withRetries(() => readOnce(cluster), { timeoutMs: ANOTHER_NODE_MS });
@@ -41,7 +45,7 @@ async function readOnce(cluster: Cluster): Promise<ClusterStatus> {
   };
   const problems = problemsOf(status);
   const healthy = problems.length === 0;
-  return { healthy, isWell: healthy, problems, ...status };
+  return { healthy, problems, ...status };
 }
 
 function nodeStatus(
@@ -65,7 +69,7 @@ function nodeStatus(
 export function unreachable(error: Error): ClusterStatus {
   const partitions = { total: 0, offline: [], belowMinInSync: [], underReplicated: [] };
   const nothing = { clusterId: null, metadataLeader: null, nodes: [], partitions, groups: null };
-  return { healthy: false, isWell: false, problems: [error.message], ...nothing };
+  return { healthy: false, problems: [error.message], ...nothing };
 }
 
 function nullIfLeaderless(error: unknown): null {

@@ -6,7 +6,7 @@ export interface StatusLine {
   readonly title: string;
   readonly text: string;
   /** The text without volatile figures. `--watch` in a pipe prints the line when this changes. */
-  readonly gist: string;
+  readonly changeKey: string;
 }
 
 const GROUPS_MAX = 3;
@@ -21,8 +21,8 @@ export function statusLines(status: ClusterStatus): readonly StatusLine[] {
     line("nodes", nodesText(status)),
     line("partitions", partitionsText(partitions)),
     line("catching up", catchingUpText(nodes)),
-    { ...line("disks", disksText(nodes)), gist: nodes.filter(({ disk }) => disk?.isFull).join() },
-    { ...line("groups", groupsText(status.groups)), gist: "" },
+    { ...line("disks", disksText(nodes)), changeKey: nodes.filter(({ disk }) => disk?.isFull).join() },
+    { ...line("groups", groupsText(status.groups)), changeKey: "" },
   ];
 }
 
@@ -31,7 +31,7 @@ export function formatLine({ title, text }: StatusLine): string {
 }
 
 function line(title: string, text: string): StatusLine {
-  return { title, text, gist: text };
+  return { title, text, changeKey: text };
 }
 
 const STATES = { down: "is down", silent: "is not responding", joining: "is joining" } as const;

@@ -214,7 +214,7 @@ describe("cluster problems", () => {
       partitions: { ...partitions, underReplicated: names },
       groups,
     };
-    const lines = statusLines({ healthy: false, isWell: false, problems: ["…"], clusterId: "c1", ...observed });
+    const lines = statusLines({ healthy: false, problems: ["…"], clusterId: "c1", ...observed });
     expect(lines.map(({ text }) => text)).toEqual([
       "UNHEALTHY, c1",
       "2 up, node 1 is the metadata leader",

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { nodeClock } from "../../adapters/node-clock.ts";
+import { withDeprecatedFields } from "../../deprecated.ts";
 import { type Cluster, isRetriableError } from "../client/cluster.ts";
 import { type ClusterFlags, findCluster } from "../client/with-cluster.ts";
 import { note, printsJson } from "../note.ts";
@@ -19,13 +20,17 @@ export interface StatusFlags extends ClusterFlags {
 
 const WAIT_POLL_MS = 500;
 
-/** `chronik status`. Returns 0 if the cluster is healthy, otherwise 1. @param watcher For tests. */
+/**
+ * `chronik status`. Returns 0 if the cluster is healthy, otherwise 1.
+ *
+ * @param watcher For tests.
+ */
 export async function showStatus(flags: StatusFlags, output: Output, watcher?: Watcher): Promise<ExitStatus> {
   const cluster = await findCluster(flags);
   try {
     if (flags.watch) return await watch(() => readOrUnreachable(cluster), flags, output, watcher);
     const status = flags.wait === undefined ? await readNow(cluster) : await untilHealthy(cluster, flags.wait);
-    if (flags.json) output.json(status);
+    if (flags.json) output.json(withDeprecatedFields(status));
     else for (const line of statusLines(status)) output.line(formatLine(line));
     return status.healthy ? 0 : 1;
   } finally {

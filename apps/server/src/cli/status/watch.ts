@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { nodeClock } from "../../adapters/node-clock.ts";
+import { withDeprecatedFields } from "../../deprecated.ts";
 import { Interruption } from "../records/interruption.ts";
 import type { ExitStatus } from "../run-command.ts";
 import type { Output } from "../storage/output.ts";
@@ -68,7 +69,7 @@ function formatted(status: ClusterStatus): string[] {
 class ChangePrinter {
   readonly #output: Output;
   readonly #json: boolean;
-  readonly #gists = new Map<string, string>();
+  readonly #changeKeys = new Map<string, string>();
 
   constructor(output: Output, json: boolean) {
     this.#output = output;
@@ -76,10 +77,10 @@ class ChangePrinter {
   }
 
   print(status: ClusterStatus): void {
-    const changed = statusLines(status).filter(({ title, gist }) => this.#gists.get(title) !== gist);
-    for (const { title, gist } of changed) this.#gists.set(title, gist);
+    const changed = statusLines(status).filter(({ title, changeKey }) => this.#changeKeys.get(title) !== changeKey);
+    for (const { title, changeKey } of changed) this.#changeKeys.set(title, changeKey);
     if (!this.#json) for (const line of changed) this.#output.line(`${timeNow()} ${formatLine(line)}`);
-    else if (changed.length > 0) this.#output.json({ time: timeNow(), ...status });
+    else if (changed.length > 0) this.#output.json(withDeprecatedFields({ time: timeNow(), ...status }));
   }
 }
 

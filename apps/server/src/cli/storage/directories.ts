@@ -12,16 +12,16 @@ export type JournalRole = "partitions" | "raft";
 
 export interface JournalLocation {
   readonly role: JournalRole;
-  readonly folder: string;
+  readonly directory: string;
   /** Null if the journal is not inside a data directory. */
-  readonly dataFolder: string | null;
+  readonly dataDir: string | null;
 }
 
 /** A log to inspect, with its checkpointed state if there is any. */
 export interface LogLocation {
   /** `<topic>-<partition>`. */
   readonly name: string;
-  readonly folder: string;
+  readonly directory: string;
   readonly stored: StoredLog | null;
 }
 
@@ -34,7 +34,11 @@ export interface LogLocations {
 const JOURNAL_FILE = /^\d{20}\.journal$/;
 const PARTITION_DIRECTORY = /^(.+)-(\d+)$/;
 
-/** Returns the absolute path. @throws UsageError if the directory does not exist. */
+/**
+ * Returns the absolute path.
+ *
+ * @throws UsageError if the directory does not exist.
+ */
 export function existingDirectory(argument: string): string {
   const directory = resolve(argument);
   if (!statSync(directory, { throwIfNoEntry: false })?.isDirectory())
@@ -47,36 +51,41 @@ export function isDataDir(directory: string): boolean {
   return [META_FILE, "journal", "checkpoint"].some((name) => existsSync(join(directory, name)));
 }
 
-/** Finds the journals in a data directory or a journal directory. @throws UsageError if the path is neither. */
+/**
+ * Finds the journals in a data directory or a journal directory.
+ *
+ * @throws UsageError if the path is neither.
+ */
 export function findJournals(argument: string, role: JournalRole | null): JournalLocation[] {
   const directory = existingDirectory(argument);
   if (readdirSync(directory).some((name) => JOURNAL_FILE.test(name))) {
     const own: JournalRole = role ?? (basename(directory) === "raft" ? "raft" : "partitions");
     const parent = dirname(directory);
-    return [{ role: own, folder: directory, dataFolder: isDataDir(parent) ? parent : null }];
+    return [{ role: own, directory, dataDir: isDataDir(parent) ? parent : null }];
   }
   if (!isDataDir(directory)) throw new UsageError(`${directory} is neither a data directory nor a journal directory`);
   const all: JournalLocation[] = [
-    { role: "partitions", folder: join(directory, "journal"), dataFolder: directory },
-    { role: "raft", folder: join(directory, "raft"), dataFolder: directory },
+    { role: "partitions", directory: join(directory, "journal"), dataDir: directory },
+    { role: "raft", directory: join(directory, "raft"), dataDir: directory },
   ];
-  return all.filter((journal) => (role === null || journal.role === role) && existsSync(journal.folder));
+  return all.filter((journal) => (role === null || journal.role === role) && existsSync(journal.directory));
 }
 
 /**
- * Finds the logs in a data directory or a partition directory, optionally only one. @throws UsageError if there is no
- * match.
+ * Finds the logs in a data directory or a partition directory, optionally only that of one partition.
+ *
+ * @throws UsageError if there is no match.
  */
 export function findLogs(argument: string, partition: string | null): LogLocations {
   const directory = existingDirectory(argument);
   const names = readdirSync(directory);
   if (names.some(isSegmentName)) {
-    const alone: LogLocations = { logs: [{ name: basename(directory), folder: directory, stored: null }], wal: null };
+    const standalone: LogLocations = { logs: [{ name: basename(directory), directory, stored: null }], wal: null };
     const parent = dirname(directory);
-    const found = isDataDir(parent) ? findLogs(parent, null) : alone;
-    const own = found.logs.filter((log) => log.folder === directory);
+    const found = isDataDir(parent) ? findLogs(parent, null) : standalone;
+    const own = found.logs.filter((log) => log.directory === directory);
     // A log that startup recovery set aside does not belong to the enclosing data directory.
-    const locations = own.length > 0 ? { ...found, logs: own } : alone;
+    const locations = own.length > 0 ? { ...found, logs: own } : standalone;
     const { name } = locations.logs[0]!;
     if (partition !== null && partition !== name) throw new UsageError(`${directory} is the directory of ${name}`);
     return locations;
@@ -84,17 +93,17 @@ export function findLogs(argument: string, partition: string | null): LogLocatio
   if (!isDataDir(directory)) throw new UsageError(`${directory} is neither a data directory nor a partition directory`);
   const wal = inspectWal(nodeDisk, directory, kafkaBatchFraming);
   const logs = wal.logs.map((stored) => {
-    return { name: `${stored.topic}-${stored.partition}`, folder: stored.folder, stored };
+    return { name: `${stored.topic}-${stored.partition}`, directory: stored.folder, stored };
   });
-  const known = new Set(logs.map((log) => basename(log.folder)));
+  const known = new Set(logs.map((log) => basename(log.directory)));
   const strays = names
     .filter((name) => PARTITION_DIRECTORY.test(name) && !known.has(name) && hasSegments(join(directory, name)))
-    .map((name) => ({ name, folder: join(directory, name), stored: null }));
+    .map((name) => ({ name, directory: join(directory, name), stored: null }));
   const all = [...logs, ...strays];
   if (partition === null) return { logs: all, wal };
-  const asked = all.filter(({ name }) => name === partition);
-  if (asked.length === 0) throw new UsageError(`${directory} has no partition ${partition}${hint(all)}`);
-  return { logs: asked, wal };
+  const selected = all.filter(({ name }) => name === partition);
+  if (selected.length === 0) throw new UsageError(`${directory} has no partition ${partition}${hint(all)}`);
+  return { logs: selected, wal };
 }
 
 function hasSegments(directory: string): boolean {

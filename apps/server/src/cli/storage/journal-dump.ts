@@ -2,11 +2,12 @@ import { basename } from "node:path";
 import { kafkaBatchFraming } from "@chronik/broker";
 import { inspectJournal, inspectWal, type JournalFrameReport, type JournalReport } from "@chronik/wal";
 import { nodeDisk } from "../../adapters/node-disk.ts";
+import { withDeprecatedFields } from "../../deprecated.ts";
 import { findJournals, type JournalLocation, type JournalRole } from "./directories.ts";
 import { endText } from "./journal-end.ts";
 import { frameMeanings } from "./journal-text.ts";
 import type { Output } from "./output.ts";
-import { unlessGone } from "./unless-gone.ts";
+import { unlessRemoved } from "./unless-removed.ts";
 
 export interface JournalDumpFlags {
   readonly raft?: true;
@@ -23,17 +24,17 @@ export function roleOf(flags: Pick<JournalDumpFlags, "raft" | "partitions">): Jo
 
 /** `chronik journal dump`: every group and frame. Returns the exit code. */
 export function dumpJournals(directory: string, flags: JournalDumpFlags, output: Output): number {
-  let damaged = false;
+  let isCorrupt = false;
   for (const journal of findJournals(directory, roleOf(flags))) {
     const dump = flags.json ? dumpJson : dumpText;
-    const report = unlessGone(() => dump(journal, flags, output), flags, output);
-    damaged ||= report !== null && report.damage !== null;
+    const report = unlessRemoved(() => dump(journal, flags, output), flags, output);
+    isCorrupt ||= report !== null && report.damage !== null;
   }
-  return damaged ? 1 : 0;
+  return isCorrupt ? 1 : 0;
 }
 
 function dumpText(journal: JournalLocation, { from = 0 }: JournalDumpFlags, output: Output): JournalReport {
-  const { folder: directory, role } = journal;
+  const { directory, role } = journal;
   const wal = storedWal(journal);
   const meaningOf = frameMeanings(role, wal);
   output.line(`Dumping ${directory} (${role})`);
@@ -65,10 +66,10 @@ function dumpText(journal: JournalLocation, { from = 0 }: JournalDumpFlags, outp
 }
 
 function dumpJson(journal: JournalLocation, { from = 0 }: JournalDumpFlags, output: Output): JournalReport {
-  const { folder: directory, role } = journal;
+  const { directory, role } = journal;
   const wal = storedWal(journal);
   const meaningOf = frameMeanings(role, wal);
-  output.json({ kind: "journal", directory, folder: directory, role, replayFrom: wal?.replayFrom ?? null });
+  output.json(withDeprecatedFields({ kind: "journal", directory, role, replayFrom: wal?.replayFrom ?? null }));
   const report = inspectJournal(
     { disk: nodeDisk, folder: directory },
     {
@@ -85,22 +86,22 @@ function dumpJson(journal: JournalLocation, { from = 0 }: JournalDumpFlags, outp
   );
   for (const file of report.files) output.json({ kind: "file", ...file });
   const { end, damage, groups, frames, lastSequence } = report;
-  const where = damage && { file: damage.file, position: damage.position, reason: damage.reason };
-  output.json({
-    kind: "end",
-    directory,
-    folder: directory,
-    groups,
-    frames,
-    lastSequence,
-    end,
-    corruption: where,
-    damage: where,
-  });
+  const corruption = damage && { file: damage.file, position: damage.position, reason: damage.reason };
+  output.json(
+    withDeprecatedFields({
+      kind: "end",
+      directory,
+      groups,
+      frames,
+      lastSequence,
+      end,
+      corruption,
+    }),
+  );
   return report;
 }
 
 /** Reads the checkpoint, if any, which maps frames to partition logs. */
-function storedWal({ role, dataFolder }: JournalLocation) {
-  return role === "partitions" && dataFolder !== null ? inspectWal(nodeDisk, dataFolder, kafkaBatchFraming) : null;
+function storedWal({ role, dataDir }: JournalLocation) {
+  return role === "partitions" && dataDir !== null ? inspectWal(nodeDisk, dataDir, kafkaBatchFraming) : null;
 }

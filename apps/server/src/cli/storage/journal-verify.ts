@@ -1,6 +1,7 @@
 import { kafkaBatchFraming } from "@chronik/broker";
 import { inspectJournal, inspectWal, type JournalReport } from "@chronik/wal";
 import { nodeDisk } from "../../adapters/node-disk.ts";
+import { withDeprecatedFields } from "../../deprecated.ts";
 import { findJournals, type JournalLocation } from "./directories.ts";
 import { type JournalDumpFlags, roleOf } from "./journal-dump.ts";
 import { endText } from "./journal-end.ts";
@@ -10,11 +11,11 @@ import { scanUntilStable } from "./scan-until-stable.ts";
 
 export type JournalVerifyFlags = Pick<JournalDumpFlags, "raft" | "partitions" | "json">;
 
-interface Verdict {
+interface Verification {
   /** Report on the whole journal or, if only obsolete parts are corrupt, on the part that recovery reads. */
   readonly report: JournalReport;
   /** Corruption in a part that is no longer needed. */
-  readonly idleDamage: JournalReport["damage"];
+  readonly obsoleteCorruption: JournalReport["damage"];
   /** Descriptions of frames that have a valid checksum but cannot be decoded. */
   readonly unreadable: readonly string[];
 }
@@ -32,23 +33,23 @@ export async function verifyJournals(
   output: Output,
   pause?: () => Promise<void>,
 ): Promise<number> {
-  let damaged = false;
+  let isCorrupt = false;
   for (const journal of findJournals(directory, roleOf(flags))) {
-    const verdict = await scanUntilStable(() => {
+    const verification = await scanUntilStable(() => {
       const result = verify(journal);
       const { report, unreadable } = result;
       return { result, wrong: [...(report.damage ? [report.damage.message] : []), ...unreadable] };
     }, pause);
-    damaged ||= verdict.report.damage !== null || verdict.unreadable.length > 0;
-    if (flags.json) printJson(journal, verdict, output);
-    else printText(journal, verdict, output);
+    isCorrupt ||= verification.report.damage !== null || verification.unreadable.length > 0;
+    if (flags.json) printJson(journal, verification, output);
+    else printText(journal, verification, output);
   }
-  return damaged ? 1 : 0;
+  return isCorrupt ? 1 : 0;
 }
 
-function verify({ role, folder: directory, dataFolder }: JournalLocation): Verdict {
-  const wal = role === "partitions" && dataFolder !== null ? inspectWal(nodeDisk, dataFolder, kafkaBatchFraming) : null;
-  const scan = (from?: number): Verdict => {
+function verify({ role, directory, dataDir }: JournalLocation): Verification {
+  const wal = role === "partitions" && dataDir !== null ? inspectWal(nodeDisk, dataDir, kafkaBatchFraming) : null;
+  const scan = (from?: number): Verification => {
     const meaningOf = frameMeanings(role, wal);
     const unreadable: string[] = [];
     const report = inspectJournal(
@@ -56,51 +57,50 @@ function verify({ role, folder: directory, dataFolder }: JournalLocation): Verdi
       {
         frame(frame) {
           if (!meaningOf(frame).unreadable || unreadable.length >= UNREADABLE_MAX) return;
-          const what = `sequence ${frame.sequence} at byte ${frame.position} of ${frame.file} has an unknown frame format`;
-          unreadable.push(what);
+          const { sequence, position, file } = frame;
+          unreadable.push(`sequence ${sequence} at byte ${position} of ${file} has an unknown frame format`);
         },
       },
     );
-    return { report, idleDamage: null, unreadable };
+    return { report, obsoleteCorruption: null, unreadable };
   };
   const all = scan();
   if (all.report.damage === null || wal === null || wal.damage?.code === "checkpointDamaged") return all;
   const needed = scan(wal.replayFrom);
-  return needed.report.damage ? all : { ...needed, idleDamage: all.report.damage };
+  return needed.report.damage ? all : { ...needed, obsoleteCorruption: all.report.damage };
 }
 
 function printText(
-  { folder: directory, role }: JournalLocation,
-  { report, idleDamage, unreadable }: Verdict,
+  { directory, role }: JournalLocation,
+  { report, obsoleteCorruption, unreadable }: Verification,
   output: Output,
 ): void {
   const { groups, frames, files } = report;
   output.line(`${directory} (${role}): ${files.length} files, ${groups} groups, ${frames} frames; ${endText(report)}`);
   for (const what of unreadable) output.line(`CORRUPT: ${what}`);
-  if (idleDamage) {
-    const { file, position, reason } = idleDamage;
+  if (obsoleteCorruption) {
+    const { file, position, reason } = obsoleteCorruption;
     output.line(`note: byte ${position} of ${file} is corrupt, in a part that recovery no longer reads: ${reason}`);
   }
 }
 
 function printJson(
-  { folder: directory, role }: JournalLocation,
-  { report, idleDamage, unreadable }: Verdict,
+  { directory, role }: JournalLocation,
+  { report, obsoleteCorruption, unreadable }: Verification,
   output: Output,
 ): void {
   const { groups, frames, lastSequence, end, damage } = report;
   const location = (of: JournalReport["damage"]) => of && { file: of.file, position: of.position, reason: of.reason };
   const counts = { groups, frames, lastSequence, end };
-  output.json({
-    kind: "journal",
-    directory,
-    folder: directory,
-    role,
-    ...counts,
-    corruption: location(damage),
-    damage: location(damage),
-    obsoleteCorruption: location(idleDamage),
-    idleDamage: location(idleDamage),
-    unreadable,
-  });
+  output.json(
+    withDeprecatedFields({
+      kind: "journal",
+      directory,
+      role,
+      ...counts,
+      corruption: location(damage),
+      obsoleteCorruption: location(obsoleteCorruption),
+      unreadable,
+    }),
+  );
 }

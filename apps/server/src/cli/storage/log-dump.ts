@@ -1,11 +1,12 @@
 import { kafkaBatchFraming } from "@chronik/broker";
 import { type BatchReport, inspectLog, type LogReport, type LogVisitor, type StoredWal } from "@chronik/wal";
 import { nodeDisk } from "../../adapters/node-disk.ts";
+import { withDeprecatedFields } from "../../deprecated.ts";
 import { batchData, batchLine, headerOf, recordData, recordLine, recordsOf } from "./batch-text.ts";
 import { findLogs, type LogLocation } from "./directories.ts";
 import type { Output } from "./output.ts";
 import { scanUntilStable } from "./scan-until-stable.ts";
-import { unlessGone } from "./unless-gone.ts";
+import { unlessRemoved } from "./unless-removed.ts";
 
 /** An inclusive range of offsets. */
 export interface OffsetRange {
@@ -29,14 +30,14 @@ export async function dumpLogs(directory: string, flags: LogDumpFlags, output: O
   if (wal?.damage) printCorruption(wal, flags, output);
   let damaged = wal?.damage != null;
   for (const log of logs) {
-    const report = unlessGone(() => dumpLog(log, flags, output), flags, output);
+    const report = unlessRemoved(() => dumpLog(log, flags, output), flags, output);
     damaged ||= (report?.damages ?? 0) > 0;
   }
   return damaged ? 1 : 0;
 }
 
 function dumpLog(log: LogLocation, flags: LogDumpFlags, output: Output): LogReport {
-  const { folder: directory, stored } = log;
+  const { directory, stored } = log;
   printLogHeader(log, flags, output);
   const isSelected = (batch: BatchReport) => {
     const { from, to } = flags.offsets ?? { from: 0, to: Number.POSITIVE_INFINITY };
@@ -96,25 +97,22 @@ function jsonPrinter(flags: LogDumpFlags, output: Output): LogPrinter {
   };
 }
 
-function printLogHeader(
-  { name, folder: directory, stored }: LogLocation,
-  { json }: LogDumpFlags,
-  output: Output,
-): void {
+function printLogHeader({ name, directory, stored }: LogLocation, { json }: LogDumpFlags, output: Output): void {
   if (json) {
-    if (!stored) return output.json({ kind: "log", partition: name, directory, folder: directory });
+    if (!stored) return output.json(withDeprecatedFields({ kind: "log", partition: name, directory }));
     const { topicId, logStartOffset, logEndOffset, vouched, fault } = stored;
     const offsets = { logStartOffset, logEndOffset, checkpointedEndOffset: vouched.endOffset };
-    return output.json({
-      kind: "log",
-      partition: name,
-      directory,
-      folder: directory,
-      topicId,
-      ...offsets,
-      epochs: vouched.epochs,
-      fault,
-    });
+    return output.json(
+      withDeprecatedFields({
+        kind: "log",
+        partition: name,
+        directory,
+        topicId,
+        ...offsets,
+        epochs: vouched.epochs,
+        fault,
+      }),
+    );
   }
   output.line(`Partition ${name} (${directory})`);
   if (!stored) return output.line("No checkpoint describes this log; showing only its files");

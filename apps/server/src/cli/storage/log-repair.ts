@@ -3,6 +3,7 @@
  * match it. If it may be in the ISR or ELR, the log is quarantined instead, so that another replica takes over and
  * refills it. Truncated bytes are kept in the `damaged` directory.
  */
+
 import { kafkaBatchFraming, storedReplicas } from "@chronik/broker";
 import {
   backUpTruncatedData,
@@ -19,6 +20,7 @@ import { nodeDisk } from "../../adapters/node-disk.ts";
 import { nodeTimers } from "../../adapters/node-timers.ts";
 import { DirectoryLock } from "../../data-dir/directory-lock.ts";
 import { META_FILE, readMetaProperties } from "../../data-dir/meta-properties.ts";
+import { withDeprecatedFields } from "../../deprecated.ts";
 import { ServerError } from "../../error.ts";
 import { existingDirectory, findLogs } from "./directories.ts";
 import { listRetained, restoreLog } from "./log-restore.ts";
@@ -41,7 +43,7 @@ type Result = "sound" | "wouldCut" | "cut" | "wouldQuarantine" | "quarantined" |
 
 const SILENT: Output = { line() {}, json() {} };
 
-/** The partition cannot be repaired. The message says what to do instead. */
+/** The partition cannot be repaired. The message explains what to do instead. */
 export class RepairRejectedError extends Error {
   override readonly name = "RepairRejectedError";
   readonly code = "REPAIR_REFUSED";
@@ -61,8 +63,8 @@ export async function repairLog(argument: string, flags: LogRepairFlags, output:
   try {
     const log = findLog(directory, flags.partition);
     const plan = planTruncation({ disk: nodeDisk, framing: kafkaBatchFraming }, log, flags.to);
-    const result = await carryOut(directory, { nodeId: meta.nodeId, plan }, flags, flags.json ? SILENT : output);
-    if (flags.json) output.json(repairObject(flags.partition, result, plan));
+    const result = await runRepair(directory, { nodeId: meta.nodeId, plan }, flags, flags.json ? SILENT : output);
+    if (flags.json) output.json(withDeprecatedFields(repairObject(flags.partition, result, plan)));
     return 0;
   } finally {
     await lock.release();
@@ -79,14 +81,13 @@ function repairObject(partition: string, result: Result, plan: TruncationPlan): 
     logStartOffset,
     logEndOffset,
     truncateOffset: place.offset,
-    cutOffset: place.offset,
     lostOffsets,
     lostBytes,
     isEndLost,
   };
 }
 
-async function carryOut(
+async function runRepair(
   directory: string,
   { nodeId, plan }: { nodeId: number; plan: TruncationPlan },
   flags: LogRepairFlags,
@@ -291,7 +292,7 @@ async function execute(directory: string, flags: LogRepairFlags, output: Output)
 }
 
 /** Runs recovery and a clean shutdown on the WAL, after which the checkpoint covers the whole journal. */
-function openAndClose(directory: string, meanwhile: (wal: Wal) => void | Promise<void> = () => {}): Promise<void> {
+function openAndClose(directory: string, whileOpen: (wal: Wal) => void | Promise<void> = () => {}): Promise<void> {
   return new Promise((resolve, reject) => {
     const wal = Wal.open({
       disk: nodeDisk,
@@ -303,7 +304,7 @@ function openAndClose(directory: string, meanwhile: (wal: Wal) => void | Promise
       onFailure: (error: WalError) => reject(error),
     });
     const close = (settle: () => void) => wal.close((error) => (error ? reject(error) : settle()));
-    Promise.resolve(meanwhile(wal)).then(
+    Promise.resolve(whileOpen(wal)).then(
       () => close(resolve),
       (error: unknown) => close(() => reject(error)),
     );

@@ -1,6 +1,7 @@
 import { kafkaBatchFraming } from "@chronik/broker";
 import { inspectLog, type LogFinding, type LogReport } from "@chronik/wal";
 import { nodeDisk } from "../../adapters/node-disk.ts";
+import { withDeprecatedFields } from "../../deprecated.ts";
 import { findLogs, type LogLocation, type LogLocations } from "./directories.ts";
 import { printCorruption } from "./log-dump.ts";
 import type { Output } from "./output.ts";
@@ -50,7 +51,7 @@ export async function verifyLogs(
 }
 
 function verify(log: LogLocation): Verified {
-  const { folder: directory, stored } = log;
+  const { directory, stored } = log;
   const findings: LogFinding[] = [];
   const left = { damage: FINDINGS_MAX, note: FINDINGS_MAX };
   const report = inspectLog(
@@ -82,16 +83,17 @@ function printText({ log, report, findings }: Verified, output: Output): void {
 }
 
 function printJson({ log, report, findings }: Verified, output: Output): void {
-  const { name, folder: directory, stored } = log;
-  output.json({
-    kind: "log",
-    partition: name,
-    directory,
-    folder: directory,
-    ...report,
-    fault: stored?.fault ?? null,
-    findings,
-  });
+  const { name, directory, stored } = log;
+  output.json(
+    withDeprecatedFields({
+      kind: "log",
+      partition: name,
+      directory,
+      ...report,
+      fault: stored?.fault ?? null,
+      findings,
+    }),
+  );
 }
 
 function summary({ wal }: LogLocations, logs: readonly Verified[]): string {

@@ -26,13 +26,13 @@ export async function scanUntilStable<Result>(
       if (wrong.length === 0 || same || attempt === ATTEMPTS_MAX) return result;
       before = new Set(wrong);
     } catch (error) {
-      if (!isGone(error) || attempt === ATTEMPTS_MAX) throw error;
+      if (!isMissing(error) || attempt === ATTEMPTS_MAX) throw error;
     }
     await pause();
   }
 }
 
 /** Whether the error means that a file was renamed or removed during the scan, as a running node does. */
-export function isGone(error: unknown): boolean {
+export function isMissing(error: unknown): boolean {
   return systemErrorCode(error) === "ENOENT";
 }

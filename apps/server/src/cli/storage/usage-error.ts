@@ -1,4 +1,4 @@
-/** Invalid arguments; the command exits with code 2. The message says in one sentence what is expected. */
+/** Invalid arguments; the command exits with code 2. The message states what is expected. */
 export class UsageError extends Error {
   override readonly name = "UsageError";
 }

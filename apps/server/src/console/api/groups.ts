@@ -28,8 +28,8 @@ export async function readGroup({ cluster, query }: ApiRequest, [groupId]: reado
   const page = pageIn(query, OFFSETS_MAX);
   const unknown = new RequestError(404, `there is no group ${groupId!.slice(0, 200)}`);
   if (await hasNoOffsetsTopic(cluster)) throw unknown;
-  const { isThere, coordinator, type, state, members, committed } = await findGroup(cluster, groupId!);
-  if (!isThere) throw unknown;
+  const { exists, coordinator, type, state, members, committed } = await findGroup(cluster, groupId!);
+  if (!exists) throw unknown;
   const ends = await endsOf(cluster, committed);
   const hidden = await findHiddenTopics(cluster, members);
   const owners = ownersOf(members);

@@ -54,10 +54,10 @@ async function countUnderMinIsr(
   { cluster, facts, minIsr }: Pick<ApiRequest, "cluster" | "facts" | "minIsr">,
   topics: readonly DescribedTopic[],
 ): Promise<number> {
-  const doubtful = topics.filter(({ partitions }) => partitions.some(isUnderReplicated));
-  const names = doubtful.map(({ name }) => name!);
+  const underReplicated = topics.filter(({ partitions }) => partitions.some(isUnderReplicated));
+  const names = underReplicated.map(({ name }) => name!);
   const wantedOf = await minIsr.of(cluster, names, facts.minInsyncReplicas);
-  return doubtful.flatMap(({ name, partitions }) => {
+  return underReplicated.flatMap(({ name, partitions }) => {
     const wanted = wantedOf(name!);
     return partitions.filter(({ isrNodes, replicaNodes }) => isrNodes.length < Math.min(wanted, replicaNodes.length));
   }).length;

@@ -1,5 +1,6 @@
 import type { Job } from "../thread/messages.ts";
 import { type ApiRequest, RequestError } from "./api-request.ts";
+import { authenticateViewer } from "./authenticate-viewer.ts";
 import { readBrokerConfigs } from "./configs.ts";
 import { listAllGroups, readGroup } from "./groups.ts";
 import { readOverview } from "./overview.ts";
@@ -7,7 +8,6 @@ import { produceRecord } from "./produce.ts";
 import { downloadContent } from "./records/download.ts";
 import { followTopic } from "./records/follow.ts";
 import { readRecords } from "./records/records.ts";
-import { authenticateViewer } from "./sign-in.ts";
 import { readTopic } from "./topic-details.ts";
 import { listTopicNames } from "./topic-names.ts";
 import { listTopics } from "./topics.ts";

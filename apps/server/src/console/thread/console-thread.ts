@@ -95,9 +95,9 @@ export class ConsoleThread {
   }
 
   #done(id: number): boolean {
-    const wasThere = this.#sinks.delete(id);
-    if (wasThere && this.#sinks.size === 0) this.#idle = setTimeout(() => void this.close(), IDLE_MS).unref();
-    return wasThere;
+    const existed = this.#sinks.delete(id);
+    if (existed && this.#sinks.size === 0) this.#idle = setTimeout(() => void this.close(), IDLE_MS).unref();
+    return existed;
   }
 
   #onThreadError(thread: ThreadPort, error: Error): void {

@@ -1,4 +1,5 @@
 import { ISOLATION, type IsolationLevel } from "../../cli/client/isolation.ts";
+import { DeprecatedControls } from "../../deprecated.ts";
 import type {
   KafkaControls,
   NextRequests,
@@ -12,7 +13,7 @@ import { ControlError, invalid } from "./control-error.ts";
 import { createTopic } from "./create-topic.ts";
 import { describeUnconsumed, untilGroupsSettled } from "./group-progress.ts";
 import { expectOptions } from "./known-options.ts";
-import { wholeNumber } from "./named.ts";
+import { expectInteger } from "./named.ts";
 import { produceRecords } from "./produce-records.ts";
 import { readRecords } from "./read-records.ts";
 import { pause, withRetries } from "./retry.ts";
@@ -23,10 +24,11 @@ import { visible } from "./visible.ts";
 const CONSUMED_MS_MAX = 30_000;
 
 /** Implements the test controls for the nodes in this process. */
-export class Controls implements KafkaControls {
+export class Controls extends DeprecatedControls implements KafkaControls {
   readonly #testbed: Testbed;
 
   constructor(testbed: Testbed) {
+    super();
     this.#testbed = testbed;
   }
 
@@ -76,11 +78,6 @@ export class Controls implements KafkaControls {
     this.#open.faults.dropResponse(api, which);
   }
 
-  /** @deprecated Use `dropNextResponse`. */
-  loseNextAnswer(api: string, which?: NextRequests): void {
-    this.dropNextResponse(api, which);
-  }
-
   resetFaults(): void {
     this.#testbed.faults.reset();
   }
@@ -88,7 +85,7 @@ export class Controls implements KafkaControls {
   async advanceTime(ms: number): Promise<void> {
     const { nodes, signal, time } = this.#testbed;
     signal.throwIfAborted();
-    await time.skip(wholeNumber("ms", ms, 0));
+    await time.skip(expectInteger("ms", ms, 0));
     await withRetries(signal, () => untilGroupsSettled(nodes));
   }
 
@@ -96,7 +93,7 @@ export class Controls implements KafkaControls {
     expectOptions("untilConsumed()", options);
     const { nodes, signal } = this.#testbed;
     const { topic, timeoutMs = CONSUMED_MS_MAX } = options;
-    const endMs = performance.now() + wholeNumber("timeoutMs", timeoutMs, 0);
+    const endMs = performance.now() + expectInteger("timeoutMs", timeoutMs, 0);
     for (;;) {
       const missing = await describeUnconsumed(nodes, group, topic).catch(transientReason);
       signal.throwIfAborted();

@@ -1,7 +1,7 @@
 import { createTopics } from "@chronik/kafka-protocol";
 import type { TopicOptions } from "../types.ts";
 import type { LocalNodes } from "./local-nodes.ts";
-import { wholeNumber } from "./named.ts";
+import { expectInteger } from "./named.ts";
 import { expectNoError, withRetries } from "./retry.ts";
 import { partitionsOf } from "./topic-partitions.ts";
 
@@ -28,5 +28,5 @@ export async function createTopic(nodes: LocalNodes, topic: TopicOptions, signal
 }
 
 function countOf(what: string, count: number = DEFAULT): number {
-  return count === DEFAULT ? count : wholeNumber(what, count, 1);
+  return count === DEFAULT ? count : expectInteger(what, count, 1);
 }

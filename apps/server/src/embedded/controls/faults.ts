@@ -4,7 +4,7 @@ import type { NextRequests } from "../types.ts";
 import { invalid } from "./control-error.ts";
 import { errorResponse } from "./error-response.ts";
 import { expectOptions } from "./known-options.ts";
-import { apiNamed, errorNamed, wholeNumber } from "./named.ts";
+import { apiNamed, errorNamed, expectInteger } from "./named.ts";
 import { matchesFilter } from "./request-filter.ts";
 
 /** Applies a fault to a request. Must call `respond` instead of the request's own `respond`. */
@@ -31,7 +31,7 @@ export class Faults {
   }
 
   delay(api: string, delayMs: number, which: NextRequests = {}): void {
-    if (wholeNumber("delayMs", delayMs, 0) > DELAY_MS_MAX) throw invalid(`delayMs must be at most ${DELAY_MS_MAX}`);
+    if (expectInteger("delayMs", delayMs, 0) > DELAY_MS_MAX) throw invalid(`delayMs must be at most ${DELAY_MS_MAX}`);
     this.#add(api, which, (request, respond) => {
       request.handle((response) => {
         const timer = setTimeout(() => {
@@ -77,7 +77,7 @@ export class Faults {
   #add(api: string, which: NextRequests, effect: Effect): void {
     expectOptions("a request filter", which);
     const { times = 1 } = which;
-    const left = times === Number.POSITIVE_INFINITY ? times : wholeNumber("times", times, 1);
+    const left = times === Number.POSITIVE_INFINITY ? times : expectInteger("times", times, 1);
     this.#waiting.push({ api: apiNamed(api), which, effect, left });
   }
 }

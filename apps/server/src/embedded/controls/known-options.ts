@@ -1,3 +1,4 @@
+import { DEPRECATED_OPTIONS } from "../../deprecated.ts";
 import type { ClusterOptions, KafkaControls, NextRequests, NodeOptions, RecordFields, TopicOptions } from "../types.ts";
 import { invalid } from "./control-error.ts";
 import { visible } from "./visible.ts";
@@ -5,10 +6,14 @@ import { visible } from "./visible.ts";
 /** Makes the compiler check that every option is listed. */
 type Names<Options> = Readonly<Record<keyof Options, true>>;
 
-/** Accepted, but not suggested in error messages. */
-const DEPRECATED = ["dataFolder"];
-
-const START = { configs: true, logger: true, topics: true, memory: true, dataDir: true, dataFolder: true } as const;
+const START = {
+  configs: true,
+  logger: true,
+  topics: true,
+  memory: true,
+  dataDir: true,
+  ...DEPRECATED_OPTIONS,
+} as const;
 const NODE: Names<NodeOptions> = { ...START, port: true };
 const CLUSTER: Names<ClusterOptions> = { ...START, nodes: true };
 const TOPIC: Names<TopicOptions> = {
@@ -50,7 +55,7 @@ export function expectOptions(owner: keyof typeof OPTIONS, options: unknown): vo
   const known: Readonly<Record<string, true>> = OPTIONS[owner];
   const listed = () =>
     Object.keys(known)
-      .filter((name) => !DEPRECATED.includes(name))
+      .filter((name) => !Object.hasOwn(DEPRECATED_OPTIONS, name))
       .join(", ");
   if (typeof options !== "object" || options === null || Array.isArray(options))
     throw invalid(`${owner} takes an object, with any of ${listed()}; not ${visible(options)}`);

@@ -8,8 +8,8 @@ const byName = new Map([...apis.values()].map((api) => [api.name.toLowerCase(), 
 export function apiNamed(name: string): AnyApi {
   const api = byName.get(String(name).toLowerCase());
   if (api !== undefined) return api;
-  const alike = [...byName.values()].filter((each) => each.name.toLowerCase().includes(String(name).toLowerCase()));
-  const known = alike.length > 0 ? alike : [...byName.values()];
+  const similar = [...byName.values()].filter((each) => each.name.toLowerCase().includes(String(name).toLowerCase()));
+  const known = similar.length > 0 ? similar : [...byName.values()];
   throw invalid(`unknown API ${JSON.stringify(name)}; supported APIs: ${known.map((each) => each.name).join(", ")}`);
 }
 
@@ -27,7 +27,7 @@ export function nameOfError(code: number): string {
 }
 
 /** @throws ControlError unless the value is an integer of at least `min`. */
-export function wholeNumber(what: string, value: number, min: number): number {
+export function expectInteger(what: string, value: number, min: number): number {
   if (Number.isSafeInteger(value) && value >= min) return value;
   throw invalid(`${what} must be an integer of at least ${min}, not ${visible(value)}`);
 }

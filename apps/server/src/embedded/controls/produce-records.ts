@@ -4,7 +4,7 @@ import type { RecordFields, RecordToProduce } from "../types.ts";
 import { invalid } from "./control-error.ts";
 import { expectOptions } from "./known-options.ts";
 import type { LocalNodes } from "./local-nodes.ts";
-import { wholeNumber } from "./named.ts";
+import { expectInteger } from "./named.ts";
 import { expectNoError, withRetries } from "./retry.ts";
 import { partitionsOf } from "./topic-partitions.ts";
 import { visible } from "./visible.ts";
@@ -31,7 +31,7 @@ export async function produceRecords(
     const fields = fieldsOf(record);
     const input = encode(fields);
     const partition = fields.partition ?? (input.key === null ? withoutKey++ % count : partitionOf(input.key, count));
-    if (wholeNumber("partition", partition, 0) >= count)
+    if (expectInteger("partition", partition, 0) >= count)
       throw invalid(`topic ${topic} has no partition ${partition}: it has ${count}, numbered from 0`);
     const inputs = byPartition.get(partition);
     if (inputs === undefined) byPartition.set(partition, [input]);
@@ -100,7 +100,7 @@ function encode({ key, value, headers = {}, timestamp = Date.now() }: RecordFiel
     key: bytesOf(key, "key"),
     value: bytesOf(value, "value"),
     headers: Object.entries(headers).map(([name, each]) => ({ key: name, value: bytesOf(each, `header ${name}`) })),
-    timestamp: wholeNumber("timestamp", Number(timestamp), 0),
+    timestamp: expectInteger("timestamp", Number(timestamp), 0),
   };
 }
 

@@ -2,7 +2,7 @@ import { drawKafkaUuid } from "@chronik/broker/node";
 import { type DataDir, type DataDirOptions, withNewDirectoryId } from "../../data-dir/data-dir.ts";
 import { inUse } from "../../data-dir/in-use.ts";
 import type { MetaProperties } from "../../data-dir/meta-properties.ts";
-import { type Machine, thisComputer } from "../../node/machine.ts";
+import { type Machine, realMachine } from "../../node/machine.ts";
 import { MemoryDisk } from "./memory-disk.ts";
 
 const MiB = 1024 * 1024;
@@ -46,7 +46,7 @@ export function memoryMachine(disk = new MemoryDisk(), known: MetaProperties | n
   }
 
   return {
-    ...thisComputer,
+    ...realMachine,
     storage: STORAGE,
     openDirectory,
     renewDirectory(directory, forgotten) {

@@ -87,7 +87,7 @@ export function resolveNodePolicy(settings: NodePrincipalSettings, trust: Listen
 }
 
 /** Returns why the holder of a trusted certificate is not a node, or null if it is one. */
-export function whyNotNode(policy: NodePolicy, principal: string): string | null {
+export function nodeRejectionReason(policy: NodePolicy, principal: string): string | null {
   if (policy.kind === "invalid") return policy.problem;
   if (policy.kind === "trusted" || policy.principals.includes(principal)) return null;
   return `${principal} is not in ${policy.setting}`;

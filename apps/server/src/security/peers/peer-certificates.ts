@@ -9,9 +9,9 @@ import {
   NODE_PRINCIPALS,
   type NodePolicy,
   type NodePrincipalSettings,
+  nodeRejectionReason,
   principalOf,
   resolveNodePolicy,
-  whyNotNode,
 } from "./node-principals.ts";
 
 const TRUSTSTORE = ["ssl.truststore.location", "ssl.truststore.certificates"] as const;
@@ -61,7 +61,7 @@ export async function openPeerCertificates(
   const certificates: PeerCertificates = {
     context: () => tls.rules.context,
     checksHost: settings.get("ssl.endpoint.identification.algorithm") !== "",
-    judge: ({ raw }) => whyNotNode(currentPolicy(), principalOf(raw, tls.rules)),
+    judge: ({ raw }) => nodeRejectionReason(currentPolicy(), principalOf(raw, tls.rules)),
   };
   return { certificates, close: () => tls.close() };
 }

@@ -1,10 +1,10 @@
 import { textOf } from "./mechanism.ts";
-import { authorizationId } from "./sasl-name.ts";
+import { parseAuthorizationId } from "./sasl-name.ts";
 
 /** The initial client response of OAUTHBEARER (RFC 7628, section 3.1). */
 export interface BearerMessage {
   /** The authorization id, or an empty string if there is none. */
-  readonly actsAs: string;
+  readonly authorizationId: string;
   readonly token: string;
 }
 
@@ -17,11 +17,11 @@ export function readBearerMessage(message: Uint8Array): BearerMessage | null {
   const [header, ...pairs] = parts;
   const ends = pairs.splice(-2);
   if (header?.endsWith(",") !== true || ends.length !== 2 || ends.some((end) => end !== "")) return null;
-  const actsAs = authorizationId(header.slice(0, -1));
-  if (actsAs === null || !pairs.every(isPair)) return null;
+  const authorizationId = parseAuthorizationId(header.slice(0, -1));
+  if (authorizationId === null || !pairs.every(isPair)) return null;
   const credentials = pairs.filter((pair) => pair.startsWith("auth="));
   const token = /^auth=bearer +([\w.~+/-]+=*) *$/i.exec(credentials[0] ?? "")?.[1];
-  return token === undefined || credentials.length > 1 ? null : { actsAs, token };
+  return token === undefined || credentials.length > 1 ? null : { authorizationId, token };
 }
 
 function isPair(text: string): boolean {

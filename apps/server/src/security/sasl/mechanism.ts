@@ -30,7 +30,7 @@ export function malformed(mechanism: string): SaslStep {
 }
 
 /** As in Kafka, impersonation is not allowed. */
-export function actsAsAnother(user: string): SaslStep {
+export function impersonationRejected(user: string): SaslStep {
   const reason = "the authorization id must be empty or equal to the authenticated user";
   return { kind: "refused", reason, log: `user ${quoted(user)} requested a different authorization id` };
 }

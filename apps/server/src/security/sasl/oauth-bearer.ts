@@ -1,6 +1,6 @@
 import type { SaslExchange, SaslStep } from "@chronik/broker";
 import { readBearerMessage } from "./bearer-message.ts";
-import { actsAsAnother, type Mechanism, malformed } from "./mechanism.ts";
+import { impersonationRejected, type Mechanism, malformed } from "./mechanism.ts";
 import { KeysMissingError } from "./signing-keys.ts";
 import { checkToken, TokenError, type TokenRules } from "./token-check.ts";
 
@@ -29,7 +29,8 @@ class BearerExchange implements SaslExchange {
     if (initial === null) return done(malformed(MECHANISM));
     checkToken(initial.token, this.#rules).then(
       ({ user, endsAtMs }) => {
-        if (initial.actsAs !== "" && initial.actsAs !== user) return done(actsAsAnother(user));
+        if (initial.authorizationId !== "" && initial.authorizationId !== user)
+          return done(impersonationRejected(user));
         done({ kind: "signedIn", answer: new Uint8Array(0), principal: `User:${user}`, endsAtMs });
       },
       (error: Error) => done(this.#reject(error)),

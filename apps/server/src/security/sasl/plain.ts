@@ -1,6 +1,6 @@
 import { createHmac, randomBytes, timingSafeEqual } from "node:crypto";
 import type { SaslStep } from "@chronik/broker";
-import { actsAsAnother, INVALID_CREDENTIALS, type Mechanism, malformed, quoted, textOf } from "./mechanism.ts";
+import { INVALID_CREDENTIALS, impersonationRejected, type Mechanism, malformed, quoted, textOf } from "./mechanism.ts";
 
 const MECHANISM = "PLAIN";
 
@@ -21,7 +21,7 @@ export function plain(passwords: ReadonlyMap<string, string>): Mechanism {
   function check(message: Uint8Array): SaslStep {
     const parts = textOf(message)?.split("\0");
     if (parts?.length !== 3) return malformed(MECHANISM);
-    const [actsAs, user, password] = parts as [string, string, string];
+    const [authorizationId, user, password] = parts as [string, string, string];
     if (user === "" || password === "") {
       return { kind: "refused", reason: `the ${user === "" ? "user name" : "password"} is empty` };
     }
@@ -30,7 +30,7 @@ export function plain(passwords: ReadonlyMap<string, string>): Mechanism {
       const log = hashes.has(user) ? `wrong password for user ${quoted(user)}` : `unknown user ${quoted(user)}`;
       return { kind: "refused", reason: INVALID_CREDENTIALS, log };
     }
-    if (actsAs !== "" && actsAs !== user) return actsAsAnother(user);
+    if (authorizationId !== "" && authorizationId !== user) return impersonationRejected(user);
     return { kind: "signedIn", answer: new Uint8Array(0), principal: `User:${user}` };
   }
 

@@ -10,7 +10,7 @@ export function fromSaslName(text: string): string | null {
  * Returns the authorization id from the `gs2-header` (RFC 5801, without its last comma), or an empty string if there is
  * none. Returns null if the header is malformed or requests channel binding.
  */
-export function authorizationId(header: string): string | null {
+export function parseAuthorizationId(header: string): string | null {
   if (header === "n,") return "";
   return header.startsWith("n,a=") ? fromSaslName(header.slice(4)) : null;
 }

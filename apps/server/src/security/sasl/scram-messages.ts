@@ -1,10 +1,10 @@
 import { textOf } from "./mechanism.ts";
-import { authorizationId, fromSaslName } from "./sasl-name.ts";
+import { fromSaslName, parseAuthorizationId } from "./sasl-name.ts";
 
 /** The client-first message: `n,,n=user,r=nonce`. */
 export interface ClientFirst {
   /** The authorization id, or an empty string if there is none. */
-  readonly actsAs: string;
+  readonly authorizationId: string;
   readonly user: string;
   readonly nonce: string;
   /** The name is the id of a delegation token, and the password its HMAC (KIP-48). */
@@ -24,11 +24,11 @@ export interface ClientFinal {
 export function readClientFirst(message: Uint8Array): ClientFirst | null {
   const [, header, bare] = /^([^,]*,[^,]*),(.*)$/s.exec(textOf(message) ?? "") ?? [];
   if (header === undefined || bare === undefined) return null;
-  const actsAs = authorizationId(header);
+  const authorizationId = parseAuthorizationId(header);
   const [name, nonce, ...extensions] = bare.split(",");
   const user = name!.startsWith("n=") ? fromSaslName(name!.slice(2)) : null;
-  if (actsAs === null || user === null || !isNonce(nonce) || !extensions.every(isExtension)) return null;
-  return { actsAs, user, nonce: nonce.slice(2), isToken: extensions.some(isTokenAuth), bare };
+  if (authorizationId === null || user === null || !isNonce(nonce) || !extensions.every(isExtension)) return null;
+  return { authorizationId, user, nonce: nonce.slice(2), isToken: extensions.some(isTokenAuth), bare };
 }
 
 /**

@@ -1,6 +1,6 @@
 import { createHash, createHmac, randomBytes, timingSafeEqual } from "node:crypto";
 import type { Credentials, SaslExchange, SaslStep, ScramCredential } from "@chronik/broker";
-import { actsAsAnother, INVALID_CREDENTIALS, type Mechanism, malformed, quoted } from "./mechanism.ts";
+import { INVALID_CREDENTIALS, impersonationRejected, type Mechanism, malformed, quoted } from "./mechanism.ts";
 import { ScramKeys, type ScramMechanism } from "./scram-keys.ts";
 import { type ClientFirst, readClientFinal, readClientFirst } from "./scram-messages.ts";
 
@@ -48,8 +48,8 @@ class ScramExchange implements SaslExchange {
     if (this.#claim !== null) return done(this.#check(this.#claim, message));
     const first = readClientFirst(message);
     if (first === null) return done(malformed(this.#mechanism));
-    const { user, actsAs } = first;
-    if (actsAs !== "" && actsAs !== user) return done(actsAsAnother(user));
+    const { user, authorizationId } = first;
+    if (authorizationId !== "" && authorizationId !== user) return done(impersonationRejected(user));
     if (first.isToken) return this.#findToken(first, done);
     const credential = this.#credentials.scram(this.#mechanism, user);
     const identity = credential && { principal: `User:${user}` };
@@ -106,8 +106,8 @@ class ScramExchange implements SaslExchange {
     const clientKey = createHmac(hash, storedKey).update(signed).digest();
     if (final.proof.byteLength !== clientKey.byteLength) return malformed(this.#mechanism);
     for (const [at, byte] of final.proof.entries()) clientKey[at]! ^= byte;
-    const isRight = timingSafeEqual(createHash(hash).update(clientKey).digest(), storedKey);
-    if (!isRight || identity === null) {
+    const isValid = timingSafeEqual(createHash(hash).update(clientKey).digest(), storedKey);
+    if (!isValid || identity === null) {
       const who = `${first.isToken ? "delegation token" : "user"} ${quoted(first.user)}`;
       const log = identity === null ? `unknown ${who} for ${this.#mechanism}` : `wrong password for ${who}`;
       return { kind: "refused", reason: INVALID_CREDENTIALS, log };

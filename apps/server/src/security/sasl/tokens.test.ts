@@ -45,7 +45,7 @@ function token(claims: Record<string, unknown> = {}, { pair = known, kid = "1" }
   return new SignJWT({ ...CLAIMS, ...claims }).setProtectedHeader({ alg: "ES256", kid }).sign(pair.privateKey);
 }
 
-const messageWith = (jwt: string, actsAs = "") => `n,${actsAs},\x01auth=Bearer ${jwt}\x01\x01`;
+const messageWith = (jwt: string, authorizationId = "") => `n,${authorizationId},\x01auth=Bearer ${jwt}\x01\x01`;
 
 async function signInBy(message: string, own: Record<string, string> = {}) {
   const exchange = authenticatorWith({ ...settings, ...own }).begin("OAUTHBEARER", users);

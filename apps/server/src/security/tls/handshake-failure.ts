@@ -33,11 +33,11 @@ export function handshakeFault(error: Error & { readonly code?: string }): strin
   return found?.[1] ?? `the TLS handshake failed (${error.code ?? error.message})`;
 }
 
-const DISTRUST =
+const CERTIFICATE_NOT_TRUSTED =
   "the client does not accept this node's certificate: check its truststore and the names in the certificate";
 
 const HANDSHAKE_FAULTS: readonly (readonly [RegExp, string])[] = [
-  [/ALERT_UNKNOWN_CA|ALERT_CERTIFICATE_UNKNOWN|ALERT_BAD_CERTIFICATE/, DISTRUST],
+  [/ALERT_UNKNOWN_CA|ALERT_CERTIFICATE_UNKNOWN|ALERT_BAD_CERTIFICATE/, CERTIFICATE_NOT_TRUSTED],
   [/ALERT_CERTIFICATE_EXPIRED/, "the client reports that this node's certificate has expired"],
   [/ALERT_CERTIFICATE_REVOKED/, "the client reports that this node's certificate was revoked"],
   [

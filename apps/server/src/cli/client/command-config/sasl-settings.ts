@@ -14,7 +14,11 @@ const EXTENSION = "extension_";
 
 type Options = ReadonlyMap<string, string>;
 
-/** Reads the `sasl.*` properties. @throws UsageError */
+/**
+ * Reads the `sasl.*` properties.
+ *
+ * @throws UsageError
+ */
 export function saslSettings(properties: Properties): SaslClient {
   const mechanism = properties.get("sasl.mechanism");
   if (mechanism === "PLAIN") return plain(passwordOf(properties, mechanism));

@@ -4,7 +4,11 @@ import { readTlsOptions } from "../../../security/tls/tls-options.ts";
 import type { TlsSettings } from "../client-settings.ts";
 import type { Properties } from "./properties.ts";
 
-/** Reads the `ssl.*` properties, with warnings about certificates that brokers will reject. @throws UsageError */
+/**
+ * Reads the `ssl.*` properties, with warnings about certificates that brokers will reject.
+ *
+ * @throws UsageError
+ */
 export async function tlsSettings(
   properties: Properties,
 ): Promise<{ readonly tls: TlsSettings; readonly warnings: readonly string[] }> {

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { contentOf } from "./content.ts";
 
-function told(bytes: Uint8Array): readonly [string, string] {
+function described(bytes: Uint8Array): readonly [string, string] {
   const { encoding, text } = contentOf(bytes)!;
   return [encoding, text];
 }
@@ -14,12 +14,12 @@ it.each([
   ["", "text"],
   ["naïve\ttext\r\n", "text"],
 ])("%s is %s", (text, encoding) => {
-  expect(told(Buffer.from(text))).toEqual([encoding, text]);
+  expect(described(Buffer.from(text))).toEqual([encoding, text]);
 });
 
 it("shows binary data as base64, including numbers that are valid UTF-8", () => {
-  expect(told(Buffer.from([0xff, 0xfe]))).toEqual(["base64", "//4="]);
-  expect(told(Buffer.from([0, 0, 0, 5]))).toEqual(["base64", "AAAABQ=="]);
+  expect(described(Buffer.from([0xff, 0xfe]))).toEqual(["base64", "//4="]);
+  expect(described(Buffer.from([0, 0, 0, 5]))).toEqual(["base64", "AAAABQ=="]);
 });
 
 it("truncates at a character boundary and reports the full size", () => {

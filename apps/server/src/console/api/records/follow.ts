@@ -27,7 +27,7 @@ export async function followTopic(request: ApiRequest, [name]: readonly string[]
 
 /** Streams records as server-sent events until the viewer disconnects or the topic can no longer be followed. */
 async function* eventsOf(follower: Follower, signal: AbortSignal): AsyncGenerator<Uint8Array, void, undefined> {
-  // Tells the browser immediately that it is connected.
+  // Notifies the browser immediately that it is connected.
   yield Buffer.from(": following\n\n");
   try {
     while (!signal.aborted) {

@@ -34,7 +34,7 @@ const RECORDS_MAX = 50;
 const BEHIND_MAX = 10_000;
 const RETRY_MS = 250;
 /** A topic that is unknown for this long was deleted. A node that just started may briefly not know it. */
-const GONE_MS = 1000;
+const MISSING_MS_MAX = 1000;
 
 /** Tails a topic at a rate that a person can read. A failure of one leader does not block the others. */
 export class Follower {
@@ -44,7 +44,7 @@ export class Follower {
   /** The error that kept a partition from being read in the last round. */
   #failure: unknown = null;
   #lastResponseMs = nodeClock.monotonicMs();
-  #goneSinceMs: number | null = null;
+  #missingSinceMs: number | null = null;
   #hadUpdate = false;
 
   constructor(options: FollowerOptions) {
@@ -135,14 +135,14 @@ export class Follower {
         throw new RequestError(410, `topic ${topic.name} was deleted and recreated; follow it again`);
       }
       this.#leaders = leadersOf(found);
-      this.#goneSinceMs = null;
+      this.#missingSinceMs = null;
     } catch (error) {
-      const isGone = error instanceof RequestError && error.status === 404;
-      if (!isGone && !isRetriableError(error)) throw error;
-      if (!isGone) return;
-      this.#goneSinceMs ??= nodeClock.monotonicMs();
-      const goneMs = nodeClock.monotonicMs() - this.#goneSinceMs;
-      if (goneMs > GONE_MS) throw new RequestError(410, `topic ${topic.name} was deleted`);
+      const isMissing = error instanceof RequestError && error.status === 404;
+      if (!isMissing && !isRetriableError(error)) throw error;
+      if (!isMissing) return;
+      this.#missingSinceMs ??= nodeClock.monotonicMs();
+      const missingMs = nodeClock.monotonicMs() - this.#missingSinceMs;
+      if (missingMs > MISSING_MS_MAX) throw new RequestError(410, `topic ${topic.name} was deleted`);
     }
   }
 }

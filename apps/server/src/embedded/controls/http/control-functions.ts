@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { DEPRECATED_ROUTES } from "../../../deprecated.ts";
 import type { TopicOptions } from "../../types.ts";
 import { invalid } from "../control-error.ts";
 import { Controls } from "../controls.ts";
@@ -28,7 +29,7 @@ const topic = {
   records: z.array(record).optional(),
 };
 const filter = { topic: text.optional(), clientId: text.optional() };
-/** JSON has no infinity. */
+/** Selects the requests that a fault affects. `times` also accepts "all", because JSON cannot represent Infinity. */
 const which = {
   ...filter,
   times: z.union([number, z.literal("all").transform(() => Number.POSITIVE_INFINITY)]).optional(),
@@ -37,7 +38,7 @@ const which = {
 /** Returns the controls that tests can call over HTTP, keyed by their names in the Node.js API. */
 export function controlFunctions(testbed: Testbed, nodeId: number): ReadonlyMap<string, ControlFunction> {
   const kafka = new Controls(testbed);
-  return new Map<string, ControlFunction>([
+  const functions = new Map<string, ControlFunction>([
     ["createTopic", validated(topic, (options) => kafka.createTopic(options as TopicOptions))],
     [
       "produce",
@@ -69,11 +70,6 @@ export function controlFunctions(testbed: Testbed, nodeId: number): ReadonlyMap<
       "dropNextResponse",
       validated({ api: text, ...which }, ({ api, ...rest }) => kafka.dropNextResponse(api, rest as never)),
     ],
-    // Deprecated alias of dropNextResponse.
-    [
-      "loseNextAnswer",
-      validated({ api: text, ...which }, ({ api, ...rest }) => kafka.loseNextAnswer(api, rest as never)),
-    ],
     ["resetFaults", validated({}, () => kafka.resetFaults())],
     ["advanceTime", validated({ ms: number }, ({ ms }) => kafka.advanceTime(ms))],
     [
@@ -91,6 +87,8 @@ export function controlFunctions(testbed: Testbed, nodeId: number): ReadonlyMap<
     ["pause", validated({}, () => testbed.nodes.pause(nodeId))],
     ["resume", validated({}, () => testbed.nodes.resume(nodeId))],
   ]);
+  for (const [alias, name] of DEPRECATED_ROUTES) functions.set(alias, functions.get(name)!);
+  return functions;
 }
 
 /**

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { metadata } from "@chronik/kafka-protocol";
+import { createTopics, errorCodes, metadata } from "@chronik/kafka-protocol";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { AdminClient } from "../../../../test/admin-client.ts";
 import { loadConfig } from "../../../config/load.ts";
@@ -64,6 +64,16 @@ test("exposes the in-process controls over HTTP", async () => {
   ]);
   expect(await call("resume")).toEqual([200, null]);
 });
+
+test.each(["dropNextResponse", "loseNextAnswer"])(
+  "/test/%s applies a request and drops its response",
+  async (route) => {
+    expect(await call(route, { api: "CreateTopics" })).toEqual([200, null]);
+    const request = { topics: [{ name: route, numPartitions: 1, replicationFactor: 1 }], timeoutMs: 5000 };
+    await expect(client.ask(createTopics, request)).rejects.toThrow();
+    expect((await client.ask(createTopics, request)).topics[0]!.errorCode).toBe(errorCodes.TOPIC_ALREADY_EXISTS);
+  },
+);
 
 test("reports errors in one sentence", async () => {
   expect(await call("records", { topic: "oders" })).toEqual([409, { error: "there is no topic oders" }]);

@@ -1,8 +1,8 @@
 import type { Output } from "./output.ts";
-import { isGone } from "./scan-until-stable.ts";
+import { isMissing } from "./scan-until-stable.ts";
 
 /** Runs a dump. If a running node renames or removes a file meanwhile, prints a note and returns null. */
-export function unlessGone<Report>(
+export function unlessRemoved<Report>(
   dump: () => Report,
   { json }: { readonly json?: true },
   output: Output,
@@ -10,8 +10,9 @@ export function unlessGone<Report>(
   try {
     return dump();
   } catch (error) {
-    if (!isGone(error)) throw error;
-    const reason = `the node renamed or removed a file during the dump (${(error as Error).message}); the rest is omitted`;
+    if (!isMissing(error)) throw error;
+    const { message } = error as Error;
+    const reason = `the node renamed or removed a file during the dump (${message}); the rest is omitted`;
     if (json) output.json({ kind: "note", reason });
     else output.line(`note: ${reason}`);
     return null;
