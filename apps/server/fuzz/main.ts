@@ -32,8 +32,8 @@ async function main(args: readonly string[]): Promise<number> {
     try {
       const summary = await runSeed(seed, isOver);
       const { requests, responses, closed, longestTurnMs, takenBytes, grownBytes, problems, slow } = summary;
-      const ends =
-        `${responses} responses, ${closed} connections closed, ` + `${requests - responses - closed} left waiting`;
+      const waiting = requests - responses - closed;
+      const ends = `${responses} responses, ${closed} connections closed, ${waiting} left waiting`;
       const memory = `${megabytes(takenBytes)} MB for one request, ${megabytes(grownBytes)} MB more in use`;
       const cost = `longest turn ${longestTurnMs.toFixed(1)} ms, ${memory}`;
       console.log(`seed ${seed}: ${requests} requests, ${ends}; ${cost}`);

@@ -90,8 +90,7 @@ export class SessionRoutes {
   #begin(visit: Visit): void {
     const id = this.#parts.sessions.begin(visit.session, visit.id);
     if (id !== null) return this.#sendSession(visit, id);
-    const error =
-      `This node has reached its limit of ${SESSIONS_MAX} sessions. ` + "Sign out in one of them, or try again later.";
+    const error = `This node is at its limit of ${SESSIONS_MAX} sessions. Sign out in one of them, or try again later.`;
     sendError(visit.response, 503, { error });
   }
 

@@ -46,7 +46,7 @@ export class Commands {
     const args = words.filter((word) => word !== "-s" && word !== "--silent");
     const behind = args.slice(args.indexOf("--") + 1);
     if (args[0] === "start") return args.includes("--") ? chronikProblems(this.#chronik, behind) : [];
-    // A proof is a script of its own, too.
+    // Verification runs are also scripts.
     if (args[0] === "run" && args[1] === "verify" && args[2] !== undefined) args.splice(1, 1);
     const script = args[0] === "run" ? args[1] : args[0] === "test" ? "test" : undefined;
     if (script === undefined) return [];

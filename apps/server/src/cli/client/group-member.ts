@@ -149,8 +149,7 @@ export class GroupMember {
     const { group } = this.#options;
     if (errorCode === errorCodes.UNKNOWN_MEMBER_ID) this.#memberId = "";
     if (errorCode === errorCodes.INCONSISTENT_GROUP_PROTOCOL) {
-      const message =
-        `group ${group} has members that do not support the "range" assignor; ` + "use another --group or stop them";
+      const message = `group ${group} has members that do not support the "range" assignor; use another --group or stop them`;
       throw new ClientError("REFUSED", message, { kafkaCode: errorCode });
     }
     throw this.#cluster.responseError(api, `group ${group}`, errorCode);
