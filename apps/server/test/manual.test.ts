@@ -30,11 +30,11 @@ function pages(): string[] {
 }
 
 describe("the manual", () => {
-  it.each(pages())("%s names links, commands, flags and configurations that there are", (path) => {
+  it.each(pages())("%s refers only to existing links, commands, flags and settings", (path) => {
     expect(problemsOf({ path, text: readFileSync(join(ROOT, path), "utf8") })).toEqual([]);
   });
 
-  it("has recipes for contributors that name files that there are", () => {
+  it("has contributor recipes that refer only to existing files", () => {
     const path = "docs/internals/contributing.md";
     const code = inlineCode({ path, text: readFileSync(join(ROOT, path), "utf8") });
     const files = code.filter((text) => /^[\w-]+\/[\w./-]+\.(ts|mjs|md|proto)$/.test(text));

@@ -73,6 +73,6 @@ it.each([
   ["ports out of range", ["listeners=PLAINTEXT://:65530,CONTROLLER://:9102"], "node 2 would have port 65540"],
   ["an ephemeral controller port", ["listeners=PLAINTEXT://:0"], "give the controller listener a fixed port"],
   ["test controls", ["chronik.test.controls=true"], "test controls support only one node"],
-])("refuses %s", (_, overrides, message) => {
+])("rejects %s", (_, overrides, message) => {
   expect(() => machine("chronik.nodes=2", ...overrides)).toThrow(message);
 });

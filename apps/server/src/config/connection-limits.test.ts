@@ -31,6 +31,6 @@ it.each([
   ["listener.name.inside.max.connections=many", "must be an integer"],
   ["max.connections.per.ip.overrides=example.org:5", "but contains example.org:5"],
   ["max.connections.per.ip.overrides=10.0.0.1", "but contains 10.0.0.1"],
-])("refuses %s", (setting, why) => {
+])("rejects %s", (setting, why) => {
   expect(() => load(setting)).toThrow(why);
 });

@@ -42,7 +42,7 @@ describe("lz4", () => {
     ["a frame of another version", [0x04, 0x22, 0x4d, 0x18, 0x80, 0x40, 0, 0, 0, 0, 0]],
     ["a frame that needs a dictionary", [0x04, 0x22, 0x4d, 0x18, 0x41, 0x40, 0, 0, 0, 0, 0]],
     ["a truncated frame", [0x04, 0x22, 0x4d, 0x18, 0x40, 0x40, 0, 3, 0, 0, 0x80, 97]],
-  ])("refuses %s", (_, bytes) => {
+  ])("rejects %s", (_, bytes) => {
     expect(() => decompressLz4(Uint8Array.from(bytes), LIMIT)).toThrow(Lz4Error);
   });
 });

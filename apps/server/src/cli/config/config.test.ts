@@ -84,7 +84,7 @@ describe("chronik config check", () => {
     expect(await check({ config: file(`${listeners}\n${store}\n${mechanisms}\n`) })).toMatchObject({ code: 0 });
   });
 
-  it("warns, as a start does, about a controller listener that is open to the network", async () => {
+  it("warns, like chronik start, about a controller listener that is open to the network", async () => {
     const listeners = "listeners=PLAINTEXT://localhost:9092,CONTROLLER://0.0.0.0:9192";
     const secret = "chronik.cluster.secret=a-secret-of-this-test";
     const warningsOf = async (...override: string[]) => (await check({ override: [listeners, ...override] })).warnings;

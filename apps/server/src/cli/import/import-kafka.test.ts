@@ -262,7 +262,7 @@ it("completes a decided transaction whose marker Kafka had not written when it s
   await node.close();
 });
 
-describe("damage", () => {
+describe("corruption", () => {
   it("is rejected, unless --accept-loss allows truncating the log", async () => {
     const file = logOf("cut-0");
     const bytes = readFileSync(file);

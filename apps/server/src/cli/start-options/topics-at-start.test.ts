@@ -15,7 +15,7 @@ it.each([
   ["a:1,cleanup.policy=compact,delete,retention.ms=5, b", ["a 1  cleanup.policy=compact,delete retention.ms=5", "b  "]],
 ])("understands %j", (text, topics) => expect(shown(text)).toEqual(topics));
 
-it.each(["orders:0", "orders:x", "a/b", "a:1:1:compact:x", "retention.ms=5", "a,=5", ":3"])("refuses %j", (text) => {
+it.each(["orders:0", "orders:x", "a/b", "a:1:1:compact:x", "retention.ms=5", "a,=5", ":3"])("rejects %j", (text) => {
   expect(() => parseTopics(text)).toThrow("must be name:partitions:replicas");
 });
 

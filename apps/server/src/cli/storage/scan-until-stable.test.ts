@@ -19,7 +19,7 @@ function scans(...found: (readonly string[] | Error)[]) {
 
 const gone = Object.assign(new Error("gone"), { code: "ENOENT" });
 
-describe("lookAgain", () => {
+describe("scanUntilStable", () => {
   it("accepts a clean result immediately", async () => {
     const { run, counts } = scans([]);
     expect(await run()).toBe("");

@@ -28,7 +28,7 @@ async function consume(groupId: string, topic: string, received: (string | undef
   return consumer;
 }
 
-test("a producer's retry makes no duplicate", async () => {
+test("a producer's retry creates no duplicate", async () => {
   const producer = client.producer({ idempotent: true });
   await producer.connect();
   await producer.send({ topic: "orders", messages: [{ value: "1" }] });

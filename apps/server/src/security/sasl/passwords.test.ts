@@ -42,7 +42,7 @@ describe("PLAIN", () => {
     ["\0alice\0wonder\0", "malformed PLAIN message"],
     [`\0${"x".repeat(5000)}\0wonder`, `unknown user "${"x".repeat(64)}…"`],
     ['\0a"\n\u202e\0wonder', 'unknown user "a\\"\\u000a\\u202e"'],
-  ])("refuses %j", async (message, log) => {
+  ])("rejects %j", async (message, log) => {
     const step = await plain(message);
     expect(step.kind).toBe("refused");
     expect(logged(step)).toBe(log);
@@ -120,7 +120,7 @@ describe.each(SCRAM)("%s", (mechanism) => {
     ["no proof", (final) => final.replace(/,p=.*/, ""), /malformed/],
     ["another proof", (final) => final.replace(/p=..../, "p=AAAA"), /wrong password/],
     ["an extension that it did not sign", (final) => final.replace(",p=", ",x=y,p="), /wrong password/],
-  ])("refuses %s", async (_what, spoil, log) => {
+  ])("rejects %s", async (_what, spoil, log) => {
     const step = await scram({ user: "alice", password: "wonder", spoil });
     expect(step.kind).toBe("refused");
     expect(logged(step)).toMatch(log);
@@ -136,7 +136,7 @@ describe.each(SCRAM)("%s", (mechanism) => {
     "p=tls-unique,,n=alice,r=a",
     "n,,n=a=b,r=a",
     "n,,n=,r=a",
-  ])("refuses %j", async (message) => {
+  ])("rejects %j", async (message) => {
     expect(logged(await send(signIn.begin(mechanism, users), message))).toBe(`malformed ${mechanism} message`);
   });
 });

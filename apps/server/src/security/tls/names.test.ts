@@ -52,7 +52,7 @@ describe("ssl.principal.mapping.rules", () => {
     ["RULE:CN=a/x/", "CN=ab", undefined],
   ])("%s maps %s to the user %s", (rules, name, user) => expect(parsePrincipalRules(rules)(name)).toBe(user));
 
-  it.each(["RULE:a/b", "default", "RULE:a/b/X", "RULE:(/b/", "DEFAULT DEFAULT"])("refuses %s", (rules) => {
+  it.each(["RULE:a/b", "default", "RULE:a/b/X", "RULE:(/b/", "DEFAULT DEFAULT"])("rejects %s", (rules) => {
     expect(() => parsePrincipalRules(rules)).toThrow(/^ssl.principal.mapping.rules: /);
   });
 });
