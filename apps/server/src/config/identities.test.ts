@@ -26,13 +26,13 @@ function load(sources: Partial<ConfigSources>) {
   }).config.broker;
 }
 
-const names = (sources: Partial<ConfigSources>) => load(sources).foundingUsers?.map(({ name }) => name);
+const names = (sources: Partial<ConfigSources>) => load(sources).bootstrapUsers?.map(({ name }) => name);
 const fromFile = { overrides: ["chronik.bootstrap.users.file=users"] };
 
 describe("bootstrap users", () => {
   it("use the kafka-storage format, and only their salted passwords are kept", () => {
     const broker = load({ overrides: [`chronik.bootstrap.users=${ADMIN},${ELSA}`] });
-    const [admin, elsa] = broker.foundingUsers!;
+    const [admin, elsa] = broker.bootstrapUsers!;
     expect(admin).toMatchObject({ name: "admin", mechanism: "SCRAM-SHA-256", iterations: 4096 });
     expect(admin!.saltedPassword).toEqual(pbkdf2Sync("secret", admin!.salt, 4096, 32, "sha256"));
     expect(elsa).toMatchObject({ name: "Elsa Müller", mechanism: "SCRAM-SHA-512", iterations: 8192 });

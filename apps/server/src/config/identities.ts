@@ -9,7 +9,7 @@ import type { SettingsParser } from "./parse-settings.ts";
 const TIMER_MS_MAX = 2 ** 31 - 1;
 
 /** The broker options for users and delegation tokens. */
-export type Identities = Pick<BrokerOptions, "foundingUsers" | "delegationTokens">;
+export type Identities = Pick<BrokerOptions, "bootstrapUsers" | "delegationTokens">;
 
 interface Directories {
   readonly workingDir: string;
@@ -24,7 +24,7 @@ export function resolveIdentities(
   const users = bootstrapUsersOf(values, parser, directories);
   const secretKey = values["delegation.token.secret.key"];
   return {
-    ...(users.length > 0 && { foundingUsers: users }),
+    ...(users.length > 0 && { bootstrapUsers: users }),
     ...(secretKey && {
       delegationTokens: {
         secretKey,
