@@ -21,5 +21,5 @@ describe("settingsOf", () => {
 
 it("parseBasePort leaves space for the ports of three nodes", () => {
   expect(parseBasePort("65333")).toBe(65_333);
-  for (const wrong of ["0", "65334", "x", "-1", "1.5"]) expect(() => parseBasePort(wrong)).toThrow("whole number");
+  for (const wrong of ["0", "65334", "x", "-1", "1.5"]) expect(() => parseBasePort(wrong)).toThrow("an integer");
 });

@@ -238,6 +238,10 @@ it("reports its startup step on the admin listener", async () => {
   const get = async (path: string) => (await fetch(`http://127.0.0.1:${port}${path}`)).text();
   expect(await get("/readyz")).toBe("startup 6/7: registration\n");
   expect(JSON.parse(await get("/status"))).toMatchObject({ ready: false, nodeId: 1, peers: [] });
+  expect(JSON.parse(await get("/status"))).toMatchObject({
+    dataDir: expect.any(String),
+    dataFolder: expect.any(String),
+  });
   await node.stop();
   await started;
 });
