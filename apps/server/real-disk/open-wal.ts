@@ -13,7 +13,7 @@ export function openWal(
 ): Wal {
   return Wal.open({
     disk: nodeDisk,
-    folder: directory,
+    directory,
     framing,
     timers: nodeTimers,
     defer: (callback) => nodeTimers.defer(callback),

@@ -59,7 +59,7 @@ export class StorageDirectory {
   async openWal({ inPlace = false } = {}): Promise<Wal> {
     return Wal.open({
       disk: nodeDisk,
-      folder: this.path,
+      directory: this.path,
       framing: kafkaBatchFraming,
       timers: nodeTimers,
       wallClock: nodeClock,
@@ -77,7 +77,7 @@ export class StorageDirectory {
     return new Promise((resolve, reject) => {
       const options = { fileBytes: MIB, firstFileBytes: MIB / 4 };
       const journal = Journal.open(
-        { disk: nodeDisk, folder: directory, defer, timers: nodeTimers, options, onFailure: reject },
+        { disk: nodeDisk, directory, defer, timers: nodeTimers, options, onFailure: reject },
         () => {},
       );
       for (const frame of frames) journal.append(frame, () => {});

@@ -29,7 +29,7 @@ beforeEach(async () => {
   const logger = { debug: info, info, warn: info, error: info };
   const open = [restartRoutes({ progress, logger })];
   const address = { host: "127.0.0.1", port: 0 };
-  server = await AdminServer.open(address, { progress, status: () => ({}), open, token: "nobody-has-this-token" });
+  server = await AdminServer.open(address, { progress, status: () => ({}), open, token: "token-that-no-client-sends" });
 });
 afterEach(() => server.close());
 

@@ -23,10 +23,10 @@ test("a range includes the events that start in it or overlap it", () => {
   rig.isr(2, 0);
   rig.nowMs += 1000;
   memory.add({ kind: "fencing", node: 2, phase: "ends", message: "node unfenced" });
-  memory.add({ kind: "stall", node: 1, message: "stood still", lastedMs: 1500 });
+  memory.add({ kind: "stall", node: 1, message: "event loop stalled", lastedMs: 1500 });
   expect(memory.between(1_000_500, 1_001_500)).toEqual([
     { atMs: 1_000_000, endMs: 1_002_000, node: 2, kind: "fencing", text: "node fenced" },
-    { atMs: 1_000_500, endMs: 1_002_000, node: 1, kind: "stall", text: "stood still" },
+    { atMs: 1_000_500, endMs: 1_002_000, node: 1, kind: "stall", text: "event loop stalled" },
     { atMs: 1_001_000, node: 2, kind: "isr", text: "ISR shrunk: orders-0" },
   ]);
   expect(memory.between(0, 1_000_000)).toEqual([]);

@@ -170,12 +170,12 @@ async function complete(
   const at = { disk: nodeDisk, dataFolder: directory, defer, timers: nodeTimers };
   await new Promise<void>((done, failed) => cluster.metadata.write(at, (error) => (error ? failed(error) : done())));
   await syncTree(directory);
-  adoptLogs({ disk: nodeDisk, folder: directory }, logs);
+  adoptLogs({ disk: nodeDisk, directory }, logs);
   await new Promise<void>((done, failed) => {
     const wal = Wal.open({
       ...{
         disk: nodeDisk,
-        folder: directory,
+        directory,
         framing: kafkaBatchFraming,
         timers: nodeTimers,
         wallClock: nodeClock,

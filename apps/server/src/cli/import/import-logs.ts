@@ -60,9 +60,9 @@ function makeEmptyLog(identity: LogIdentity, directory: string): AdoptedLog {
   const logDir = adoptedLogDirectory(directory, identity);
   mkdirSync(logDir);
   nodeDisk.open(`${logDir}/${segmentName(0)}`, "create").close();
-  const segment = new SegmentSurvey({ disk: nodeDisk, folder: logDir }, 0).finish(0);
+  const segment = new SegmentSurvey({ disk: nodeDisk, directory: logDir }, 0).finish(0);
   const log = { ...identity, logStartOffset: 0, epochs: [], segments: [segment] };
   const state = new AdoptedProducers().snapshot({ logStartOffset: 0, logEndOffset: 0 });
-  completeAdoptedLog({ disk: nodeDisk, folder: directory }, log, state);
+  completeAdoptedLog({ disk: nodeDisk, directory }, log, state);
   return log;
 }

@@ -237,7 +237,7 @@ export class LogImport {
     const logStartOffset = Math.min(Math.max(this.#replica.logStartOffset ?? 0, first), logEndOffset);
     const log = { ...this.#identity, logStartOffset, epochs: this.#epochs, segments };
     completeAdoptedLog(
-      { disk: nodeDisk, folder: this.#init.dataDir },
+      { disk: nodeDisk, directory: this.#init.dataDir },
       log,
       this.#producers.snapshot({ logStartOffset, logEndOffset }),
     );

@@ -106,7 +106,7 @@ export class LogWriter {
   }
 
   #newSurvey(baseOffset: number): SegmentSurvey {
-    return new SegmentSurvey({ disk: nodeDisk, folder: this.#directory }, baseOffset);
+    return new SegmentSurvey({ disk: nodeDisk, directory: this.#directory }, baseOffset);
   }
 
   #path({ baseOffset }: SegmentSurvey): string {

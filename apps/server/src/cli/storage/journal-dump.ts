@@ -40,7 +40,7 @@ function dumpText(journal: JournalLocation, { from = 0 }: JournalDumpFlags, outp
   output.line(`Dumping ${directory} (${role})`);
   if (wal) output.line(`Recovery starts at sequence ${wal.replayFrom}`);
   const report = inspectJournal(
-    { disk: nodeDisk, folder: directory },
+    { disk: nodeDisk, directory },
     {
       group({ file, position, sizeBytes, firstSequence, frameCount, durableSequence, incarnation }) {
         if (firstSequence + frameCount <= from) return;
@@ -71,7 +71,7 @@ function dumpJson(journal: JournalLocation, { from = 0 }: JournalDumpFlags, outp
   const meaningOf = frameMeanings(role, wal);
   output.json(withDeprecatedFields({ kind: "journal", directory, role, replayFrom: wal?.replayFrom ?? null }));
   const report = inspectJournal(
-    { disk: nodeDisk, folder: directory },
+    { disk: nodeDisk, directory },
     {
       group(group) {
         if (group.firstSequence + group.frameCount > from) output.json({ kind: "group", ...group });

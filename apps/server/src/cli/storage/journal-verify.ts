@@ -53,7 +53,7 @@ function verify({ role, directory, dataDir }: JournalLocation): Verification {
     const meaningOf = frameMeanings(role, wal);
     const unreadable: string[] = [];
     const report = inspectJournal(
-      { disk: nodeDisk, folder: directory, from },
+      { disk: nodeDisk, directory, from },
       {
         frame(frame) {
           if (!meaningOf(frame).unreadable || unreadable.length >= UNREADABLE_MAX) return;

@@ -51,7 +51,7 @@ function dumpLog(log: LogLocation, flags: LogDumpFlags, output: Output): LogRepo
     },
   };
   const report = inspectLog(
-    { disk: nodeDisk, framing: kafkaBatchFraming, folder: directory, ...(stored && { stored }) },
+    { disk: nodeDisk, framing: kafkaBatchFraming, directory, ...(stored && { stored }) },
     visitor,
   );
   if (flags.json) output.json({ kind: "end", partition: log.name, ...report });

@@ -278,7 +278,7 @@ async function execute(directory: string, flags: LogRepairFlags, output: Output)
   await openAndClose(directory);
   const log = findLog(directory, flags.partition);
   const plan = planTruncation({ disk: nodeDisk, framing: kafkaBatchFraming }, log, flags.to);
-  const init = { disk: nodeDisk, folder: directory, framing: kafkaBatchFraming };
+  const init = { disk: nodeDisk, directory, framing: kafkaBatchFraming };
   for (const file of backUpTruncatedData(init, plan)) output.line(`kept: ${file}`);
   truncateLog(init, plan);
   await openAndClose(directory);
@@ -296,7 +296,7 @@ function openAndClose(directory: string, whileOpen: (wal: Wal) => void | Promise
   return new Promise((resolve, reject) => {
     const wal = Wal.open({
       disk: nodeDisk,
-      folder: directory,
+      directory,
       framing: kafkaBatchFraming,
       timers: nodeTimers,
       wallClock: nodeClock,

@@ -6,7 +6,7 @@ import type { Output } from "./output.ts";
 
 /** Prints the retained copies of a log. Returns whether there are any. */
 export function listRetained(dataDir: string, log: StoredLog, output: Output): boolean {
-  const copies = inspectRetained({ disk: nodeDisk, folder: dataDir, framing: kafkaBatchFraming }, log);
+  const copies = inspectRetained({ disk: nodeDisk, directory: dataDir, framing: kafkaBatchFraming }, log);
   for (const { directory, firstOffset, manifest } of copies) {
     output.line(`retained copy: ${directory} has offsets ${firstOffset} to ${manifest.logEndOffset - 1}`);
   }

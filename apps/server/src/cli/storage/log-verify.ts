@@ -55,7 +55,7 @@ function verify(log: LogLocation): Verified {
   const findings: LogFinding[] = [];
   const left = { damage: FINDINGS_MAX, note: FINDINGS_MAX };
   const report = inspectLog(
-    { disk: nodeDisk, framing: kafkaBatchFraming, folder: directory, ...(stored && { stored }) },
+    { disk: nodeDisk, framing: kafkaBatchFraming, directory, ...(stored && { stored }) },
     {
       finding: (finding) => {
         if (left[finding.severity]-- > 0) findings.push(finding);
