@@ -1,5 +1,5 @@
 // Runs the commands of several pages in docs/operations on a three-node cluster. Only host names, ports and the data
-// directory differ from the pages. The "tried by" comments on the other pages name the tests that cover them.
+// directory differ from the pages. The "tested by" comments on the other pages name the tests that cover them.
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Cluster } from "./cluster.mjs";

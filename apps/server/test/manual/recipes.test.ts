@@ -4,7 +4,7 @@ import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
 
 const ROOT = fileURLToPath(new URL("../../../../", import.meta.url));
-/** The index sections whose pages describe procedures. Each such page names its tests in a "tried by" comment. */
+/** The index sections whose pages describe procedures. Each such page names its tests in a "tested by" comment. */
 const PROCEDURE_SECTIONS = ["Routine tasks", "Change a cluster", "Recover from failures"];
 
 function readPage(name: string): string {
@@ -21,7 +21,7 @@ function procedurePages(): string[] {
 it("the operations index lists procedures", () => expect(procedurePages().length).toBeGreaterThan(10));
 
 it.each(procedurePages())("%s names existing tests that exercise it", (name) => {
-  const comments = readPage(name).matchAll(/^<!-- tried by (.+) -->$/gm);
+  const comments = readPage(name).matchAll(/^<!-- tested by (.+) -->$/gm);
   const files = Array.from(comments, ([, list]) => list!.split(", ")).flat();
   expect(files).not.toEqual([]);
   expect(files.filter((file) => !existsSync(join(ROOT, file)))).toEqual([]);
