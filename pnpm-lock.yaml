@@ -162,6 +162,12 @@ importers:
       '@chronik/broker':
         specifier: workspace:^
         version: link:../../packages/broker
+      '@chronik/client':
+        specifier: workspace:^
+        version: link:../../packages/client
+      '@chronik/common':
+        specifier: workspace:^
+        version: link:../../packages/common
       '@chronik/console':
         specifier: workspace:^
         version: link:../../packages/console
@@ -174,6 +180,9 @@ importers:
       '@chronik/raft-core':
         specifier: workspace:^
         version: link:../../packages/raft-core
+      '@chronik/security':
+        specifier: workspace:^
+        version: link:../../packages/security
       '@chronik/transport-tcp':
         specifier: workspace:^
         version: link:../../packages/transport-tcp
@@ -273,6 +282,48 @@ importers:
         specifier: workspace:^
         version: link:../testkit
 
+  packages/client:
+    dependencies:
+      '@chronik/broker':
+        specifier: workspace:^
+        version: link:../broker
+      '@chronik/common':
+        specifier: workspace:^
+        version: link:../common
+      '@chronik/kafka-protocol':
+        specifier: workspace:^
+        version: link:../kafka-protocol
+      '@chronik/security':
+        specifier: workspace:^
+        version: link:../security
+
+  packages/common:
+    dependencies:
+      '@chronik/broker':
+        specifier: workspace:^
+        version: link:../broker
+      '@chronik/kafka-protocol':
+        specifier: workspace:^
+        version: link:../kafka-protocol
+      '@chronik/wal':
+        specifier: workspace:^
+        version: link:../wal
+      '@hpcc-js/wasm-zstd':
+        specifier: 1.12.5
+        version: 1.12.5
+      fzstd:
+        specifier: 0.1.1
+        version: 0.1.1
+      lz4-napi:
+        specifier: 2.10.0
+        version: 2.10.0
+      snappy:
+        specifier: 7.4.3
+        version: 7.4.3
+      snappyjs:
+        specifier: 0.7.0
+        version: 0.7.0
+
   packages/console:
     dependencies:
       preact:
@@ -303,6 +354,28 @@ importers:
       '@chronik/testkit':
         specifier: workspace:^
         version: link:../testkit
+
+  packages/security:
+    dependencies:
+      '@chronik/broker':
+        specifier: workspace:^
+        version: link:../broker
+      '@chronik/common':
+        specifier: workspace:^
+        version: link:../common
+      '@chronik/transport-tcp':
+        specifier: workspace:^
+        version: link:../transport-tcp
+      jose:
+        specifier: 6.3.1
+        version: 6.3.1
+      node-forge:
+        specifier: 1.4.5
+        version: 1.4.5
+    devDependencies:
+      '@types/node-forge':
+        specifier: ^1.3.14
+        version: 1.3.14
 
   packages/simulator:
     dependencies:

@@ -23,7 +23,7 @@ export default defineConfig({
     "recompression-worker": "src/adapters/recompression/recompression-worker.ts",
     "compaction-worker": "src/adapters/compaction-worker.ts",
     "console-worker": "src/console/console-worker.ts",
-    "pkcs12-worker": "src/security/tls/pkcs12-worker.ts",
+    "pkcs12-worker": "../../packages/security/src/tls/pkcs12-worker.ts",
   },
   splitting: false,
   platform: "node",

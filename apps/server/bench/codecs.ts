@@ -1,9 +1,9 @@
 import { execFileSync } from "node:child_process";
 import * as zlib from "node:zlib";
+import { nodeDecompression } from "@chronik/common/compression";
 import type { Compression } from "@chronik/kafka-protocol";
 import { compressFrameSync } from "lz4-napi";
 import { compressSync } from "snappy";
-import { nodeDecompression } from "../src/adapters/decompression.ts";
 
 export const CODECS = ["none", "gzip", "snappy", "lz4", "zstd"] as const;
 export type Codec = (typeof CODECS)[number];

@@ -1,6 +1,6 @@
+import { nodeClock } from "@chronik/common";
 import { type PartitionLog, Wal, type WalError } from "@chronik/wal";
 import { framing } from "../../../packages/wal/test/kafka-batch.ts";
-import { nodeClock } from "../src/adapters/node-clock.ts";
 import { nodeDisk } from "../src/adapters/node-disk.ts";
 import { nodeTimers } from "../src/adapters/node-timers.ts";
 import { OPTIONS } from "./records.ts";

@@ -1,5 +1,5 @@
+import type { Address } from "@chronik/common";
 import { type AnyApi, errorInfo, type RequestInputOf, type ResponseOf } from "@chronik/kafka-protocol";
-import type { Address } from "../src/config/endpoint.ts";
 import { askNode } from "./ask-node.ts";
 
 /** Sends requests at the newest version to the first reachable node. */

@@ -1,4 +1,5 @@
 import { connect } from "node:net";
+import type { Address } from "@chronik/common";
 import {
   type AnyApi,
   decodeResponse,
@@ -6,7 +7,6 @@ import {
   type RequestInputOf,
   type ResponseOf,
 } from "@chronik/kafka-protocol";
-import type { Address } from "../src/config/endpoint.ts";
 
 const RESPONSE_MS_MAX = 30_000;
 

@@ -6,7 +6,6 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import type { ClusterFlags } from "../src/cli/client/with-cluster.ts";
 import { deleteGroupsCommand, describeGroupsCommand, resetGroup } from "../src/cli/groups/group-commands.ts";
 import { type ConsumeFlags, printRecords } from "../src/cli/records/consume.ts";
 import { Interruption } from "../src/cli/records/interruption.ts";
@@ -19,6 +18,7 @@ import {
   describeTopicsCommand,
   listTopics,
 } from "../src/cli/topics/topic-commands.ts";
+import type { ClusterFlags } from "../src/cli/with-cluster.ts";
 import { ChronikProcess, eventually, isAlive } from "./chronik-process.ts";
 import { RecordedOutput } from "./storage-directory.ts";
 

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import type { Address } from "@chronik/common";
 import {
   createTopics,
   decodeRecords,
@@ -11,7 +12,6 @@ import {
   produce,
   readBatches,
 } from "@chronik/kafka-protocol";
-import type { Address } from "../src/config/endpoint.ts";
 import { AdminClient } from "./admin-client.ts";
 
 const RETRY_MS = 50;

@@ -1,8 +1,8 @@
 import { Worker } from "node:worker_threads";
 import { gzipSync } from "node:zlib";
 import type { BatchJob, BatchJobResult, BatchJobRunner, Logger } from "@chronik/broker";
+import { nodeDecompression } from "@chronik/common/compression";
 import type { Compression } from "@chronik/kafka-protocol";
-import { nodeDecompression } from "./decompression.ts";
 
 /** Compaction recompresses the surviving records of a compressed batch with gzip. */
 export const compactionCodecs: Compression = { ...nodeDecompression, compress: (_gzip, bytes) => gzipSync(bytes) };

@@ -1,6 +1,6 @@
 import type { Logger } from "@chronik/broker";
-import type { LogLevel, LogSink } from "./log-sink.ts";
-import { nodeClock } from "./node-clock.ts";
+import type { LogLevel, LogSink } from "@chronik/common";
+import { nodeClock } from "@chronik/common";
 import { PinoLogger } from "./pino-logger.ts";
 import { TextLogger } from "./text-logger.ts";
 

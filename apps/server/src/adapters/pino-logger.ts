@@ -1,8 +1,8 @@
 import { createRequire } from "node:module";
 import type { LogFields, Logger } from "@chronik/broker";
+import type { LogLevel, LogSink } from "@chronik/common";
+import { escapeLines } from "@chronik/common";
 import type { Logger as Pino } from "pino";
-import type { LogLevel, LogSink } from "./log-sink.ts";
-import { escapeLines } from "./terminal-text.ts";
 
 const load = createRequire(import.meta.url);
 

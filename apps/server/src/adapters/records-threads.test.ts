@@ -1,8 +1,8 @@
 import { Worker } from "node:worker_threads";
 import { gzipSync } from "node:zlib";
+import { nodeDecompression } from "@chronik/common/compression";
 import { encodeBatch, type RecordRules, type RecordsReport, readBatchHeader } from "@chronik/kafka-protocol";
 import { afterEach, describe, expect, it } from "vitest";
-import { nodeDecompression } from "./decompression.ts";
 import { RecordsThreads } from "./records-threads.ts";
 
 const ANY: RecordRules = { timestampMin: -Infinity, timestampMax: Infinity, keysNeeded: false };

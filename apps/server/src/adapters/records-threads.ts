@@ -1,6 +1,7 @@
 import { availableParallelism } from "node:os";
 import { Worker } from "node:worker_threads";
 import type { Logger, RecordsReader } from "@chronik/broker";
+import { nodeDecompression } from "@chronik/common/compression";
 import {
   type BatchHeader,
   checkBatchRecords,
@@ -8,7 +9,6 @@ import {
   type RecordRules,
   type RecordsReport,
 } from "@chronik/kafka-protocol";
-import { nodeDecompression } from "./decompression.ts";
 
 /** A job for a worker thread. */
 export interface RecordsJob {

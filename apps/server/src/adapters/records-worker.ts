@@ -1,7 +1,7 @@
 // The worker thread of `RecordsThreads`. Validates batches one at a time.
 import { parentPort } from "node:worker_threads";
+import { nodeDecompression } from "@chronik/common/compression";
 import { checkBatchRecords, DECOMPRESSED_BYTES_MAX } from "@chronik/kafka-protocol";
-import { nodeDecompression } from "./decompression.ts";
 import type { RecordsJob } from "./records-threads.ts";
 
 parentPort?.on("message", ({ batch, header, rules }: RecordsJob) => {

@@ -1,10 +1,10 @@
 import { once } from "node:events";
 import { connect, createServer, type Socket } from "node:net";
 import type { ClientConnection, ClientSession, Logger, SaslProvider } from "@chronik/broker";
+import type { ServerError } from "@chronik/common";
+import { nodeClock } from "@chronik/common";
 import { afterEach, describe, expect, it, vi } from "vitest";
-import type { ServerError } from "../error.ts";
 import { ConnectionLimiter } from "./connection-limiter.ts";
-import { nodeClock } from "./node-clock.ts";
 import { nodeTimers } from "./node-timers.ts";
 import { TcpClientListener, type TcpClientListenerOptions } from "./tcp-client-listener.ts";
 import { probeAddress } from "./tcp-servers.ts";

@@ -7,8 +7,8 @@ import {
   type Logger,
   type SaslProvider,
 } from "@chronik/broker";
-import type { Address } from "../config/endpoint.ts";
-import type { ClientHandshakes, SecuredClient } from "../security/tls/client-handshakes.ts";
+import type { Address } from "@chronik/common";
+import type { ClientHandshakes, SecuredClient } from "@chronik/security";
 import type { Arrival, ConnectionLimiter, WaitingClient } from "./connection-limiter.ts";
 import { LogBudget } from "./log-budget.ts";
 import { TcpClientConnection } from "./tcp-client-connection.ts";

@@ -1,6 +1,5 @@
 import { createServer, type Server, type Socket } from "node:net";
-import { type Address, formatAddress, isWildcard } from "../config/endpoint.ts";
-import { ServerError, systemErrorCode } from "../error.ts";
+import { type Address, formatAddress, isWildcard, ServerError, systemErrorCode } from "@chronik/common";
 
 /** The listen backlog. Node's default of 511 drops connections during bursts. */
 const BACKLOG = 4096;

@@ -1,7 +1,6 @@
 import { inspect } from "node:util";
 import type { LogFields, Logger } from "@chronik/broker";
-import { LOG_LEVELS, type LogLevel, type LogSink } from "./log-sink.ts";
-import { escapeLine } from "./terminal-text.ts";
+import { escapeLine, LOG_LEVELS, type LogLevel, type LogSink } from "@chronik/common";
 
 /**
  * Writes human-readable lines: `2026-01-31 12:00:00.000 INFO message key=value …`, with the time in UTC. Each event is

@@ -1,12 +1,11 @@
 import { connect as connectPlain } from "node:net";
 import { connect } from "node:tls";
 import type { ClientConnection, Logger } from "@chronik/broker";
+import { nodeClock } from "@chronik/common";
+import { ClientHandshakes, parsePrincipalRules } from "@chronik/security";
+import { issue } from "@chronik/security/testing";
 import { afterEach, expect, it, vi } from "vitest";
-import { ClientHandshakes } from "../security/tls/client-handshakes.ts";
-import { parsePrincipalRules } from "../security/tls/principal-rules.ts";
-import { issue } from "../security/tls/testing/certificates.ts";
 import { ConnectionLimiter } from "./connection-limiter.ts";
-import { nodeClock } from "./node-clock.ts";
 import { TcpClientListener } from "./tcp-client-listener.ts";
 import { UnauthenticatedConnections } from "./unauthenticated-connections.ts";
 

@@ -1,6 +1,6 @@
 import { createHash, timingSafeEqual } from "node:crypto";
 import type { IncomingMessage } from "node:http";
-import { isLoopback } from "../config/endpoint.ts";
+import { isLoopback } from "@chronik/common";
 import { findHostProblem } from "./cross-site.ts";
 
 /** The reason for rejecting a request. */

@@ -3,8 +3,8 @@ import { get as getHttp, type IncomingMessage, type ServerResponse } from "node:
 import { get as getHttps } from "node:https";
 import { connect, type Socket } from "node:net";
 import { connect as connectTls } from "node:tls";
+import { issue } from "@chronik/security/testing";
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { issue } from "../security/tls/testing/certificates.ts";
 import { AdminServer, type MoreRoutes } from "./admin-server.ts";
 
 const LIMIT = 8;

@@ -1,8 +1,8 @@
 import { once } from "node:events";
 import { type IncomingMessage, request } from "node:http";
 import { connect } from "node:tls";
+import { issue } from "@chronik/security/testing";
 import { afterEach, expect, it } from "vitest";
-import { issue } from "../security/tls/testing/certificates.ts";
 import { AdminServer, type AdminSource, type MoreRoutes } from "./admin-server.ts";
 
 let server: AdminServer | undefined;

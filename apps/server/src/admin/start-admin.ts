@@ -1,8 +1,8 @@
 import type { Logger } from "@chronik/broker";
+import { ListenerTls } from "@chronik/security";
 import { ADMIN_LISTENER } from "../config/access.ts";
 import type { NodeConfig } from "../config/node-config.ts";
 import type { Lifetime } from "../node/lifetime.ts";
-import { ListenerTls } from "../security/tls/listener-tls.ts";
 import { AdminServer, type AdminSource } from "./admin-server.ts";
 import { type RestartSource, restartRoutes } from "./restart-routes.ts";
 

@@ -1,9 +1,8 @@
 import { resolve } from "node:path";
-import { DescriptorSink, nonBlocking } from "../adapters/descriptor-sink.ts";
+import { DescriptorSink, nonBlocking, ServerError } from "@chronik/common";
 import { type ClusterLayout, findClusterId, nodeOverrides } from "../cluster/layout.ts";
 import { checkNode, checkNoListenerIsWeakened, startCommand } from "../cluster/node-command.ts";
 import { Supervisor } from "../cluster/supervisor.ts";
-import { ServerError } from "../error.ts";
 import { EXIT_FLUSH_MS_MAX, exitWithError } from "./exit.ts";
 import type { CommonFlags } from "./flags.ts";
 import { runUntilSignal, STOP_MS_MAX } from "./run-until-signal.ts";

@@ -1,5 +1,4 @@
-import { DescriptorSink, nonBlocking } from "../adapters/descriptor-sink.ts";
-import { escapeLine } from "../adapters/terminal-text.ts";
+import { DescriptorSink, escapeLine, nonBlocking } from "@chronik/common";
 
 /** How long an exiting process waits for its final output to be read. */
 export const EXIT_FLUSH_MS_MAX = 1000;

@@ -1,8 +1,8 @@
+import type { Setting } from "@chronik/common";
+import { LOG_LEVELS, type LogLevel } from "@chronik/common";
 import { type Command, InvalidArgumentError, Option } from "commander";
-import { LOG_LEVELS, type LogLevel } from "../adapters/log-sink.ts";
 import { LOG_FORMATS, type LogFormat } from "../adapters/logging.ts";
 import type { ConfigSources } from "../config/load.ts";
-import type { Setting } from "../config/setting.ts";
 
 /** Options that `start` and `cluster` share. */
 export interface CommonFlags {

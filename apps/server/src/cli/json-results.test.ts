@@ -1,9 +1,8 @@
+import { commitOffsets } from "@chronik/client";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { RecordedOutput } from "../../test/storage-directory.ts";
 import { startCluster } from "../embedded/start.ts";
 import type { RunningCluster } from "../embedded/types.ts";
-import { commitOffsets } from "./client/group-offsets.ts";
-import { withCluster } from "./client/with-cluster.ts";
 import { deleteGroupsCommand, describeGroupsCommand, listGroupsCommand, resetGroup } from "./groups/group-commands.ts";
 import { demoteMember, listMembers, promoteMember } from "./members/member-commands.ts";
 import type { Output } from "./storage/output.ts";
@@ -14,6 +13,7 @@ import {
   describeTopicsCommand,
   listTopics,
 } from "./topics/topic-commands.ts";
+import { withCluster } from "./with-cluster.ts";
 
 const WAIT = { timeout: 60_000 };
 

@@ -1,7 +1,7 @@
+import { ClientError } from "@chronik/client";
+import { UsageError } from "@chronik/common";
 import { expect, it } from "vitest";
-import { ClientError } from "./client/client-error.ts";
 import { failureObject, printsJson } from "./note.ts";
-import { UsageError } from "./storage/usage-error.ts";
 
 it("errors are JSON for commands that print JSON, but not for those that read it", () => {
   const asked = (words: string) => printsJson(words.split(" "));

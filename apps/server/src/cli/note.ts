@@ -1,5 +1,5 @@
+import { escapeLines } from "@chronik/common";
 import { errorInfo } from "@chronik/kafka-protocol";
-import { escapeLines } from "../adapters/terminal-text.ts";
 
 /** Error code for unexpected errors. */
 const UNEXPECTED = "UNEXPECTED";

@@ -1,7 +1,8 @@
 /** Options that several commands share. */
+
+import { OFFSET_SPECS, type OffsetSpec, parseOffsetSpec } from "@chronik/client";
+import { type Address, parseServer } from "@chronik/common";
 import { type Command, InvalidArgumentError, Option } from "commander";
-import { type Address, parseServer } from "../config/endpoint.ts";
-import { OFFSET_SPECS, type OffsetSpec, parseOffsetSpec } from "./client/offset-spec.ts";
 
 /** Adds the connection options of the client commands. */
 export function addClientOptions(command: Command): Command {

@@ -1,4 +1,4 @@
-import { nodeClock } from "../adapters/node-clock.ts";
+import { nodeClock } from "@chronik/common";
 import type { Supervisor } from "../cluster/supervisor.ts";
 import { onStopSignals } from "./stop-signals.ts";
 

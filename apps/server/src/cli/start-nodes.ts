@@ -1,6 +1,6 @@
 import { statSync } from "node:fs";
 import type { Logger } from "@chronik/broker";
-import { DescriptorSink, nonBlocking } from "../adapters/descriptor-sink.ts";
+import { DescriptorSink, nonBlocking, ServerError } from "@chronik/common";
 import { createLogger } from "../adapters/logging.ts";
 import {
   checkMachine,
@@ -15,7 +15,6 @@ import { RESTART_PAUSE } from "../cluster/restart-pause.ts";
 import { Supervisor } from "../cluster/supervisor.ts";
 import type { LoadedConfig } from "../config/load.ts";
 import { openDataDir } from "../data-dir/data-dir.ts";
-import { ServerError } from "../error.ts";
 import { EXIT_FLUSH_MS_MAX, exitWithError } from "./exit.ts";
 import { type StartFlags, settingsOf } from "./flags.ts";
 import { runUntilSignal, STOP_MS_MAX } from "./run-until-signal.ts";

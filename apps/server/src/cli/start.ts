@@ -3,14 +3,12 @@
  * node, creates the startup topics and reports readiness. Every exit path flushes the log first.
  */
 import { BrokerNode, type BrokerNodeInit, type Logger } from "@chronik/broker";
-import { DescriptorSink, nonBlocking } from "../adapters/descriptor-sink.ts";
+import { DescriptorSink, nodeClock, nonBlocking, ServerError, type ServerErrorCode } from "@chronik/common";
 import { createLogger } from "../adapters/logging.ts";
-import { nodeClock } from "../adapters/node-clock.ts";
 import { EXIT_CODES } from "../cluster/exit-codes.ts";
 import { type LoadedConfig, loadConfig } from "../config/load.ts";
 import type { NodeConfig } from "../config/node-config.ts";
 import { controlled } from "../embedded/controls/http/controlled.ts";
-import { ServerError, type ServerErrorCode } from "../error.ts";
 import type { Broker } from "../node/broker.ts";
 import { ChronikNode } from "../node/chronik-node.ts";
 import { reduceGcFrequency } from "../node/gc-tuning.ts";

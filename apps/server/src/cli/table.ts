@@ -1,4 +1,4 @@
-import { escapeLine } from "../adapters/terminal-text.ts";
+import { escapeLine } from "@chronik/common";
 
 type Cell = string | number;
 

@@ -1,7 +1,6 @@
 import { dirname, join } from "node:path";
-import { type Address, formatAddress } from "../config/endpoint.ts";
+import { type Address, formatAddress, ServerError } from "@chronik/common";
 import type { NodeConfig } from "../config/node-config.ts";
-import { ServerError } from "../error.ts";
 
 /** The port offset between consecutive nodes. */
 export const PORT_STEP = 10;

@@ -1,12 +1,10 @@
-import type { LogLevel } from "../adapters/log-sink.ts";
+import type { Address, LogLevel } from "@chronik/common";
+import { readPropertiesFile, ServerError } from "@chronik/common";
 import type { LogFormat } from "../adapters/logging.ts";
 import { probeAddress } from "../adapters/tcp-servers.ts";
 import { declaredListeners } from "../config/declared-listeners.ts";
-import type { Address } from "../config/endpoint.ts";
 import { readEnvironment } from "../config/environment.ts";
 import { loadConfig } from "../config/load.ts";
-import { readPropertiesFile } from "../config/properties-file.ts";
-import { ServerError } from "../error.ts";
 
 /** Flags that apply to all nodes of one command. */
 export interface SharedFlags {

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { nodeClock } from "../adapters/node-clock.ts";
+import { nodeClock } from "@chronik/common";
 import { EXIT_CODES } from "./exit-codes.ts";
 import { type NodeExit, NodeProcess } from "./node-process.ts";
 import { RestartPause, type RestartPauseOptions } from "./restart-pause.ts";

@@ -1,11 +1,11 @@
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import type { NodeConfigName, NodeConfigValues } from "@chronik/broker";
-import { systemErrorCode } from "../error.ts";
+import type { Setting } from "@chronik/common";
+import { systemErrorCode } from "@chronik/common";
+import { type ListenerSecurity, listenerSecurity } from "@chronik/security";
 import type { ListenerAddresses } from "./listener-addresses.ts";
-import { type ListenerSecurity, listenerSecurity } from "./listener-security.ts";
 import type { SettingsParser } from "./parse-settings.ts";
-import type { Setting } from "./setting.ts";
 
 /** Access control for the controller and admin listeners. Contains secrets. */
 export interface Access {

@@ -1,6 +1,5 @@
-import { parseListenerProtocol, SECURITY_PROTOCOLS } from "./endpoint.ts";
-import type { SecurityProtocol } from "./listener-security.ts";
-import type { Setting } from "./setting.ts";
+import type { SecurityProtocol, Setting } from "@chronik/common";
+import { parseListenerProtocol, SECURITY_PROTOCOLS } from "@chronik/common";
 
 /** One item of `listeners`, before validation. */
 export interface DeclaredListener {

@@ -1,6 +1,6 @@
 import { isSecurityConfig } from "@chronik/broker";
+import type { Setting } from "@chronik/common";
 import type { DeclaredListeners } from "./declared-listeners.ts";
-import type { Setting } from "./setting.ts";
 
 type Environment = Readonly<Record<string, string | undefined>>;
 

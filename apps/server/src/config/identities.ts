@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { BootstrapUser, BrokerOptions, NodeConfigValues } from "@chronik/broker";
-import { systemErrorCode } from "../error.ts";
+import { systemErrorCode } from "@chronik/common";
 import { parseBootstrapUsers } from "./bootstrap-users.ts";
 import type { SettingsParser } from "./parse-settings.ts";
 

@@ -1,6 +1,7 @@
 import { isIP } from "node:net";
 import { hostname } from "node:os";
 import { type NodeConfigValues, nearestName } from "@chronik/broker";
+import type { SecurityProtocol, Setting } from "@chronik/common";
 import {
   type Address,
   formatAddress,
@@ -13,10 +14,9 @@ import {
   parseNamedAddress,
   SECURITY_PROTOCOLS,
   type Voter,
-} from "./endpoint.ts";
-import { type ListenerSecurity, listenerSecurity, type SecurityProtocol } from "./listener-security.ts";
+} from "@chronik/common";
+import { type ListenerSecurity, listenerSecurity } from "@chronik/security";
 import type { SettingsParser } from "./parse-settings.ts";
-import type { Setting } from "./setting.ts";
 
 /** A client listener with its bind address and advertised address. */
 export interface ClientListenerConfig {

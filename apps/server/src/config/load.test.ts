@@ -1,8 +1,8 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { hostname, tmpdir } from "node:os";
 import { join } from "node:path";
+import { ServerError } from "@chronik/common";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { ServerError } from "../error.ts";
 import { type ConfigSources, loadConfig } from "./load.ts";
 import { openToOthers } from "./open-to-others.ts";
 

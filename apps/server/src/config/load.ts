@@ -1,11 +1,10 @@
-import { ServerError } from "../error.ts";
+import type { Setting, Settings } from "@chronik/common";
+import { readPropertiesFile, ServerError } from "@chronik/common";
 import { declaredListeners } from "./declared-listeners.ts";
 import { isSharedName, readEnvironment, unprefixedVariables } from "./environment.ts";
 import { mergeSettings } from "./merge.ts";
 import { type NodeConfig, resolveNodeConfig } from "./node-config.ts";
 import { listenersWith, type PortFlags } from "./port-flags.ts";
-import { readPropertiesFile } from "./properties-file.ts";
-import type { Setting, Settings } from "./setting.ts";
 
 /** The sources of a node's configuration, from lowest to highest precedence. */
 export interface ConfigSources {

@@ -10,11 +10,11 @@ import {
   prefixedConfig,
   securityNearMiss,
 } from "@chronik/broker";
+import type { Setting } from "@chronik/common";
+import { visible } from "@chronik/common";
 import type { DeclaredListeners } from "./declared-listeners.ts";
 import { isSharedName, variableOf } from "./environment.ts";
 import { hasKnownPrefix } from "./prefixed-settings.ts";
-import type { Setting } from "./setting.ts";
-import { visible } from "./visible.ts";
 
 /** The effective settings after applying precedence. */
 export interface MergedSettings {

@@ -11,19 +11,19 @@ import {
   type NodeConfigValues,
   prefixedConfig,
 } from "@chronik/broker";
+import type { Setting } from "@chronik/common";
+import { type Address, formatAddress, parseClusterId, parseServer, parseVoter, type Voter } from "@chronik/common";
+import type { ListenerSecurity } from "@chronik/security";
 import { queuedBytesDefault } from "../node/memory-shares.ts";
 import { type Access, ADMIN_LISTENER, resolveAccess } from "./access.ts";
 import { aclOptions, checkAcls } from "./acl-options.ts";
 import { type ConnectionLimits, clientWindows, connectionLimits } from "./connection-limits.ts";
-import { type Address, formatAddress, parseClusterId, parseServer, parseVoter, type Voter } from "./endpoint.ts";
 import { type Identities, resolveIdentities } from "./identities.ts";
 import { type ClientListenerConfig, type ListenerAddresses, resolveListeners } from "./listener-addresses.ts";
-import type { ListenerSecurity } from "./listener-security.ts";
 import { isOwnAddress } from "./own-address.ts";
 import { SettingsParser } from "./parse-settings.ts";
 import { checkPrefixedSettings, type NamedListener } from "./prefixed-settings.ts";
 import { singleRoleProblem } from "./roles.ts";
-import type { Setting } from "./setting.ts";
 import { warnOfUnusedSecurity } from "./unused-security.ts";
 
 /** The configuration of a node: everything that is known before the data directory is read. */

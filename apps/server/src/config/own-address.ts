@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { hostname, networkInterfaces } from "node:os";
-import { type Address, isWildcard } from "./endpoint.ts";
+import { type Address, isWildcard } from "@chronik/common";
 import type { ListenerAddresses } from "./listener-addresses.ts";
 
 /**

@@ -6,8 +6,8 @@ import {
   type ParsedConfig,
   prefixedConfig,
 } from "@chronik/broker";
-import type { Setting } from "./setting.ts";
-import { visible } from "./visible.ts";
+import type { Setting } from "@chronik/common";
+import { visible } from "@chronik/common";
 
 /** Parses setting values and collects problems and warnings. */
 export class SettingsParser {

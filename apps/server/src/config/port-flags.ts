@@ -1,5 +1,5 @@
+import type { Setting, Settings } from "@chronik/common";
 import { type DeclaredListeners, declaredListeners } from "./declared-listeners.ts";
-import type { Setting, Settings } from "./setting.ts";
 
 /** `--port` and `--raft-port`. Each overrides a part of `listeners`. */
 export interface PortFlags {

@@ -1,8 +1,8 @@
 /** Checks that every setting with a listener prefix reaches a listener, and a SASL mechanism, that uses it. */
 import { isListenerConfig, LISTENER_PREFIX, nearestName, prefixedConfig } from "@chronik/broker";
+import type { Setting } from "@chronik/common";
+import { type ListenerSecurity, ownPrefix } from "@chronik/security";
 import { variableOf } from "./environment.ts";
-import { type ListenerSecurity, ownPrefix } from "./listener-security.ts";
-import type { Setting } from "./setting.ts";
 
 export interface NamedListener {
   readonly name: string;

@@ -1,5 +1,5 @@
 import type { NodeConfigName } from "@chronik/broker";
-import type { Setting } from "./setting.ts";
+import type { Setting } from "@chronik/common";
 
 /**
  * Returns an error if `process.roles` names only one role, as in Kafka's `controller.properties` and

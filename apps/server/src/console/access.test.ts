@@ -2,6 +2,9 @@ import { pbkdf2Sync } from "node:crypto";
 import { once } from "node:events";
 import { request } from "node:http";
 import { type AddressInfo, createServer } from "node:net";
+import type { Cluster } from "@chronik/client";
+import { plain, scram } from "@chronik/client";
+import { nodeClock } from "@chronik/common";
 import type { Timeline } from "@chronik/console/timeline";
 import {
   alterUserScramCredentials,
@@ -12,12 +15,8 @@ import {
   metadata,
   syncGroup,
 } from "@chronik/kafka-protocol";
+import { issue } from "@chronik/security/testing";
 import { afterEach, expect, test, vi } from "vitest";
-import { nodeClock } from "../adapters/node-clock.ts";
-import type { Cluster } from "../cli/client/cluster.ts";
-import { plain } from "../cli/client/sasl/plain.ts";
-import { scram } from "../cli/client/sasl/scram.ts";
-import { issue } from "../security/tls/testing/certificates.ts";
 import { EventMemory } from "../timeline/event-memory.ts";
 import { SESSIONS_MAX } from "./access/sessions.ts";
 import { REQUESTS_MAX } from "./console.ts";

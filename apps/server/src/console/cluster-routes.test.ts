@@ -1,6 +1,6 @@
+import { commitOffsets } from "@chronik/client";
 import { createTopics } from "@chronik/kafka-protocol";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { commitOffsets } from "../cli/client/group-offsets.ts";
 import type { Browser } from "./testing/browser.ts";
 import { TestConsole } from "./testing/running-console.ts";
 

@@ -1,6 +1,6 @@
+import type { SecurityProtocol } from "@chronik/common";
 import { expect, it } from "vitest";
 import type { ClientListenerConfig } from "../config/listener-addresses.ts";
-import type { SecurityProtocol } from "../config/listener-security.ts";
 import { chooseListener, ownHost } from "./listener-choice.ts";
 
 function listener(protocol: SecurityProtocol, settings: Record<string, string> = {}, host = ""): ClientListenerConfig {

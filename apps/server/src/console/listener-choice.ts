@@ -1,5 +1,5 @@
+import { isWildcard, LOOPBACK } from "@chronik/common";
 import type { SignIn } from "@chronik/console/api";
-import { isWildcard, LOOPBACK } from "../config/endpoint.ts";
 import type { ClientListenerConfig } from "../config/listener-addresses.ts";
 
 /** The listener through which the console queries the cluster, and the authentication that it requires. */

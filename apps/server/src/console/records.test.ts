@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import type { Cluster } from "@chronik/client";
+import { Producer } from "@chronik/client";
 import type { RecordList, RecordView } from "@chronik/console/api";
 import { type CompressionCodec, createTopics, deleteTopics } from "@chronik/kafka-protocol";
 import { Kafka, logLevel } from "kafkajs";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
-import type { Cluster } from "../cli/client/cluster.ts";
-import { Producer } from "../cli/client/producer.ts";
 import type { Browser } from "./testing/browser.ts";
 import { TestConsole } from "./testing/running-console.ts";
 

@@ -1,4 +1,4 @@
-import { nodeClock } from "../adapters/node-clock.ts";
+import { nodeClock } from "@chronik/common";
 import type { MoreRoutes } from "../admin/admin-server.ts";
 import type { Lifetime } from "../node/lifetime.ts";
 import { Console, type ConsoleOptions } from "./console.ts";

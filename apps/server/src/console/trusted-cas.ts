@@ -1,4 +1,4 @@
-import { readTrustStore, type StoreSettings } from "../security/tls/stores.ts";
+import { readTrustStore, type StoreSettings } from "@chronik/security";
 
 export interface TrustedCasOptions {
   /** The listeners' trust stores. CAs that are trusted there are also trusted for other nodes. */

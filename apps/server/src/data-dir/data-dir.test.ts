@@ -4,8 +4,8 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, 
 import { createServer, Server } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import type { ServerError, ServerErrorCode } from "@chronik/common";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import type { ServerError, ServerErrorCode } from "../error.ts";
 import { asServerError, type DataDir, type DataDirOptions, openDataDir, renewDirectoryId } from "./data-dir.ts";
 import { DirectoryLock } from "./directory-lock.ts";
 

@@ -1,7 +1,7 @@
 import { readdirSync } from "node:fs";
 import { drawKafkaUuid } from "@chronik/broker/node";
+import { ServerError, systemErrorCode } from "@chronik/common";
 import { createDurableDirectory } from "@chronik/wal/node";
-import { ServerError, systemErrorCode } from "../error.ts";
 import { DirectoryLock, type DirectoryLockOptions } from "./directory-lock.ts";
 import { META_FILE, type MetaProperties, readMetaProperties, writeMetaProperties } from "./meta-properties.ts";
 

@@ -1,6 +1,6 @@
 import { statfsSync } from "node:fs";
+import type { ServerError } from "@chronik/common";
 import { SocketLock } from "@chronik/wal/node";
-import type { ServerError } from "../error.ts";
 import { inUse } from "./in-use.ts";
 import { OwnerMark } from "./owner-mark.ts";
 

@@ -1,4 +1,4 @@
-import { ServerError } from "../error.ts";
+import { ServerError } from "@chronik/common";
 
 /** @param owner The holder of the lock, if known. */
 export function inUse(directory: string, owner = "another process"): ServerError {

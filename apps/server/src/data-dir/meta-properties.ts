@@ -1,10 +1,8 @@
 import { existsSync, fsyncSync, openSync, readFileSync, renameSync, writeSync } from "node:fs";
 import { join } from "node:path";
+import { parseClusterId, parseProperties, ServerError } from "@chronik/common";
 import { nodeDisk } from "@chronik/wal/node";
 import { closeFile } from "../adapters/close-file.ts";
-import { parseClusterId } from "../config/endpoint.ts";
-import { parseProperties } from "../config/properties.ts";
-import { ServerError } from "../error.ts";
 
 /** The identity of a data directory. This is Kafka's `meta.properties` with additional Chronik entries. */
 export interface MetaProperties {

@@ -4,8 +4,8 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import type { ServerError } from "@chronik/common";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import type { ServerError } from "../error.ts";
 import { OwnerMark, type OwnerMarkOptions } from "./owner-mark.ts";
 import { ownIdentity } from "./process-identity.ts";
 

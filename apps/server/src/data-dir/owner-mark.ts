@@ -1,7 +1,7 @@
 import { closeSync, openSync, rmSync } from "node:fs";
 import { open } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
-import { ServerError } from "../error.ts";
+import { ServerError } from "@chronik/common";
 import { inUse } from "./in-use.ts";
 import { isMissing, type Mark, makeMarkFile, marksIn, markText, readMark, writeMark } from "./mark-files.ts";
 import { livenessOf, ownIdentity, type ProcessIdentity } from "./process-identity.ts";

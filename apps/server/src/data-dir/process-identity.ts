@@ -1,6 +1,6 @@
 import { readFileSync, readlinkSync } from "node:fs";
 import { hostname } from "node:os";
-import { systemErrorCode } from "../error.ts";
+import { systemErrorCode } from "@chronik/common";
 
 /** Identifies a process so that others on the same machine can check whether it is alive. */
 export interface ProcessIdentity {

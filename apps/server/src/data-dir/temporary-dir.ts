@@ -1,7 +1,7 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { nodeClock } from "../adapters/node-clock.ts";
+import { nodeClock } from "@chronik/common";
 import { livenessOf, ownIdentity, type ProcessIdentity } from "./process-identity.ts";
 
 const OWNER_FILE = "owner.json";

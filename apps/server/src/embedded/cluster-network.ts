@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
+import type { Address } from "@chronik/common";
 import { nodeSockets } from "@chronik/transport-tcp";
-import type { Address } from "../config/endpoint.ts";
 import type { Broker } from "../node/broker.ts";
 import type { PrivateNetwork } from "../node/machine.ts";
 import { HOST } from "./configs.ts";

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { type Address, formatAddress } from "../config/endpoint.ts";
+import { type Address, formatAddress } from "@chronik/common";
 import type { ConfigValues } from "./member.ts";
 
 export const HOST = "127.0.0.1";

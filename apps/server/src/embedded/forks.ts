@@ -1,4 +1,4 @@
-import { ServerError } from "../error.ts";
+import { ServerError } from "@chronik/common";
 import { Lifetime } from "../node/lifetime.ts";
 import type { Member } from "./member.ts";
 import type { Storage } from "./storage.ts";

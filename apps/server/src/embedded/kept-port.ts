@@ -1,7 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
+import type { Address } from "@chronik/common";
+import { systemErrorCode } from "@chronik/common";
 import { closeServers, openServers } from "../adapters/tcp-servers.ts";
-import type { Address } from "../config/endpoint.ts";
-import { systemErrorCode } from "../error.ts";
 import type { HeldPort } from "../node/held-port.ts";
 
 const RETRY_MS = 2;

@@ -1,6 +1,6 @@
 import { BrokerNode } from "@chronik/broker";
+import { ServerError } from "@chronik/common";
 import { loadConfig } from "../config/load.ts";
-import { ServerError } from "../error.ts";
 import type { Broker } from "../node/broker.ts";
 import { ChronikNode } from "../node/chronik-node.ts";
 import type { HeldPort } from "../node/held-port.ts";

@@ -1,6 +1,6 @@
 import { resolve } from "node:path";
+import { ServerError } from "@chronik/common";
 import { dataDirOf } from "../deprecated.ts";
-import { ServerError } from "../error.ts";
 import type { Lifetime } from "../node/lifetime.ts";
 import { nodeDirOf } from "./configs.ts";
 import { DiskStorage } from "./disk-storage.ts";

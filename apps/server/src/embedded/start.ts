@@ -1,5 +1,5 @@
 import { drawKafkaUuid } from "@chronik/broker/node";
-import { ServerError } from "../error.ts";
+import { ServerError } from "@chronik/common";
 import { type HeldPort, holdPort } from "../node/held-port.ts";
 import type { Lifetime } from "../node/lifetime.ts";
 import type { Machine } from "../node/machine.ts";

@@ -1,9 +1,10 @@
 import { gzipSync } from "node:zlib";
 import { ForgottenError, type Logger } from "@chronik/broker";
+import { type Address, formatAddress } from "@chronik/common";
+import { nodeDecompression } from "@chronik/common/compression";
 import type { TcpPeerNetwork } from "@chronik/transport-tcp";
 import { nodeAllocate } from "@chronik/wal/node";
 import { CompactionThread } from "../adapters/compaction-thread.ts";
-import { nodeDecompression } from "../adapters/decompression.ts";
 import { openFilesLimit } from "../adapters/file-limit.ts";
 import { nodeHashing } from "../adapters/node-hashing.ts";
 import { nodeTimers } from "../adapters/node-timers.ts";
@@ -11,7 +12,6 @@ import { RecompressionThread } from "../adapters/recompression/recompression-thr
 import { RecordsThreads } from "../adapters/records-threads.ts";
 import type { AdminServer, MoreRoutes } from "../admin/admin-server.ts";
 import { startAdmin } from "../admin/start-admin.ts";
-import { type Address, formatAddress } from "../config/endpoint.ts";
 import type { NodeConfig } from "../config/node-config.ts";
 import { openToOthers } from "../config/open-to-others.ts";
 import { startConsole } from "../console/start-console.ts";

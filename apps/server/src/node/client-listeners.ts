@@ -6,13 +6,12 @@ import {
   type ListenerSettings,
   type Logger,
 } from "@chronik/broker";
+import { formatAddress, nodeClock } from "@chronik/common";
 import { ConnectionLimiter } from "../adapters/connection-limiter.ts";
-import { nodeClock } from "../adapters/node-clock.ts";
 import { nodeTimers } from "../adapters/node-timers.ts";
 import { TcpClientListener } from "../adapters/tcp-client-listener.ts";
 import type { AddressPurpose } from "../adapters/tcp-servers.ts";
 import { UnauthenticatedConnections } from "../adapters/unauthenticated-connections.ts";
-import { formatAddress } from "../config/endpoint.ts";
 import type { ClientListenerConfig } from "../config/listener-addresses.ts";
 import type { NodeConfig } from "../config/node-config.ts";
 import { dynamicListenerSettings } from "../security/dynamic-listener-settings.ts";

@@ -1,6 +1,6 @@
+import type { Address } from "@chronik/common";
+import { systemErrorCode } from "@chronik/common";
 import { type AddressPurpose, closeServers, openServers } from "../adapters/tcp-servers.ts";
-import type { Address } from "../config/endpoint.ts";
-import { systemErrorCode } from "../error.ts";
 
 /**
  * `localhost` needs the same port on two addresses, and a port that is free on the first may be taken on the second.

@@ -1,7 +1,7 @@
 import type { BrokerNodeInit, Clock, Random, Timers } from "@chronik/broker";
+import { nodeClock } from "@chronik/common";
 import type { Sockets } from "@chronik/transport-tcp";
 import type { Disk } from "@chronik/wal";
-import { nodeClock } from "../adapters/node-clock.ts";
 import { makeNodeDisk } from "../adapters/node-disk.ts";
 import { nodeRandom } from "../adapters/node-random.ts";
 import { nodeTimers } from "../adapters/node-timers.ts";

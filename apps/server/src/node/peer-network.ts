@@ -1,7 +1,7 @@
 import { connectionIncarnation, FEATURE_LEVEL, type Logger } from "@chronik/broker";
+import { isWildcard } from "@chronik/common";
 import { type LogRecord, TcpPeerNetwork, TransportError } from "@chronik/transport-tcp";
 import { listenError } from "../adapters/tcp-servers.ts";
-import { isWildcard } from "../config/endpoint.ts";
 import type { NodeConfig } from "../config/node-config.ts";
 import type { ListenerGuard } from "../security/listener-guard.ts";
 import { openPeerSecurity, type PeerSecurity } from "../security/peers/peer-security.ts";

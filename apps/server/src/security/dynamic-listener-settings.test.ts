@@ -1,8 +1,8 @@
 import type { Credentials } from "@chronik/broker";
+import { send } from "@chronik/security/testing";
 import { expect, it } from "vitest";
 import { dynamicListenerSettings } from "./dynamic-listener-settings.ts";
 import { openListenerGuard } from "./listener-guard.ts";
-import { send } from "./sasl/testing/sasl-client.ts";
 
 const USERS = "listener.name.clients.plain.sasl.jaas.config";
 const jaas = (...users: [string, string][]) =>

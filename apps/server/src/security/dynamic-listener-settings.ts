@@ -1,5 +1,5 @@
 import type { ListenerSettings, Logger } from "@chronik/broker";
-import { ownPrefix, ownSettings } from "../config/listener-security.ts";
+import { ownPrefix, ownSettings } from "@chronik/security";
 import { misplacementOf } from "../config/prefixed-settings.ts";
 import type { ListenerGuard } from "./listener-guard.ts";
 

@@ -1,9 +1,7 @@
+import { ServerError } from "@chronik/common";
+import type { AuthenticatorTools, ListenerSecurity } from "@chronik/security";
+import { createAuthenticator, type DynamicAuthenticator, ListenerTls } from "@chronik/security";
 import type { ClientListenerConfig } from "../config/listener-addresses.ts";
-import type { ListenerSecurity } from "../config/listener-security.ts";
-import { ServerError } from "../error.ts";
-import { createAuthenticator, type DynamicAuthenticator } from "./sasl/create-authenticator.ts";
-import type { AuthenticatorTools } from "./sasl/mechanism.ts";
-import { ListenerTls } from "./tls/listener-tls.ts";
 
 /** The security of one listener: TLS, SASL, both or neither. */
 export interface ListenerGuard {

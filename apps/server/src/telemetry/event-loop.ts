@@ -1,6 +1,6 @@
 import { type EventLoopUtilization, performance } from "node:perf_hooks";
 import { DurationHistogram, gauge, type Metric } from "@chronik/broker";
-import { nodeClock } from "../adapters/node-clock.ts";
+import { nodeClock } from "@chronik/common";
 import type { LoopWatch } from "./loop-watch.ts";
 
 /** Interval between event loop delay samples. */

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import type { ServerResponse } from "node:http";
 import type { MetricSource } from "@chronik/broker";
-import { nodeClock } from "../adapters/node-clock.ts";
+import { nodeClock } from "@chronik/common";
 import type { MoreRoutes } from "../admin/admin-server.ts";
 import { PROMETHEUS_TEXT, prometheusText } from "./prometheus-text.ts";
 import { refreshSource } from "./refresh-source.ts";

@@ -1,6 +1,6 @@
 import { DurationHistogram, type MetricSource } from "@chronik/broker";
+import { nodeClock } from "@chronik/common";
 import type { TcpPeerNetwork } from "@chronik/transport-tcp";
-import { nodeClock } from "../adapters/node-clock.ts";
 import type { Broker } from "../node/broker.ts";
 import type { ClientListeners } from "../node/client-listeners.ts";
 import { EventLoop } from "./event-loop.ts";

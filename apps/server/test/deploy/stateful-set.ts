@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import type { Address } from "@chronik/common";
 import { parse } from "yaml";
-import type { Address } from "../../src/config/endpoint.ts";
 import { ChronikProcess, eventually } from "../chronik-process.ts";
 
 export const DEPLOY = fileURLToPath(new URL("../../../../deploy/", import.meta.url));

@@ -1,7 +1,6 @@
 import type { CompressionTarget } from "@chronik/broker";
+import { type Compress, compressorFor, nodeDecompression } from "@chronik/common/compression";
 import { DECOMPRESSED_BYTES_MAX, ProtocolError, readBatchHeader, recompressBatch } from "@chronik/kafka-protocol";
-import { nodeDecompression } from "../decompression.ts";
-import { type Compress, compressorFor } from "./compress.ts";
 
 /** A job for the worker thread. */
 export interface RecompressionJob {

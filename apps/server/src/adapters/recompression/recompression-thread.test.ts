@@ -1,9 +1,8 @@
 import { Worker } from "node:worker_threads";
 import type { CompressionTarget } from "@chronik/broker";
+import { lz4Stored, nodeDecompression } from "@chronik/common/compression";
 import { decodeRecords, encodeBatch } from "@chronik/kafka-protocol";
 import { afterEach, describe, expect, it } from "vitest";
-import { nodeDecompression } from "../decompression.ts";
-import { lz4Stored } from "./compress.ts";
 import { RecompressionThread } from "./recompression-thread.ts";
 
 const threads: Worker[] = [];

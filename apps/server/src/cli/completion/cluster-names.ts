@@ -1,7 +1,6 @@
-import type { Cluster } from "../client/cluster.ts";
-import { groupsOn } from "../client/groups.ts";
-import { type ClusterFlags, findCluster } from "../client/with-cluster.ts";
-import { within } from "../client/within.ts";
+import type { Cluster } from "@chronik/client";
+import { groupsOn, within } from "@chronik/client";
+import { type ClusterFlags, findCluster } from "../with-cluster.ts";
 import type { ClusterNames } from "./suggest.ts";
 
 /** Short, because a user is waiting at the prompt. */

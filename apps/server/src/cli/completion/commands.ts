@@ -1,7 +1,7 @@
 import type { Command, Option } from "commander";
-import type { ClusterFlags } from "../client/with-cluster.ts";
 import { loadClientCommands } from "../load-client-commands.ts";
 import { run, withUsageExit } from "../run-command.ts";
+import type { ClusterFlags } from "../with-cluster.ts";
 import { SHELL_NAMES, SHELLS, type ShellName } from "./shells.ts";
 import { type FetchNames, suggest } from "./suggest.ts";
 

@@ -1,6 +1,6 @@
 import { NODE_CONFIGS, TOPIC_CONFIGS } from "@chronik/broker";
+import { escapeLine } from "@chronik/common";
 import { type Argument, type Command, Option } from "commander";
-import { escapeLine } from "../../adapters/terminal-text.ts";
 import { readTyped, type Typed } from "./typed-words.ts";
 
 /** One possible completion. */

@@ -1,4 +1,4 @@
-import { formatAddress } from "../../config/endpoint.ts";
+import { formatAddress } from "@chronik/common";
 import type { NodeConfig } from "../../config/node-config.ts";
 import { withDeprecatedFields } from "../../deprecated.ts";
 import type { StartFlags } from "../flags.ts";

@@ -1,8 +1,8 @@
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { NODE_CONFIGS } from "@chronik/broker";
+import { STORES } from "@chronik/security/testing";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { RecordedOutput } from "../../../test/storage-directory.ts";
 import { openFilesLimit } from "../../adapters/file-limit.ts";
@@ -13,7 +13,6 @@ import { checkConfig } from "./check.ts";
 import { type ListFlags, listConfig } from "./list.ts";
 import type { ListedSetting } from "./listed-settings.ts";
 
-const STORES = fileURLToPath(new URL("../../security/tls/testing/stores/", import.meta.url));
 const FLAGS: StartFlags = { override: [], logFormat: "text", logLevel: "info" };
 
 let directory: string;

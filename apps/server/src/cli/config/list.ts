@@ -1,10 +1,9 @@
 import { statSync } from "node:fs";
 import { NODE_CONFIG_SYNONYMS, nearestName } from "@chronik/broker";
+import { UsageError, visible } from "@chronik/common";
 import { loadConfig } from "../../config/load.ts";
-import { visible } from "../../config/visible.ts";
 import { configSourcesOf, type StartFlags } from "../flags.ts";
 import type { Output } from "../storage/output.ts";
-import { UsageError } from "../storage/usage-error.ts";
 import { table } from "../table.ts";
 import { type ListedSetting, listSettings } from "./listed-settings.ts";
 

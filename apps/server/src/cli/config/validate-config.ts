@@ -1,18 +1,17 @@
 import type { Logger } from "@chronik/broker";
+import { nodeClock, ServerError } from "@chronik/common";
+import { ListenerTls } from "@chronik/security";
 import { openFilesLimit } from "../../adapters/file-limit.ts";
-import { nodeClock } from "../../adapters/node-clock.ts";
 import { makeNodeDisk } from "../../adapters/node-disk.ts";
 import { ADMIN_LISTENER } from "../../config/access.ts";
 import { readConfig } from "../../config/load.ts";
 import type { NodeConfig } from "../../config/node-config.ts";
 import { openToOthers } from "../../config/open-to-others.ts";
-import { ServerError } from "../../error.ts";
 import { shareOpenFiles } from "../../node/open-files.ts";
 import { logStartupWarnings } from "../../node/startup-warnings.ts";
 import { hasStoredPeers } from "../../node/stored-peers.ts";
 import { type ListenerGuard, openListenerGuard } from "../../security/listener-guard.ts";
 import { openPeerCertificates } from "../../security/peers/peer-certificates.ts";
-import { ListenerTls } from "../../security/tls/listener-tls.ts";
 import { configSourcesOf, type StartFlags } from "../flags.ts";
 import { topicsAtStart } from "../start-options/topics-at-start.ts";
 

@@ -1,5 +1,5 @@
+import { parseClusterId } from "@chronik/common";
 import { type Command, InvalidArgumentError } from "commander";
-import { parseClusterId } from "../../config/endpoint.ts";
 import { run, withUsageExit } from "../run-command.ts";
 import { type ForkFlags, forkCluster } from "./fork.ts";
 

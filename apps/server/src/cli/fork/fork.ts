@@ -7,6 +7,7 @@
  */
 import { existsSync, readdirSync, realpathSync } from "node:fs";
 import { join } from "node:path";
+import { ServerError, UsageError } from "@chronik/common";
 import { DirectoryLock } from "../../data-dir/directory-lock.ts";
 import {
   META_FILE,
@@ -14,10 +15,8 @@ import {
   readMetaProperties,
   writeMetaProperties,
 } from "../../data-dir/meta-properties.ts";
-import { ServerError } from "../../error.ts";
 import { existingDirectory } from "../storage/directories.ts";
 import type { Output } from "../storage/output.ts";
-import { UsageError } from "../storage/usage-error.ts";
 
 export interface ForkFlags {
   readonly clusterId: string;

@@ -1,5 +1,5 @@
+import { OFFSET_SPECS } from "@chronik/client";
 import { type Command, Option } from "commander";
-import { OFFSET_SPECS } from "../client/offset-spec.ts";
 import { loadClientCommands } from "../load-client-commands.ts";
 import { addClientOptions, collecting, toOffsetSpec } from "../options.ts";
 import { parseNumber, run, withUsageExit } from "../run-command.ts";

@@ -1,15 +1,19 @@
+import type { OffsetSpec } from "@chronik/client";
+import {
+  ClientError,
+  commitOffsets,
+  findGroups,
+  findPartitions,
+  keyOf,
+  resolveOffsets,
+  type TopicPartition,
+  withRetries,
+} from "@chronik/client";
 import { deleteGroups, errorCodes } from "@chronik/kafka-protocol";
-import { ClientError } from "../client/client-error.ts";
-import { withRetries } from "../client/cluster.ts";
-import { Failures } from "../client/failures.ts";
-import { commitOffsets } from "../client/group-offsets.ts";
-import { findGroups } from "../client/groups.ts";
-import type { OffsetSpec } from "../client/offset-spec.ts";
-import { findPartitions, keyOf, type TopicPartition } from "../client/partitions.ts";
-import { resolveOffsets } from "../client/resolve-offsets.ts";
-import { type ClusterFlags, withCluster } from "../client/with-cluster.ts";
+import { Failures } from "../failures.ts";
 import { type Output, printOutcome } from "../storage/output.ts";
 import { table } from "../table.ts";
+import { type ClusterFlags, withCluster } from "../with-cluster.ts";
 import { describeGroup, findGroup, type GroupDescription, type GroupState, unknownGroup } from "./group-description.ts";
 
 export interface ListFlags extends ClusterFlags {

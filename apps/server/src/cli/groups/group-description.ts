@@ -1,9 +1,16 @@
+import {
+  ClientError,
+  type Cluster,
+  type CommittedOffset,
+  committedOn,
+  decodeAssignment,
+  findOffsets,
+  keyOf,
+  LATEST,
+  type TopicPartition,
+  withRetries,
+} from "@chronik/client";
 import { consumerGroupDescribe, describeGroups, errorCodes } from "@chronik/kafka-protocol";
-import { ClientError } from "../client/client-error.ts";
-import { type Cluster, withRetries } from "../client/cluster.ts";
-import { type CommittedOffset, committedOn } from "../client/group-offsets.ts";
-import { findOffsets, keyOf, LATEST, type TopicPartition } from "../client/partitions.ts";
-import { decodeAssignment } from "../client/range-assignor.ts";
 
 export interface GroupMemberDescription {
   readonly member: string;

@@ -6,7 +6,7 @@ import {
   LEADER_EPOCH_GAP,
   TOPIC_CONFIGS,
 } from "@chronik/broker";
-import { groupBy } from "../client/group-by.ts";
+import { groupBy } from "@chronik/common";
 import { OFFSETS_TOPIC, TRANSACTIONS_TOPIC } from "./coordinator-logs.ts";
 import { ImportRejectedError } from "./import-rejected-error.ts";
 import { ALL_BROKERS, type KafkaMetadata } from "./kafka-metadata.ts";

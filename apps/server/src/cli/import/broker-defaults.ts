@@ -1,7 +1,6 @@
 /** The broker settings that decide when records are deleted. A Kafka data directory does not record the static ones. */
 import { NODE_SYNONYMS, TOPIC_CONFIGS } from "@chronik/broker";
-import { parseProperties } from "../../config/properties.ts";
-import { UsageError } from "../storage/usage-error.ts";
+import { parseProperties, UsageError } from "@chronik/common";
 import { readTextFile } from "./text-file.ts";
 
 /** Topic configurations for which a wrong value removes records too early. */

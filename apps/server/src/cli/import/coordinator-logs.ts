@@ -5,6 +5,7 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import type { OpenTransaction } from "@chronik/broker";
+import { nodeDecompression } from "@chronik/common/compression";
 import {
   type DecodedRecord,
   decodeRecords,
@@ -15,7 +16,6 @@ import {
   transactionLogKey,
   transactionLogValue,
 } from "@chronik/kafka-protocol";
-import { nodeDecompression } from "../../adapters/decompression.ts";
 import { isSegmentName } from "../storage/segment-names.ts";
 import type { KafkaReplica } from "./kafka-log-dir.ts";
 import { SegmentReader } from "./segment-reader.ts";

@@ -1,5 +1,5 @@
 /** Reads topic configurations from the saved output of `kafka-configs --describe`. */
-import { UsageError } from "../storage/usage-error.ts";
+import { UsageError } from "@chronik/common";
 import { readTextFile } from "./text-file.ts";
 
 export interface DescribedTopic {

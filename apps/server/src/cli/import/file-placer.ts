@@ -1,6 +1,6 @@
 import { accessSync, constants, copyFileSync, linkSync, rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { systemErrorCode } from "../../error.ts";
+import { systemErrorCode } from "@chronik/common";
 
 /** Error codes meaning that an operation is unsupported, crosses file systems or is not permitted. */
 const UNSUPPORTED_CODES = new Set([

@@ -1,5 +1,6 @@
 import { mkdirSync } from "node:fs";
 import { AdoptedProducers } from "@chronik/broker";
+import { nodeClock } from "@chronik/common";
 import {
   type AdoptedLog,
   adoptedLogDirectory,
@@ -7,7 +8,6 @@ import {
   type LogIdentity,
   SegmentSurvey,
 } from "@chronik/wal";
-import { nodeClock } from "../../adapters/node-clock.ts";
 import { nodeDisk } from "../../adapters/node-disk.ts";
 import { segmentName } from "../storage/segment-names.ts";
 import type { CoordinatorFindings } from "./coordinator-logs.ts";

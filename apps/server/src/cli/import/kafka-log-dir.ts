@@ -1,11 +1,10 @@
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
+import { parseProperties, UsageError } from "@chronik/common";
 import { uuidFromBase64 } from "@chronik/kafka-protocol";
 import type { EpochStart } from "@chronik/wal";
-import { parseProperties } from "../../config/properties.ts";
 import { META_FILE } from "../../data-dir/meta-properties.ts";
 import { existingDirectory } from "../storage/directories.ts";
-import { UsageError } from "../storage/usage-error.ts";
 
 /** One of a Kafka broker's `log.dirs`. It is only ever read. */
 export interface KafkaLogDir {

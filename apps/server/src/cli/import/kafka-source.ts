@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { realpathSync } from "node:fs";
-import { groupBy } from "../client/group-by.ts";
+import { groupBy } from "@chronik/common";
 import { ImportRejectedError } from "./import-rejected-error.ts";
 import { type KafkaLogDir, type KafkaReplica, readKafkaLogDir, replicaName } from "./kafka-log-dir.ts";
 import { type KafkaMetadata, type KafkaPartitionState, type KafkaTopic, readKafkaMetadata } from "./kafka-metadata.ts";

@@ -1,4 +1,4 @@
-import { nodeClock } from "../../adapters/node-clock.ts";
+import { nodeClock } from "@chronik/common";
 import { note } from "../note.ts";
 import { sizeText } from "./report.ts";
 

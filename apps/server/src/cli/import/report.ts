@@ -1,4 +1,4 @@
-import { shellWord } from "../../adapters/terminal-text.ts";
+import { shellWord } from "@chronik/common";
 /** Prints the plan of an import and its result. */
 import type { Output } from "../storage/output.ts";
 import { type AdoptedCluster, counted, listed } from "./adopt-metadata.ts";

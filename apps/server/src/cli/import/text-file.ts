@@ -1,6 +1,5 @@
 import { readFileSync } from "node:fs";
-import { systemErrorCode } from "../../error.ts";
-import { UsageError } from "../storage/usage-error.ts";
+import { systemErrorCode, UsageError } from "@chronik/common";
 
 /**
  * Reads a text file that an operator saved: UTF-8, or UTF-16 as Windows PowerShell writes redirected output.

@@ -1,4 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import type { Cluster } from "@chronik/client";
+import { ClientError } from "@chronik/client";
+import { formatAddress, nodeClock } from "@chronik/common";
 import {
   addRaftVoter,
   errorCodes,
@@ -6,13 +9,9 @@ import {
   removeRaftVoter,
   unregisterBroker,
 } from "@chronik/kafka-protocol";
-import { nodeClock } from "../../adapters/node-clock.ts";
-import { formatAddress } from "../../config/endpoint.ts";
-import { ClientError } from "../client/client-error.ts";
-import type { Cluster } from "../client/cluster.ts";
-import { type ClusterFlags, withCluster } from "../client/with-cluster.ts";
 import { type Output, printOutcome } from "../storage/output.ts";
 import { table } from "../table.ts";
+import { type ClusterFlags, withCluster } from "../with-cluster.ts";
 import { type Member, readMembers } from "./members.ts";
 
 export interface ListFlags extends ClusterFlags {

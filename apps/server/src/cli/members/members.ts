@@ -1,8 +1,7 @@
+import type { RequestOptions } from "@chronik/client";
+import { ClientError, type Cluster, withRetries } from "@chronik/client";
+import type { Address } from "@chronik/common";
 import { describeCluster, describeQuorum, errorCodes, type ResponseOf } from "@chronik/kafka-protocol";
-import type { Address } from "../../config/endpoint.ts";
-import { ClientError } from "../client/client-error.ts";
-import { type Cluster, withRetries } from "../client/cluster.ts";
-import type { RequestOptions } from "../client/connection.ts";
 
 const QUORUM = { topics: [{ topicName: "__cluster_metadata", partitions: [{ partitionIndex: 0 }] }] };
 

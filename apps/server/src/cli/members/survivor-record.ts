@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
+import { UsageError } from "@chronik/common";
 import { type RankedSurvivor, rankSurvivors, type Survivor } from "@chronik/raft-core";
-import { UsageError } from "../storage/usage-error.ts";
 
 /** The output of `chronik member recover --json`, used to compare the survivors of a cluster. */
 export interface SurvivorRecord {

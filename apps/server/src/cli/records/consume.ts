@@ -1,17 +1,23 @@
-import { nonBlocking } from "../../adapters/descriptor-sink.ts";
-import { nodeClock } from "../../adapters/node-clock.ts";
-import { ClientError } from "../client/client-error.ts";
-import type { Cluster } from "../client/cluster.ts";
-import { GroupMember } from "../client/group-member.ts";
-import { readCommitted } from "../client/group-offsets.ts";
-import type { IsolationLevel } from "../client/isolation.ts";
-import type { OffsetSpec } from "../client/offset-spec.ts";
-import { PartitionReader, type PartitionReaderOptions, type Position } from "../client/partition-reader.ts";
-import { EARLIEST, findOffsets, findPartitions, keyOf, LATEST, type TopicPartition } from "../client/partitions.ts";
-import { resolveOffsets } from "../client/resolve-offsets.ts";
-import { type ClusterFlags, withCluster } from "../client/with-cluster.ts";
+import type { Cluster, IsolationLevel, OffsetSpec } from "@chronik/client";
+import {
+  ClientError,
+  EARLIEST,
+  findOffsets,
+  findPartitions,
+  GroupMember,
+  keyOf,
+  LATEST,
+  PartitionReader,
+  type PartitionReaderOptions,
+  type Position,
+  readCommitted,
+  resolveOffsets,
+  type TopicPartition,
+} from "@chronik/client";
+import { nodeClock, nonBlocking } from "@chronik/common";
 import { note } from "../note.ts";
 import type { ExitStatus } from "../run-command.ts";
+import { type ClusterFlags, withCluster } from "../with-cluster.ts";
 import { Interruption } from "./interruption.ts";
 import { readLastRecords } from "./last-records.ts";
 import { NonBlockingOutput } from "./non-blocking-output.ts";

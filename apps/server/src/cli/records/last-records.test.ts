@@ -1,5 +1,5 @@
+import type { ConsumedRecord } from "@chronik/client";
 import { expect, it } from "vitest";
-import type { ConsumedRecord } from "../client/partition-reader.ts";
 import { newestOf } from "./last-records.ts";
 
 const at = (partition: number, ...timestamps: number[]) =>

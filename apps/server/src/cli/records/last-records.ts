@@ -1,6 +1,11 @@
-import type { Cluster } from "../client/cluster.ts";
-import { type ConsumedRecord, PartitionReader, type PartitionReaderOptions } from "../client/partition-reader.ts";
-import { keyOf, type TopicPartition } from "../client/partitions.ts";
+import type { Cluster } from "@chronik/client";
+import {
+  type ConsumedRecord,
+  keyOf,
+  PartitionReader,
+  type PartitionReaderOptions,
+  type TopicPartition,
+} from "@chronik/client";
 
 export interface LastRecordsOptions extends PartitionReaderOptions {
   readonly count: number;

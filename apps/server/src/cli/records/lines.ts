@@ -1,4 +1,4 @@
-import { ClientError } from "../client/client-error.ts";
+import { ClientError } from "@chronik/client";
 
 export interface Line {
   /** The raw bytes without the line ending. */

@@ -1,6 +1,6 @@
 import { writeSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
-import { systemErrorCode } from "../../error.ts";
+import { systemErrorCode } from "@chronik/common";
 import { OutputClosed } from "../storage/output.ts";
 
 const RETRY_MS_MAX = 32;

@@ -1,5 +1,5 @@
+import type { ConsumedRecord } from "@chronik/client";
 import { expect, it } from "vitest";
-import type { ConsumedRecord } from "../client/partition-reader.ts";
 import { OutputClosed } from "../storage/output.ts";
 import { NonBlockingOutput } from "./non-blocking-output.ts";
 import { Printer, type PrinterOptions } from "./printer.ts";

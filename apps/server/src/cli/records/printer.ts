@@ -1,6 +1,6 @@
-import { escapeLine, escapeLines } from "../../adapters/terminal-text.ts";
-import type { ConsumedRecord } from "../client/partition-reader.ts";
-import { keyOf } from "../client/partitions.ts";
+import type { ConsumedRecord } from "@chronik/client";
+import { keyOf } from "@chronik/client";
+import { escapeLine, escapeLines } from "@chronik/common";
 import type { NonBlockingOutput } from "./non-blocking-output.ts";
 import { recordToJson } from "./record-json.ts";
 

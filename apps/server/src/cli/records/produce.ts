@@ -1,12 +1,11 @@
 import { open } from "node:fs/promises";
 import { stdin } from "node:process";
+import { Producer } from "@chronik/client";
+import { nodeClock, systemErrorCode } from "@chronik/common";
 import type { CompressionCodec } from "@chronik/kafka-protocol";
-import { nodeClock } from "../../adapters/node-clock.ts";
-import { systemErrorCode } from "../../error.ts";
-import { Producer } from "../client/producer.ts";
-import { type ClusterFlags, withCluster } from "../client/with-cluster.ts";
 import { note } from "../note.ts";
 import type { ExitStatus } from "../run-command.ts";
+import { type ClusterFlags, withCluster } from "../with-cluster.ts";
 import { BadInput } from "./bad-input.ts";
 import { Interruption } from "./interruption.ts";
 import { readLines } from "./lines.ts";

@@ -1,6 +1,5 @@
+import type { ConsumedRecord, ProducedRecord } from "@chronik/client";
 import type { RecordHeader } from "@chronik/kafka-protocol";
-import type { ConsumedRecord } from "../client/partition-reader.ts";
-import type { ProducedRecord } from "../client/producer.ts";
 import { BadInput } from "./bad-input.ts";
 
 const strict = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });

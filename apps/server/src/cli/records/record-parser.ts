@@ -1,5 +1,5 @@
+import type { ProducedRecord } from "@chronik/client";
 import type { RecordHeader } from "@chronik/kafka-protocol";
-import type { ProducedRecord } from "../client/producer.ts";
 import { BadInput } from "./bad-input.ts";
 import type { Line } from "./lines.ts";
 import { recordFromJson } from "./record-json.ts";

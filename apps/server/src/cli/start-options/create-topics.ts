@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Logger } from "@chronik/broker";
+import { ServerError } from "@chronik/common";
 import {
   type AnyApi,
   createTopics,
@@ -10,7 +11,6 @@ import {
   type ResponseOf,
 } from "@chronik/kafka-protocol";
 import { sendLocalRequest } from "../../embedded/controls/local-request.ts";
-import { ServerError } from "../../error.ts";
 import type { Broker } from "../../node/broker.ts";
 import type { TopicAtStart } from "./topics-at-start.ts";
 

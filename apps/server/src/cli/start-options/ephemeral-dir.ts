@@ -1,8 +1,8 @@
 import { mkdirSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { ServerError } from "@chronik/common";
 import { makeTemporaryDir } from "../../data-dir/temporary-dir.ts";
-import { ServerError } from "../../error.ts";
 
 /**
  * Creates a data directory that is removed on exit. Directories left by killed processes are removed first.

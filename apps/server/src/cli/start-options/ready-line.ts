@@ -1,4 +1,4 @@
-import { type Address, formatAddress, isWildcard, LOOPBACK } from "../../config/endpoint.ts";
+import { type Address, formatAddress, isWildcard, LOOPBACK } from "@chronik/common";
 import type { NodeConfig } from "../../config/node-config.ts";
 import { withDeprecatedFields } from "../../deprecated.ts";
 import type { NodePorts } from "../../node/ready-message.ts";

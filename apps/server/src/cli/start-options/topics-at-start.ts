@@ -1,4 +1,4 @@
-import { ServerError } from "../../error.ts";
+import { ServerError } from "@chronik/common";
 
 /** A topic to create at startup. */
 export interface TopicAtStart {

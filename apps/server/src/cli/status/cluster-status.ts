@@ -1,4 +1,4 @@
-import type { Address } from "../../config/endpoint.ts";
+import type { Address } from "@chronik/common";
 import type { Member } from "../members/members.ts";
 
 /** The output of `chronik status --json`. */

@@ -1,5 +1,5 @@
+import type { Cluster } from "@chronik/client";
 import { describeConfigs } from "@chronik/kafka-protocol";
-import type { Cluster } from "../client/cluster.ts";
 import type { membersOf, Quorum } from "../members/members.ts";
 
 /** Kafka's config resource type for brokers. */

@@ -1,10 +1,7 @@
+import type { Cluster } from "@chronik/client";
+import { ClientError, groupsOn, keyOf, LATEST, offsetsOnLeader, type TopicPartition, within } from "@chronik/client";
+import { groupBy } from "@chronik/common";
 import { offsetFetch } from "@chronik/kafka-protocol";
-import { ClientError } from "../client/client-error.ts";
-import type { Cluster } from "../client/cluster.ts";
-import { groupBy } from "../client/group-by.ts";
-import { groupsOn } from "../client/groups.ts";
-import { keyOf, LATEST, offsetsOnLeader, type TopicPartition } from "../client/partitions.ts";
-import { within } from "../client/within.ts";
 import type { GroupLag } from "./cluster-status.ts";
 import type { ReplicatedPartition } from "./replicas.ts";
 

@@ -1,9 +1,7 @@
+import type { Cluster } from "@chronik/client";
+import { ClientError, keyOf, within } from "@chronik/client";
+import { groupBy } from "@chronik/common";
 import { describeLogDirs, errorCodes, type ResponseOf } from "@chronik/kafka-protocol";
-import { ClientError } from "../client/client-error.ts";
-import type { Cluster } from "../client/cluster.ts";
-import { groupBy } from "../client/group-by.ts";
-import { keyOf } from "../client/partitions.ts";
-import { within } from "../client/within.ts";
 import type { DiskStatus } from "./cluster-status.ts";
 import { isUnderReplicated, type ReplicatedPartition } from "./replicas.ts";
 

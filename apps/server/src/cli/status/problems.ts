@@ -1,4 +1,4 @@
-import { formatAddress } from "../../config/endpoint.ts";
+import { formatAddress } from "@chronik/common";
 import type { ClusterStatus, NodeStatus } from "./cluster-status.ts";
 
 /** Maximum number of partitions listed. */

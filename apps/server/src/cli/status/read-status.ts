@@ -1,4 +1,4 @@
-import { type Cluster, isRetriableError, withRetries } from "../client/cluster.ts";
+import { type Cluster, isRetriableError, withRetries } from "@chronik/client";
 import { membersOf, readBrokers, readQuorum } from "../members/members.ts";
 import type { ClusterStatus, NodeStatus } from "./cluster-status.ts";
 import { markControllers } from "./controllers.ts";

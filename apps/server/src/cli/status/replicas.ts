@@ -1,7 +1,6 @@
+import type { Cluster } from "@chronik/client";
+import { keyOf, readMinInSync, type TopicPartition } from "@chronik/client";
 import type { MetadataResponse } from "@chronik/kafka-protocol";
-import type { Cluster } from "../client/cluster.ts";
-import { readMinInSync } from "../client/min-in-sync.ts";
-import { keyOf, type TopicPartition } from "../client/partitions.ts";
 import type { PartitionsStatus } from "./cluster-status.ts";
 
 /** A partition and its replicas, by node id. */

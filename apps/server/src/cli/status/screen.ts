@@ -1,4 +1,4 @@
-import { escapeLine } from "../../adapters/terminal-text.ts";
+import { escapeLine } from "@chronik/common";
 
 /** ANSI escape sequences. */
 const OTHER_BUFFER = "\u001b[?1049h";

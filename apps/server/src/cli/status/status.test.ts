@@ -1,14 +1,14 @@
 import { EventEmitter } from "node:events";
+import type { Cluster } from "@chronik/client";
+import { commitOffsets } from "@chronik/client";
 import { errorCodes } from "@chronik/kafka-protocol";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { RecordedOutput } from "../../../test/storage-directory.ts";
 import { startCluster } from "../../embedded/start.ts";
 import type { RunningCluster } from "../../embedded/types.ts";
-import type { Cluster } from "../client/cluster.ts";
-import { commitOffsets } from "../client/group-offsets.ts";
-import { type ClusterFlags, withCluster } from "../client/with-cluster.ts";
 import { membersOf, type Quorum } from "../members/members.ts";
 import { Interruption } from "../records/interruption.ts";
+import { type ClusterFlags, withCluster } from "../with-cluster.ts";
 import type { ClusterStatus, NodeStatus } from "./cluster-status.ts";
 import { markControllers } from "./controllers.ts";
 import { readLogDirs } from "./log-dirs.ts";

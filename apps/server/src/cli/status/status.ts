@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { nodeClock } from "../../adapters/node-clock.ts";
+import { type Cluster, isRetriableError } from "@chronik/client";
+import { nodeClock } from "@chronik/common";
 import { withDeprecatedFields } from "../../deprecated.ts";
-import { type Cluster, isRetriableError } from "../client/cluster.ts";
-import { type ClusterFlags, findCluster } from "../client/with-cluster.ts";
 import { note, printsJson } from "../note.ts";
 import type { ExitStatus } from "../run-command.ts";
 import type { Output } from "../storage/output.ts";
+import { type ClusterFlags, findCluster } from "../with-cluster.ts";
 import type { ClusterStatus } from "./cluster-status.ts";
 import { readStatus, unreachable } from "./read-status.ts";
 import { formatLine, statusLines } from "./status-lines.ts";

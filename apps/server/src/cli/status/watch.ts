@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { nodeClock } from "../../adapters/node-clock.ts";
+import { nodeClock } from "@chronik/common";
 import { withDeprecatedFields } from "../../deprecated.ts";
 import { Interruption } from "../records/interruption.ts";
 import type { ExitStatus } from "../run-command.ts";

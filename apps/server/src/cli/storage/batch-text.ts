@@ -1,3 +1,5 @@
+import { escapeLine } from "@chronik/common";
+import { nodeDecompression } from "@chronik/common/compression";
 import {
   type BatchHeader,
   batchCompression,
@@ -11,8 +13,6 @@ import {
   readBatchHeader,
 } from "@chronik/kafka-protocol";
 import type { BatchReport } from "@chronik/wal";
-import { nodeDecompression } from "../../adapters/decompression.ts";
-import { escapeLine } from "../../adapters/terminal-text.ts";
 
 /** Returns the header of a batch that the log's framing has accepted. */
 export function headerOf({ bytes }: BatchReport): BatchHeader {

@@ -5,6 +5,7 @@
  */
 
 import { kafkaBatchFraming, storedReplicas } from "@chronik/broker";
+import { nodeClock, ServerError, UsageError } from "@chronik/common";
 import {
   backUpTruncatedData,
   inspectWal,
@@ -15,17 +16,14 @@ import {
   Wal,
   type WalError,
 } from "@chronik/wal";
-import { nodeClock } from "../../adapters/node-clock.ts";
 import { nodeDisk } from "../../adapters/node-disk.ts";
 import { nodeTimers } from "../../adapters/node-timers.ts";
 import { DirectoryLock } from "../../data-dir/directory-lock.ts";
 import { META_FILE, readMetaProperties } from "../../data-dir/meta-properties.ts";
 import { withDeprecatedFields } from "../../deprecated.ts";
-import { ServerError } from "../../error.ts";
 import { existingDirectory, findLogs } from "./directories.ts";
 import { listRetained, restoreLog } from "./log-restore.ts";
 import type { Output } from "./output.ts";
-import { UsageError } from "./usage-error.ts";
 
 export interface LogRepairFlags {
   /** `<topic>-<partition>`. */

@@ -1,6 +1,5 @@
 import { writeSync } from "node:fs";
-import { escapeLine } from "../../adapters/terminal-text.ts";
-import { systemErrorCode } from "../../error.ts";
+import { escapeLine, systemErrorCode } from "@chronik/common";
 
 /** Prints whole lines in order. Control characters are escaped, including line feeds. */
 export interface Output {

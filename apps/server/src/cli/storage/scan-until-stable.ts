@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { systemErrorCode } from "../../error.ts";
+import { systemErrorCode } from "@chronik/common";
 
 const ATTEMPTS_MAX = 5;
 const PAUSE_MS = 200;

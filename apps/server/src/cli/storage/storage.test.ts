@@ -11,6 +11,7 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { UsageError } from "@chronik/common";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { append, RecordedOutput, StorageDirectory, TOPIC_ID } from "../../../test/storage-directory.ts";
 import { DirectoryLock } from "../../data-dir/directory-lock.ts";
@@ -19,7 +20,6 @@ import { verifyJournals } from "./journal-verify.ts";
 import { dumpLogs } from "./log-dump.ts";
 import { type LogRepairFlags, RepairRejectedError, repairLog } from "./log-repair.ts";
 import { verifyLogs } from "./log-verify.ts";
-import { UsageError } from "./usage-error.ts";
 
 const AT_ONCE = () => Promise.resolve();
 

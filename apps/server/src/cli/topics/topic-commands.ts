@@ -1,18 +1,25 @@
 import {
+  ClientError,
+  type Cluster,
+  findLeaders,
+  findPartitions,
+  lookUpPartitions,
+  RETRY_TIMEOUT_MS,
+  unknownTopic,
+  withRetries,
+} from "@chronik/client";
+import { UsageError } from "@chronik/common";
+import {
   createPartitions,
   createTopics,
   deleteTopics,
   errorCodes,
   incrementalAlterConfigs,
 } from "@chronik/kafka-protocol";
-import { ClientError } from "../client/client-error.ts";
-import { type Cluster, RETRY_TIMEOUT_MS, withRetries } from "../client/cluster.ts";
-import { Failures } from "../client/failures.ts";
-import { findLeaders, findPartitions, lookUpPartitions, unknownTopic } from "../client/partitions.ts";
-import { type ClusterFlags, withCluster } from "../client/with-cluster.ts";
+import { Failures } from "../failures.ts";
 import { type Output, printOutcome } from "../storage/output.ts";
-import { UsageError } from "../storage/usage-error.ts";
 import { table } from "../table.ts";
+import { type ClusterFlags, withCluster } from "../with-cluster.ts";
 import { describeTopics, type TopicDescription } from "./topic-description.ts";
 
 /** A `name=value` argument. */

@@ -1,6 +1,6 @@
+import type { Cluster } from "@chronik/client";
+import { EARLIEST, findOffsets, keyOf, LATEST } from "@chronik/client";
 import { describeConfigs, errorCodes } from "@chronik/kafka-protocol";
-import type { Cluster } from "../client/cluster.ts";
-import { EARLIEST, findOffsets, keyOf, LATEST } from "../client/partitions.ts";
 
 export interface TopicDescription {
   readonly topic: string;

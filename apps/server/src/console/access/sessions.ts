@@ -1,6 +1,6 @@
 import { createHmac, randomBytes, timingSafeEqual } from "node:crypto";
+import { nodeClock } from "@chronik/common";
 import type { SignIn } from "@chronik/console/api";
-import { nodeClock } from "../../adapters/node-clock.ts";
 
 /** The credentials that a browser has presented. */
 export interface Session {

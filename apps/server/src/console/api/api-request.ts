@@ -1,4 +1,4 @@
-import type { Cluster } from "../../cli/client/cluster.ts";
+import type { Cluster } from "@chronik/client";
 import type { NodeFacts } from "../thread/messages.ts";
 import type { MinIsr } from "./min-isr.ts";
 import type { Semaphore } from "./semaphore.ts";

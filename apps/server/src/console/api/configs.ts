@@ -1,6 +1,6 @@
+import type { Cluster, Destination } from "@chronik/client";
 import type { ConfigEntry } from "@chronik/console/api";
 import { describeConfigs, errorCodes } from "@chronik/kafka-protocol";
-import type { Cluster, Destination } from "../../cli/client/cluster.ts";
 import { type ApiRequest, RequestError } from "./api-request.ts";
 
 const TOPIC = 2;

@@ -1,5 +1,5 @@
+import type { Cluster } from "@chronik/client";
 import { errorCodes, type MetadataResponse, metadata } from "@chronik/kafka-protocol";
-import type { Cluster } from "../../cli/client/cluster.ts";
 import { RequestError } from "./api-request.ts";
 
 export type DescribedTopic = MetadataResponse["topics"][number];

@@ -1,6 +1,6 @@
+import { ClientError } from "@chronik/client";
 import type { ApiError } from "@chronik/console/api";
 import { errorCodes } from "@chronik/kafka-protocol";
-import { ClientError } from "../../cli/client/client-error.ts";
 import { RequestError } from "./api-request.ts";
 
 export interface Failure {

@@ -1,9 +1,8 @@
+import type { Cluster } from "@chronik/client";
+import { findGroups, keyOf, LATEST, type TopicPartition } from "@chronik/client";
+import { groupBy } from "@chronik/common";
 import type { GroupDetails, GroupList } from "@chronik/console/api";
 import { errorCodes } from "@chronik/kafka-protocol";
-import type { Cluster } from "../../cli/client/cluster.ts";
-import { groupBy } from "../../cli/client/group-by.ts";
-import { findGroups } from "../../cli/client/groups.ts";
-import { keyOf, LATEST, type TopicPartition } from "../../cli/client/partitions.ts";
 import { findGroup, type GroupMemberDescription } from "../../cli/groups/group-description.ts";
 import { type ApiRequest, pageIn, paginate, RequestError } from "./api-request.ts";
 import { type FoundOffset, lookUpOffsets } from "./offsets.ts";

@@ -1,6 +1,6 @@
-import { nodeClock } from "../../adapters/node-clock.ts";
-import type { Cluster } from "../../cli/client/cluster.ts";
-import { readMinInSync } from "../../cli/client/min-in-sync.ts";
+import type { Cluster } from "@chronik/client";
+import { readMinInSync } from "@chronik/client";
+import { nodeClock } from "@chronik/common";
 
 const KEPT_MS = 60_000;
 

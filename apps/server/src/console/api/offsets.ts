@@ -1,13 +1,7 @@
+import type { Cluster } from "@chronik/client";
+import { keyOf, type OffsetQuery, type OffsetResult, requestOffsets, type TopicPartition } from "@chronik/client";
+import { groupBy } from "@chronik/common";
 import { errorCodes } from "@chronik/kafka-protocol";
-import type { Cluster } from "../../cli/client/cluster.ts";
-import { groupBy } from "../../cli/client/group-by.ts";
-import {
-  keyOf,
-  type OffsetQuery,
-  type OffsetResult,
-  requestOffsets,
-  type TopicPartition,
-} from "../../cli/client/partitions.ts";
 
 /** For {@link lookUpOffsets}: selects the record with the largest timestamp. */
 export const NEWEST_TIME = -3;

@@ -1,8 +1,7 @@
+import { ClientError, partitionOf as partitionForKey } from "@chronik/client";
 import type { Produced } from "@chronik/console/api";
 import { encodeBatch, errorCodes, produce } from "@chronik/kafka-protocol";
 import * as z from "zod/mini";
-import { ClientError } from "../../cli/client/client-error.ts";
-import { partitionOf as partitionForKey } from "../../cli/client/partitioner.ts";
 import { parseJson } from "../body.ts";
 import { type ApiRequest, RequestError } from "./api-request.ts";
 import { type DescribedTopic, describeTopic, isOffline, partitionOf } from "./described-topic.ts";

@@ -1,8 +1,7 @@
+import type { Cluster } from "@chronik/client";
+import { ClientError, EARLIEST, keyOf, LATEST } from "@chronik/client";
 import type { ConfigEntry, TopicDetails } from "@chronik/console/api";
 import { errorCodes, uuidToBase64 } from "@chronik/kafka-protocol";
-import { ClientError } from "../../cli/client/client-error.ts";
-import type { Cluster } from "../../cli/client/cluster.ts";
-import { EARLIEST, keyOf, LATEST } from "../../cli/client/partitions.ts";
 import { type ApiRequest, pageIn, paginate } from "./api-request.ts";
 import { readTopicConfigs } from "./configs.ts";
 import { describeTopic } from "./described-topic.ts";

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { extname } from "node:path";
-import { systemErrorCode } from "../../error.ts";
+import { systemErrorCode } from "@chronik/common";
 import { PAGE_HEADERS } from "../responses.ts";
 
 const INDEX = "index.html";

@@ -1,6 +1,6 @@
 import { pathToFileURL } from "node:url";
 import { MessageChannel } from "node:worker_threads";
-import { nodeClock } from "../../adapters/node-clock.ts";
+import { nodeClock } from "@chronik/common";
 import { AdminServer } from "../../admin/admin-server.ts";
 import { loadConfig } from "../../config/load.ts";
 import type { NodeConfig } from "../../config/node-config.ts";

@@ -1,10 +1,8 @@
 import { X509Certificate } from "node:crypto";
 import { checkServerIdentity, createSecureContext, rootCertificates } from "node:tls";
+import type { ClientSettings, SaslClient, TlsSettings } from "@chronik/client";
+import { plain, scram } from "@chronik/client";
 import type { SignIn } from "@chronik/console/api";
-import type { ClientSettings, TlsSettings } from "../../cli/client/client-settings.ts";
-import type { SaslClient } from "../../cli/client/sasl/exchange.ts";
-import { plain } from "../../cli/client/sasl/plain.ts";
-import { scram } from "../../cli/client/sasl/scram.ts";
 import type { ConsoleEndpoint, Viewer } from "./messages.ts";
 
 /** The client id under which the console appears in quotas and logs. */

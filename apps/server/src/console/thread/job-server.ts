@@ -1,5 +1,5 @@
 import type { MessagePort } from "node:worker_threads";
-import { Cluster } from "../../cli/client/cluster.ts";
+import { Cluster } from "@chronik/client";
 import { type ApiRequest, StreamedResponse } from "../api/api-request.ts";
 import { failureOf } from "../api/failure.ts";
 import { MinIsr } from "../api/min-isr.ts";

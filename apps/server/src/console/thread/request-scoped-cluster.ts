@@ -1,9 +1,7 @@
+import type { ClientSettings, RequestOptions } from "@chronik/client";
+import { ClientError, Cluster, type Destination } from "@chronik/client";
+import { nodeClock } from "@chronik/common";
 import type { AnyApi, MetadataResponse, RequestInputOf, ResponseOf } from "@chronik/kafka-protocol";
-import { nodeClock } from "../../adapters/node-clock.ts";
-import { ClientError } from "../../cli/client/client-error.ts";
-import type { ClientSettings } from "../../cli/client/client-settings.ts";
-import { Cluster, type Destination } from "../../cli/client/cluster.ts";
-import type { RequestOptions } from "../../cli/client/connection.ts";
 import { RetryTimeout } from "../api/failure.ts";
 import { abortable } from "./abortable.ts";
 

@@ -1,5 +1,5 @@
-import type { ClientSettings } from "../../cli/client/client-settings.ts";
-import { Cluster } from "../../cli/client/cluster.ts";
+import type { ClientSettings } from "@chronik/client";
+import { Cluster } from "@chronik/client";
 import { clientSettings } from "./client-settings.ts";
 import type { ConsoleEndpoint, Viewer } from "./messages.ts";
 

@@ -1,4 +1,4 @@
-import { ISOLATION, type IsolationLevel } from "../../cli/client/isolation.ts";
+import { ISOLATION, type IsolationLevel } from "@chronik/client";
 import { DeprecatedControls } from "../../deprecated.ts";
 import type {
   KafkaControls,

@@ -1,5 +1,5 @@
+import { partitionOf } from "@chronik/client";
 import { encodeBatch, initProducerId, produce, type RecordInput } from "@chronik/kafka-protocol";
-import { partitionOf } from "../../cli/client/partitioner.ts";
 import type { RecordFields, RecordToProduce } from "../types.ts";
 import { invalid } from "./control-error.ts";
 import { expectOptions } from "./known-options.ts";

@@ -1,7 +1,6 @@
+import { AbortedTransactions, ISOLATION, type IsolationLevel } from "@chronik/client";
+import { nodeDecompression } from "@chronik/common/compression";
 import { type DecodedRecord, decodeRecords, fetch, isControlBatch, readBatches } from "@chronik/kafka-protocol";
-import { nodeDecompression } from "../../adapters/decompression.ts";
-import { AbortedTransactions } from "../../cli/client/aborted-transactions.ts";
-import { ISOLATION, type IsolationLevel } from "../../cli/client/isolation.ts";
 import type { StoredRecord } from "../types.ts";
 import type { LocalNodes } from "./local-nodes.ts";
 import { expectNoError, withRetries } from "./retry.ts";

@@ -1,5 +1,5 @@
 import type { InterceptRequest } from "@chronik/broker";
-import { nodeClock } from "../../adapters/node-clock.ts";
+import { nodeClock } from "@chronik/common";
 import { nodeTimers } from "../../adapters/node-timers.ts";
 import { ControlError } from "./control-error.ts";
 import { errorIn } from "./error-response.ts";

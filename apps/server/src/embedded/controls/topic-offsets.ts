@@ -1,5 +1,5 @@
+import { ISOLATION, type IsolationLevel } from "@chronik/client";
 import { listOffsets } from "@chronik/kafka-protocol";
-import { ISOLATION, type IsolationLevel } from "../../cli/client/isolation.ts";
 import type { LocalNodes } from "./local-nodes.ts";
 import { expectNoError } from "./retry.ts";
 import type { PartitionLocation } from "./topic-partitions.ts";

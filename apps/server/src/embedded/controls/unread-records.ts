@@ -1,6 +1,5 @@
+import { AbortedTransactions, ISOLATION } from "@chronik/client";
 import { fetch, isControlBatch, readBatches } from "@chronik/kafka-protocol";
-import { AbortedTransactions } from "../../cli/client/aborted-transactions.ts";
-import { ISOLATION } from "../../cli/client/isolation.ts";
 import type { LocalNodes } from "./local-nodes.ts";
 import { expectNoError } from "./retry.ts";
 import type { ReadablePart } from "./topic-offsets.ts";

@@ -1,10 +1,10 @@
 import type { Logger } from "@chronik/broker";
+import { nodeClock } from "@chronik/common";
+import { type Holder, issue } from "@chronik/security/testing";
 import { TcpPeerNetwork } from "@chronik/transport-tcp";
 import { afterEach, expect, test, vi } from "vitest";
-import { nodeClock } from "../../adapters/node-clock.ts";
 import { loadConfig } from "../../config/load.ts";
 import { openListenerGuard } from "../listener-guard.ts";
-import { type Holder, issue } from "../tls/testing/certificates.ts";
 import { openPeerSecurity } from "./peer-security.ts";
 
 const authority = issue({ subject: ["CN=authority"], isAuthority: true });

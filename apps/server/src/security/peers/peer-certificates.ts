@@ -1,10 +1,10 @@
 import type { Logger } from "@chronik/broker";
+import { ServerError } from "@chronik/common";
+import type { HandshakeRules } from "@chronik/security";
+import { ListenerTls } from "@chronik/security";
 import type { PeerCertificates } from "@chronik/transport-tcp";
 import type { NodeConfig } from "../../config/node-config.ts";
-import { ServerError } from "../../error.ts";
 import type { ListenerGuard } from "../listener-guard.ts";
-import type { HandshakeRules } from "../tls/client-handshakes.ts";
-import { ListenerTls } from "../tls/listener-tls.ts";
 import {
   NODE_PRINCIPALS,
   type NodePolicy,

@@ -1,4 +1,4 @@
-import { formatAddress, isLoopback } from "../../config/endpoint.ts";
+import { formatAddress, isLoopback } from "@chronik/common";
 import type { NodeConfig } from "../../config/node-config.ts";
 
 /**

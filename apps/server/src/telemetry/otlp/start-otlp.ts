@@ -1,7 +1,7 @@
 import { type Logger, observeBroker } from "@chronik/broker";
+import { nodeClock } from "@chronik/common";
 import { observePeerNetwork } from "@chronik/transport-tcp";
 import { LogBudget } from "../../adapters/log-budget.ts";
-import { nodeClock } from "../../adapters/node-clock.ts";
 import type { NodeConfig } from "../../config/node-config.ts";
 import { readVersion } from "../../version.ts";
 import type { NodeTelemetry } from "../node-telemetry.ts";

@@ -1,5 +1,5 @@
+import { ClientError } from "@chronik/client";
 import { errorCodes, fetch } from "@chronik/kafka-protocol";
-import { ClientError } from "../../../cli/client/client-error.ts";
 import { type ApiRequest, RequestError, StreamedResponse } from "../api-request.ts";
 import { describeTopic, isOffline, partitionOf } from "../described-topic.ts";
 import { contentOf } from "./content.ts";

@@ -1,3 +1,6 @@
+import type { Cluster } from "@chronik/client";
+import { AbortedTransactions, ISOLATION } from "@chronik/client";
+import { nodeDecompression } from "@chronik/common/compression";
 import {
   type DecodedRecord,
   decodeRecords,
@@ -8,10 +11,6 @@ import {
   ProtocolError,
   readBatches,
 } from "@chronik/kafka-protocol";
-import { nodeDecompression } from "../../../adapters/decompression.ts";
-import { AbortedTransactions } from "../../../cli/client/aborted-transactions.ts";
-import type { Cluster } from "../../../cli/client/cluster.ts";
-import { ISOLATION } from "../../../cli/client/isolation.ts";
 
 /** An offset range of a partition, read forward. */
 export interface OffsetRange {

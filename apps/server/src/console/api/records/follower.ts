@@ -1,10 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { ClientError, type Cluster, isRetriableError, RETRY_TIMEOUT_MS } from "@chronik/client";
+import { groupBy, nodeClock } from "@chronik/common";
 import type { RecordView } from "@chronik/console/api";
 import { errorCodes, fetch } from "@chronik/kafka-protocol";
-import { nodeClock } from "../../../adapters/node-clock.ts";
-import { ClientError } from "../../../cli/client/client-error.ts";
-import { type Cluster, isRetriableError, RETRY_TIMEOUT_MS } from "../../../cli/client/cluster.ts";
-import { groupBy } from "../../../cli/client/group-by.ts";
 import { RequestError } from "../api-request.ts";
 import { type DescribedTopic, describeTopic, leadersOf } from "../described-topic.ts";
 import { viewOf } from "./content.ts";

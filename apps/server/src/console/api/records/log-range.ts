@@ -1,6 +1,5 @@
-import { ClientError } from "../../../cli/client/client-error.ts";
-import type { Cluster } from "../../../cli/client/cluster.ts";
-import { EARLIEST, keyOf, LATEST } from "../../../cli/client/partitions.ts";
+import type { Cluster } from "@chronik/client";
+import { ClientError, EARLIEST, keyOf, LATEST } from "@chronik/client";
 import { type DescribedTopic, partitionOf } from "../described-topic.ts";
 import { type LedPartition, lookUpOffsets, NEWEST_TIME } from "../offsets.ts";
 

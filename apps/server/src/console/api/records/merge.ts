@@ -1,5 +1,5 @@
+import { groupBy } from "@chronik/common";
 import type { RecordView } from "@chronik/console/api";
-import { groupBy } from "../../../cli/client/group-by.ts";
 
 /** The records of each partition, by offset. */
 export type ByPartition = ReadonlyMap<number, readonly RecordView[]>;

@@ -3,8 +3,8 @@
  * move backward from its end. The span size adapts to the measured read rate, so that a page fits the time limit.
  */
 import { setTimeout as sleep } from "node:timers/promises";
+import { nodeClock } from "@chronik/common";
 import type { RecordView } from "@chronik/console/api";
-import { nodeClock } from "../../../adapters/node-clock.ts";
 import { viewOf } from "./content.ts";
 import { byPartition, pick } from "./merge.ts";
 import type { ReadOptions, ReadRecords } from "./read-forward.ts";

@@ -1,5 +1,5 @@
+import type { Cluster } from "@chronik/client";
 import type { RecordView } from "@chronik/console/api";
-import type { Cluster } from "../../../cli/client/cluster.ts";
 import { viewOf } from "./content.ts";
 import type { OffsetRange } from "./fetching.ts";
 import { byPartition, pick } from "./merge.ts";

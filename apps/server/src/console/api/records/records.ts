@@ -1,6 +1,6 @@
+import { keyOf } from "@chronik/client";
+import { nodeClock } from "@chronik/common";
 import type { RecordList } from "@chronik/console/api";
-import { nodeClock } from "../../../adapters/node-clock.ts";
-import { keyOf } from "../../../cli/client/partitions.ts";
 import { type ApiRequest, numberIn, RequestError } from "../api-request.ts";
 import { describeTopic } from "../described-topic.ts";
 import { lookUpOffsets } from "../offsets.ts";

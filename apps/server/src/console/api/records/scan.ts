@@ -1,10 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import type { Cluster } from "@chronik/client";
+import { ClientError, EARLIEST, keyOf } from "@chronik/client";
+import { groupBy, nodeClock } from "@chronik/common";
 import { type DecodedRecord, errorCodes, fetch } from "@chronik/kafka-protocol";
-import { nodeClock } from "../../../adapters/node-clock.ts";
-import { ClientError } from "../../../cli/client/client-error.ts";
-import type { Cluster } from "../../../cli/client/cluster.ts";
-import { groupBy } from "../../../cli/client/group-by.ts";
-import { EARLIEST, keyOf } from "../../../cli/client/partitions.ts";
 import { describeTopic, leadersOf } from "../described-topic.ts";
 import { lookUpOffsets } from "../offsets.ts";
 import { batchesIn, type FetchedPartition, fetchFrom, type OffsetRange } from "./fetching.ts";

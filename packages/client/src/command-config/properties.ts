@@ -1,0 +1,27 @@
+import { UsageError } from "@chronik/common";
+
+/** The contents of a properties file. As in Kafka, the last duplicate wins and values are trimmed. */
+export class Properties {
+  /** Exposed for the keystore reader. */
+  readonly values: ReadonlyMap<string, string>;
+  readonly #file: string;
+
+  constructor(file: string, settings: readonly { readonly name: string; readonly value: string }[]) {
+    this.#file = file;
+    this.values = new Map(settings.map(({ name, value }) => [name, value.trim()]));
+  }
+
+  /** Returns undefined if the property is missing or empty. */
+  get(name: string): string | undefined {
+    return this.values.get(name) || undefined;
+  }
+
+  /** @param words How to fix the property; printed after its name. Must not include a value that may be secret. */
+  invalid(name: string, words: string): UsageError {
+    return this.invalidFile(`${name}: ${words}`);
+  }
+
+  invalidFile(sentence: string): UsageError {
+    return new UsageError(`${this.#file}: ${sentence}`);
+  }
+}

@@ -1,0 +1,101 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { STORES } from "@chronik/security/testing";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { PLAINTEXT } from "../client-settings.ts";
+import { readCommandConfig } from "./read-command-config.ts";
+
+const JAAS =
+  'sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required username="al" password="s3cret";';
+const SASL = "security.protocol=SASL_PLAINTEXT\nsasl.mechanism=";
+
+let directory: string;
+beforeAll(() => {
+  directory = mkdtempSync(join(tmpdir(), "command-config-"));
+});
+afterAll(() => rmSync(directory, { recursive: true }));
+
+function read(text: string) {
+  const file = join(directory, "client.properties");
+  writeFileSync(file, text);
+  return readCommandConfig(file);
+}
+
+/** Returns the client's first SASL message. */
+async function firstMessage(text: string): Promise<string> {
+  const { sasl } = (await read(text)).settings;
+  return Buffer.from(sasl!.begin().next().value!).toString();
+}
+
+describe("the --command-config file", () => {
+  it("may be empty or contain only irrelevant properties", async () => {
+    const nothing = { settings: PLAINTEXT, servers: null, warnings: [] };
+    expect(await read("")).toEqual(nothing);
+    expect(await read("retries=3\nacks=all\nmax.poll.records=5\nssl.truststore.location=/not/there")).toEqual(nothing);
+  });
+
+  it("sets the bootstrap servers and request settings", async () => {
+    const text = "bootstrap.servers=a:1, [::1]:2\nclient.id = billing \nrequest.timeout.ms=5000";
+    expect(await read(text)).toMatchObject({
+      settings: { clientId: "billing", requestTimeoutMs: 5000 },
+      servers: [
+        { host: "a", port: 1 },
+        { host: "::1", port: 2 },
+      ],
+    });
+  });
+
+  it("produces warnings for ignored properties", async () => {
+    const { warnings } = await read("ssl.truststore.pasword=x\nconfig.providers=y");
+    expect(warnings).toEqual([
+      expect.stringMatching(/line 1: ssl.truststore.pasword has no effect: .*did you mean ssl.truststore.password\?/),
+      expect.stringMatching(/line 2: config.providers has no effect: chronik does not support it/),
+    ]);
+  });
+
+  it("configures TLS keystores and truststores", async () => {
+    const trust = `security.protocol=ssl\nssl.truststore.location=${STORES}ca.pem\n`;
+    expect((await read(trust)).settings.tls).toMatchObject({ verifiesHost: true, presentsCertificate: false });
+    const more = `ssl.endpoint.identification.algorithm=\nssl.enabled.protocols=TLSv1.3\nssl.keystore.location=${STORES}encrypted.pem\nssl.key.password=key-secret`;
+    expect((await read(trust + more)).settings.tls).toMatchObject({ verifiesHost: false, presentsCertificate: true });
+  });
+
+  it("configures credentials for each SASL mechanism", async () => {
+    expect(await firstMessage(`${SASL}PLAIN\n${JAAS}`)).toBe("\0al\0s3cret");
+    expect(await firstMessage(`${SASL}SCRAM-SHA-512\n${JAAS}`)).toMatch(/^n,,n=al,r=.{32}$/);
+    const token = join(directory, "token");
+    writeFileSync(token, "a.b.c\n");
+    const options = 'sasl.jaas.config=X required extension_cluster="c1"';
+    const file = `sasl.oauthbearer.token.endpoint.url=${pathToFileURL(token)}`;
+    const expected = "n,,\x01auth=Bearer a.b.c\x01cluster=c1\x01\x01";
+    expect(await firstMessage(`${SASL}OAUTHBEARER\n${options};\n${file}`)).toBe(expected);
+    expect(await firstMessage(`${SASL}OAUTHBEARER\n${options} oauth.access.token="a.b.c";`)).toBe(expected);
+  });
+
+  it.each([
+    ["security.protocol=TLS", /security.protocol: must be one of PLAINTEXT, SSL, SASL_PLAINTEXT, SASL_SSL/],
+    ["request.timeout.ms=soon", /request.timeout.ms: must be a positive integer/],
+    ["bootstrap.servers=localhost", /bootstrap.servers: "localhost" is not host:port/],
+    [
+      "security.protocol=SSL\nssl.truststore.location=gone.pem",
+      /ssl.truststore.location=gone.pem: there is no such file/,
+    ],
+    ["security.protocol=SSL\nssl.enabled.protocols=SSLv3", /ssl.enabled.protocols: SSLv3 is not one of TLSv1, /],
+    ["security.protocol=SSL\nssl.endpoint.identification.algorithm=x", /must be https, or empty/],
+    ["security.protocol=SASL_SSL", /sasl.mechanism: must be PLAIN, SCRAM-SHA-256, /],
+    [`${SASL}GSSAPI`, /sasl.mechanism: must be PLAIN/],
+    [`${SASL}PLAIN`, /sasl.jaas.config: must specify a username and a password: org.apache.kafka.*PlainLoginModule/],
+    [`${SASL}PLAIN\n${JAAS.slice(0, -1)}`, /sasl.jaas.config: there is no semicolon/],
+    [`${SASL}OAUTHBEARER`, /sasl.oauthbearer.token.endpoint.url: must be the URL of a token file/],
+    ["client.id=\\u12", /line 1: \\u must be followed/],
+  ])("is rejected with a one-sentence error: %j", async (text, words) => {
+    const rejected = read(text);
+    await expect(rejected).rejects.toThrow(words);
+    await expect(rejected).rejects.toMatchObject({
+      name: "UsageError",
+      message: expect.not.stringContaining("s3cret"),
+    });
+  });
+});

@@ -1,0 +1,199 @@
+import type { Socket } from "node:net";
+import { type Address, formatAddress, nodeClock } from "@chronik/common";
+import {
+  type AnyApi,
+  apiVersions,
+  decodeCorrelationId,
+  decodeResponse,
+  encodeRequest,
+  type RequestInputOf,
+  type ResponseOf,
+} from "@chronik/kafka-protocol";
+import { ClientError } from "./client-error.ts";
+import type { ClientSettings } from "./client-settings.ts";
+import { FrameReader } from "./frame-reader.ts";
+import { openSocket } from "./open-socket.ts";
+import { authenticate } from "./sasl/authenticate.ts";
+import { FILE, isTlsRecord, tlsFailure } from "./tls-failure.ts";
+
+const CONNECT_MS_MAX = 10_000;
+/** Fraction of the SASL session lifetime after which a connection accepts no new requests. */
+const LIFETIME_SHARE = 0.85;
+
+interface PendingRequest {
+  readonly onResponse: (frame: Uint8Array) => void;
+  readonly fail: (error: Error) => void;
+}
+
+export interface RequestOptions {
+  /** Highest version that the caller supports. Defaults to the latest. */
+  readonly versionMax?: number;
+  /** Overrides the request timeout, for requests that the broker may hold. */
+  readonly timeoutMs?: number;
+}
+
+/**
+ * A connection to one broker. Requests are pipelined, and each uses the highest API version that both sides support.
+ */
+export class Connection {
+  readonly #socket: Socket;
+  readonly #address: string;
+  readonly #settings: ClientSettings;
+  readonly #waiting = new Map<number, PendingRequest>();
+  readonly #frames = new FrameReader();
+  #versions: ReadonlyMap<number, { readonly minVersion: number; readonly maxVersion: number }> = new Map();
+  #lastId = 0;
+  /** The error that closed the connection. */
+  #end: ClientError | null = null;
+  #isRetired = false;
+  /** When the connection must be replaced because its SASL session is about to expire. */
+  #endsAtMs = Number.POSITIVE_INFINITY;
+  #hasBegun = false;
+  #hasResponded = false;
+
+  private constructor(socket: Socket, where: string, settings: ClientSettings) {
+    this.#socket = socket;
+    this.#address = where;
+    this.#settings = settings;
+    let failure: unknown;
+    socket.on("data", (bytes: Buffer) => this.#receive(bytes));
+    socket.on("error", (error) => {
+      failure = error;
+    });
+    socket.on("close", () => this.#stop(this.#closeError(failure)));
+  }
+
+  /**
+   * @throws ClientError UNREACHABLE with the address and the reason in parentheses, or REFUSED with advice if the
+   * broker rejects the client.
+   */
+  static async open(address: Address, settings: ClientSettings): Promise<Connection> {
+    const socket = await openSocket(address, settings.tls, CONNECT_MS_MAX);
+    const connection = new Connection(socket, formatAddress(address), settings);
+    try {
+      await connection.#begin();
+      return connection;
+    } catch (error) {
+      socket.destroy();
+      if (!(error instanceof ClientError) || error.code === "REFUSED") throw error;
+      const where = connection.#address;
+      throw new ClientError("UNREACHABLE", `${where} (${error.message.replace(where, "it")})`, { cause: error });
+    }
+  }
+
+  async #begin(): Promise<void> {
+    const { sasl, tls } = this.#settings;
+    const timeoutMs = CONNECT_MS_MAX;
+    const { apiKeys } = await this.#send(apiVersions, {}, { version: 0, timeoutMs });
+    this.#versions = new Map(apiKeys.map((range) => [range.apiKey, range]));
+    if (sasl !== null) {
+      const request: Connection["request"] = (api, body) => this.request(api, body, { timeoutMs });
+      const beganMs = nodeClock.monotonicMs();
+      const lifetimeMs = await authenticate({ where: this.#address, isEncrypted: tls !== null, request }, sasl);
+      if (lifetimeMs > 0) this.#endsAtMs = beganMs + lifetimeMs * LIFETIME_SHARE;
+    }
+    this.#hasBegun = true;
+  }
+
+  /** Whether the connection accepts new requests. */
+  get isOpen(): boolean {
+    return this.#end === null && nodeClock.monotonicMs() < this.#endsAtMs;
+  }
+
+  /** @throws ClientError if no response arrives or the broker does not support the API. */
+  request<Api extends AnyApi>(
+    api: Api,
+    body: RequestInputOf<Api>,
+    options: RequestOptions = {},
+  ): Promise<ResponseOf<Api>> {
+    const server = this.#versions.get(api.key);
+    const version = Math.min(api.versionMax, options.versionMax ?? api.versionMax, server?.maxVersion ?? -1);
+    if (version < Math.max(api.versionMin, server?.minVersion ?? 0)) {
+      const message = `the broker at ${this.#address} has no version of ${api.name} in common with this client`;
+      return Promise.reject(new ClientError("REFUSED", message));
+    }
+    return this.#send(api, body, { version, timeoutMs: options.timeoutMs ?? this.#settings.requestTimeoutMs });
+  }
+
+  close(): void {
+    this.#socket.destroy();
+  }
+
+  /** Closes the connection once all in-flight requests have completed. */
+  retire(): void {
+    this.#isRetired = true;
+    if (this.#waiting.size === 0) this.close();
+  }
+
+  #send<Api extends AnyApi>(
+    api: Api,
+    body: RequestInputOf<Api>,
+    { version, timeoutMs }: { version: number; timeoutMs: number },
+  ): Promise<ResponseOf<Api>> {
+    const correlationId = ++this.#lastId;
+    const request = { api, version, correlationId, clientId: this.#settings.clientId, body: body as never };
+    return new Promise((resolve, reject) => {
+      if (this.#end !== null) return reject(this.#end);
+      const timer = setTimeout(() => {
+        const message = `${this.#address} did not respond to ${api.name} within ${timeoutMs / 1000} s`;
+        this.#stop(new ClientError("TIMED_OUT", message));
+      }, timeoutMs);
+      const settle = () => {
+        clearTimeout(timer);
+        this.#waiting.delete(correlationId);
+        if (this.#isRetired && this.#waiting.size === 0) this.close();
+      };
+      this.#waiting.set(correlationId, {
+        onResponse: (frame) => {
+          // Decode before settling, so that a decoding error fails this request along with the others.
+          const { body: response } = decodeResponse({ api, version, frame });
+          settle();
+          this.#hasResponded = this.#hasBegun;
+          resolve(response as ResponseOf<Api>);
+        },
+        fail: (error) => {
+          settle();
+          reject(error);
+        },
+      });
+      this.#socket.write(Buffer.concat(encodeRequest(request)));
+    });
+  }
+
+  #receive(bytes: Uint8Array): void {
+    if (this.#versions.size === 0 && isTlsRecord(bytes)) {
+      const message = `${this.#address} requires TLS: set security.protocol to SSL or SASL_SSL in ${FILE}`;
+      return this.#stop(new ClientError("REFUSED", message));
+    }
+    try {
+      for (const frame of this.#frames.push(bytes)) this.#waiting.get(decodeCorrelationId(frame))?.onResponse(frame);
+    } catch (error) {
+      const message = `${this.#address} sent an invalid Kafka response: ${(error as Error).message}`;
+      this.#stop(new ClientError("REFUSED", message, { cause: error }));
+    }
+  }
+
+  /**
+   * Brokers close connections without giving a reason. If the connection never worked, suggest a configuration
+   * mismatch.
+   */
+  #closeError(failure: unknown): ClientError {
+    const tlsError = tlsFailure(failure);
+    if (tlsError !== null) return new ClientError("REFUSED", `${this.#address} ${tlsError}`, { cause: failure });
+    const { tls, sasl } = this.#settings;
+    let hint = "";
+    if (!this.#hasBegun && tls === null)
+      hint = `; is security.protocol in ${FILE} correct, or does the broker require TLS?`;
+    else if (this.#hasBegun && !this.#hasResponded && sasl === null) {
+      const protocol = tls === null ? "SASL_PLAINTEXT" : "SASL_SSL";
+      hint = `: if it requires authentication, set security.protocol to ${protocol} in ${FILE}`;
+    }
+    return new ClientError("UNREACHABLE", `${this.#address} closed the connection${hint}`, { cause: failure });
+  }
+
+  #stop(why: ClientError): void {
+    this.#end ??= why;
+    this.#socket.destroy();
+    for (const { fail } of [...this.#waiting.values()]) fail(this.#end);
+  }
+}

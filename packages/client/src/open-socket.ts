@@ -1,0 +1,50 @@
+import { once } from "node:events";
+import { connect as connectPlain, isIP, type Socket } from "node:net";
+import { connect as connectTls } from "node:tls";
+import { type Address, formatAddress, systemErrorCode } from "@chronik/common";
+import { ClientError } from "./client-error.ts";
+import type { TlsSettings } from "./client-settings.ts";
+import { tlsFailure } from "./tls-failure.ts";
+
+/**
+ * Connects to a broker.
+ *
+ * @throws ClientError UNREACHABLE with the address and the reason in parentheses, or REFUSED for a TLS mismatch, which
+ * is not retriable.
+ */
+export async function openSocket(address: Address, tls: TlsSettings | null, timeoutMs: number): Promise<Socket> {
+  const { host, port } = address;
+  const where = formatAddress(address);
+  const socket =
+    tls === null
+      ? connectPlain({ host, port })
+      : connectTls({
+          host,
+          port,
+          secureContext: tls.context,
+          ...(isIP(host) === 0 && { servername: host }),
+          ...(tls.checkIdentity && { checkServerIdentity: tls.checkIdentity }),
+          ...(!tls.verifiesHost && { checkServerIdentity: () => undefined }),
+        });
+  socket.setNoDelay(true);
+  let hasConnected = false;
+  socket.once("connect", () => {
+    hasConnected = true;
+  });
+  try {
+    await once(socket, tls === null ? "connect" : "secureConnect", { signal: AbortSignal.timeout(timeoutMs) });
+    return socket;
+  } catch (cause) {
+    socket.destroy();
+    const failure = tls && tlsFailure(cause);
+    if (failure) throw new ClientError("REFUSED", `${where} ${failure}`, { cause });
+    // Once TCP has connected, only the TLS handshake can have failed.
+    const why = hasConnected ? "no TLS response: is security.protocol correct?" : failureReason(cause);
+    throw new ClientError("UNREACHABLE", `${where} (${why})`, { cause });
+  }
+}
+
+function failureReason(cause: unknown): string {
+  const isTooLate = (cause as Error).name === "AbortError";
+  return (isTooLate ? undefined : systemErrorCode(cause)) ?? "no response";
+}

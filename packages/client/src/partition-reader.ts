@@ -1,0 +1,196 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { groupBy, nodeClock } from "@chronik/common";
+import { nodeDecompression } from "@chronik/common/compression";
+import {
+  type DecodedRecord,
+  decodeRecords,
+  errorCodes,
+  type FetchResponse,
+  fetch,
+  isControlBatch,
+  readBatches,
+} from "@chronik/kafka-protocol";
+import { AbortedTransactions } from "./aborted-transactions.ts";
+import { type Cluster, isRetriableError, RETRY_TIMEOUT_MS } from "./cluster.ts";
+import { ISOLATION, type IsolationLevel } from "./isolation.ts";
+import { EARLIEST, findLeaders, findOffsets, keyOf, type TopicPartition } from "./partitions.ts";
+
+/** A record and where it was read. */
+export interface ConsumedRecord extends DecodedRecord, TopicPartition {}
+
+export interface Position extends TopicPartition {
+  /** Offset of the next record. */
+  offset: number;
+  /** Offset at which to stop, or Infinity. */
+  readonly end: number;
+}
+
+export interface PartitionReaderOptions {
+  readonly isolation: IsolationLevel;
+  /** Receives one-sentence notices for the user. */
+  readonly onNote: (sentence: string) => void;
+}
+
+const WAIT_MS_MAX = 500;
+const RETRY_MS = 100;
+/** After this many empty responses, assume that compaction removed all remaining records below the end offset. */
+const EMPTY_RESPONSES_MAX = 3;
+const PARTITION_BYTES_MAX = 1024 * 1024;
+const RESPONSE_BYTES_MAX = 16 * 1024 * 1024;
+
+type PartitionResponse = FetchResponse["responses"][number]["partitions"][number];
+
+/** The outcome of one fetch: a response or an error. */
+interface FetchOutcome {
+  readonly asked: readonly Position[];
+  readonly found?: FetchResponse;
+  readonly error?: unknown;
+}
+
+/** Fetches partitions from their leaders, with one fetch in flight per broker, and follows leader changes. */
+export class PartitionReader {
+  readonly #cluster: Cluster;
+  readonly #positions: readonly Position[];
+  readonly #options: PartitionReaderOptions;
+  /** In-flight fetches by broker. A partition is in at most one of them. */
+  readonly #inFlight = new Map<number, Promise<FetchOutcome>>();
+  #leaders: ReadonlyMap<number, readonly Position[]> | null = null;
+  #failingSinceMs: number | null = null;
+  /** Number of consecutive empty responses. */
+  #emptyResponses = 0;
+
+  constructor(cluster: Cluster, positions: readonly Position[], options: PartitionReaderOptions) {
+    this.#cluster = cluster;
+    this.#positions = positions;
+    this.#options = options;
+  }
+
+  /** Whether every partition has reached its end offset. */
+  get isDone(): boolean {
+    return this.#positions.every(isRead);
+  }
+
+  /**
+   * Returns the next records, or none after half a second.
+   *
+   * @throws ClientError if retrying cannot help.
+   */
+  async next(): Promise<ConsumedRecord[]> {
+    try {
+      await this.#sendFetches();
+      if (this.#inFlight.size === 0) return [];
+      const [leader, response] = await Promise.race(
+        [...this.#inFlight].map(async ([id, asked]) => [id, await asked] as const),
+      );
+      this.#inFlight.delete(leader);
+      if (response.found === undefined) throw response.error;
+      const records = await this.#handleResponse(response.asked, response.found);
+      this.#failingSinceMs = null;
+      return records;
+    } catch (error) {
+      return this.#backOff(error);
+    }
+  }
+
+  /** Sends a fetch to every leader that has none in flight. */
+  async #sendFetches(): Promise<void> {
+    this.#leaders ??= await findLeaders(this.#cluster, this.#positions);
+    const busy = new Set<Position>();
+    for (const asked of this.#inFlight.keys())
+      for (const position of this.#leaders.get(asked) ?? []) busy.add(position);
+    for (const [leader, led] of this.#leaders) {
+      const wanted = led.filter((position) => !isRead(position) && !busy.has(position));
+      if (wanted.length > 0 && !this.#inFlight.has(leader)) this.#inFlight.set(leader, this.#fetch(leader, wanted));
+    }
+  }
+
+  async #fetch(leader: number, asked: readonly Position[]): Promise<FetchOutcome> {
+    const topics = [...groupBy(asked, ({ topic }) => topic)].map(([topic, own]) => ({
+      topic,
+      partitions: own.map(({ partition, offset }) => {
+        return { partition, fetchOffset: offset, partitionMaxBytes: PARTITION_BYTES_MAX };
+      }),
+    }));
+    const isolationLevel = ISOLATION[this.#options.isolation];
+    const body = { maxWaitMs: WAIT_MS_MAX, minBytes: 1, maxBytes: RESPONSE_BYTES_MAX, isolationLevel, topics };
+    try {
+      // Version 13 and later use topic ids instead of names.
+      return { asked, found: await this.#cluster.request(leader, fetch, body, { versionMax: 12 }) };
+    } catch (error) {
+      return { asked, error };
+    }
+  }
+
+  async #handleResponse(asked: readonly Position[], response: FetchResponse): Promise<ConsumedRecord[]> {
+    const { errorCode, responses } = response;
+    if (errorCode !== errorCodes.NONE) throw this.#cluster.responseError(fetch, "fetch", errorCode);
+    const positions = new Map(asked.map((position) => [keyOf(position), position]));
+    const records: ConsumedRecord[] = [];
+    this.#emptyResponses = isEmpty(response) ? this.#emptyResponses + 1 : 0;
+    for (const { topic, partitions } of responses) {
+      for (const found of partitions) {
+        const position = positions.get(keyOf({ topic, partition: found.partitionIndex }))!;
+        if (found.errorCode === errorCodes.OFFSET_OUT_OF_RANGE) await this.#skipDeleted(position);
+        else if (found.errorCode !== errorCodes.NONE) {
+          throw this.#cluster.responseError(fetch, position, found.errorCode);
+        } else for (const record of readRecords(position, found, this.#options.isolation)) records.push(record);
+        if (this.#emptyResponses >= EMPTY_RESPONSES_MAX && position.end <= found.highWatermark)
+          position.offset = position.end;
+      }
+    }
+    return records;
+  }
+
+  /** Resets to the log start offset after retention or topic re-creation has removed the next offset. */
+  async #skipDeleted(position: Position): Promise<void> {
+    const key = keyOf(position);
+    const start = (await findOffsets(this.#cluster, [position], EARLIEST)).get(key)!;
+    this.#options.onNote(
+      `offset ${position.offset} of ${key} is out of range; resuming at the log start offset ${start}`,
+    );
+    position.offset = start;
+  }
+
+  /** Backs off and refreshes the leaders after a retriable error. */
+  async #backOff(error: unknown): Promise<ConsumedRecord[]> {
+    if (!isRetriableError(error)) throw error;
+    this.#failingSinceMs ??= nodeClock.monotonicMs();
+    if (nodeClock.monotonicMs() - this.#failingSinceMs > RETRY_TIMEOUT_MS) throw error;
+    await Promise.all(this.#inFlight.values());
+    this.#inFlight.clear();
+    this.#leaders = null;
+    await sleep(RETRY_MS);
+    return [];
+  }
+}
+
+/** A throttled response is also empty, but does not show that the log has no more records. */
+function isEmpty({ throttleTimeMs, responses }: FetchResponse): boolean {
+  return (
+    throttleTimeMs === 0 && responses.every(({ partitions }) => partitions.every(({ records }) => !records?.length))
+  );
+}
+
+function isRead({ offset, end }: Position): boolean {
+  return offset >= end;
+}
+
+/** Yields the visible records and advances the position past them. */
+function* readRecords(
+  position: Position,
+  { records, abortedTransactions, partitionIndex }: PartitionResponse,
+  isolation: IsolationLevel,
+): Generator<ConsumedRecord, void, undefined> {
+  const bytes = records ?? new Uint8Array(0);
+  const aborted = new AbortedTransactions(isolation === "read_committed" ? (abortedTransactions ?? []) : []);
+  for (const { header, position: at } of readBatches(bytes)) {
+    if (!aborted.has(header) && !isControlBatch(header.attributes)) {
+      for (const record of decodeRecords(bytes, at, { compression: nodeDecompression })) {
+        const { offset, timestamp, key, value, headers } = record;
+        if (offset < position.offset || offset >= position.end) continue;
+        yield { topic: position.topic, partition: partitionIndex, offset, timestamp, key, value, headers };
+      }
+    }
+    position.offset = Math.max(position.offset, header.baseOffset + header.lastOffsetDelta + 1);
+  }
+}

@@ -1,0 +1,254 @@
+import { type Compress, compressorFor } from "@chronik/common/compression";
+import {
+  type CompressionCodec,
+  encodeBatch,
+  errorCodes,
+  initProducerId,
+  produce,
+  type RecordHeader,
+} from "@chronik/kafka-protocol";
+import { ClientError } from "./client-error.ts";
+import { type Cluster, withRetries } from "./cluster.ts";
+import { partitionOf } from "./partitioner.ts";
+import { findLeaders, findPartitions, type TopicPartition } from "./partitions.ts";
+
+export interface ProducedRecord {
+  readonly key: Uint8Array | null;
+  readonly value: Uint8Array | null;
+  readonly headers: readonly RecordHeader[];
+  readonly timestamp: number;
+  /** Null to partition by key, or to use the sticky partition if there is no key. */
+  readonly partition: number | null;
+  /** Input line number, for error messages. */
+  readonly line: number;
+}
+
+export interface ProducerOptions {
+  readonly topic: string;
+  readonly compression: CompressionCodec;
+}
+
+const BATCH_BYTES_MAX = 512 * 1024;
+/** Buffer limit above which `send` applies backpressure. */
+const WAITING_BYTES_MAX = 16 * 1024 * 1024;
+/**
+ * Bytes of keyless records sent to one partition before switching, like Kafka's sticky partitioner. Keeps short inputs
+ * in order.
+ */
+const STICKY_BYTES = 64 * 1024;
+const REQUEST_TIMEOUT_MS = 30_000;
+const DELIVERY_MS_MAX = 60_000;
+const RECORD_OVERHEAD_BYTES = 32;
+
+const TOO_LARGE: ReadonlySet<number> = new Set([errorCodes.MESSAGE_TOO_LARGE, errorCodes.RECORD_LIST_TOO_LARGE]);
+
+/** A partition's send queue. Only one batch is in flight at a time, which preserves order. */
+interface PartitionQueue extends TopicPartition {
+  waiting: ProducedRecord[];
+  sequence: number;
+  isSending: boolean;
+  /** Null if the leader must be looked up. */
+  leader: number | null;
+}
+
+/** An idempotent producer for one topic, with acks=all. */
+export class Producer {
+  readonly #cluster: Cluster;
+  readonly #queues: readonly PartitionQueue[];
+  readonly #compress: Compress;
+  readonly #codec: CompressionCodec;
+  readonly #producer: { readonly producerId: number; readonly producerEpoch: number };
+  #waitingBytes = 0;
+  #sticky: number;
+  #stickyBytes = 0;
+  #failure: unknown = null;
+  /** Called when a batch is done. */
+  #onProgress: () => void = () => {};
+
+  private constructor(cluster: Cluster, parts: ProducerParts) {
+    this.#cluster = cluster;
+    const idle = { sequence: 0, isSending: false, leader: null };
+    this.#queues = parts.partitions.map((partition) => ({ ...partition, ...idle, waiting: [] }));
+    this.#compress = parts.compress;
+    this.#codec = parts.codec;
+    this.#producer = parts.producer;
+    this.#sticky = parts.first;
+  }
+
+  /**
+   * Creates a producer, and the topic too if the cluster creates topics automatically.
+   *
+   * @throws ClientError
+   */
+  static async open(cluster: Cluster, { topic, compression }: ProducerOptions): Promise<Producer> {
+    const partitions = await findPartitions(cluster, topic, true);
+    const producer = await withRetries(async () => {
+      const response = await cluster.request("any", initProducerId, {
+        transactionalId: null,
+        transactionTimeoutMs: REQUEST_TIMEOUT_MS,
+      });
+      if (response.errorCode !== errorCodes.NONE) {
+        throw cluster.responseError(initProducerId, "cannot get a producer id", response.errorCode);
+      }
+      return response;
+    });
+    const compress = await compressorFor({ codec: compression, level: compression === "gzip" ? -1 : 3 });
+    // Vary the first partition so that many short-lived producers spread their records.
+    const first = producer.producerId % partitions.length;
+    return new Producer(cluster, { partitions, producer, compress, codec: compression, first });
+  }
+
+  /**
+   * Queues records and resolves when the buffer has space. @throws ClientError if a record was not written; later
+   * records of its partition are then not written either.
+   */
+  async send(records: readonly ProducedRecord[]): Promise<void> {
+    if (this.#stickyBytes > STICKY_BYTES) {
+      this.#sticky = (this.#sticky + 1) % this.#queues.length;
+      this.#stickyBytes = 0;
+    }
+    for (const record of records) {
+      this.#queueOf(record).waiting.push(record);
+      this.#waitingBytes += sizeOf(record);
+    }
+    this.#pump();
+    await this.#until(() => this.#waitingBytes <= WAITING_BYTES_MAX);
+  }
+
+  /**
+   * Resolves when everything is acknowledged.
+   *
+   * @throws ClientError as {@link send} does.
+   */
+  flush(): Promise<void> {
+    return this.#until(() => this.#queues.every(({ waiting, isSending }) => waiting.length === 0 && !isSending));
+  }
+
+  async #until(holds: () => boolean): Promise<void> {
+    for (;;) {
+      if (this.#failure !== null) throw this.#failure;
+      if (holds()) return;
+      await new Promise<void>((resolve) => {
+        this.#onProgress = resolve;
+      });
+    }
+  }
+
+  #queueOf(record: ProducedRecord): PartitionQueue {
+    const { partition, key, line } = record;
+    if (partition !== null) {
+      const queue = this.#queues[partition];
+      if (queue !== undefined) return queue;
+      const last = this.#queues.length - 1;
+      throw new ClientError(
+        "REFUSED",
+        `line ${line}: partition ${partition} does not exist; the topic has partitions 0 to ${last}`,
+      );
+    }
+    if (key !== null) return this.#queues[partitionOf(key, this.#queues.length)]!;
+    this.#stickyBytes += sizeOf(record);
+    return this.#queues[this.#sticky]!;
+  }
+
+  #pump(): void {
+    for (const queue of this.#queues) {
+      if (queue.isSending || queue.waiting.length === 0 || this.#failure !== null) continue;
+      queue.isSending = true;
+      const batch = takeBatch(queue);
+      this.#write(queue, batch).then(
+        () => this.#written(queue, batch),
+        (error) => {
+          this.#failure = error;
+          this.#onProgress();
+        },
+      );
+    }
+  }
+
+  #written(queue: PartitionQueue, batch: readonly ProducedRecord[]): void {
+    queue.isSending = false;
+    for (const record of batch) this.#waitingBytes -= sizeOf(record);
+    this.#pump();
+    this.#onProgress();
+  }
+
+  /** Writes a batch, splitting it in half if it exceeds the topic's size limit. */
+  async #write(queue: PartitionQueue, records: readonly ProducedRecord[]): Promise<void> {
+    try {
+      await this.#writeBatch(queue, records);
+      // Sequence numbers wrap to 0 after the largest int32.
+      queue.sequence = (queue.sequence + records.length) % 2 ** 31;
+    } catch (error) {
+      if (!(error instanceof ClientError)) throw error;
+      if (TOO_LARGE.has(error.kafkaCode ?? 0) && records.length > 1) {
+        const half = Math.ceil(records.length / 2);
+        await this.#write(queue, records.slice(0, half));
+        return this.#write(queue, records.slice(half));
+      }
+      const [first, last] = [records[0]!.line, records.at(-1)!.line];
+      const which = first === last ? `line ${first}` : `some of lines ${first} to ${last} were`;
+      throw new ClientError(error.code, `${which} not written: ${error.message}`, { cause: error });
+    }
+  }
+
+  /** Retries the same batch until it is acknowledged. The broker deduplicates retries. */
+  #writeBatch(queue: PartitionQueue, records: readonly ProducedRecord[]): Promise<void> {
+    const encoded = this.#encode(queue, records);
+    const body = {
+      acks: -1,
+      timeoutMs: REQUEST_TIMEOUT_MS,
+      topicData: [{ name: queue.topic, partitionData: [{ index: queue.partition, records: encoded }] }],
+    };
+    const attempt = async () => {
+      const leader = queue.leader ?? [...(await findLeaders(this.#cluster, [queue])).keys()][0]!;
+      queue.leader = null;
+      // Version 13 and later use topic ids instead of names.
+      const response = await this.#cluster.request(leader, produce, body, {
+        versionMax: 12,
+        timeoutMs: 2 * REQUEST_TIMEOUT_MS,
+      });
+      const { errorCode, errorMessage } = response.responses[0]!.partitionResponses[0]!;
+      if (errorCode === errorCodes.NONE || errorCode === errorCodes.DUPLICATE_SEQUENCE_NUMBER) {
+        queue.leader = leader;
+        return;
+      }
+      throw this.#cluster.responseError(produce, queue, errorCode, errorMessage);
+    };
+    return withRetries(attempt, { timeoutMs: DELIVERY_MS_MAX });
+  }
+
+  #encode({ sequence }: PartitionQueue, records: readonly ProducedRecord[]): Uint8Array {
+    const codec = this.#codec;
+    const compression = codec !== "none" && {
+      codec,
+      with: { compress: (_: string, plain: Uint8Array) => this.#compress(plain), decompress: unreachable },
+    };
+    return encodeBatch({ records, ...this.#producer, baseSequence: sequence, ...(compression && { compression }) });
+  }
+}
+
+interface ProducerParts {
+  readonly partitions: readonly TopicPartition[];
+  readonly producer: { readonly producerId: number; readonly producerEpoch: number };
+  readonly compress: Compress;
+  readonly codec: CompressionCodec;
+  /** The partition that the first records without a key go to. */
+  readonly first: number;
+}
+
+function takeBatch(queue: PartitionQueue): ProducedRecord[] {
+  let bytes = 0;
+  let count = 0;
+  while (count < queue.waiting.length && (count === 0 || bytes + sizeOf(queue.waiting[count]!) <= BATCH_BYTES_MAX)) {
+    bytes += sizeOf(queue.waiting[count++]!);
+  }
+  return queue.waiting.splice(0, count);
+}
+
+function sizeOf({ key, value }: ProducedRecord): number {
+  return (key?.length ?? 0) + (value?.length ?? 0) + RECORD_OVERHEAD_BYTES;
+}
+
+function unreachable(): never {
+  throw new Error("the producer never decompresses");
+}

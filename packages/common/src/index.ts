@@ -1,0 +1,28 @@
+export { DescriptorSink, nonBlocking } from "./descriptor-sink.ts";
+export {
+  type Address,
+  formatAddress,
+  isLoopback,
+  isWildcard,
+  type ListenerProtocol,
+  LOOPBACK,
+  type NamedAddress,
+  parseClusterId,
+  parseListenerProtocol,
+  parseNamedAddress,
+  parseServer,
+  parseVoter,
+  SECURITY_PROTOCOLS,
+  type SecurityProtocol,
+  type Voter,
+} from "./endpoint.ts";
+export { groupBy } from "./group-by.ts";
+export { LOG_LEVELS, type LogLevel, type LogSink } from "./log-sink.ts";
+export { nodeClock } from "./node-clock.ts";
+export { parseProperties } from "./properties/properties.ts";
+export { readPropertiesFile } from "./properties/properties-file.ts";
+export type { Setting, Settings } from "./properties/setting.ts";
+export { ServerError, type ServerErrorCode, systemErrorCode } from "./server-error.ts";
+export { escapeLine, escapeLines, shellWord } from "./terminal-text.ts";
+export { UsageError } from "./usage-error.ts";
+export { visible } from "./visible.ts";

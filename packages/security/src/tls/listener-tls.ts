@@ -1,0 +1,172 @@
+import { stat } from "node:fs/promises";
+import { createSecureContext } from "node:tls";
+import type { Logger } from "@chronik/broker";
+import { ServerError } from "@chronik/common";
+import type { ListenerSecurity } from "../listener-security.ts";
+import { replacementProblem } from "./certificates.ts";
+import { ClientHandshakes, type HandshakeRules } from "./client-handshakes.ts";
+import { parsePrincipalRules } from "./principal-rules.ts";
+import type { KeyStore, StoreSettings, StoreTools } from "./stores.ts";
+import { readTlsOptions } from "./tls-options.ts";
+
+export interface ListenerTlsOptions {
+  readonly listener: string;
+  readonly security: ListenerSecurity;
+  readonly logger: Logger;
+  readonly tools?: StoreTools;
+  /** Default: {@link POLL_INTERVAL_MS}. */
+  readonly pollIntervalMs?: number;
+}
+
+/** Interval between checks for changed store files. */
+const POLL_INTERVAL_MS = 10_000;
+
+interface Loaded {
+  readonly rules: HandshakeRules;
+  readonly keyStore: KeyStore;
+  /** The version of each file from just before it was read. */
+  readonly versions: ReadonlyMap<string, string>;
+}
+
+/**
+ * The TLS state of one listener. Reloads the certificates when their files change, and keeps the current ones if the
+ * new ones are invalid.
+ */
+export class ListenerTls {
+  readonly handshakes: ClientHandshakes;
+  readonly #options: ListenerTlsOptions;
+  readonly #pollTimer: NodeJS.Timeout;
+  #settings: StoreSettings;
+  #loaded: Loaded;
+  #isPolling = false;
+  #validate: ((rules: HandshakeRules) => string | undefined) | undefined;
+  /** Serializes reloads. */
+  #work: Promise<void> = Promise.resolve();
+
+  private constructor(options: ListenerTlsOptions, loaded: Loaded) {
+    this.#options = options;
+    this.#settings = options.security.settings;
+    this.#loaded = loaded;
+    this.handshakes = new ClientHandshakes(loaded.rules);
+    this.#pollTimer = setInterval(() => void this.#reloadChanged(), options.pollIntervalMs ?? POLL_INTERVAL_MS).unref();
+  }
+
+  /** @throws ServerError if the TLS settings or stores are invalid. */
+  static async open(options: ListenerTlsOptions): Promise<ListenerTls> {
+    try {
+      const loaded = await load(options, options.security.settings);
+      const tls = new ListenerTls(options, loaded);
+      for (const warning of loaded.keyStore.warnings) options.logger.warn(`listener ${options.listener}: ${warning}`);
+      return tls;
+    } catch (error) {
+      const message = `listener ${options.listener}: ${(error as Error).message}`;
+      throw new ServerError("INVALID_CONFIGURATION", message, { cause: error });
+    }
+  }
+
+  /** The rules currently in effect. */
+  get rules(): HandshakeRules {
+    return this.#loaded.rules;
+  }
+
+  /** Sets a check that reloaded stores have to pass. It returns the reason to reject them, or undefined. */
+  validateReloads(validate: (rules: HandshakeRules) => string | undefined): void {
+    this.#validate = validate;
+  }
+
+  /** Validates new settings without applying them. Returns the problem, or null. */
+  async check(settings: StoreSettings): Promise<string | null> {
+    try {
+      await this.#successor(settings);
+      return null;
+    } catch (error) {
+      return `listener ${this.#options.listener}: ${(error as Error).message}`;
+    }
+  }
+
+  /**
+   * Reloads the certificates, whether or not their files have changed.
+   *
+   * @param settings The new settings.
+   */
+  reload(settings: StoreSettings): Promise<void> {
+    this.#work = this.#work.then(() => this.#reload(settings));
+    return this.#work;
+  }
+
+  close(): void {
+    clearInterval(this.#pollTimer);
+    this.handshakes.close();
+  }
+
+  async #reloadChanged(): Promise<void> {
+    // On a slow disk, the previous check may still be running.
+    if (this.#isPolling) return;
+    this.#isPolling = true;
+    await this.#work;
+    const { versions } = this.#loaded;
+    const now = await versionsOf([...versions.keys()]);
+    if ([...versions].some(([file, version]) => now.get(file) !== version)) await this.reload(this.#settings);
+    this.#isPolling = false;
+  }
+
+  /**
+   * Loads and validates a replacement.
+   *
+   * @throws Error if it cannot replace the current certificates.
+   */
+  async #successor(settings: StoreSettings): Promise<Loaded> {
+    const loaded = await load(this.#options, settings);
+    const [before, after] = [this.#loaded.keyStore.chain[0]!, loaded.keyStore.chain[0]!];
+    const fault =
+      loaded.keyStore.warnings[0] ?? replacementProblem(before, after, settings) ?? this.#validate?.(loaded.rules);
+    if (fault !== undefined) throw new Error(fault);
+    // Let OpenSSL report any remaining problem.
+    createSecureContext(loaded.rules.context);
+    return loaded;
+  }
+
+  async #reload(settings: StoreSettings): Promise<void> {
+    const { listener, logger } = this.#options;
+    const before = this.#loaded;
+    // Record the versions now, so that a broken file is reported once and retried only when it changes.
+    const versions = await versionsOf([...before.versions.keys()]);
+    try {
+      const loaded = await this.#successor(settings);
+      this.handshakes.change(loaded.rules);
+      this.#loaded = loaded;
+      this.#settings = settings;
+      const [old, { fingerprint256, validTo }] = [before.keyStore.chain[0]!, loaded.keyStore.chain[0]!];
+      if (fingerprint256 === old.fingerprint256) logger.debug("certificates reloaded", { listener });
+      else logger.info("listener certificate changed", { listener, validTo });
+    } catch (error) {
+      this.#loaded = { ...before, versions };
+      logger.error(`listener ${listener} keeps its current certificates: ${(error as Error).message}`);
+    }
+  }
+}
+
+async function load({ security, tools }: ListenerTlsOptions, settings: StoreSettings): Promise<Loaded> {
+  const files = ["ssl.keystore.location", "ssl.truststore.location"].flatMap((name) => settings.get(name) || []);
+  const versions = await versionsOf(files);
+  const { context, keyStore } = await readTlsOptions(settings, tools);
+  if (keyStore === undefined) {
+    const message = "ssl.keystore.location: must be set, or ssl.keystore.key: TLS needs a certificate";
+    throw new ServerError("INVALID_CONFIGURATION", message);
+  }
+  const clientAuth = (settings.get("ssl.client.auth") || "none") as HandshakeRules["clientAuth"];
+  const principalRules = parsePrincipalRules(settings.get("ssl.principal.mapping.rules") || "DEFAULT");
+  // On SASL listeners, the principal comes from SASL.
+  const rules = { context, clientAuth, principalRules: security.protocol === "SSL" ? principalRules : null };
+  return { rules, keyStore, versions };
+}
+
+/** Returns a version for each file that changes when the file is replaced or overwritten. */
+async function versionsOf(files: readonly string[]): Promise<Map<string, string>> {
+  const versions = new Map<string, string>();
+  for (const file of files) {
+    const found = await stat(file).catch(() => undefined);
+    versions.set(file, found === undefined ? "missing" : `${found.ino} ${found.size} ${found.mtimeMs}`);
+  }
+  return versions;
+}
