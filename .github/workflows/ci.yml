@@ -1,0 +1,30 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  ci:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v4
+        with:
+          # The oldest supported major version. The release check also runs Node.js 22 and 24.
+          node-version: 20
+      - name: Allow the user namespaces in which the examples run the container image
+        run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+      # The script installs missing system packages, so it runs as root.
+      - run: sudo env "PATH=$PATH" CI=true .ci/run
