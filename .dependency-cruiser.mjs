@@ -44,7 +44,7 @@ export const brokerLayers = [
   "metrics",
 ];
 const broker = "^packages/broker/src/";
-/** Files that every layer may import. All other broker files except `index.ts` are in a layer directory. */
+/** Files that every layer may import. All other broker files except the entry points are in a layer directory. */
 const brokerBase = ["ports\\.ts$", "monitoring-ports\\.ts$", "errors\\.ts$", "deprecated\\.ts$"];
 
 function below(directory, index) {

@@ -3,5 +3,5 @@ import { libraryOptions } from "../../tsup.base.ts";
 
 export default defineConfig({
   ...libraryOptions,
-  entry: ["src/index.ts", "src/inspect/index.ts", "src/nodejs/index.ts", "src/testing/index.ts"],
+  entry: ["src/index.ts", "src/inspect/index.ts", "src/internal.ts", "src/nodejs/index.ts", "src/testing/index.ts"],
 });

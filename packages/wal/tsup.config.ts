@@ -6,6 +6,7 @@ export default defineConfig({
   entry: [
     "src/index.ts",
     "src/inspect/index.ts",
+    "src/internal.ts",
     "src/nodejs/index.ts",
     "src/raft/index.ts",
     "src/repair/index.ts",

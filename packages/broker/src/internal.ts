@@ -1,0 +1,12 @@
+/** Internals that other Chronik packages use. They have no stability guarantee and may change in any release. */
+export { connectionIncarnation } from "./cluster/quorum/incarnation.ts";
+export { runBatchJob } from "./compaction/batch-job.ts";
+export * from "./config/index.ts";
+export { FEATURE_LEVEL } from "./metadata/feature-level.ts";
+export { type GivenTopicConfig, validateTopicConfigs } from "./metadata/validate-topic-configs.ts";
+export { DurationHistogram } from "./metrics/duration-histogram.ts";
+export { counter, gauge } from "./metrics/metric.ts";
+export { BrokerStats } from "./node/broker-stats.ts";
+export { kafkaBatchFraming } from "./partition/batch-framing.ts";
+export { restoreRetained } from "./partition/retained-restore.ts";
+export { ConnectionPace } from "./session/quotas/connection-pace.ts";
