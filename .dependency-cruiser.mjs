@@ -67,7 +67,10 @@ export default {
         "ports.ts, monitoring-ports.ts and errors.ts are below all broker directories; add a new " +
         "directory to the layer order",
       severity: "error",
-      from: { path: broker, pathNot: `${nonProduction}|${broker}(index\\.ts$|(${brokerLayers.join("|")})/)` },
+      from: {
+        path: broker,
+        pathNot: `${nonProduction}|${broker}((index|internal)\\.ts$|(${brokerLayers.join("|")})/)`,
+      },
       to: { path: broker, pathNot: `${broker}(${brokerBase.join("|")})` },
     },
     boundary("packages/testkit", []),
