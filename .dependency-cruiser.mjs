@@ -94,7 +94,9 @@ export default {
     boundary("packages/common", ["broker", "wal", "kafka-protocol"]),
     boundary("packages/security", ["common", "broker", "transport-tcp"]),
     boundary("packages/client", ["common", "security", "broker", "kafka-protocol"]),
+    boundary("packages/cli", ["client", "common", "broker", "kafka-protocol"]),
     boundary("apps/server", [
+      "cli",
       "client",
       "common",
       "security",

@@ -162,6 +162,9 @@ importers:
       '@chronik/broker':
         specifier: workspace:^
         version: link:../../packages/broker
+      '@chronik/cli':
+        specifier: workspace:^
+        version: link:../../packages/cli
       '@chronik/client':
         specifier: workspace:^
         version: link:../../packages/client
@@ -281,6 +284,24 @@ importers:
       '@chronik/testkit':
         specifier: workspace:^
         version: link:../testkit
+
+  packages/cli:
+    dependencies:
+      '@chronik/broker':
+        specifier: workspace:^
+        version: link:../broker
+      '@chronik/client':
+        specifier: workspace:^
+        version: link:../client
+      '@chronik/common':
+        specifier: workspace:^
+        version: link:../common
+      '@chronik/kafka-protocol':
+        specifier: workspace:^
+        version: link:../kafka-protocol
+      commander:
+        specifier: 14.0.3
+        version: 14.0.3
 
   packages/client:
     dependencies:

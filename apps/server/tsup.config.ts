@@ -17,7 +17,7 @@ export default defineConfig({
   // The first entry loads the second for client commands. The workers run on threads.
   entry: {
     chronik: "src/chronik.ts",
-    "client-commands": "src/cli/client-commands.ts",
+    "client-commands": "../../packages/cli/src/client-commands.ts",
     index: "src/index.ts",
     "records-worker": "src/adapters/records-worker.ts",
     "recompression-worker": "src/adapters/recompression/recompression-worker.ts",

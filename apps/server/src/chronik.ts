@@ -1,4 +1,4 @@
-import { createProgram } from "./cli/program.ts";
+import { createProgram } from "./commands/program.ts";
 import { readVersion } from "./version.ts";
 
 await createProgram(readVersion()).parseAsync();

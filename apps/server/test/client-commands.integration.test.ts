@@ -5,20 +5,26 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { deleteGroupsCommand, describeGroupsCommand, resetGroup } from "../src/cli/groups/group-commands.ts";
-import { type ConsumeFlags, printRecords } from "../src/cli/records/consume.ts";
-import { Interruption } from "../src/cli/records/interruption.ts";
-import { NonBlockingOutput } from "../src/cli/records/non-blocking-output.ts";
-import { type ProduceFlags, writeLines } from "../src/cli/records/produce.ts";
 import {
   alterTopic,
   createTopicsCommand,
+  deleteGroupsCommand,
   deleteTopicsCommand,
+  describeGroupsCommand,
   describeTopicsCommand,
   listTopics,
-} from "../src/cli/topics/topic-commands.ts";
-import type { ClusterFlags } from "../src/cli/with-cluster.ts";
+  resetGroup,
+} from "@chronik/cli/client-commands";
+import type { ClusterFlags } from "@chronik/cli/testing";
+import {
+  type ConsumeFlags,
+  Interruption,
+  NonBlockingOutput,
+  type ProduceFlags,
+  printRecords,
+  writeLines,
+} from "@chronik/cli/testing";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { ChronikProcess, eventually, isAlive } from "./chronik-process.ts";
 import { RecordedOutput } from "./storage-directory.ts";
 

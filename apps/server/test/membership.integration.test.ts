@@ -1,10 +1,9 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { type Member, readMembers, withCluster } from "@chronik/cli/testing";
 import { deleteTopics, metadata } from "@chronik/kafka-protocol";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { type Member, readMembers } from "../src/cli/members/members.ts";
-import { withCluster } from "../src/cli/with-cluster.ts";
 import { AdminClient } from "./admin-client.ts";
 import { ChronikProcess, findBasePort } from "./chronik-process.ts";
 import { SteadyProducer } from "./steady-producer.ts";

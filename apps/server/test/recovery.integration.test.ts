@@ -1,10 +1,9 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { readMembers, withCluster } from "@chronik/cli/testing";
 import { electLeaders, metadata } from "@chronik/kafka-protocol";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { readMembers } from "../src/cli/members/members.ts";
-import { withCluster } from "../src/cli/with-cluster.ts";
 import { AdminClient } from "./admin-client.ts";
 import { ChronikProcess, findBasePort } from "./chronik-process.ts";
 import { SteadyProducer } from "./steady-producer.ts";

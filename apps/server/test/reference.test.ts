@@ -1,7 +1,7 @@
 // The reference pages are snapshots of the code. `npm run docs:reference` updates them.
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { createProgram } from "../src/cli/program.ts";
+import { createProgram } from "../src/commands/program.ts";
 import { metricsOfRunningNode } from "./monitoring/running-node.ts";
 import { apiPage } from "./reference/api-page.ts";
 import { cliPage } from "./reference/cli-page.ts";

@@ -3,12 +3,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { kafkaBatchFraming } from "@chronik/broker";
 import { type MetadataCommand, storeMetadata } from "@chronik/broker/testing";
+import type { Output } from "@chronik/cli";
 import { nodeClock } from "@chronik/common";
 import { encodeBatch } from "@chronik/kafka-protocol";
 import { Journal, type JournalAppend, type PartitionLog, Wal } from "@chronik/wal";
 import { nodeDisk } from "../src/adapters/node-disk.ts";
 import { nodeTimers } from "../src/adapters/node-timers.ts";
-import type { Output } from "../src/cli/storage/output.ts";
 import { writeMetaProperties } from "../src/data-dir/meta-properties.ts";
 
 export const TOPIC_ID = "0123456789abcdef0123456789abcdef";

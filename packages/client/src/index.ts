@@ -4,6 +4,14 @@ export { type ClientSettings, PLAINTEXT, type TlsSettings } from "./client-setti
 export { Cluster, type Destination, isRetriableError, RETRY_TIMEOUT_MS, withRetries } from "./cluster.ts";
 export { type CommandConfig, readCommandConfig } from "./command-config/read-command-config.ts";
 export type { RequestOptions } from "./connection.ts";
+export {
+  describeGroup,
+  findGroup,
+  type GroupDescription,
+  type GroupMemberDescription,
+  type GroupState,
+  unknownGroup,
+} from "./group-description.ts";
 export { GroupMember } from "./group-member.ts";
 export { type CommittedOffset, commitOffsets, committedOn, readCommitted } from "./group-offsets.ts";
 export { findGroups, groupsOn } from "./groups.ts";

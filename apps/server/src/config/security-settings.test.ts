@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { checkNoListenerIsWeakened } from "../cluster/node-command.ts";
+import { checkNoListenerIsWeakened } from "../commands/supervisor/node-command.ts";
 import { startNode } from "../embedded/start.ts";
 import { type ConfigSources, readConfig } from "./load.ts";
 

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Command } from "commander";
-import { createProgram } from "../../src/cli/program.ts";
+import { createProgram } from "../../src/commands/program.ts";
 import { commandsOf, inlineCode, type Page } from "./markdown.ts";
 
 /** Where the commands of package.json read their flags. */

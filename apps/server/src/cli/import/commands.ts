@@ -1,6 +1,5 @@
+import { collecting, parseNumber, run, withUsageExit } from "@chronik/cli";
 import type { Command } from "commander";
-import { collecting } from "../options.ts";
-import { parseNumber, run, withUsageExit } from "../run-command.ts";
 import { type ImportFlags, importKafka } from "./import-kafka.ts";
 
 /** Adds `chronik import`. */

@@ -16,7 +16,7 @@ import {
   transactionLogKey,
   transactionLogValue,
 } from "@chronik/kafka-protocol";
-import { isSegmentName } from "../storage/segment-names.ts";
+import { isSegmentName } from "../../commands/storage/segment-names.ts";
 import type { KafkaReplica } from "./kafka-log-dir.ts";
 import { SegmentReader } from "./segment-reader.ts";
 

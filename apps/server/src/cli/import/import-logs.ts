@@ -9,7 +9,7 @@ import {
   SegmentSurvey,
 } from "@chronik/wal";
 import { nodeDisk } from "../../adapters/node-disk.ts";
-import { segmentName } from "../storage/segment-names.ts";
+import { segmentName } from "../../commands/storage/segment-names.ts";
 import type { CoordinatorFindings } from "./coordinator-logs.ts";
 import type { FilePlacer } from "./file-placer.ts";
 import type { KafkaSource } from "./kafka-source.ts";

@@ -3,8 +3,8 @@ import { basename, join } from "node:path";
 import { parseProperties, UsageError } from "@chronik/common";
 import { uuidFromBase64 } from "@chronik/kafka-protocol";
 import type { EpochStart } from "@chronik/wal";
+import { existingDirectory } from "../../commands/storage/directories.ts";
 import { META_FILE } from "../../data-dir/meta-properties.ts";
-import { existingDirectory } from "../storage/directories.ts";
 
 /** One of a Kafka broker's `log.dirs`. It is only ever read. */
 export interface KafkaLogDir {

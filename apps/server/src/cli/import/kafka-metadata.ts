@@ -1,7 +1,7 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { decodeRecords, isControlBatch, ProtocolError } from "@chronik/kafka-protocol";
-import { isSegmentName } from "../storage/segment-names.ts";
+import { isSegmentName } from "../../commands/storage/segment-names.ts";
 import { ImportRejectedError } from "./import-rejected-error.ts";
 import type { LogEnd } from "./log-end.ts";
 import { decodeMetadataRecord, type MetadataRecord } from "./metadata-records.ts";

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { kafkaBatchFraming } from "@chronik/broker";
 import { type SegmentState, SegmentSurvey } from "@chronik/wal";
 import { nodeDisk } from "../../adapters/node-disk.ts";
-import { segmentName } from "../storage/segment-names.ts";
+import { segmentName } from "../../commands/storage/segment-names.ts";
 import type { FilePlacer } from "./file-placer.ts";
 
 /** A Kafka segment file. */

@@ -1,5 +1,5 @@
+import { note } from "@chronik/cli";
 import { nodeClock } from "@chronik/common";
-import { note } from "../note.ts";
 import { sizeText } from "./report.ts";
 
 const EVERY_MS = 10_000;

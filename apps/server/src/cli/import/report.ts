@@ -1,6 +1,6 @@
-import { shellWord } from "@chronik/common";
 /** Prints the plan of an import and its result. */
-import type { Output } from "../storage/output.ts";
+import type { Output } from "@chronik/cli";
+import { shellWord } from "@chronik/common";
 import { type AdoptedCluster, counted, listed } from "./adopt-metadata.ts";
 import type { CoordinatorFindings } from "./coordinator-logs.ts";
 import { DESCRIBE_COMMAND } from "./described-configs.ts";

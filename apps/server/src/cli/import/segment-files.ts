@@ -1,6 +1,6 @@
 import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { isSegmentName } from "../storage/segment-names.ts";
+import { isSegmentName } from "../../commands/storage/segment-names.ts";
 import { ImportRejectedError } from "./import-rejected-error.ts";
 import type { KafkaReplica } from "./kafka-log-dir.ts";
 

@@ -1,9 +1,15 @@
 import type { Cluster } from "@chronik/client";
-import { findGroups, keyOf, LATEST, type TopicPartition } from "@chronik/client";
+import {
+  findGroup,
+  findGroups,
+  type GroupMemberDescription,
+  keyOf,
+  LATEST,
+  type TopicPartition,
+} from "@chronik/client";
 import { groupBy } from "@chronik/common";
 import type { GroupDetails, GroupList } from "@chronik/console/api";
 import { errorCodes } from "@chronik/kafka-protocol";
-import { findGroup, type GroupMemberDescription } from "../../cli/groups/group-description.ts";
 import { type ApiRequest, pageIn, paginate, RequestError } from "./api-request.ts";
 import { type FoundOffset, lookUpOffsets } from "./offsets.ts";
 

@@ -1,0 +1,49 @@
+import { resolve } from "node:path";
+import { DescriptorSink, nonBlocking, ServerError } from "@chronik/common";
+import { EXIT_FLUSH_MS_MAX, exitWithError } from "./exit.ts";
+import type { CommonFlags } from "./flags.ts";
+import { type ClusterLayout, findClusterId, nodeOverrides } from "./supervisor/layout.ts";
+import { checkNode, checkNoListenerIsWeakened, startCommand } from "./supervisor/node-command.ts";
+import { runUntilSignal, STOP_MS_MAX } from "./supervisor/run-until-signal.ts";
+import { Supervisor } from "./supervisor/supervisor.ts";
+
+export interface ClusterFlags extends CommonFlags {
+  readonly basePort: number;
+}
+
+/** `chronik cluster`: runs three nodes until a stop signal arrives, then exits the process. */
+export async function cluster(flags: ClusterFlags): Promise<void> {
+  const { basePort } = flags;
+  const layout = { nodeIds: [1, 2, 3], basePort, dataDir: resolve(flags.data ?? ".chronik") };
+  const output = new DescriptorSink({ fd: nonBlocking(process.stdout) });
+  const print = (line: string) => output.write(`${line}\n`);
+  const overrides = await prepare(layout, flags);
+  const supervisor = new Supervisor({
+    commands: new Map([...overrides].map(([nodeId, own]) => [nodeId, startCommand(own, flags)])),
+    readyLine: (bootstrapServers) => `bootstrap servers: ${bootstrapServers.join(",")}`,
+    print,
+    stopMsMax: STOP_MS_MAX,
+  });
+  const clean = await runUntilSignal(supervisor, print);
+  output.flush(EXIT_FLUSH_MS_MAX);
+  process.exit(clean ? 0 : 1);
+}
+
+/**
+ * Returns each node's `name=value` overrides. Exits the process if the configuration is invalid or a port is in use.
+ */
+async function prepare(layout: ClusterLayout, flags: ClusterFlags): Promise<ReadonlyMap<number, readonly string[]>> {
+  try {
+    checkNoListenerIsWeakened(flags.config, process.env);
+    const clusterId = findClusterId(layout);
+    // The user's overrides come last so that they take precedence.
+    const overrides = new Map(
+      layout.nodeIds.map((nodeId) => [nodeId, [...nodeOverrides(layout, nodeId, clusterId), ...flags.override]]),
+    );
+    for (const [nodeId, own] of overrides) await checkNode(nodeId, own, { ...flags, setting: "--base-port" });
+    return overrides;
+  } catch (error) {
+    if (!(error instanceof ServerError)) throw error;
+    return exitWithError(error.message);
+  }
+}

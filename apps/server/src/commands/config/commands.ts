@@ -1,0 +1,57 @@
+import { run, withUsageExit } from "@chronik/cli";
+import type { Command, Option } from "commander";
+import type { StartFlags } from "../flags.ts";
+import { type CheckFlags, checkConfig } from "./check.ts";
+import { type ListFlags, listConfig } from "./list.ts";
+
+/** Adds `chronik config`, which inspects a node's configuration without starting it. */
+export function addConfigCommands(program: Command): void {
+  const config = withUsageExit(program.command("config"))
+    .description("Check or list a node's configuration without starting it")
+    .addHelpText("after", HELP);
+  command(program, config, "check")
+    .description("Validate a configuration (exit code 0 if chronik start would accept it, 1 if not)")
+    .argument("[file]", "Path of a server.properties file (same as --config)")
+    .option("--json", "Print one JSON object")
+    .action((file: string | undefined, flags: CheckFlags) =>
+      run((output) => checkConfig(file === undefined ? flags : { config: file, ...flags }, output)),
+    );
+  command(program, config, "list")
+    .description("List every setting with its value, default and source")
+    .argument("[file]", "Path of a server.properties file (same as --config)")
+    .argument("[name...]", "Show only settings whose names contain this text")
+    .option("--changed", "Show only settings that differ from their defaults")
+    .option("--json", "Print one JSON object per line")
+    .action((file: string | undefined, names: readonly string[], flags: ListFlags) =>
+      run((output) => listConfig(file === undefined ? [] : [file, ...names], flags, output)),
+    );
+}
+
+/**
+ * Flags of `start` that do not affect the configuration. They are accepted but hidden, so that a start command line can
+ * be reused.
+ */
+const WITHOUT_MEANING: ReadonlySet<keyof StartFlags> = new Set(["logFormat", "logLevel", "print", "supervised"]);
+
+function command(program: Command, parent: Command, name: string): Command {
+  const made = withUsageExit(parent.command(name));
+  const start = program.commands.find((each) => each.name() === "start")!;
+  for (const option of start.options) made.addOption(isIrrelevant(option) ? hidden(option) : option);
+  return made;
+}
+
+function isIrrelevant(option: Option): boolean {
+  return WITHOUT_MEANING.has(option.attributeName() as keyof StartFlags);
+}
+
+function hidden(option: Option): Option {
+  return Object.create(option, { hidden: { value: true } }) as Option;
+}
+
+const HELP = `
+Examples:
+  chronik config check server.properties              Check the file together with KAFKA_* variables
+  chronik config list --changed server.properties     Show settings that differ from the defaults
+  chronik config list retention                       Show settings with "retention" in their names
+
+Both commands accept the flags of chronik start. Replace "start" with "config check" to validate a command line.`;

@@ -1,0 +1,99 @@
+import type { Logger } from "@chronik/broker";
+import { nodeClock, ServerError } from "@chronik/common";
+import { ListenerTls } from "@chronik/security";
+import { openFilesLimit } from "../../adapters/file-limit.ts";
+import { makeNodeDisk } from "../../adapters/node-disk.ts";
+import { ADMIN_LISTENER } from "../../config/access.ts";
+import { readConfig } from "../../config/load.ts";
+import type { NodeConfig } from "../../config/node-config.ts";
+import { openToOthers } from "../../config/open-to-others.ts";
+import { shareOpenFiles } from "../../node/open-files.ts";
+import { logStartupWarnings } from "../../node/startup-warnings.ts";
+import { hasStoredPeers } from "../../node/stored-peers.ts";
+import { type ListenerGuard, openListenerGuard } from "../../security/listener-guard.ts";
+import { openPeerCertificates } from "../../security/peers/peer-certificates.ts";
+import { configSourcesOf, type StartFlags } from "../flags.ts";
+import { topicsAtStart } from "../start/topics-at-start.ts";
+
+export interface Validation {
+  /** Undefined if the configuration cannot be parsed. */
+  readonly config: NodeConfig | undefined;
+  /** One sentence each. Any problem prevents startup. */
+  readonly problems: readonly string[];
+  readonly warnings: readonly string[];
+}
+
+/**
+ * Validates the configuration as `chronik start` does, including certificates, without opening ports or contacting
+ * servers.
+ */
+export async function validateConfig(flags: StartFlags): Promise<Validation> {
+  const { config, problems, warnings } = readConfig(configSourcesOf(flags));
+  const security = config === undefined ? NOTHING : await validateSecurity(config);
+  return {
+    config,
+    problems: [...problemsOfTopics(flags), ...problems, ...security.problems],
+    warnings: [...warnings, ...security.warnings, ...(config === undefined ? [] : startupWarnings(config))],
+  };
+}
+
+type Findings = Pick<Validation, "problems" | "warnings">;
+const NOTHING: Findings = { problems: [], warnings: [] };
+
+function problemsOfTopics({ topic = [] }: StartFlags): readonly string[] {
+  try {
+    topicsAtStart(topic, process.env);
+    return [];
+  } catch (error) {
+    return messagesOf(error);
+  }
+}
+
+function startupWarnings(given: NodeConfig): readonly string[] {
+  const hasPeers = given.raftIsPrivate && hasStoredPeers(makeNodeDisk(rejectWrites), given.dataDir, given.nodeId);
+  const config = hasPeers ? openToOthers(given) : given;
+  const files = shareOpenFiles(openFilesLimit(), config.connectionsMax);
+  const warnings: string[] = [];
+  const warn = (message: string) => void warnings.push(message);
+  logStartupWarnings({ config, peerPort: config.raftListener.port, files }, { warn });
+  return warnings;
+}
+
+/** Loads and then releases the security resources of each listener. */
+async function validateSecurity(config: NodeConfig): Promise<Findings> {
+  const problems: string[] = [];
+  const warnings: string[] = [];
+  const warn = (message: string) => void warnings.push(message);
+  const logger: Logger = { debug() {}, info() {}, warn, error: warn };
+  const attempt = async (open: () => Promise<{ close(): void } | undefined>) => {
+    try {
+      (await open())?.close();
+    } catch (error) {
+      problems.push(...messagesOf(error));
+    }
+  };
+  const tools = { clock: nodeClock, logger, fetchesKeys: false };
+  const gates: ListenerGuard[] = [];
+  for (const listener of config.clientListeners) {
+    await attempt(async () => {
+      const gate = await openListenerGuard(listener, tools);
+      gates.push(gate);
+      return gate.tls;
+    });
+  }
+  if (config.raftSecurity.protocol === "SSL") await attempt(() => openPeerCertificates(config, gates, logger));
+  const { adminSecurity: security } = config.access;
+  if (config.adminListener !== null && security !== null) {
+    await attempt(() => ListenerTls.open({ listener: ADMIN_LISTENER, security, logger }));
+  }
+  return { problems, warnings };
+}
+
+function rejectWrites(): never {
+  throw new Error("config check must not write to the data directory");
+}
+
+function messagesOf(error: unknown): readonly string[] {
+  if (!(error instanceof ServerError)) throw error;
+  return error.message.split("\n");
+}

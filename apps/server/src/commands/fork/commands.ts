@@ -1,0 +1,24 @@
+import { run, withUsageExit } from "@chronik/cli";
+import { parseClusterId } from "@chronik/common";
+import { type Command, InvalidArgumentError } from "commander";
+import { type ForkFlags, forkCluster } from "./fork.ts";
+
+const HELP = `
+Run this on every copied data directory before its first start, with the same new cluster id:
+  chronik fork /restore/chronik --cluster-id orders-drill`;
+
+/** Adds `chronik fork`. */
+export function addForkCommand(program: Command): void {
+  withUsageExit(program.command("fork"))
+    .description("Give copied data directories a new cluster id, so that the copy cannot join the original cluster")
+    .argument("<directory...>", "Copies of data directories, not in use by any node")
+    .requiredOption("--cluster-id <id>", "Cluster id of the copy; must differ from the original", parseId)
+    .addHelpText("after", HELP)
+    .action((directories: string[], flags: ForkFlags) => run((output) => forkCluster(directories, flags, output)));
+}
+
+function parseId(text: string): string {
+  const parsed = parseClusterId(text);
+  if (parsed.ok) return parsed.value;
+  throw new InvalidArgumentError(`It ${parsed.problem}.`);
+}

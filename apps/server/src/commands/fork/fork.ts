@@ -1,0 +1,108 @@
+/**
+ * `chronik fork`: turns copies of data directories into a separate cluster by changing their cluster id. Nodes compare
+ * that id in every handshake, so the copy and the original reject each other whatever addresses they have.
+ *
+ * The id is stored only in `meta.properties`, which is replaced atomically. After an interruption each directory is
+ * either unchanged or complete, and running the command again finishes the rest.
+ */
+import { existsSync, readdirSync, realpathSync } from "node:fs";
+import { join } from "node:path";
+import type { Output } from "@chronik/cli";
+import { ServerError, UsageError } from "@chronik/common";
+import { DirectoryLock } from "../../data-dir/directory-lock.ts";
+import {
+  META_FILE,
+  type MetaProperties,
+  readMetaProperties,
+  writeMetaProperties,
+} from "../../data-dir/meta-properties.ts";
+import { existingDirectory } from "../storage/directories.ts";
+
+export interface ForkFlags {
+  readonly clusterId: string;
+}
+
+/** The directories cannot be forked as requested. Nothing was changed. */
+export class ForkRejectedError extends Error {
+  override readonly name = "ForkRejectedError";
+  readonly code = "FORK_REJECTED";
+}
+
+interface LockedDirectory {
+  readonly path: string;
+  readonly meta: MetaProperties;
+  readonly lock: DirectoryLock;
+}
+
+/**
+ * Locks and validates all directories, then gives each the new cluster id. Returns the exit code.
+ *
+ * @throws UsageError, ForkRejectedError, or the file system's error.
+ */
+export async function forkCluster(paths: readonly string[], { clusterId }: ForkFlags, output: Output): Promise<number> {
+  const dataDirs = new Set(paths.flatMap((path) => withNestedNodes(realpathSync(existingDirectory(path)))));
+  // Before locking, which creates files in the directory.
+  for (const path of dataDirs) requireMeta(path);
+  const locks = new Map<string, DirectoryLock>();
+  try {
+    for (const path of dataDirs) locks.set(path, await lockDirectory(path));
+    const directories = Array.from(locks, ([path, lock]) => ({ path, lock, meta: requireMeta(path) }));
+    validate(directories, clusterId);
+    for (const directory of directories) output.line(forkDirectory(directory, clusterId));
+  } finally {
+    for (const lock of locks.values()) await lock.release();
+  }
+  output.line(
+    `Start the copy with cluster.id=${clusterId} and its own addresses in listeners, advertised.listeners, ` +
+      "controller.quorum.voters and controller.quorum.bootstrap.servers.",
+  );
+  return 0;
+}
+
+/** With `chronik.nodes`, the data directories of a machine's other nodes are inside that of its first node. */
+function withNestedNodes(path: string): string[] {
+  const parent = join(path, "nodes");
+  const nested = existsSync(parent) ? readdirSync(parent).map((name) => join(parent, name)) : [];
+  return [path, ...nested.filter((directory) => existsSync(join(directory, META_FILE)))];
+}
+
+function requireMeta(path: string): MetaProperties {
+  const meta = readMetaProperties(path);
+  if (meta === null) throw new UsageError(`${path} is not a data directory: ${META_FILE} is missing`);
+  return meta;
+}
+
+async function lockDirectory(path: string): Promise<DirectoryLock> {
+  try {
+    return await DirectoryLock.acquire(path);
+  } catch (cause) {
+    if (!(cause instanceof ServerError && cause.code === "FOLDER_IN_USE")) throw cause;
+    throw new ForkRejectedError(`${path} is in use by a running node; run chronik fork on a copy of it`, { cause });
+  }
+}
+
+function validate(directories: readonly LockedDirectory[], clusterId: string): void {
+  const originals = new Set<string>();
+  for (const { path, meta } of directories) {
+    const original = meta.clusterId === clusterId ? (meta.forkedFrom ?? clusterId) : meta.clusterId;
+    if (original === clusterId || meta.forkedFrom === clusterId) {
+      throw new ForkRejectedError(
+        `${clusterId} is the id of the cluster that ${path} was copied from; choose a different --cluster-id`,
+      );
+    }
+    originals.add(original);
+  }
+  if (originals.size > 1) {
+    throw new ForkRejectedError(
+      `the directories belong to different clusters (${[...originals].join(", ")}); fork one cluster at a time`,
+    );
+  }
+}
+
+/** Returns the line to print for the directory. */
+function forkDirectory({ path, meta, lock }: LockedDirectory, clusterId: string): string {
+  if (meta.clusterId === clusterId) return `${path}: node ${meta.nodeId} already belongs to cluster ${clusterId}`;
+  lock.requireHeld();
+  writeMetaProperties(path, { ...meta, clusterId, forkedFrom: meta.clusterId });
+  return `${path}: node ${meta.nodeId} now belongs to cluster ${clusterId} (was ${meta.clusterId})`;
+}

@@ -1,0 +1,96 @@
+import { addClientCommands, collecting, usageOutput } from "@chronik/cli";
+import { Command } from "commander";
+import { addImportCommand } from "../cli/import/commands.ts";
+import { cluster } from "./cluster.ts";
+import { addConfigCommands } from "./config/commands.ts";
+import { addCommonFlags, parseBasePort } from "./flags.ts";
+import { addForkCommand } from "./fork/commands.ts";
+import { addRecoverCommand } from "./recover/commands.ts";
+import { start } from "./start/start.ts";
+import { addStorageCommands } from "./storage/commands.ts";
+
+/** The `chronik` command. */
+export function createProgram(version: string): Command {
+  const program = new Command("chronik")
+    .description("A Kafka-compatible broker with built-in replication.")
+    .version(version, "-V, --version", "Print the version")
+    .helpOption("-h, --help", "Show help")
+    .helpCommand("help [command]", "Show help for a command")
+    .configureOutput(usageOutput)
+    .showSuggestionAfterError()
+    .showHelpAfterError("(add --help for usage)")
+    .addHelpText("after", EXAMPLES);
+  addCommonFlags(program.command("start"), "Store data in this directory (log.dirs; default: .chronik/node-<id>)")
+    .description("Run a node in the foreground (by default, a single-node cluster on localhost:9092)")
+    .argument("[file]", "Path of a server.properties file (same as --config)")
+    .option("--node-id <id>", "Set the node id (node.id)")
+    .option("--port <port>", "Listen for Kafka clients on this localhost port (sets listeners)")
+    .option("--raft-port <port>", "Listen for other nodes on this controller port (sets listeners)")
+    .option(
+      "--admin-port <port>",
+      "Serve the admin HTTP API on this port of 127.0.0.1; 0 disables it (chronik.admin.port)",
+    )
+    .option("--nodes <n>", "Run this many nodes on this host, to use more CPU cores (chronik.nodes)")
+    .option("--voters <id@host:port,…>", "Bootstrap a cluster with these initial voters (controller.quorum.voters)")
+    .option(
+      "--join <host:port,…>",
+      "Join a running cluster through these Raft addresses (controller.quorum.bootstrap.servers)",
+    )
+    .option("--cluster-id <id>", "Set the cluster id (cluster.id)")
+    .option(
+      "--topic <name:partitions:replicas>",
+      "Create a topic if it does not exist, with optional settings, e.g. orders:12,retention.ms=60000 (repeatable)",
+      collecting(String),
+      [],
+    )
+    .addOption(
+      program
+        .createOption(
+          "--ephemeral",
+          "Use a temporary data directory that is deleted on exit, and stop when the parent process exits",
+        )
+        .conflicts("data"),
+    )
+    .addOption(
+      program
+        .createOption(
+          "--print <format>",
+          "Print one JSON line with the ports when the node is ready, and log to standard error",
+        )
+        .choices(["json"]),
+    )
+    .addOption(program.createOption("--supervised", "Stop when the parent process exits").hideHelp())
+    .addOption(program.createOption("--machine <id>", "Id of the first of several nodes on this host").hideHelp())
+    .action((file: string | undefined, flags) => start({ ...flags, config: flags.config ?? file }));
+  addCommonFlags(program.command("cluster"), "Store the data of all three nodes in this directory (default: .chronik)")
+    .description("Run a three-node cluster on 127.0.0.1 in the foreground, one process per node")
+    .option(
+      "--base-port <port>",
+      "Use this and the next two ports for Kafka; Raft ports are 100 higher, admin ports 200 higher",
+      parseBasePort,
+      9092,
+    )
+    .action(cluster);
+  addConfigCommands(program);
+  addRecoverCommand(addClientCommands(program).member);
+  addStorageCommands(program);
+  addImportCommand(program);
+  addForkCommand(program);
+  return program;
+}
+
+const EXAMPLES = `
+Examples:
+  chronik start                                Run one node on localhost:9092, with data in .chronik/node-1
+  chronik start server.properties              Run a node from a Kafka configuration file
+  chronik start --override num.partitions=3    Override one setting
+  chronik start --topic orders:12              Create a topic with 12 partitions at startup
+  chronik start --nodes 4                      Run four nodes on a host with many cores
+  chronik cluster                              Run three nodes on 127.0.0.1:9092, :9093 and :9094
+  chronik produce orders orders.txt            Write each line of a file to a topic
+  chronik consume orders --last                Print the last ten records
+  chronik status                               Show cluster health
+  chronik member list                          List the nodes of a running cluster
+  chronik log verify .chronik/node-1           Check a data directory for corruption
+
+KAFKA_* variables work as in Kafka's container image: KAFKA_NUM_PARTITIONS=3 sets num.partitions.`;

@@ -1,0 +1,17 @@
+import { run, withUsageExit } from "@chronik/cli";
+import type { Command } from "commander";
+import { type RecoverFlags, recoverMember } from "./recover.ts";
+
+/** Adds `chronik member recover`, which works on the data directory of a stopped node. */
+export function addRecoverCommand(member: Command): void {
+  withUsageExit(member.command("recover"))
+    .description(
+      "Rebuild the quorum from one stopped node after losing a majority of voters (dry run unless --yes is given)",
+    )
+    .argument("<directory>", "Data directory of the surviving node")
+    .option("--yes", "Perform the recovery")
+    .option("--json", "Print this node's log summary for --compare, and change nothing")
+    .option("--compare <file...>", "Compare with the --json output of other survivors to find the most complete one")
+    .option("--accept-loss", "Recover from this node even if another survivor has more data")
+    .action((directory: string, flags: RecoverFlags) => run((output) => recoverMember(directory, flags, output)));
+}

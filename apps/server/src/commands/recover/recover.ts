@@ -1,0 +1,181 @@
+import { planRecovery, type RecoveryPlan, recoverQuorum } from "@chronik/broker";
+import type { Output } from "@chronik/cli";
+import { ServerError, UsageError } from "@chronik/common";
+import { nodeDisk } from "../../adapters/node-disk.ts";
+import { nodeRandom } from "../../adapters/node-random.ts";
+import { nodeTimers } from "../../adapters/node-timers.ts";
+import { DirectoryLock } from "../../data-dir/directory-lock.ts";
+import { META_FILE, type MetaProperties, readMetaProperties } from "../../data-dir/meta-properties.ts";
+import { existingDirectory } from "../storage/directories.ts";
+import { rankAmong, readSurvivor, type SurvivorRecord } from "./survivor-record.ts";
+
+export interface RecoverFlags {
+  readonly json?: true;
+  /** Files with the `--json` output of other survivors. */
+  readonly compare?: readonly string[];
+  readonly yes?: true;
+  /** Recover from this node even if another survivor has more data. */
+  readonly acceptLoss?: true;
+}
+
+/** The quorum cannot be recovered from this directory. The message explains what to do instead. */
+export class RecoveryRejectedError extends Error {
+  override readonly name = "RecoveryRejectedError";
+  readonly code = "RECOVERY_REFUSED";
+}
+
+/** Maximum number of partitions listed per category. */
+const NAMED_MAX = 20;
+
+/**
+ * `chronik member recover`: makes a stopped node the only voter after a majority of the voters is permanently lost.
+ * Without `--yes`, only prints what would be lost. Returns the exit code.
+ *
+ * @throws UsageError, RecoveryRejectedError, or the file system's error.
+ */
+export async function recoverMember(argument: string, flags: RecoverFlags, output: Output): Promise<number> {
+  const directory = existingDirectory(argument);
+  const meta = readMetaProperties(directory);
+  if (meta === null) throw new UsageError(`${directory} is not a data directory: ${META_FILE} is missing`);
+  const lock = await lockDirectory(directory);
+  try {
+    const plan = planOf(directory, meta);
+    const own = { clusterId: meta.clusterId, birth: plan.birth, survivor: plan.survivor };
+    if (flags.json) {
+      output.json({ ...own, clusterInstanceId: own.birth });
+      return 0;
+    }
+    printPlan(plan, meta, output);
+    const objection = await compare(own, plan, flags, output);
+    if (objection !== null && !(flags.yes && flags.acceptLoss)) throw new RecoveryRejectedError(objection);
+    if (!flags.yes) {
+      output.line("Dry run: nothing was changed. Add --yes to recover.");
+      return 0;
+    }
+    await execute(directory, meta.nodeId);
+    output.line(
+      `Node ${meta.nodeId} is now the only voter. Start it, then start the other nodes with empty data ` +
+        "directories: they join and become voters automatically.",
+    );
+    return 0;
+  } finally {
+    await lock.release();
+  }
+}
+
+async function lockDirectory(directory: string): Promise<DirectoryLock> {
+  try {
+    return await DirectoryLock.acquire(directory);
+  } catch (cause) {
+    if (!(cause instanceof ServerError)) throw cause;
+    throw new RecoveryRejectedError(
+      `${directory} is in use by a running node; if the cluster cannot recover on its own, stop the node first`,
+      { cause },
+    );
+  }
+}
+
+function planOf(directory: string, { nodeId }: MetaProperties): RecoveryPlan {
+  const plan = planRecovery({ disk: nodeDisk, dataFolder: directory, nodeId });
+  if (!("refusal" in plan)) return plan;
+  const reasons = {
+    soleVoter: `node ${nodeId} is already the only voter of its cluster; start it normally`,
+    notMember: `${directory} does not list node ${nodeId} as a cluster member. Recover from another node`,
+    witness: `node ${nodeId} stores no metadata. Recover from another node`,
+  } as const;
+  throw new RecoveryRejectedError(reasons[plan.refusal]);
+}
+
+function printPlan(
+  { survivor, report, ...plan }: RecoveryPlan,
+  { nodeId, clusterId }: MetaProperties,
+  output: Output,
+): void {
+  const { voters } = report.previousConfiguration;
+  const { excludedVoters, assumedCommitted } = report;
+  const dead = `${excludedVoters.length === 1 ? "Node" : "Nodes"} ${excludedVoters.join(", ")}`;
+  output.line(`Node ${nodeId} would become the only voter of cluster ${clusterId}, using the data in this directory.`);
+  output.line(
+    `Do this only if a majority of the voters (${voters.join(", ")}) is permanently lost. Otherwise, restart them.`,
+  );
+  output.line("");
+  output.line(
+    `  Metadata: ${plan.topicCount} topics; ${survivor.lastIndex} entries, of which ${survivor.commit} ` +
+      "are known to be committed.",
+  );
+  if (assumedCommitted !== undefined) {
+    output.line(
+      `  Entries after ${assumedCommitted.from - 1} may never have been committed, but would be treated as committed.`,
+    );
+  }
+  output.line("  LOST: committed metadata that did not reach this node, such as recently created topics.");
+  output.line(`  Partitions with all acknowledged records, according to this node's metadata: ${plan.complete.length}`);
+  printPartitions("Partitions that would be offline because this node may lack records", plan.behind, output);
+  printPartitions("Partitions that would be offline because this node has no replica", plan.elsewhere, output);
+  if (plan.behind.length + plan.elsewhere.length > 0) {
+    output.line("  Once all nodes are up, bring each offline partition back with its remaining data:");
+    output.line(
+      "    kafka-leader-election --election-type unclean --topic <topic> --partition <n> " +
+        "--bootstrap-server <host:port>",
+    );
+  }
+  output.line(`  ${dead} must never be started with the old data directory again, only with an empty one.`);
+  output.line("");
+}
+
+function printPartitions(which: string, partitions: readonly string[], output: Output): void {
+  if (partitions.length === 0) return;
+  const more = partitions.length > NAMED_MAX ? ", …" : "";
+  output.line(`  ${which}: ${partitions.length} (${partitions.slice(0, NAMED_MAX).join(", ")}${more})`);
+}
+
+/** Returns the reason not to recover from this node, or null if there is none. */
+async function compare(
+  own: SurvivorRecord,
+  { report }: RecoveryPlan,
+  flags: RecoverFlags,
+  output: Output,
+): Promise<string | null> {
+  const { voters } = report.previousConfiguration;
+  if (flags.compare === undefined) {
+    if (voters.length > 2) {
+      output.line(
+        "If another node still has its data directory, compare first: run this command there with --json > " +
+          "<file>, then here with --compare <file>.",
+      );
+    }
+    return null;
+  }
+  const records = [own, ...(await Promise.all(flags.compare.map(readSurvivor)))];
+  const ranked = rankAmong(records);
+  output.line("Survivors, best recovery source first:");
+  for (const { survivor, complete } of ranked) {
+    const warning = complete ? "" : "; LACKS entries that another survivor knows to be committed";
+    output.line(
+      `  node ${survivor.id}: ${survivor.lastIndex} entries, last term ${survivor.terms.at(-1)!.term}${warning}`,
+    );
+  }
+  const left = voters.filter((voter) => ranked.some(({ survivor }) => survivor.id === voter));
+  if (2 * left.length > voters.length) {
+    return (
+      `nodes ${left.join(", ")} are a majority of the voters ${voters.join(", ")}: start them with their ` +
+      "existing data directories, and nothing is lost"
+    );
+  }
+  const best = ranked[0]!.survivor.id;
+  if (best === own.survivor.id) return null;
+  return `node ${best} has more data than this node: recover from there, or discard that data with --yes --accept-loss`;
+}
+
+function execute(directory: string, nodeId: number): Promise<void> {
+  const { defer } = nodeTimers;
+  const context = {
+    disk: nodeDisk,
+    dataFolder: directory,
+    nodeId,
+    incarnation: nodeRandom.uuid(),
+    defer,
+    timers: nodeTimers,
+  };
+  return new Promise((resolve, reject) => recoverQuorum(context, (error) => (error ? reject(error) : resolve())));
+}

@@ -1,0 +1,198 @@
+/**
+ * `chronik start`: the process around a node. Loads the configuration, sets up logging and signal handling, starts the
+ * node, creates the startup topics and reports readiness. Every exit path flushes the log first.
+ */
+import { BrokerNode, type BrokerNodeInit, type Logger } from "@chronik/broker";
+import { DescriptorSink, nodeClock, nonBlocking, ServerError, type ServerErrorCode } from "@chronik/common";
+import { createLogger } from "../../adapters/logging.ts";
+import { type LoadedConfig, loadConfig } from "../../config/load.ts";
+import type { NodeConfig } from "../../config/node-config.ts";
+import { controlled } from "../../embedded/controls/http/controlled.ts";
+import type { Broker } from "../../node/broker.ts";
+import { ChronikNode } from "../../node/chronik-node.ts";
+import { reduceGcFrequency } from "../../node/gc-tuning.ts";
+import type { ReadyMessage } from "../../node/ready-message.ts";
+import { type EndOtlp, startOtlp } from "../../telemetry/otlp/start-otlp.ts";
+import { EXIT_FLUSH_MS_MAX, exitWithError } from "../exit.ts";
+import { configSourcesOf, type StartFlags } from "../flags.ts";
+import { onStopSignals } from "../stop-signals.ts";
+import { EXIT_CODES } from "../supervisor/exit-codes.ts";
+import { createStartupTopics, localRequester } from "./create-topics.ts";
+import { createEphemeralDir } from "./ephemeral-dir.ts";
+import { watchParent } from "./parent-watch.ts";
+import { readyLine } from "./ready-line.ts";
+import { startNodes } from "./start-nodes.ts";
+import { type TopicAtStart, topicsAtStart } from "./topics-at-start.ts";
+import { untilRegistered } from "./until-registered.ts";
+
+const ORDINARY = { createBroker: (init: BrokerNodeInit) => new BrokerNode(init) };
+
+/** Startup errors that may be transient, such as a full disk or a predecessor that is still shutting down. */
+const TRANSIENT_ERRORS: readonly ServerErrorCode[] = ["FOLDER_NOT_USABLE", "FOLDER_IN_USE", "NODE_FAILED"];
+
+/** Flushes the log and exits. */
+type Exit = (code: number) => never;
+
+/** Runs one node, or several with `--nodes`, until a stop signal arrives. Then exits the process. */
+export async function start(flags: StartFlags): Promise<void> {
+  const loaded = load(flags);
+  if (loaded.config.nodeCount > 1 && !flags.supervised) return startNodes(flags, loaded);
+  reduceGcFrequency();
+  const output = new DescriptorSink({ fd: nonBlocking(flags.print === undefined ? process.stdout : process.stderr) });
+  const exit: Exit = (code) => {
+    output.flush(EXIT_FLUSH_MS_MAX);
+    process.exit(code);
+  };
+  const logger = createLogger({ format: flags.logFormat, level: flags.logLevel, sink: output });
+  output.onLeftOut = (leftOut) =>
+    logger.warn("log lines were dropped because the output was not read in time", { leftOut });
+  const { node, config, topics, broker } = configure(flags, loaded, { logger, exit });
+  exitOnBugs(logger, exit);
+  // Node.js writes its own warnings to standard error. A closed pipe there must not crash the node.
+  process.stderr.on("error", () => {});
+
+  let endTelemetry: EndOtlp = async () => {};
+  const stopping = new AbortController();
+  const stop = (why: string) => {
+    if (stopping.signal.aborted) return;
+    stopping.abort();
+    logger.info(`stopping: ${why}`);
+    const telemetryFlushed = endTelemetry();
+    void shutDown({ stop: () => node.stop().finally(() => telemetryFlushed) }, logger, exit);
+  };
+  onStopSignals({
+    source: process,
+    nowMs: nodeClock.monotonicMs,
+    onStop: (signal) => stop(signal),
+    onForce(signal) {
+      // Leave killing to the supervisor. A node can get one stop request twice: from the terminal, and later from the
+      // supervisor.
+      if (flags.machine !== undefined) return;
+      logger.error(`second ${signal}: exiting immediately; the node will recover at the next start`);
+      exit(1);
+    },
+  });
+  const onParentExit = () => stop("the parent process exited");
+  if (flags.supervised && process.connected) process.on("disconnect", onParentExit);
+  if (flags.ephemeral) watchParent(onParentExit);
+
+  try {
+    const ports = await node.start();
+    if (ports === null) return;
+    const isAlone = config.voters.size === 1;
+    const { signal } = stopping;
+    if (topics.length > 0) await untilRegistered(nodesOnHost(config), { broker, signal });
+    await createStartupTopics({
+      topics,
+      request: localRequester(broker, config.clientListeners[0]!.name, signal),
+      isAlone,
+      logger,
+      signal,
+    });
+    if (signal.aborted) return;
+    const sending = startOtlp({ environment: process.env, telemetry: node.telemetry, config, logger });
+    endTelemetry = () => sending.then((endSending) => endSending());
+    notifyParent({ kind: "ready", ...ports });
+    if (flags.print !== undefined) {
+      new DescriptorSink({ fd: nonBlocking(process.stdout) }).write(readyLine(ports, config, process.pid));
+    }
+  } catch (error) {
+    await node.stop().catch(() => {});
+    fail(error, flags);
+  }
+}
+
+/** Errors are ignored, since the parent may have exited. */
+function notifyParent(message: ReadyMessage): void {
+  if (process.connected) process.send?.(message, undefined, undefined, () => {});
+}
+
+interface Loaded extends LoadedConfig {
+  /** Topics requested by flags and environment variables. */
+  readonly topics: readonly TopicAtStart[];
+}
+
+/** Reads the configuration once: the file may be a pipe. */
+function load(flags: StartFlags): Loaded {
+  try {
+    const topics = topicsAtStart(flags.topic ?? [], process.env);
+    const data = flags.ephemeral && { data: createEphemeralDir() };
+    return { ...loadConfig(configSourcesOf({ ...flags, ...data })), topics };
+  } catch (error) {
+    return fail(error, flags);
+  }
+}
+
+interface Configured {
+  readonly node: ChronikNode;
+  readonly config: NodeConfig;
+  readonly topics: readonly TopicAtStart[];
+  /** Returns the node's current broker. */
+  readonly broker: () => Broker;
+}
+
+function configure(flags: StartFlags, loaded: Loaded, { logger, exit }: { logger: Logger; exit: Exit }): Configured {
+  try {
+    const { warnings } = loaded;
+    const config = onMachine(loaded.config, flags);
+    // With several nodes on a host, the last one creates the topics.
+    const topics = config.nodeId === nodesOnHost(config).at(-1) ? loaded.topics : [];
+    for (const warning of warnings) logger.warn(warning);
+    const onFatal = (error: Error & { readonly code?: unknown }) => {
+      // Removal was requested by an operator, so it is not an error.
+      if (error.code === "removed") logger.warn(`shutting down: ${error.message}`);
+      else logger.error(`fatal error, shutting down: ${error.message}`, { error });
+      exit(error.code === "removed" && flags.machine !== undefined ? EXIT_CODES.removed : 1);
+    };
+    const { createBroker, ...more } = config.testControls ? controlled(config) : ORDINARY;
+    let broker: Broker;
+    const keepBroker = (init: BrokerNodeInit) => {
+      broker = createBroker(init);
+      return broker;
+    };
+    const node = new ChronikNode({ config, logger, createBroker: keepBroker, ...more, onFatal });
+    return { node, config, topics, broker: () => broker };
+  } catch (error) {
+    return fail(error, flags);
+  }
+}
+
+/** Applies `--machine`, which identifies the nodes that share this host. */
+function onMachine(config: NodeConfig, { machine }: StartFlags): NodeConfig {
+  if (machine === undefined) return { ...config, nodeCount: 1 };
+  return { ...config, broker: { ...config.broker, machine: Number(machine) } };
+}
+
+/** Returns the ids of all nodes on this host, including this one. */
+function nodesOnHost({ nodeId, nodeCount, broker: { machine = nodeId } }: NodeConfig): number[] {
+  return Array.from({ length: nodeCount }, (_, index) => machine + index);
+}
+
+async function shutDown(node: Pick<ChronikNode, "stop">, logger: Logger, exit: Exit): Promise<void> {
+  try {
+    await node.stop();
+    logger.info("stopped");
+    exit(0);
+  } catch (error) {
+    logger.error("shutdown was not clean; the node will recover at the next start", { error });
+    exit(1);
+  }
+}
+
+/** An uncaught error is a bug, after which the process state cannot be trusted. */
+function exitOnBugs(logger: Logger, exit: Exit): void {
+  const onBug = (error: unknown) => {
+    logger.error("fatal internal error, shutting down", { error });
+    exit(1);
+  };
+  process.on("uncaughtException", onBug);
+  process.on("unhandledRejection", onBug);
+}
+
+/** Exits with the error's message. Prints a stack trace only for unexpected errors. */
+function fail(error: unknown, { machine }: StartFlags): never {
+  const isExpected = error instanceof ServerError || (error instanceof Error && "code" in error);
+  const isMisconfigured = error instanceof ServerError && !TRANSIENT_ERRORS.includes(error.code);
+  const exitCode = machine !== undefined && isMisconfigured ? EXIT_CODES.misconfigured : 1;
+  exitWithError(isExpected ? error.message : ((error as Error).stack ?? String(error)), exitCode);
+}

@@ -1,0 +1,73 @@
+import { parseNumber, run, withUsageExit } from "@chronik/cli";
+import { type Command, InvalidArgumentError } from "commander";
+import { dumpJournals, type JournalDumpFlags } from "./journal-dump.ts";
+import { type JournalVerifyFlags, verifyJournals } from "./journal-verify.ts";
+import { dumpLogs, type LogDumpFlags, type OffsetRange } from "./log-dump.ts";
+import { type LogRepairFlags, repairLog } from "./log-repair.ts";
+import { type LogVerifyFlags, verifyLogs } from "./log-verify.ts";
+
+/** Adds `chronik journal` and `chronik log`, which inspect a data directory. */
+export function addStorageCommands(program: Command): void {
+  addJournalCommands(program);
+  addLogCommands(program);
+}
+
+function addJournalCommands(program: Command): void {
+  const journal = program
+    .command("journal")
+    .description("Inspect the journals of a data directory (the node may be running)");
+  const directoryHelp = "A data directory or a journal directory";
+  withUsageExit(journal.command("dump"))
+    .description("Print every group and frame")
+    .argument("<directory>", directoryHelp)
+    .option("--raft", "Read only the Raft journal")
+    .option("--partitions", "Read only the partition journal")
+    .option("--from <sequence>", "Start at this sequence number", parseNumber)
+    .option("--json", "Print one JSON object per line")
+    .action((directory: string, flags: JournalDumpFlags) => run((output) => dumpJournals(directory, flags, output)));
+  withUsageExit(journal.command("verify"))
+    .description("Check journals for corruption (exit code 1 if any is found)")
+    .argument("<directory>", directoryHelp)
+    .option("--raft", "Read only the Raft journal")
+    .option("--partitions", "Read only the partition journal")
+    .option("--json", "Print one JSON object per line")
+    .action((directory: string, flags: JournalVerifyFlags) =>
+      run((output) => verifyJournals(directory, flags, output)),
+    );
+}
+
+function addLogCommands(program: Command): void {
+  const log = program.command("log").description("Inspect and repair the partition logs of a data directory");
+  const directoryHelp = "A data directory or a partition directory";
+  withUsageExit(log.command("dump"))
+    .description("Print segments and batches like kafka-dump-log (the node may be running)")
+    .argument("<directory>", directoryHelp)
+    .option("--partition <topic-n>", "Read only this partition")
+    .option("--offsets <from..to>", "Print only batches in this offset range", parseRange)
+    .option("--records", "Also print records")
+    .option("--json", "Print one JSON object per line")
+    .action((directory: string, flags: LogDumpFlags) => run((output) => dumpLogs(directory, flags, output)));
+  withUsageExit(log.command("verify"))
+    .description("Check logs for corruption (exit code 1 if any is found)")
+    .argument("<directory>", directoryHelp)
+    .option("--partition <topic-n>", "Read only this partition")
+    .option("--json", "Print one JSON object per line")
+    .action((directory: string, flags: LogVerifyFlags) => run((output) => verifyLogs(directory, flags, output)));
+  withUsageExit(log.command("repair"))
+    .description("Truncate a stopped node's log at its first corruption (dry run unless --yes is given)")
+    .argument("<directory>", "The data directory")
+    .requiredOption("--partition <topic-n>", "Partition to repair")
+    .option("--to <offset>", "Truncate further, so that the log ends at or before this offset", parseNumber)
+    .option("--yes", "Perform the truncation")
+    .option("--accept-loss", "Truncate even if other replicas may lose the same records as a result")
+    .option("--json", "Print one JSON object")
+    .action((directory: string, flags: LogRepairFlags) => run((output) => repairLog(directory, flags, output)));
+}
+
+function parseRange(text: string): OffsetRange {
+  const match = /^(\d+)\.\.(\d*)$/.exec(text);
+  const from = Number(match?.[1]);
+  const to = match?.[2] === "" ? Number.POSITIVE_INFINITY : Number(match?.[2]);
+  if (match && from <= to) return { from, to };
+  throw new InvalidArgumentError("It must be a range such as 100..200, or 100.. for no upper limit.");
+}

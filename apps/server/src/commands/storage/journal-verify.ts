@@ -1,0 +1,106 @@
+import { kafkaBatchFraming } from "@chronik/broker";
+import type { Output } from "@chronik/cli";
+import { inspectJournal, inspectWal, type JournalReport } from "@chronik/wal";
+import { nodeDisk } from "../../adapters/node-disk.ts";
+import { withDeprecatedFields } from "../../deprecated.ts";
+import { findJournals, type JournalLocation } from "./directories.ts";
+import { type JournalDumpFlags, roleOf } from "./journal-dump.ts";
+import { endText } from "./journal-end.ts";
+import { frameMeanings } from "./journal-text.ts";
+import { scanUntilStable } from "./scan-until-stable.ts";
+
+export type JournalVerifyFlags = Pick<JournalDumpFlags, "raft" | "partitions" | "json">;
+
+interface Verification {
+  /** Report on the whole journal or, if only obsolete parts are corrupt, on the part that recovery reads. */
+  readonly report: JournalReport;
+  /** Corruption in a part that is no longer needed. */
+  readonly obsoleteCorruption: JournalReport["damage"];
+  /** Descriptions of frames that have a valid checksum but cannot be decoded. */
+  readonly unreadable: readonly string[];
+}
+
+const UNREADABLE_MAX = 20;
+
+/**
+ * `chronik journal verify`: reads everything and reports corruption. Returns the exit code.
+ *
+ * @param pause Waits before rechecking apparent corruption.
+ */
+export async function verifyJournals(
+  directory: string,
+  flags: JournalVerifyFlags,
+  output: Output,
+  pause?: () => Promise<void>,
+): Promise<number> {
+  let isCorrupt = false;
+  for (const journal of findJournals(directory, roleOf(flags))) {
+    const verification = await scanUntilStable(() => {
+      const result = verify(journal);
+      const { report, unreadable } = result;
+      return { result, wrong: [...(report.damage ? [report.damage.message] : []), ...unreadable] };
+    }, pause);
+    isCorrupt ||= verification.report.damage !== null || verification.unreadable.length > 0;
+    if (flags.json) printJson(journal, verification, output);
+    else printText(journal, verification, output);
+  }
+  return isCorrupt ? 1 : 0;
+}
+
+function verify({ role, directory, dataDir }: JournalLocation): Verification {
+  const wal = role === "partitions" && dataDir !== null ? inspectWal(nodeDisk, dataDir, kafkaBatchFraming) : null;
+  const scan = (from?: number): Verification => {
+    const meaningOf = frameMeanings(role, wal);
+    const unreadable: string[] = [];
+    const report = inspectJournal(
+      { disk: nodeDisk, directory, from },
+      {
+        frame(frame) {
+          if (!meaningOf(frame).unreadable || unreadable.length >= UNREADABLE_MAX) return;
+          const { sequence, position, file } = frame;
+          unreadable.push(`sequence ${sequence} at byte ${position} of ${file} has an unknown frame format`);
+        },
+      },
+    );
+    return { report, obsoleteCorruption: null, unreadable };
+  };
+  const all = scan();
+  if (all.report.damage === null || wal === null || wal.damage?.code === "checkpointDamaged") return all;
+  const needed = scan(wal.replayFrom);
+  return needed.report.damage ? all : { ...needed, obsoleteCorruption: all.report.damage };
+}
+
+function printText(
+  { directory, role }: JournalLocation,
+  { report, obsoleteCorruption, unreadable }: Verification,
+  output: Output,
+): void {
+  const { groups, frames, files } = report;
+  output.line(`${directory} (${role}): ${files.length} files, ${groups} groups, ${frames} frames; ${endText(report)}`);
+  for (const what of unreadable) output.line(`CORRUPT: ${what}`);
+  if (obsoleteCorruption) {
+    const { file, position, reason } = obsoleteCorruption;
+    output.line(`note: byte ${position} of ${file} is corrupt, in a part that recovery no longer reads: ${reason}`);
+  }
+}
+
+function printJson(
+  { directory, role }: JournalLocation,
+  { report, obsoleteCorruption, unreadable }: Verification,
+  output: Output,
+): void {
+  const { groups, frames, lastSequence, end, damage } = report;
+  const location = (of: JournalReport["damage"]) => of && { file: of.file, position: of.position, reason: of.reason };
+  const counts = { groups, frames, lastSequence, end };
+  output.json(
+    withDeprecatedFields({
+      kind: "journal",
+      directory,
+      role,
+      ...counts,
+      corruption: location(damage),
+      obsoleteCorruption: location(obsoleteCorruption),
+      unreadable,
+    }),
+  );
+}

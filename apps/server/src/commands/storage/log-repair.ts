@@ -1,0 +1,310 @@
+/**
+ * `chronik log repair`. Truncating is safe only if this replica cannot become leader, since followers would truncate to
+ * match it. If it may be in the ISR or ELR, the log is quarantined instead, so that another replica takes over and
+ * refills it. Truncated bytes are kept in the `damaged` directory.
+ */
+
+import { kafkaBatchFraming, storedReplicas } from "@chronik/broker";
+import type { Output } from "@chronik/cli";
+import { nodeClock, ServerError, UsageError } from "@chronik/common";
+import {
+  backUpTruncatedData,
+  inspectWal,
+  planTruncation,
+  type StoredLog,
+  type TruncationPlan,
+  truncateLog,
+  Wal,
+  type WalError,
+} from "@chronik/wal";
+import { nodeDisk } from "../../adapters/node-disk.ts";
+import { nodeTimers } from "../../adapters/node-timers.ts";
+import { DirectoryLock } from "../../data-dir/directory-lock.ts";
+import { META_FILE, readMetaProperties } from "../../data-dir/meta-properties.ts";
+import { withDeprecatedFields } from "../../deprecated.ts";
+import { existingDirectory, findLogs } from "./directories.ts";
+import { listRetained, restoreLog } from "./log-restore.ts";
+
+export interface LogRepairFlags {
+  /** `<topic>-<partition>`. */
+  readonly partition: string;
+  /** Upper bound for the log end offset after the repair. */
+  readonly to?: number;
+  readonly yes?: true;
+  /** Truncate even if other replicas may lose the same records as a result. */
+  readonly acceptLoss?: true;
+  readonly json?: true;
+}
+
+/** What was done, or would be done with `--yes`. */
+type Result = "sound" | "wouldCut" | "cut" | "wouldQuarantine" | "quarantined" | "wouldRestore" | "restored";
+
+const SILENT: Output = { line() {}, json() {} };
+
+/** The partition cannot be repaired. The message explains what to do instead. */
+export class RepairRejectedError extends Error {
+  override readonly name = "RepairRejectedError";
+  readonly code = "REPAIR_REFUSED";
+}
+
+/**
+ * Truncates a stopped node's log at its first corruption, then extends it from any retained copies. Without `--yes`,
+ * only prints the plan. Returns the exit code.
+ *
+ * @throws UsageError, RepairRejectedError, or the file system's error.
+ */
+export async function repairLog(argument: string, flags: LogRepairFlags, output: Output): Promise<number> {
+  const directory = existingDirectory(argument);
+  const meta = readMetaProperties(directory);
+  if (meta === null) throw new UsageError(`${directory} is not a data directory: ${META_FILE} is missing`);
+  const lock = await lockDirectory(directory);
+  try {
+    const log = findLog(directory, flags.partition);
+    const plan = planTruncation({ disk: nodeDisk, framing: kafkaBatchFraming }, log, flags.to);
+    const result = await runRepair(directory, { nodeId: meta.nodeId, plan }, flags, flags.json ? SILENT : output);
+    if (flags.json) output.json(withDeprecatedFields(repairObject(flags.partition, result, plan)));
+    return 0;
+  } finally {
+    await lock.release();
+  }
+}
+
+function repairObject(partition: string, result: Result, plan: TruncationPlan): object {
+  const { log, place, lost, lostOffsets, isEndLost } = plan;
+  const lostBytes = lost.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
+  const { logStartOffset, logEndOffset } = log;
+  return {
+    partition,
+    result,
+    logStartOffset,
+    logEndOffset,
+    truncateOffset: place.offset,
+    lostOffsets,
+    lostBytes,
+    isEndLost,
+  };
+}
+
+async function runRepair(
+  directory: string,
+  { nodeId, plan }: { nodeId: number; plan: TruncationPlan },
+  flags: LogRepairFlags,
+  output: Output,
+): Promise<Result> {
+  const restores = flags.to === undefined && listRetained(directory, plan.log, output);
+  const restore = () => openAndClose(directory, (wal) => restoreLog(wal, plan.log, output));
+  if (isIntact(plan, flags) && restores) {
+    if (flags.yes) await restore();
+    else output.line("Dry run: nothing was changed. Add --yes to append the intact batches that continue the log.");
+    return flags.yes ? "restored" : "wouldRestore";
+  }
+  if (isIntact(plan, flags)) {
+    output.line(`${flags.partition} is intact and in service: there is nothing to repair`);
+    return "sound";
+  }
+  printPlan(plan, flags, output);
+  const leaders = possibleLeaders(directory, nodeId, plan, output);
+  if (leaders.includes(nodeId) && !(flags.yes && flags.acceptLoss)) {
+    return quarantineInstead(directory, { nodeId, leaders, plan }, flags, output);
+  }
+  if (!flags.yes) {
+    output.line("Dry run: nothing was changed. Add --yes to truncate the log.");
+    return "wouldCut";
+  }
+  await execute(directory, flags, output);
+  if (restores) await restore();
+  return "cut";
+}
+
+async function lockDirectory(directory: string): Promise<DirectoryLock> {
+  try {
+    return await DirectoryLock.acquire(directory);
+  } catch (error) {
+    if (!(error instanceof ServerError)) throw error;
+    throw new RepairRejectedError(`${directory} is in use by a running node; stop it before repairing a log`, {
+      cause: error,
+    });
+  }
+}
+
+function findLog(directory: string, name: string): StoredLog {
+  const { logs, wal } = findLogs(directory, name);
+  if (wal?.damage) {
+    const { message } = wal.damage;
+    throw new RepairRejectedError(`${message}. The node cannot start, and its logs cannot be repaired`);
+  }
+  const stored = logs[0]?.stored;
+  if (!stored)
+    throw new RepairRejectedError(
+      `the directory of ${name} belongs to no partition of this node and is ignored at startup`,
+    );
+  return stored;
+}
+
+function isIntact({ log, lost, lostOffsets, findings }: TruncationPlan, { to }: LogRepairFlags): boolean {
+  if (log.fault !== null || findings.some(({ severity }) => severity === "damage")) return false;
+  // After a kill, the journal has records that the segments lack. Recovery writes them at the next start.
+  if (log.journaled && to === undefined) return true;
+  return lostOffsets === 0 && (lost.length === 0 || log.journaled);
+}
+
+/**
+ * Returns the ISR and ELR as stored in this data directory. Empty if this is the only replica or nothing would be lost.
+ */
+function possibleLeaders(
+  directory: string,
+  nodeId: number,
+  { log, lostOffsets, isEndLost }: TruncationPlan,
+  output: Output,
+): readonly number[] {
+  if (lostOffsets === 0 && !isEndLost) return [];
+  const known = storedReplicas(nodeDisk, directory, log);
+  const others = known?.replicas.filter((replica) => replica !== nodeId) ?? [];
+  if (others.length === 0 || !known) return [];
+  output.line(
+    `  Nodes ${others.join(", ")} also have replicas: this node fetches the missing records from ` +
+      "the leader when it starts.",
+  );
+  return known.mayLead;
+}
+
+/**
+ * A replica that lacks acknowledged records must not lead, because the followers would truncate to match it. So a
+ * replica that may be in the ISR or ELR is not truncated. It is quarantined instead, which makes the node hand the
+ * partition over at its next start.
+ *
+ * @throws RepairRejectedError if quarantining cannot help or has already happened.
+ */
+async function quarantineInstead(
+  directory: string,
+  { nodeId, leaders, plan }: { nodeId: number; leaders: readonly number[]; plan: TruncationPlan },
+  flags: LogRepairFlags,
+  output: Output,
+): Promise<Result> {
+  const { topic, partition, fault } = plan.log;
+  const name = `${topic}-${partition}`;
+  const others = leaders.filter((replica) => replica !== nodeId).join(", ");
+  if (others === "") {
+    throw new RepairRejectedError(
+      `according to this data directory, node ${nodeId} is the only member of the ISR of ${name} and will ` +
+        "remain so: the other replicas may lack records, and would truncate their logs to match this one. To " +
+        "continue with the longest intact log, start this node as it is and run kafka-leader-election " +
+        `--election-type unclean --topic ${topic} --partition ${partition}; to continue with what is left here, ` +
+        "truncate with --yes --accept-loss",
+    );
+  }
+  const advice = `start it while one of the nodes ${others} is running, which then becomes leader and refills this log`;
+  if (fault !== null) {
+    throw new RepairRejectedError(
+      `according to this data directory, node ${nodeId} may be in the ISR of ${name} or in its ELR: if it ` +
+        "became leader with a truncated log, the other replicas would truncate theirs and lose records. There is " +
+        `no need to truncate: ${advice}. If those nodes are permanently lost, truncate with --yes --accept-loss`,
+    );
+  }
+  if (!flags.yes) {
+    output.line(
+      "Dry run: nothing was changed. Add --yes to quarantine the log; it is not truncated because other " +
+        "replicas may be complete.",
+    );
+    return "wouldQuarantine";
+  }
+  await openAndClose(directory, (wal) => triggerQuarantine(wal, plan));
+  if (findLog(directory, flags.partition).fault === null) throw new Error(`could not quarantine ${name}`);
+  output.line(
+    `${name} is now quarantined. Nothing was truncated, and node ${nodeId} has recorded the corruption: ${advice}.`,
+  );
+  return "quarantined";
+}
+
+/** Reads the corrupt offset, which quarantines the log persistently. */
+function triggerQuarantine(wal: Wal, { log, place }: TruncationPlan): void {
+  try {
+    wal.partition(log)?.read({ offset: place.offset, bytesMax: 1 });
+  } catch {
+    // Expected. The caller checks that the fault was recorded.
+  }
+}
+
+function printPlan(
+  { log, place, lost, lostOffsets, lostIntactBatches, isEndLost, findings }: TruncationPlan,
+  flags: LogRepairFlags,
+  output: Output,
+): void {
+  const { logStartOffset, logEndOffset } = log;
+  const offsets = logEndOffset > logStartOffset ? `offsets ${logStartOffset} to ${logEndOffset - 1}` : "no offsets";
+  output.line(`${flags.partition}: ${offsets}`);
+  if (log.fault) {
+    const { place: at, reason } = log.fault;
+    output.line(`  quarantined because of corruption at byte ${at.position} of ${at.file}: ${reason}`);
+  }
+  for (const { severity, file, position, reason } of findings) {
+    if (severity === "damage") output.line(`  corrupt: byte ${position} of ${file}: ${reason}`);
+  }
+  if (isEndLost) {
+    output.line(
+      `  LOST: all offsets from ${log.logEndOffset} on. Recovery found them corrupt and moved their segments ` +
+        "to a directory ending in -stray.",
+    );
+  }
+  if (lostOffsets === 0) {
+    const what = isEndLost ? "The remaining log is intact" : "The whole log is intact now";
+    output.line(`  ${what}; the quarantine would be lifted and nothing truncated.`);
+    return;
+  }
+  const start = Math.min(log.logStartOffset, place.offset);
+  const left = place.offset > start ? `offsets ${start} to ${place.offset - 1} would remain` : "nothing would remain";
+  output.line(`  The log would be truncated at offset ${place.offset}: ${left}.`);
+  const bytes = lost.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
+  output.line(
+    `  LOST: ${lostOffsets} offsets (${place.offset} to ${log.logEndOffset - 1}), ${bytes} bytes, including ` +
+      `${lostIntactBatches} intact batches.`,
+  );
+  if (log.journaled) {
+    output.line(
+      "  The node was not shut down cleanly: records that are only in the journal count as lost " +
+        "here. Start and stop it first.",
+    );
+  }
+  output.line(
+    "  A log cannot have gaps, so everything after the corruption is removed. The bytes are kept " +
+      'in the "damaged" directory.',
+  );
+}
+
+/** Checkpoints the log, truncates it, and runs recovery again to make its files consistent. */
+async function execute(directory: string, flags: LogRepairFlags, output: Output): Promise<void> {
+  await openAndClose(directory);
+  const log = findLog(directory, flags.partition);
+  const plan = planTruncation({ disk: nodeDisk, framing: kafkaBatchFraming }, log, flags.to);
+  const init = { disk: nodeDisk, directory, framing: kafkaBatchFraming };
+  for (const file of backUpTruncatedData(init, plan)) output.line(`kept: ${file}`);
+  truncateLog(init, plan);
+  await openAndClose(directory);
+  const after = inspectWal(nodeDisk, directory, kafkaBatchFraming).logs.find(({ folder: own }) => own === log.folder);
+  if (after?.fault !== null || after.logEndOffset !== plan.place.offset) {
+    throw new Error(
+      `${flags.partition} is in an unexpected state after the repair; run chronik log verify before starting the node`,
+    );
+  }
+  output.line(`${flags.partition} now ends at offset ${plan.place.offset} and returns to service at the next start.`);
+}
+
+/** Runs recovery and a clean shutdown on the WAL, after which the checkpoint covers the whole journal. */
+function openAndClose(directory: string, whileOpen: (wal: Wal) => void | Promise<void> = () => {}): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const wal = Wal.open({
+      disk: nodeDisk,
+      directory,
+      framing: kafkaBatchFraming,
+      timers: nodeTimers,
+      wallClock: nodeClock,
+      defer: (callback) => nodeTimers.defer(callback),
+      onFailure: (error: WalError) => reject(error),
+    });
+    const close = (settle: () => void) => wal.close((error) => (error ? reject(error) : settle()));
+    Promise.resolve(whileOpen(wal)).then(
+      () => close(resolve),
+      (error: unknown) => close(() => reject(error)),
+    );
+  });
+}

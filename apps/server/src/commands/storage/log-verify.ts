@@ -1,0 +1,103 @@
+import { kafkaBatchFraming } from "@chronik/broker";
+import type { Output } from "@chronik/cli";
+import { inspectLog, type LogFinding, type LogReport } from "@chronik/wal";
+import { nodeDisk } from "../../adapters/node-disk.ts";
+import { withDeprecatedFields } from "../../deprecated.ts";
+import { findLogs, type LogLocation, type LogLocations } from "./directories.ts";
+import { printCorruption } from "./log-dump.ts";
+import { scanUntilStable } from "./scan-until-stable.ts";
+
+export interface LogVerifyFlags {
+  readonly partition?: string;
+  readonly json?: true;
+}
+
+interface Verified {
+  readonly log: LogLocation;
+  readonly report: LogReport;
+  readonly findings: readonly LogFinding[];
+}
+
+/** Maximum number of corruptions, and of notes, shown per log. The rest are only counted. */
+const FINDINGS_MAX = 100;
+
+/**
+ * `chronik log verify`: reads all batches and indexes and reports corruption. Returns the exit code.
+ *
+ * @param pause Waits before rechecking apparent corruption.
+ */
+export async function verifyLogs(
+  directory: string,
+  flags: LogVerifyFlags,
+  output: Output,
+  pause?: () => Promise<void>,
+): Promise<number> {
+  const { places, logs } = await scanUntilStable(() => {
+    const found = findLogs(directory, flags.partition ?? null);
+    const verified = found.logs.map(verify);
+    const damage = verified.flatMap(({ findings }) => findings.filter(({ severity }) => severity === "damage"));
+    const wrong = damage.map(({ file, position }) => `${file} ${position}`);
+    if (found.wal?.damage) wrong.push(found.wal.damage.message);
+    return { result: { places: found, logs: verified }, wrong };
+  }, pause);
+  if (places.wal) printCorruption(places.wal, flags, output);
+  for (const verified of logs) {
+    if (flags.json) printJson(verified, output);
+    else printText(verified, output);
+  }
+  if (!flags.json) output.line(summary(places, logs));
+  const bad = logs.some(({ log, report }) => report.damages > 0 || log.stored?.fault);
+  return bad || places.wal?.damage ? 1 : 0;
+}
+
+function verify(log: LogLocation): Verified {
+  const { directory, stored } = log;
+  const findings: LogFinding[] = [];
+  const left = { damage: FINDINGS_MAX, note: FINDINGS_MAX };
+  const report = inspectLog(
+    { disk: nodeDisk, framing: kafkaBatchFraming, directory, ...(stored && { stored }) },
+    {
+      finding: (finding) => {
+        if (left[finding.severity]-- > 0) findings.push(finding);
+      },
+    },
+  );
+  return { log, report, findings };
+}
+
+function printText({ log, report, findings }: Verified, output: Output): void {
+  const { name, stored } = log;
+  const { segments, batches, sizeBytes, damages, notes, firstDamage } = report;
+  const state = damages > 0 ? `CORRUPT in ${damages} places` : stored?.fault ? "intact, but QUARANTINED" : "intact";
+  output.line(`${name}: ${segments} segments, ${batches} batches, ${sizeBytes} bytes: ${state}`);
+  if (stored?.fault) {
+    const { place, reason } = stored.fault;
+    output.line(`  quarantined because of corruption at byte ${place.position} of ${place.file}: ${reason}`);
+  }
+  for (const { severity, file, position, reason } of findings) {
+    output.line(`  ${severity === "damage" ? "CORRUPT" : "note"}: byte ${position} of ${file}: ${reason}`);
+  }
+  const hidden = damages + notes - findings.length;
+  if (hidden > 0) output.line(`  and ${hidden} more`);
+  if (firstDamage) output.line(`  intact up to offset ${firstDamage.offset}`);
+}
+
+function printJson({ log, report, findings }: Verified, output: Output): void {
+  const { name, directory, stored } = log;
+  output.json(
+    withDeprecatedFields({
+      kind: "log",
+      partition: name,
+      directory,
+      ...report,
+      fault: stored?.fault ?? null,
+      findings,
+    }),
+  );
+}
+
+function summary({ wal }: LogLocations, logs: readonly Verified[]): string {
+  const bad = logs.filter(({ log, report }) => report.damages > 0 || log.stored?.fault).length;
+  if (bad > 0) return `${bad} of ${logs.length} logs are corrupt or quarantined`;
+  return wal?.damage ? "The logs are intact as far as they could be checked" : `${logs.length} logs are intact`;
+}

@@ -1,0 +1,74 @@
+import { type ChildProcess, spawn } from "node:child_process";
+import { createInterface } from "node:readline";
+import type { ReadyMessage } from "../../node/ready-message.ts";
+
+/** How a node's process exited. */
+export interface NodeExit {
+  /** "exit code 1", "signal SIGKILL". */
+  readonly description: string;
+  /** Null if the process was killed by a signal or could not be spawned. */
+  readonly code: number | null;
+  /** The last lines of its stderr. */
+  readonly stderrTail: readonly string[];
+}
+
+export interface NodeProcessOptions {
+  readonly nodeId: number;
+  /** The program and its arguments. */
+  readonly command: readonly [string, ...string[]];
+  readonly onLine: (line: string) => void;
+  /** Called when the node is ready, with its comma-separated `host:port` addresses. */
+  readonly onReady: (bootstrapServers: string) => void;
+}
+
+const STDERR_LINES_MAX = 20;
+
+/**
+ * One node as a child process. The child stops when the IPC channel closes, so it is never orphaned, however this
+ * process exits.
+ */
+export class NodeProcess {
+  readonly nodeId: number;
+  readonly #child: ChildProcess;
+  readonly #ended: Promise<NodeExit>;
+  readonly #stderrTail: string[] = [];
+  #isRunning = true;
+
+  constructor({ nodeId, command, onLine, onReady }: NodeProcessOptions) {
+    this.nodeId = nodeId;
+    const [program, ...args] = command;
+    this.#child = spawn(program, args, { stdio: ["ignore", "pipe", "pipe", "ipc"] });
+    const onError = (line: string) => {
+      if (this.#stderrTail.push(line) > STDERR_LINES_MAX) this.#stderrTail.shift();
+      onLine(line);
+    };
+    createInterface({ input: this.#child.stdout! }).on("line", onLine);
+    createInterface({ input: this.#child.stderr! }).on("line", onError);
+    this.#child.on("message", (message) => {
+      const { kind, bootstrapServers } = (message ?? {}) as Partial<ReadyMessage>;
+      if (kind === "ready") onReady(bootstrapServers ?? "");
+    });
+    this.#ended = new Promise((resolve) => {
+      const end = (description: string, code: number | null) => {
+        this.#isRunning = false;
+        resolve({ description, code, stderrTail: this.#stderrTail });
+      };
+      // "close" follows the last line of output. "error" means that the program could not be spawned.
+      this.#child.on("close", (code, signal) => end(signal === null ? `exit code ${code}` : `signal ${signal}`, code));
+      this.#child.on("error", (error) => end(error.message, null));
+    });
+  }
+
+  get isRunning(): boolean {
+    return this.#isRunning;
+  }
+
+  signal(signal: NodeJS.Signals): void {
+    if (this.#isRunning) this.#child.kill(signal);
+  }
+
+  /** Resolves when the process has exited. */
+  ended(): Promise<NodeExit> {
+    return this.#ended;
+  }
+}

@@ -1,0 +1,234 @@
+import { EventEmitter } from "node:events";
+import { showStatus } from "@chronik/cli/client-commands";
+import type { ClusterStatus, NodeStatus } from "@chronik/cli/testing";
+import {
+  type ClusterFlags,
+  formatBytes,
+  Interruption,
+  markControllers,
+  membersOf,
+  problemsOf,
+  type Quorum,
+  readLogDirs,
+  type StatusFlags,
+  statusLines,
+  withCluster,
+} from "@chronik/cli/testing";
+import type { Cluster } from "@chronik/client";
+import { commitOffsets } from "@chronik/client";
+import { errorCodes } from "@chronik/kafka-protocol";
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { startCluster } from "../../src/embedded/start.ts";
+import type { RunningCluster } from "../../src/embedded/types.ts";
+import { RecordedOutput } from "../storage-directory.ts";
+
+let cluster: RunningCluster;
+let flags: ClusterFlags;
+beforeAll(async () => {
+  const strict = { name: "strict", configs: { "min.insync.replicas": 3 } };
+  cluster = await startCluster({
+    memory: true,
+    topics: [{ name: "orders", partitions: 3, records: ["a", "b"] }, strict],
+  });
+  flags = { bootstrapServer: cluster.nodes.map(({ port }) => ({ host: "127.0.0.1", port })) };
+});
+afterAll(() => cluster.close());
+
+async function status(more: Partial<StatusFlags> = {}): Promise<{ code: unknown } & ClusterStatus> {
+  const output = new RecordedOutput();
+  const code = await showStatus({ ...flags, json: true, ...more }, output);
+  expect(output.lines).toHaveLength(1);
+  return { code, ...(output.objects[0] as unknown as ClusterStatus) };
+}
+
+describe("chronik status", () => {
+  it("exits with 0 for a healthy cluster and reports consumer lag", async () => {
+    await withCluster(flags, (client) =>
+      commitOffsets(client, { group: "billing", offsets: [{ topic: "strict", partition: 0, offset: 0 }] }),
+    );
+    await cluster.produce("strict", ["1", "2", "3"]);
+    const baseline = await status({ wait: 60 });
+    expect(baseline).toMatchObject({
+      code: 0,
+      healthy: true,
+      isWell: true,
+      problems: [],
+      metadataLeader: expect.any(Number),
+      nodes: [1, 2, 3].map((nodeId) => ({ nodeId, state: "up", catchingUp: { partitions: 0, bytes: 0 } })),
+      partitions: { offline: [], belowMinInSync: [], underReplicated: [] },
+      groups: [{ group: "billing", lag: 3 }],
+    });
+    const output = new RecordedOutput();
+    expect(await showStatus(flags, output)).toBe(0);
+    expect(output.lines.map((line) => line.split(":")[0])).toEqual([
+      "cluster",
+      "nodes",
+      "partitions",
+      "catching up",
+      "disks",
+      "groups",
+    ]);
+    expect(output.text).toMatch(/^cluster: +healthy, .*\nnodes: +3 up, node \d is the metadata leader\n/);
+  });
+
+  it("exits with 1 and lists affected partitions while a node is down; --wait exits with 0 on recovery", async () => {
+    const [, , third] = cluster.nodes;
+    await third!.stop();
+    const without = await status();
+    expect(without).toMatchObject({
+      code: 1,
+      healthy: false,
+      isWell: false,
+      problems: expect.arrayContaining(["node 3 is down", "1 partition below min.insync.replicas: strict-0"]),
+      partitions: { offline: [], belowMinInSync: ["strict-0"] },
+    });
+    // Internal topics come last.
+    expect(without.partitions.underReplicated.slice(0, 4)).toEqual(["orders-0", "orders-1", "orders-2", "strict-0"]);
+    expect(await status({ wait: 0 })).toMatchObject({ code: 1 });
+    const stderr = vi.spyOn(process.stderr, "write").mockReturnValue(true);
+    const waiting = status({ wait: 60 });
+    await third!.start();
+    expect(await waiting).toMatchObject({ code: 0, healthy: true, isWell: true });
+    expect(stderr.mock.calls[0]).toEqual(["chronik: waiting: node 3 is down\n"]);
+  });
+
+  it("does not report an unresponsive node as up", async () => {
+    const [, , third] = cluster.nodes;
+    third!.pause();
+    // The other nodes may already have fenced it.
+    expect((await status()).problems).toContainEqual(expect.stringMatching(/^node 3 (is not responding at|is down)/));
+    third!.resume();
+    vi.spyOn(process.stderr, "write").mockReturnValue(true);
+    expect(await status({ wait: 60 })).toMatchObject({ code: 0 });
+  });
+
+  it("with --watch prints only changes to a pipe, until interrupted", async () => {
+    const signals = new EventEmitter();
+    const output = new RecordedOutput();
+    const watcher = { interruption: new Interruption(signals), terminal: null, intervalMs: 1 };
+    const watching = showStatus({ ...flags, watch: true }, output, watcher);
+    const linesAbout = (title: string) => output.lines.filter((line) => line.includes(` ${title}: `));
+    const prints = async (text: string) => {
+      while (!output.text.includes(text)) await new Promise((resolve) => setImmediate(resolve));
+    };
+    await prints("groups:");
+    expect(output.lines).toHaveLength(6);
+    await cluster.nodes[2]!.stop();
+    await prints("node 3 is down");
+    await cluster.nodes[2]!.start();
+    while (linesAbout("cluster").length < 3) await new Promise((resolve) => setImmediate(resolve));
+    signals.emit("SIGINT", "SIGINT");
+    expect(await watching).toBe("SIGINT");
+    expect(linesAbout("cluster").map((line) => line.includes("UNHEALTHY"))).toEqual([false, true, false]);
+    expect(linesAbout("disks")).toHaveLength(1);
+    expect(output.lines.every((line) => /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ /.test(line))).toBe(true);
+  });
+
+  it("with --watch restores the terminal and prints the last status", async () => {
+    const signals = new EventEmitter();
+    const output = new RecordedOutput();
+    let shown = "";
+    const seen = new Promise<void>((resolve) => {
+      const terminal = {
+        columns: 30,
+        write(text: string) {
+          shown += text;
+          if (shown.includes("cluster:")) resolve();
+        },
+      };
+      const watcher = { interruption: new Interruption(signals), terminal, intervalMs: 60_000 };
+      void showStatus({ ...flags, watch: true }, output, watcher).then((ending) => output.line(String(ending)));
+    });
+    await seen;
+    signals.emit("SIGINT", "SIGINT");
+    while (output.lines.length < 7) await new Promise((resolve) => setImmediate(resolve));
+    expect(output.lines.at(-1)).toBe("SIGINT");
+    const [begin, end] = ["\u001b[?1049h\u001b[?25l", "\u001b[?25h\u001b[?1049l"];
+    expect([shown.startsWith(begin), shown.endsWith(end), shown.includes("\u001b[2J")]).toEqual([true, true, false]);
+    const lines = shown.slice(begin.length, -end.length).split("\n");
+    const visible = (line: string) => ["H", "K", "J"].reduce((text, code) => text.replace(`\u001b[${code}`, ""), line);
+    expect(Math.max(...lines.map((line) => visible(line).length))).toBeLessThan(30);
+  });
+});
+
+describe("cluster problems", () => {
+  const node: NodeStatus = {
+    nodeId: 1,
+    role: "leader",
+    state: "up",
+    behind: 0,
+    address: { host: "a", port: 1 },
+    disk: { totalBytes: 1e12, freeBytes: 1e11, isFull: false },
+    catchingUp: { partitions: 0, bytes: 0 },
+  };
+  const partitions = { total: 9, offline: [], belowMinInSync: [], underReplicated: [] };
+  const baseline = { metadataLeader: 1, nodes: [node], partitions };
+
+  it.each([
+    [{ metadataLeader: null }, "the metadata quorum has no leader: is a majority of the voters up?"],
+    [{ nodes: [{ ...node, state: "silent" as const }] }, "node 1 is not responding at a:1"],
+    [
+      { nodes: [{ ...node, state: "joining" as const, behind: 7 }] },
+      "node 1 is joining and is 7 entries behind in the metadata log",
+    ],
+    [{ nodes: [{ ...node, disk: { ...node.disk!, isFull: true } }] }, "the disk of node 1 is full"],
+    [{ partitions: { ...partitions, offline: ["a-0", "a-1"] } }, "2 partitions offline: a-0, a-1"],
+  ])("%j", (wrong, problem) => {
+    expect(problemsOf(baseline)).toEqual([]);
+    expect(problemsOf({ ...baseline, ...wrong })).toEqual([problem]);
+  });
+
+  it("a disk is full if the next journal file does not fit", async () => {
+    const read = (usableBytes: number) => {
+      const results = [{ errorCode: errorCodes.NONE, logDir: "/data", topics: [], totalBytes: 1e12, usableBytes }];
+      const asked = { request: async () => ({ errorCode: errorCodes.NONE, results }) };
+      return readLogDirs(asked as unknown as Cluster, 1, []);
+    };
+    expect([(await read(2 ** 26))?.disk?.isFull, (await read(2 ** 26 - 1))?.disk?.isFull]).toEqual([false, true]);
+  });
+
+  it("a dedicated Apache Kafka controller is up if it recently fetched from the leader", async () => {
+    const voter = (replicaId: number, lastFetchTimestamp: number) => ({
+      replicaId,
+      lastFetchTimestamp,
+      logEndOffset: 0,
+    });
+    const quorum = {
+      leaderId: 1,
+      currentVoters: [voter(1, 60_000), voter(2, 59_000), voter(3, 1)],
+      observers: [voter(4, 1)],
+    };
+    const members = membersOf(quorum as unknown as Quorum, [
+      { brokerId: 4, host: "a", port: 1, rack: null, isFenced: false },
+    ]);
+    const statesWith = async (roles: string) => {
+      const asked = { request: async () => ({ results: [{ configs: [{ value: roles }] }] }) };
+      const marked = await markControllers(asked as unknown as Cluster, members, quorum as unknown as Quorum);
+      return marked.map(({ state }) => state);
+    };
+    expect(await statesWith("broker")).toEqual(["up", "up", "down", "up"]);
+    expect(await statesWith("broker,controller")).toEqual(["joining", "joining", "joining", "up"]);
+  });
+
+  it("are summarized in a few lines", () => {
+    const late = { ...node, nodeId: 2, catchingUp: { partitions: 4, bytes: 3 * 2 ** 30 } };
+    const names = ["a-0", "a-1", "a-2", "a-3", "a-4", "a-5"];
+    const groups = [5, 4, 3, 2, 0].map((lag) => ({ group: `g${lag}`, lag }));
+    const observed = {
+      ...baseline,
+      nodes: [node, late],
+      partitions: { ...partitions, underReplicated: names },
+      groups,
+    };
+    const lines = statusLines({ healthy: false, problems: ["…"], clusterId: "c1", ...observed });
+    expect(lines.map(({ text }) => text)).toEqual([
+      "UNHEALTHY, c1",
+      "2 up, node 1 is the metadata leader",
+      "9, 6 under-replicated (a-0, a-1, a-2, a-3, a-4, …)",
+      "node 2 with 4 partitions, about 3.0 GiB remaining",
+      "none full; least free space on node 1: 93 GiB (10%)",
+      "5, 4 with lag: g5 (5), g4 (4), g3 (3), …",
+    ]);
+    expect([0, 1023, 1024, 2 ** 60].map(formatBytes)).toEqual(["0 bytes", "1023 bytes", "1.0 KiB", "1024 PiB"]);
+  });
+});

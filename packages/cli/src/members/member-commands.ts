@@ -1,0 +1,169 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import type { Cluster } from "@chronik/client";
+import { ClientError } from "@chronik/client";
+import { formatAddress, nodeClock } from "@chronik/common";
+import {
+  addRaftVoter,
+  errorCodes,
+  type RequestInputOf,
+  removeRaftVoter,
+  unregisterBroker,
+} from "@chronik/kafka-protocol";
+import { type Output, printOutcome } from "../output.ts";
+import { table } from "../table.ts";
+import { type ClusterFlags, withCluster } from "../with-cluster.ts";
+import { type Member, readMembers } from "./members.ts";
+
+export interface ListFlags extends ClusterFlags {
+  readonly json?: true;
+}
+
+export type DemoteFlags = ListFlags;
+
+export interface ChangeFlags extends ListFlags {
+  /** Seconds. */
+  readonly timeout: number;
+}
+
+/** Maximum number of partitions listed in an error. */
+const NAMED_MAX = 20;
+const POLL_MS = 200;
+
+/** `chronik member list`. */
+export function listMembers(flags: ListFlags, output: Output): Promise<number> {
+  return withCluster(flags, async (cluster) => {
+    const members = await readMembers(cluster);
+    if (flags.json) for (const member of members) output.json(member);
+    else for (const line of memberTable(members)) output.line(line);
+    return 0;
+  });
+}
+
+/** `chronik member promote`: a learner becomes a voter. */
+export function promoteMember(nodeId: number, flags: ChangeFlags, output: Output): Promise<number> {
+  return withCluster(flags, async (cluster) => {
+    const { directoryId, role } = await findMember(cluster, nodeId);
+    if (role === "leader" || role === "voter")
+      return succeed(output, flags, `node ${nodeId} is already a voter`, { nodeId, result: "unchanged" });
+    const voter = { clusterId: null, voterId: nodeId, voterDirectoryId: directoryId, listeners: [] };
+    await change(cluster, nodeId, addRaftVoter, { ...voter, timeoutMs: 10_000, ackWhenCommitted: false });
+    await until(cluster, { nodeId, flags, output, waitsFor: "become a voter" }, (member) => member?.role !== "learner");
+    return succeed(output, flags, `node ${nodeId} is now a voter`, { nodeId, result: "promoted" });
+  });
+}
+
+/** `chronik member demote`: a voter becomes a learner. */
+export function demoteMember(nodeId: number, flags: DemoteFlags, output: Output): Promise<number> {
+  return withCluster(flags, async (cluster) => {
+    const { directoryId, role } = await findMember(cluster, nodeId);
+    if (role === "learner")
+      return succeed(output, flags, `node ${nodeId} is not a voter`, { nodeId, result: "unchanged" });
+    await change(cluster, nodeId, removeRaftVoter, { clusterId: null, voterId: nodeId, voterDirectoryId: directoryId });
+    return succeed(output, flags, `node ${nodeId} is now a learner`, {
+      nodeId,
+      result: "demoted",
+    });
+  });
+}
+
+/** `chronik member remove`: permanently removes a node. */
+export function removeMember(nodeId: number, flags: ChangeFlags, output: Output): Promise<number> {
+  return withCluster(flags, async (cluster) => {
+    const { partitions, others } = await findMember(cluster, nodeId);
+    if (partitions.length > 0) {
+      const named = partitions.slice(0, NAMED_MAX).join("\n  ");
+      const more = partitions.length > NAMED_MAX ? `\n  … and ${partitions.length - NAMED_MAX} more` : "";
+      const message =
+        `node ${nodeId} still has replicas of ${partitions.length} partitions; move them to other nodes ` +
+        `first:\n  ${named}${more}`;
+      throw new ClientError("REFUSED", message);
+    }
+    // Send the request through another node, because the removed node may stop before it responds.
+    await change(cluster, nodeId, unregisterBroker, { brokerId: nodeId }, others);
+    await until(cluster, { nodeId, flags, output, waitsFor: "leave the cluster" }, (member) => member === undefined);
+    return succeed(output, flags, `node ${nodeId} has left the cluster; its data directory cannot be used to rejoin`, {
+      nodeId,
+      result: "removed",
+    });
+  });
+}
+
+/**
+ * Sends a membership change request.
+ *
+ * @param via Nodes to try first. Any node is used if none of them is reachable.
+ */
+async function change<Api extends typeof addRaftVoter | typeof removeRaftVoter | typeof unregisterBroker>(
+  cluster: Cluster,
+  nodeId: number,
+  api: Api,
+  body: RequestInputOf<Api>,
+  via: readonly number[] = [],
+): Promise<void> {
+  for (const destination of [...via, "any"] as const) {
+    try {
+      const { errorCode, errorMessage } = await cluster.request(destination, api, body);
+      if (errorCode !== errorCodes.NONE) throw cluster.responseError(api, `node ${nodeId}`, errorCode, errorMessage);
+      return;
+    } catch (error) {
+      if (destination === "any" || (error as ClientError).code !== "UNREACHABLE") throw error;
+    }
+  }
+}
+
+function succeed(output: Output, flags: ListFlags, line: string, result: object): number {
+  printOutcome(output, flags, line, result);
+  return 0;
+}
+
+/** Returns the member and the ids of the other live nodes. */
+async function findMember(cluster: Cluster, nodeId: number): Promise<Member & { others: number[] }> {
+  const members = await readMembers(cluster);
+  const member = members.find((each) => each.nodeId === nodeId);
+  const others = members.filter((each) => each.nodeId !== nodeId && each.state === "up").map((each) => each.nodeId);
+  if (member !== undefined) return { ...member, others };
+  const known = members.map((each) => each.nodeId).join(", ");
+  throw new ClientError("REFUSED", `node ${nodeId} is not in this cluster (nodes: ${known})`);
+}
+
+interface Wait {
+  readonly nodeId: number;
+  readonly flags: ChangeFlags;
+  readonly output: Output;
+  /** Completes the sentence "node 4 did not …". */
+  readonly waitsFor: string;
+}
+
+/** Polls until the condition holds, printing the node's lag whenever it changes. */
+async function until(
+  cluster: Cluster,
+  { nodeId, flags, output, waitsFor }: Wait,
+  holds: (member: Member | undefined) => boolean,
+): Promise<void> {
+  const deadlineMs = nodeClock.monotonicMs() + flags.timeout * 1000;
+  let printedLag = 0;
+  for (;;) {
+    const member = (await readMembers(cluster)).find((each) => each.nodeId === nodeId);
+    if (holds(member)) return;
+    if (nodeClock.monotonicMs() > deadlineMs) {
+      const message =
+        `node ${nodeId} did not ${waitsFor} within ${flags.timeout} s; the change may still complete: ` +
+        "check chronik member list";
+      throw new ClientError("TIMED_OUT", message);
+    }
+    const behind = member?.behind ?? 0;
+    if (behind !== printedLag && !flags.json)
+      output.line(`node ${nodeId} is ${behind} entries behind in the metadata log`);
+    printedLag = behind;
+    await sleep(POLL_MS);
+  }
+}
+
+const TITLES = ["NODE", "ROLE", "STATE", "ADDRESS", "PARTITIONS", "BEHIND"];
+
+function memberTable(members: readonly Member[]): string[] {
+  const rows = members.map(({ nodeId, role, state, address, partitions, behind }) => {
+    return [nodeId, role, state, address === null ? "-" : formatAddress(address), partitions.length, behind];
+  });
+  return table(TITLES, rows);
+}

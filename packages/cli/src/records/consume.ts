@@ -1,0 +1,238 @@
+import type { Cluster, IsolationLevel, OffsetSpec } from "@chronik/client";
+import {
+  ClientError,
+  EARLIEST,
+  findOffsets,
+  findPartitions,
+  GroupMember,
+  keyOf,
+  LATEST,
+  PartitionReader,
+  type PartitionReaderOptions,
+  type Position,
+  readCommitted,
+  resolveOffsets,
+  type TopicPartition,
+} from "@chronik/client";
+import { nodeClock, nonBlocking } from "@chronik/common";
+import { Interruption } from "../interruption.ts";
+import { note } from "../note.ts";
+import type { ExitStatus } from "../run-command.ts";
+import { type ClusterFlags, withCluster } from "../with-cluster.ts";
+import { readLastRecords } from "./last-records.ts";
+import { NonBlockingOutput } from "./non-blocking-output.ts";
+import { Printer } from "./printer.ts";
+
+export interface ConsumeFlags extends ClusterFlags {
+  readonly from: OffsetSpec;
+  readonly last?: number;
+  readonly follow?: true;
+  readonly group?: string;
+  readonly partition?: number;
+  readonly maxMessages?: number;
+  readonly json?: true;
+  readonly keySeparator?: string;
+  readonly isolationLevel: IsolationLevel;
+}
+
+/** How often offsets are committed while records are printed. */
+const COMMIT_MS = 1000;
+
+/** `chronik consume`: prints the records of a topic. */
+export function consume(topic: string, flags: ConsumeFlags): Promise<ExitStatus> {
+  const output = new NonBlockingOutput({ fd: nonBlocking(process.stdout) });
+  return printRecords(topic, flags, { output, interruption: new Interruption(), isTerminal: process.stdout.isTTY });
+}
+
+interface Destination {
+  readonly output: NonBlockingOutput;
+  readonly interruption: Interruption;
+  readonly isTerminal?: boolean;
+}
+
+/** Prints the requested records, or stops early on a signal. */
+export function printRecords(
+  topic: string,
+  flags: ConsumeFlags,
+  { output, interruption, isTerminal = false }: Destination,
+): Promise<ExitStatus> {
+  const printer = new Printer(output, {
+    json: flags.json ?? false,
+    keySeparator: flags.keySeparator ?? null,
+    recordsMax: flags.maxMessages ?? Number.POSITIVE_INFINITY,
+    isTerminal,
+  });
+  return withCluster(flags, async (cluster) => {
+    const consumer = new TopicConsumer({ cluster, topic, flags, printer, interruption });
+    await (flags.group === undefined ? consumer.readAlone() : consumer.readInGroup(flags.group));
+    if (interruption.signal !== null) return interruption.signal;
+    if (printer.count === 0 && process.stderr.isTTY) note("no records; --follow waits for new ones");
+    return 0;
+  });
+}
+
+interface Parts {
+  readonly cluster: Cluster;
+  readonly topic: string;
+  readonly flags: ConsumeFlags;
+  readonly printer: Printer;
+  readonly interruption: Interruption;
+}
+
+class TopicConsumer {
+  readonly #parts: Parts;
+  readonly #reading: PartitionReaderOptions;
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+    this.#reading = { isolation: parts.flags.isolationLevel, onNote: note };
+  }
+
+  async readAlone(): Promise<void> {
+    const { cluster, flags, printer } = this.#parts;
+    const partitions = await this.#partitions();
+    const ends = await this.#ends(partitions);
+    let starts: ReadonlyMap<string, number>;
+    if (flags.last === undefined) starts = await resolveOffsets(cluster, partitions, flags.from);
+    else {
+      const all = await findOffsets(cluster, partitions, EARLIEST);
+      const options = { ...this.#reading, count: flags.last, starts: all, ends };
+      await printer.print(await readLastRecords(cluster, partitions, options));
+      starts = ends;
+    }
+    await this.#read(this.#positions(partitions, starts, ends), () => false);
+  }
+
+  /** Consumes the partitions assigned to this member and commits the offsets of printed records. */
+  async readInGroup(group: string): Promise<void> {
+    const { topic, interruption, printer } = this.#parts;
+    await this.#partitions();
+    // Use separate connections so that a long fetch cannot delay a heartbeat.
+    const cluster = this.#parts.cluster.clone();
+    const member = new GroupMember(cluster, { group, topics: [topic] });
+    try {
+      for (let isDone = false; !isDone && interruption.signal === null; ) {
+        const assigned = await Promise.race([member.join(), interruption.asked]);
+        if (!assigned) return;
+        if (assigned.length === 0) note(`group ${group} assigned no partition of ${topic} to this member`);
+        const committed = new Map(
+          (await readCommitted(cluster, group, assigned)).map((each) => [keyOf(each), each.offset]),
+        );
+        const starts = await this.#starts(assigned, committed);
+        const positions = this.#positions(assigned, starts, await this.#ends(assigned));
+        printer.printed.clear();
+        isDone = await this.#readAsMember(member, positions, committed);
+      }
+    } finally {
+      await member.leave();
+      cluster.close();
+    }
+  }
+
+  /**
+   * Returns true when consumption is finished, or false if the group is rebalancing.
+   *
+   * @param committed The group's committed offsets by `keyOf`. Updated after each commit.
+   */
+  async #readAsMember(
+    member: GroupMember,
+    positions: readonly Position[],
+    committed: Map<string, number>,
+  ): Promise<boolean> {
+    const { printer } = this.#parts;
+    const commit = async () => {
+      const offsets = positions.flatMap((position) => {
+        const key = keyOf(position);
+        const offset = printer.printed.get(key);
+        return offset === undefined || offset === committed.get(key) ? [] : [{ ...position, offset }];
+      });
+      await member.commit(offsets);
+      for (const { offset, ...partition } of offsets) committed.set(keyOf(partition), offset);
+    };
+    let committedMs = nodeClock.monotonicMs();
+    try {
+      const isDone = await this.#read(
+        positions,
+        () => member.mustRejoin,
+        async () => {
+          if (nodeClock.monotonicMs() - committedMs < COMMIT_MS) return;
+          await commit();
+          committedMs = nodeClock.monotonicMs();
+        },
+      );
+      await commit();
+      return isDone;
+    } catch (error) {
+      if (!(error instanceof ClientError) || !member.mustRejoin) throw error;
+      note(`${error.message}; records printed since the last commit will be redelivered to another member`);
+      return false;
+    }
+  }
+
+  /**
+   * Returns true at the end offsets, at the record limit or on a signal. Returns false if `isOver` becomes true first.
+   */
+  async #read(
+    positions: readonly Position[],
+    isOver: () => boolean,
+    onPrinted: () => Promise<void> = async () => {},
+  ): Promise<boolean> {
+    const { cluster, printer, interruption } = this.#parts;
+    const reader = new PartitionReader(cluster, positions, this.#reading);
+    while (!reader.isDone && !printer.isFull && interruption.signal === null) {
+      if (isOver()) return false;
+      const records = await Promise.race([reader.next(), interruption.asked]);
+      if (!records) break;
+      await printer.print(records);
+      // Also advance past offsets without records, such as transaction markers.
+      if (!printer.isFull) for (const position of positions) printer.printed.set(keyOf(position), position.offset);
+      await onPrinted();
+    }
+    return true;
+  }
+
+  async #partitions(): Promise<readonly TopicPartition[]> {
+    const { cluster, topic, flags } = this.#parts;
+    const partitions = await findPartitions(cluster, topic);
+    if (flags.partition === undefined) return partitions;
+    const chosen = partitions.filter(({ partition }) => partition === flags.partition);
+    if (chosen.length > 0) return chosen;
+    const message =
+      `topic ${topic} has no partition ${flags.partition}; its partitions are 0 ` + `to ${partitions.length - 1}`;
+    throw new ClientError("REFUSED", message);
+  }
+
+  async #ends(partitions: readonly TopicPartition[]): Promise<ReadonlyMap<string, number>> {
+    const { cluster, flags } = this.#parts;
+    const ends = await findOffsets(cluster, partitions, LATEST);
+    if (flags.isolationLevel === "read_uncommitted") return ends;
+    // Fetch the last stable offsets second, so that records written in between do not look blocked.
+    const committed = await findOffsets(cluster, partitions, LATEST, flags.isolationLevel);
+    const waiting = partitions.map(keyOf).filter((key) => committed.get(key)! < ends.get(key)!);
+    if (waiting.length > 0) {
+      note(`some records of ${waiting.join(", ")} are held back until an open transaction completes`);
+    }
+    return committed;
+  }
+
+  /** Returns the committed offsets, falling back to `--from` for partitions without one. */
+  async #starts(
+    partitions: readonly TopicPartition[],
+    committed: ReadonlyMap<string, number>,
+  ): Promise<ReadonlyMap<string, number>> {
+    const others = partitions.filter((partition) => !committed.has(keyOf(partition)));
+    return new Map([...committed, ...(await resolveOffsets(this.#parts.cluster, others, this.#parts.flags.from))]);
+  }
+
+  #positions(
+    partitions: readonly TopicPartition[],
+    starts: ReadonlyMap<string, number>,
+    ends: ReadonlyMap<string, number>,
+  ): Position[] {
+    const { follow } = this.#parts.flags;
+    return partitions.map((partition) => {
+      const key = keyOf(partition);
+      return { ...partition, offset: starts.get(key)!, end: follow ? Number.POSITIVE_INFINITY : ends.get(key)! };
+    });
+  }
+}
