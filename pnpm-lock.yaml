@@ -363,12 +363,20 @@ importers:
       '@node-rs/crc32':
         specifier: 1.10.8
         version: 1.10.8
+    devDependencies:
+      '@chronik/testkit':
+        specifier: workspace:^
+        version: link:../testkit
 
   packages/kafka-protocol:
     dependencies:
       '@chronik/crc32c':
         specifier: workspace:^
         version: link:../crc32c
+    devDependencies:
+      '@chronik/testkit':
+        specifier: workspace:^
+        version: link:../testkit
 
   packages/raft-core:
     devDependencies:
@@ -443,6 +451,9 @@ importers:
         specifier: 8.8.1
         version: 8.8.1
     devDependencies:
+      '@chronik/testkit':
+        specifier: workspace:^
+        version: link:../testkit
       protobufjs-cli:
         specifier: 2.7.1
         version: 2.7.1(protobufjs@8.8.1)
@@ -460,8 +471,38 @@ importers:
         specifier: workspace:^
         version: link:../testkit
 
-  tools/api-docs:
-    dependencies:
+  tools:
+    devDependencies:
+      '@chronik/broker':
+        specifier: workspace:^
+        version: link:../packages/broker
+      '@chronik/common':
+        specifier: workspace:^
+        version: link:../packages/common
+      '@chronik/kafka-protocol':
+        specifier: workspace:^
+        version: link:../packages/kafka-protocol
+      '@chronik/raft-core':
+        specifier: workspace:^
+        version: link:../packages/raft-core
+      '@chronik/testkit':
+        specifier: workspace:^
+        version: link:../packages/testkit
+      '@chronik/wal':
+        specifier: workspace:^
+        version: link:../packages/wal
+      '@node-rs/crc32':
+        specifier: 1.10.8
+        version: 1.10.8
+      kafkajs:
+        specifier: 2.2.4
+        version: 2.2.4
+      lz4-napi:
+        specifier: 2.10.0
+        version: 2.10.0
+      snappy:
+        specifier: 7.4.3
+        version: 7.4.3
       typedoc:
         specifier: 0.28.20
         version: 0.28.20(typescript@5.9.3)

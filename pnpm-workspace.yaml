@@ -1,7 +1,7 @@
 packages:
   - packages/*
   - apps/*
-  - tools/*
+  - tools
 
 # The install scripts are not needed: esbuild only verifies its packaged binary, and protobufjs checks version ranges.
 allowBuilds:

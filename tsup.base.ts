@@ -14,7 +14,7 @@ export const baseOptions: Options = {
   dts: false,
   sourcemap: true,
   clean: true,
-  // Removes the simulator's coverage marks (sometimes.d.ts) from published code.
+  // Removes the simulator's coverage marks (packages/testkit/sometimes.d.ts) from published code.
   esbuildOptions: (options) => {
     options.dropLabels = ["SIMULATION"];
   },

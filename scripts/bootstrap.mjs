@@ -72,7 +72,7 @@ function requireNode() {
 function stamp() {
   const hash = createHash("sha256");
   hash.update(manifest().packageManager).update(process.version).update(process.arch);
-  const files = ["pnpm-lock.yaml", "pnpm-workspace.yaml", "package.json"];
+  const files = ["pnpm-lock.yaml", "pnpm-workspace.yaml", "package.json", "tools/package.json"];
   for (const group of ["packages", "apps"]) {
     for (const name of readdirSync(join(root, group)).sort()) files.push(join(group, name, "package.json"));
   }

@@ -30,59 +30,59 @@ const benchmarks = {
   kafka: {
     what: "Compare throughput and latency with Apache Kafka, on one node and on three",
     package: "@chronik/server",
-    file: "packages/chaos-cli/bench/kafka.ts",
+    file: "tools/bench/cluster/kafka.ts",
   },
   growth: {
     what: "Measure the cost of 10,000 idle partitions and 10,000 idle connections",
     package: "@chronik/server",
-    file: "packages/chaos-cli/bench/growth.ts",
+    file: "tools/bench/cluster/growth.ts",
   },
   produce: {
     what: "Measure the cost of record validation in a produce request, for each codec",
-    file: "apps/server/bench/main.ts",
+    file: "tools/bench/node/produce.ts",
     source: true,
   },
   fetch: {
     what: "Measure the event loop cost of small, large and many-partition fetches",
-    file: "apps/server/bench/fetch.ts",
+    file: "tools/bench/node/fetch.ts",
     source: true,
   },
   embed: {
     what: "Measure the startup time and idle footprint of an embedded node",
     package: "@chronik/server",
-    file: "apps/server/bench/embed.ts",
+    file: "tools/bench/node/embed.ts",
   },
   raft: {
     what: "Measure commits per second of three in-process Raft servers, without network or disk",
     package: "@chronik/raft-core",
-    file: "packages/raft-core/bench/main.ts",
+    file: "tools/bench/raft/main.ts",
   },
   sim: {
     what: "Measure simulated seconds per CPU second, for three nodes and their clients",
-    file: "packages/simulator/src/cluster/cluster.bench.ts",
+    file: "tools/bench/sim.ts",
     // Run from source, so that edits take effect without a build.
     source: true,
   },
   "sim-large": {
     what: "Simulate 50 nodes and 20,000 partitions: failovers, metadata, CPU time and memory",
-    file: "packages/simulator/src/cluster/large-cluster.bench.ts",
+    file: "tools/bench/sim-large.ts",
     source: true,
     nodeFlags: ["--max-old-space-size=16384"],
   },
   tls: {
     what: "Compare the throughput cost of TLS with Apache Kafka",
     package: "@chronik/server",
-    file: "packages/chaos-cli/bench/tls.ts",
+    file: "tools/bench/cluster/tls.ts",
   },
   transactions: {
     what: "Compare transactions per second with Apache Kafka",
     package: "@chronik/server",
-    file: "packages/chaos-cli/bench/transactions.ts",
+    file: "tools/bench/cluster/transactions.ts",
   },
   wal: {
     what: "Measure durable appends against a bare sync loop, recovery time and event loop delay",
     package: "@chronik/wal",
-    file: "packages/wal/bench/main.ts",
+    file: "tools/bench/wal/main.ts",
   },
 };
 
@@ -121,11 +121,11 @@ const commands = {
   },
   release() {
     turbo("build");
-    run("node", [join(root, "scripts/release.mjs"), ...rest]);
+    run("node", [join(root, "tools/release/publish.mjs"), ...rest]);
   },
   "release:check"() {
     turbo("build", "packages", "api");
-    run("node", [join(root, "scripts/release-check/main.mjs"), ...rest]);
+    run("node", [join(root, "tools/release/rehearsal/main.mjs"), ...rest]);
   },
   /** Reached if no known check is named. */
   verify() {
@@ -137,50 +137,50 @@ const commands = {
   },
   clients() {
     const programs = {
-      security: "packages/chaos-cli/security-matrix/main.ts",
-      import: "packages/chaos-cli/kafka-import/main.ts",
+      security: "tools/compat/security/main.ts",
+      import: "tools/compat/import/main.ts",
     };
-    if (!Object.hasOwn(programs, rest[0] ?? "")) return foreground(join(root, "scripts/foreign-clients.mjs"), rest);
+    if (!Object.hasOwn(programs, rest[0] ?? "")) return foreground(join(root, "tools/compat/clients/main.mjs"), rest);
     turbo("build", "--filter=@chronik/server");
     runSource(programs[rest[0]], rest.slice(1));
   },
   console() {
-    foreground(join(root, "scripts/verify-console.mjs"), rest);
+    foreground(join(root, "tools/checks/console.mjs"), rest);
   },
   tests() {
-    foreground(join(root, "scripts/verify-tests.mjs"), rest);
+    foreground(join(root, "tools/checks/long-tests.mjs"), rest);
   },
   "raft:fuzz"() {
-    foreground(tsx, ["packages/raft-core/fuzz/main.ts", ...rest]);
+    foreground(tsx, ["tools/fuzz/raft/main.ts", ...rest]);
   },
   "raft:bugs"() {
-    foreground(tsx, ["packages/raft-core/fuzz/main.ts", "--bugs", ...rest]);
+    foreground(tsx, ["tools/fuzz/raft/main.ts", "--bugs", ...rest]);
   },
   "docs:api"() {
-    run("node", [join(root, "scripts/api-docs.mjs"), ...rest]);
+    run("node", [join(root, "tools/docs/api.mjs"), ...rest]);
   },
   "docs:reference"() {
     run("vitest", ["run", "test/reference.test.ts", "--update"], { cwd: join(root, "apps/server") });
   },
   pack() {
     turbo("build");
-    run("node", [join(root, "scripts/pack.mjs")]);
+    run("node", [join(root, "tools/release/pack.mjs")]);
   },
   examples() {
-    run("node", [join(root, "scripts/examples.mjs"), ...rest]);
+    run("node", [join(root, "tools/docs/examples/main.mjs"), ...rest]);
   },
   size() {
     turbo("build", "--filter=@chronik/raft-core");
     run("pnpm", ["--filter", "@chronik/raft-core", "exec", "size-limit"]);
   },
   "raft:runtimes"() {
-    run("node", [join(root, "scripts/raft-runtimes.mjs"), ...rest]);
+    run("node", [join(root, "tools/compat/raft-runtimes.mjs"), ...rest]);
   },
   bench() {
     bench(...rest);
   },
   "raft:tla"() {
-    run("tsx", ["packages/raft-core/tla/main.ts", ...rest]);
+    run("tsx", ["tools/fuzz/tla/main.ts", ...rest]);
   },
   sim() {
     simulator(...rest);
@@ -199,12 +199,12 @@ const commands = {
   },
   "wal:disk"() {
     turbo("build", "--filter=@chronik/server");
-    runSource("apps/server/real-disk/main.ts", rest);
+    runSource("tools/fuzz/real-disk/main.ts", rest);
   },
   fuzz() {
     // Request timings must reflect the published build.
     turbo("build", "--filter=@chronik/server");
-    foreground(tsx, ["apps/server/fuzz/main.ts", ...rest]);
+    foreground(tsx, ["tools/fuzz/requests/main.ts", ...rest]);
   },
   chaos() {
     turbo("build", "--filter=@chronik/server", "--filter=@chronik/chaos-cli");

@@ -1,5 +1,5 @@
+import { readmeExample } from "@chronik/testkit/readme-example";
 import { expect, test } from "vitest";
-import { readmeExample } from "../../../readme-example.ts";
 
 test("the first README example runs on a new directory and on an existing one", async () => {
   const example = readmeExample(import.meta.url, "greetings.ts");

@@ -1,5 +1,5 @@
+import { readmeExample } from "@chronik/testkit/readme-example";
 import { expect, test } from "vitest";
-import { readmeExample } from "../../../readme-example.ts";
 
 test("the first example in the README runs", async () => {
   const example = readmeExample(import.meta.url, "check.ts");

@@ -1,6 +1,6 @@
+import { runs } from "@chronik/testkit/test-size";
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
-import { runs } from "../../../test-size.ts";
 import { ProtocolError } from "../src/index.ts";
 import { codecs, goldenVectors } from "./support/golden.ts";
 

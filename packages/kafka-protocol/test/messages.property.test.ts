@@ -1,6 +1,6 @@
+import { runs } from "@chronik/testkit/test-size";
 import fc from "fast-check";
 import { describe, expect, test, vi } from "vitest";
-import { runs } from "../../../test-size.ts";
 import { arbitraryOf } from "./support/arbitrary.ts";
 import { codecs } from "./support/golden.ts";
 

@@ -1,6 +1,6 @@
+import { runs } from "@chronik/testkit/test-size";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { runs } from "../../../test-size.ts";
 import { MemoryLog } from "./memory-log.ts";
 import type { Message } from "./message.ts";
 import { RawNode } from "./raw-node.ts";

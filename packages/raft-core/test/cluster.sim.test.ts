@@ -1,5 +1,5 @@
+import { runs, seeds } from "@chronik/testkit/test-size";
 import { expect, test } from "vitest";
-import { runs, seeds } from "../../../test-size.ts";
 import { MARKS, type Mark } from "./simulation/marks.ts";
 import { runSeed } from "./simulation/run-seed.ts";
 import { runScenario } from "./simulation/scenario.ts";

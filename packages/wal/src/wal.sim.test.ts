@@ -1,5 +1,5 @@
+import { runs } from "@chronik/testkit/test-size";
 import { describe, expect, test } from "vitest";
-import { runs } from "../../../test-size.ts";
 import { WAL_SCRIPTS } from "../test/wal-scripts.ts";
 import { nothingReached, WalWorld } from "../test/wal-world.ts";
 

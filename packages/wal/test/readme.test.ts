@@ -1,5 +1,5 @@
+import { readmeExample } from "@chronik/testkit/readme-example";
 import { expect, test } from "vitest";
-import { readmeExample } from "../../../readme-example.ts";
 
 test("the first README example runs and finds the entries of earlier runs", async () => {
   const example = readmeExample(import.meta.url, "greetings.ts");

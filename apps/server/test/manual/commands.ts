@@ -7,19 +7,19 @@ import { commandsOf, inlineCode, type Page } from "./markdown.ts";
 /** Where the commands of package.json read their flags. */
 const SOURCES: Readonly<Record<string, string>> = {
   chaos: "packages/chaos-cli/src/cli.ts",
-  clients: "scripts/foreign-clients.mjs",
-  "clients -- security": "packages/chaos-cli/security-matrix/main.ts",
-  "clients -- import": "packages/chaos-cli/kafka-import/main.ts",
-  fuzz: "apps/server/fuzz/main.ts",
+  clients: "tools/compat/clients/main.mjs",
+  "clients -- security": "tools/compat/security/main.ts",
+  "clients -- import": "tools/compat/import/main.ts",
+  fuzz: "tools/fuzz/requests/main.ts",
   model: "packages/simulator/src/model/flags.ts",
-  "raft:bugs": "packages/raft-core/fuzz/arguments.ts",
-  "raft:fuzz": "packages/raft-core/fuzz/arguments.ts",
-  "raft:tla": "packages/raft-core/tla/main.ts",
+  "raft:bugs": "tools/fuzz/raft/arguments.ts",
+  "raft:fuzz": "tools/fuzz/raft/arguments.ts",
+  "raft:tla": "tools/fuzz/tla/main.ts",
   sim: "packages/simulator/src/command/flags.ts",
   "sim:bugs": "packages/simulator/src/command/flags.ts",
   "wal:bitflip": "packages/simulator/src/verification/flags.ts",
   "wal:crash": "packages/simulator/src/verification/flags.ts",
-  "wal:disk": "apps/server/real-disk/main.ts",
+  "wal:disk": "tools/fuzz/real-disk/main.ts",
 };
 
 /** Knows the commands of the project, and finds those of a page that there are not. */

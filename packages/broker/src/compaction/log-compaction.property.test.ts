@@ -7,11 +7,11 @@ import {
   type LocatedBatch,
   readBatches,
 } from "@chronik/kafka-protocol";
+import { runs } from "@chronik/testkit/test-size";
 import { Wal } from "@chronik/wal";
 import { SeededRandom, SimDisk, SimScheduler } from "@chronik/wal/testing";
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { runs } from "../../../../test-size.ts";
 import { kafkaBatchFraming } from "../partition/batch-framing.ts";
 import { abortedAmong } from "../partition/consumer-read.ts";
 import { markerBatch } from "../partition/marker-batch.ts";

@@ -1,7 +1,7 @@
 import { createTopics, deleteRecords, deleteTopics, encodeBatch, produce } from "@chronik/kafka-protocol";
+import { runs } from "@chronik/testkit/test-size";
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { runs } from "../../../../test-size.ts";
 import { inspectNode } from "../testing/index.ts";
 import { SimClient } from "../testing/sim-client.ts";
 import { SimNode } from "../testing/sim-node.ts";

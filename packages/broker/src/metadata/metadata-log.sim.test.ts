@@ -6,8 +6,8 @@
  */
 import { MemoryLog, type Message, MessageLoop, type NodeId } from "@chronik/raft-core";
 import { SeededRandom } from "@chronik/testkit";
+import { runs } from "@chronik/testkit/test-size";
 import { describe, expect, it } from "vitest";
-import { runs } from "../../../../test-size.ts";
 import { MetadataLog } from "./metadata-log.ts";
 import { TEST_RULES } from "./testing/cluster.ts";
 import { VirtualTime } from "./testing/virtual-time.ts";

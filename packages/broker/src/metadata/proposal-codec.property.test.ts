@@ -1,6 +1,6 @@
+import { runs } from "@chronik/testkit/test-size";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { runs } from "../../../../test-size.ts";
 import { MetadataError } from "./metadata-error.ts";
 import { decodeProposal, encodeProposal } from "./proposal-codec.ts";
 import { proposals, proposalsByKind } from "./testing/arbitraries.ts";

@@ -11,7 +11,7 @@ interface KafkaApi {
   readonly max: number;
 }
 
-/** Apache Kafka's ApiVersions response, recorded by `scripts/foreign-clients/KafkaApis.java`. */
+/** Apache Kafka's ApiVersions response, recorded by `tools/compat/clients/KafkaApis.java`. */
 const KAFKA: { apis: KafkaApi[] } = JSON.parse(read("../testing/kafka-apis.json"));
 const PAGE = "../../../../docs/reference/clients.md";
 const HEADING = "## Missing APIs";

@@ -6,11 +6,11 @@ import {
   producerSnapshotSize,
   type TransactionSnapshot,
 } from "@chronik/kafka-protocol";
+import { runs } from "@chronik/testkit/test-size";
 import { type PartitionLog, Wal } from "@chronik/wal";
 import { SeededRandom, SimDisk, SimScheduler } from "@chronik/wal/testing";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { runs } from "../../../../test-size.ts";
 import { kafkaBatchFraming } from "./batch-framing.ts";
 import { markerBatch } from "./marker-batch.ts";
 import { checkProducedBatch } from "./produced-batch.ts";

@@ -1,6 +1,6 @@
+import { runs } from "@chronik/testkit/test-size";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { runs } from "../../../../test-size.ts";
 import { BATCH_HEADER_BYTES, readBatchHeader } from "./batch-header.ts";
 import { checkBatchRecords, checkRecords, type RecordRules, RecordsCheck } from "./check-records.ts";
 import { encodeBatch, type RecordInput } from "./encode-batch.ts";

@@ -1,7 +1,7 @@
 import { gunzipSync, gzipSync } from "node:zlib";
+import { runs } from "@chronik/testkit/test-size";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { runs } from "../../../../test-size.ts";
 import { ProtocolError } from "../error.ts";
 import { hasDeleteHorizon, readBatchHeader, stampCrc, verifyBatchCrc } from "./batch-header.ts";
 import { readBatches } from "./batches.ts";

@@ -1,6 +1,6 @@
+import { runs } from "@chronik/testkit/test-size";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { runs } from "../../../../test-size.ts";
 import { checkLinearizable, type Operation } from "./linearizability.ts";
 import { type Command, REGISTER } from "./registers.ts";
 

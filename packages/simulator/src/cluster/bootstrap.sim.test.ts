@@ -1,9 +1,9 @@
 import { planRecovery, type RecoveryPlan, recoverQuorum } from "@chronik/broker";
 import { INITIAL_VOTERS_WAIT_MS } from "@chronik/broker/testing";
 import { type NodeId, rankSurvivors } from "@chronik/raft-core";
+import { seeds } from "@chronik/testkit/test-size";
 import { SeededRandom, SimScheduler } from "@chronik/wal/testing";
 import { describe, expect, it } from "vitest";
-import { seeds } from "../../../../test-size.ts";
 import { TestClient } from "./testing/test-client.ts";
 import { TestCluster } from "./testing/test-cluster.ts";
 

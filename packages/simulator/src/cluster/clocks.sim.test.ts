@@ -6,8 +6,8 @@ import {
   offsetFetch,
   produce,
 } from "@chronik/kafka-protocol";
+import { seeds } from "@chronik/testkit/test-size";
 import { describe, expect, it } from "vitest";
-import { seeds } from "../../../../test-size.ts";
 import { defaultOptions } from "./knobs.ts";
 import { TestClient } from "./testing/test-client.ts";
 import { TestCluster } from "./testing/test-cluster.ts";

@@ -1,6 +1,6 @@
 import { errorCodes, initProducerId, metadata } from "@chronik/kafka-protocol";
+import { seeds } from "@chronik/testkit/test-size";
 import { describe, expect, it } from "vitest";
-import { seeds } from "../../../../test-size.ts";
 import { split } from "../network/index.ts";
 import { hostOf } from "./addresses.ts";
 import { TestClient } from "./testing/test-client.ts";

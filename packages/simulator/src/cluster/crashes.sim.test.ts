@@ -1,6 +1,6 @@
 import { STANDARD_TOPIC_CONFIG } from "@chronik/broker";
+import { seeds } from "@chronik/testkit/test-size";
 import { describe, expect, it } from "vitest";
-import { seeds } from "../../../../test-size.ts";
 import { deterministically } from "../world/determinism-guard.ts";
 import { Marks } from "../world/marks.ts";
 import { TestClient } from "./testing/test-client.ts";

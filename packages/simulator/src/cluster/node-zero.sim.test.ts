@@ -1,5 +1,5 @@
+import { seeds } from "@chronik/testkit/test-size";
 import { describe, expect, it } from "vitest";
-import { seeds } from "../../../../test-size.ts";
 import { TestClient } from "./testing/test-client.ts";
 import { TestCluster } from "./testing/test-cluster.ts";
 

@@ -8,8 +8,8 @@ import {
   listOffsets,
   produce,
 } from "@chronik/kafka-protocol";
+import { seeds } from "@chronik/testkit/test-size";
 import { expect, it } from "vitest";
-import { seeds } from "../../../../test-size.ts";
 import { TestClient } from "./testing/test-client.ts";
 import { TestCluster } from "./testing/test-cluster.ts";
 

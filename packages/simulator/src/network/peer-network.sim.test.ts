@@ -1,6 +1,6 @@
+import { runs } from "@chronik/testkit/test-size";
 import type { TransportErrorCode } from "@chronik/transport-tcp";
 import { describe, expect, test } from "vitest";
-import { runs } from "../../../../test-size.ts";
 import { deterministically } from "../world/determinism-guard.ts";
 import { oneWay, split } from "./partitions.ts";
 import { hostOf, PeerRig } from "./testing/peer-rig.ts";

@@ -1,5 +1,5 @@
+import { seeds } from "@chronik/testkit/test-size";
 import { describe, expect, test } from "vitest";
-import { seeds } from "../../../../test-size.ts";
 import { generate } from "./generate.ts";
 import type { Plan } from "./plan.ts";
 import { runPlan } from "./runner.ts";

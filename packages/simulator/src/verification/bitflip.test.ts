@@ -1,6 +1,6 @@
+import { runs } from "@chronik/testkit/test-size";
 import type { SimDisk } from "@chronik/wal/testing";
 import { expect, test } from "vitest";
-import { runs } from "../../../../test-size.ts";
 import { makeBatch } from "../../../wal/test/kafka-batch.ts";
 import { segmentFile } from "../../../wal/test/wal-fixture.ts";
 import { checkCorruption, SilentCorruption } from "./bitflip-check.ts";

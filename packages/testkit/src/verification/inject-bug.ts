@@ -4,7 +4,7 @@ import { fileURLToPath } from "node:url";
 
 export const PACKAGES = fileURLToPath(new URL("../../../", import.meta.url));
 /** Files that are not product code. */
-const OTHER = /\.(test|bench)\.ts$|[\\/](testing|generated)[\\/]/;
+const OTHER = /\.test\.ts$|[\\/](testing|generated)[\\/]/;
 
 /** A text replacement in a source file. */
 export interface Edit {

@@ -1,6 +1,6 @@
 import { crc32c } from "@chronik/crc32c";
+import { runs } from "@chronik/testkit/test-size";
 import { describe, expect, test } from "vitest";
-import { runs } from "../../../../test-size.ts";
 import { SeededRandom } from "../testing/random.ts";
 import { SimDisk } from "../testing/sim-disk.ts";
 import { SimScheduler } from "../testing/sim-scheduler.ts";

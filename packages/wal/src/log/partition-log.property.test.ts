@@ -1,6 +1,6 @@
+import { runs } from "@chronik/testkit/test-size";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { runs } from "../../../../test-size.ts";
 import { concatenated, makeBatch } from "../../test/kafka-batch.ts";
 import { ModelLog } from "../../test/model-log.ts";
 import { makeMachine } from "../../test/rig.ts";

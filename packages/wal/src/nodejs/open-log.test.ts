@@ -3,8 +3,8 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { bundle } from "@chronik/testkit/readme-example";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { bundle } from "../../../../readme-example.ts";
 import type { EntryLog } from "./entry-log.ts";
 import { openLog } from "./open-log.ts";
 

@@ -1,6 +1,6 @@
+import { runs } from "@chronik/testkit/test-size";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { runs } from "../../../../test-size.ts";
 import { SeededRandom } from "../testing/random.ts";
 import { commonBatches, isSameBatch, logsOfHistory, repairToAgreement } from "./testing/history.ts";
 

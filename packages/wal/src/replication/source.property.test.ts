@@ -1,6 +1,6 @@
+import { runs } from "@chronik/testkit/test-size";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { runs } from "../../../../test-size.ts";
 import { decodeBatches } from "./testing/model-batch.ts";
 import { partitionKey, SourceBench } from "./testing/source-bench.ts";
 

@@ -1,5 +1,5 @@
+import { seeds } from "@chronik/testkit/test-size";
 import { expect, test } from "vitest";
-import { seeds } from "../../../../../test-size.ts";
 import { TransactionSimulation } from "./testing/transaction-simulation.ts";
 
 const SEEDS = seeds(30);

@@ -1,6 +1,6 @@
+import { runs } from "@chronik/testkit/test-size";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { runs } from "../../../../../test-size.ts";
 import { assertImage, assertSuccession } from "../assert-image.ts";
 import type { IsrRequest, MetadataCommand } from "../command.ts";
 import { FEATURE_LEVEL, IMPLICIT_LEVEL } from "../feature-level.ts";

@@ -1,0 +1,68 @@
+import { join } from "node:path";
+import { findChronik } from "../../../packages/chaos-cli/src/chronik-command.ts";
+import { Cluster } from "../../../packages/chaos-cli/src/cluster.ts";
+import { cpuMsOf, memoryBytesOf, sumOf } from "./figures.ts";
+import { KafkaCluster, kafkaVersion } from "./kafka-cluster.ts";
+
+/** A system under load. */
+export interface Target {
+  readonly name: string;
+  readonly bootstrapServers: readonly string[];
+  /** Total CPU time of its processes since they started, or NaN if unavailable. */
+  readonly cpuMs: () => number;
+  /** Sum of the peak memory of its processes, or NaN if unavailable. */
+  readonly memoryBytes: () => number;
+}
+
+export interface BenchCluster extends Target {
+  readonly start: () => Promise<unknown>;
+  /** Stops all processes. */
+  readonly stop: () => Promise<unknown>;
+}
+
+export interface BenchClusterOptions {
+  /** Data and logs go into a subdirectory of this one. */
+  readonly directory: string;
+  readonly nodeCount: number;
+  /** Node settings other than addresses, each as name=value. */
+  readonly settings: readonly string[];
+  readonly signal: AbortSignal;
+}
+
+/** @param path Path of another build. Defaults to this checkout's. */
+export async function prepareChronik(
+  { directory, settings, ...options }: BenchClusterOptions,
+  { name, path }: { readonly name: string; readonly path?: string | undefined } = { name: "Chronik" },
+): Promise<BenchCluster> {
+  const cluster = await Cluster.prepare({
+    ...options,
+    chronik: findChronik(path),
+    directory: join(directory, name.replaceAll(" ", "-")),
+    basePort: undefined,
+    overrides: () => settings,
+  });
+  return {
+    name,
+    bootstrapServers: cluster.bootstrapServers,
+    cpuMs: () => sumOf(cluster.nodeIds, (nodeId) => cluster.usage(nodeId)?.cpuMs),
+    memoryBytes: () => sumOf(cluster.nodeIds, (nodeId) => cluster.usage(nodeId)?.residentBytesPeak),
+    start: () => cluster.start(),
+    stop: async () => {
+      const unclean = await cluster.stop();
+      if (unclean.length > 0) console.error(`did not stop cleanly: ${unclean.join(", ")}`);
+    },
+  };
+}
+
+/** @param libs Directory of Apache Kafka's jars. */
+export async function prepareKafka(libs: string, options: BenchClusterOptions): Promise<BenchCluster> {
+  const kafka = await KafkaCluster.prepare({ ...options, libs, directory: join(options.directory, "kafka") });
+  return {
+    name: `Apache Kafka ${kafkaVersion(libs)}`,
+    bootstrapServers: kafka.bootstrapServers,
+    cpuMs: () => cpuMsOf(kafka.pids),
+    memoryBytes: () => memoryBytesOf(kafka.pids),
+    start: () => kafka.start(),
+    stop: () => kafka.stop(),
+  };
+}

@@ -1,0 +1,47 @@
+import { existsSync, readFileSync } from "node:fs";
+import { type ProcessUsage, readProcessUsage } from "../../../packages/chaos-cli/src/process-usage.ts";
+
+/** Returns the median, or NaN for an empty list. */
+export function median(numbers: readonly number[]): number {
+  const sorted = [...numbers].sort((a, b) => a - b);
+  const [below, above] = [sorted[(sorted.length - 1) >> 1], sorted[sorted.length >> 1]];
+  return below === undefined || above === undefined ? Number.NaN : (below + above) / 2;
+}
+
+/** Returns the total CPU time of the processes, or NaN if unavailable. */
+export function cpuMsOf(pids: readonly (number | undefined)[]): number {
+  return sumOf(pids, (pid) => usageOf(pid)?.cpuMs);
+}
+
+/** Returns the sum of the processes' peak memory, or NaN if unavailable. */
+export function memoryBytesOf(pids: readonly (number | undefined)[]): number {
+  return sumOf(pids, (pid) => usageOf(pid)?.residentBytesPeak);
+}
+
+/** Returns NaN if any value is missing. */
+export function sumOf<Item>(items: readonly Item[], figure: (item: Item) => number | undefined): number {
+  return items.reduce((sum, item) => sum + (figure(item) ?? Number.NaN), 0);
+}
+
+/**
+ * Returns a function that reports the fraction of CPU time stolen by the hypervisor since this call (NaN if
+ * unavailable).
+ */
+export function watchSteal(): () => number {
+  const before = cpuTicks();
+  return () => {
+    const after = cpuTicks();
+    return (after.stolen - before.stolen) / (after.all - before.all);
+  };
+}
+
+function cpuTicks(): { readonly stolen: number; readonly all: number } {
+  if (!existsSync("/proc/stat")) return { stolen: Number.NaN, all: Number.NaN };
+  // user, nice, system, idle, iowait, irq, softirq, steal
+  const ticks = readFileSync("/proc/stat", "utf8").split(/\s+/, 9).slice(1).map(Number);
+  return { stolen: ticks[7]!, all: sumOf(ticks, (each) => each) };
+}
+
+function usageOf(pid: number | undefined): ProcessUsage | undefined {
+  return pid === undefined ? undefined : readProcessUsage(pid);
+}

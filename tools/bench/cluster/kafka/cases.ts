@@ -1,0 +1,207 @@
+import { execFileSync } from "node:child_process";
+import { writeFileSync } from "node:fs";
+import { fetchClusterMetadata, fetchTopicMetadata } from "../../../../packages/chaos-cli/src/metadata.ts";
+import type { Target } from "../bench-cluster.ts";
+import type { Endpoint } from "../exchange.ts";
+import { runLibrdkafka } from "./librdkafka.ts";
+import { runConsumerTool, runPerfTool } from "./perf-tool.ts";
+import { CONNECTIONS, prebuiltRequest, RECORD_BYTES, sendPrebuilt } from "./prebuilt.ts";
+import { prebuiltFetches, sendFetches } from "./prebuilt-fetches.ts";
+
+/** Paths of third-party tools. */
+export interface Tools {
+  /** Directory of Apache Kafka's jars. */
+  readonly libs: string | undefined;
+  /** librdkafka's `rdkafka_performance`. */
+  readonly rdkafka: string | undefined;
+}
+
+export interface BenchContext extends Tools {
+  readonly seconds: number;
+  readonly signal: AbortSignal;
+}
+
+export type Unit = "MB/s" | "ms p99";
+
+export interface Case {
+  readonly name: string;
+  readonly nodes: 1 | 2 | 3;
+  readonly unit: Unit;
+  /** Created in advance. The replication factor defaults to the number of nodes. */
+  readonly topic: { readonly name: string; readonly partitions: number; readonly replicas?: number };
+  /** Whether to also measure Apache Kafka syncing each batch before it responds, as Chronik does. */
+  readonly isFlushed?: boolean;
+  /** Whether the case needs root to drop the page cache. */
+  readonly needsRoot?: boolean;
+  /** Whether the null broker can run this case. */
+  readonly hasCeiling: boolean;
+  /** The tool that this case requires. */
+  readonly needs?: keyof Tools;
+  /** @param topic The case's topic, or a variant of it. */
+  run(target: Target, context: BenchContext, topic: string): Promise<Result>;
+}
+
+interface Result {
+  readonly value: number;
+  readonly bytes: number;
+}
+
+/** The layout of each produce request. */
+interface RequestShape {
+  readonly partitions: number;
+  readonly batchBytes: number;
+}
+
+const KIB = 1024;
+
+function prebuilt(name: string, shape: RequestShape): Case {
+  const topic = { name: `prebuilt-${shape.partitions}-${shape.batchBytes}`, partitions: shape.partitions };
+  return {
+    ...{ name, topic, nodes: 1, unit: "MB/s", hasCeiling: true, isFlushed: true },
+    run: async ({ bootstrapServers }, { seconds }, topicName) => {
+      const partitions = Array.from({ length: shape.partitions }, (_, index) => index);
+      const request = prebuiltRequest(topicName, { ...shape, partitions });
+      const bytesPerS = await sendPrebuilt(endpointOf(bootstrapServers[0]!), request, seconds);
+      return { value: bytesPerS / 1e6, bytes: bytesPerS * seconds };
+    },
+  };
+}
+
+/** Splits the load of {@link prebuilt} across two nodes, to measure the gain from a second node on one host. */
+function shared(name: string, shape: RequestShape): Case {
+  const topic = { name: `shared-${shape.partitions}-${shape.batchBytes}`, partitions: shape.partitions, replicas: 1 };
+  return {
+    ...{ name, topic, nodes: 2, unit: "MB/s", hasCeiling: false },
+    run: async ({ bootstrapServers }, { seconds }, topicName) => {
+      const endpoints = bootstrapServers.map(endpointOf);
+      const led = await partitionsByLeader(endpoints, topicName);
+      const sent = endpoints.map((endpoint, node) => {
+        const request = prebuiltRequest(topicName, { ...shape, partitions: led[node]! });
+        return sendPrebuilt(endpoint, request, seconds, CONNECTIONS / endpoints.length);
+      });
+      const bytesPerS = (await Promise.all(sent)).reduce((sum, each) => sum + each, 0);
+      return { value: bytesPerS / 1e6, bytes: bytesPerS * seconds };
+    },
+  };
+}
+
+/** Returns the partitions that each node leads, ordered by node id. */
+async function partitionsByLeader(endpoints: readonly Endpoint[], topic: string): Promise<number[][]> {
+  const timeoutMs = 10_000;
+  const { brokerIds } = await fetchClusterMetadata(endpoints[0]!, { timeoutMs });
+  const { partitions } = await fetchTopicMetadata(endpoints[0]!, { topic, timeoutMs });
+  return brokerIds.map((id) => partitions.filter(({ leader }) => leader === id).map(({ partition }) => partition));
+}
+
+interface ToolCase extends Pick<Case, "name" | "nodes" | "unit"> {
+  readonly partitions: number;
+  readonly recordBytes: number;
+  /** The target rate, or the expected rate for an unthrottled case. */
+  readonly recordsPerS: number;
+}
+
+/** A case that uses `kafka-producer-perf-test`: unthrottled for MB/s, otherwise at the given rate. */
+function withTool({ partitions, recordBytes, recordsPerS, ...rest }: ToolCase): Case {
+  const isLimited = rest.unit === "ms p99";
+  const topic = { name: `tool-${rest.nodes}-${partitions}`, partitions };
+  return {
+    ...{ ...rest, topic, hasCeiling: false, needs: "libs" },
+    run: async ({ bootstrapServers }, { libs, seconds, signal }, topicName) => {
+      const records = Math.ceil(recordsPerS * seconds);
+      const load = { topic: topicName, recordBytes, records, throughput: isLimited ? recordsPerS : -1 };
+      const { bytesPerS, p99Ms, sentRecords } = await runPerfTool(libs!, bootstrapServers, load, signal);
+      return { value: isLimited ? p99Ms : bytesPerS / 1e6, bytes: sentRecords * recordBytes };
+    },
+  };
+}
+
+/** A case that uses `rdkafka_performance`, unthrottled. */
+function withLibrdkafka({ partitions, recordBytes, recordsPerS, ...rest }: ToolCase): Case {
+  const topic = { name: `tool-${rest.nodes}-${partitions}`, partitions };
+  return {
+    ...{ ...rest, topic, hasCeiling: false, needs: "rdkafka" },
+    run: async ({ bootstrapServers }, { rdkafka, seconds, signal }, topicName) => {
+      const records = Math.ceil(recordsPerS * seconds);
+      const load = { topic: topicName, recordBytes, records };
+      const bytesPerS = await runLibrdkafka(rdkafka!, bootstrapServers, load, signal);
+      return { value: bytesPerS / 1e6, bytes: records * recordBytes };
+    },
+  };
+}
+
+/** Consumes the records of the preceding case, from the page cache or from disk. */
+function reading(name: string, { topic }: Case, { isCold }: { readonly isCold: boolean }): Case {
+  return {
+    ...{ name, topic, nodes: 1, unit: "MB/s", hasCeiling: false, needs: "libs", needsRoot: isCold },
+    run: async ({ bootstrapServers }, { libs, signal }, topicName) => {
+      if (isCold) emptyPageCache();
+      const load = { topic: topicName, records: RECORDS_READ };
+      const bytesPerS = await runConsumerTool(libs!, bootstrapServers, load, signal);
+      return { value: bytesPerS / 1e6, bytes: RECORDS_READ * RECORD_BYTES };
+    },
+  };
+}
+
+/** Like `reading`, but with prebuilt fetches that cost the client almost nothing. Cold data is read only once. */
+function fetching(name: string, { topic }: Case, { isCold }: { readonly isCold: boolean }): Case {
+  return {
+    ...{ name, topic, nodes: 1, unit: "MB/s", hasCeiling: false, needsRoot: isCold },
+    run: async ({ bootstrapServers }, { seconds }, topicName) => {
+      const endpoint = endpointOf(bootstrapServers[0]!);
+      const fetches = await prebuiltFetches(endpoint, topicName);
+      if (isCold) emptyPageCache();
+      const { bytes, bytesPerS } = await sendFetches(endpoint, fetches, isCold ? 0 : seconds);
+      return { value: bytesPerS / 1e6, bytes };
+    },
+  };
+}
+
+function emptyPageCache(): void {
+  execFileSync("sync");
+  writeFileSync("/proc/sys/vm/drop_caches", "3");
+}
+
+/** Fewer records than retention keeps. */
+const RECORDS_READ = 400_000;
+const KILOBYTE = { recordBytes: KIB, recordsPerS: 100_000 } as const;
+const SMALL = { recordBytes: 100, recordsPerS: 500_000 } as const;
+
+const WRITTEN = prebuilt("1 node, requests of 12 x 64 KB", { partitions: 12, batchBytes: 64_000 });
+
+export const CASES: readonly Case[] = [
+  prebuilt("1 node, requests of one 1 MB batch", { partitions: 1, batchBytes: 1_000_000 }),
+  WRITTEN,
+  fetching("1 node, requests of 12 x 64 KB fetched, just written", WRITTEN, { isCold: false }),
+  reading("1 node, Kafka's consumer tool, just written", WRITTEN, { isCold: false }),
+  fetching("1 node, requests of 12 x 64 KB fetched, from the disk", WRITTEN, { isCold: true }),
+  reading("1 node, Kafka's consumer tool, from the disk", WRITTEN, { isCold: true }),
+  prebuilt("1 node, requests of 12 x 16 KB", { partitions: 12, batchBytes: 16_000 }),
+  shared("2 nodes, requests of 12 x 64 KB", { partitions: 12, batchBytes: 64_000 }),
+  shared("2 nodes, requests of 12 x 16 KB", { partitions: 12, batchBytes: 16_000 }),
+  withTool({ name: "1 node, Kafka's tool, 1 KiB", nodes: 1, unit: "MB/s", partitions: 12, ...KILOBYTE }),
+  withTool({ name: "1 node, Kafka's tool, 100 B", nodes: 1, unit: "MB/s", partitions: 12, ...SMALL }),
+  withLibrdkafka({ name: "1 node, librdkafka, 1 KiB", nodes: 1, unit: "MB/s", partitions: 12, ...KILOBYTE }),
+  withLibrdkafka({ name: "1 node, librdkafka, 100 B", nodes: 1, unit: "MB/s", partitions: 12, ...SMALL }),
+  withTool({ name: "3 nodes, Kafka's tool, 1 KiB", nodes: 3, unit: "MB/s", partitions: 12, ...KILOBYTE }),
+  withTool({ name: "3 nodes, Kafka's tool, 100 B", nodes: 3, unit: "MB/s", partitions: 12, ...SMALL }),
+  withLibrdkafka({ name: "3 nodes, librdkafka, 1 KiB", nodes: 3, unit: "MB/s", partitions: 12, ...KILOBYTE }),
+  withLibrdkafka({ name: "3 nodes, librdkafka, 100 B", nodes: 3, unit: "MB/s", partitions: 12, ...SMALL }),
+  withTool({ name: "3 nodes, 1,000 partitions, 1 KiB", nodes: 3, unit: "MB/s", partitions: 1000, ...KILOBYTE }),
+  withTool({
+    name: "3 nodes, 2,000 records/s",
+    nodes: 3,
+    unit: "ms p99",
+    partitions: 12,
+    ...KILOBYTE,
+    recordsPerS: 2000,
+  }),
+  withTool({
+    name: "3 nodes, 20,000 records/s",
+    ...{ nodes: 3, unit: "ms p99", partitions: 12, recordBytes: 100, recordsPerS: 20_000 },
+  }),
+];
+
+function endpointOf(address: string): Endpoint {
+  const [host, port] = address.split(":");
+  return { host: host!, port: Number(port), ca: undefined };
+}

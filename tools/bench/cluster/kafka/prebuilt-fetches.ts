@@ -1,0 +1,44 @@
+import { Kafka, logLevel } from "kafkajs";
+import { encodeCommittedFetch } from "../../../../packages/chaos-cli/src/transactions/committed-fetch.ts";
+import { type Endpoint, exchange } from "../exchange.ts";
+import { CONNECTIONS, RECORD_BYTES } from "./prebuilt.ts";
+
+/** A fetch returns at most 1 MiB: 16 batches of 64 records. */
+const FETCHED_RECORDS = 1024;
+/** Counted from the end of each partition, and less than retention keeps. */
+const PARTITION_FETCHES_MAX = 48;
+
+/** Pre-encodes fetches of a topic's newest records. @throws Error if a partition has too few. */
+export async function prebuiltFetches({ host, port }: Endpoint, topic: string): Promise<Buffer[]> {
+  const admin = new Kafka({ brokers: [`${host}:${port}`], logLevel: logLevel.NOTHING }).admin();
+  await admin.connect();
+  const partitions = await admin.fetchTopicOffsets(topic).finally(() => admin.disconnect());
+  return partitions.flatMap(({ partition, low, high }) => {
+    const length = Math.min(PARTITION_FETCHES_MAX, Math.floor((Number(high) - Number(low)) / FETCHED_RECORDS));
+    if (length === 0)
+      throw new Error(`${topic} has too few records to read; make --only also match the case that writes them`);
+    const first = Number(high) - length * FETCHED_RECORDS;
+    return Array.from({ length }, (_, at) => encodeCommittedFetch(topic, partition, first + at * FETCHED_RECORDS));
+  });
+}
+
+/** Sends each fetch once, then repeats them until the time is up. @throws Error if the responses lack records. */
+export async function sendFetches(
+  endpoint: Endpoint,
+  fetches: readonly Buffer[],
+  seconds: number,
+): Promise<{ readonly bytes: number; readonly bytesPerS: number }> {
+  const startMs = performance.now();
+  let count = 0;
+  const requests = { next: () => fetches[count++ % fetches.length]! };
+  const shouldContinue = () => count < fetches.length || performance.now() - startMs < seconds * 1000;
+  const moved = await Promise.all(
+    Array.from({ length: CONNECTIONS }, () => exchange(endpoint, requests, shouldContinue)),
+  );
+  const tookS = (performance.now() - startMs) / 1000;
+  const bytes = moved.reduce((sum, { received }) => sum + received, 0);
+  // A response ends at a segment boundary, so a few are shorter.
+  const isShort = bytes < 0.9 * count * FETCHED_RECORDS * RECORD_BYTES;
+  if (isShort) throw new Error(`${count} fetches returned only ${bytes} bytes`);
+  return { bytes, bytesPerS: bytes / tookS };
+}

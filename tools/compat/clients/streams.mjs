@@ -1,0 +1,45 @@
+import { existsSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import { root } from "../../../scripts/bootstrap.mjs";
+import { works } from "./checks.mjs";
+import { javaWith } from "./java.mjs";
+
+const CLIENT = "Kafka Streams";
+const WORD_COUNT = join(root, "tools/compat/clients/WordCount.java");
+const PROGRAM_MS_MAX = 240_000;
+const KILLED_NODE = 2;
+
+/** Word count with `exactly_once_v2`, while it and a node are killed. */
+export async function checkStreams(checks, { bootstrap, directory, libs, cluster }) {
+  if (libs === undefined || !(await works(["java", "-version"]))) {
+    return checks.notInstalled(CLIENT, "--kafka-libs, as for Apache Kafka's tools");
+  }
+  if (!existsSync(libs) || !readdirSync(libs).some((name) => /^kafka-streams-.*\.jar$/.test(name))) {
+    return checks.notInstalled(
+      CLIENT,
+      `no kafka-streams jar in ${libs}; docs/reference/clients.md explains how to get it`,
+    );
+  }
+  const wordCount = (what) => javaWith(libs)(WORD_COUNT, bootstrap, join(directory, "streams"), what);
+  await checks.check(CLIENT, "counts each word once, though it and a node are killed", async (run) => {
+    await run(wordCount("write"), { timeoutMs: PROGRAM_MS_MAX });
+    const killed = await run(wordCount("count"), {
+      timeoutMs: PROGRAM_MS_MAX,
+      anyExit: true,
+      onOutput: (output, kill) => {
+        if (output.includes("counted 800\n")) kill();
+      },
+    });
+    if (killed.code !== null) throw new Error("the application exited before it was killed");
+    let nodeKilled;
+    await run(wordCount("count"), {
+      timeoutMs: PROGRAM_MS_MAX,
+      onOutput: (output) => {
+        if (output.includes("counted 2000\n")) nodeKilled ??= cluster.kill([KILLED_NODE]);
+      },
+    });
+    if (nodeKilled === undefined) throw new Error("the application exited before a node was killed");
+    await nodeKilled;
+    await cluster.start([KILLED_NODE]);
+  });
+}

@@ -1,0 +1,206 @@
+/*
+ * Fills a real Apache Kafka, stops and imports it, and starts Chronik at the same address while clients keep running:
+ *
+ * `npm run clients -- import --kafka-libs <directory>`
+ */
+import { type ChildProcess, execFile, spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { parseArgs, promisify } from "node:util";
+import { Kafka, logLevel } from "kafkajs";
+import { findChronik } from "../../../packages/chaos-cli/src/chronik-command.ts";
+import { findFreePorts } from "../../../packages/chaos-cli/src/free-ports.ts";
+import { waitFor } from "../../../packages/chaos-cli/src/wait-for.ts";
+import { startChronikNode } from "../../bench/cluster/chronik-node.ts";
+import { KafkaNode } from "../../bench/cluster/kafka-node.ts";
+import { writeSample } from "./sample.ts";
+
+const HELP = `npm run clients -- import --kafka-libs <dir> [options]
+
+  --kafka-libs <dir>     Apache Kafka's jars (see docs/reference/clients.md)
+  --crash                Kill the broker instead of shutting it down
+  --sample <file>        Only archive a small Kafka log directory in this file, for tests
+  --keep                 Keep data and logs (always kept after a mismatch)`;
+
+const HOST = "127.0.0.1";
+const READY_MS_MAX = 300_000;
+const STOP_MS_MAX = 30_000;
+const RECORDS = { many: 2000, few: 12 };
+
+const { values: flags } = parseArgs({
+  options: {
+    "kafka-libs": { type: "string" },
+    crash: { type: "boolean", default: false },
+    sample: { type: "string" },
+    keep: { type: "boolean", default: false },
+    help: { type: "boolean", short: "h", default: false },
+  },
+});
+const abort = new AbortController();
+const { signal } = abort;
+for (const name of ["SIGINT", "SIGTERM", "SIGHUP"])
+  process.on(name, () => abort.abort(new Error(`interrupted by ${name}`)));
+
+interface Setup {
+  readonly libs: string;
+  readonly directory: string;
+  readonly kafkaData: string;
+  readonly address: string;
+  readonly properties: string;
+}
+
+async function createSetup(libs: string, directory: string): Promise<Setup> {
+  const port = await findFreePorts(2);
+  const address = `${HOST}:${port}`;
+  const kafkaData = join(directory, "kafka-data");
+  const properties = `
+process.roles=broker,controller
+node.id=1
+controller.quorum.voters=1@${HOST}:${port + 1}
+listeners=PLAINTEXT://${address},CONTROLLER://${HOST}:${port + 1}
+controller.listener.names=CONTROLLER
+offsets.topic.replication.factor=1
+offsets.topic.num.partitions=1
+transaction.state.log.replication.factor=1
+transaction.state.log.min.isr=1
+transaction.state.log.num.partitions=1
+group.initial.rebalance.delay.ms=0
+log.cleaner.backoff.ms=200
+log.initial.task.delay.ms=500
+`;
+  return { libs, directory, kafkaData, address, properties };
+}
+
+async function startKafka({ libs, directory, kafkaData, address, properties }: Setup): Promise<KafkaNode> {
+  const text = `${properties}log.dirs=${kafkaData}\n`;
+  const node = await KafkaNode.start({ libs, directory, name: "kafka", properties: text, signal });
+  const admin = new Kafka({ brokers: [address], logLevel: logLevel.NOTHING, retry: { retries: 0 } }).admin();
+  try {
+    const what = `Kafka to serve clients; its log is in ${directory}`;
+    await waitFor({ what, timeoutMs: READY_MS_MAX, signal }, async () => {
+      await admin.connect();
+      return (await admin.describeCluster()).brokers.length > 0 || undefined;
+    });
+    return node;
+  } catch (error) {
+    await node.stop();
+    throw error;
+  } finally {
+    await admin.disconnect();
+  }
+}
+
+function java(libs: string, program: string, ...args: readonly string[]): [string, string[]] {
+  const source = fileURLToPath(new URL(program, import.meta.url));
+  return ["java", ["-Xmx256m", "-XX:TieredStopAtLevel=1", "-cp", join(libs, "*"), source, ...args]];
+}
+
+async function contents({ libs, address }: Setup, ...args: readonly string[]): Promise<void> {
+  await promisify(execFile)(...java(libs, "KafkaContents.java", address, ...args), { signal });
+}
+
+async function makeSample(setup: Setup, file: string): Promise<void> {
+  const kafka = await startKafka(setup);
+  try {
+    await contents(setup, "fill", String(RECORDS.few));
+  } finally {
+    await kafka.stop();
+  }
+  console.log(`${file}: ${writeSample(setup.kafkaData, file)} bytes`);
+}
+
+/** Runs this checkout's `chronik import`. @throws Error if it exits with a nonzero code. */
+function runImport(kafkaData: string, data: string): Promise<{ readonly stdout: string }> {
+  const [program, ...args] = findChronik(undefined);
+  return promisify(execFile)(program!, [...args, "import", kafkaData, "--data", data], { signal });
+}
+
+/** @throws Error if the import does not detect the running broker. */
+async function requireRejection({ kafkaData, directory }: Setup): Promise<void> {
+  const rejection = await runImport(kafkaData, join(directory, "refused")).then(
+    () => "it was imported",
+    (error: Error) => error.message,
+  );
+  if (!rejection.includes("Kafka is running in"))
+    throw new Error(`the import of a running broker was not rejected: ${rejection}`);
+}
+
+/** Migrates the broker. Returns whether all data is unchanged and the clients succeeded. */
+async function migrate(setup: Setup): Promise<boolean> {
+  const { directory, kafkaData, libs, address } = setup;
+  const kafka = await startKafka(setup);
+  let clients: ChildProcess | undefined;
+  try {
+    await contents(setup, "fill", String(RECORDS.many));
+    await contents(setup, "dump", join(directory, "kafka.txt"));
+    await requireRejection(setup);
+    console.log("Kafka is filled, and the import is rejected while it runs");
+    clients = spawn(...java(libs, "LiveClients.java", address), { stdio: ["pipe", "pipe", "inherit"], signal });
+    clients.stdout!.setEncoding("utf8");
+    const [line] = await once(clients.stdout!, "data", { signal });
+    if (!String(line).startsWith("begun")) throw new Error(`the clients did not start: ${line}`);
+    if (flags.crash) process.kill(kafka.pid!, "SIGKILL");
+  } finally {
+    await kafka.stop();
+  }
+  const data = join(directory, "chronik-data");
+  const imported = await runImport(kafkaData, data);
+  console.log(imported.stdout);
+  const chronik = await startChronikNode(directory, `${setup.properties}log.dirs=${data}\n`);
+  try {
+    clients.stdout!.on("data", (text) => process.stdout.write(text));
+    clients.stdin!.end("\n");
+    const [code] = await once(clients, "exit");
+    await contents(setup, "dump", join(directory, "chronik.txt"));
+    return isSame(directory) && code === 0;
+  } finally {
+    await chronik.stop(STOP_MS_MAX);
+  }
+}
+
+/** Compares the dumps, ignoring records that the live clients wrote after the first one. */
+function isSame(directory: string): boolean {
+  const [before, after] = ["kafka.txt", "chronik.txt"].map((name) =>
+    readFileSync(join(directory, name), "utf8")
+      .split("\n")
+      .filter((line) => !line.includes("living")),
+  );
+  const known = new Set(after);
+  const had = new Set(before);
+  const lost = before!.filter((line) => !known.has(line));
+  const others = after!.filter((line) => !had.has(line));
+  for (const line of lost.slice(0, 10)) console.log(`only in Kafka:   ${line}`);
+  for (const line of others.slice(0, 10)) console.log(`only in Chronik: ${line}`);
+  console.log(`${before!.length} lines of topics, records and groups; ${lost.length + others.length} differ`);
+  return lost.length + others.length === 0;
+}
+
+async function main(): Promise<boolean> {
+  const libs = flags["kafka-libs"];
+  if (libs === undefined) throw new Error(`specify Apache Kafka's jars with --kafka-libs\n\n${HELP}`);
+  const directory = mkdtempSync(join(tmpdir(), "chronik-import-"));
+  let passed = false;
+  try {
+    const setup = await createSetup(libs, directory);
+    if (flags.sample !== undefined) await makeSample(setup, flags.sample);
+    passed = flags.sample !== undefined || (await migrate(setup));
+  } finally {
+    if (passed && !flags.keep) rmSync(directory, { recursive: true });
+    else console.log(`data and logs are in ${directory}`);
+  }
+  return passed;
+}
+
+if (flags.help) console.log(HELP);
+else {
+  main().then(
+    (passed) => process.exit(passed ? 0 : 1),
+    (error: Error) => {
+      console.error(`import: ${error.message}`);
+      process.exit(1);
+    },
+  );
+}

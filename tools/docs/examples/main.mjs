@@ -1,0 +1,76 @@
+// Runs the documented examples as a new user would: in fresh directories, with the packed server installed by npm.
+// Prints one line per step (`ok`, `FAILED` with the output, or `not tried` with the reason), and exits with code 1 if
+// any failed.
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { parseArgs } from "node:util";
+import { ensureInstalled, root, run } from "../../../scripts/bootstrap.mjs";
+import { checkDeployFiles } from "./deploy.mjs";
+import { followFirstCluster } from "./first-cluster.mjs";
+import { installFromGit } from "./git.mjs";
+import { tryImage } from "./image.mjs";
+import { followOperations } from "./operations.mjs";
+import { packServer } from "./pack.mjs";
+import { exampleSteps } from "./projects.mjs";
+import { followSecurity } from "./security.mjs";
+import { Steps } from "./steps.mjs";
+import { followTutorial } from "./tutorial.mjs";
+
+const HELP = `npm run examples -- [--only <name>] [--confluent] [--keep]
+
+  --only <name>  Run one of vitest, jest, node-test, git, tutorial, first-cluster, operations, security, image, deploy
+  --confluent    Also test @confluentinc/kafka-javascript. npm downloads its native addon from GitHub, or compiles
+                 it in a few minutes with npm_config_build_from_source=true and CKJS_LINKING=dynamic
+  --keep         Keep the working directories`;
+
+const flags = parseFlags();
+ensureInstalled();
+run("turbo", ["run", "build", "--filter=@chronik/server", "--output-logs=errors-only", "--log-order=grouped"]);
+
+const directory = mkdtempSync(join(tmpdir(), "chronik-examples-"));
+const steps = new Steps();
+try {
+  const tarball = packServer(directory);
+  const chosen = {
+    ...exampleSteps({ directory, tarball, confluent: flags.confluent }),
+    git: installFromGit,
+    tutorial: followTutorial,
+    "first-cluster": followFirstCluster,
+    operations: followOperations,
+    security: followSecurity,
+    image: tryImage,
+    deploy: checkDeployFiles,
+  };
+  if (flags.only !== undefined && !Object.hasOwn(chosen, flags.only)) {
+    console.error(`unknown example ${flags.only}; choose one of: ${Object.keys(chosen).join(", ")}`);
+    process.exitCode = 1;
+  } else {
+    for (const [name, example] of Object.entries(chosen)) {
+      if (flags.only === undefined || flags.only === name) await example({ steps, directory, tarball, root });
+    }
+    console.log(steps.summary());
+    if (steps.failed > 0) process.exitCode = 1;
+  }
+} finally {
+  if (flags.keep) console.log(`the working directories are in ${directory}`);
+  else rmSync(directory, { recursive: true, force: true });
+}
+
+function parseFlags() {
+  const options = {
+    only: { type: "string" },
+    confluent: { type: "boolean", default: false },
+    keep: { type: "boolean", default: false },
+    help: { type: "boolean", short: "h", default: false },
+  };
+  try {
+    const { values } = parseArgs({ options });
+    if (!values.help) return values;
+    console.log(HELP);
+    process.exit(0);
+  } catch (error) {
+    console.error(`${error.message}\n\n${HELP}`);
+    process.exit(1);
+  }
+}

@@ -1,0 +1,105 @@
+// Installs each project in `examples/` with npm and runs its `npm test`, then tests each client under its test runner.
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { root } from "../../../scripts/bootstrap.mjs";
+import { codeBlocks } from "./markdown.mjs";
+import { runCommand } from "./steps.mjs";
+import { checkTypes } from "./types.mjs";
+
+/** The clients and versions tested under each runner. */
+const CLIENTS = {
+  kafkajs: "2.2.4",
+  "@platformatic/kafka": "1.35.0",
+  "@confluentinc/kafka-javascript": "1.11.1",
+};
+const CONFLUENT = "@confluentinc/kafka-javascript";
+
+/** The runners' default timeouts are too short for a busy machine. */
+const TIMEOUT_FLAG = "--testTimeout=120000";
+
+const RUNNERS = {
+  vitest: {
+    timeoutFlags: `${TIMEOUT_FLAG} --hookTimeout=120000`,
+    importTest: 'import { test } from "vitest";',
+    command: `npx vitest run ${TIMEOUT_FLAG} clients/`,
+  },
+  jest: {
+    timeoutFlags: TIMEOUT_FLAG,
+    importTest: "",
+    // Two of the clients are ESM-only, for which jest needs the flag.
+    command: `npx jest --detectOpenHandles ${TIMEOUT_FLAG} --testMatch "**/clients/*.test.mjs"`,
+    environment: { NODE_OPTIONS: "--experimental-vm-modules" },
+  },
+  "node-test": {
+    timeoutFlags: "",
+    importTest: 'import { test } from "node:test";',
+    command: "node --test clients/",
+  },
+};
+
+/** @returns The step function of each example, by name. */
+export function exampleSteps({ directory, tarball, confluent }) {
+  const clients = Object.keys(CLIENTS).filter((name) => confluent || name !== CONFLUENT);
+  return Object.fromEntries(
+    Object.entries(RUNNERS).map(([name, runner]) => {
+      return [
+        name,
+        ({ steps }) => runExample({ name, runner, project: join(directory, name), tarball, clients, steps }),
+      ];
+    }),
+  );
+}
+
+async function runExample({ name, runner, project, tarball, clients, steps }) {
+  const isInstalled = await steps.try(`${name}: npm install`, async () => {
+    cpSync(join(root, "examples", name), project, { recursive: true });
+    usePacked(project, tarball, clients);
+    await runCommand("npm install --no-audit --no-fund", project);
+  });
+  if (!isInstalled) return;
+  await steps.try(`${name}: npm test`, () => runCommand(`npm test -- ${runner.timeoutFlags}`, project));
+  if (name === "vitest") {
+    await checkTypes(steps, project);
+    await runPage(steps, project, runner);
+  }
+  writeClientTests(project, runner, clients);
+  await steps.try(`${name}: ${clients.join(", ")}`, () => runCommand(runner.command, project, runner.environment));
+  if (!clients.includes(CONFLUENT)) {
+    steps.notTried(`${name}: ${CONFLUENT}`, "its native addon is not in the npm registry; use --confluent to test it");
+  }
+}
+
+/** Runs all examples of the page as one test file. */
+async function runPage(steps, project, { timeoutFlags }) {
+  const blocks = codeBlocks(join(root, "docs/testing/nodejs.md")).filter(({ language }) => language === "js");
+  writeFileSync(join(project, "test/page.test.js"), blocks.map(({ code }) => code).join("\n"));
+  await steps.try("vitest: docs/testing/nodejs.md", () =>
+    runCommand(`npx vitest run ${timeoutFlags} test/page.test.js`, project),
+  );
+}
+
+/** Installs the server from the tarball, and adds the other clients. */
+function usePacked(project, tarball, clients) {
+  const file = join(project, "package.json");
+  const manifest = JSON.parse(readFileSync(file, "utf8"));
+  for (const client of clients) manifest.dependencies[client] = CLIENTS[client];
+  manifest.devDependencies["@chronik/server"] = `file:${tarball}`;
+  writeFileSync(file, JSON.stringify(manifest, null, 2));
+}
+
+/** One file per client, so that they run in parallel. */
+function writeClientTests(project, { importTest }, clients) {
+  const directory = join(project, "clients");
+  mkdirSync(directory);
+  for (const client of clients) {
+    const name = client.replaceAll(/\W+/g, "-").replace(/^-/, "");
+    cpSync(join(root, "tools/docs/examples/clients", `${name}.mjs`), join(directory, `${name}.mjs`));
+    const test = `${importTest}
+import { tryClient } from "./try-client.mjs";
+import * as client from "./${name}.mjs";
+test("${client}", () => tryClient(client));
+`;
+    writeFileSync(join(directory, `${name}.test.mjs`), test);
+  }
+  cpSync(join(root, "tools/docs/examples/clients/try-client.mjs"), join(directory, "try-client.mjs"));
+}

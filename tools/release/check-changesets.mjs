@@ -1,0 +1,43 @@
+// The server bundles other packages, so their changes reach its users only with a server release, which changesets do
+// not derive from devDependencies. Each changeset for a bundled package must therefore also list the server.
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import getReleasePlan from "@changesets/get-release-plan";
+import { root } from "../../scripts/bootstrap.mjs";
+
+const SERVER = "@chronik/server";
+const { devDependencies } = JSON.parse(readFileSync(join(root, "apps/server/package.json"), "utf8"));
+const bundled = Object.keys(devDependencies).filter((name) => name.startsWith("@chronik/"));
+
+const fixtures = [
+  { id: "silent", releases: [{ name: bundled[0], type: "patch" }] },
+  { id: "explicit", releases: [bundled[0], SERVER].map((name) => ({ name, type: "patch" })) },
+];
+if (missingServer(fixtures).join() !== "silent")
+  throw new Error("self-test failed: the invalid changeset was not detected");
+
+const { changesets, releases } = await getReleasePlan(root);
+const silent = missingServer(changesets);
+for (const id of silent) {
+  console.error(
+    `.changeset/${id}.md lists a package that ${SERVER} bundles, but not ${SERVER}: add "${SERVER}": patch (or ` +
+      "minor, major), or none if its users are unaffected",
+  );
+}
+// Changesets bump a package's major version when one of its peer dependencies leaves the declared range.
+const asked = changesets.flatMap((one) => one.releases).filter(({ type }) => type === "major");
+const unrequested = releases.filter(({ name, type }) => type === "major" && !asked.some((one) => one.name === name));
+for (const { name, newVersion } of unrequested) {
+  console.error(
+    `${name} would become ${newVersion}, which no changeset requests: widen the range of its peer dependencies`,
+  );
+}
+console.log(`changesets: ${changesets.length} read, ${silent.length + unrequested.length} invalid`);
+if (silent.length + unrequested.length > 0) process.exit(1);
+
+function missingServer(all) {
+  const names = ({ releases }) => releases.map(({ name }) => name);
+  return all
+    .filter((one) => names(one).some((name) => bundled.includes(name)) && !names(one).includes(SERVER))
+    .map(({ id }) => id);
+}
