@@ -26,3 +26,4 @@ export { ServerError, type ServerErrorCode, systemErrorCode } from "./server-err
 export { escapeLine, escapeLines, shellWord } from "./terminal-text.ts";
 export { UsageError } from "./usage-error.ts";
 export { visible } from "./visible.ts";
+export { WorkerPool } from "./worker-pool.ts";

@@ -1,0 +1,68 @@
+import { EventEmitter } from "node:events";
+import type { Worker } from "node:worker_threads";
+import { expect, it } from "vitest";
+import { type BatchWork, WorkerPool, type WorkerPoolOptions } from "./worker-pool.ts";
+
+class FakeThread extends EventEmitter {
+  readonly jobs: number[] = [];
+  isTerminated = false;
+  unref(): void {}
+  postMessage({ batch }: BatchWork): void {
+    this.jobs.push(batch[0]!);
+  }
+  async terminate(): Promise<void> {
+    this.isTerminated = true;
+  }
+}
+
+function rig(options: Partial<WorkerPoolOptions<BatchWork, string>>) {
+  const threads: FakeThread[] = [];
+  const results: string[] = [];
+  const pool = new WorkerPool<BatchWork, string>({
+    start: () => threads[threads.push(new FakeThread()) - 1] as unknown as Worker,
+    threadsMax: 2,
+    jobsPerThreadMax: 1,
+    replacesFailed: false,
+    onError: (_error, threadsLeft) => results.push(`${threadsLeft} left`),
+    fallback: (_job, done) => done("fallback"),
+    ...options,
+  });
+  const run = (...ids: number[]) => {
+    for (const id of ids) pool.run({ batch: Uint8Array.of(id) }, (result) => results.push(`${id} ${result}`));
+  };
+  return { pool, threads, results, run };
+}
+
+it("gives a waiting job to the thread that is free first", () => {
+  const { threads, results, run } = rig({});
+  run(1, 2, 3);
+  threads[1]!.emit("message", "done");
+  expect(threads.map(({ jobs }) => jobs)).toEqual([[1], [2, 3]]);
+  expect(results).toEqual(["2 done"]);
+});
+
+it("matches the results of pipelined jobs in order", () => {
+  const { threads, results, run } = rig({ threadsMax: 1, jobsPerThreadMax: Infinity });
+  run(1, 2);
+  expect(threads[0]!.jobs).toEqual([1, 2]);
+  for (const result of ["a", "b"]) threads[0]!.emit("message", result);
+  expect(results).toEqual(["1 a", "2 b"]);
+});
+
+it("shrinks with each failure, and completes every job once no thread is left", () => {
+  const { threads, results, run } = rig({});
+  run(1, 2, 3);
+  for (const thread of threads) thread.emit("error", new Error("failed"));
+  run(4);
+  expect(results).toEqual(["1 left", "1 fallback", "0 left", "2 fallback", "3 fallback", "4 fallback"]);
+  expect(threads).toHaveLength(2);
+});
+
+it("completes no job after it is closed", async () => {
+  const { pool, threads, results, run } = rig({ threadsMax: 1 });
+  run(1, 2);
+  await pool.close();
+  threads[0]!.emit("message", "late");
+  expect(threads.map(({ isTerminated }) => isTerminated)).toEqual([true]);
+  expect(results).toEqual([]);
+});
