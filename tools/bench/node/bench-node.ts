@@ -1,7 +1,7 @@
 import { Worker } from "node:worker_threads";
 import { BrokerNode } from "@chronik/broker";
 import { metadata } from "@chronik/kafka-protocol";
-import { RecordsThreads } from "../../../apps/server/src/adapters/records-threads.ts";
+import { recordsThreads } from "../../../apps/server/src/adapters/threads/threads.ts";
 import { loadConfig } from "../../../apps/server/src/config/load.ts";
 import { ChronikNode } from "../../../apps/server/src/node/chronik-node.ts";
 import { BenchClient } from "./bench-client.ts";
@@ -34,7 +34,7 @@ export class BenchNode {
       config,
       logger: LOGGER,
       createBroker: (init) => {
-        const recordsReader = new RecordsThreads({ logger: LOGGER, start: startFromSource });
+        const recordsReader = recordsThreads({ logger: LOGGER, start: startFromSource });
         broker = new BrokerNode({ ...init, ports: { ...init.ports, recordsReader } });
         return broker;
       },
@@ -68,7 +68,7 @@ export class BenchNode {
 
 /** Starts the worker from source, so that no build is needed. */
 function startFromSource(): Worker {
-  const entry = new URL("../../../apps/server/src/adapters/records-worker.ts", import.meta.url).href;
+  const entry = new URL("../../../apps/server/src/adapters/threads/records-worker.ts", import.meta.url).href;
   const load = `import(${JSON.stringify(import.meta.resolve("tsx/esm/api"))}).then(({ register }) => {
     register();
     return import(${JSON.stringify(entry)});

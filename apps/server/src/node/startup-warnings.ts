@@ -22,7 +22,18 @@ export function logStartupWarnings({ config, peerPort, files }: StartupFacts, lo
   warnOfMissingBinaries(logger);
 }
 
+/** Warns if the partitions of a node exceed its share of the open file limit. */
+export function warnOfTooManyPartitions(
+  { config, files }: Pick<StartupFacts, "config" | "files">,
+  partitions: number,
+  logger: Logger,
+): void {
+  // A limit that is too low regardless of the partitions is among the startup warnings.
+  if (partitions <= files.partitionFiles) return;
+  warnOfLowFileLimit(files, { partitions, connectionsMax: configuredConnectionsMax(config) }, logger);
+}
+
 /** Returns `max.connections`, or null if it is not set. */
-export function configuredConnectionsMax({ broker, connectionsMax }: NodeConfig): number | null {
+function configuredConnectionsMax({ broker, connectionsMax }: NodeConfig): number | null {
   return broker.nodeConfigs.get("max.connections")?.source === "static" ? connectionsMax : null;
 }

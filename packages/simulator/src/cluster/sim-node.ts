@@ -1,6 +1,6 @@
 /**
  * One process incarnation of a node: the broker on simulated ports, started and stopped in the same order as in the
- * server (`apps/server/src/node/chronik-node.ts`). Each step runs in its own event loop turn, so a crash can occur
+ * server (`apps/server/src/node/startup.ts`). Each step runs in its own event loop turn, so a crash can occur
  * between any two steps.
  */
 import {

@@ -1,5 +1,5 @@
 import type { NodeConfig } from "../../../config/node-config.ts";
-import type { ChronikNodeOptions } from "../../../node/chronik-node.ts";
+import type { ChronikNodeOptions } from "../../../node/assembly.ts";
 import { Testbed } from "../testbed.ts";
 import { controlRoutes } from "./control-routes.ts";
 

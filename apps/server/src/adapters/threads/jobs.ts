@@ -1,8 +1,32 @@
+/** The work that the threads do, and that the event loop takes over if they fail. */
+import { gzipSync } from "node:zlib";
 import type { CompressionTarget } from "@chronik/broker";
 import { type Compress, compressorFor, nodeDecompression } from "@chronik/common/compression";
-import { DECOMPRESSED_BYTES_MAX, ProtocolError, readBatchHeader, recompressBatch } from "@chronik/kafka-protocol";
+import {
+  type BatchHeader,
+  type Compression,
+  checkBatchRecords,
+  DECOMPRESSED_BYTES_MAX,
+  ProtocolError,
+  type RecordRules,
+  type RecordsReport,
+  readBatchHeader,
+  recompressBatch,
+} from "@chronik/kafka-protocol";
 
-/** A job for the worker thread. */
+/** Compaction recompresses the surviving records of a compressed batch with gzip. */
+export const compactionCodecs: Compression = { ...nodeDecompression, compress: (_gzip, bytes) => gzipSync(bytes) };
+
+export interface RecordsJob {
+  readonly batch: Uint8Array;
+  readonly header: BatchHeader;
+  readonly rules: RecordRules;
+}
+
+export function checkRecords({ batch, header, rules }: RecordsJob): RecordsReport {
+  return checkBatchRecords(batch, header, rules, { with: nodeDecompression, bytesMax: DECOMPRESSED_BYTES_MAX });
+}
+
 export interface RecompressionJob {
   readonly batch: Uint8Array;
   readonly to: CompressionTarget;

@@ -1,6 +1,6 @@
-// The worker thread of `CompactionThread`.
+// The worker of `compactionThread`.
 import { parentPort } from "node:worker_threads";
 import { type BatchJob, runBatchJob } from "@chronik/broker";
-import { compactionCodecs } from "./compaction-thread.ts";
+import { compactionCodecs } from "./jobs.ts";
 
 parentPort?.on("message", (job: BatchJob) => parentPort?.postMessage(runBatchJob(job, compactionCodecs)));

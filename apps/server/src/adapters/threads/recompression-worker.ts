@@ -1,6 +1,6 @@
-// The worker thread of `RecompressionThread`. Compresses batches one at a time.
+// The worker of `recompressionThread`. Compresses batches one at a time.
 import { parentPort } from "node:worker_threads";
-import { type RecompressionJob, recompress } from "./recompress.ts";
+import { type RecompressionJob, recompress } from "./jobs.ts";
 
 /** The previous job. Chaining keeps results in order while a codec is loading. */
 let last: Promise<void> = Promise.resolve();

@@ -1,9 +1,9 @@
 import { Worker } from "node:worker_threads";
-import type { CompressionTarget } from "@chronik/broker";
+import type { BatchRecompressor, CompressionTarget } from "@chronik/broker";
 import { lz4Stored, nodeDecompression } from "@chronik/common/compression";
 import { decodeRecords, encodeBatch } from "@chronik/kafka-protocol";
 import { afterEach, describe, expect, it } from "vitest";
-import { RecompressionThread } from "./recompression-thread.ts";
+import { recompressionThread } from "./threads.ts";
 
 const threads: Worker[] = [];
 const warnings: string[] = [];
@@ -19,11 +19,11 @@ afterEach(async () => {
   await Promise.all(threads.splice(0).map((thread) => thread.terminate()));
 });
 
-function recompress(thread: RecompressionThread, codec: CompressionTarget["codec"], bytes = batch) {
+function recompress(thread: BatchRecompressor, codec: CompressionTarget["codec"], bytes = batch) {
   return new Promise<Uint8Array | null>((done) => thread.recompress(bytes, { codec, level: 3 }, done));
 }
 
-async function expectAll(thread: RecompressionThread): Promise<void> {
+async function expectAll(thread: BatchRecompressor): Promise<void> {
   const made = await Promise.all(CODECS.map((codec) => recompress(thread, codec)));
   for (const [index, bytes] of made.entries()) {
     expect(bytes![22]).toBe([4, 1, 2, 3, 0][index]);
@@ -34,7 +34,7 @@ async function expectAll(thread: RecompressionThread): Promise<void> {
   expect(await recompress(thread, "zstd", broken)).toBeNull();
 }
 
-describe("RecompressionThread", () => {
+describe("recompressionThread", () => {
   it("compresses with every codec on a thread", async () => {
     const start = () => {
       // Run the worker from source, without a build.
@@ -46,7 +46,7 @@ describe("RecompressionThread", () => {
       threads.push(thread);
       return thread;
     };
-    await expectAll(new RecompressionThread({ logger, start }));
+    await expectAll(recompressionThread({ logger, start }));
     expect(warnings).toEqual([]);
   }, 30_000);
 
@@ -56,7 +56,7 @@ describe("RecompressionThread", () => {
       threads.push(thread);
       return thread;
     };
-    await expectAll(new RecompressionThread({ logger, start }));
+    await expectAll(recompressionThread({ logger, start }));
     expect(warnings).toEqual(["the recompression thread failed; the main thread recompresses batches instead"]);
   }, 30_000);
 });

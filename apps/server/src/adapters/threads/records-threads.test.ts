@@ -1,9 +1,10 @@
 import { Worker } from "node:worker_threads";
 import { gzipSync } from "node:zlib";
+import type { RecordsReader } from "@chronik/broker";
 import { nodeDecompression } from "@chronik/common/compression";
 import { encodeBatch, type RecordRules, type RecordsReport, readBatchHeader } from "@chronik/kafka-protocol";
 import { afterEach, describe, expect, it } from "vitest";
-import { RecordsThreads } from "./records-threads.ts";
+import { recordsThreads } from "./threads.ts";
 
 const ANY: RecordRules = { timestampMin: -Infinity, timestampMax: Infinity, keysNeeded: false };
 const threads: Worker[] = [];
@@ -17,7 +18,7 @@ afterEach(async () => {
 });
 
 /** Reads a one-record batch that is part of a larger buffer, as in a request. */
-function read(reader: RecordsThreads, timestamp: number, break_ = false): Promise<RecordsReport> {
+function read(reader: RecordsReader, timestamp: number, break_ = false): Promise<RecordsReport> {
   const gzip = {
     codec: "gzip",
     with: { ...nodeDecompression, compress: (_: string, plain: Uint8Array) => gzipSync(plain) },
@@ -34,7 +35,7 @@ function read(reader: RecordsThreads, timestamp: number, break_ = false): Promis
   return new Promise((done) => reader.read(request.subarray(10, 10 + batch.length), header.header, ANY, done));
 }
 
-describe("RecordsThreads", () => {
+describe("recordsThreads", () => {
   it("reads batches on a thread", async () => {
     const start = () => {
       // Run the worker from source, without a build.
@@ -46,7 +47,7 @@ describe("RecordsThreads", () => {
       threads.push(thread);
       return thread;
     };
-    const reader = new RecordsThreads({ logger, start });
+    const reader = recordsThreads({ logger, start });
     const reports = await Promise.all([read(reader, 1), read(reader, 2), read(reader, 3, true)]);
     expect(reports).toMatchObject([{ ok: true, maxTimestamp: 1 }, { ok: true, maxTimestamp: 2 }, { kind: "broken" }]);
     expect(threads.length).toBeGreaterThan(0);
@@ -59,7 +60,7 @@ describe("RecordsThreads", () => {
       threads.push(thread);
       return thread;
     };
-    const reader = new RecordsThreads({ logger, start });
+    const reader = recordsThreads({ logger, start });
     expect(await Promise.all([read(reader, 1), read(reader, 2)])).toMatchObject([{ ok: true }, { ok: true }]);
     expect(await read(reader, 3)).toEqual({ ok: true, maxTimestamp: 3 });
     expect(warnings.length).toBeGreaterThan(0);

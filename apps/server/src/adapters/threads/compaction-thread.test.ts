@@ -1,8 +1,9 @@
 import { Worker } from "node:worker_threads";
-import type { BatchJob, BatchJobResult } from "@chronik/broker";
+import type { BatchJob, BatchJobResult, BatchJobRunner } from "@chronik/broker";
 import { decodeRecords, encodeBatch } from "@chronik/kafka-protocol";
 import { afterEach, describe, expect, it } from "vitest";
-import { CompactionThread, compactionCodecs } from "./compaction-thread.ts";
+import { compactionCodecs } from "./jobs.ts";
+import { compactionThread } from "./threads.ts";
 
 const threads: Worker[] = [];
 const warnings: string[] = [];
@@ -21,7 +22,7 @@ function started(code: string): () => Worker {
   };
 }
 
-const run = (thread: CompactionThread, job: BatchJob) => new Promise<BatchJobResult>((done) => thread.run(job, done));
+const run = (thread: BatchJobRunner, job: BatchJob) => new Promise<BatchJobResult>((done) => thread.run(job, done));
 
 const batch = encodeBatch({
   records: [..."abca"].map((key) => ({ timestamp: 1, key: Buffer.from(key), value: new Uint8Array(2000) })),
@@ -34,14 +35,14 @@ const keys = {
   size: 0,
 } as const;
 
-describe("CompactionThread", () => {
+describe("compactionThread", () => {
   it("collects the keys of a batch in shared memory and compacts by them", async () => {
     // Run the worker from source, without a build.
     const load = `import(${JSON.stringify(import.meta.resolve("tsx/esm/api"))}).then(({ register }) => {
       register();
       return import(${JSON.stringify(new URL("./compaction-worker.ts", import.meta.url).href)});
     })`;
-    const thread = new CompactionThread({ logger, start: started(load) });
+    const thread = compactionThread({ logger, start: started(load) });
     expect(await run(thread, { batch, keys, rules: null })).toEqual({ keyCount: 3, readable: true, cleaned: "same" });
     const times = { nowMs: 5, stampMs: 5, deleteRetentionMs: 5, tombstonesMayGo: true };
     const { cleaned } = await run(thread, { batch, keys, rules: { endOffset: 4, needsHeader: false, ...times } });
@@ -51,7 +52,7 @@ describe("CompactionThread", () => {
   }, 60_000);
 
   it("keeps a batch that crashes the thread, and starts a new thread for the next one", async () => {
-    const thread = new CompactionThread({ logger, start: started("throw new Error('no memory')") });
+    const thread = compactionThread({ logger, start: started("throw new Error('no memory')") });
     for (let count = 1; count <= 2; count++) {
       expect(await run(thread, { batch, keys, rules: null })).toMatchObject({ readable: false, cleaned: "same" });
       expect([threads.length, warnings.length]).toEqual([count, count]);

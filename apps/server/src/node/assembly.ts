@@ -1,0 +1,263 @@
+import { gzipSync } from "node:zlib";
+import type { ForgottenError, Logger } from "@chronik/broker";
+import { nodeHashing } from "@chronik/broker/node";
+import { type Address, formatAddress } from "@chronik/common";
+import { nodeDecompression } from "@chronik/common/compression";
+import type { TcpPeerNetwork } from "@chronik/transport-tcp";
+import { nodeAllocate } from "@chronik/wal/node";
+import { openFilesLimit } from "../adapters/file-limit.ts";
+import { compactionThread, recompressionThread, recordsThreads } from "../adapters/threads/threads.ts";
+import type { AdminServer, MoreRoutes } from "../admin/admin-server.ts";
+import { startAdmin } from "../admin/start-admin.ts";
+import type { NodeConfig } from "../config/node-config.ts";
+import { openToOthers } from "../config/open-to-others.ts";
+import { startConsole } from "../console/start-console.ts";
+import type { DataDir } from "../data-dir/data-dir.ts";
+import { withDirectoryErrors } from "../data-dir/directory-errors.ts";
+import { withDeprecatedFields } from "../deprecated.ts";
+import type { NodeTelemetry } from "../telemetry/node-telemetry.ts";
+import type { Broker, BrokerFactory } from "./broker.ts";
+import { ClientListeners } from "./client-listeners.ts";
+import { type HeldPort, holdPort } from "./held-port.ts";
+import { Lifetime } from "./lifetime.ts";
+import { type Machine, realMachine } from "./machine.ts";
+import { pageCacheBytes } from "./memory-shares.ts";
+import { Observers } from "./observers.ts";
+import { type OpenFiles, shareOpenFiles } from "./open-files.ts";
+import { RAFT_LISTENER, startPeerNetwork } from "./peer-network.ts";
+import type { NodePorts } from "./ready-message.ts";
+import { shutDown } from "./shutdown.ts";
+import { StartupProgress } from "./startup-progress.ts";
+import { hasStoredPeers } from "./stored-peers.ts";
+
+export interface ChronikNodeOptions {
+  readonly config: NodeConfig;
+  readonly logger: Logger;
+  readonly createBroker: BrokerFactory;
+  /** Called on a fatal error. The node must exit immediately. */
+  readonly onFatal: (error: Error) => void;
+  /** Default: the real machine. */
+  readonly machine?: Machine;
+  /** A port that is already reserved for the Raft listener. */
+  readonly raftPort?: HeldPort;
+  /** A port that is already reserved for the first client listener. */
+  readonly clientPort?: HeldPort;
+  /** Additional routes for the admin listener. */
+  readonly moreRoutes?: MoreRoutes | undefined;
+}
+
+const LIBRARIES = {
+  allocate: nodeAllocate,
+  decompression: nodeDecompression,
+  gzip: (bytes: Uint8Array) => gzipSync(bytes),
+  hashing: nodeHashing,
+} as const;
+
+/** The resources that startup step 1 has opened. */
+export interface Opened {
+  readonly directory: DataDir;
+  readonly listeners: ClientListeners;
+  /** The configuration with the Raft listener adjusted to the stored metadata. */
+  readonly config: NodeConfig;
+  /** The port of the Raft listener. */
+  readonly raftPort: HeldPort;
+}
+
+/**
+ * Builds the parts of a node and connects them. `startup.ts` decides the order.
+ *
+ * The parts have two lifetimes. {@link open} starts those that last as long as the node: the data directory, the ports
+ * and the admin listener. {@link createBroker} starts those that are recreated if the node must rejoin under a new
+ * directory id: the broker, the peer network and the threads.
+ */
+export class Assembly {
+  readonly logger: Logger;
+  readonly progress: StartupProgress;
+  readonly files: OpenFiles;
+  readonly machine: Machine;
+  readonly #options: ChronikNodeOptions;
+  readonly #abort = new AbortController();
+  readonly #observers: Observers;
+  readonly #running = new Lifetime();
+  readonly #membership = new Lifetime();
+
+  #directory: DataDir | undefined;
+  #admin: AdminServer | undefined;
+  #network: TcpPeerNetwork | undefined;
+  /** Set after recovery. */
+  #broker: Broker | undefined;
+  #listeners: ClientListeners | undefined;
+
+  constructor(options: ChronikNodeOptions) {
+    this.#options = options;
+    this.logger = options.logger;
+    this.machine = options.machine ?? realMachine;
+    const parts = () => ({ broker: this.#broker, network: this.#network, listeners: this.#listeners });
+    this.#observers = new Observers(parts, this.machine);
+    this.files = shareOpenFiles(openFilesLimit(), options.config.connectionsMax);
+    const isFull = () => this.#broker?.diskFull === true;
+    const standing = () => this.#broker?.standing() ?? null;
+    this.progress = new StartupProgress(options.logger, isFull, () => this.#network?.distrust ?? null, standing);
+  }
+
+  /** Aborted when the node is stopped. */
+  get stopping(): AbortSignal {
+    return this.#abort.signal;
+  }
+
+  get telemetry(): NodeTelemetry {
+    return this.#observers.telemetry;
+  }
+
+  ports({ listeners, raftPort }: Opened): NodePorts {
+    return {
+      bootstrapServers: listeners.endpoints.map(formatAddress).join(","),
+      listeners: Object.fromEntries(listeners.ports),
+      peers: raftPort.port,
+      admin: this.#admin?.port ?? null,
+    };
+  }
+
+  /** Assigns a new directory id, under which the cluster admits the node again and sends it the missing state. */
+  async renew(opened: Opened, error: ForgottenError): Promise<Opened> {
+    const { path, directoryId } = opened.directory;
+    const message = `${error.message}; the node rejoins its cluster with a new directory id`;
+    this.logger.warn(message, { path, directoryId });
+    this.#broker = undefined;
+    // The node restarts whether or not this shutdown is clean.
+    await this.#membership.stop().catch((cause: Error) => this.logger.warn(cause.message));
+    const directory = this.machine.renewDirectory(opened.directory, error);
+    this.#directory = directory;
+    this.progress.again();
+    return { ...opened, directory };
+  }
+
+  /** Locks the data directory, starts the admin listener and reserves the other ports. */
+  async open(): Promise<Opened> {
+    const { logger, onFatal: onLost } = this.#options;
+    const { nodeId, clusterId, dataDir } = this.#options.config;
+    const onWait = (message: string) => logger.warn(message);
+    const directory = await this.#running.start(
+      () => this.machine.openDirectory({ path: dataDir, nodeId, clusterId, onLost, onWait }),
+      (opened) => opened.release(),
+    );
+    this.#directory = directory;
+    const { config: given, moreRoutes } = this.#options;
+    await this.#observers.start(this.#running, { config: given, progress: this.progress });
+    const more = [...this.#observers.routes, ...(moreRoutes === undefined ? [] : [moreRoutes])];
+    const { rates, timeline } = this.#observers;
+    const parts = {
+      progress: this.progress,
+      broker: () => this.#broker,
+      listeners: () => this.#listeners,
+      rates,
+      timeline,
+    };
+    const open = await startConsole(this.#running, { ...parts, config: given, clusterId: directory.clusterId, logger });
+    const connectionsMax = this.files.adminConnections;
+    const source = { progress: this.progress, status: () => this.#status(), more, open, connectionsMax };
+    this.#admin = await startAdmin(this.#running, { config: given, logger, source });
+    const config = given.raftIsPrivate && this.#hasPeers(directory) ? openToOthers(given) : given;
+    const raftPort = await this.#running.start(
+      () => this.#options.raftPort ?? holdPort(config.raftListener, RAFT_LISTENER),
+      (port) => port.release(),
+    );
+    const accept: Broker["accept"] = (connection) => this.#broker!.accept(connection);
+    const connectionRate = (address: string) => this.#broker?.connectionRate?.(address);
+    const limits = { openMax: this.files.connections, connectionRate };
+    const listeners = await this.#running.start(
+      () => ClientListeners.plan({ config, logger, accept, ...limits, firstPort: this.#options.clientPort }),
+      (planned) => planned.close(),
+    );
+    this.#listeners = listeners;
+    return { directory, listeners, config, raftPort };
+  }
+
+  /** Creates the broker with its threads and its peer network. None of them does any work yet. */
+  async createBroker(
+    { directory, config, listeners, raftPort: { port: raftPort } }: Opened,
+    onForgotten: (error: ForgottenError) => void,
+  ): Promise<{ broker: Broker; network: TcpPeerNetwork }> {
+    const { logger, createBroker, onFatal } = this.#options;
+    const { clock, timers, random, storage, wires } = this.machine;
+    const { clusterId, directoryId, earlierDirectoryIds = [] } = directory;
+    const { peering } = config.broker;
+    const own = { clusterId, directoryId, incarnation: random.uuid() };
+    const membership = this.#membership;
+    const close = (part: { close(): void | Promise<void> }) => part.close();
+    const threads = {
+      recordsReader: await membership.start(() => recordsThreads({ logger }), close),
+      recompressor: await membership.start(() => recompressionThread({ logger }), close),
+      compactionThread: await membership.start(() => compactionThread({ logger }), close),
+    };
+    const toBroker = { config, raftPort, ...own, logger, wires, broker: () => broker };
+    const network = await startPeerNetwork(membership, { ...toBroker, gates: listeners.gates });
+    this.#network = network;
+    const disk = this.machine.diskOf(directory, this.#observers.onSynced);
+    const settings = { listenerSettings: listeners.settings, ...this.#observers.ports };
+    const broker = createBroker({
+      ports: { clock, timers, random, ...LIBRARIES, disk, ...threads, network, logger, ...settings },
+      options: {
+        ...config.broker,
+        ...own,
+        earlierDirectoryIds,
+        peering: { ...peering, address: withPort(peering.address, raftPort) },
+      },
+      storage: {
+        ...storage,
+        wal: {
+          filesOpenMax: this.files.partitionFiles,
+          recentBytes: pageCacheBytes(config.nodeCount),
+          ...storage?.wal,
+        },
+      },
+      onFatal,
+      onForgotten,
+    });
+    return { broker, network };
+  }
+
+  /** Recovers the broker's storage. From then on, the broker is shut down with the node. */
+  async recover(broker: Broker, directory: DataDir): Promise<void> {
+    await this.#membership.start(
+      () => withDirectoryErrors(directory.path, () => broker.recover()),
+      () => shutDown(broker, this.#listeners),
+    );
+    this.#broker = broker;
+  }
+
+  /** Reports that the node is stopping and accepts no more clients. Then stops all parts, once `starting` settles. */
+  async stop(starting: Promise<unknown>): Promise<void> {
+    this.progress.stopping();
+    this.#observers.stop();
+    this.#abort.abort();
+    this.#listeners?.stopAccepting();
+    await starting;
+    this.#listeners?.stopAccepting();
+    try {
+      await this.#membership.stop();
+    } finally {
+      await this.#running.stop();
+    }
+  }
+
+  #hasPeers(directory: DataDir): boolean {
+    return (
+      !directory.isNew && hasStoredPeers(this.machine.diskOf(directory), directory.path, this.#options.config.nodeId)
+    );
+  }
+
+  #status(): object {
+    const { nodeId, dataDir } = this.#options.config;
+    const peers = (this.#network?.status() ?? []).map(({ node, host, port, reachable, error }) => {
+      return { nodeId: node, address: formatAddress({ host, port }), reachable, error: error?.message ?? null };
+    });
+    const clusterId = this.#directory?.clusterId ?? null;
+    return { ...withDeprecatedFields({ nodeId, clusterId, dataDir }), ...this.#broker?.status(), peers };
+  }
+}
+
+/** Replaces port 0 with the port that the listener was assigned. */
+function withPort({ host, port }: Address, assignedPort: number): Address {
+  return { host, port: port || assignedPort };
+}

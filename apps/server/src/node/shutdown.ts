@@ -1,0 +1,41 @@
+import { nodeTimers } from "@chronik/wal/node";
+import type { Broker } from "./broker.ts";
+import type { ClientListeners } from "./client-listeners.ts";
+
+/** How long the broker may take to hand off its leaderships and to flush. */
+const SHUTDOWN_MS_MAX = 10_000;
+/** How long shutdown waits for the responses to requests that were already received. */
+const DRAIN_MS_MAX = 2_000;
+
+/**
+ * Shuts the broker down, and closes the client connections after their last responses.
+ *
+ * @throws Error if the broker did not shut down cleanly or in time.
+ */
+export function shutDown(broker: Broker, clients: ClientListeners | undefined): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const deadline = nodeTimers.set(SHUTDOWN_MS_MAX, () => {
+      reject(new Error(`the broker did not finish within ${SHUTDOWN_MS_MAX / 1000} s`));
+    });
+    const done = (error: Error | null) => {
+      deadline.cancel();
+      if (error === null) resolve();
+      else reject(error);
+    };
+    broker.shutdown(done, (stop) => {
+      // Finish the requests in flight. A producer without an acknowledgment would write its records again, and a
+      // consumer that is told its group has no coordinator may give up.
+      clients?.stopReading();
+      let isOver = false;
+      const end = () => {
+        if (isOver) return;
+        isOver = true;
+        drainTimer.cancel();
+        clients?.end();
+        stop();
+      };
+      const drainTimer = nodeTimers.set(DRAIN_MS_MAX, end);
+      broker.checkpoint(end);
+    });
+  });
+}
