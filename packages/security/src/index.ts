@@ -1,15 +1,28 @@
+/** TLS and SASL for a node's listeners, for the connections between nodes and for the client. */
+
+// Listeners
+export { dynamicListenerSettings } from "./dynamic-listener-settings.ts";
+// Shared with the client
 export { parseJaas } from "./jaas.ts";
+export { type ListenerGuard, openListenerGuard } from "./listener-guard.ts";
+// Settings
+export { type ListenerSecurity, listenerSecurity } from "./listener-security.ts";
+// Connections between nodes
+export { openPeerCertificates } from "./peers/peer-certificates.ts";
+export { openPeerSecurity, type PeerSecurity } from "./peers/peer-security.ts";
+export { unprotectedPeerPortWarning } from "./peers/unprotected-peer-port.ts";
+export { checkPrefixedSettings, hasKnownPrefix, type NamedListener } from "./prefixed-settings.ts";
+export { parseBootstrapUsers } from "./sasl/bootstrap-users.ts";
+export { toSaslName } from "./sasl/sasl-name.ts";
 export {
-  type ListenerSecurity,
-  listenerSecurity,
-  ownPrefix,
-  ownSettings,
-} from "./listener-security.ts";
-export { createAuthenticator, type DynamicAuthenticator } from "./sasl/create-authenticator.ts";
-export type { AuthenticatorTools } from "./sasl/mechanism.ts";
-export { ClientHandshakes, type HandshakeRules, type SecuredClient } from "./tls/client-handshakes.ts";
-export { subjectOf } from "./tls/distinguished-name.ts";
+  deriveScramKeys,
+  isScram,
+  SCRAM_HASHES,
+  SCRAM_ITERATIONS_MIN,
+  type ScramMechanism,
+  scramHmac,
+} from "./sasl/scram-crypto.ts";
+export type { ClientHandshakes, SecuredClient } from "./tls/client-handshakes.ts";
 export { ListenerTls } from "./tls/listener-tls.ts";
-export { parsePrincipalRules } from "./tls/principal-rules.ts";
 export { readTrustStore, type StoreSettings } from "./tls/stores.ts";
 export { readTlsOptions } from "./tls/tls-options.ts";

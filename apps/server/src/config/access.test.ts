@@ -1,8 +1,8 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { unprotectedPeerPortWarning } from "@chronik/security";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { unprotectedPeerPortWarning } from "../security/peers/unprotected-peer-port.ts";
 import { loadConfig } from "./load.ts";
 
 let directory: string;

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { BootstrapUser, BrokerOptions, NodeConfigValues } from "@chronik/broker";
 import { systemErrorCode } from "@chronik/common";
-import { parseBootstrapUsers } from "./bootstrap-users.ts";
+import { parseBootstrapUsers } from "@chronik/security";
 import type { SettingsParser } from "./parse-settings.ts";
 
 /** The maximum delay of a Node.js timer. */

@@ -12,9 +12,9 @@ import {
 } from "@chronik/broker";
 import type { Setting } from "@chronik/common";
 import { visible } from "@chronik/common";
+import { hasKnownPrefix } from "@chronik/security";
 import type { DeclaredListeners } from "./declared-listeners.ts";
 import { isSharedName, variableOf } from "./environment.ts";
-import { hasKnownPrefix } from "./prefixed-settings.ts";
 
 /** The effective settings after applying precedence. */
 export interface MergedSettings {

@@ -14,15 +14,16 @@ import {
 import type { Setting } from "@chronik/common";
 import { type Address, formatAddress, parseClusterId, parseServer, parseVoter, type Voter } from "@chronik/common";
 import type { ListenerSecurity } from "@chronik/security";
+import { checkPrefixedSettings, type NamedListener } from "@chronik/security";
 import { queuedBytesDefault } from "../node/memory-shares.ts";
 import { type Access, ADMIN_LISTENER, resolveAccess } from "./access.ts";
 import { aclOptions, checkAcls } from "./acl-options.ts";
 import { type ConnectionLimits, clientWindows, connectionLimits } from "./connection-limits.ts";
+import { variableOf } from "./environment.ts";
 import { type Identities, resolveIdentities } from "./identities.ts";
 import { type ClientListenerConfig, type ListenerAddresses, resolveListeners } from "./listener-addresses.ts";
 import { isOwnAddress } from "./own-address.ts";
 import { SettingsParser } from "./parse-settings.ts";
-import { checkPrefixedSettings, type NamedListener } from "./prefixed-settings.ts";
 import { singleRoleProblem } from "./roles.ts";
 import { warnOfUnusedSecurity } from "./unused-security.ts";
 
@@ -112,7 +113,7 @@ export function resolveNodeConfig(
   const identities = resolveIdentities(values, parser, { workingDir, dataDir });
   parser.checkPrefixed(prefixed);
   if (listeners) warnOfUnusedSecurity(values, parser, listeners, access);
-  const misplaced = listeners && checkPrefixedSettings(prefixed, namedListeners(listeners, access));
+  const misplaced = listeners && checkPrefixedSettings(prefixed, namedListeners(listeners, access), variableOf);
   const problems = [...parser.problems, ...(misplaced?.problems ?? [])];
   const warnings = [...parser.warnings, ...(misplaced?.warnings ?? [])];
   if (problems.length > 0 || !voters || !bootstrapServers || !listeners) {

@@ -7,6 +7,7 @@ import {
   type Logger,
 } from "@chronik/broker";
 import { formatAddress, nodeClock } from "@chronik/common";
+import { dynamicListenerSettings, type ListenerGuard, openListenerGuard } from "@chronik/security";
 import { ConnectionLimiter } from "../adapters/connection-limiter.ts";
 import { nodeTimers } from "../adapters/node-timers.ts";
 import { TcpClientListener } from "../adapters/tcp-client-listener.ts";
@@ -14,8 +15,6 @@ import type { AddressPurpose } from "../adapters/tcp-servers.ts";
 import { UnauthenticatedConnections } from "../adapters/unauthenticated-connections.ts";
 import type { ClientListenerConfig } from "../config/listener-addresses.ts";
 import type { NodeConfig } from "../config/node-config.ts";
-import { dynamicListenerSettings } from "../security/dynamic-listener-settings.ts";
-import { type ListenerGuard, openListenerGuard } from "../security/listener-guard.ts";
 import { type HeldPort, holdPort } from "./held-port.ts";
 
 export interface ClientListenersOptions {

@@ -1,10 +1,10 @@
 import { connectionIncarnation, FEATURE_LEVEL, type Logger } from "@chronik/broker";
 import { isWildcard } from "@chronik/common";
+import type { ListenerGuard } from "@chronik/security";
+import { openPeerSecurity, type PeerSecurity } from "@chronik/security";
 import { type LogRecord, TcpPeerNetwork, TransportError } from "@chronik/transport-tcp";
 import { listenError } from "../adapters/tcp-servers.ts";
 import type { NodeConfig } from "../config/node-config.ts";
-import type { ListenerGuard } from "../security/listener-guard.ts";
-import { openPeerSecurity, type PeerSecurity } from "../security/peers/peer-security.ts";
 import type { Broker } from "./broker.ts";
 import type { Lifetime } from "./lifetime.ts";
 import type { PrivateNetwork } from "./machine.ts";

@@ -1,7 +1,7 @@
 import type { Logger } from "@chronik/broker";
+import { unprotectedPeerPortWarning } from "@chronik/security";
 import { warnOfMissingBinaries } from "../adapters/native-parts.ts";
 import type { NodeConfig } from "../config/node-config.ts";
-import { unprotectedPeerPortWarning } from "../security/peers/unprotected-peer-port.ts";
 import { type OpenFiles, warnOfLowFileLimit } from "./open-files.ts";
 
 export interface StartupFacts {

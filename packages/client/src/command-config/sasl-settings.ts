@@ -1,11 +1,11 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { parseJaas } from "@chronik/security";
+import { isScram, parseJaas } from "@chronik/security";
 import { ClientError } from "../client-error.ts";
 import type { SaslClient } from "../sasl/exchange.ts";
 import { oauthBearer } from "../sasl/oauth-bearer.ts";
 import { type Password, plain } from "../sasl/plain.ts";
-import { isScram, scram } from "../sasl/scram.ts";
+import { scram } from "../sasl/scram.ts";
 import type { Properties } from "./properties.ts";
 
 const JAAS = "sasl.jaas.config";

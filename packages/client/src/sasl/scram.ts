@@ -1,14 +1,14 @@
-import { createHash, createHmac, pbkdf2Sync, randomBytes, timingSafeEqual } from "node:crypto";
+import { createHash, pbkdf2Sync, randomBytes, timingSafeEqual } from "node:crypto";
+import {
+  deriveScramKeys,
+  SCRAM_HASHES,
+  SCRAM_ITERATIONS_MIN,
+  type ScramMechanism,
+  scramHmac,
+  toSaslName,
+} from "@chronik/security";
 import { type SaslClient, type SaslExchange, untrusted } from "./exchange.ts";
 import type { Password } from "./plain.ts";
-
-const HASHES = { "SCRAM-SHA-256": "sha256", "SCRAM-SHA-512": "sha512" } as const;
-
-export type ScramMechanism = keyof typeof HASHES;
-
-export function isScram(mechanism: string): mechanism is ScramMechanism {
-  return Object.hasOwn(HASHES, mechanism);
-}
 
 export interface ScramOptions extends Password {
   readonly mechanism: ScramMechanism;
@@ -22,11 +22,6 @@ export interface ScramExchangeOptions extends Omit<ScramOptions, "mechanism"> {
   readonly nonce: string;
 }
 
-/**
- * The minimum in RFC 7677. Fewer iterations would make it easy for an eavesdropper or a fake server to crack the
- * password.
- */
-const ITERATIONS_MIN = 4096;
 /** More would take many seconds. */
 const ITERATIONS_MAX = 10_000_000;
 const NONCE_BYTES = 24;
@@ -36,7 +31,7 @@ const HEADER = "n,,";
 /** SASL/SCRAM (RFC 5802). Both sides prove knowledge of the password without sending it. */
 export function scram(options: ScramOptions): SaslClient {
   const { mechanism, username, isToken = false } = options;
-  const hash = HASHES[mechanism];
+  const hash = SCRAM_HASHES[mechanism].name;
   const begin = () => scramExchange({ ...options, hash, nonce: randomBytes(NONCE_BYTES).toString("base64url") });
   return { mechanism, principal: isToken ? null : `User:${username}`, begin };
 }
@@ -44,8 +39,7 @@ export function scram(options: ScramOptions): SaslClient {
 /** @param options `nonce` must be new for each exchange. */
 export function* scramExchange(options: ScramExchangeOptions): SaslExchange {
   const { hash, username, password, isToken, nonce: ownNonce } = options;
-  const hmac = (key: Uint8Array, words: string) => createHmac(hash, key).update(words).digest();
-  const first = `n=${saslName(username)},r=${ownNonce}${isToken ? ",tokenauth=true" : ""}`;
+  const first = `n=${toSaslName(username)},r=${ownNonce}${isToken ? ",tokenauth=true" : ""}`;
 
   const challenge = text(yield Buffer.from(`${HEADER}${first}`));
   const { nonce: bothNonces, salt, iterations } = readChallenge(challenge);
@@ -53,15 +47,14 @@ export function* scramExchange(options: ScramExchangeOptions): SaslExchange {
     throw untrusted("the broker's nonce does not extend the client's nonce");
   }
   const salted = pbkdf2Sync(password, salt, iterations, createHash(hash).digest().length, hash);
-  const clientKey = hmac(salted, "Client Key");
-  const storedKey = createHash(hash).update(clientKey).digest();
+  const { clientKey, storedKey, serverKey } = deriveScramKeys(hash, salted);
   const final = `c=${Buffer.from(HEADER).toString("base64")},r=${bothNonces}`;
   const authMessage = `${first},${challenge},${final}`;
-  const signature = hmac(storedKey, authMessage);
+  const signature = scramHmac(hash, storedKey, authMessage);
   const proof = clientKey.map((byte, at) => byte ^ signature[at]!);
 
   const verdict = text(yield Buffer.from(`${final},p=${Buffer.from(proof).toString("base64")}`));
-  const expected = hmac(hmac(salted, "Server Key"), authMessage);
+  const expected = scramHmac(hash, serverKey, authMessage);
   const shown = Buffer.from(attribute(verdict, "v") ?? "", "base64");
   if (shown.length !== expected.length || !timingSafeEqual(shown, expected)) {
     throw untrusted("the server signature is invalid, so the broker may be an impostor");
@@ -76,10 +69,10 @@ function readChallenge(challenge: string): { nonce: string; salt: Buffer; iterat
   if (!nonce || !salt || !/^\d+$/.test(digits)) {
     throw untrusted("the broker sent an invalid SCRAM message");
   }
-  if (iterations >= ITERATIONS_MIN && iterations <= ITERATIONS_MAX) {
+  if (iterations >= SCRAM_ITERATIONS_MIN && iterations <= ITERATIONS_MAX) {
     return { nonce, salt: Buffer.from(salt, "base64"), iterations };
   }
-  const range = `${ITERATIONS_MIN} to ${ITERATIONS_MAX}`;
+  const range = `${SCRAM_ITERATIONS_MIN} to ${ITERATIONS_MAX}`;
   throw untrusted(
     `the broker requested ${iterations} iterations, outside the allowed range of ${range}; recreate the credential`,
   );
@@ -91,10 +84,6 @@ function attribute(message: string, name: string): string | undefined {
     .split(",")
     .find((part) => part.startsWith(`${name}=`))
     ?.slice(2);
-}
-
-function saslName(name: string): string {
-  return name.replaceAll("=", "=3D").replaceAll(",", "=2C");
 }
 
 function text(message: Uint8Array): string {

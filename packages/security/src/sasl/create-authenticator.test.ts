@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { authenticatorWith, PLAIN_USERS } from "./testing/sasl-client.ts";
+import { authenticatorWith, PLAIN_USERS } from "../testing/sasl-client.ts";
 
 const KEYS = "sasl.oauthbearer.jwks.endpoint.url";
 const HANDLER = "oauthbearer.sasl.server.callback.handler.class";

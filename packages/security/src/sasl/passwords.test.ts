@@ -8,7 +8,7 @@ import {
   PLAIN_USERS,
   send,
   Users,
-} from "./testing/sasl-client.ts";
+} from "../testing/sasl-client.ts";
 
 const AWKWARD = 'a,b="c" ü=2C=3D';
 const SCRAM = ["SCRAM-SHA-256", "SCRAM-SHA-512"] as const;

@@ -1,6 +1,9 @@
-/**
- * Decodes a `saslname` of RFC 5802, in which `=2C` is a comma and `=3D` an equals sign. Returns null if it is invalid.
- */
+/** Encodes a `saslname` of RFC 5802, in which `=2C` is a comma and `=3D` an equals sign. */
+export function toSaslName(name: string): string {
+  return name.replaceAll("=", "=3D").replaceAll(",", "=2C");
+}
+
+/** Decodes a `saslname`. Returns null if it is invalid. */
 export function fromSaslName(text: string): string | null {
   if (text === "" || /[,\0]|=(?!2C|3D)/.test(text)) return null;
   return text.replaceAll("=2C", ",").replaceAll("=3D", "=");

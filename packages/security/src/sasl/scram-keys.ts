@@ -1,12 +1,13 @@
-import { createHash, createHmac, pbkdf2, randomBytes } from "node:crypto";
+import { createHmac, pbkdf2, randomBytes } from "node:crypto";
 import { promisify } from "node:util";
 import type { DelegationTokenSecret, ScramCredential } from "@chronik/broker";
+import {
+  deriveScramKeys,
+  SCRAM_ITERATIONS_MIN as ITERATIONS,
+  SCRAM_HASHES,
+  type ScramMechanism,
+} from "./scram-crypto.ts";
 
-export type ScramMechanism = "SCRAM-SHA-256" | "SCRAM-SHA-512";
-
-const HASHES = { "SCRAM-SHA-256": { name: "sha256", bytes: 32 }, "SCRAM-SHA-512": { name: "sha512", bytes: 64 } };
-/** The default of Kafka's tools. */
-const ITERATIONS = 4096;
 const TOKENS_KEPT_MAX = 1000;
 const derive = promisify(pbkdf2);
 
@@ -19,7 +20,7 @@ export class ScramKeys {
   readonly #tokens = new Map<string, Promise<ScramCredential>>();
 
   constructor(mechanism: ScramMechanism) {
-    const { name, bytes } = HASHES[mechanism];
+    const { name, bytes } = SCRAM_HASHES[mechanism];
     this.hashName = name;
     this.#hashBytes = bytes;
   }
@@ -49,9 +50,7 @@ export class ScramKeys {
     const hash = this.hashName;
     const salt = randomBytes(16);
     const salted = await derive(password, salt, ITERATIONS, this.#hashBytes, hash);
-    const clientKey = createHmac(hash, salted).update("Client Key").digest();
-    const storedKey = createHash(hash).update(clientKey).digest();
-    const serverKey = createHmac(hash, salted).update("Server Key").digest();
+    const { storedKey, serverKey } = deriveScramKeys(hash, salted);
     return { salt, iterations: ITERATIONS, storedKey, serverKey };
   }
 }

@@ -1,11 +1,10 @@
-import { createHash, createHmac, randomBytes, timingSafeEqual } from "node:crypto";
+import { createHash, randomBytes, timingSafeEqual } from "node:crypto";
 import type { Credentials, SaslExchange, SaslStep, ScramCredential } from "@chronik/broker";
 import { INVALID_CREDENTIALS, impersonationRejected, type Mechanism, malformed, quoted } from "./mechanism.ts";
-import { ScramKeys, type ScramMechanism } from "./scram-keys.ts";
+import { SCRAM_ITERATIONS_MIN, type ScramMechanism, scramHmac } from "./scram-crypto.ts";
+import { ScramKeys } from "./scram-keys.ts";
 import { type ClientFirst, readClientFinal, readClientFirst } from "./scram-messages.ts";
 
-/** As in Kafka. With fewer iterations, a stolen credential is too easy to brute-force. */
-const ITERATIONS_MIN = 4096;
 const NONCE_BYTES = 18;
 
 type Done = (step: SaslStep) => void;
@@ -81,10 +80,10 @@ class ScramExchange implements SaslExchange {
 
   #sendChallenge(claim: Claim): SaslStep {
     const { salt, iterations } = claim.credential;
-    if (iterations < ITERATIONS_MIN) {
+    if (iterations < SCRAM_ITERATIONS_MIN) {
       const log =
         `the password of user ${quoted(claim.first.user)} is stored with ${iterations} iterations: set it again, ` +
-        `with ${ITERATIONS_MIN} or more`;
+        `with ${SCRAM_ITERATIONS_MIN} or more`;
       return { kind: "refused", reason: INVALID_CREDENTIALS, log };
     }
     this.#claim = claim;
@@ -103,7 +102,7 @@ class ScramExchange implements SaslExchange {
     const signed = `${first.bare},${this.#challenge},${final.withoutProof}`;
     const { storedKey, serverKey } = credential;
     const hash = this.#keys.hashName;
-    const clientKey = createHmac(hash, storedKey).update(signed).digest();
+    const clientKey = scramHmac(hash, storedKey, signed);
     if (final.proof.byteLength !== clientKey.byteLength) return malformed(this.#mechanism);
     for (const [at, byte] of final.proof.entries()) clientKey[at]! ^= byte;
     const isValid = timingSafeEqual(createHash(hash).update(clientKey).digest(), storedKey);
@@ -112,7 +111,7 @@ class ScramExchange implements SaslExchange {
       const log = identity === null ? `unknown ${who} for ${this.#mechanism}` : `wrong password for ${who}`;
       return { kind: "refused", reason: INVALID_CREDENTIALS, log };
     }
-    const proof = createHmac(hash, serverKey).update(signed).digest("base64");
+    const proof = scramHmac(hash, serverKey, signed).toString("base64");
     return { kind: "signedIn", answer: Buffer.from(`v=${proof}`), ...identity };
   }
 }

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { exportJWK, generateKeyPair, SignJWT } from "jose";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { authenticatorWith, logged, NOW_MS, send, Users } from "./testing/sasl-client.ts";
+import { authenticatorWith, logged, NOW_MS, send, Users } from "../testing/sasl-client.ts";
 
 const NOW = NOW_MS / 1000;
 const CLAIMS = { sub: "alice", aud: "kafka", iss: "https://issuer", iat: NOW - 10, exp: NOW + 600, scope: "read" };

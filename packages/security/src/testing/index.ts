@@ -1,7 +1,9 @@
 import { fileURLToPath } from "node:url";
 
-export { PLAIN_USERS, send } from "../sasl/testing/sasl-client.ts";
-export { type Holder, issue } from "../tls/testing/certificates.ts";
+export { ClientHandshakes } from "../tls/client-handshakes.ts";
+export { parsePrincipalRules } from "../tls/principal-rules.ts";
+export { type Holder, issue } from "./certificates.ts";
+export { PLAIN_USERS } from "./sasl-client.ts";
 
 /** The directory of sample keystores and truststores. */
-export const STORES: string = fileURLToPath(new URL("../tls/testing/stores/", import.meta.url));
+export const STORES: string = fileURLToPath(new URL("./stores/", import.meta.url));

@@ -3,9 +3,9 @@ import { type AddressInfo, connect, createServer, type Server, type Socket } fro
 import { type ConnectionOptions, connect as connectTls, type TLSSocket } from "node:tls";
 import { fileURLToPath } from "node:url";
 import { afterEach, describe, expect, it, vi } from "vitest";
+import { issue } from "../testing/certificates.ts";
 import { ClientHandshakes, type HandshakeOutcome, type HandshakeRules } from "./client-handshakes.ts";
 import { parsePrincipalRules } from "./principal-rules.ts";
-import { issue } from "./testing/certificates.ts";
 import { readTlsOptions } from "./tls-options.ts";
 
 const authority = issue({ subject: ["CN=authority"], isAuthority: true });
@@ -132,7 +132,7 @@ describe("a client's certificate", () => {
   });
 
   it("is rejected if revoked, while others from its CA are accepted", async () => {
-    const at = (name: string) => fileURLToPath(new URL(`./testing/stores/${name}.pem`, import.meta.url));
+    const at = (name: string) => fileURLToPath(new URL(`../testing/stores/${name}.pem`, import.meta.url));
     const optionsFor = (keyStore: string) =>
       readTlsOptions(
         new Map([

@@ -6,8 +6,8 @@ import { join } from "node:path";
 import { connect } from "node:tls";
 import type { Logger } from "@chronik/broker";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { type Holder, issue } from "../testing/certificates.ts";
 import { ListenerTls } from "./listener-tls.ts";
-import { type Holder, issue } from "./testing/certificates.ts";
 
 const authority = issue({ subject: ["CN=authority"], isAuthority: true });
 const first = issue({ subject: ["CN=node"], issuer: authority });

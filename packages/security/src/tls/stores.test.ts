@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { openPkcs12 } from "./pkcs12.ts";
 import { readKeyStore, readTrustStore } from "./stores.ts";
 
-const path = (name: string) => fileURLToPath(new URL(`./testing/stores/${name}`, import.meta.url));
+const path = (name: string) => fileURLToPath(new URL(`../testing/stores/${name}`, import.meta.url));
 const pem = (name: string) => readFileSync(path(name), "utf8");
 const tools = { readPkcs12: async (bytes: Uint8Array, password: string) => openPkcs12(bytes, password) };
 const keyStore = (settings: Record<string, string>) => readKeyStore(new Map(Object.entries(settings)), tools);

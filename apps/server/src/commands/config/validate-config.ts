@@ -1,6 +1,6 @@
 import type { Logger } from "@chronik/broker";
 import { nodeClock, ServerError } from "@chronik/common";
-import { ListenerTls } from "@chronik/security";
+import { type ListenerGuard, ListenerTls, openListenerGuard, openPeerCertificates } from "@chronik/security";
 import { openFilesLimit } from "../../adapters/file-limit.ts";
 import { makeNodeDisk } from "../../adapters/node-disk.ts";
 import { ADMIN_LISTENER } from "../../config/access.ts";
@@ -10,8 +10,6 @@ import { openToOthers } from "../../config/open-to-others.ts";
 import { shareOpenFiles } from "../../node/open-files.ts";
 import { logStartupWarnings } from "../../node/startup-warnings.ts";
 import { hasStoredPeers } from "../../node/stored-peers.ts";
-import { type ListenerGuard, openListenerGuard } from "../../security/listener-guard.ts";
-import { openPeerCertificates } from "../../security/peers/peer-certificates.ts";
 import { configSourcesOf, type StartFlags } from "../flags.ts";
 import { topicsAtStart } from "../start/topics-at-start.ts";
 

@@ -1,11 +1,10 @@
 import type { Logger } from "@chronik/broker";
 import { nodeClock } from "@chronik/common";
+import { openListenerGuard, openPeerSecurity } from "@chronik/security";
 import { type Holder, issue } from "@chronik/security/testing";
 import { TcpPeerNetwork } from "@chronik/transport-tcp";
 import { afterEach, expect, test, vi } from "vitest";
-import { loadConfig } from "../../config/load.ts";
-import { openListenerGuard } from "../listener-guard.ts";
-import { openPeerSecurity } from "./peer-security.ts";
+import { loadConfig } from "../src/config/load.ts";
 
 const authority = issue({ subject: ["CN=authority"], isAuthority: true });
 const untrustedCa = issue({ subject: ["CN=elsewhere"], isAuthority: true });

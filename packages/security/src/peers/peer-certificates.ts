@@ -1,10 +1,9 @@
 import type { Logger } from "@chronik/broker";
 import { ServerError } from "@chronik/common";
-import type { HandshakeRules } from "@chronik/security";
-import { ListenerTls } from "@chronik/security";
 import type { PeerCertificates } from "@chronik/transport-tcp";
-import type { NodeConfig } from "../../config/node-config.ts";
 import type { ListenerGuard } from "../listener-guard.ts";
+import type { HandshakeRules } from "../tls/client-handshakes.ts";
+import { ListenerTls } from "../tls/listener-tls.ts";
 import {
   NODE_PRINCIPALS,
   type NodePolicy,
@@ -13,18 +12,19 @@ import {
   principalOf,
   resolveNodePolicy,
 } from "./node-principals.ts";
+import type { PeerConfig } from "./peer-config.ts";
 
 const TRUSTSTORE = ["ssl.truststore.location", "ssl.truststore.certificates"] as const;
 
 /**
  * Loads the certificates of the controller listener.
  *
- * @param gates The client listeners, whose truststores show whether clients share a CA with the nodes.
+ * @param guards The client listeners, whose truststores show whether clients share a CA with the nodes.
  * @throws ServerError if the TLS settings are invalid or unsafe.
  */
 export async function openPeerCertificates(
-  config: NodeConfig,
-  gates: readonly ListenerGuard[],
+  config: PeerConfig,
+  guards: readonly ListenerGuard[],
   logger: Logger,
 ): Promise<{ readonly certificates: PeerCertificates; readonly close: () => void }> {
   const { raftSecurity: security } = config;
@@ -36,7 +36,9 @@ export async function openPeerCertificates(
     throw new ServerError("INVALID_CONFIGURATION", `listener ${listener}: ${TRUSTSTORE[0]}: ${message}`);
   }
   const tls = await ListenerTls.open({ listener, security, logger });
-  const clients = gates.flatMap((gate) => (gate.tls === undefined ? [] : [[gate.listener.name, gate.tls] as const]));
+  const clients = guards.flatMap((guard) =>
+    guard.tls === undefined ? [] : [[guard.listener.name, guard.tls] as const],
+  );
   const principalSettings = principalSettingsOf(config, listener);
   const policyWith = (rulesOf: (each: ListenerTls) => HandshakeRules): NodePolicy =>
     resolveNodePolicy(principalSettings, {
@@ -66,8 +68,8 @@ export async function openPeerCertificates(
   return { certificates, close: () => tls.close() };
 }
 
-function principalSettingsOf({ broker, raftSecurity, voters }: NodeConfig, listener: string): NodePrincipalSettings {
-  const principalsIn = (name: typeof NODE_PRINCIPALS | "super.users") =>
+function principalSettingsOf({ broker, raftSecurity, voters }: PeerConfig, listener: string): NodePrincipalSettings {
+  const principalsIn = (name: string) =>
     (broker.nodeConfigs.get(name)?.value.split(";") ?? []).map((each) => each.trim()).filter((each) => each !== "");
   return {
     listener,

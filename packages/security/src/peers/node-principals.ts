@@ -7,8 +7,8 @@
  */
 import { X509Certificate } from "node:crypto";
 import { rootCertificates } from "node:tls";
-import type { HandshakeRules } from "@chronik/security";
-import { subjectOf } from "@chronik/security";
+import type { HandshakeRules } from "../tls/client-handshakes.ts";
+import { subjectOf } from "../tls/distinguished-name.ts";
 
 export const NODE_PRINCIPALS = "chronik.cluster.node.principals";
 const SUPER_USERS = "super.users";

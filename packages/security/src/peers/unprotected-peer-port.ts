@@ -1,11 +1,11 @@
 import { formatAddress, isLoopback } from "@chronik/common";
-import type { NodeConfig } from "../../config/node-config.ts";
+import type { PeerConfig } from "./peer-config.ts";
 
 /**
  * Returns a warning if any host that reaches the controller listener could pose as a node. Returns null if peers are
  * authenticated or the listener is bound to loopback.
  */
-export function unprotectedPeerPortWarning(config: NodeConfig, port: number): string | null {
+export function unprotectedPeerPortWarning(config: PeerConfig, port: number): string | null {
   const { access, raftListener, raftSecurity } = config;
   if (isLoopback(raftListener.host)) return null;
   const address = formatAddress({ host: raftListener.host || "0.0.0.0", port });

@@ -1,8 +1,8 @@
 import type { Credentials } from "@chronik/broker";
-import { send } from "@chronik/security/testing";
 import { expect, it } from "vitest";
 import { dynamicListenerSettings } from "./dynamic-listener-settings.ts";
 import { openListenerGuard } from "./listener-guard.ts";
+import { send } from "./testing/sasl-client.ts";
 
 const USERS = "listener.name.clients.plain.sasl.jaas.config";
 const jaas = (...users: [string, string][]) =>
@@ -21,9 +21,8 @@ async function listener() {
   const gate = await openListenerGuard(
     {
       name: "CLIENTS",
-      bind: { host: "127.0.0.1", port: 0 },
       security: { protocol: "SASL_PLAINTEXT", settings },
-    } as never,
+    },
     { clock, logger },
   );
   const gates = dynamicListenerSettings([gate], logger);

@@ -1,36 +1,36 @@
 import type { ListenerSettings, Logger } from "@chronik/broker";
-import { ownPrefix, ownSettings } from "@chronik/security";
-import { misplacementOf } from "../config/prefixed-settings.ts";
 import type { ListenerGuard } from "./listener-guard.ts";
+import { ownPrefix, ownSettings } from "./listener-security.ts";
+import { misplacementOf } from "./prefixed-settings.ts";
 
 /** Applies dynamic changes to the certificates and PLAIN users of client listeners. */
-export function dynamicListenerSettings(gates: readonly ListenerGuard[], logger: Logger): ListenerSettings {
+export function dynamicListenerSettings(guards: readonly ListenerGuard[], logger: Logger): ListenerSettings {
   const changed = ({ listener }: ListenerGuard, settings: ReadonlyMap<string, string>) =>
     new Map([...listener.security.settings, ...ownSettings(listener.name, settings)]);
   return {
-    whyIneffective: (name) => whyIneffective(name, gates),
+    whyIneffective: (name) => whyIneffective(name, guards),
     check(settings, done) {
-      const problems = gates.map(
-        (gate) => usersFault(gate, changed(gate, settings)) ?? gate.tls?.check(changed(gate, settings)) ?? null,
+      const problems = guards.map(
+        (guard) => checkUsers(guard, changed(guard, settings)) ?? guard.tls?.check(changed(guard, settings)) ?? null,
       );
       void Promise.all(problems).then((all) => done(all.find((problem) => problem !== null) ?? null));
     },
     use(settings) {
       // An earlier version may have stored them, or the listeners may have changed since.
       for (const name of settings.keys()) {
-        const reason = whyIneffective(name, gates);
+        const reason = whyIneffective(name, guards);
         if (reason !== null) logger.warn("a dynamic configuration has no effect; delete it", { name, reason });
       }
-      for (const gate of gates) {
-        gate.signIn?.change(changed(gate, settings));
-        void gate.tls?.reload(changed(gate, settings));
+      for (const guard of guards) {
+        guard.signIn?.change(changed(guard, settings));
+        void guard.tls?.reload(changed(guard, settings));
       }
     },
   };
 }
 
-function whyIneffective(name: string, gates: readonly ListenerGuard[]): string | null {
-  const listeners = gates.map(({ listener }) => ({ ...listener, role: "client" }) as const);
+function whyIneffective(name: string, guards: readonly ListenerGuard[]): string | null {
+  const listeners = guards.map(({ listener }) => ({ ...listener, role: "client" }) as const);
   if (!listeners.some((listener) => name.startsWith(ownPrefix(listener.name)))) {
     const prefixes = listeners.map((listener) => `${ownPrefix(listener.name)}*`).join(", ");
     return (
@@ -38,13 +38,13 @@ function whyIneffective(name: string, gates: readonly ListenerGuard[]): string |
       "replace the certificate file, which the node reloads"
     );
   }
-  const misplacement = misplacementOf({ name }, listeners);
+  const misplacement = misplacementOf(name, listeners);
   if (misplacement !== undefined) return misplacement.reason;
   const isOtherMechanism = name.endsWith(".sasl.jaas.config") && !name.endsWith(".plain.sasl.jaas.config");
   return isOtherMechanism ? "only the PLAIN mechanism reads sasl.jaas.config" : null;
 }
 
-function usersFault({ listener, signIn }: ListenerGuard, settings: ReadonlyMap<string, string>): string | null {
+function checkUsers({ listener, signIn }: ListenerGuard, settings: ReadonlyMap<string, string>): string | null {
   try {
     signIn?.check(settings);
     return null;

@@ -1,6 +1,6 @@
 import { createHash, createHmac, pbkdf2Sync } from "node:crypto";
 import type { Credentials, Logger, SaslExchange, SaslProvider, SaslStep, ScramCredential } from "@chronik/broker";
-import { createAuthenticator } from "../create-authenticator.ts";
+import { createAuthenticator } from "../sasl/create-authenticator.ts";
 
 export const NOW_MS = 1_800_000_000_000;
 

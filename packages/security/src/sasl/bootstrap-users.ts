@@ -1,15 +1,10 @@
 import { pbkdf2Sync, randomBytes } from "node:crypto";
 import type { BootstrapUser, ParsedConfig } from "@chronik/broker";
+import { isScram, SCRAM_HASHES, SCRAM_ITERATIONS_MIN, type ScramMechanism } from "./scram-crypto.ts";
 
-const ITERATIONS = { min: 4096, max: 16_384 } as const;
+const ITERATIONS = { min: SCRAM_ITERATIONS_MIN, max: 16_384 } as const;
 const SALT_BYTES = 32;
-const HASHES = {
-  "SCRAM-SHA-256": { name: "sha256", bytes: 32 },
-  "SCRAM-SHA-512": { name: "sha512", bytes: 64 },
-} as const;
 const KNOWN = ["name", "password", "saltedpassword", "salt", "iterations"];
-
-type Mechanism = keyof typeof HASHES;
 
 /**
  * Parses users in the format of `kafka-storage format --add-scram`, such as
@@ -36,7 +31,7 @@ export function parseBootstrapUsers(text: string): ParsedConfig<readonly Bootstr
 function parseUser(text: string): BootstrapUser | string {
   const [, mechanism = "", list] = /^([\w-]+)=\[(.*)\]$/s.exec(text) ?? [];
   if (list === undefined) return "must be SCRAM-SHA-256=[name=…,password=…]";
-  if (!isMechanism(mechanism)) return `the mechanism must be ${Object.keys(HASHES).join(" or ")}`;
+  if (!isScram(mechanism)) return `the mechanism must be ${Object.keys(SCRAM_HASHES).join(" or ")}`;
   const parts = partsOf(list);
   if (parts === undefined) return "each part between the brackets must be name=value; quote a value that has a comma";
   const unknown = [...parts.keys()].some((name) => !KNOWN.includes(name));
@@ -49,10 +44,6 @@ function parseUser(text: string): BootstrapUser | string {
   }
   const secret = saltedPassword(parts, mechanism, iterations);
   return typeof secret === "string" ? secret : { name, mechanism, iterations, ...secret };
-}
-
-function isMechanism(text: string): text is Mechanism {
-  return Object.hasOwn(HASHES, text);
 }
 
 function partsOf(list: string): ReadonlyMap<string, string> | undefined {
@@ -69,10 +60,10 @@ function partsOf(list: string): ReadonlyMap<string, string> | undefined {
 /** Accepts either a password, or a salted password together with its salt. */
 function saltedPassword(
   parts: ReadonlyMap<string, string>,
-  mechanism: Mechanism,
+  mechanism: ScramMechanism,
   iterations: number,
 ): Pick<BootstrapUser, "salt" | "saltedPassword"> | string {
-  const hash = HASHES[mechanism];
+  const hash = SCRAM_HASHES[mechanism];
   const given = parts.get("salt");
   const salt = given === undefined ? randomBytes(SALT_BYTES) : fromBase64(given);
   if (salt === undefined) return "the salt must be base64";

@@ -1,8 +1,7 @@
 /** Checks that every setting with a listener prefix reaches a listener, and a SASL mechanism, that uses it. */
 import { isListenerConfig, LISTENER_PREFIX, nearestName, prefixedConfig } from "@chronik/broker";
 import type { Setting } from "@chronik/common";
-import { type ListenerSecurity, ownPrefix } from "@chronik/security";
-import { variableOf } from "./environment.ts";
+import { type ListenerSecurity, ownPrefix } from "./listener-security.ts";
 
 export interface NamedListener {
   readonly name: string;
@@ -24,16 +23,21 @@ export function hasKnownPrefix(name: string): boolean {
   return name.startsWith(LISTENER_PREFIX) || MECHANISMS.includes(name.split(".")[0]!);
 }
 
-/** Returns one sentence for each prefixed setting that has no effect. */
+/**
+ * Returns one sentence for each prefixed setting that has no effect.
+ *
+ * @param variableOf Returns the environment variable for a setting name.
+ */
 export function checkPrefixedSettings(
   settings: ReadonlyMap<string, Setting>,
   listeners: readonly NamedListener[],
+  variableOf: (name: string) => string,
 ): { readonly problems: readonly string[]; readonly warnings: readonly string[] } {
   const problems: string[] = [];
   const warnings: string[] = [];
-  for (const setting of settings.values()) {
-    const { name, value, origin } = setting;
-    const found = name.startsWith(LISTENER_PREFIX) ? misplacementOf(setting, listeners) : misplacedForAll(name);
+  for (const { name, value, origin, isVariable } of settings.values()) {
+    const spell = isVariable && variableOf;
+    const found = name.startsWith(LISTENER_PREFIX) ? misplacementOf(name, listeners, spell) : misplacedForAll(name);
     if (found === undefined) continue;
     const definition = prefixedConfig(name)!;
     const isHarmless = found.isHarmless || definition.kept || value.trim() === "";
@@ -42,28 +46,25 @@ export function checkPrefixedSettings(
   return { problems, warnings };
 }
 
-/** Returns why a setting whose name starts with `listener.name.` has no effect, or undefined if it has one. */
+/**
+ * Returns why a setting whose name starts with `listener.name.` has no effect, or undefined if it has one.
+ *
+ * @param spell Converts a suggested prefix to the notation in which the operator wrote the setting.
+ */
 export function misplacementOf(
-  setting: Pick<Setting, "name" | "isVariable">,
+  setting: string,
   listeners: readonly NamedListener[],
+  spell = (prefix: string): string => prefix,
 ): Misplacement | undefined {
   // Listener names can contain dots, so more than one prefix can match. The longest gives the best explanation.
   const outcomes = listeners
-    .filter(({ name }) => setting.name.startsWith(ownPrefix(name)))
+    .filter(({ name }) => setting.startsWith(ownPrefix(name)))
     .sort((a, b) => b.name.length - a.name.length)
-    .map((listener) => misplacedOn(listener, setting.name.slice(ownPrefix(listener.name).length)));
-  if (outcomes.length === 0) return dangerous(noSuchListener(setting, listeners));
-  return outcomes.includes(undefined) ? undefined : outcomes[0];
-}
-
-function noSuchListener(
-  { name, isVariable }: Pick<Setting, "name" | "isVariable">,
-  all: readonly NamedListener[],
-): string {
-  const prefixes = [...new Set(all.map((listener) => ownPrefix(listener.name)))];
-  const choices = (isVariable ? prefixes.map(variableOf) : prefixes).map((prefix) => `${prefix}*`).join(", ");
-  const admin = name.startsWith(ownPrefix("admin")) ? "set chronik.admin.ssl=true, or " : "";
-  return `the node has no such listener; ${admin}use one of the prefixes ${choices}`;
+    .map((listener) => misplacedOn(listener, setting.slice(ownPrefix(listener.name).length)));
+  if (outcomes.length > 0) return outcomes.includes(undefined) ? undefined : outcomes[0];
+  const choices = [...new Set(listeners.map(({ name }) => `${spell(ownPrefix(name))}*`))].join(", ");
+  const admin = setting.startsWith(ownPrefix("admin")) ? "set chronik.admin.ssl=true, or " : "";
+  return dangerous(`the node has no such listener; ${admin}use one of the prefixes ${choices}`);
 }
 
 /** @param name Without the listener prefix. */

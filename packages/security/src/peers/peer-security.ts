@@ -1,8 +1,8 @@
 import type { Logger } from "@chronik/broker";
 import { clusterKey, type Sockets, secureSockets } from "@chronik/transport-tcp";
-import type { NodeConfig } from "../../config/node-config.ts";
 import type { ListenerGuard } from "../listener-guard.ts";
 import { openPeerCertificates } from "./peer-certificates.ts";
+import type { PeerConfig } from "./peer-config.ts";
 
 const SECRET = "chronik.cluster.secret";
 const CERTIFICATE = "the certificate (listener.name.controller.ssl.*)";
@@ -20,7 +20,7 @@ export interface PeerSecurity {
  * @throws ServerError if the security settings are invalid.
  */
 export async function openPeerSecurity(options: {
-  readonly config: NodeConfig;
+  readonly config: PeerConfig;
   /** The client listeners. */
   readonly gates: readonly ListenerGuard[];
   readonly clusterId: string;

@@ -1,0 +1,37 @@
+import { ServerError } from "@chronik/common";
+import type { ListenerSecurity } from "./listener-security.ts";
+import { createAuthenticator, type DynamicAuthenticator } from "./sasl/create-authenticator.ts";
+import type { AuthenticatorTools } from "./sasl/mechanism.ts";
+import { ListenerTls } from "./tls/listener-tls.ts";
+
+export interface GuardedListener {
+  readonly name: string;
+  readonly security: ListenerSecurity;
+}
+
+/** The security of one listener: TLS, SASL, both or neither. */
+export interface ListenerGuard {
+  readonly listener: GuardedListener;
+  readonly tls: ListenerTls | undefined;
+  readonly signIn: DynamicAuthenticator | undefined;
+}
+
+/** @throws ServerError if the listener's security settings are invalid. */
+export async function openListenerGuard(listener: GuardedListener, tools: AuthenticatorTools): Promise<ListenerGuard> {
+  const { name, security } = listener;
+  const { protocol } = security;
+  const signIn = protocol.startsWith("SASL_") ? authenticatorFor(listener, tools) : undefined;
+  const tls = protocol.endsWith("SSL")
+    ? await ListenerTls.open({ listener: name, security, logger: tools.logger })
+    : undefined;
+  return { listener, tls, signIn };
+}
+
+function authenticatorFor({ name, security }: GuardedListener, tools: AuthenticatorTools): DynamicAuthenticator {
+  try {
+    return createAuthenticator(security.settings, tools);
+  } catch (error) {
+    if (!(error instanceof ServerError)) throw error;
+    throw new ServerError(error.code, `listener ${name}: ${error.message}`);
+  }
+}

@@ -1,0 +1,11 @@
+import type { Address } from "@chronik/common";
+import type { ListenerSecurity } from "../listener-security.ts";
+
+/** The part of a node's configuration that decides how nodes authenticate each other. */
+export interface PeerConfig {
+  readonly raftListener: Address;
+  readonly raftSecurity: ListenerSecurity;
+  readonly voters: ReadonlyMap<number, Address>;
+  readonly access: { readonly clusterSecrets: readonly string[]; readonly plaintextPeers: boolean };
+  readonly broker: { readonly nodeConfigs: ReadonlyMap<string, { readonly value: string }> };
+}
