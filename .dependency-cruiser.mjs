@@ -131,8 +131,9 @@ export default {
     },
     {
       name: "core-without-its-adapters",
+      comment: "only internal.ts, which no module of its own package imports, may re-export an adapter",
       severity: "error",
-      from: { path: core, pathNot: `${nonProduction}|${nodeAdapters}` },
+      from: { path: core, pathNot: `${nonProduction}|${nodeAdapters}|/src/internal\\.ts$` },
       to: { path: nodeAdapters },
     },
     {

@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { kafkaBatchFraming } from "@chronik/broker";
+import { writeMetaProperties } from "@chronik/broker/internal";
 import { type MetadataCommand, storeMetadata } from "@chronik/broker/testing";
 import type { Output } from "@chronik/cli";
 import { nodeClock } from "@chronik/common";
@@ -9,7 +10,6 @@ import { encodeBatch } from "@chronik/kafka-protocol";
 import { Journal, type JournalAppend, type PartitionLog, Wal } from "@chronik/wal";
 import { nodeDisk } from "../src/adapters/node-disk.ts";
 import { nodeTimers } from "../src/adapters/node-timers.ts";
-import { writeMetaProperties } from "../src/data-dir/meta-properties.ts";
 
 export const TOPIC_ID = "0123456789abcdef0123456789abcdef";
 

@@ -1,6 +1,4 @@
-import type { Logger } from "@chronik/broker";
 import { describe, expect, it } from "vitest";
-import { LogBudget } from "./log-budget.ts";
 import { createLogger } from "./logging.ts";
 import { TextLogger } from "./text-logger.ts";
 
@@ -62,16 +60,4 @@ it("the JSON format writes one object per line", () => {
   expect(lines).toHaveLength(3);
   expect(JSON.parse(lines[0]!)).toMatchObject({ level: "info", msg: "node is ready", nodeId: 1 });
   expect(JSON.parse(lines[1]!)).toMatchObject({ level: "warn", error: { message: "e" } });
-});
-
-it("LogBudget reports the suppressed count after the window ends", () => {
-  const lines: string[] = [];
-  const warn = (message: string, fields?: unknown) => void lines.push(`${message} ${JSON.stringify(fields)}`);
-  let nowMs = 0;
-  const budget = new LogBudget({ logger: { warn } as Logger, nowMs: () => nowMs });
-  for (let line = 0; line < 25; line++) budget.warn("x");
-  expect(lines).toHaveLength(10);
-  nowMs = 10_000;
-  budget.warn("y");
-  expect(lines.slice(10)).toEqual(['similar warnings were suppressed {"leftOut":15}', "y undefined"]);
 });

@@ -7,11 +7,11 @@ import {
   type Logger,
   type SaslProvider,
 } from "@chronik/broker";
+import { LimitedLog, SocketConnection } from "@chronik/broker/internal";
 import type { Address } from "@chronik/common";
 import type { ClientHandshakes, SecuredClient } from "@chronik/security";
+import { receive } from "@chronik/transport-tcp";
 import type { Arrival, ConnectionLimiter, WaitingClient } from "./connection-limiter.ts";
-import { LogBudget } from "./log-budget.ts";
-import { TcpClientConnection } from "./tcp-client-connection.ts";
 import { closeServers, openServers } from "./tcp-servers.ts";
 import type { UnauthenticatedConnection, UnauthenticatedConnections } from "./unauthenticated-connections.ts";
 
@@ -42,20 +42,20 @@ const SWEEP_INTERVAL_MS_MAX = 30_000;
  */
 export class TcpClientListener {
   readonly #options: TcpClientListenerOptions;
-  readonly #open = new Set<TcpClientConnection>();
+  readonly #open = new Set<SocketConnection>();
   /** Sockets that are waiting for a slot. */
   readonly #waiting = new Map<WaitingClient, Socket>();
   /** Sockets that exceeded their address's creation rate and will be closed after a delay. */
   readonly #rejected = new Set<Socket>();
   /** Sockets that have not completed authentication. */
   readonly #authenticating = new Map<UnauthenticatedConnection, Socket>();
-  readonly #closures: LogBudget;
+  readonly #closures: LimitedLog;
   #servers: readonly Server[] = [];
   #sweep: NodeJS.Timeout | undefined;
 
   constructor(options: TcpClientListenerOptions) {
     this.#options = options;
-    this.#closures = new LogBudget({ logger: options.logger, nowMs: () => options.clock.monotonicMs() });
+    this.#closures = new LimitedLog({ logger: options.logger, clock: options.clock, isShared: true });
   }
 
   get connectionCount(): number {
@@ -240,12 +240,12 @@ export class TcpClientListener {
   #openSession(
     socket: Socket,
     secured?: SecuredClient,
-    onAuthenticated?: (connection: TcpClientConnection) => void,
+    onAuthenticated?: (connection: SocketConnection) => void,
   ): void {
     const { name: listener, signIn, accept, clock, logger } = this.#options;
     const streams = secured === undefined ? { socket } : { ...secured, wire: socket };
     if (streams.socket.destroyed) return;
-    const connection: TcpClientConnection = new TcpClientConnection({
+    const connection: SocketConnection = new SocketConnection({
       ...streams,
       listener,
       signIn,
@@ -256,7 +256,8 @@ export class TcpClientListener {
     try {
       const session = accept(connection);
       this.#open.add(connection);
-      connection.attach(session, { nowMs: clock.monotonicMs(), onClosed: () => this.#open.delete(connection) });
+      const onClosed = () => this.#open.delete(connection);
+      connection.attach(session, { nowMs: clock.monotonicMs(), onClosed, receive });
     } catch (error) {
       logger.error("a client connection could not be accepted", { client: connection.clientHost, error });
       streams.socket.destroy();

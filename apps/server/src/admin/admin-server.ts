@@ -3,8 +3,8 @@ import { createServer as createSecureServer } from "node:https";
 import type { Socket } from "node:net";
 import type { SecureContextOptions } from "node:tls";
 import type { Logger } from "@chronik/broker";
-import { type Address, isWildcard } from "@chronik/common";
-import { LogBudget } from "../adapters/log-budget.ts";
+import { LimitedLog } from "@chronik/broker/internal";
+import { type Address, isWildcard, nodeClock } from "@chronik/common";
 import { listenError } from "../adapters/tcp-servers.ts";
 import { ADMIN_CONNECTIONS_MIN } from "../node/open-files.ts";
 import type { StartupProgress } from "../node/startup-progress.ts";
@@ -63,7 +63,7 @@ export class AdminServer {
   /** @throws ServerError (ADDRESS_NOT_USABLE) if the address cannot be bound. */
   static async open(address: Address, source: AdminSource): Promise<AdminServer> {
     const { connectionsMax = ADMIN_CONNECTIONS_MIN, logger } = source;
-    const log = logger && new LogBudget({ logger, nowMs: () => performance.now() });
+    const log = logger && new LimitedLog({ logger, clock: nodeClock, isShared: true });
     const connections = new AdminConnections(connectionsMax, (address) =>
       log?.warn(`admin connection closed: more than ${connectionsMax} connections are open`, { address }),
     );

@@ -1,9 +1,9 @@
-import { readdirSync } from "node:fs";
+import { foreignEntries, META_FILE, type MetaProperties, writeMetaProperties } from "@chronik/broker/internal";
 import { drawKafkaUuid } from "@chronik/broker/node";
 import { ServerError, systemErrorCode } from "@chronik/common";
 import { createDurableDirectory } from "@chronik/wal/node";
 import { DirectoryLock, type DirectoryLockOptions } from "./directory-lock.ts";
-import { META_FILE, type MetaProperties, readMetaProperties, writeMetaProperties } from "./meta-properties.ts";
+import { readMetaProperties } from "./meta-properties.ts";
 
 /** A data directory that this process has locked. */
 export interface DataDir extends MetaProperties {
@@ -64,14 +64,6 @@ function checkOwner(meta: MetaProperties, { path, nodeId, clusterId }: DataDirOp
       "cluster.id, or choose another directory with log.dirs (--data)";
     throw new ServerError("FOLDER_OF_ANOTHER_CLUSTER", message);
   }
-}
-
-/** Entries allowed in an unused directory: lock files, a partial meta file left by a crash, and lost+found. */
-const HARMLESS = new RegExp(`^(\\.(lock|owner)\\.\\d+|${META_FILE}\\.tmp|lost\\+found)$`);
-
-/** Returns the entries that prevent a directory from being formatted as a data directory. */
-export function foreignEntries(path: string): string[] {
-  return readdirSync(path).filter((name) => !HARMLESS.test(name));
 }
 
 /** Formats an empty directory for this node. */

@@ -1,17 +1,24 @@
 import { createServer, type Server, type Socket } from "node:net";
+import { LimitedLog } from "../metadata/limited-log.ts";
 import type { BrokerNode } from "../node/broker-node.ts";
-import type { Logger } from "../ports.ts";
+import type { BrokerPorts } from "../ports.ts";
 import { SocketConnection } from "./socket-connection.ts";
+
+interface ClientServerOptions extends Pick<BrokerPorts, "logger" | "clock"> {
+  readonly listener: string;
+}
 
 /** The client listener. Connections that arrive before the broker is ready wait. */
 export class ClientServer {
-  readonly #options: { readonly listener: string; readonly logger: Logger };
+  readonly #options: ClientServerOptions;
+  readonly #closures: LimitedLog;
   readonly #server: Server;
   readonly #sockets = new Set<Socket>();
   #node: BrokerNode | null = null;
 
-  constructor(options: { readonly listener: string; readonly logger: Logger }) {
+  constructor(options: ClientServerOptions) {
     this.#options = options;
+    this.#closures = new LimitedLog({ ...options, isShared: true });
     this.#server = createServer({ pauseOnConnect: true, noDelay: true }, (socket) => {
       this.#sockets.add(socket);
       socket.once("close", () => this.#sockets.delete(socket));
@@ -45,7 +52,8 @@ export class ClientServer {
   }
 
   #attach(socket: Socket, node: BrokerNode): void {
-    const connection = new SocketConnection(socket, this.#options);
-    connection.attach(node.accept(connection));
+    const { listener, logger, clock } = this.#options;
+    const connection = new SocketConnection({ socket, listener, logger, closures: this.#closures });
+    connection.attach(node.accept(connection), { nowMs: clock.monotonicMs() });
   }
 }

@@ -1,81 +1,131 @@
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, fsyncSync, openSync, readdirSync, readFileSync, renameSync, writeSync } from "node:fs";
 import { join } from "node:path";
-import { nodeDisk } from "@chronik/wal/node";
+import { closeFile, nodeDisk } from "@chronik/wal/node";
 import { BrokerError } from "../errors.ts";
 import { FORMAT_VERSIONS } from "../node/directory-format.ts";
 import { drawKafkaUuid } from "./node-random.ts";
 
-/** Identifies the owner of a data directory. */
-export interface DirectoryIdentity {
+/** The identity of a data directory. This is Kafka's `meta.properties` with additional Chronik entries. */
+export interface MetaProperties {
   readonly clusterId: string;
   readonly nodeId: number;
-  /** Generated when the directory is first used. */
+  /** Generated when the directory is formatted. A new id means that the previous contents were lost. */
   readonly directoryId: string;
+  /** The ids from before the node lost part of the metadata log. All other data is still valid under them. */
+  readonly earlierDirectoryIds?: readonly string[];
+  /** The cluster id that the directory had before `chronik fork`. */
+  readonly forkedFrom?: string;
 }
 
-/** Same file and format as the server's, so that either can open a directory written by the other. */
-const FILE = "meta.properties";
-const FORMAT = { version: "1", "chronik.format.version": FORMAT_VERSIONS[0]! };
+export const META_FILE = "meta.properties";
 
-/** Entries allowed in an unused directory: our lock, and files that file systems create. */
-const HARMLESS = /^(\.lock\.\d+|meta\.properties\.tmp|lost\+found)$/;
+/** Kafka's version of this file's layout. */
+const META_VERSION = "1";
+/**
+ * Chronik's version of the directory layout, which also distinguishes it from an Apache Kafka directory. Version 2
+ * marks a node that is running or was killed.
+ */
+export const FORMAT_NAME = "chronik.format.version";
+
+/** A validator for each entry. Undefined means that the entry is missing. */
+const CHECKS: Readonly<Record<string, (value: string | undefined) => boolean>> = {
+  version: (value) => value === META_VERSION,
+  "cluster.id": (value) => value !== undefined && /^[\w-]{1,64}$/.test(value),
+  "node.id": (value) => value !== undefined && /^\d+$/.test(value),
+  "directory.id": (value) => value !== undefined && value !== "",
+  "chronik.earlier.directory.ids": (value) => value !== "",
+  [FORMAT_NAME]: (value) => value !== undefined && FORMAT_VERSIONS.includes(value),
+};
+
+/** Validates the entries of the file. `meta` is null if any is missing or invalid, and `wrongNames` lists those. */
+export function decodeMetaProperties(values: ReadonlyMap<string, string>): {
+  readonly meta: MetaProperties | null;
+  readonly wrongNames: readonly string[];
+} {
+  const wrongNames = Object.keys(CHECKS).filter((name) => !CHECKS[name]!(values.get(name)));
+  if (wrongNames.length > 0) return { meta: null, wrongNames };
+  const earlierDirectoryIds = values.get("chronik.earlier.directory.ids")?.split(",");
+  const forkedFrom = values.get("chronik.forked.from");
+  const meta = {
+    clusterId: values.get("cluster.id")!,
+    nodeId: Number(values.get("node.id")),
+    directoryId: values.get("directory.id")!,
+    ...(earlierDirectoryIds && { earlierDirectoryIds }),
+    ...(forkedFrom && { forkedFrom }),
+  };
+  return { meta, wrongNames };
+}
+
+/** Writes the file atomically and durably. */
+export function writeMetaProperties(directory: string, meta: MetaProperties): void {
+  const path = join(directory, META_FILE);
+  // Keep the existing format version, because the rest of the directory is unchanged.
+  const formatVersion = readEntries(path)?.get(FORMAT_NAME) ?? FORMAT_VERSIONS[0];
+  const lines = [
+    "# Identifies this data directory. Written at first startup; do not edit or delete.",
+    `version=${META_VERSION}`,
+    `cluster.id=${meta.clusterId}`,
+    `node.id=${meta.nodeId}`,
+    `directory.id=${meta.directoryId}`,
+    ...(meta.earlierDirectoryIds ? [`chronik.earlier.directory.ids=${meta.earlierDirectoryIds.join(",")}`] : []),
+    ...(meta.forkedFrom ? [`chronik.forked.from=${meta.forkedFrom}`] : []),
+    `${FORMAT_NAME}=${formatVersion}`,
+    "",
+  ];
+  const fd = openSync(`${path}.tmp`, "w");
+  try {
+    writeSync(fd, lines.join("\n"));
+    fsyncSync(fd);
+  } finally {
+    closeFile(fd);
+  }
+  renameSync(`${path}.tmp`, path);
+  nodeDisk.syncFolderNow(directory);
+}
+
+/** Reads the `name=value` lines of the file, or returns null if it does not exist. */
+function readEntries(path: string): Map<string, string> | null {
+  if (!existsSync(path)) return null;
+  const lines = readFileSync(path, "utf8").matchAll(/^[ \t]*([\w.]+)[ \t]*[=: \t](.*)$/gm);
+  return new Map(Array.from(lines, ([, name, value]) => [name!, value!.trim()]));
+}
+
+/** Entries allowed in an unused directory: lock files, a partial meta file left by a crash, and lost+found. */
+const HARMLESS = new RegExp(`^(\\.(lock|owner)\\.\\d+|${META_FILE}\\.tmp|lost\\+found)$`);
+
+/** Returns the entries that prevent a directory from being formatted as a data directory. */
+export function foreignEntries(path: string): string[] {
+  return readdirSync(path).filter((name) => !HARMLESS.test(name));
+}
 
 /**
- * Reads the directory's identity, or claims an unused directory for this node.
+ * Reads the identity of a single node's directory, or formats an unused directory for it.
  *
  * @throws BrokerError `folderNotUsable` if it belongs to another node or contains unrelated files.
  */
-export function claimDirectory(directory: string, nodeId: number): DirectoryIdentity {
-  const file = join(directory, FILE);
-  const identity = existsSync(file) ? read(file) : claim(directory, nodeId);
-  if (identity.nodeId === nodeId) return identity;
-  throw unusable(
-    `${directory} belongs to node ${identity.nodeId}, and this is node ${nodeId}: choose another directory`,
-  );
-}
-
-function read(file: string): DirectoryIdentity {
-  const lines = readFileSync(file, "utf8").matchAll(/^([^#=\s]+)=(.*)$/gm);
-  const values = new Map(Array.from(lines, ([, name, value]) => [name!, value!.trim()]));
-  const isKnown =
-    values.get("version") === FORMAT.version && FORMAT_VERSIONS.includes(values.get("chronik.format.version") ?? "");
-  const [clusterId, directoryId] = [values.get("cluster.id"), values.get("directory.id")];
-  const nodeId = Number(values.get("node.id") || Number.NaN);
+export function claimDirectory(directory: string, nodeId: number): MetaProperties {
+  const file = join(directory, META_FILE);
+  const entries = readEntries(file);
+  if (entries === null) return format(directory, nodeId);
+  const { meta } = decodeMetaProperties(entries);
   // Earlier ids mean that the node was part of a larger cluster and lost its copy of the metadata log.
-  const hadOthers = values.has("chronik.earlier.directory.ids");
-  if (isKnown && clusterId && directoryId && Number.isInteger(nodeId) && !hadOthers) {
-    return { clusterId, nodeId, directoryId };
+  if (meta === null || meta.earlierDirectoryIds !== undefined) {
+    throw unusable(`${file} is invalid, or was written by an incompatible node: choose another directory`);
   }
-  throw unusable(`${file} is invalid, or was written by an incompatible node: choose another directory`);
+  if (meta.nodeId === nodeId) return meta;
+  throw unusable(`${directory} belongs to node ${meta.nodeId}, and this is node ${nodeId}: choose another directory`);
 }
 
-function claim(directory: string, nodeId: number): DirectoryIdentity {
-  const unrelated = readdirSync(directory).find((name) => !HARMLESS.test(name));
-  if (unrelated !== undefined) {
+function format(directory: string, nodeId: number): MetaProperties {
+  const [foreign] = foreignEntries(directory);
+  if (foreign !== undefined) {
     throw unusable(
-      `${directory} is not empty (${unrelated}) and has no ${FILE}: choose another directory, or a new one`,
+      `${directory} is not empty (${foreign}) and has no ${META_FILE}: choose another directory, or a new one`,
     );
   }
-  const identity = { clusterId: drawKafkaUuid(), nodeId, directoryId: drawKafkaUuid() };
-  const ids = { "cluster.id": identity.clusterId, "node.id": nodeId, "directory.id": identity.directoryId };
-  const lines = Object.entries({ ...FORMAT, ...ids }).map(([name, value]) => `${name}=${value}\n`);
-  writeAtomically(directory, Buffer.from(lines.join("")));
-  return identity;
-}
-
-/** Writes the file atomically. */
-function writeAtomically(directory: string, bytes: Uint8Array): void {
-  const temporary = join(directory, `${FILE}.tmp`);
-  nodeDisk.remove(temporary);
-  const file = nodeDisk.open(temporary, "create");
-  try {
-    file.write([bytes], 0);
-    file.datasyncNow();
-  } finally {
-    file.close();
-  }
-  nodeDisk.rename(temporary, join(directory, FILE));
-  nodeDisk.syncFolderNow(directory);
+  const meta = { clusterId: drawKafkaUuid(), nodeId, directoryId: drawKafkaUuid() };
+  writeMetaProperties(directory, meta);
+  return meta;
 }
 
 function unusable(message: string): BrokerError {

@@ -60,7 +60,7 @@ export async function startBroker(init: StartBrokerOptions): Promise<RunningBrok
     return new BrokerError("folderNotUsable", `${dataDir} is in use by ${owner}: stop it, or choose another directory`);
   });
   const ports = nodePorts(init.ports);
-  const server = new ClientServer({ listener: LISTENER, logger: ports.logger });
+  const server = new ClientServer({ listener: LISTENER, logger: ports.logger, clock: ports.clock });
   const close = async () => {
     await server.close();
     await lock?.release();

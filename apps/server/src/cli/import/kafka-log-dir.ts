@@ -1,10 +1,10 @@
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
+import { META_FILE } from "@chronik/broker/internal";
 import { parseProperties, UsageError } from "@chronik/common";
 import { uuidFromBase64 } from "@chronik/kafka-protocol";
 import type { EpochStart } from "@chronik/wal";
 import { existingDirectory } from "../../commands/storage/directories.ts";
-import { META_FILE } from "../../data-dir/meta-properties.ts";
 
 /** One of a Kafka broker's `log.dirs`. It is only ever read. */
 export interface KafkaLogDir {

@@ -1,10 +1,10 @@
 import { existsSync, realpathSync, rmSync, statfsSync, statSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, sep } from "node:path";
+import { foreignEntries, type MetaProperties, writeMetaProperties } from "@chronik/broker/internal";
 import { createDurableDirectory } from "@chronik/wal/node";
 import { nodeDisk } from "../../adapters/node-disk.ts";
-import { foreignEntries } from "../../data-dir/data-dir.ts";
 import { DirectoryLock } from "../../data-dir/directory-lock.ts";
-import { type MetaProperties, readMetaProperties, writeMetaProperties } from "../../data-dir/meta-properties.ts";
+import { readMetaProperties } from "../../data-dir/meta-properties.ts";
 import { ImportRejectedError } from "./import-rejected-error.ts";
 
 /** Marks a directory whose entire contents belong to an unfinished import. */

@@ -1,10 +1,10 @@
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { kafkaBatchFraming } from "@chronik/broker";
+import { META_FILE } from "@chronik/broker/internal";
 import { UsageError } from "@chronik/common";
 import { inspectWal, type StoredLog, type StoredWal } from "@chronik/wal";
 import { nodeDisk } from "../../adapters/node-disk.ts";
-import { META_FILE } from "../../data-dir/meta-properties.ts";
 import { isSegmentName } from "./segment-names.ts";
 
 /** Which of a node's two journals this is. */

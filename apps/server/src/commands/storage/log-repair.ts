@@ -5,6 +5,7 @@
  */
 
 import { kafkaBatchFraming, storedReplicas } from "@chronik/broker";
+import { META_FILE } from "@chronik/broker/internal";
 import type { Output } from "@chronik/cli";
 import { nodeClock, ServerError, UsageError } from "@chronik/common";
 import {
@@ -20,7 +21,7 @@ import {
 import { nodeDisk } from "../../adapters/node-disk.ts";
 import { nodeTimers } from "../../adapters/node-timers.ts";
 import { DirectoryLock } from "../../data-dir/directory-lock.ts";
-import { META_FILE, readMetaProperties } from "../../data-dir/meta-properties.ts";
+import { readMetaProperties } from "../../data-dir/meta-properties.ts";
 import { withDeprecatedFields } from "../../deprecated.ts";
 import { existingDirectory, findLogs } from "./directories.ts";
 import { listRetained, restoreLog } from "./log-restore.ts";

@@ -1,9 +1,9 @@
 import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { writeMetaProperties } from "@chronik/broker/internal";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { loadConfig } from "../../config/load.ts";
-import { writeMetaProperties } from "../../data-dir/meta-properties.ts";
 import { findClusterId, nodeOverrides } from "./layout.ts";
 
 let dataDir: string;

@@ -1,7 +1,7 @@
+import type { MetaProperties } from "@chronik/broker/internal";
 import { drawKafkaUuid } from "@chronik/broker/node";
 import { type DataDir, type DataDirOptions, withNewDirectoryId } from "../../data-dir/data-dir.ts";
 import { inUse } from "../../data-dir/in-use.ts";
-import type { MetaProperties } from "../../data-dir/meta-properties.ts";
 import { type Machine, realMachine } from "../../node/machine.ts";
 import { MemoryDisk } from "./memory-disk.ts";
 

@@ -1,7 +1,7 @@
 import { type Logger, observeBroker } from "@chronik/broker";
+import { LimitedLog } from "@chronik/broker/internal";
 import { nodeClock } from "@chronik/common";
 import { observePeerNetwork } from "@chronik/transport-tcp";
-import { LogBudget } from "../../adapters/log-budget.ts";
 import type { NodeConfig } from "../../config/node-config.ts";
 import { readVersion } from "../../version.ts";
 import type { NodeTelemetry } from "../node-telemetry.ts";
@@ -43,7 +43,7 @@ export async function startOtlp(options: OtlpOptions): Promise<EndOtlp> {
 
 async function start(signals: Signals, { telemetry, config, logger }: OtlpOptions): Promise<EndOtlp> {
   const { startSdk } = await loadSdk();
-  const budget = new LogBudget({ logger, nowMs: nodeClock.monotonicMs });
+  const budget = new LimitedLog({ logger, clock: nodeClock, isShared: true });
   const { meter, sendTrace, shutdown } = startSdk({
     signals,
     attributes: {
