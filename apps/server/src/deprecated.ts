@@ -2,8 +2,7 @@
  * Released names that have been replaced, and the code that keeps them working. The deprecated members of the public
  * types are declared in `embedded/types.ts`, beside their replacements.
  */
-import { invalid } from "./embedded/controls/control-error.ts";
-import { visible } from "./embedded/controls/visible.ts";
+import { formatValue, invalid } from "./embedded/controls/control-error.ts";
 import type { NextRequests, StorageOptions } from "./embedded/types.ts";
 
 /** Options of `startNode()` and `startCluster()` that are accepted, but not suggested in error messages. */
@@ -16,7 +15,9 @@ export const DEPRECATED_OPTIONS = { dataFolder: true } as const;
  */
 export function dataDirOf({ dataFolder, dataDir = dataFolder }: StorageOptions): string | undefined {
   if (dataFolder === undefined || dataFolder === dataDir) return dataDir;
-  throw invalid(`dataDir is ${visible(dataDir)} but its alias dataFolder is ${visible(dataFolder)}; remove dataFolder`);
+  throw invalid(
+    `dataDir is ${formatValue(dataDir)} but its alias dataFolder is ${formatValue(dataFolder)}; remove dataFolder`,
+  );
 }
 
 /** The deprecated methods of the test controls. */

@@ -23,7 +23,6 @@ export { parseProperties } from "./properties/properties.ts";
 export { readPropertiesFile } from "./properties/properties-file.ts";
 export type { Setting, Settings } from "./properties/setting.ts";
 export { ServerError, type ServerErrorCode, systemErrorCode } from "./server-error.ts";
-export { escapeLine, escapeLines, shellWord } from "./terminal-text.ts";
+export { escapeLine, escapeLines, shellWord, visible } from "./terminal-text.ts";
 export { UsageError } from "./usage-error.ts";
-export { visible } from "./visible.ts";
 export { WorkerPool } from "./worker-pool.ts";

@@ -11,14 +11,21 @@ const UNSAFE = /(?!\t)[\p{Cc}\u2028-\u202e\u2066-\u2069]/gu;
  * `JSON.stringify`, it returns JSON with the same value.
  */
 export function escapeLine(text: string): string {
-  return text.replace(UNSAFE, (character) => {
-    return character === "\n" ? "\\n" : `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;
-  });
+  return text.replace(UNSAFE, (character) => (character === "\n" ? "\\n" : unicodeEscape(character)));
 }
 
 /** Like {@link escapeLine}, but keeps line feeds. */
 export function escapeLines(text: string): string {
   return text.split("\n").map(escapeLine).join("\n");
+}
+
+/** Escapes control characters and all whitespace except the plain space, so that they are visible in a message. */
+export function visible(text: string): string {
+  return text.replace(/(?! )[\p{C}\p{Z}]/gu, unicodeEscape);
+}
+
+function unicodeEscape(character: string): string {
+  return `\\u${character.codePointAt(0)!.toString(16).padStart(4, "0")}`;
 }
 
 /** Quotes text as one argument of a command that is printed for the user to paste into a POSIX shell. */

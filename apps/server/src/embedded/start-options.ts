@@ -1,7 +1,6 @@
 import { dataDirOf } from "../deprecated.ts";
-import { invalid } from "./controls/control-error.ts";
+import { formatValue, invalid } from "./controls/control-error.ts";
 import { expectOptions } from "./controls/known-options.ts";
-import { visible } from "./controls/visible.ts";
 import type { ClusterOptions, NodeOptions } from "./types.ts";
 
 const PORT_MAX = 65_535;
@@ -20,15 +19,15 @@ export function expectStartOptions(
   const { logger, configs } = options;
   const dataDir = dataDirOf(options);
   if (logger !== undefined && LEVELS.some((level) => typeof logger?.[level] !== "function"))
-    throw invalid(`logger must have the methods ${LEVELS.join(", ")}, like console; got ${visible(logger)}`);
+    throw invalid(`logger must have the methods ${LEVELS.join(", ")}, like console; got ${formatValue(logger)}`);
   if (dataDir !== undefined && (typeof dataDir !== "string" || dataDir === ""))
-    throw invalid(`dataDir must be the path of a directory, not ${visible(dataDir)}`);
+    throw invalid(`dataDir must be the path of a directory, not ${formatValue(dataDir)}`);
   const port = "port" in options ? (options.port ?? 0) : 0;
   // A numeric string, as from an environment variable, is also accepted.
   if (!/^\d+$/.test(String(port)) || Number(port) > PORT_MAX)
-    throw invalid(`port must be an integer from 0 to ${PORT_MAX}, not ${visible(port)}`);
+    throw invalid(`port must be an integer from 0 to ${PORT_MAX}, not ${formatValue(port)}`);
   if (configs !== undefined && (typeof configs !== "object" || configs === null || Array.isArray(configs)))
-    throw invalid(`configs must be an object, like { "num.partitions": 3 }; not ${visible(configs)}`);
+    throw invalid(`configs must be an object, like { "num.partitions": 3 }; not ${formatValue(configs)}`);
 }
 
 const emitted = new Set<string>();

@@ -7,9 +7,9 @@ import { RAFT_LISTENER } from "../node/peer-network.ts";
 import { removeAbsentMembers } from "./absent-members.ts";
 import { ClusterNetwork, virtualAddressOf } from "./cluster-network.ts";
 import { HOST, memberConfigs, nodeConfigs } from "./configs.ts";
+import { formatValue } from "./controls/control-error.ts";
 import type { Controls } from "./controls/controls.ts";
 import { Testbed } from "./controls/testbed.ts";
-import { visible } from "./controls/visible.ts";
 import { Forks, type ForksOptions, withLifetime } from "./forks.ts";
 import { type ConfigValues, Member } from "./member.ts";
 import { openStorage } from "./open-storage.ts";
@@ -55,7 +55,7 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Runnin
   expectStartOptions("startCluster()", options);
   const { nodes: count = NODES_DEFAULT } = options;
   if (!Number.isInteger(count) || count < 1)
-    throw new ServerError("INVALID_CONFIGURATION", `nodes must be an integer of at least 1, not ${visible(count)}`);
+    throw new ServerError("INVALID_CONFIGURATION", `nodes must be an integer of at least 1, not ${formatValue(count)}`);
   const nodeIds = Array.from({ length: count }, (_, at) => at + 1);
   return withLifetime(async (lifetime) => {
     const environment = { storage: await openStorage(options, lifetime, nodeIds), lifetime, testbed: new Testbed() };

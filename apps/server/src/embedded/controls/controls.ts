@@ -9,7 +9,7 @@ import type {
   StoredRecord,
   TopicOptions,
 } from "../types.ts";
-import { ControlError, invalid } from "./control-error.ts";
+import { ControlError, formatValue, invalid } from "./control-error.ts";
 import { createTopic } from "./create-topic.ts";
 import { describeUnconsumed, untilGroupsSettled } from "./group-progress.ts";
 import { expectOptions } from "./known-options.ts";
@@ -19,7 +19,6 @@ import { readRecords } from "./read-records.ts";
 import { pause, withRetries } from "./retry.ts";
 import type { Testbed } from "./testbed.ts";
 import { partitionsOf } from "./topic-partitions.ts";
-import { visible } from "./visible.ts";
 
 const CONSUMED_MS_MAX = 30_000;
 
@@ -57,7 +56,9 @@ export class Controls extends DeprecatedControls implements KafkaControls {
     expectOptions("records()", options);
     const { isolationLevel = "read_uncommitted" } = options;
     if (!Object.hasOwn(ISOLATION, isolationLevel)) {
-      throw invalid(`isolationLevel must be ${Object.keys(ISOLATION).join(" or ")}, not ${visible(isolationLevel)}`);
+      throw invalid(
+        `isolationLevel must be ${Object.keys(ISOLATION).join(" or ")}, not ${formatValue(isolationLevel)}`,
+      );
     }
     return readRecords(this.#testbed, topic, isolationLevel);
   }

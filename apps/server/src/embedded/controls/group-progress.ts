@@ -1,9 +1,9 @@
 import { describeGroups, findCoordinator, listGroups, offsetFetch } from "@chronik/kafka-protocol";
 import type { LocalNodes } from "./local-nodes.ts";
+import { hasUnreadRecords } from "./read-records.ts";
 import { expectNoError } from "./retry.ts";
 import { readableParts } from "./topic-offsets.ts";
 import { partitionsOf } from "./topic-partitions.ts";
-import { hasUnreadRecords } from "./unread-records.ts";
 
 /** The last version that identifies topics by name. */
 const OFFSET_FETCH_VERSION = 9;

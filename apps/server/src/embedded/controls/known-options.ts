@@ -1,7 +1,6 @@
 import { DEPRECATED_OPTIONS } from "../../deprecated.ts";
 import type { ClusterOptions, KafkaControls, NextRequests, NodeOptions, RecordFields, TopicOptions } from "../types.ts";
-import { invalid } from "./control-error.ts";
-import { visible } from "./visible.ts";
+import { formatValue, invalid } from "./control-error.ts";
 
 /** Makes the compiler check that every option is listed. */
 type Names<Options> = Readonly<Record<keyof Options, true>>;
@@ -58,9 +57,9 @@ export function expectOptions(owner: keyof typeof OPTIONS, options: unknown): vo
       .filter((name) => !Object.hasOwn(DEPRECATED_OPTIONS, name))
       .join(", ");
   if (typeof options !== "object" || options === null || Array.isArray(options))
-    throw invalid(`${owner} takes an object, with any of ${listed()}; not ${visible(options)}`);
+    throw invalid(`${owner} takes an object, with any of ${listed()}; not ${formatValue(options)}`);
   for (const name in options) {
     if (!Object.hasOwn(known, name))
-      throw invalid(`${owner} has no option ${visible(name)}; valid options: ${listed()}`);
+      throw invalid(`${owner} has no option ${formatValue(name)}; valid options: ${listed()}`);
   }
 }

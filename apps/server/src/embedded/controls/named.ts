@@ -1,6 +1,5 @@
 import { type AnyApi, apis, errorCodes, errorInfo } from "@chronik/kafka-protocol";
-import { invalid } from "./control-error.ts";
-import { visible } from "./visible.ts";
+import { formatValue, invalid } from "./control-error.ts";
 
 const byName = new Map([...apis.values()].map((api) => [api.name.toLowerCase(), api]));
 
@@ -29,5 +28,5 @@ export function nameOfError(code: number): string {
 /** @throws ControlError unless the value is an integer of at least `min`. */
 export function expectInteger(what: string, value: number, min: number): number {
   if (Number.isSafeInteger(value) && value >= min) return value;
-  throw invalid(`${what} must be an integer of at least ${min}, not ${visible(value)}`);
+  throw invalid(`${what} must be an integer of at least ${min}, not ${formatValue(value)}`);
 }

@@ -1,13 +1,12 @@
 import { partitionOf } from "@chronik/client";
 import { encodeBatch, initProducerId, produce, type RecordInput } from "@chronik/kafka-protocol";
 import type { RecordFields, RecordToProduce } from "../types.ts";
-import { invalid } from "./control-error.ts";
+import { formatValue, invalid } from "./control-error.ts";
 import { expectOptions } from "./known-options.ts";
 import type { LocalNodes } from "./local-nodes.ts";
 import { expectInteger } from "./named.ts";
 import { expectNoError, withRetries } from "./retry.ts";
 import { partitionsOf } from "./topic-partitions.ts";
-import { visible } from "./visible.ts";
 
 /** The last version that identifies topics by name. */
 const VERSION = 12;
@@ -89,7 +88,9 @@ function* batchesOf(records: readonly RecordInput[]): Generator<readonly RecordI
 function fieldsOf(record: RecordToProduce): RecordFields {
   if (typeof record === "string" || record instanceof Uint8Array) return { value: record };
   if (typeof record !== "object" || record === null || Array.isArray(record))
-    throw invalid(`a record must be text, bytes, or an object like { key: "a", value: "1" }; got ${visible(record)}`);
+    throw invalid(
+      `a record must be text, bytes, or an object like { key: "a", value: "1" }; got ${formatValue(record)}`,
+    );
   // Client messages have extra fields, which are allowed. Without `value`, an unknown field may be a misspelling of it.
   if (!("value" in record)) expectOptions("a record", record);
   return record;

@@ -10,8 +10,9 @@ import { type PartitionLocation, partitionsOf } from "./topic-partitions.ts";
 
 /** The last version that identifies topics by name. */
 const VERSION = 12;
-const BYTES_MAX = 8 * 1024 * 1024;
-const WAIT_MS = 500;
+const READ_LIMITS = { maxWaitMs: 500, minBytes: 1, maxBytes: 8 * 1024 * 1024 };
+/** The first batch usually shows whether there are unread records. */
+const PROBE_LIMITS = { maxWaitMs: 0, minBytes: 0, maxBytes: 64 * 1024 };
 
 /** Reads all records that are visible at this isolation level, ordered by partition and offset. */
 export function readRecords(
@@ -29,39 +30,58 @@ export function readRecords(
 }
 
 async function readPart(nodes: LocalNodes, part: ReadablePart, isolation: IsolationLevel): Promise<StoredRecord[]> {
-  const { partition, start, end } = part;
   const records: StoredRecord[] = [];
-  let offset = start;
-  while (offset < end) {
-    const { decoded, nextOffset } = await readSome(nodes, part, { fetchOffset: offset, isolation });
-    for (const record of decoded) {
-      if (record.offset >= offset && record.offset < end) records.push(new ReadRecord(partition, record));
+  for (let offset = part.start; offset < part.end; ) {
+    const { bytes, positions, nextOffset } = await fetchBatches(nodes, part, { offset, isolation, ...READ_LIMITS });
+    for (const position of positions) {
+      for (const record of decodeRecords(bytes, position, { compression: nodeDecompression })) {
+        if (record.offset >= offset && record.offset < part.end) records.push(new ReadRecord(part.partition, record));
+      }
     }
     offset = nextOffset;
   }
   return records;
 }
 
-async function readSome(
+/**
+ * Returns whether the partition has records from this offset on that a read_committed consumer receives, now or later.
+ * Some clients commit the offset after the last record they received, so transaction markers and aborted records must
+ * not count.
+ */
+export async function hasUnreadRecords(nodes: LocalNodes, part: ReadablePart, from: number): Promise<boolean> {
+  const isolation = "read_committed";
+  for (let offset = from; offset < part.end; ) {
+    const { positions, nextOffset } = await fetchBatches(nodes, part, { offset, isolation, ...PROBE_LIMITS });
+    // If the offset does not advance, the rest is part of an open transaction, or follows one.
+    if (positions.length > 0 || nextOffset === offset) return true;
+    offset = nextOffset;
+  }
+  return false;
+}
+
+/** Sends one fetch request. `positions` locates the batches in `bytes` that a consumer receives. */
+async function fetchBatches(
   nodes: LocalNodes,
   { topic, partition, leader }: PartitionLocation,
-  { fetchOffset, isolation }: { readonly fetchOffset: number; readonly isolation: IsolationLevel },
-): Promise<{ decoded: readonly DecodedRecord[]; nextOffset: number }> {
-  const partitions = [{ partition, fetchOffset, partitionMaxBytes: BYTES_MAX }];
-  const limits = { maxWaitMs: WAIT_MS, minBytes: 1, maxBytes: BYTES_MAX, isolationLevel: ISOLATION[isolation] };
-  const response = await nodes.ask(leader, fetch, { ...limits, topics: [{ topic, partitions }] }, VERSION);
+  {
+    offset,
+    isolation,
+    ...limits
+  }: { readonly offset: number; readonly isolation: IsolationLevel } & typeof READ_LIMITS,
+): Promise<{ bytes: Uint8Array; positions: readonly number[]; nextOffset: number }> {
+  const topics = [{ topic, partitions: [{ partition, fetchOffset: offset, partitionMaxBytes: limits.maxBytes }] }];
+  const response = await nodes.ask(leader, fetch, { ...limits, isolationLevel: ISOLATION[isolation], topics }, VERSION);
   const found = response.responses[0]!.partitions[0]!;
   expectNoError(`partition ${topic}-${partition} cannot be read`, found);
   const bytes = found.records ?? new Uint8Array();
   const aborted = new AbortedTransactions(found.abortedTransactions ?? []);
-  const decoded: DecodedRecord[] = [];
-  let nextOffset = fetchOffset;
+  const positions: number[] = [];
+  let nextOffset = offset;
   for (const { header, position } of readBatches(bytes)) {
     nextOffset = header.baseOffset + header.lastOffsetDelta + 1;
-    if (aborted.has(header) || isControlBatch(header.attributes)) continue;
-    for (const record of decodeRecords(bytes, position, { compression: nodeDecompression })) decoded.push(record);
+    if (!aborted.has(header) && !isControlBatch(header.attributes)) positions.push(position);
   }
-  return { decoded, nextOffset };
+  return { bytes, positions, nextOffset };
 }
 
 /** The raw bytes are getters, so they are left out when a record is printed or compared. */

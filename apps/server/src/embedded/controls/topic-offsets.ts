@@ -1,11 +1,8 @@
-import { ISOLATION, type IsolationLevel } from "@chronik/client";
+import { EARLIEST, ISOLATION, type IsolationLevel, LATEST } from "@chronik/client";
 import { listOffsets } from "@chronik/kafka-protocol";
 import type { LocalNodes } from "./local-nodes.ts";
 import { expectNoError } from "./retry.ts";
 import type { PartitionLocation } from "./topic-partitions.ts";
-
-const EARLIEST = -2;
-const LATEST = -1;
 
 /** The readable offset range of a partition: `start` inclusive, `end` exclusive. */
 export interface ReadablePart extends PartitionLocation {
