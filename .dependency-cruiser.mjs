@@ -22,6 +22,8 @@ const core = "^packages/(kafka-protocol|raft-core|wal|broker)/src/";
 /** Node.js adapters for the core's ports, each exported as a subpath of its package. */
 const nodeAdapters = "^packages/[^/]+/src/nodejs/";
 
+const consoleServer = "^packages/console/src/server/";
+
 /** The broker's directories from top to bottom. Each may import only from those below it. */
 export const brokerLayers = [
   "nodejs",
@@ -74,7 +76,31 @@ export default {
       to: { path: broker, pathNot: `${broker}(${brokerBase.join("|")})` },
     },
     boundary("packages/testkit", []),
-    boundary("packages/console", []),
+    boundary("packages/console", ["client", "common", "security", "broker", "kafka-protocol"]),
+    {
+      name: "console-page-stands-alone",
+      comment: "the console's page, timeline and API types import neither its back end nor another package",
+      severity: "error",
+      from: { path: "^packages/console/src/", pathNot: consoleServer },
+      to: { path: `${consoleServer}|^packages/(?!console/)` },
+    },
+    {
+      name: "console-server-without-page",
+      comment: "the console's back end shares only api.ts and the timeline's model with the page",
+      severity: "error",
+      from: { path: consoleServer },
+      to: {
+        path: "^packages/console/",
+        pathNot: `${consoleServer}|/src/(api|timeline/(timeline|reported-events))\\.ts$`,
+      },
+    },
+    {
+      name: "console-server-only-in-server",
+      comment: "packages that use the timeline must not bundle the console's back end",
+      severity: "error",
+      from: { path: "^packages/(?!console/)" },
+      to: { path: consoleServer },
+    },
     boundary("packages/crc32c", []),
     boundary("packages/kafka-protocol", ["crc32c"]),
     boundary("packages/raft-core", []),

@@ -351,12 +351,30 @@ importers:
         specifier: 11.3.0
         version: 11.3.0
     devDependencies:
+      '@chronik/broker':
+        specifier: workspace:^
+        version: link:../broker
+      '@chronik/client':
+        specifier: workspace:^
+        version: link:../client
+      '@chronik/common':
+        specifier: workspace:^
+        version: link:../common
+      '@chronik/kafka-protocol':
+        specifier: workspace:^
+        version: link:../kafka-protocol
+      '@chronik/security':
+        specifier: workspace:^
+        version: link:../security
       axe-core:
         specifier: 4.14.1
         version: 4.14.1
       playwright-core:
         specifier: 1.66.1
         version: 1.66.1
+      zod:
+        specifier: 4.6.7
+        version: 4.6.7
 
   packages/crc32c:
     dependencies:

@@ -22,7 +22,7 @@ export default defineConfig({
     "records-worker": "src/adapters/threads/records-worker.ts",
     "recompression-worker": "src/adapters/threads/recompression-worker.ts",
     "compaction-worker": "src/adapters/threads/compaction-worker.ts",
-    "console-worker": "src/console/console-worker.ts",
+    "console-worker": "../../packages/console/src/server/console-worker.ts",
     "pkcs12-worker": "../../packages/security/src/tls/pkcs12-worker.ts",
   },
   splitting: false,

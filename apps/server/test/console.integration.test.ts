@@ -2,8 +2,8 @@ import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { Browser } from "../src/console/testing/browser.ts";
 import { ChronikProcess, findBasePort } from "./chronik-process.ts";
+import { Browser } from "./console/browser.ts";
 
 let cwd: string;
 let chronik: ChronikProcess | undefined;

@@ -18,8 +18,7 @@ export function denialOf(
     if (isToken(headers.authorization, token)) return null;
     return {
       status: 401,
-      description:
-        "missing or invalid token; send Authorization: Bearer <token> with the " + "value of chronik.admin.token",
+      description: "missing or invalid token; send Authorization: Bearer <token> with the value of chronik.admin.token",
     };
   }
   if (!isLoopback((socket.remoteAddress ?? "").replace(/^::ffff:/, ""))) {
@@ -29,8 +28,8 @@ export function denialOf(
   return problem === null ? null : { status: 403, description: problem };
 }
 
-/** Compares in constant time. */
-function isToken(authorization: string | undefined, token: string): boolean {
+/** Returns whether an `Authorization` header carries the token. Compares in constant time. */
+export function isToken(authorization: string | undefined, token: string): boolean {
   const [, given] = /^Bearer +(\S+) *$/i.exec(authorization ?? "") ?? [];
   return given !== undefined && timingSafeEqual(digest(given), digest(token));
 }

@@ -5,7 +5,9 @@ import { connect, type Socket } from "node:net";
 import { connect as connectTls } from "node:tls";
 import { issue } from "@chronik/security/testing";
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { AdminServer, type MoreRoutes } from "./admin-server.ts";
+import { AdminServer } from "./admin-server.ts";
+import type { Route } from "./router.ts";
+import { testRoutes } from "./testing/test-routes.ts";
 
 const LIMIT = 8;
 const host = "127.0.0.1";
@@ -23,14 +25,12 @@ describe.each(["http", "https"])("the admin port with %s", (scheme) => {
   async function open() {
     /** Responses to `/slow`, which stay open until the test ends them. */
     const slow: ServerResponse[] = [];
-    const route: MoreRoutes = ({ url }, response) => url === "/slow" && slow.push(response) > 0;
+    const route: Route = { method: "*", path: "/slow", access: "public", handle: (_, response) => slow.push(response) };
     const warn = vi.fn();
     const server = await AdminServer.open(
       { host, port: 0 },
       {
-        progress: { isReady: true, description: "ready" },
-        status: () => ({}),
-        open: [route],
+        routes: [route, ...testRoutes()],
         tls: isTls ? () => context : undefined,
         connectionsMax: LIMIT,
         logger: { debug: warn, info: warn, warn, error: warn },

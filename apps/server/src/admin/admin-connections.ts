@@ -2,6 +2,8 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import { EvictionQueue } from "@chronik/transport-tcp";
 
+/** The default connection limit of the admin port. */
+export const ADMIN_CONNECTIONS_MIN = 64;
 /** Share of the limit that connections with a request in progress can keep. The rest stays available to probes. */
 const BUSY_SHARE_MAX = 3 / 4;
 

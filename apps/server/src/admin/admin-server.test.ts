@@ -3,17 +3,17 @@ import { type IncomingMessage, request } from "node:http";
 import { connect } from "node:tls";
 import { issue } from "@chronik/security/testing";
 import { afterEach, expect, it } from "vitest";
-import { AdminServer, type AdminSource, type MoreRoutes } from "./admin-server.ts";
+import { AdminServer, type AdminServerOptions } from "./admin-server.ts";
+import type { AdminFeatures } from "./routes.ts";
+import { named, testRoutes } from "./testing/test-routes.ts";
 
 let server: AdminServer | undefined;
 afterEach(() => server?.close());
 
-async function open(source: Partial<AdminSource> = {}) {
-  const progress = { isReady: false, description: "startup 5/7: waiting for a leader" };
-  server = await AdminServer.open(
-    { host: "127.0.0.1", port: 0 },
-    { progress, status: () => ({ raft: { term: 3 } }), ...source },
-  );
+async function open(options: Partial<AdminServerOptions & AdminFeatures> = {}) {
+  const progress = { isReady: false, description: "startup 5/7: waiting for a leader", standing: null };
+  const routes = testRoutes({ progress, status: () => ({ raft: { term: 3 } }), ...options });
+  server = await AdminServer.open({ host: "127.0.0.1", port: 0 }, { routes, ...options });
   const get = async (path: string, init?: RequestInit) => {
     const response = await fetch(`http://127.0.0.1:${server?.port}${path}`, init);
     return [response.status, await response.text()];
@@ -57,12 +57,12 @@ it("returns 500 if reading the status fails", async () => {
 
 it("rejects unknown paths and methods", async () => {
   const { get } = await open();
-  expect((await get("/"))[0]).toBe(404);
+  expect((await get("/nothing"))[0]).toBe(404);
   expect((await get("/readyz", { method: "POST" }))[0]).toBe(405);
 });
 
 it("with a token, keeps health checks public and protects everything else", async () => {
-  const { get } = await open({ token: "the-token-of-this-test", more: [() => false] });
+  const { get } = await open({ token: "the-token-of-this-test" });
   const status = async (authorization?: string) => {
     return (await get("/status", authorization === undefined ? {} : { headers: { authorization } }))[0];
   };
@@ -89,17 +89,48 @@ it.each([
   [403, { ...BEARER, origin: "https://pages.example" }],
   [403, REBOUND],
 ])("responds with %i to a POST with %j on every route", async (status, headers) => {
-  const routeAt =
-    (path: string): MoreRoutes =>
-    ({ url }, response) =>
-      url === path && response.end().writableEnded;
+  const route = { method: "POST", handle: named("route") } as const;
   const token = "authorization" in headers ? "the-token-of-this-test" : null;
-  await open({ token, more: [routeAt("/guarded")], open: [routeAt("/open")] });
+  await open({
+    token,
+    routes: [
+      { ...route, path: "/guarded", access: "admin" },
+      { ...route, path: "/open", access: "public" },
+    ],
+  });
   for (const path of ["/guarded", "/open"]) {
     const sent = request({ host: "127.0.0.1", port: server!.port, path, method: "POST", headers }).end();
     const [response] = (await once(sent, "response")) as [IncomingMessage];
     expect(response.resume().statusCode).toBe(status);
   }
+});
+
+it.each([
+  ["GET", "/", "page"],
+  ["GET", "/console", "page"],
+  ["GET", "/console/console.js?v=1", "page"],
+  ["POST", "/api/token", "token"],
+  ["GET", "/api/token", "cluster"],
+  ["DELETE", "/api/session", "session"],
+  ["GET", "/api/timeline?from=1", "timeline"],
+  ["GET", "/api/topics/orders", "cluster"],
+])("passes %s %s to the console's %s handler without the token", async (method, path, handler) => {
+  const { get } = await open({ token: "the-token-of-this-test" });
+  expect(await get(path, { method })).toEqual([200, `${handler}\n`]);
+});
+
+it.each([
+  ["GET", "/metrics", 200],
+  ["POST", "/test/pause", 200],
+  ["GET", "/consoles", 404],
+  ["GET", "/api", 404],
+  ["GET", "/readyz/", 404],
+  ["POST", "/can-stop", 405],
+  ["POST", "/nothing", 405],
+])("requires the token for %s %s, and then responds with %i", async (method, path, status) => {
+  const { get } = await open({ token: "the-token-of-this-test", testControls: named("controls") });
+  expect((await get(path, { method }))[0]).toBe(401);
+  expect((await get(path, { method, headers: BEARER }))[0]).toBe(status);
 });
 
 it("serves HTTPS with the current certificate", async () => {
@@ -124,9 +155,7 @@ it("serves HTTPS with the current certificate", async () => {
 it("explains why it cannot listen", async () => {
   await open();
   const address = { host: "127.0.0.1", port: server!.port };
-  await expect(
-    AdminServer.open(address, { progress: { isReady: true, description: "" }, status: () => ({}) }),
-  ).rejects.toThrow(
+  await expect(AdminServer.open(address, { routes: [] })).rejects.toThrow(
     `admin listener: port ${address.port} is in use by another process (127.0.0.1:${address.port}); change ` +
       "chronik.admin.port (--admin-port), or free the address",
   );

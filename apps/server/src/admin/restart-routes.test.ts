@@ -3,7 +3,7 @@ import { get as httpGet, type IncomingMessage } from "node:http";
 import type { NodeStanding } from "@chronik/broker";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { AdminServer } from "./admin-server.ts";
-import { restartRoutes } from "./restart-routes.ts";
+import { testRoutes } from "./testing/test-routes.ts";
 
 const CALM: NodeStanding = {
   hearsMajority: true,
@@ -27,9 +27,9 @@ beforeEach(async () => {
   Object.assign(progress, { isReady: true, description: "ready", standing: CALM });
   info.mockClear();
   const logger = { debug: info, info, warn: info, error: info };
-  const open = [restartRoutes({ progress, logger })];
+  const routes = testRoutes({ progress, logger });
   const address = { host: "127.0.0.1", port: 0 };
-  server = await AdminServer.open(address, { progress, status: () => ({}), open, token: "token-that-no-client-sends" });
+  server = await AdminServer.open(address, { routes, token: "token-that-no-client-sends" });
 });
 afterEach(() => server.close());
 

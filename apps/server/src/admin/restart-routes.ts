@@ -1,12 +1,12 @@
-import type { ServerResponse } from "node:http";
-import type { Logger } from "@chronik/broker";
+import type { RequestListener, ServerResponse } from "node:http";
+import type { Logger, NodeStanding } from "@chronik/broker";
 import { EvictionQueue } from "@chronik/transport-tcp";
 import { nodeTimers } from "../adapters/node-timers.ts";
-import type { StartupProgress } from "../node/startup-progress.ts";
-import { type MoreRoutes, send } from "./admin-server.ts";
+import { send } from "./router.ts";
 
 export interface RestartSource {
-  readonly progress: Pick<StartupProgress, "standing" | "description">;
+  /** `standing` is null while the node serves no clients. */
+  readonly progress: { readonly standing: NodeStanding | null; readonly description: string };
   readonly logger: Logger;
 }
 
@@ -27,7 +27,7 @@ const LOG_INTERVAL_MS = 10_000;
 const NO_MAJORITY = "unknown: this node cannot reach a majority of the voters";
 
 /**
- * Routes for rolling restarts:
+ * Handlers for rolling restarts:
  *
  * - `/in-sync`: 200 once the node serves clients and all its replicas are in sync, so the next node can be restarted.
  * - `/can-stop`: 200 if stopping the node makes no replicated partition unavailable. With `?wait=60`, waits up to that
@@ -35,15 +35,12 @@ const NO_MAJORITY = "unknown: this node cannot reach a majority of the voters";
  *
  * Otherwise the status is 503 and the body gives the reason. The routes are public, so they reveal only counts.
  */
-export function restartRoutes(source: RestartSource): MoreRoutes {
+export function restartHandlers(source: RestartSource): Record<"inSync" | "canStop", RequestListener> {
   const canStopRequests = new CanStopRequests(source);
-  return (request, response) => {
-    const [path, query] = (request.url ?? "").split("?");
-    const isReading = request.method === "GET" || request.method === "HEAD";
-    if (!isReading || (path !== "/in-sync" && path !== "/can-stop")) return false;
-    if (path === "/in-sync") respond(response, inSync(source));
-    else canStopRequests.handle(response, new URLSearchParams(query).get("wait") ?? "0");
-    return true;
+  return {
+    inSync: (_, response) => respond(response, inSync(source)),
+    canStop: ({ url = "" }, response) =>
+      canStopRequests.handle(response, new URLSearchParams(url.split("?")[1]).get("wait") ?? "0"),
   };
 }
 

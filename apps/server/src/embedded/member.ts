@@ -56,7 +56,7 @@ export class Member {
       ...(machine && { machine }),
       ...(raftPort && { raftPort }),
       ...(clientPort && { clientPort }),
-      ...(testbed && config.testControls && { moreRoutes: controlRoutes(testbed, config.nodeId) }),
+      ...(testbed && config.testControls && { testControls: controlRoutes(testbed, config.nodeId) }),
     });
     this.#node = node;
     try {

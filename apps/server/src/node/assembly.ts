@@ -1,3 +1,4 @@
+import type { RequestListener } from "node:http";
 import { gzipSync } from "node:zlib";
 import type { ForgottenError, Logger } from "@chronik/broker";
 import { nodeHashing } from "@chronik/broker/node";
@@ -7,14 +8,13 @@ import type { TcpPeerNetwork } from "@chronik/transport-tcp";
 import { nodeAllocate } from "@chronik/wal/node";
 import { openFilesLimit } from "../adapters/file-limit.ts";
 import { compactionThread, recompressionThread, recordsThreads } from "../adapters/threads/threads.ts";
-import type { AdminServer, MoreRoutes } from "../admin/admin-server.ts";
-import { startAdmin } from "../admin/start-admin.ts";
+import type { AdminServer } from "../admin/admin-server.ts";
 import type { NodeConfig } from "../config/node-config.ts";
 import { openToOthers } from "../config/open-to-others.ts";
-import { startConsole } from "../console/start-console.ts";
 import type { DataDir } from "../data-dir/data-dir.ts";
 import { withDirectoryErrors } from "../data-dir/directory-errors.ts";
 import { withDeprecatedFields } from "../deprecated.ts";
+import { metricsRoute } from "../telemetry/metrics-route.ts";
 import type { NodeTelemetry } from "../telemetry/node-telemetry.ts";
 import type { Broker, BrokerFactory } from "./broker.ts";
 import { ClientListeners } from "./client-listeners.ts";
@@ -27,6 +27,7 @@ import { type OpenFiles, shareOpenFiles } from "./open-files.ts";
 import { RAFT_LISTENER, startPeerNetwork } from "./peer-network.ts";
 import type { NodePorts } from "./ready-message.ts";
 import { shutDown } from "./shutdown.ts";
+import { startAdmin } from "./start-admin.ts";
 import { StartupProgress } from "./startup-progress.ts";
 import { hasStoredPeers } from "./stored-peers.ts";
 
@@ -42,8 +43,8 @@ export interface ChronikNodeOptions {
   readonly raftPort?: HeldPort;
   /** A port that is already reserved for the first client listener. */
   readonly clientPort?: HeldPort;
-  /** Additional routes for the admin listener. */
-  readonly moreRoutes?: MoreRoutes | undefined;
+  /** Serves `/test/` on the admin listener. */
+  readonly testControls?: RequestListener | undefined;
 }
 
 const LIBRARIES = {
@@ -142,21 +143,22 @@ export class Assembly {
       (opened) => opened.release(),
     );
     this.#directory = directory;
-    const { config: given, moreRoutes } = this.#options;
+    const { config: given, testControls } = this.#options;
     await this.#observers.start(this.#running, { config: given, progress: this.progress });
-    const more = [...this.#observers.routes, ...(moreRoutes === undefined ? [] : [moreRoutes])];
-    const { rates, timeline } = this.#observers;
-    const parts = {
+    this.#admin = await startAdmin(this.#running, {
+      config: given,
+      clusterId: directory.clusterId,
+      logger,
       progress: this.progress,
       broker: () => this.#broker,
       listeners: () => this.#listeners,
-      rates,
-      timeline,
-    };
-    const open = await startConsole(this.#running, { ...parts, config: given, clusterId: directory.clusterId, logger });
-    const connectionsMax = this.files.adminConnections;
-    const source = { progress: this.progress, status: () => this.#status(), more, open, connectionsMax };
-    this.#admin = await startAdmin(this.#running, { config: given, logger, source });
+      rates: this.#observers.rates,
+      timeline: this.#observers.timeline,
+      status: () => this.#status(),
+      metrics: metricsRoute(() => this.telemetry.sources()),
+      testControls,
+      connectionsMax: this.files.adminConnections,
+    });
     const config = given.raftIsPrivate && this.#hasPeers(directory) ? openToOthers(given) : given;
     const raftPort = await this.#running.start(
       () => this.#options.raftPort ?? holdPort(config.raftListener, RAFT_LISTENER),

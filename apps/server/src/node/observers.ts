@@ -1,11 +1,9 @@
 import type { BrokerPorts, Clock, Timers } from "@chronik/broker";
-import type { MoreRoutes } from "../admin/admin-server.ts";
+import { NO_RATES, type NodeTimeline, type Rates } from "@chronik/console/server";
 import { LoopWatch } from "../telemetry/loop-watch.ts";
-import { metricsRoute } from "../telemetry/metrics-route.ts";
 import { type NodeParts, NodeTelemetry } from "../telemetry/node-telemetry.ts";
-import { NO_RATES, type Rates } from "../timeline/counter-memory.ts";
-import { type NodeTimeline, type NodeTimelineOptions, startTimeline } from "../timeline/node-timeline.ts";
 import type { Lifetime } from "./lifetime.ts";
+import { type StartTimelineOptions, startTimeline } from "./start-timeline.ts";
 
 /** The node's observability: metrics, traces and, if there is an admin listener, the timeline. */
 export class Observers {
@@ -20,7 +18,7 @@ export class Observers {
     this.telemetry = new NodeTelemetry(parts, this.#loop);
   }
 
-  async start(lifetime: Lifetime, options: Pick<NodeTimelineOptions, "config" | "progress">): Promise<void> {
+  async start(lifetime: Lifetime, options: Pick<StartTimelineOptions, "config" | "progress">): Promise<void> {
     const broker = () => this.telemetry.parts().broker;
     const own = { clock: this.#clock, loop: this.#loop, broker };
     this.#timeline = await startTimeline(lifetime, { ...options, ...own });
@@ -28,11 +26,6 @@ export class Observers {
 
   stop(): void {
     this.telemetry.stop();
-  }
-
-  /** Their routes on the admin port. */
-  get routes(): readonly MoreRoutes[] {
-    return [metricsRoute(() => this.telemetry.sources())];
   }
 
   /** Served by the console, which knows who may see which events. Undefined if the node has no admin port. */

@@ -1,12 +1,14 @@
 import type { Logger } from "@chronik/broker";
+import { ADMIN_CONNECTIONS_MIN } from "../admin/admin-connections.ts";
 
 /** Descriptors reserved for everything but partition files and clients: journals, peers, threads and deleted files. */
 const OWN_FILES = 128;
 /** With a small limit, the reserve is this share of it instead. */
 const OWN_SHARE = 0.45;
-/** Connections of the admin port. They are part of {@link OWN_FILES}. */
-export const ADMIN_CONNECTIONS_MIN = 64;
-/** Added if the limit is high: the more connections fit, the longer a probe survives a flood from its own address. */
+/**
+ * Added to {@link ADMIN_CONNECTIONS_MIN}, which is part of {@link OWN_FILES}, if the limit is high. The more
+ * connections fit, the longer a probe survives a flood from its own address.
+ */
 const ADMIN_CONNECTIONS_EXTRA = 960;
 const HIGH_LIMIT = 16_384;
 const PARTITION_FILES_MAX = 10_000;

@@ -2,6 +2,7 @@ import { connect } from "node:net";
 import type { Metric, MetricSource } from "@chronik/broker";
 import { afterEach, expect, it } from "vitest";
 import { AdminServer } from "../admin/admin-server.ts";
+import { testRoutes } from "../admin/testing/test-routes.ts";
 import { metricsRoute } from "./metrics-route.ts";
 
 let server: AdminServer | undefined;
@@ -12,9 +13,8 @@ function sourceOf(samples: Metric["samples"], more: Partial<MetricSource> = {}):
 }
 
 async function open(source: MetricSource, token: string | null = null): Promise<string> {
-  const progress = { isReady: true, description: "ready" };
-  const more = [metricsRoute(() => [source])];
-  server = await AdminServer.open({ host: "127.0.0.1", port: 0 }, { progress, status: () => ({}), more, token });
+  const routes = testRoutes({ metrics: metricsRoute(() => [source]) });
+  server = await AdminServer.open({ host: "127.0.0.1", port: 0 }, { routes, token });
   return `http://127.0.0.1:${server.port}/metrics`;
 }
 

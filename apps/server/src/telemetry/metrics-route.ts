@@ -1,8 +1,7 @@
 import { once } from "node:events";
-import type { ServerResponse } from "node:http";
+import type { RequestListener, ServerResponse } from "node:http";
 import type { MetricSource } from "@chronik/broker";
 import { nodeClock } from "@chronik/common";
-import type { MoreRoutes } from "../admin/admin-server.ts";
 import { PROMETHEUS_TEXT, prometheusText } from "./prometheus-text.ts";
 import { refreshSource } from "./refresh-source.ts";
 
@@ -14,12 +13,10 @@ const LINES_PER_CHECK = 32;
 const IDLE_TIMEOUT_MS = 30_000;
 
 /** `GET /metrics`, for Prometheus. */
-export function metricsRoute(sources: () => readonly MetricSource[]): MoreRoutes {
-  return ({ method, url = "" }, response) => {
-    if (url.split("?")[0] !== "/metrics" || (method !== "GET" && method !== "HEAD")) return false;
+export function metricsRoute(sources: () => readonly MetricSource[]): RequestListener {
+  return ({ method }, response) => {
     if (method === "HEAD") response.writeHead(200, { "content-type": PROMETHEUS_TEXT }).end();
     else void send(response, sources());
-    return true;
   };
 }
 

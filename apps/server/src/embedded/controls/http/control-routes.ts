@@ -1,5 +1,4 @@
-import type { IncomingMessage, ServerResponse } from "node:http";
-import type { MoreRoutes } from "../../../admin/admin-server.ts";
+import type { IncomingMessage, RequestListener, ServerResponse } from "node:http";
 import { ControlError, invalid } from "../control-error.ts";
 import type { Testbed } from "../testbed.ts";
 import { controlFunctions } from "./control-functions.ts";
@@ -12,11 +11,10 @@ const BODY_BYTES_MAX = 64 * 1024 * 1024;
  * function's result (or null). Errors have the body `{"error": "…"}` and status 404 for an unknown function, 400 for
  * invalid arguments, or 409 if Kafka rejects the operation.
  */
-export function controlRoutes(testbed: Testbed, nodeId: number): MoreRoutes {
+export function controlRoutes(testbed: Testbed, nodeId: number): RequestListener {
   const functions = controlFunctions(testbed, nodeId);
   return (request, response) => {
     const path = request.url?.split("?")[0] ?? "";
-    if (!path.startsWith(PREFIX)) return false;
     const call = functions.get(path.slice(PREFIX.length));
     if (call === undefined) {
       const names = [...functions.keys()].map((name) => PREFIX + name).join(", ");
@@ -31,7 +29,6 @@ export function controlRoutes(testbed: Testbed, nodeId: number): MoreRoutes {
           (error: Error) => respond(response, statusOf(error), { error: error.message }),
         );
     }
-    return true;
   };
 }
 

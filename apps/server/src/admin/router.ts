@@ -1,0 +1,59 @@
+import type { IncomingMessage, RequestListener, ServerResponse } from "node:http";
+import { denialOf } from "./admin-access.ts";
+import { findCrossSiteProblem } from "./cross-site.ts";
+
+/**
+ * Who may use a route:
+ *
+ * - `public`: every client.
+ * - `admin`: clients with the admin token or, if none is configured, loopback clients.
+ * - `page`: like `admin`, but the token is not required, so that the page can prompt for it.
+ * - `session`: like `admin`, or a browser session that has presented a token. The console has the sessions, so its
+ *   handler makes this check.
+ */
+export type Access = "public" | "admin" | "page" | "session";
+
+export interface Route {
+  /** `GET` includes `HEAD`. With `*`, the handler rejects the methods that it does not support. */
+  readonly method: "GET" | "POST" | "*";
+  /** An exact path, or a prefix followed by `*`. */
+  readonly path: string;
+  readonly access: Access;
+  readonly handle: RequestListener;
+}
+
+/**
+ * Returns a listener that passes each authorized request to the first matching route. A request that matches no route
+ * needs `admin` access before it gets a 404 or 405.
+ */
+export function createRouter(routes: readonly Route[], token: string | null): RequestListener {
+  return (request, response) => {
+    // Checked before routing, so that it covers every route that can change state.
+    const crossSiteProblem = isReading(request) ? null : findCrossSiteProblem(request.headers, token !== null);
+    if (crossSiteProblem !== null) return send(response, 403, crossSiteProblem);
+    const route = routes.find((each) => matches(each, request));
+    const access = route?.access;
+    const isExempt = access === "public" || access === "session" || (access === "page" && token !== null);
+    const denial = isExempt ? null : denialOf(request, token);
+    if (denial?.status === 401) response.setHeader("www-authenticate", "Bearer");
+    if (denial !== null) return send(response, denial.status, denial.description);
+    if (route !== undefined) return route.handle(request, response);
+    if (!isReading(request)) return send(response, 405, "only GET is allowed here");
+    send(response, 404, "not found; the paths are /readyz, /healthz, /status and /metrics");
+  };
+}
+
+function matches({ method, path }: Route, request: IncomingMessage): boolean {
+  if (method !== "*" && method !== (isReading(request) ? "GET" : request.method)) return false;
+  const requested = request.url?.split("?")[0] ?? "";
+  return path.endsWith("*") ? requested.startsWith(path.slice(0, -1)) : requested === path;
+}
+
+function isReading({ method }: IncomingMessage): boolean {
+  return method === "GET" || method === "HEAD";
+}
+
+/** Responds with one line of plain text. */
+export function send(response: ServerResponse, status: number, description: string): void {
+  response.writeHead(status, { "content-type": "text/plain; charset=utf-8" }).end(`${description}\n`);
+}

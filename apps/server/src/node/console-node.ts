@@ -1,0 +1,67 @@
+import type { Logger } from "@chronik/broker";
+import type { ConsoleNode, Rates } from "@chronik/console/server";
+import { denialOf, isToken } from "../admin/admin-access.ts";
+import { findCrossSiteProblem } from "../admin/cross-site.ts";
+import type { NodeConfig } from "../config/node-config.ts";
+import { readVersion } from "../version.ts";
+import type { Broker } from "./broker.ts";
+import type { ClientListeners } from "./client-listeners.ts";
+import type { StartupProgress } from "./startup-progress.ts";
+
+export interface ConsoleNodeOptions {
+  readonly config: NodeConfig;
+  readonly clusterId: string;
+  readonly logger: Logger;
+  readonly progress: Pick<StartupProgress, "isReady" | "description">;
+  /** Return the current instance, or undefined before it has started. */
+  readonly broker: () => Pick<Broker, "credentialVersion" | "fullNodes"> | undefined;
+  readonly listeners: () =>
+    | (Pick<ClientListeners, "ports" | "certificateOf"> & Partial<Pick<ClientListeners, "gates">>)
+    | undefined;
+  /** Returns the node's current throughput. */
+  readonly rates: () => Rates;
+}
+
+/** Returns the console's view of this node. */
+export function createConsoleNode(options: ConsoleNodeOptions): ConsoleNode {
+  const { config, clusterId, logger, progress, broker, listeners, rates } = options;
+  const { adminToken, consoleToken, adminSecurity } = config.access;
+  const requiresToken = adminToken !== null;
+  let version: string | undefined;
+  return {
+    nodeId: config.nodeId,
+    clusterId,
+    logger,
+    access: {
+      requiresToken,
+      acceptsToken: (given) =>
+        [consoleToken, adminToken].some((own) => own !== null && isToken(`Bearer ${given}`, own)),
+      denialOf: (request) => denialOf(request, adminToken),
+      crossSiteProblemOf: (headers) => findCrossSiteProblem(headers, requiresToken),
+    },
+    hasAuthorizer: config.broker.acls !== undefined,
+    isEncrypted: adminSecurity !== null,
+    listeners: config.clientListeners,
+    raftSecurity: config.raftSecurity,
+    version() {
+      version ??= readVersion();
+      return version;
+    },
+    notReadyReason: () => (progress.isReady ? null : progress.description),
+    bindingOf: ({ name, bind }) => ({
+      port: listeners()?.ports.get(name) ?? bind.port,
+      certificate: listeners()?.certificateOf(name) ?? null,
+    }),
+    watchUser({ name }, { mechanism, username }) {
+      const currentVersion = () => broker()?.credentialVersion?.(mechanism, username);
+      const firstVersion = currentVersion();
+      const gate = listeners()?.gates?.find(({ listener }) => listener.name === name);
+      return () => currentVersion() !== firstVersion || gate?.signIn?.isUserRemoved?.(mechanism, username) === true;
+    },
+    facts: () => ({
+      rates: rates(),
+      fullNodes: broker()?.fullNodes ?? [],
+      minInsyncReplicas: config.broker.topicDefaults?.minInsyncReplicas ?? 1,
+    }),
+  };
+}

@@ -1,0 +1,48 @@
+import { Console, type NodeTimeline } from "@chronik/console/server";
+import { ListenerTls } from "@chronik/security";
+import { AdminServer } from "../admin/admin-server.ts";
+import { type AdminFeatures, adminRoutes } from "../admin/routes.ts";
+import { ADMIN_LISTENER } from "../config/access.ts";
+import { type ConsoleNodeOptions, createConsoleNode } from "./console-node.ts";
+import type { Lifetime } from "./lifetime.ts";
+
+export type AdminOptions = ConsoleNodeOptions &
+  Omit<AdminFeatures, "console"> & {
+    /** Undefined if the admin listener is disabled. */
+    readonly timeline: NodeTimeline | undefined;
+    readonly connectionsMax: number;
+  };
+
+/**
+ * Starts the console and the admin listener, or returns undefined if the listener is disabled.
+ *
+ * @throws ServerError if it cannot be opened.
+ */
+export async function startAdmin(lifetime: Lifetime, options: AdminOptions): Promise<AdminServer | undefined> {
+  const { config, logger, timeline, connectionsMax } = options;
+  const { adminListener, access } = config;
+  if (adminListener === null || timeline === undefined) return undefined;
+  // The build puts the page next to the bundle.
+  const files = new URL("./console/", import.meta.url);
+  const { handlers } = await lifetime.start(
+    () => new Console({ node: createConsoleNode(options), files, timeline }),
+    (console) => console.close(),
+  );
+  const security = access.adminSecurity;
+  const tls = await lifetime.start(
+    () => (security === null ? undefined : ListenerTls.open({ listener: ADMIN_LISTENER, security, logger })),
+    (opened) => opened?.close(),
+  );
+  const routes = adminRoutes({ ...options, console: handlers });
+  const serverOptions = {
+    routes,
+    token: access.adminToken,
+    tls: tls && (() => tls.rules.context),
+    connectionsMax,
+    logger,
+  };
+  return lifetime.start(
+    () => AdminServer.open(adminListener, serverOptions),
+    (admin) => admin.close(),
+  );
+}

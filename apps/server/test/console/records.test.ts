@@ -1,0 +1,212 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import type { Cluster } from "@chronik/client";
+import { Producer } from "@chronik/client";
+import type { RecordList, RecordView } from "@chronik/console/api";
+import { type CompressionCodec, createTopics, deleteTopics } from "@chronik/kafka-protocol";
+import { Kafka, logLevel } from "kafkajs";
+import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import type { Browser } from "./browser.ts";
+import { TestConsole } from "./running-console.ts";
+
+const WAIT = { timeout: 60_000, interval: 50 };
+/** Longer than a follower's fetch timeout. */
+const SILENCE_MS = 2500;
+
+let node: TestConsole;
+let browser: Browser;
+let cluster: Cluster;
+
+beforeAll(async () => {
+  node = await TestConsole.start({ configs: { "message.max.bytes": "60000000" } });
+  browser = node.browser();
+  await browser.open();
+  cluster = node.client();
+});
+afterAll(() => node.close());
+
+async function createTopic(name: string, numPartitions = 1): Promise<void> {
+  const topics = [{ name, numPartitions, replicationFactor: 1 }];
+  const reply = await cluster.request("any", createTopics, { topics, timeoutMs: 30_000 });
+  expect(reply.topics[0]!.errorCode).toBe(0);
+}
+
+/** Writes values starting at `from`, round-robin across partitions, with timestamps 1 ms apart. */
+async function write(topic: string, count: number, { from = 0, codec = "none" as CompressionCodec } = {}) {
+  const { partitions } = (await cluster.describe([topic])).topics[0]!;
+  const producer = await Producer.open(cluster, { topic, compression: codec });
+  const records = Array.from({ length: count }, (_, at) => ({
+    key: Buffer.from(`key ${from + at}`),
+    value: Buffer.from(`value ${from + at}`),
+    headers: [],
+    timestamp: 1000 + from + at,
+    partition: (from + at) % partitions.length,
+    line: at,
+  }));
+  await producer.send(records);
+  await producer.flush();
+}
+
+async function list(topic: string, query = ""): Promise<RecordList> {
+  const { status, body } = await browser.get(`/api/topics/${topic}/records${query}`);
+  expect(status, JSON.stringify(body)).toBe(200);
+  return body;
+}
+
+function valuesOf({ records }: { readonly records: readonly RecordView[] }): (number | undefined)[] {
+  return records.map(({ value }) => (value === null ? undefined : Number(value.text.replace("value ", ""))));
+}
+
+function range(from: number, to: number): number[] {
+  return Array.from({ length: to - from }, (_, at) => from + at);
+}
+
+test("lists the newest records first, and pages back to the start and forward to the end", async () => {
+  await createTopic("paged", 3);
+  await write("paged", 100);
+  const first = await list("paged", "?limit=40");
+  expect(valuesOf(first)).toEqual(range(60, 100));
+  expect(first).toMatchObject({ isAtEnd: false, next: { 0: "34", 1: "33", 2: "33" }, partitionsRead: 3 });
+  const second = await list("paged", `?limit=40&cursor=${first.older}`);
+  expect(valuesOf(second)).toEqual(range(20, 60));
+  const third = await list("paged", `?limit=40&cursor=${second.older}`);
+  expect(valuesOf(third)).toEqual(range(0, 20));
+  expect([third.older, third.isAtEnd]).toEqual([null, true]);
+  const forward = await list("paged", `?limit=50&cursor=${third.newer}`);
+  expect(valuesOf(forward)).toEqual(range(20, 70));
+  const rest = await list("paged", `?limit=50&cursor=${forward.newer}`);
+  expect(valuesOf(rest)).toEqual(range(70, 100));
+  expect(rest.isAtEnd).toBe(true);
+  await write("paged", 2, { from: 100 });
+  expect(valuesOf(await list("paged", `?cursor=${rest.newer}`))).toEqual([100, 101]);
+});
+
+test("seeks by offset or timestamp", async () => {
+  await createTopic("places", 2);
+  await write("places", 20);
+  expect(valuesOf(await list("places", "?partition=1&offset=3&limit=2"))).toEqual([7, 9]);
+  expect(valuesOf(await list("places", "?partition=0&limit=2"))).toEqual([16, 18]);
+  expect(valuesOf(await list("places", "?timestamp=1015&limit=3"))).toEqual([15, 16, 17]);
+  expect(await list("places", "?timestamp=9999")).toMatchObject({ records: [], isAtEnd: true });
+  expect(await list("places", "?partition=1&offset=900")).toMatchObject({ records: [], next: { 1: "10" } });
+  for (const query of ["partition=2", "offset=1&timestamp=5", "offset=x", "cursor=n.1", "cursor=n.9.5"]) {
+    const { status } = await browser.get(`/api/topics/places/records?${query}`);
+    expect([query, [400, 404].includes(status)]).toEqual([query, true]);
+  }
+});
+
+test("searches keys, values and headers, and reports how many records it scanned", async () => {
+  await createTopic("searched", 2);
+  await write("searched", 3000);
+  const headers = { trace: "abc-1777" };
+  await browser.send("POST", "/api/topics/searched/records", { key: null, value: null, headers });
+  const found = await list("searched", "?search=1777");
+  expect(found.records.map(({ key }) => key?.text ?? null)).toEqual(["key 1777", null]);
+  expect(found).toMatchObject({ scanned: 3001, isAtEnd: true, older: null });
+  const few = await list("searched", "?search=value%2029&limit=5");
+  expect(valuesOf(few)).toEqual(range(2995, 3000));
+  expect(valuesOf(await list("searched", `?search=value%2029&limit=5&cursor=${few.older}`))).toEqual(range(2990, 2995));
+  expect(valuesOf(await list("searched", "?search=value%2029&timestamp=1000&limit=2"))).toEqual([29, 290]);
+});
+
+test.each(["gzip", "snappy", "lz4", "zstd"] as const)("reads batches compressed with %s", async (codec) => {
+  await createTopic(codec);
+  await write(codec, 30, { codec });
+  expect(valuesOf(await list(codec, "?limit=5"))).toEqual(range(25, 30));
+});
+
+test("omits aborted records and holds back those of open transactions", async () => {
+  await createTopic("ledger");
+  const kafka = new Kafka({ brokers: [`127.0.0.1:${node.port}`], logLevel: logLevel.NOTHING });
+  const producer = kafka.producer({ transactionalId: "ledger", idempotent: true, maxInFlightRequests: 1 });
+  await producer.connect();
+  const send = async (value: string) => {
+    const transaction = await producer.transaction();
+    await transaction.send({ topic: "ledger", messages: [{ value }] });
+    return transaction;
+  };
+  try {
+    await (await send("value 1")).commit();
+    await (await send("value 2")).abort();
+    await (await send("value 3")).commit();
+    const open = await send("value 4");
+    // The producer gets the EndTxn response before the partition has the marker.
+    const values = async () => valuesOf(await list("ledger"));
+    await vi.waitFor(async () => expect(await values()).toEqual([1, 3]), WAIT);
+    expect(valuesOf(await list("ledger", "?offset=0"))).toEqual([1, 3]);
+    expect(await browser.get("/api/topics/ledger/records/0/2/value")).toMatchObject({ status: 404 });
+    await open.commit();
+    await vi.waitFor(async () => expect(await values()).toEqual([1, 3, 4]), WAIT);
+  } finally {
+    await producer.disconnect();
+  }
+});
+
+test("lists a prefix of a large value, and downloads all of it", async () => {
+  await createTopic("large");
+  const text = JSON.stringify({ description: "ü".repeat(6_000_000) });
+  const bytes = Buffer.from(text);
+  const producer = await Producer.open(cluster, { topic: "large", compression: "none" });
+  const record = { key: Buffer.from([0, 255]), value: bytes, headers: [], timestamp: 1, partition: 0, line: 1 };
+  await producer.send([record]);
+  await producer.flush();
+  const [shown] = (await list("large")).records;
+  expect(shown!.key).toEqual({ sizeBytes: 2, encoding: "base64", text: "AP8=" });
+  expect(shown!.value!.sizeBytes).toBe(bytes.length);
+  expect(Buffer.byteLength(shown!.value!.text)).toBeLessThanOrEqual(4096);
+  expect(text.startsWith(shown!.value!.text)).toBe(true);
+  const response = await browser.fetch("/api/topics/large/records/0/0/value");
+  expect(response.headers.get("content-disposition")).toBe('attachment; filename="large-0-0-value.txt"');
+  expect(Buffer.from(await response.arrayBuffer()).equals(bytes)).toBe(true);
+  expect(Buffer.from(await (await browser.fetch("/api/topics/large/records/0/0/key")).arrayBuffer())).toHaveLength(2);
+});
+
+/** Yields server-sent events until the test's signal aborts. */
+async function* follow(path: string, signal: AbortSignal): AsyncGenerator<{ event: string; data: unknown }> {
+  const response = await browser.fetch(path, { signal });
+  expect(response.headers.get("content-type")).toBe("text/event-stream; charset=utf-8");
+  let text = "";
+  for await (const chunk of response.body!.pipeThrough(new TextDecoderStream())) {
+    text += chunk;
+    const parts = text.split("\n\n");
+    text = parts.pop()!;
+    for (const part of parts) {
+      const data = /^data: (.*)$/m.exec(part)?.[1];
+      if (data !== undefined) yield { event: /^event: (.*)$/m.exec(part)?.[1] ?? "message", data: JSON.parse(data) };
+    }
+  }
+}
+
+test("streams new records to a follower and reports topic deletion", async () => {
+  await createTopic("followed", 2);
+  await write("followed", 2);
+  const { newer } = await list("followed");
+  // Between the list and the first event.
+  await write("followed", 2, { from: 2 });
+  const gone = new AbortController();
+  const events = follow(`/api/topics/followed/follow?cursor=${newer}`, gone.signal);
+  const next = async () => (await events.next()).value!;
+  const first = [await next(), await next()].map(({ data }) => (data as RecordView).value!.text);
+  expect(first).toEqual(["value 2", "value 3"]);
+  await write("followed", 1, { from: 4 });
+  expect(await next()).toMatchObject({ event: "message", data: { partition: 0, value: { text: "value 4" } } });
+  await cluster.request("any", deleteTopics, { topicNames: ["followed"], timeoutMs: 30_000 }, { versionMax: 5 });
+  expect(await next()).toEqual({ event: "end", data: { error: "topic followed was deleted." } });
+  expect((await events.next()).done).toBe(true);
+  expect(await browser.get("/api/topics/followed/follow")).toMatchObject({ status: 404 });
+});
+
+test("stops fetching when the viewer disconnects", async () => {
+  await createTopic("left");
+  const gone = new AbortController();
+  const events = follow("/api/topics/left/follow?partition=0", gone.signal);
+  const first = events.next();
+  await write("left", 1);
+  expect((await first).value).toMatchObject({ event: "message" });
+  gone.abort();
+  await expect(events.next()).rejects.toThrow();
+  await vi.waitFor(async () => {
+    const before = node.stats.fetchRequests;
+    await sleep(SILENCE_MS);
+    expect(node.stats.fetchRequests).toBe(before);
+  }, WAIT);
+});

@@ -1,0 +1,46 @@
+import type { Cluster, Destination } from "@chronik/client";
+import { describeConfigs, errorCodes } from "@chronik/kafka-protocol";
+import type { ConfigEntry } from "../../api.ts";
+import { type ApiRequest, RequestError } from "./api-request.ts";
+
+const TOPIC = 2;
+const BROKER = 4;
+
+/** Keyed by Kafka's ConfigSource ids. */
+const SOURCES: Readonly<Record<number, ConfigEntry["source"]>> = {
+  1: "topic",
+  2: "dynamic",
+  3: "dynamic",
+  4: "static",
+  5: "default",
+};
+
+/** `GET configs/broker/<id>` */
+export async function readBrokerConfigs({ cluster }: ApiRequest, [id]: readonly string[]): Promise<ConfigEntry[]> {
+  if (!/^\d{1,10}$/.test(id!)) throw new RequestError(400, "the node id must be a number, as in /api/configs/broker/1");
+  return readConfigs(cluster, { whom: Number(id), type: BROKER, name: id!, what: `node ${id}` });
+}
+
+export function readTopicConfigs(cluster: Cluster, name: string): Promise<ConfigEntry[]> {
+  return readConfigs(cluster, { whom: "any", type: TOPIC, name, what: `topic ${name}` });
+}
+
+async function readConfigs(
+  cluster: Cluster,
+  { whom: target, type, name, what }: { whom: Destination; type: number; name: string; what: string },
+): Promise<ConfigEntry[]> {
+  const resources = [{ resourceType: type, resourceName: name, configurationKeys: null }];
+  const body = { resources, includeSynonyms: false, includeDocumentation: true };
+  const found = (await cluster.request(target, describeConfigs, body)).results[0]!;
+  if (found.errorCode !== errorCodes.NONE) {
+    throw cluster.responseError(describeConfigs, what, found.errorCode, found.errorMessage);
+  }
+  return found.configs
+    .map(({ name: config, value, isSensitive, configSource, documentation }) => ({
+      name: config,
+      value: isSensitive ? null : value,
+      source: SOURCES[configSource] ?? "default",
+      documentation: documentation || null,
+    }))
+    .sort((a, b) => (a.name < b.name ? -1 : 1));
+}

@@ -1,0 +1,108 @@
+import type { Cluster } from "@chronik/client";
+import {
+  findGroup,
+  findGroups,
+  type GroupMemberDescription,
+  keyOf,
+  LATEST,
+  type TopicPartition,
+} from "@chronik/client";
+import { groupBy } from "@chronik/common";
+import { errorCodes } from "@chronik/kafka-protocol";
+import type { GroupDetails, GroupList } from "../../api.ts";
+import { type ApiRequest, pageIn, paginate, RequestError } from "./api-request.ts";
+import { type FoundOffset, lookUpOffsets } from "./offsets.ts";
+
+const GROUPS_MAX = 100;
+const OFFSETS_MAX = 1000;
+const OFFSETS_TOPIC = "__consumer_offsets";
+
+/** `GET groups` */
+export async function listAllGroups({ cluster, query }: ApiRequest): Promise<GroupList> {
+  const page = pageIn(query, GROUPS_MAX);
+  const search = (query.get("search") ?? "").toLowerCase();
+  const groups = (await findGroups(cluster)).filter(({ groupId }) => groupId.toLowerCase().includes(search));
+  const shown = paginate(groups, page).map(({ groupId, groupType, groupState }) => {
+    return { groupId, type: groupType || "classic", state: groupState };
+  });
+  return { total: groups.length, groups: shown };
+}
+
+/** `GET groups/<id>` */
+export async function readGroup({ cluster, query }: ApiRequest, [groupId]: readonly string[]): Promise<GroupDetails> {
+  const page = pageIn(query, OFFSETS_MAX);
+  const unknown = new RequestError(404, `there is no group ${groupId!.slice(0, 200)}`);
+  if (await hasNoOffsetsTopic(cluster)) throw unknown;
+  const { exists, coordinator, type, state, members, committed } = await findGroup(cluster, groupId!);
+  if (!exists) throw unknown;
+  const ends = await endsOf(cluster, committed);
+  const hidden = await findHiddenTopics(cluster, members);
+  const owners = ownersOf(members);
+  const offsets = committed
+    .map(({ topic, partition, offset }) => {
+      const end = ends.get(keyOf({ topic, partition }))?.offset ?? null;
+      const lag = end === null ? null : Math.max(end - offset, 0);
+      return { topic, partition, offset, end, lag, memberId: owners.get(keyOf({ topic, partition })) ?? null };
+    })
+    .sort((a, b) => (a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1));
+  const lags = offsets.flatMap(({ lag }) => lag ?? []);
+  return {
+    groupId: groupId!,
+    type,
+    state,
+    coordinator,
+    offsetCount: offsets.length,
+    totalLag: lags.length === 0 ? null : String(lags.reduce((sum, lag) => sum + lag, 0)),
+    members: members.map(({ member, client, host, partitions }) => ({
+      memberId: member,
+      clientId: client,
+      host,
+      assignment: [...groupBy(partitions, ({ topic }) => topic)]
+        .filter(([topic]) => !hidden.has(topic))
+        .map(([topic, own]) => {
+          return { topic, partitions: own.map(({ partition }) => partition).sort((a, b) => a - b) };
+        }),
+    })),
+    offsets: paginate(offsets, page).map(({ offset, end, lag, ...each }) => {
+      return { ...each, committed: String(offset), end: end?.toString() ?? null, lag: lag?.toString() ?? null };
+    }),
+  };
+}
+
+/** Looking up a coordinator creates the offsets topic, and viewing a page must not have that side effect. */
+async function hasNoOffsetsTopic(cluster: Cluster): Promise<boolean> {
+  const { topics } = await cluster.describe([OFFSETS_TOPIC]);
+  return topics[0]?.errorCode === errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
+}
+
+/** Returns the assigned topics that the viewer may not describe. DescribeGroups does not filter assignments. */
+async function findHiddenTopics(cluster: Cluster, members: readonly GroupMemberDescription[]): Promise<Set<string>> {
+  const hidden = new Set(members.flatMap(({ partitions }) => partitions.map(({ topic }) => topic)));
+  if (hidden.size === 0) return hidden;
+  for (const { name, errorCode } of (await cluster.describe([...hidden])).topics) {
+    if (errorCode !== errorCodes.TOPIC_AUTHORIZATION_FAILED) hidden.delete(name!);
+  }
+  return hidden;
+}
+
+function ownersOf(members: readonly GroupMemberDescription[]): ReadonlyMap<string, string> {
+  return new Map(members.flatMap(({ member, partitions }) => partitions.map((each) => [keyOf(each), member] as const)));
+}
+
+/** Returns the end offsets. Deleted topics are omitted. */
+async function endsOf(
+  cluster: Cluster,
+  partitionsToCheck: readonly TopicPartition[],
+): Promise<ReadonlyMap<string, FoundOffset>> {
+  if (partitionsToCheck.length === 0) return new Map();
+  const wanted = new Set(partitionsToCheck.map(keyOf));
+  const { topics } = await cluster.describe([...new Set(partitionsToCheck.map(({ topic }) => topic))]);
+  const led = topics.flatMap(({ name, partitions }) =>
+    partitions.map(({ partitionIndex, leaderId }) => ({ topic: name!, partition: partitionIndex, leaderId })),
+  );
+  return lookUpOffsets(
+    cluster,
+    led.filter((each) => wanted.has(keyOf(each))),
+    { timestamp: LATEST },
+  );
+}

@@ -1,0 +1,70 @@
+import { describeCluster, errorCodes } from "@chronik/kafka-protocol";
+import type { Overview } from "../../api.ts";
+import type { ApiRequest } from "./api-request.ts";
+import { type DescribedTopic, isOffline, isUnderReplicated } from "./described-topic.ts";
+
+const CONTROLLER_UNKNOWN = -1;
+
+/** `GET overview`, limited to what the viewer may describe. */
+export async function readOverview({ cluster, facts, minIsr }: ApiRequest): Promise<Overview> {
+  const [described, { topics }] = await Promise.all([
+    cluster.request("any", describeCluster, { includeFencedBrokers: true }),
+    cluster.describe(null),
+  ]);
+  if (described.errorCode !== errorCodes.NONE) {
+    throw cluster.responseError(describeCluster, "the cluster", described.errorCode, described.errorMessage);
+  }
+  const seen = topics.filter(({ errorCode }) => errorCode === errorCodes.NONE);
+  const partitions = seen.flatMap((topic) => topic.partitions);
+  const leaders = countOf(partitions.map(({ leaderId }) => leaderId));
+  const replicas = countOf(partitions.flatMap(({ replicaNodes }) => replicaNodes));
+  const { controllerId, clusterId, brokers } = described;
+  return {
+    clusterId,
+    controller: controllerId === CONTROLLER_UNKNOWN ? null : controllerId,
+    nodes: brokers
+      .map(({ brokerId: nodeId, host, port, rack, isFenced }) => ({
+        nodeId,
+        host,
+        port,
+        rack,
+        state: stateOf(isFenced, facts.fullNodes.includes(nodeId)),
+        leaderCount: leaders.get(nodeId) ?? 0,
+        replicaCount: replicas.get(nodeId) ?? 0,
+      }))
+      .sort((a, b) => a.nodeId - b.nodeId),
+    topicCount: seen.length,
+    partitions: {
+      total: partitions.length,
+      underReplicated: partitions.filter(isUnderReplicated).length,
+      underMinIsr: await countUnderMinIsr({ cluster, facts, minIsr }, seen),
+      offline: partitions.filter(isOffline).length,
+    },
+    rates: facts.rates,
+  };
+}
+
+function stateOf(isFenced: boolean, isFull: boolean): Overview["nodes"][number]["state"] {
+  if (isFull) return "diskFull";
+  return isFenced ? "fenced" : "online";
+}
+
+/** Only topics with under-replicated partitions need a lookup, because the minimum is capped at the replica count. */
+async function countUnderMinIsr(
+  { cluster, facts, minIsr }: Pick<ApiRequest, "cluster" | "facts" | "minIsr">,
+  topics: readonly DescribedTopic[],
+): Promise<number> {
+  const underReplicated = topics.filter(({ partitions }) => partitions.some(isUnderReplicated));
+  const names = underReplicated.map(({ name }) => name!);
+  const wantedOf = await minIsr.of(cluster, names, facts.minInsyncReplicas);
+  return underReplicated.flatMap(({ name, partitions }) => {
+    const wanted = wantedOf(name!);
+    return partitions.filter(({ isrNodes, replicaNodes }) => isrNodes.length < Math.min(wanted, replicaNodes.length));
+  }).length;
+}
+
+function countOf(ids: readonly number[]): Map<number, number> {
+  const counts = new Map<number, number>();
+  for (const id of ids) counts.set(id, (counts.get(id) ?? 0) + 1);
+  return counts;
+}

@@ -1,0 +1,60 @@
+import { ClientError, partitionOf as partitionForKey } from "@chronik/client";
+import { encodeBatch, errorCodes, produce } from "@chronik/kafka-protocol";
+import * as z from "zod/mini";
+import type { Produced } from "../../api.ts";
+import { parseJson } from "../body.ts";
+import { type ApiRequest, RequestError } from "./api-request.ts";
+import { type DescribedTopic, describeTopic, isOffline, partitionOf } from "./described-topic.ts";
+
+const RECORD = z.strictObject({
+  partition: z.optional(z.int().check(z.minimum(0))),
+  key: z.nullable(z.string()),
+  value: z.nullable(z.string()),
+  headers: z.optional(z.record(z.string(), z.string())),
+});
+
+const TIMEOUT_MS = 10_000;
+
+/** `POST topics/<name>/records` */
+export async function produceRecord({ cluster, body }: ApiRequest, [name]: readonly string[]): Promise<Produced> {
+  const given = RECORD.safeParse(parseJson(body));
+  if (!given.success) {
+    const where = given.error.issues[0]!.path.join(".");
+    const form = '{"key": "…" or null, "value": "…" or null}, optionally with "partition" and "headers"';
+    throw new RequestError(400, `the record must be JSON like ${form}${where === "" ? "" : `; ${where} is invalid`}`);
+  }
+  const { key, value, headers = {}, partition } = given.data;
+  const keyBytes = bytesOf(key);
+  const chosen = choosePartition(await describeTopic(cluster, name!), partition ?? null, keyBytes);
+  const record = {
+    timestamp: Date.now(),
+    key: keyBytes,
+    value: bytesOf(value),
+    headers: Object.entries(headers).map(([header, text]) => ({ key: header, value: Buffer.from(text) })),
+  };
+  const partitionData = [{ index: chosen.partitionIndex, records: encodeBatch({ records: [record] }) }];
+  const request = { acks: -1, timeoutMs: TIMEOUT_MS, topicData: [{ name: name!, partitionData }] };
+  // Version 13 and later identify topics by id.
+  const response = await cluster.request(chosen.leaderId, produce, request, { versionMax: 12 });
+  const { errorCode, errorMessage, baseOffset } = response.responses[0]!.partitionResponses[0]!;
+  if (errorCode !== errorCodes.NONE) {
+    const place = { topic: name!, partition: chosen.partitionIndex };
+    throw cluster.responseError(produce, place, errorCode, errorMessage);
+  }
+  return { partition: chosen.partitionIndex, offset: String(baseOffset) };
+}
+
+/** Partitions by key, as Kafka's producers do. Without a key, picks any partition that has a leader. */
+function choosePartition(topic: DescribedTopic, wanted: number | null, key: Uint8Array | null) {
+  const online = topic.partitions.filter((each) => !isOffline(each));
+  const byKey = key === null ? null : partitionForKey(key, topic.partitions.length);
+  const number = wanted ?? byKey;
+  const chosen = number === null ? online[Math.floor(Math.random() * online.length)] : partitionOf(topic, number);
+  if (chosen !== undefined && !isOffline(chosen)) return chosen;
+  const which = chosen === undefined ? `topic ${topic.name}` : `${topic.name}-${chosen.partitionIndex}`;
+  throw new ClientError("NOT_NOW", `${which} currently has no leader; a node may be down`);
+}
+
+function bytesOf(text: string | null): Uint8Array | null {
+  return text === null ? null : Buffer.from(text);
+}

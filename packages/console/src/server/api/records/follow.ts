@@ -1,0 +1,50 @@
+import type { RecordView } from "../../../api.ts";
+import { type ApiRequest, numberIn, RequestError, StreamedResponse } from "../api-request.ts";
+import { describeTopic } from "../described-topic.ts";
+import { failureOf } from "../failure.ts";
+import { parseCursor } from "./cursor.ts";
+import { Follower } from "./follower.ts";
+import { logRanges } from "./log-range.ts";
+import { partitionsIn } from "./records.ts";
+import { searchFor } from "./search.ts";
+
+/** Headers for server-sent events. */
+const HEADERS = { "content-type": "text/event-stream; charset=utf-8", "x-accel-buffering": "no" };
+
+/** `GET topics/<name>/follow` */
+export async function followTopic(request: ApiRequest, [name]: readonly string[]): Promise<StreamedResponse> {
+  const { cluster, query, signal } = request;
+  const cursor = query.get("cursor") ? parseCursor(query.get("cursor")!) : null;
+  if (cursor?.direction === "older")
+    throw new RequestError(400, "following a topic requires a newer cursor, not an older one");
+  const matches = searchFor(query.get("search"));
+  const topic = await describeTopic(cluster, name!);
+  const ranges = await logRanges(cluster, topic, partitionsIn({ cursor, partition: numberIn(query, "partition") }));
+  const positions = ranges.map(({ partition, end }) => ({ partition, offset: cursor?.offsets.get(partition) ?? end }));
+  const own = request.ownCluster();
+  return new StreamedResponse(HEADERS, eventsOf(new Follower({ cluster: own, topic, positions, matches }), signal));
+}
+
+/** Streams records as server-sent events until the viewer disconnects or the topic can no longer be followed. */
+async function* eventsOf(follower: Follower, signal: AbortSignal): AsyncGenerator<Uint8Array, void, undefined> {
+  // Notifies the browser immediately that it is connected.
+  yield Buffer.from(": following\n\n");
+  try {
+    while (!signal.aborted) {
+      const { records, skipped } = await follower.next();
+      const events = records.map((record) => event(null, record satisfies RecordView));
+      if (skipped > 0) events.unshift(event("skipped", { count: skipped }));
+      // Without new records, send a comment, so that a disconnect is detected.
+      yield Buffer.from(events.length === 0 ? ":\n\n" : events.join(""));
+    }
+  } catch (error) {
+    if (signal.aborted) return;
+    const failure = failureOf(error, true);
+    if (failure === null) throw error;
+    yield Buffer.from(event("end", failure.body));
+  }
+}
+
+function event(name: string | null, data: unknown): string {
+  return `${name === null ? "" : `event: ${name}\n`}data: ${JSON.stringify(data)}\n\n`;
+}

@@ -1,0 +1,146 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { ClientError, type Cluster, isRetriableError, RETRY_TIMEOUT_MS } from "@chronik/client";
+import { groupBy, nodeClock } from "@chronik/common";
+import { errorCodes, fetch } from "@chronik/kafka-protocol";
+import type { RecordView } from "../../../api.ts";
+import { RequestError } from "../api-request.ts";
+import { type DescribedTopic, describeTopic, leadersOf } from "../described-topic.ts";
+import { viewOf } from "./content.ts";
+import { batchesIn, type FetchedPartition, fetchFrom, type OffsetRange } from "./fetching.ts";
+import type { Matches } from "./search.ts";
+
+export interface FollowerOptions {
+  readonly cluster: Cluster;
+  readonly topic: DescribedTopic;
+  readonly positions: readonly Pick<OffsetRange, "partition" | "offset">[];
+  readonly matches: Matches;
+}
+
+export interface FollowUpdate {
+  readonly records: readonly RecordView[];
+  /** The number of new records that were omitted. */
+  readonly skipped: number;
+}
+
+const WAIT_MS = 1000;
+/** A shorter wait for several leaders, because each round waits for all of them. */
+const SHARED_WAIT_MS = 250;
+/** The pause between updates, which limits them to a readable rate. */
+const PAUSE_MS = 250;
+const RECORDS_MAX = 50;
+/** A follower that lags this far jumps to just before the end. */
+const BEHIND_MAX = 10_000;
+const RETRY_MS = 250;
+/** A topic that is unknown for this long was deleted. A node that just started may briefly not know it. */
+const MISSING_MS_MAX = 1000;
+
+/** Tails a topic at a rate that a person can read. A failure of one leader does not block the others. */
+export class Follower {
+  readonly #options: FollowerOptions;
+  readonly #positions: { readonly partition: number; offset: number }[];
+  #leaders: ReadonlyMap<number, number>;
+  /** The error that kept a partition from being read in the last round. */
+  #failure: unknown = null;
+  #lastResponseMs = nodeClock.monotonicMs();
+  #missingSinceMs: number | null = null;
+  #hadUpdate = false;
+
+  constructor(options: FollowerOptions) {
+    this.#options = options;
+    this.#positions = options.positions.map((position) => ({ ...position }));
+    this.#leaders = leadersOf(options.topic);
+  }
+
+  /**
+   * Returns new records, or none if the fetch timed out.
+   *
+   * @throws RequestError or ClientError if the topic can no longer be followed.
+   */
+  async next(): Promise<FollowUpdate> {
+    if (this.#failure !== null) await this.#recoverFrom(this.#failure);
+    else if (this.#hadUpdate) await sleep(PAUSE_MS);
+    this.#failure = null;
+    const update = await this.#read();
+    this.#hadUpdate = update.records.length > 0 || update.skipped > 0;
+    return update;
+  }
+
+  async #read(): Promise<FollowUpdate> {
+    const { cluster, topic } = this.#options;
+    const led = groupBy(this.#positions, ({ partition }) => this.#leaders.get(partition) ?? -1);
+    const waitMs = led.size > 1 ? SHARED_WAIT_MS : WAIT_MS;
+    const results = await Promise.allSettled(
+      [...led].map(([leader, positions]) => {
+        if (leader >= 0) return fetchFrom(cluster, leader, positions, { topic: topic.name!, waitMs });
+        return Promise.reject(new ClientError("NOT_NOW", `a partition of ${topic.name} currently has no leader`));
+      }),
+    );
+    const found = results.flatMap((result) => {
+      if (result.status === "rejected") this.#failure = result.reason;
+      return result.status === "rejected" ? [] : result.value.partitions.map((partition) => this.#take(partition));
+    });
+    const records = found.flatMap((each) => each.records);
+    records.sort((a, b) => (a.timestampMs ?? 0) - (b.timestampMs ?? 0));
+    const shown = records.slice(-RECORDS_MAX);
+    const skipped = found.reduce((sum, each) => sum + each.skipped, records.length - shown.length);
+    return { records: shown, skipped };
+  }
+
+  #take(found: FetchedPartition): FollowUpdate {
+    const position = this.#positions.find(({ partition }) => partition === found.partitionIndex)!;
+    const { cluster, topic, matches } = this.#options;
+    if (found.errorCode !== errorCodes.NONE) {
+      const place = { topic: topic.name!, partition: position.partition };
+      this.#failure = cluster.responseError(fetch, place, found.errorCode);
+      return { records: [], skipped: 0 };
+    }
+    this.#lastResponseMs = nodeClock.monotonicMs();
+    const records: RecordView[] = [];
+    let skipped = 0;
+    for (const batch of batchesIn(found, position.offset)) {
+      for (const record of batch.records) if (matches(record)) records.push(viewOf(position.partition, record));
+      position.offset = Math.max(position.offset, batch.nextOffset);
+      if (records.length > RECORDS_MAX) skipped += records.splice(0, records.length - RECORDS_MAX).length;
+    }
+    const end = found.lastStableOffset;
+    if (end - position.offset > BEHIND_MAX) {
+      skipped += end - RECORDS_MAX - position.offset;
+      position.offset = end - RECORDS_MAX;
+    }
+    return { records, skipped };
+  }
+
+  /**
+   * Backs off and refreshes the leaders.
+   *
+   * @throws The failure, if it is not retriable or no leader has responded for too long.
+   */
+  async #recoverFrom(failure: unknown): Promise<void> {
+    const isOutOfRange = failure instanceof ClientError && failure.kafkaCode === errorCodes.OFFSET_OUT_OF_RANGE;
+    const isLong = nodeClock.monotonicMs() - this.#lastResponseMs > RETRY_TIMEOUT_MS;
+    if (!isOutOfRange && (isLong || !isRetriableError(failure))) throw failure;
+    await sleep(RETRY_MS);
+    await this.#refreshLeaders();
+    if (isOutOfRange)
+      throw new RequestError(410, `records of ${this.#options.topic.name} were deleted; follow the topic again`);
+  }
+
+  async #refreshLeaders(): Promise<void> {
+    const { cluster, topic } = this.#options;
+    try {
+      const found = await describeTopic(cluster, topic.name!);
+      if (found.topicId !== topic.topicId) {
+        throw new RequestError(410, `topic ${topic.name} was deleted and recreated; follow it again`);
+      }
+      this.#leaders = leadersOf(found);
+      this.#missingSinceMs = null;
+    } catch (error) {
+      const isMissing = error instanceof RequestError && error.status === 404;
+      if (!isMissing && !isRetriableError(error)) throw error;
+      if (!isMissing) return;
+      this.#missingSinceMs ??= nodeClock.monotonicMs();
+      const missingMs = nodeClock.monotonicMs() - this.#missingSinceMs;
+      if (missingMs > MISSING_MS_MAX) throw new RequestError(410, `topic ${topic.name} was deleted`);
+    }
+  }
+}

@@ -1,0 +1,170 @@
+/**
+ * Finds the newest matching records of a topic. Kafka can only fetch forward, so each partition is read in spans that
+ * move backward from its end. The span size adapts to the measured read rate, so that a page fits the time limit.
+ */
+import { setTimeout as sleep } from "node:timers/promises";
+import { nodeClock } from "@chronik/common";
+import type { RecordView } from "../../../api.ts";
+import { viewOf } from "./content.ts";
+import { byPartition, pick } from "./merge.ts";
+import type { ReadOptions, ReadRecords } from "./read-forward.ts";
+import { Scan } from "./scan.ts";
+
+/** A partition that is read backward, one span at a time. */
+interface Tail {
+  readonly partition: number;
+  readonly start: number;
+  /** Everything from this offset on has been read. */
+  low: number;
+  /** The matches found so far, in offset order. */
+  kept: readonly RecordView[];
+  /** Nothing below `low` can be among the newest. */
+  isDone: boolean;
+}
+
+/** The result of reading one span. */
+interface Found {
+  records: RecordView[];
+  /** If earlier matches were dropped to stay within the limit, the offset after the last dropped one. */
+  cutAt: number | null;
+  /** The timestamp of the first record, whether or not it matches. */
+  firstMs: number | null;
+}
+
+/** Time limit of the first span, which measures the read rate. */
+const FIRST_MS_MAX = 300;
+/** A single large record may take longer than the time limit of a normal page. */
+const LARGE_RECORD_MS_MAX = 10_000;
+const GROWTH = 16;
+/** Plan for half the remaining time, because a span that does not finish is wasted. */
+const TIME_SHARE = 0.5;
+const RETRY_MS = 50;
+
+/** Returns the newest records below the given end offsets. */
+export async function readBackward(
+  ranges: readonly { readonly partition: number; readonly start: number; readonly end: number }[],
+  options: ReadOptions,
+): Promise<ReadRecords> {
+  const reader = new BackwardReader(ranges, options);
+  await reader.run();
+  return reader.result;
+}
+
+class BackwardReader {
+  readonly #options: ReadOptions;
+  readonly #tails: readonly Tail[];
+  /** Number of offsets per partition in the next span. */
+  #span: number;
+  #scanned = 0;
+
+  constructor(ranges: Parameters<typeof readBackward>[0], options: ReadOptions) {
+    this.#options = options;
+    this.#tails = ranges.map(({ partition, start, end }) => {
+      return { partition, start, low: end, kept: [], isDone: end <= start };
+    });
+    this.#span = Math.ceil(options.limit / Math.max(1, ranges.length));
+  }
+
+  get result(): ReadRecords {
+    const records = pick(
+      new Map(this.#tails.map(({ partition, kept }) => [partition, kept])),
+      this.#options.limit,
+      "newest",
+    );
+    return {
+      records,
+      scanned: this.#scanned,
+      offsets: new Map(this.#tails.map(({ partition, low }) => [partition, low])),
+    };
+  }
+
+  async run(): Promise<void> {
+    const { untilMs } = this.#options;
+    let hasProgress = false;
+    let limitMs = Math.min(nodeClock.monotonicMs() + FIRST_MS_MAX, untilMs);
+    for (let open = this.#open; open.length > 0; open = this.#open) {
+      const beganMs = nodeClock.monotonicMs();
+      if (beganMs >= untilMs) {
+        // Always advance by at least one record, however large, so that paging makes progress.
+        if (!hasProgress) await this.#readSpan(open.slice(0, 1), { span: 1, untilMs: beganMs + LARGE_RECORD_MS_MAX });
+        return;
+      }
+      const { isWhole, passed } = await this.#readSpan(open, { span: this.#span, untilMs: limitMs });
+      const endedMs = nodeClock.monotonicMs();
+      // A partition lost its leader and may have a new one shortly.
+      if (!isWhole && endedMs < limitMs) await sleep(RETRY_MS);
+      hasProgress ||= isWhole;
+      limitMs = untilMs;
+      const inTime = (passed / Math.max(1, endedMs - beganMs)) * (untilMs - endedMs) * TIME_SHARE;
+      const spanMax = isWhole ? this.#span * GROWTH : this.#span / 2;
+      this.#span = Math.max(1, Math.floor(Math.min(spanMax, inTime / open.length)));
+    }
+  }
+
+  get #open(): readonly Tail[] {
+    return this.#tails.filter(({ isDone }) => !isDone);
+  }
+
+  /**
+   * Reads one span of each partition. A span that does not finish in time is read again later.
+   *
+   * @returns Whether all spans finished, and how many offsets were covered.
+   */
+  async #readSpan(
+    tails: readonly Tail[],
+    { span, untilMs }: { readonly span: number; readonly untilMs: number },
+  ): Promise<{ readonly isWhole: boolean; readonly passed: number }> {
+    const { cluster, topic, limit, matches } = this.#options;
+    const found = new Map<number, Found>();
+    const stretches = tails.map(({ partition, start, low }) => {
+      found.set(partition, { records: [], cutAt: null, firstMs: null });
+      return { partition, offset: Math.max(start, low - span), end: low };
+    });
+    const begins = stretches.map(({ offset }) => offset);
+    const scan = new Scan(stretches, {
+      cluster,
+      topic,
+      untilMs,
+      visit({ partition }, record) {
+        const own = found.get(partition)!;
+        own.firstMs ??= record.timestamp;
+        if (matches(record)) own.records.push(viewOf(partition, record));
+        if (own.records.length > limit) own.cutAt = Number(own.records.shift()!.offset) + 1;
+        return true;
+      },
+    });
+    await scan.run();
+    this.#scanned += scan.count;
+    for (const [at, tail] of tails.entries()) {
+      const { offset, end } = stretches[at]!;
+      if (offset >= end) keep(tail, begins[at]!, found.get(tail.partition)!);
+    }
+    this.#leaveOutOldest(found);
+    return {
+      isWhole: stretches.every(({ offset, end }) => offset >= end),
+      passed: stretches.reduce((sum, { offset }, at) => sum + offset - begins[at]!, 0),
+    };
+  }
+
+  /** Once the page is full, finishes the partitions that have been read back past its oldest record. */
+  #leaveOutOldest(found: ReadonlyMap<number, Found>): void {
+    const { records } = this.result;
+    if (records.length < this.#options.limit) return;
+    const oldestMs = Math.min(...records.map(({ timestampMs }) => timestampMs ?? 0));
+    const shown = byPartition(records);
+    for (const tail of this.#tails) {
+      const own = shown.get(tail.partition) ?? [];
+      const leftOut = tail.kept[tail.kept.length - own.length - 1];
+      tail.kept = own;
+      if (leftOut !== undefined) tail.low = Number(leftOut.offset) + 1;
+      const firstMs = found.get(tail.partition)?.firstMs ?? Number.POSITIVE_INFINITY;
+      if (leftOut !== undefined || firstMs <= oldestMs) tail.isDone = true;
+    }
+  }
+}
+
+function keep(tail: Tail, begin: number, { records, cutAt }: Found): void {
+  tail.kept = [...records, ...tail.kept];
+  tail.low = cutAt ?? begin;
+  tail.isDone = cutAt !== null || tail.low <= tail.start;
+}

@@ -1,0 +1,52 @@
+import type { Cluster } from "@chronik/client";
+import type { RecordView } from "../../../api.ts";
+import { viewOf } from "./content.ts";
+import type { OffsetRange } from "./fetching.ts";
+import { byPartition, pick } from "./merge.ts";
+import { Scan } from "./scan.ts";
+import type { Matches } from "./search.ts";
+
+export interface ReadOptions {
+  readonly cluster: Cluster;
+  readonly topic: string;
+  readonly limit: number;
+  readonly matches: Matches;
+  /** The deadline, on the monotonic clock. */
+  readonly untilMs: number;
+}
+
+export interface ReadRecords {
+  readonly records: readonly RecordView[];
+  readonly scanned: number;
+  /** By partition: the offset at which the next page in the same direction continues. */
+  readonly offsets: ReadonlyMap<number, number>;
+}
+
+/** Returns the oldest records from the given offsets on. */
+export async function readForward(
+  ranges: readonly OffsetRange[],
+  { cluster, topic, limit, matches, untilMs }: ReadOptions,
+): Promise<ReadRecords> {
+  const found = new Map<number, RecordView[]>(ranges.map(({ partition }) => [partition, []]));
+  const stretches = ranges.map((range) => ({ ...range }));
+  const scan = new Scan(stretches, {
+    cluster,
+    topic,
+    untilMs,
+    visit({ partition }, record) {
+      const own = found.get(partition)!;
+      if (matches(record)) own.push(viewOf(partition, record));
+      return own.length < limit;
+    },
+  });
+  await scan.run();
+  const records = pick(found, limit, "oldest");
+  const shown = byPartition(records);
+  const offsets = new Map(
+    stretches.map(({ partition, offset }) => {
+      const leftOut = found.get(partition)![shown.get(partition)?.length ?? 0];
+      return [partition, leftOut === undefined ? offset : Number(leftOut.offset)];
+    }),
+  );
+  return { records, scanned: scan.count, offsets };
+}

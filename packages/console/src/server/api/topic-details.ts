@@ -1,0 +1,49 @@
+import type { Cluster } from "@chronik/client";
+import { ClientError, EARLIEST, keyOf, LATEST } from "@chronik/client";
+import { errorCodes, uuidToBase64 } from "@chronik/kafka-protocol";
+import type { ConfigEntry, TopicDetails } from "../../api.ts";
+import { type ApiRequest, pageIn, paginate } from "./api-request.ts";
+import { readTopicConfigs } from "./configs.ts";
+import { describeTopic } from "./described-topic.ts";
+import { lookUpOffsets } from "./offsets.ts";
+
+const PARTITIONS_MAX = 1000;
+
+/** `GET topics/<name>` */
+export async function readTopic({ cluster, query }: ApiRequest, [name]: readonly string[]): Promise<TopicDetails> {
+  const page = pageIn(query, PARTITIONS_MAX);
+  const { topicId, partitions } = await describeTopic(cluster, name!);
+  const shown = paginate(partitions, page).map((each) => ({ ...each, topic: name!, partition: each.partitionIndex }));
+  const [starts, ends, configs] = await Promise.all([
+    lookUpOffsets(cluster, shown, { timestamp: EARLIEST }),
+    lookUpOffsets(cluster, shown, { timestamp: LATEST }),
+    configsUnlessDenied(cluster, name!),
+  ]);
+  return {
+    name: name!,
+    topicId: uuidToBase64(topicId),
+    partitionCount: partitions.length,
+    partitions: shown.map((each) => ({
+      partition: each.partition,
+      leader: each.leaderId < 0 ? null : each.leaderId,
+      replicas: each.replicaNodes,
+      isr: each.isrNodes,
+      startOffset: starts.get(keyOf(each))?.offset.toString() ?? null,
+      endOffset: ends.get(keyOf(each))?.offset.toString() ?? null,
+    })),
+    ...configs,
+  };
+}
+
+async function configsUnlessDenied(
+  cluster: Cluster,
+  name: string,
+): Promise<{ configs: ConfigEntry[]; configsDenied: string | null }> {
+  try {
+    return { configs: await readTopicConfigs(cluster, name), configsDenied: null };
+  } catch (error) {
+    const isDenied = error instanceof ClientError && error.kafkaCode === errorCodes.TOPIC_AUTHORIZATION_FAILED;
+    if (!isDenied) throw error;
+    return { configs: [], configsDenied: error.message };
+  }
+}

@@ -1,0 +1,52 @@
+import type { IncomingHttpHeaders, IncomingMessage } from "node:http";
+import type { Logger } from "@chronik/broker";
+import type { Address } from "@chronik/common";
+import type { ListenerSecurity } from "@chronik/security";
+import type { SignIn } from "../api.ts";
+import type { NodeFacts } from "./thread/messages.ts";
+
+/** What the console needs from the node that serves it. */
+export interface ConsoleNode {
+  readonly nodeId: number;
+  readonly clusterId: string;
+  readonly logger: Logger;
+  readonly access: ConsoleAccess;
+  /** Whether ACLs can hide topics from a viewer. */
+  readonly hasAuthorizer: boolean;
+  /** Whether the admin port uses HTTPS. */
+  readonly isEncrypted: boolean;
+  /** The client listeners. The console connects to one of them. */
+  readonly listeners: readonly Listener[];
+  /** The CAs that the Raft listener trusts are also trusted for the client listeners of other nodes. */
+  readonly raftSecurity: ListenerSecurity;
+  version(): string;
+  /** Returns why the node serves no clients now, or null if it does. */
+  notReadyReason(): string | null;
+  /** Returns the port that the listener is bound to and, if it uses TLS, its current certificate as PEM. */
+  bindingOf(listener: Listener): { readonly port: number; readonly certificate: string | null };
+  /** Returns a function that reports whether the user has been deleted since this call, even if created again. */
+  watchUser(listener: Listener, signIn: SignIn): () => boolean;
+  facts(): NodeFacts;
+}
+
+export interface Listener {
+  readonly name: string;
+  readonly bind: Address;
+  readonly security: ListenerSecurity;
+}
+
+/** The access decisions of the admin port. The console never sees the configured tokens. */
+export interface ConsoleAccess {
+  readonly requiresToken: boolean;
+  /** Returns whether a token that a viewer has entered opens the console. */
+  acceptsToken(token: string): boolean;
+  /** Returns why a request may not use the protected routes of the admin port, or null if it may. */
+  denialOf(request: IncomingMessage): Denial | null;
+  /** Returns why a request appears to come from another site, or null. */
+  crossSiteProblemOf(headers: IncomingHttpHeaders): string | null;
+}
+
+export interface Denial {
+  readonly status: 401 | 403;
+  readonly description: string;
+}

@@ -1,0 +1,220 @@
+import type { IncomingMessage, RequestListener, ServerResponse } from "node:http";
+import type { Socket } from "node:net";
+import type { SignIn } from "../api.ts";
+import { SessionCookie } from "./access/cookie.ts";
+import { Sessions } from "./access/sessions.ts";
+import type { Visit } from "./access/visit.ts";
+import { readBody } from "./body.ts";
+import type { ConsoleNode, Denial } from "./console-node.ts";
+import { ask, forward, type JobResult } from "./forward.ts";
+import { availableListener, chooseListener, type ListenerChoice, ownHost } from "./listener-choice.ts";
+import { sendError, sendJson } from "./responses.ts";
+import { SessionRoutes } from "./session-routes.ts";
+import { serveFile } from "./static-files.ts";
+import { ConsoleThread, type ConsoleThreadOptions } from "./thread/console-thread.ts";
+import type { Job, Viewer } from "./thread/messages.ts";
+import type { NodeTimeline } from "./timeline/node-timeline.ts";
+import { serveTimeline } from "./timeline/timeline-route.ts";
+import { TrustedCas } from "./trusted-cas.ts";
+
+export interface ConsoleOptions {
+  readonly node: ConsoleNode;
+  /** The directory of the static assets. */
+  readonly files: URL;
+  readonly timeline: Pick<NodeTimeline, "between">;
+  readonly startThread?: ConsoleThreadOptions["start"];
+}
+
+/** The handlers to mount on the admin port. All except `page` authorize their requests themselves. */
+export interface ConsoleHandlers {
+  /** The page and its assets, which contain no secrets. */
+  readonly page: RequestListener;
+  /** Exchanges an access token for a session. */
+  readonly token: RequestListener;
+  readonly session: RequestListener;
+  readonly timeline: RequestListener;
+  /** Queries the cluster. The routes are in `api/routes.ts`. */
+  readonly cluster: RequestListener;
+}
+
+type VisitHandler = (visit: Visit) => Promise<void>;
+
+const API = "/api";
+const CSRF_HEADER = "x-chronik-console";
+/** Maximum number of concurrent requests, which leaves connections for health checks. */
+export const REQUESTS_MAX = 32;
+const BODY_BYTES_MAX = 8 * 1024 * 1024;
+const SIGN_IN_FIRST = { error: "Sign in first.", signIn: true };
+
+/**
+ * Serves the console's page and its `/api/` routes. It handles tokens, sessions and CSRF checks itself, and forwards
+ * cluster queries to a {@link ConsoleThread}, which runs them as a Kafka client with the viewer's credentials.
+ */
+export class Console {
+  readonly handlers: ConsoleHandlers;
+  readonly #node: ConsoleNode;
+  /** The listener that the console connects to, or a message for the viewer if none is usable. */
+  readonly #listenerChoice: ListenerChoice | string;
+  readonly #trustedCas: TrustedCas;
+  readonly #thread: ConsoleThread;
+  readonly #sessions = new Sessions({ onEnd: (id) => this.#thread.forget(id) });
+  readonly #cookie: SessionCookie;
+  readonly #sockets = new Set<Socket>();
+  #requestsInFlight = 0;
+
+  constructor({ node, files, timeline, startThread: start }: ConsoleOptions) {
+    const listenerChoice = chooseListener(node.listeners);
+    const ownSecurity = typeof listenerChoice === "string" ? [] : [listenerChoice.listener.security];
+    this.#node = node;
+    this.#listenerChoice = listenerChoice;
+    this.#trustedCas = new TrustedCas([...ownSecurity, node.raftSecurity]);
+    this.#thread = new ConsoleThread({ logger: node.logger, ...(start && { start }) });
+    this.#cookie = new SessionCookie(node, node.isEncrypted);
+    const sessionRoutes = new SessionRoutes({
+      node,
+      listenerChoice,
+      sessions: this.#sessions,
+      cookie: this.#cookie,
+      verifyCredentials: (signIn, choice) => this.#verifyCredentials(signIn, choice),
+    });
+    const cluster = this.#authorized((visit) => this.#forward(visit));
+    this.handlers = {
+      page: this.#handler((request, response) => serveFile(request, response, files)),
+      // Exempt from the request limit, which unauthenticated clients could otherwise exhaust with slow request bodies.
+      token: node.access.requiresToken ? this.#sameSite((visit) => sessionRoutes.takeToken(visit)) : cluster,
+      session: this.#authorized((visit) => sessionRoutes.handle(visit)),
+      timeline: this.#authorized((visit) => this.#serveTimeline(visit, timeline)),
+      cluster,
+    };
+  }
+
+  async close(): Promise<void> {
+    this.#sessions.close();
+    await this.#thread.close();
+  }
+
+  /** Disables keep-alive when many sockets are open, which leaves connections for health checks. */
+  #trackSocket({ socket }: IncomingMessage, response: ServerResponse): void {
+    if (!this.#sockets.has(socket)) {
+      this.#sockets.add(socket);
+      socket.once("close", () => this.#sockets.delete(socket));
+    }
+    if (this.#sockets.size > REQUESTS_MAX) response.setHeader("connection", "close");
+  }
+
+  /** Tracks the socket, and responds with 500 if `handle` fails. */
+  #handler(handle: (request: IncomingMessage, response: ServerResponse) => Promise<void>): RequestListener {
+    return (request, response) => {
+      this.#trackSocket(request, response);
+      handle(request, response).catch((error: Error) => {
+        if (response.destroyed) return;
+        this.#node.logger.error("a request to the console failed", { path: request.url!.split("?")[0]!, error });
+        if (response.headersSent) response.destroy();
+        else sendError(response, 500, { error: "Internal error. See the node's log for details." });
+      });
+    };
+  }
+
+  /** Rejects cross-site requests, and looks up the session of all others. */
+  #sameSite(handle: VisitHandler): RequestListener {
+    return this.#handler(async (request, response) => {
+      const problem = this.#node.access.crossSiteProblemOf(request.headers);
+      if (problem !== null) return sendError(response, 403, { error: `${problem}.` });
+      const id = this.#cookie.read(request.headers.cookie);
+      return handle({ request, response, url: request.url!.slice(API.length), id, session: this.#sessions.find(id) });
+    });
+  }
+
+  /** Also requires access to the console, a free request slot and, unless the request only reads, the CSRF token. */
+  #authorized(handle: VisitHandler): RequestListener {
+    const { access } = this.#node;
+    return this.#sameSite(async (visit) => {
+      const { request, response, id, session } = visit;
+      const denial = access.requiresToken && session.hasToken ? null : access.denialOf(request);
+      if (denial !== null) return deny(visit, denial);
+      if (this.#requestsInFlight >= REQUESTS_MAX) {
+        return sendError(response, 503, { error: "This node is handling too many console requests. Try again." });
+      }
+      this.#requestsInFlight++;
+      const release = this.#sessions.hold(id);
+      response.once("close", () => {
+        this.#requestsInFlight--;
+        release();
+      });
+      const isReading = request.method === "GET" || request.method === "HEAD";
+      if (!isReading && !this.#sessions.isCsrfToken(request.headers[CSRF_HEADER], id)) {
+        const error = `The ${CSRF_HEADER} header must contain the session's csrfToken. Reload the page.`;
+        return sendError(response, 403, { error });
+      }
+      return handle(visit);
+    });
+  }
+
+  /**
+   * A request without a session cookie has passed the same check as one for `/metrics`, and gets every event. A viewer
+   * gets only the events of topics that the viewer may describe.
+   */
+  async #serveTimeline(visit: Visit, timeline: Pick<NodeTimeline, "between">): Promise<void> {
+    const { request, response, id, session } = visit;
+    const listenerChoice = this.#listenerChoice;
+    const send = (visibleTopics?: ReadonlySet<string>): void => {
+      serveTimeline(request, response, (fromMs, toMs) => timeline.between(fromMs, toMs, visibleTopics));
+    };
+    if (id === null) return send();
+    if (typeof listenerChoice === "string") return send(new Set());
+    if (listenerChoice.mechanisms.length > 0 && session.signIn === null) return sendError(response, 401, SIGN_IN_FIRST);
+    if (!this.#node.hasAuthorizer) return send();
+    // Node events are most useful when the cluster is unavailable, so they are sent even then.
+    if (this.#node.notReadyReason() !== null) return send(new Set());
+    const apiRequest = { method: "GET", url: "/topic-names", body: new Uint8Array(0) };
+    const { status, body } = await ask(this.#thread, await this.#jobOf(apiRequest, viewerOf(visit), listenerChoice));
+    if (status === 401) return sendJson(response, status, body);
+    send(new Set(status === 200 ? (body as string[]) : []));
+  }
+
+  /** Queries the cluster with the viewer's identity. */
+  async #forward(visit: Visit): Promise<void> {
+    const { request, response, url, session } = visit;
+    const listenerChoice = availableListener(this.#listenerChoice, this.#node);
+    if (typeof listenerChoice === "string") return sendError(response, 503, { error: listenerChoice });
+    if (listenerChoice.mechanisms.length > 0 && session.signIn === null) return sendError(response, 401, SIGN_IN_FIRST);
+    const body = await readBody(request, BODY_BYTES_MAX);
+    if (body === null) {
+      const error = `The request exceeds ${BODY_BYTES_MAX / 1024 / 1024} MiB. Use a Kafka client for larger records.`;
+      return sendError(response, 413, { error });
+    }
+    const job = await this.#jobOf({ method: request.method!, url, body }, viewerOf(visit), listenerChoice);
+    // The browser may have disconnected while the body was being read.
+    if (!response.destroyed) forward(this.#thread, job, response);
+  }
+
+  async #verifyCredentials(signIn: SignIn, listenerChoice: ListenerChoice): Promise<JobResult | null> {
+    // Use a fresh id, because other sign-in attempts may be in progress.
+    const viewer = { id: Sessions.idOf(null), signIn };
+    const apiRequest = { method: "POST", url: "/session", body: new Uint8Array(0) };
+    const result = await ask(this.#thread, await this.#jobOf(apiRequest, viewer, listenerChoice));
+    this.#thread.forget(viewer.id);
+    return result.status === 200 ? null : result;
+  }
+
+  async #jobOf(
+    apiRequest: Pick<Job, "method" | "url" | "body">,
+    viewer: Viewer,
+    { listener }: ListenerChoice,
+  ): Promise<Omit<Job, "id">> {
+    const { port, certificate } = this.#node.bindingOf(listener);
+    const tls = certificate === null ? null : { certificate, authorities: await this.#trustedCas.get() };
+    const endpoint = { nodeId: this.#node.nodeId, host: ownHost(listener), port, tls };
+    return { ...apiRequest, viewer, endpoint, facts: this.#node.facts() };
+  }
+}
+
+function viewerOf({ id, session: { signIn } }: Visit): Viewer {
+  return signIn === null ? { id: "", signIn: null } : { id: id!, signIn };
+}
+
+function deny({ response }: Visit, { status, description }: Denial): void {
+  if (status === 403) return sendError(response, 403, { error: `${description}.` });
+  const error = "Enter the access token of this node: the value of chronik.console.token or chronik.admin.token.";
+  sendError(response, 401, { error, needsToken: true });
+}

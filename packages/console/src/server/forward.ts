@@ -1,0 +1,50 @@
+import type { ServerResponse } from "node:http";
+import { beginResponse, sendError } from "./responses.ts";
+import type { ConsoleThread } from "./thread/console-thread.ts";
+import type { Job } from "./thread/messages.ts";
+
+export interface JobResult {
+  readonly status: number;
+  readonly body: unknown;
+}
+
+const FAILED = "The console's worker thread failed. Try again.";
+
+/** Streams the thread's response to the browser, and cancels the job if the browser disconnects. */
+export function forward(thread: ConsoleThread, job: Omit<Job, "id">, response: ServerResponse): void {
+  const cancel = thread.run(job, {
+    head: (status, headers) => beginResponse(response, status, headers).flushHeaders(),
+    chunk(bytes, next) {
+      if (response.write(bytes)) next();
+      else response.once("drain", next);
+    },
+    end(isComplete) {
+      if (isComplete) response.end();
+      else response.destroy();
+    },
+    failed() {
+      if (response.headersSent) response.destroy();
+      else sendError(response, 503, { error: FAILED });
+    },
+  });
+  response.once("close", cancel);
+}
+
+/** Runs a job and returns its buffered JSON response. */
+export function ask(thread: ConsoleThread, job: Omit<Job, "id">): Promise<JobResult> {
+  return new Promise((resolve) => {
+    const chunks: Uint8Array[] = [];
+    let status = 500;
+    thread.run(job, {
+      head(given) {
+        status = given;
+      },
+      chunk(bytes, next) {
+        chunks.push(bytes);
+        next();
+      },
+      end: () => resolve({ status, body: JSON.parse(Buffer.concat(chunks).toString()) }),
+      failed: () => resolve({ status: 503, body: { error: FAILED } }),
+    });
+  });
+}

@@ -1,0 +1,6 @@
+/** For tests that run the back end against a node. */
+export { SESSIONS_MAX } from "../access/sessions.ts";
+export { REQUESTS_MAX } from "../console.ts";
+export { EventMemory } from "../timeline/event-memory.ts";
+export { EVENTS_MAX } from "../timeline/node-timeline.ts";
+export { threadHere } from "./thread-here.ts";

@@ -1,0 +1,36 @@
+import { X509Certificate } from "node:crypto";
+import { checkServerIdentity, createSecureContext, rootCertificates } from "node:tls";
+import type { ClientSettings, SaslClient, TlsSettings } from "@chronik/client";
+import { plain, scram } from "@chronik/client";
+import type { SignIn } from "../../api.ts";
+import type { ConsoleEndpoint, Viewer } from "./messages.ts";
+
+/** The client id under which the console appears in quotas and logs. */
+const CLIENT_ID = "chronik-console";
+/** A person viewing a page does not wait longer than this. */
+const RESPONSE_MS_MAX = 15_000;
+
+export function clientSettings({ tls }: ConsoleEndpoint, { signIn }: Viewer): ClientSettings {
+  return {
+    clientId: CLIENT_ID,
+    requestTimeoutMs: RESPONSE_MS_MAX,
+    tls: tls && tlsSettings(tls),
+    sasl: signIn && signInAs(signIn),
+  };
+}
+
+function signInAs({ mechanism, ...password }: SignIn): SaslClient {
+  return mechanism === "PLAIN" ? plain(password) : scram({ mechanism, ...password });
+}
+
+/** The node's own certificate is trusted under any host name. Other nodes must pass host name verification. */
+function tlsSettings({ certificate, authorities }: NonNullable<ConsoleEndpoint["tls"]>): TlsSettings {
+  const own = new X509Certificate(certificate).fingerprint256;
+  const others = authorities.length > 0 ? authorities : rootCertificates;
+  return {
+    context: createSecureContext({ ca: [certificate, ...others], allowPartialTrustChain: true }),
+    verifiesHost: true,
+    checkIdentity: (host, shown) => (shown.fingerprint256 === own ? undefined : checkServerIdentity(host, shown)),
+    presentsCertificate: false,
+  };
+}

@@ -1,0 +1,68 @@
+/** The messages between the node and the console's thread. Plain data only. */
+import type { Overview, SignIn } from "../../api.ts";
+
+/** The identity behind a request. */
+export interface Viewer {
+  /** The browser's session id. Empty for all anonymous viewers. */
+  readonly id: string;
+  /** Null if the listener requires no authentication. */
+  readonly signIn: SignIn | null;
+}
+
+/** The listener through which the console reaches the cluster. */
+export interface ConsoleEndpoint {
+  /** The node that owns the listener. */
+  readonly nodeId: number;
+  readonly host: string;
+  readonly port: number;
+  /** Null for plaintext. Certificates are in PEM format. */
+  readonly tls: {
+    /** The listener's own certificate. */
+    readonly certificate: string;
+    /** The CAs that are trusted for other nodes. */
+    readonly authorities: readonly string[];
+  } | null;
+}
+
+/** Node state that is not available through the Kafka protocol. */
+export interface NodeFacts {
+  readonly rates: Overview["rates"];
+  /** The nodes that are out of service because their disks are full. */
+  readonly fullNodes: readonly number[];
+  /** The default for topics that do not set their own. */
+  readonly minInsyncReplicas: number;
+}
+
+/** One request of a browser. */
+export interface Job {
+  readonly id: number;
+  readonly method: string;
+  /** The path after `/api`, including the query. */
+  readonly url: string;
+  readonly body: Uint8Array;
+  readonly viewer: Viewer;
+  readonly endpoint: ConsoleEndpoint;
+  readonly facts: NodeFacts;
+}
+
+export type ToThread =
+  | { readonly kind: "job"; readonly job: Job }
+  /** The previous chunk was accepted, so the next one may be sent. */
+  | { readonly kind: "next"; readonly id: number }
+  /** The browser is no longer waiting for the response. */
+  | { readonly kind: "cancel"; readonly id: number }
+  /** The session is over. */
+  | { readonly kind: "forget"; readonly viewer: string };
+
+export type FromThread =
+  | {
+      readonly kind: "head";
+      readonly id: number;
+      readonly status: number;
+      readonly headers: Readonly<Record<string, string>>;
+    }
+  | { readonly kind: "chunk"; readonly id: number; readonly bytes: Uint8Array }
+  /** `isComplete` is false if the response failed midway. */
+  | { readonly kind: "end"; readonly id: number; readonly isComplete: boolean }
+  /** An internal error, for the node's log. */
+  | { readonly kind: "fault"; readonly request: string; readonly error: Error };
