@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { assertImage } from "./assert-image.ts";
+import { assertImage } from "./testing/assert-image.ts";
 import { FEATURE_LEVEL } from "./feature-level.ts";
 import { ALL_NODES, EMPTY_IMAGE } from "./image.ts";
 import { MetadataError } from "./metadata-error.ts";

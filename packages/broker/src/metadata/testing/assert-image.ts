@@ -20,11 +20,11 @@
  * epoch, and a partition never changes within a partition epoch.
  */
 
-import { AGREED_CONFIGS } from "../config/agreed-configs.ts";
-import { electionConfigs } from "./apply/election-configs.ts";
-import { leastInSync } from "./apply/eligible-replicas.ts";
-import { metricNameOf } from "./apply/topic-name.ts";
-import { awaitsOffers, isElectable, uncleanCandidates } from "./apply/unclean-election.ts";
+import { AGREED_CONFIGS } from "../../config/agreed-configs.ts";
+import { electionConfigs } from "../apply/election-configs.ts";
+import { leastInSync } from "../apply/eligible-replicas.ts";
+import { metricNameOf } from "../apply/topic-name.ts";
+import { awaitsOffers, isElectable, uncleanCandidates } from "../apply/unclean-election.ts";
 import {
   ALL_NODES,
   type MetadataImage,
@@ -32,7 +32,7 @@ import {
   type NodeRegistration,
   type PartitionImage,
   type TopicImage,
-} from "./image.ts";
+} from "../image.ts";
 
 /** Throws an error that names the invariant if the image violates one. */
 export function assertImage(image: MetadataImage): void {
