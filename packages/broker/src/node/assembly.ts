@@ -183,8 +183,8 @@ export function assembleNode(init: AssemblyInit): NodeAssembly {
   const changeLog = new ChangeLog({ ...options, ...ports, isController: () => loop.basicStatus().role === "leader" });
   metadata.onChange((before, after) => {
     config.imageChanged(after);
-    replicas.imageChanged(after);
     const delta = imageDelta(before, after);
+    replicas.imageChanged(after, delta);
     if (delta.nodeConfigsChanged.includes(options.nodeId)) {
       ports.listenerSettings?.use(listenerSettings(config.dynamic.node));
     }

@@ -58,6 +58,8 @@ export class Partition {
   #config: PartitionConfig;
   readonly #host: PartitionHost;
   readonly #appendWaiters = new AppendWaiters();
+  /** Appends with acks=1, which wait for the local disk only. */
+  readonly #leaderWaiters = new AppendWaiters();
   readonly #fetchWaiters = new FetchWaiters<Partition>();
   readonly #unknownProducers: UnknownProducers;
   readonly #inDoubt = new InDoubtTransactions(this);
@@ -366,9 +368,6 @@ export class Partition {
     this.#leadership = null;
     this.#failWaiters(errorCodes.NOT_LEADER_OR_FOLLOWER);
   }
-
-  // acks=1: waits for the local disk only.
-  readonly #leaderWaiters = new AppendWaiters();
 
   #await(requiredOffset: number, wait: AppendWait, done: (error: number) => void) {
     const waiters = wait.acks === "all" ? this.#appendWaiters : this.#leaderWaiters;

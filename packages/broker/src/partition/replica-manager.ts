@@ -14,7 +14,7 @@ import {
 import { connectionIncarnation } from "../cluster/quorum/incarnation.ts";
 import type { DeprecatedReplicaStartOptions } from "../deprecated.ts";
 import { electionConfigs } from "../metadata/apply/election-configs.ts";
-import { imageDelta, mayHideRemoval } from "../metadata/delta.ts";
+import { type ImageDelta, imageDelta, mayHideRemoval } from "../metadata/delta.ts";
 import { ALL_NODES, type MetadataImage, NO_LEADER, type PartitionImage, type TopicImage } from "../metadata/image.ts";
 import type { PeerConnectionEvent } from "../ports.ts";
 import { kafkaBatchFraming } from "./batch-framing.ts";
@@ -161,7 +161,8 @@ export class ReplicaManager {
     this.#work.run();
   }
 
-  imageChanged(image: MetadataImage): void {
+  /** @param knownDelta The difference from the previous image, if the caller has already computed it. */
+  imageChanged(image: MetadataImage, knownDelta?: ImageDelta): void {
     const before = this.#image;
     if (before === null || before === image) return;
     this.#image = image;
@@ -169,7 +170,7 @@ export class ReplicaManager {
     const registration = image.nodes.get(this.#options.self);
     if (registration?.fenced === false && registration !== before.nodes.get(this.#options.self))
       this.#offers.unfenced();
-    const delta = imageDelta(before, image);
+    const delta = knownDelta ?? imageDelta(before, image);
     for (const topic of delta.topicsDeleted) this.#removeTopic(topic);
     for (const topic of delta.topicsCreated) this.#applyTopic(topic);
     // The topic defaults may have changed.
