@@ -17,15 +17,11 @@ const PRODUCER_ID_GAP = 2 ** 32;
 
 /** Returns the image with advanced counters. `lastIndex` is the index of the last entry in the metadata log. */
 export function advanceCounters(image: MetadataImage, lastIndex: number): MetadataImage {
-  return {
-    ...image,
-    appliedIndex: lastIndex + INDEX_GAP,
-    nextProducerId: image.nextProducerId + PRODUCER_ID_GAP,
-    topics: mapPartitions(image, (partition) => ({
-      ...partition,
-      leaderEpoch: partition.leaderEpoch + LEADER_EPOCH_GAP,
-      // Every log entry can change a partition once.
-      partitionEpoch: partition.partitionEpoch + INDEX_GAP,
-    })),
-  };
+  const advanced = mapPartitions(image, (partition) => ({
+    ...partition,
+    leaderEpoch: partition.leaderEpoch + LEADER_EPOCH_GAP,
+    // Every log entry can change a partition once.
+    partitionEpoch: partition.partitionEpoch + INDEX_GAP,
+  }));
+  return { ...advanced, appliedIndex: lastIndex + INDEX_GAP, nextProducerId: image.nextProducerId + PRODUCER_ID_GAP };
 }

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { assertImage } from "./testing/assert-image.ts";
 import { FEATURE_LEVEL } from "./feature-level.ts";
 import { ALL_NODES, EMPTY_IMAGE } from "./image.ts";
 import { MetadataError } from "./metadata-error.ts";
 import { decodeSnapshot, encodeSnapshot } from "./snapshot-codec.ts";
+import { assertImage } from "./testing/assert-image.ts";
 import { createTopic, registerNode, TestCluster } from "./testing/cluster.ts";
 import { wire } from "./wire.ts";
 

@@ -59,11 +59,11 @@ export const BROKER_BUGS: readonly InjectedBug[] = [
     package: "broker",
     find:
       "    if (!awaitsPreferredLeader(image, partition)) return partition;\n" +
-      "    return updatePartition(partition, { endsLeadership: true }, surroundings);",
+      "    return updatePartition(partition, { endsLeadership: true }, context);",
     replace:
       "    const leader = partition.replicas[0]!;\n" +
       "    const isr = partition.replicas.filter((one) => one === leader || partition.isr.includes(one));\n" +
-      "    return { ...updatePartition(partition, { endsLeadership: true, isr }, surroundings), leader };",
+      "    return { ...updatePartition(partition, { endsLeadership: true, isr }, context), leader };",
   },
   {
     name: "a new leader has no producer state (KAFKA-14920)",

@@ -30,7 +30,9 @@ export function applyAlterNodeConfigs(image: MetadataImage, command: AlterNodeCo
   if (isSameConfigs(configs, before)) return accept(image);
   const changed = { ...image, nodeConfigs: withNodeConfigs(image, nodeId, configs) };
   const decidesSame = nodeId !== ALL_NODES || AGREED_CONFIGS.every((name) => configs.get(name) === before.get(name));
-  return accept(decidesSame ? changed : { ...changed, topics: reevaluatePartitions(changed) });
+  if (decidesSame) return accept(changed);
+  // A new `min.insync.replicas` can invalidate an ELR, and unclean elections may now be allowed.
+  return accept(mapPartitions(changed, (partition, context) => updatePartition(partition, {}, context)));
 }
 
 /** Replaces one node's configurations. Returns the same object if nothing changes. */
@@ -55,15 +57,4 @@ function validateAgreedConfigs(nodeId: NodeId, configs: ReadonlyMap<string, stri
     if (!parsed.ok) return `${name}=${value} ${parsed.problem}`;
   }
   return null;
-}
-
-/**
- * Re-evaluates all partitions: a new `min.insync.replicas` can invalidate an ELR, and unclean elections may now be
- * allowed.
- */
-function reevaluatePartitions(image: MetadataImage): MetadataImage["topics"] {
-  const { nodes } = image;
-  return mapPartitions(image, (partition, { configs }) =>
-    updatePartition(partition, {}, { nodes, configs, featureLevel: image.featureLevel }),
-  );
 }

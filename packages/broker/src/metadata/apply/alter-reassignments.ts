@@ -1,8 +1,8 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
-import type { AlterReassignments } from "../command.ts";
+import type { AlterReassignments, Reassignment } from "../command.ts";
 import { LEVELS } from "../feature-level.ts";
-import type { MetadataImage, PartitionImage, TopicImage } from "../image.ts";
+import type { MetadataImage, PartitionImage } from "../image.ts";
 import { type Rejection, validateReplicas } from "./assignments.ts";
 import { changeEach } from "./change-each.ts";
 import { updatePartition } from "./election.ts";
@@ -16,28 +16,22 @@ import { type Assignment, originalReplicas, targetReplicas, towards } from "./re
  * target also becomes the desired replica count, so the partition does not grow beyond it automatically.
  */
 export function applyAlterReassignments(image: MetadataImage, command: AlterReassignments): Outcome {
-  return changeEach(image, command.reassignments, (partition, reassignment, configs) =>
-    reassign(image, partition, { ...command, ...reassignment, configs }),
+  return changeEach(image, command.reassignments, (partition, reassignment, context) =>
+    reassign(image, partition, { ...command, ...reassignment }, context),
   );
 }
 
 function reassign(
   image: MetadataImage,
   partition: PartitionImage,
-  wanted: {
-    readonly target: readonly NodeId[] | null;
-    readonly keepsReplicationFactor: boolean;
-    readonly grows?: true;
-    readonly configs: TopicImage["configs"];
-  },
+  wanted: AlterReassignments & Reassignment,
+  context: ElectionContext,
 ): PartitionImage | Rejection {
-  const { configs, grows } = wanted;
   const target = wanted.target ?? originalReplicas(partition);
   const rejection =
     wanted.target === null ? validateCancel(partition) : validateTarget(image, partition, { ...wanted, target });
   if (rejection !== null) return rejection;
   const assignment = towards(partition, target);
-  const context = { nodes: image.nodes, configs, featureLevel: image.featureLevel };
   const staysIn = (nodes: readonly NodeId[]) => nodes.filter((nodeId) => assignment.replicas.includes(nodeId));
   const holders = [...partition.isr, ...(partition.elr ?? [])];
   const needed = image.featureLevel >= LEVELS.keepsCopies ? copiesNeeded(partition, assignment, context) : 1;
@@ -47,7 +41,7 @@ function reassign(
       `replicas: at least ${needed} must remain, one of them in sync`;
     return { error: errorCodes.INVALID_REPLICA_ASSIGNMENT, message };
   }
-  const isManual = !grows && image.featureLevel >= LEVELS.accidents;
+  const isManual = !wanted.grows && image.featureLevel >= LEVELS.accidents;
   return updatePartition(partition, { assignment, ...(isManual && { replicasWanted: target.length }) }, context);
 }
 
@@ -69,11 +63,7 @@ function validateCancel({ reassignment }: PartitionImage): Rejection | null {
 function validateTarget(
   image: MetadataImage,
   partition: PartitionImage,
-  {
-    target,
-    keepsReplicationFactor,
-    grows,
-  }: { readonly target: readonly NodeId[]; readonly keepsReplicationFactor: boolean; readonly grows?: true },
+  { target, keepsReplicationFactor, grows }: AlterReassignments & { readonly target: readonly NodeId[] },
 ): Rejection | null {
   const invalid = validateReplicas(image, target) ?? (grows ? validateGrowth(partition, target) : null);
   if (invalid !== null) return { error: errorCodes.INVALID_REPLICA_ASSIGNMENT, message: invalid };

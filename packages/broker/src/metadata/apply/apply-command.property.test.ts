@@ -1,10 +1,10 @@
 import { runs } from "@chronik/testkit/test-size";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { assertImage, assertSuccession } from "../testing/assert-image.ts";
 import type { IsrRequest, MetadataCommand } from "../command.ts";
 import { FEATURE_LEVEL, IMPLICIT_LEVEL } from "../feature-level.ts";
 import { ALL_NODES, EMPTY_IMAGE, type MetadataImage } from "../image.ts";
+import { assertImage, assertSuccession } from "../testing/assert-image.ts";
 import { TEST_RULES } from "../testing/cluster.ts";
 import { applyCommand } from "./apply-command.ts";
 import { partitionsOn } from "./unregister-node.ts";

@@ -1,9 +1,10 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { PartitionRejection } from "../command.ts";
-import type { MetadataImage, PartitionImage, TopicId, TopicImage } from "../image.ts";
+import type { MetadataImage, PartitionImage, TopicId } from "../image.ts";
 import { partitionId } from "../partition-id.ts";
 import type { Rejection } from "./assignments.ts";
-import { electionConfigs } from "./election-configs.ts";
+import { electionContext } from "./election-configs.ts";
+import type { ElectionContext } from "./eligible-replicas.ts";
 import { namedTwice } from "./named-twice.ts";
 import { type Outcome, SUCCESS } from "./outcome.ts";
 
@@ -24,12 +25,7 @@ const TWICE: Rejection = {
 export function changeEach<Change extends PartitionChange>(
   image: MetadataImage,
   changes: readonly Change[],
-  change: (
-    partition: PartitionImage,
-    by: Change,
-    /** The configurations that govern its elections. */
-    configs: TopicImage["configs"],
-  ) => PartitionImage | Rejection,
+  change: (partition: PartitionImage, by: Change, context: ElectionContext) => PartitionImage | Rejection,
 ): Outcome {
   const refused: PartitionRejection[] = [];
   const twice = namedTwice(changes.map(partitionId));
@@ -44,7 +40,7 @@ export function changeEach<Change extends PartitionChange>(
       ? TWICE
       : before === undefined
         ? unknown(by)
-        : change(before, by, electionConfigs(image, topic!));
+        : change(before, by, electionContext(image, topic!));
     if ("error" in after) refused.push({ topicId, partition, ...after });
     else if (after !== before) {
       const copy = changed.get(topicId) ?? [...partitions!];

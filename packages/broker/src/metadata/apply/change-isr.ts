@@ -19,18 +19,14 @@ export function applyChangeIsr(image: MetadataImage, command: ChangeIsr): Outcom
 
 /** Applies several ISR changes independently. */
 export function applyChangeIsrs(image: MetadataImage, { changes }: Pick<ChangeIsrs, "changes">): Outcome {
-  return changeEach(image, changes, (partition, change, configs) => {
+  return changeEach(image, changes, (partition, change, context) => {
     const rejection = validateChange(image, partition, change);
     if (rejection !== null) return rejection;
     const members = new Set(change.isr.map((member) => member.nodeId));
     const isr = partition.replicas.filter((nodeId) => members.has(nodeId));
     // A replica that caught up in this epoch, which began when it was marked failed, has a new log.
     const failed = failedAfter(partition, (nodeId, wasFailed) => wasFailed && !members.has(nodeId));
-    return updatePartition(
-      partition,
-      { isr, failed },
-      { nodes: image.nodes, configs, featureLevel: image.featureLevel },
-    );
+    return updatePartition(partition, { isr, failed }, context);
   });
 }
 

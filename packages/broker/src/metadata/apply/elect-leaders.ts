@@ -10,14 +10,13 @@ import { PartitionSet } from "./partition-set.ts";
  */
 export function applyElectLeaders(image: MetadataImage, command: ElectLeaders): Outcome {
   const wanted = new PartitionSet(command.partitions);
-  const topics = mapPartitions(image, (partition, { topicId, configs }) => {
+  const changed = mapPartitions(image, (partition, context, topicId) => {
     if (!wanted.has(topicId, partition.partition)) return partition;
-    const surroundings = { nodes: image.nodes, configs, featureLevel: image.featureLevel };
-    if (command.unclean === true) return updatePartition(partition, { requestsUnclean: true }, surroundings);
+    if (command.unclean === true) return updatePartition(partition, { requestsUnclean: true }, context);
     if (!awaitsPreferredLeader(image, partition)) return partition;
-    return updatePartition(partition, { endsLeadership: true }, surroundings);
+    return updatePartition(partition, { endsLeadership: true }, context);
   });
-  return accept({ ...image, topics });
+  return accept(changed);
 }
 
 /** Whether another replica leads although the preferred one could. */

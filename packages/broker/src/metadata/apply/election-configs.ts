@@ -5,6 +5,7 @@
  */
 import { AGREED_CONFIGS } from "../../config/agreed-configs.ts";
 import { ALL_NODES, type MetadataImage, type TopicImage } from "../image.ts";
+import type { ElectionContext } from "./eligible-replicas.ts";
 
 /** The topic's configurations over the cluster-wide ones. Only {@link AGREED_CONFIGS} may be read from the result. */
 export function electionConfigs(
@@ -14,4 +15,9 @@ export function electionConfigs(
   const defaults = nodeConfigs.get(ALL_NODES);
   if (defaults === undefined || !AGREED_CONFIGS.some((name) => defaults.has(name))) return configs;
   return configs.size === 0 ? defaults : new Map([...defaults, ...configs]);
+}
+
+/** Returns the context for elections in a topic. The image must already contain any change to the nodes. */
+export function electionContext(image: MetadataImage, topic: Pick<TopicImage, "configs">): ElectionContext {
+  return { nodes: image.nodes, configs: electionConfigs(image, topic), featureLevel: image.featureLevel };
 }

@@ -13,8 +13,8 @@
  * - A replica with a failed log is treated as fenced for that partition.
  */
 import type { NodeId } from "@chronik/raft-core";
-import { type MetadataImage, NO_LEADER, type PartitionImage, type TopicImage } from "../image.ts";
-import { electionConfigs } from "./election-configs.ts";
+import { type MetadataImage, NO_LEADER, type PartitionImage, type TopicId, type TopicImage } from "../image.ts";
+import { electionContext } from "./election-configs.ts";
 import { type ElectionContext, eligibleAfter } from "./eligible-replicas.ts";
 import { withFreeSpace } from "./full-disks.ts";
 import { type Assignment, settled } from "./reassignment.ts";
@@ -135,8 +135,7 @@ function unprovenAfter(before: PartitionImage, { isr, crashed }: PartitionUpdate
 
 /** Applies new configurations to a topic. A new `min.insync.replicas` can invalidate the ELR. */
 export function withConfigs(image: MetadataImage, topic: TopicImage, configs: TopicImage["configs"]): TopicImage {
-  const { nodes, featureLevel } = image;
-  const context = { nodes, configs: electionConfigs(image, { configs }), featureLevel };
+  const context = electionContext(image, { configs });
   const partitions = mapShared(topic.partitions, (partition) => updatePartition(partition, {}, context));
   return { ...topic, configs, partitions };
 }
@@ -181,22 +180,18 @@ export function electLeader(candidates: Candidates, nodes: Nodes): NodeId {
   return leader ?? NO_LEADER;
 }
 
-/** A topic with the configurations that govern its elections. */
-type ElectionTopic = Pick<TopicImage, "topicId" | "configs">;
-
-/** Maps every partition of every topic, sharing unchanged objects. */
+/** Returns the image with every partition of every topic mapped, sharing unchanged objects. */
 export function mapPartitions(
-  image: Pick<MetadataImage, "topics" | "nodeConfigs">,
-  change: (partition: PartitionImage, topic: ElectionTopic) => PartitionImage,
-): MetadataImage["topics"] {
-  let changedTopics = image.topics;
+  image: MetadataImage,
+  change: (partition: PartitionImage, context: ElectionContext, topicId: TopicId) => PartitionImage,
+): MetadataImage {
+  let { topics } = image;
   for (const topic of image.topics.values()) {
-    const electionTopic = { topicId: topic.topicId, configs: electionConfigs(image, topic) };
-    const partitions = mapShared(topic.partitions, (partition) => change(partition, electionTopic));
-    if (partitions === topic.partitions) continue;
-    changedTopics = changedTopics.with(topic.topicId, { ...topic, partitions });
+    const context = electionContext(image, topic);
+    const partitions = mapShared(topic.partitions, (partition) => change(partition, context, topic.topicId));
+    if (partitions !== topic.partitions) topics = topics.with(topic.topicId, { ...topic, partitions });
   }
-  return changedTopics;
+  return { ...image, topics };
 }
 
 function mapShared<T>(items: readonly T[], change: (item: T) => T): readonly T[] {

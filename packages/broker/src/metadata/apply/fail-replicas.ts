@@ -22,11 +22,11 @@ export function applyFailReplicas(image: MetadataImage, command: FailReplicas): 
 
   const { nodeId } = command;
   const failed = new PartitionSet(command.failed);
-  const topics = mapPartitions(image, (partition, { topicId, configs }) => {
+  const changed = mapPartitions(image, (partition, context, topicId) => {
     if (!partition.replicas.includes(nodeId) || !failed.has(topicId, partition.partition)) return partition;
-    return afterFailure(partition, nodeId, { nodes: image.nodes, configs, featureLevel: image.featureLevel });
+    return afterFailure(partition, nodeId, context);
   });
-  return accept({ ...image, topics });
+  return accept(changed);
 }
 
 function afterFailure(partition: PartitionImage, nodeId: NodeId, context: ElectionContext): PartitionImage {

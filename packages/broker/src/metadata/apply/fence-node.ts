@@ -15,12 +15,11 @@ export function applyFenceNode(image: MetadataImage, command: FenceNode): Outcom
 
   const { nodeId } = command;
   const nodes = new Map(image.nodes).set(nodeId, { ...found.node, fenced: true });
-  const topics = mapPartitions(image, (partition, { configs }) => {
+  const changed = mapPartitions({ ...image, nodes }, (partition, context) => {
     // An offline partition may have been waiting for this node's offer.
     if (!partition.isr.includes(nodeId) && partition.leader !== NO_LEADER) return partition;
     const isr = partition.isr.length > 1 ? partition.isr.filter((member) => member !== nodeId) : partition.isr;
-    const context = { nodes, configs, featureLevel: image.featureLevel };
     return updatePartition(partition, { isr, endsLeadership: partition.leader === nodeId }, context);
   });
-  return accept({ ...image, nodes, topics });
+  return accept(changed);
 }

@@ -13,17 +13,12 @@ export function applyOfferReplicas(image: MetadataImage, command: OfferReplicas)
   const found = registrationOf(image, command);
   if ("rejection" in found) return found.rejection;
   const { nodeId, nodeEpoch } = command;
-  const { nodes } = image;
   const offered = new Map(command.replicas.map((replica) => [partitionId(replica), replica]));
-  const topics = mapPartitions(image, (partition, { topicId, configs }) => {
+  const changed = mapPartitions(image, (partition, context, topicId) => {
     const replica = offered.get(partitionId({ topicId, partition: partition.partition }));
-    if (replica?.leaderEpoch !== partition.leaderEpoch || !awaitsOffers(partition, configs)) return partition;
+    if (replica?.leaderEpoch !== partition.leaderEpoch || !awaitsOffers(partition, context.configs)) return partition;
     const { lastEpoch, endOffset } = replica;
-    return updatePartition(
-      partition,
-      { offer: { nodeId, nodeEpoch, lastEpoch, endOffset } },
-      { nodes, configs, featureLevel: image.featureLevel },
-    );
+    return updatePartition(partition, { offer: { nodeId, nodeEpoch, lastEpoch, endOffset } }, context);
   });
-  return accept({ ...image, topics });
+  return accept(changed);
 }

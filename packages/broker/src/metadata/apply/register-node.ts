@@ -53,20 +53,20 @@ export function applyRegisterNode(image: MetadataImage, command: RegisterNode, e
     ...(command.directoryStarts !== undefined && { directoryStarts: command.directoryStarts }),
   };
   const nodes = new Map(image.nodes).set(command.nodeId, after);
-  const seats = withoutRemoval(image.seats, command.nodeId);
-  if (before === undefined) return accept({ ...image, nodes, seats });
+  const registered = { ...image, nodes, seats: withoutRemoval(image.seats, command.nodeId) };
+  if (before === undefined) return accept(registered);
   const failed = new PartitionSet(command.failed);
   const { stoppedIncarnation } = command;
   const hasCrashed = stoppedIncarnation !== undefined && stoppedIncarnation !== before.incarnation;
   const unsynced = new Map(command.unsynced?.map((replica) => [partitionId(replica), replica]));
-  const topics = mapPartitions(image, (partition, { topicId, configs }) => {
+  const changed = mapPartitions(registered, (partition, context, topicId) => {
     if (!partition.replicas.includes(command.nodeId)) return partition;
     const hasFailed = failed.has(topicId, partition.partition);
     const endOffset = unsynced.get(partitionId({ topicId, partition: partition.partition }))?.endOffset;
     const restart = { before, after, earlierIds: command.earlierDirectoryIds ?? [], hasFailed, hasCrashed, endOffset };
-    return afterRestart(partition, restart, { nodes, configs, featureLevel: image.featureLevel });
+    return afterRestart(partition, restart, context);
   });
-  return accept({ ...image, nodes, topics, seats });
+  return accept(changed);
 }
 
 /** Clears an earlier removal of this node id, which applied to another directory. */

@@ -17,10 +17,8 @@ export function applySetDiskFull(image: MetadataImage, command: SetDiskFull): Ou
   const { nodeId } = command;
   const after: NodeRegistration = command.diskFull ? { ...rest, diskFull: true } : rest;
   const nodes = new Map(image.nodes).set(nodeId, after);
-  const topics = mapPartitions(image, (partition, { configs }) =>
-    partition.isr.includes(nodeId)
-      ? updatePartition(partition, {}, { nodes, configs, featureLevel: image.featureLevel })
-      : partition,
+  const changed = mapPartitions({ ...image, nodes }, (partition, context) =>
+    partition.isr.includes(nodeId) ? updatePartition(partition, {}, context) : partition,
   );
-  return accept({ ...image, nodes, topics });
+  return accept(changed);
 }

@@ -11,10 +11,8 @@ export function applyUnfenceNode(image: MetadataImage, command: UnfenceNode): Ou
   if (!found.node.fenced) return accept(image);
 
   const nodes = new Map(image.nodes).set(command.nodeId, { ...found.node, fenced: false });
-  const topics = mapPartitions(image, (partition, { configs }) =>
-    partition.leader === NO_LEADER
-      ? updatePartition(partition, {}, { nodes, configs, featureLevel: image.featureLevel })
-      : partition,
+  const changed = mapPartitions({ ...image, nodes }, (partition, context) =>
+    partition.leader === NO_LEADER ? updatePartition(partition, {}, context) : partition,
   );
-  return accept({ ...image, nodes, topics });
+  return accept(changed);
 }

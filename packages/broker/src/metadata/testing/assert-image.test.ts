@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { assertImage, assertSuccession } from "./assert-image.ts";
 import type { MetadataImage, NodeRegistration, PartitionImage } from "../image.ts";
 import { PersistentMap } from "../persistent-map.ts";
+import { assertImage, assertSuccession } from "./assert-image.ts";
 import { TestCluster, TOPIC_ID } from "./cluster.ts";
 
 const { image } = new TestCluster().register(1, 2, 3).topicOn(2, 1);

@@ -1,10 +1,10 @@
 import type { NodeId } from "@chronik/raft-core";
 import { applyCommand } from "../apply/apply-command.ts";
 import type { MetadataRules } from "../apply/rules.ts";
-import { assertImage, assertSuccession } from "./assert-image.ts";
 import type { CommandResult, CreateTopic, MetadataCommand, RegisterNode, TopicPartitions } from "../command.ts";
 import { FEATURE_LEVEL } from "../feature-level.ts";
 import { EMPTY_IMAGE, type MetadataImage, type PartitionImage, type TopicImage } from "../image.ts";
+import { assertImage, assertSuccession } from "./assert-image.ts";
 
 /** Accepts any configuration except "bad", and treats "list" as a list. */
 export const TEST_RULES: MetadataRules = {
