@@ -17,7 +17,7 @@ import type { Timers } from "../ports.ts";
 import { applyCommand } from "./apply/apply-command.ts";
 import type { MetadataRules } from "./apply/rules.ts";
 import type { CommandResult, MetadataCommand } from "./command.ts";
-import { levelOf } from "./command-codec.ts";
+import { levelOf } from "./command-table.ts";
 import { EMPTY_IMAGE, type MetadataImage } from "./image.ts";
 import { MetadataError } from "./metadata-error.ts";
 import { PendingProposals, type ProposalLimits } from "./pending-proposals.ts";

@@ -1,6 +1,6 @@
 import { SeededRandom } from "@chronik/wal/testing";
 import { describe, expect, it } from "vitest";
-import { levelOf } from "./command-codec.ts";
+import { levelOf } from "./command-table.ts";
 import { LEVELS } from "./feature-level.ts";
 import { EMPTY_IMAGE } from "./image.ts";
 import { ProducerIds } from "./producer-ids.ts";

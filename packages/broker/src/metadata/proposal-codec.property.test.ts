@@ -16,17 +16,14 @@ function errorOf(action: () => unknown): unknown {
 
 describe("a proposal", () => {
   it("round-trips", () => {
-    const kinds = new Set<string>();
     for (const ofOneKind of proposalsByKind) {
       fc.assert(
         fc.property(ofOneKind, (proposal) => {
-          kinds.add(proposal.command.kind);
           expect(decodeProposal(encodeProposal(proposal))).toEqual(proposal);
         }),
         { numRuns: 50 },
       );
     }
-    expect(kinds.size).toBe(20);
   });
 
   it("is decoded or rejected with a MetadataError, for arbitrary bytes", () => {

@@ -1,8 +1,19 @@
 import type { NodeId } from "@chronik/raft-core";
 import type { MetadataCommand } from "./command.ts";
-import { levelOf, readCommand, writeCommand } from "./command-codec.ts";
+import { definitionOf } from "./command-table.ts";
+import type { chronik } from "./generated/metadata.js";
 import { MetadataError } from "./metadata-error.ts";
-import { decodeStrictly, readInteger, readName, readNodeId, uint64, wire, writeNodeId } from "./wire.ts";
+import {
+  corrupt,
+  decodeStrictly,
+  present,
+  readInteger,
+  readName,
+  readNodeId,
+  uint64,
+  wire,
+  writeNodeId,
+} from "./wire.ts";
 
 /** Identifies a proposal across resends. Unique across all nodes and incarnations. */
 export interface RequestId {
@@ -42,13 +53,14 @@ export function encodeProposal(proposal: Proposal): Uint8Array {
 }
 
 function encode({ requestId, basisIndex, command }: Proposal): Uint8Array {
+  const { level, write } = definitionOf(command.kind);
   return wire.Proposal.encode({
-    featureLevel: levelOf(command),
+    featureLevel: level(command),
     proposer: writeNodeId(requestId.proposer),
     incarnation: requestId.incarnation,
     sequence: uint64(requestId.sequence, "sequence"),
     basisIndex: uint64(basisIndex, "basis index"),
-    ...writeCommand(command),
+    [command.kind]: write(command),
   }).finish();
 }
 
@@ -71,4 +83,10 @@ export function decodeProposal(bytes: Uint8Array): Proposal {
       command: readCommand(message),
     }),
   );
+}
+
+function readCommand(message: chronik.metadata.v1.Proposal.$Properties): MetadataCommand {
+  const kind = message.command;
+  if (kind === undefined) throw corrupt("a proposal without a command");
+  return definitionOf(kind).read(present(message[kind], kind));
 }

@@ -11,33 +11,24 @@ import {
   type TopicImage,
   type UncleanElections,
 } from "./image.ts";
+import { readDesiredRole, readRegistration, writeDesiredRole, writeRegistration } from "./node-codec.ts";
 import { PersistentMap } from "./persistent-map.ts";
 import type { AppliedRequest } from "./request-window.ts";
 import {
   corrupt,
   decodeStrictly,
-  readAddress,
-  readDesiredRole,
-  readElectionTerms,
-  readEndpoints,
   readInteger,
   readLogEnd,
-  readMachine,
   readName,
+  readNodeEpoch,
   readNodeId,
-  readStarts,
   readTopicId,
   uint32,
   uint64,
   wire,
-  writeAddress,
-  writeDesiredRole,
-  writeElectionTerms,
-  writeEndpoints,
   writeLogEnd,
-  writeMachine,
+  writeNodeEpoch,
   writeNodeId,
-  writeStarts,
   writeTopicId,
 } from "./wire.ts";
 
@@ -135,34 +126,18 @@ export function decodeSnapshot(bytes: Uint8Array): MetadataSnapshot {
 
 function writeNode(node: NodeRegistration): chronik.metadata.v1.Node.$Properties {
   return {
-    nodeId: writeNodeId(node.nodeId),
-    incarnation: node.incarnation,
-    directoryId: node.directoryId,
+    ...writeRegistration(node),
     nodeEpoch: uint64(node.nodeEpoch, "node epoch"),
     fenced: node.fenced,
-    endpoints: writeEndpoints(node.endpoints),
-    ...(node.rack === null ? {} : { rack: node.rack }),
-    ...writeElectionTerms(node),
-    ...writeAddress(node),
-    ...writeStarts(node),
-    ...writeMachine(node),
     ...(node.diskFull && { diskFull: true }),
   };
 }
 
 function readNode(message: chronik.metadata.v1.Node.$Properties): NodeRegistration {
   return {
-    nodeId: readNodeId(message.nodeId),
-    incarnation: readName(message.incarnation, "an incarnation"),
-    directoryId: readName(message.directoryId, "a directory id"),
+    ...readRegistration(message),
     nodeEpoch: readInteger(message.nodeEpoch),
     fenced: message.fenced ?? false,
-    endpoints: readEndpoints(message.endpoints ?? []),
-    rack: message.rack ?? null,
-    ...readElectionTerms(message),
-    ...readAddress(message),
-    ...readStarts(message),
-    ...readMachine(message),
     ...(message.diskFull && { diskFull: true }),
   };
 }
@@ -231,11 +206,7 @@ function readPartition(message: WirePartition, partition: number): PartitionImag
 function writeUnclean({ requested, offers, last }: UncleanElections): chronik.metadata.v1.UncleanElection.$Properties {
   return {
     requested,
-    offers: offers.map((offer) => ({
-      nodeId: writeNodeId(offer.nodeId),
-      nodeEpoch: uint64(offer.nodeEpoch, "node epoch"),
-      ...writeLogEnd(offer),
-    })),
+    offers: offers.map((offer) => ({ ...writeNodeEpoch(offer), ...writeLogEnd(offer) })),
     ...(last === null
       ? {}
       : { leaderEpoch: uint32(last.leaderEpoch, "leader epoch"), endOffset: uint64(last.endOffset, "end offset") }),
@@ -246,11 +217,7 @@ function readUnclean(message: chronik.metadata.v1.UncleanElection.$Properties): 
   const { requested, offers, leaderEpoch, endOffset } = message;
   return {
     requested: requested ?? false,
-    offers: (offers ?? []).map((offer) => ({
-      nodeId: readNodeId(offer.nodeId),
-      nodeEpoch: readInteger(offer.nodeEpoch),
-      ...readLogEnd(offer),
-    })),
+    offers: (offers ?? []).map((offer) => ({ ...readNodeEpoch(offer), ...readLogEnd(offer) })),
     last: typeof leaderEpoch === "number" ? { leaderEpoch, endOffset: readInteger(endOffset) } : null,
   };
 }

@@ -6,11 +6,10 @@
 
 import type { NodeId } from "@chronik/raft-core";
 import type { Reader } from "protobufjs";
-import type { Address } from "../ports.ts";
 import type { TopicPartitions } from "./command.ts";
 import { FEATURE_LEVEL } from "./feature-level.ts";
 import { chronik } from "./generated/metadata.js";
-import type { DesiredRole, Endpoint, TopicId } from "./image.ts";
+import type { TopicId } from "./image.ts";
 import { MetadataError } from "./metadata-error.ts";
 import protobuf from "./protobuf.ts";
 import { nodeIdOf, raftIdOf } from "./raft-id.ts";
@@ -110,40 +109,6 @@ export function writeTopicPartitions(
   }));
 }
 
-export function readEndpoints(endpoints: readonly chronik.metadata.v1.Endpoint.$Properties[]): Endpoint[] {
-  return endpoints.map(({ listener, host, port }) => ({
-    listener: listener ?? "",
-    host: host ?? "",
-    port: port ?? 0,
-  }));
-}
-
-export function writeEndpoints(endpoints: readonly Endpoint[]): chronik.metadata.v1.Endpoint.$Properties[] {
-  return endpoints.map(({ listener, host, port }) => ({ listener, host, port: uint32(port, "port") }));
-}
-
-interface ElectionTerms {
-  readonly minInsyncReplicas?: number;
-}
-
-/** Writes the registration field that elections use, if it is set. */
-export function writeElectionTerms({ minInsyncReplicas }: ElectionTerms): {
-  electionTerms?: chronik.metadata.v1.ElectionTerms.$Properties;
-} {
-  if (minInsyncReplicas === undefined) return {};
-  return { electionTerms: { minInsyncReplicas: uint32(minInsyncReplicas, "min.insync.replicas") } };
-}
-
-export function readElectionTerms({
-  electionTerms,
-}: {
-  readonly electionTerms?: chronik.metadata.v1.ElectionTerms.$Properties | null;
-}): ElectionTerms {
-  if (!electionTerms) return {};
-  if (!electionTerms.minInsyncReplicas) throw corrupt("min.insync.replicas is 0");
-  return { minInsyncReplicas: electionTerms.minInsyncReplicas };
-}
-
 interface LogEnd {
   readonly lastEpoch: number;
   readonly endOffset: number;
@@ -160,37 +125,6 @@ export function readLogEnd(message: {
   readonly endOffset?: number | null;
 }): LogEnd {
   return { lastEpoch: message.lastEpoch ?? -1, endOffset: readInteger(message.endOffset) };
-}
-
-/** Reads the optional `controller` field of a registration. */
-export function readAddress({
-  controller,
-}: {
-  readonly controller?: chronik.metadata.v1.Endpoint.$Properties | null;
-}): { controller?: Address } {
-  return controller ? { controller: { host: readName(controller.host, "a host"), port: controller.port ?? 0 } } : {};
-}
-
-export function writeAddress({ controller }: { readonly controller?: Address }): {
-  controller?: chronik.metadata.v1.Endpoint.$Properties;
-} {
-  return controller ? { controller: { host: controller.host, port: uint32(controller.port, "port") } } : {};
-}
-
-const QUORUM_ROLES = {
-  voter: wire.SeatRole.SEAT_ROLE_VOTER,
-  learner: wire.SeatRole.SEAT_ROLE_LEARNER,
-  removed: wire.SeatRole.SEAT_ROLE_REMOVED,
-} as const satisfies Record<DesiredRole["role"], number>;
-
-export function readDesiredRole({ nodeId, directoryId, role }: chronik.metadata.v1.SeatNode.$Properties): DesiredRole {
-  const name = (Object.keys(QUORUM_ROLES) as DesiredRole["role"][]).find((key) => QUORUM_ROLES[key] === role);
-  if (name === undefined) throw corrupt(`the unknown quorum role ${role}`);
-  return { nodeId: readNodeId(nodeId), directoryId: readName(directoryId, "a directory id"), role: name };
-}
-
-export function writeDesiredRole({ nodeId, directoryId, role }: DesiredRole): chronik.metadata.v1.SeatNode.$Properties {
-  return { nodeId: writeNodeId(nodeId), directoryId, role: QUORUM_ROLES[role] };
 }
 
 /** Range check for a field that protobuf would otherwise wrap silently. */
@@ -213,18 +147,16 @@ function unencodable(name: string, value: unknown): MetadataError {
   return new MetadataError("METADATA_UNENCODABLE", `${name} ${String(value)} cannot be encoded`);
 }
 
-export function writeMachine({ machine }: { readonly machine?: NodeId }): { machine?: number } {
-  return machine === undefined ? {} : { machine: writeNodeId(machine) };
+interface NodeEpoch {
+  readonly nodeId: NodeId;
+  readonly nodeEpoch: number;
 }
 
-export function readMachine({ machine }: { machine?: number | null }): { machine?: NodeId } {
-  return machine ? { machine: readNodeId(machine) } : {};
+/** Writes the two fields that identify one registration of a node. */
+export function writeNodeEpoch({ nodeId, nodeEpoch }: NodeEpoch): NodeEpoch {
+  return { nodeId: writeNodeId(nodeId), nodeEpoch: uint64(nodeEpoch, "node epoch") };
 }
 
-export function writeStarts({ directoryStarts }: { readonly directoryStarts?: number }): { directoryStarts?: number } {
-  return directoryStarts === undefined ? {} : { directoryStarts: uint64(directoryStarts, "count of starts") };
-}
-
-export function readStarts(message: { directoryStarts?: number | null }): { directoryStarts?: number } {
-  return message.directoryStarts ? { directoryStarts: readInteger(message.directoryStarts) } : {};
+export function readNodeEpoch({ nodeId, nodeEpoch }: chronik.metadata.v1.FenceNode.$Properties): NodeEpoch {
+  return { nodeId: readNodeId(nodeId), nodeEpoch: readInteger(nodeEpoch) };
 }

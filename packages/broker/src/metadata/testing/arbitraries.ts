@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { ACCESS_KINDS } from "../access.ts";
 import { CONFIG_OPERATIONS, type MetadataCommand } from "../command.ts";
+import type { CommandKind, CommandOf } from "../command-table.ts";
 import { FEATURE_LEVEL } from "../feature-level.ts";
 import { ALL_NODES } from "../image.ts";
 import type { Proposal } from "../proposal-codec.ts";
@@ -75,96 +76,115 @@ const createPartitions = withPlacement(
   }),
 );
 
-/** One arbitrary per kind of command. */
-const commands: readonly fc.Arbitrary<MetadataCommand>[] = [
-  fc.record(registration),
-  fc.record({ ...registration, minInsyncReplicas: fc.integer({ min: 1, max: UINT32_MAX }) }),
-  fc.record({
-    ...registration,
-    unsynced: fc.array(fc.record({ topicId, partition: uint32, endOffset: uint64 }), { minLength: 1 }),
-  }),
-  fc.record({
-    ...registration,
-    stoppedIncarnation: fc.option(name),
-    directoryStarts: fc.integer({ min: 1 }),
-    earlierDirectoryIds: fc.array(name, { minLength: 1 }),
-  }),
-  fc.record({ ...registration, controller: fc.record({ host: name, port: uint32 }) }),
-  fc.record({ ...registration, machine: nodeId }),
-  fc.record({ kind: fc.constant("failReplicas" as const), nodeId, nodeEpoch: uint64, failed }),
-  ...(["fenceNode", "unfenceNode", "unregisterNode"] as const).map((kind) =>
-    fc.record({ kind: fc.constant(kind), nodeId, nodeEpoch: uint64 }),
-  ),
-  fc.record({ kind: fc.constant("setDiskFull" as const), nodeId, nodeEpoch: uint64, diskFull: fc.boolean() }),
-  fc.record({
-    kind: fc.constant("alterAccess" as const),
-    changes: fc.array(
-      fc.record({
-        kind: fc.constantFrom(...ACCESS_KINDS),
-        key: fc.string(),
-        value: fc.option(fc.string()),
-      }),
-    ),
-  }),
-  createTopic,
-  createSmallTopic,
-  createInternalTopic,
-  fc.record({ kind: fc.constant("deleteTopic" as const), topicId }),
-  createPartitions,
-  fc.record(
-    { kind: fc.constant("electLeaders" as const), partitions: failed, unclean: fc.constant(true as const) },
-    { requiredKeys: ["kind", "partitions"] },
-  ),
-  fc.record({
-    kind: fc.constant("offerReplicas" as const),
-    nodeId,
-    nodeEpoch: uint64,
-    replicas: fc.array(
-      fc.record({
-        topicId,
-        partition: uint32,
-        leaderEpoch: uint32,
-        lastEpoch: fc.oneof(fc.constant(-1), uint32),
-        endOffset: uint64,
-      }),
-    ),
-  }),
-  fc.record({
-    kind: fc.constant("alterTopicConfigs" as const),
-    topicId,
-    replace: fc.boolean(),
-    changes: fc.array(fc.record({ name: text, operation: fc.constantFrom(...CONFIG_OPERATIONS), value: text })),
-  }),
-  fc.record({
-    kind: fc.constant("alterNodeConfigs" as const),
-    nodeId: fc.oneof(fc.constant(ALL_NODES), uint32),
-    replace: fc.boolean(),
-    changes: fc.array(
-      fc.record(
-        { name: text, operation: fc.constantFrom(...CONFIG_OPERATIONS), value: text, listDefault: text },
-        { requiredKeys: ["name", "operation", "value"] },
-      ),
-    ),
-  }),
-  isrRequest.map((request) => ({ kind: "changeIsr" as const, ...request })),
-  fc.record({ kind: fc.constant("changeIsrs" as const), changes: fc.array(isrRequest) }),
-  fc.record({
-    kind: fc.constant("seatNode" as const),
-    nodeId,
-    directoryId: name,
-    role: fc.constantFrom("voter" as const, "learner" as const),
-  }),
-  fc.record(
-    { kind: fc.constant("allocateProducerIds" as const), count: uint32, minProducerId: uint64 },
-    { requiredKeys: ["kind", "count"] },
-  ),
-  fc.constant({ kind: "setFeatureLevel" as const, level: FEATURE_LEVEL }),
-  fc.record(reassignments),
-  fc.record({ ...reassignments, grows: fc.constant(true as const) }),
-];
+type Variants<Command> = readonly [fc.Arbitrary<Command>, ...fc.Arbitrary<Command>[]];
 
-/** Encodable proposals, with one arbitrary per kind of command. */
-export const proposalsByKind: readonly fc.Arbitrary<Proposal>[] = commands.map((command) =>
+/** For each kind of command, one arbitrary per variant. */
+const commands: { readonly [Kind in CommandKind]: Variants<CommandOf<Kind>> } = {
+  registerNode: [
+    fc.record(registration),
+    fc.record({ ...registration, minInsyncReplicas: fc.integer({ min: 1, max: UINT32_MAX }) }),
+    fc.record({
+      ...registration,
+      unsynced: fc.array(fc.record({ topicId, partition: uint32, endOffset: uint64 }), { minLength: 1 }),
+    }),
+    fc.record({
+      ...registration,
+      stoppedIncarnation: fc.option(name, { nil: null }),
+      directoryStarts: fc.integer({ min: 1 }),
+      earlierDirectoryIds: fc.array(name, { minLength: 1 }),
+    }),
+    fc.record({ ...registration, controller: fc.record({ host: name, port: uint32 }) }),
+    fc.record({ ...registration, machine: nodeId }),
+  ],
+  failReplicas: [fc.record({ kind: fc.constant("failReplicas" as const), nodeId, nodeEpoch: uint64, failed })],
+  fenceNode: [fc.record({ kind: fc.constant("fenceNode" as const), nodeId, nodeEpoch: uint64 })],
+  unfenceNode: [fc.record({ kind: fc.constant("unfenceNode" as const), nodeId, nodeEpoch: uint64 })],
+  unregisterNode: [fc.record({ kind: fc.constant("unregisterNode" as const), nodeId, nodeEpoch: uint64 })],
+  setDiskFull: [
+    fc.record({ kind: fc.constant("setDiskFull" as const), nodeId, nodeEpoch: uint64, diskFull: fc.boolean() }),
+  ],
+  alterAccess: [
+    fc.record({
+      kind: fc.constant("alterAccess" as const),
+      changes: fc.array(
+        fc.record({
+          kind: fc.constantFrom(...ACCESS_KINDS),
+          key: fc.string(),
+          value: fc.option(fc.string()),
+        }),
+      ),
+    }),
+  ],
+  createTopic: [createTopic, createSmallTopic, createInternalTopic],
+  deleteTopic: [fc.record({ kind: fc.constant("deleteTopic" as const), topicId })],
+  createPartitions: [createPartitions],
+  electLeaders: [
+    fc.record(
+      { kind: fc.constant("electLeaders" as const), partitions: failed, unclean: fc.constant(true as const) },
+      { requiredKeys: ["kind", "partitions"] },
+    ),
+  ],
+  offerReplicas: [
+    fc.record({
+      kind: fc.constant("offerReplicas" as const),
+      nodeId,
+      nodeEpoch: uint64,
+      replicas: fc.array(
+        fc.record({
+          topicId,
+          partition: uint32,
+          leaderEpoch: uint32,
+          lastEpoch: fc.oneof(fc.constant(-1), uint32),
+          endOffset: uint64,
+        }),
+      ),
+    }),
+  ],
+  alterTopicConfigs: [
+    fc.record({
+      kind: fc.constant("alterTopicConfigs" as const),
+      topicId,
+      replace: fc.boolean(),
+      changes: fc.array(fc.record({ name: text, operation: fc.constantFrom(...CONFIG_OPERATIONS), value: text })),
+    }),
+  ],
+  alterNodeConfigs: [
+    fc.record({
+      kind: fc.constant("alterNodeConfigs" as const),
+      nodeId: fc.oneof(fc.constant(ALL_NODES), uint32),
+      replace: fc.boolean(),
+      changes: fc.array(
+        fc.record(
+          { name: text, operation: fc.constantFrom(...CONFIG_OPERATIONS), value: text, listDefault: text },
+          { requiredKeys: ["name", "operation", "value"] },
+        ),
+      ),
+    }),
+  ],
+  changeIsr: [isrRequest.map((request) => ({ kind: "changeIsr" as const, ...request }))],
+  changeIsrs: [fc.record({ kind: fc.constant("changeIsrs" as const), changes: fc.array(isrRequest) })],
+  seatNode: [
+    fc.record({
+      kind: fc.constant("seatNode" as const),
+      nodeId,
+      directoryId: name,
+      role: fc.constantFrom("voter" as const, "learner" as const),
+    }),
+  ],
+  allocateProducerIds: [
+    fc.record(
+      { kind: fc.constant("allocateProducerIds" as const), count: uint32, minProducerId: uint64 },
+      { requiredKeys: ["kind", "count"] },
+    ),
+  ],
+  setFeatureLevel: [fc.constant({ kind: "setFeatureLevel" as const, level: FEATURE_LEVEL })],
+  alterReassignments: [fc.record(reassignments), fc.record({ ...reassignments, grows: fc.constant(true as const) })],
+};
+
+const variants: readonly fc.Arbitrary<MetadataCommand>[] = Object.values(commands).flat();
+
+/** Encodable proposals, with one arbitrary per variant of each command. */
+export const proposalsByKind: readonly fc.Arbitrary<Proposal>[] = variants.map((command) =>
   fc.record({
     requestId: fc.record({ proposer: nodeId, incarnation: name, sequence: uint64 }),
     basisIndex: uint64,

@@ -1,0 +1,234 @@
+/**
+ * The definition of every metadata command: its feature level, its encoding and its effect on the image. The table is
+ * typed over {@link MetadataCommand} and over the `command` field of `proto/metadata.proto`, whose alternatives are
+ * named after the kinds. A kind that is missing from any of the three does not compile.
+ */
+import { readAccessChange, writeAccessChange } from "./access-codec.ts";
+import { applyAllocateProducerIds } from "./apply/allocate-producer-ids.ts";
+import { applyAlterAccess } from "./apply/alter-access.ts";
+import { applyAlterNodeConfigs } from "./apply/alter-node-configs.ts";
+import { applyAlterReassignments } from "./apply/alter-reassignments.ts";
+import { applyAlterTopicConfigs } from "./apply/alter-topic-configs.ts";
+import { applyChangeIsr, applyChangeIsrs } from "./apply/change-isr.ts";
+import { applyCreatePartitions } from "./apply/create-partitions.ts";
+import { applyCreateTopic } from "./apply/create-topic.ts";
+import { applyDeleteTopic } from "./apply/delete-topic.ts";
+import { applyElectLeaders } from "./apply/elect-leaders.ts";
+import { applyFailReplicas } from "./apply/fail-replicas.ts";
+import { applyFenceNode } from "./apply/fence-node.ts";
+import { applyOfferReplicas } from "./apply/offer-replicas.ts";
+import type { Outcome } from "./apply/outcome.ts";
+import { applyRegisterNode } from "./apply/register-node.ts";
+import type { MetadataRules } from "./apply/rules.ts";
+import { applySeatNode } from "./apply/seat-node.ts";
+import { applySetDiskFull } from "./apply/set-disk-full.ts";
+import { applySetFeatureLevel } from "./apply/set-feature-level.ts";
+import { applyUnfenceNode } from "./apply/unfence-node.ts";
+import { applyUnregisterNode } from "./apply/unregister-node.ts";
+import type { MetadataCommand } from "./command.ts";
+import {
+  readAlterNodeConfigs,
+  readAlterTopicConfigs,
+  writeAlterNodeConfigs,
+  writeAlterTopicConfigs,
+} from "./config-change-codec.ts";
+import { levelOfConfigs } from "./config-level.ts";
+import { LEVELS } from "./feature-level.ts";
+import type { chronik } from "./generated/metadata.js";
+import type { MetadataImage } from "./image.ts";
+import {
+  levelOfRegisterNode,
+  readRegisterNode,
+  readSeatNode,
+  writeDesiredRole,
+  writeRegisterNode,
+} from "./node-codec.ts";
+import { readAlterReassignments, writeAlterReassignments } from "./reassignment-codec.ts";
+import { readChangeIsr, readOfferedReplica, writeChangeIsr, writeOfferedReplica } from "./replica-codec.ts";
+import { readCreatePartitions, readCreateTopic, writeCreatePartitions, writeCreateTopic } from "./topic-codec.ts";
+import {
+  corrupt,
+  readInteger,
+  readNodeEpoch,
+  readTopicId,
+  readTopicPartitions,
+  uint32,
+  uint64,
+  writeNodeEpoch,
+  writeTopicId,
+  writeTopicPartitions,
+} from "./wire.ts";
+
+export type CommandKind = MetadataCommand["kind"];
+export type CommandOf<Kind extends CommandKind> = Extract<MetadataCommand, { readonly kind: Kind }>;
+type MessageOf<Kind extends CommandKind> = NonNullable<chronik.metadata.v1.Proposal.$Properties[Kind]>;
+
+interface CommandDefinition<Kind extends CommandKind> {
+  /** Returns the lowest feature level that supports all fields of the command. */
+  readonly level: (command: CommandOf<Kind>) => number;
+  readonly write: (command: CommandOf<Kind>) => MessageOf<Kind>;
+  /** Throws `METADATA_CORRUPT` if the message is invalid. */
+  readonly read: (message: MessageOf<Kind>) => CommandOf<Kind>;
+  /** Must be pure, deterministic and total; see `applyCommand`. */
+  readonly apply: (image: MetadataImage, command: CommandOf<Kind>, rules: MetadataRules, entryIndex: number) => Outcome;
+}
+
+const COMMANDS: { readonly [Kind in CommandKind]: CommandDefinition<Kind> } = {
+  registerNode: {
+    level: levelOfRegisterNode,
+    write: writeRegisterNode,
+    read: readRegisterNode,
+    apply: (image, command, _rules, entryIndex) => applyRegisterNode(image, command, entryIndex),
+  },
+  fenceNode: {
+    level: () => LEVELS.first,
+    write: writeNodeEpoch,
+    read: (message) => ({ kind: "fenceNode", ...readNodeEpoch(message) }),
+    apply: applyFenceNode,
+  },
+  unfenceNode: {
+    level: () => LEVELS.first,
+    write: writeNodeEpoch,
+    read: (message) => ({ kind: "unfenceNode", ...readNodeEpoch(message) }),
+    apply: applyUnfenceNode,
+  },
+  unregisterNode: {
+    level: () => LEVELS.operations,
+    write: writeNodeEpoch,
+    read: (message) => ({ kind: "unregisterNode", ...readNodeEpoch(message) }),
+    apply: applyUnregisterNode,
+  },
+  seatNode: {
+    level: () => LEVELS.operations,
+    write: writeDesiredRole,
+    read: readSeatNode,
+    apply: applySeatNode,
+  },
+  setDiskFull: {
+    level: () => LEVELS.accidents,
+    write: (command) => ({ ...writeNodeEpoch(command), diskFull: command.diskFull }),
+    read: (message) => ({ kind: "setDiskFull", ...readNodeEpoch(message), diskFull: message.diskFull ?? false }),
+    apply: applySetDiskFull,
+  },
+  createTopic: {
+    level: ({ internal, replicationFactorMin, overRacks, configs }) => {
+      if (internal) return LEVELS.transactions;
+      if (replicationFactorMin !== undefined) return LEVELS.accidents;
+      return overRacks ? LEVELS.operations : levelOfConfigs(configs);
+    },
+    write: writeCreateTopic,
+    read: readCreateTopic,
+    apply: applyCreateTopic,
+  },
+  deleteTopic: {
+    level: () => LEVELS.first,
+    write: ({ topicId }) => ({ topicId: writeTopicId(topicId) }),
+    read: ({ topicId }) => ({ kind: "deleteTopic", topicId: readTopicId(topicId) }),
+    apply: applyDeleteTopic,
+  },
+  createPartitions: {
+    level: ({ overRacks }) => (overRacks ? LEVELS.operations : LEVELS.failedReplicas),
+    write: writeCreatePartitions,
+    read: readCreatePartitions,
+    apply: applyCreatePartitions,
+  },
+  alterReassignments: {
+    level: ({ grows }) => (grows ? LEVELS.accidents : LEVELS.operations),
+    write: writeAlterReassignments,
+    read: readAlterReassignments,
+    apply: applyAlterReassignments,
+  },
+  electLeaders: {
+    level: ({ unclean }) => (unclean ? LEVELS.operations : LEVELS.failedReplicas),
+    write: ({ partitions, unclean }) => ({ partitions: writeTopicPartitions(partitions), ...(unclean && { unclean }) }),
+    read: ({ partitions, unclean }) => ({
+      kind: "electLeaders",
+      partitions: readTopicPartitions(partitions ?? []),
+      ...(unclean === true && { unclean }),
+    }),
+    apply: applyElectLeaders,
+  },
+  changeIsr: {
+    level: () => LEVELS.first,
+    write: writeChangeIsr,
+    read: (message) => ({ kind: "changeIsr", ...readChangeIsr(message) }),
+    apply: applyChangeIsr,
+  },
+  changeIsrs: {
+    level: () => LEVELS.operations,
+    write: ({ changes }) => ({ changes: changes.map(writeChangeIsr) }),
+    read: ({ changes }) => ({ kind: "changeIsrs", changes: (changes ?? []).map(readChangeIsr) }),
+    apply: applyChangeIsrs,
+  },
+  failReplicas: {
+    level: () => LEVELS.failedReplicas,
+    write: (command) => ({ ...writeNodeEpoch(command), failed: writeTopicPartitions(command.failed) }),
+    read: ({ failed, ...node }) => ({
+      kind: "failReplicas",
+      ...readNodeEpoch(node),
+      failed: readTopicPartitions(failed ?? []),
+    }),
+    apply: applyFailReplicas,
+  },
+  offerReplicas: {
+    level: () => LEVELS.operations,
+    write: (command) => ({ ...writeNodeEpoch(command), replicas: command.replicas.map(writeOfferedReplica) }),
+    read: ({ replicas, ...node }) => ({
+      kind: "offerReplicas",
+      ...readNodeEpoch(node),
+      replicas: (replicas ?? []).map(readOfferedReplica),
+    }),
+    apply: applyOfferReplicas,
+  },
+  alterTopicConfigs: {
+    level: () => LEVELS.operations,
+    write: writeAlterTopicConfigs,
+    read: readAlterTopicConfigs,
+    apply: applyAlterTopicConfigs,
+  },
+  alterNodeConfigs: {
+    level: () => LEVELS.nodeConfigs,
+    write: writeAlterNodeConfigs,
+    read: readAlterNodeConfigs,
+    apply: applyAlterNodeConfigs,
+  },
+  alterAccess: {
+    level: () => LEVELS.access,
+    write: ({ changes }) => ({ entries: changes.map(writeAccessChange) }),
+    read: ({ entries }) => ({ kind: "alterAccess", changes: (entries ?? []).map(readAccessChange) }),
+    apply: applyAlterAccess,
+  },
+  allocateProducerIds: {
+    level: ({ minProducerId }) => (minProducerId === undefined ? LEVELS.first : LEVELS.safeRecovery),
+    write: ({ count, minProducerId }) => ({
+      count: uint32(count, "count"),
+      ...(minProducerId !== undefined && { minProducerId: uint64(minProducerId, "minimum producer id") }),
+    }),
+    read: ({ count, minProducerId }) => ({
+      kind: "allocateProducerIds",
+      count: count ?? 0,
+      ...(typeof minProducerId === "number" && { minProducerId: readInteger(minProducerId) }),
+    }),
+    apply: applyAllocateProducerIds,
+  },
+  setFeatureLevel: {
+    level: ({ level }) => level,
+    write: ({ level }) => ({ level: uint32(level, "feature level") }),
+    read: (message) => {
+      const level = message.level ?? 0;
+      if (level < LEVELS.operations) throw corrupt(`the invalid feature level ${level}`);
+      return { kind: "setFeatureLevel", level };
+    },
+    apply: applySetFeatureLevel,
+  },
+};
+
+/** Returns the definition of a kind. Its functions must be called only with a command or message of that kind. */
+export function definitionOf<Kind extends CommandKind>(kind: Kind): CommandDefinition<Kind> {
+  return COMMANDS[kind];
+}
+
+/** Returns the lowest feature level that supports all fields of the command. */
+export function levelOf(command: MetadataCommand): number {
+  return definitionOf(command.kind).level(command);
+}
