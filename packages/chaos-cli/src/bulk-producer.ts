@@ -1,6 +1,7 @@
 import { connect, type Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
-import { encodeProduceRequest, readProduceResponse } from "./produce.ts";
+import { encodeProduceRequest, readBaseOffset } from "./produce.ts";
+import { readFrame } from "./wire.ts";
 
 /** Enough in-flight requests that the leader never waits for the next one. */
 const IN_FLIGHT = 5;
@@ -67,17 +68,17 @@ export class BulkProducer {
       socket.on("close", () => reject(new Error("the connection was closed")));
       socket.on("data", (chunk: Buffer) => {
         received = Buffer.concat([received, chunk]);
-        for (
-          let response = readProduceResponse(received);
-          response !== null;
-          response = readProduceResponse(received)
-        ) {
-          received = received.subarray(response.sizeBytes);
-          if (response.errorCode !== 0) return reject(new Error(`error ${response.errorCode}`));
-          this.#ackedBytes += this.#options.valueBytes;
-          inFlight--;
+        try {
+          for (let frame = readFrame(received); frame !== undefined; frame = readFrame(received)) {
+            received = received.subarray(4 + frame.length);
+            readBaseOffset(frame);
+            this.#ackedBytes += this.#options.valueBytes;
+            inFlight--;
+          }
+          send();
+        } catch (error) {
+          reject(error);
         }
-        send();
       });
     });
     return ended.finally(() => socket.destroy());

@@ -1,4 +1,5 @@
-import { type Address, encodeRequest, encodeString, Reader, sendRequest } from "./wire.ts";
+import { metadata } from "@chronik/kafka-protocol";
+import { type Address, decodeResponse, encodeRequest, sendRequest } from "./wire.ts";
 
 /** A partition as reported in a Metadata response. */
 export interface PartitionMetadata {
@@ -30,9 +31,8 @@ export interface MetadataResponse extends ClusterMetadata {
   readonly topics: readonly TopicMetadata[];
 }
 
-const METADATA_KEY = 3;
-/** The first version with leader epochs (KIP-320). It is not a flexible version. */
-const METADATA_VERSION = 7;
+/** Version 7 is the first with leader epochs (KIP-320). */
+const METADATA = { api: metadata, version: 7 };
 
 /**
  * Fetches one topic's metadata from one broker. Uses the protocol directly, because KafkaJS does not expose leader
@@ -69,46 +69,27 @@ async function fetchMetadata(broker: Address, topics: readonly string[], timeout
 
 /** Encodes a length-prefixed request that does not create topics. An empty list requests no topics. */
 export function encodeMetadataRequest(topics: readonly string[]): Buffer {
-  const topicCount = Buffer.alloc(4);
-  topicCount.writeInt32BE(topics.length);
-  const allowAutoTopicCreation = Buffer.from([0]);
-  const body = [topicCount, ...topics.map(encodeString), allowAutoTopicCreation];
-  return encodeRequest({ key: METADATA_KEY, version: METADATA_VERSION }, body);
+  return encodeRequest(METADATA, { topics: topics.map((name) => ({ name })), allowAutoTopicCreation: false });
 }
 
 /** Decodes a response without its length prefix. @throws Error if it is truncated or has the wrong correlation id. */
 export function decodeMetadataResponse(bytes: Buffer): MetadataResponse {
-  const reader = Reader.ofResponse(bytes);
-  reader.int32(); // throttle_time_ms
-  const brokerIds = reader.array(() => readBrokerId(reader)).sort((a, b) => a - b);
-  reader.string(); // cluster_id
-  const controllerId = reader.int32();
-  return { brokerIds, controllerId, topics: reader.array(() => readTopic(reader)) };
-}
-
-function readBrokerId(reader: Reader): number {
-  const brokerId = reader.int32();
-  reader.string(); // host
-  reader.int32(); // port
-  reader.string(); // rack
-  return brokerId;
-}
-
-function readTopic(reader: Reader): TopicMetadata {
-  const errorCode = reader.int16();
-  reader.string(); // name
-  reader.int8(); // is_internal
-  const partitions = reader.array(() => {
-    const partition = {
-      errorCode: reader.int16(),
-      partition: reader.int32(),
-      leader: reader.int32(),
-      leaderEpoch: reader.int32(),
-      replicas: reader.array(() => reader.int32()),
-      isr: reader.array(() => reader.int32()),
-    };
-    reader.array(() => reader.int32()); // offline_replicas
-    return partition;
-  });
-  return { errorCode, partitions: partitions.sort((a, b) => a.partition - b.partition) };
+  const { brokers, controllerId, topics } = decodeResponse(METADATA, bytes);
+  return {
+    brokerIds: brokers.map(({ nodeId }) => nodeId).sort((a, b) => a - b),
+    controllerId,
+    topics: topics.map(({ errorCode, partitions }) => ({
+      errorCode,
+      partitions: partitions
+        .map((partition) => ({
+          errorCode: partition.errorCode,
+          partition: partition.partitionIndex,
+          leader: partition.leaderId,
+          leaderEpoch: partition.leaderEpoch,
+          replicas: partition.replicaNodes,
+          isr: partition.isrNodes,
+        }))
+        .sort((a, b) => a.partition - b.partition),
+    })),
+  };
 }

@@ -1,8 +1,6 @@
-/**
- * A minimal Kafka client for the requests that KafkaJS cannot make, or would cache or retry. Supports only non-flexible
- * API versions.
- */
+/** Sends the requests that KafkaJS cannot make, or would cache or retry. */
 import type { Socket } from "node:net";
+import * as protocol from "@chronik/kafka-protocol";
 import { type ClientSecurity, openSocket } from "./security/client-security.ts";
 
 /** A node's client address. */
@@ -13,33 +11,35 @@ export interface Address {
   readonly security?: ClientSecurity | undefined;
 }
 
-/** Responses arrive in request order, so all requests can share one correlation id. */
-export const CORRELATION_ID = 1;
-const CLIENT_ID = "chronik-chaos";
-const SASL_HANDSHAKE = { key: 17, version: 1 } as const;
-const SASL_AUTHENTICATE = { key: 36, version: 0 } as const;
-const RESPONSE_BYTES_MAX = 16 * 1024 * 1024;
-
-/** Encodes a length-prefixed request of a non-flexible version. */
-export function encodeRequest(
-  api: { readonly key: number; readonly version: number },
-  body: readonly Buffer[],
-): Buffer {
-  const head = Buffer.alloc(8);
-  head.writeInt16BE(api.key, 0);
-  head.writeInt16BE(api.version, 2);
-  head.writeInt32BE(CORRELATION_ID, 4);
-  const request = Buffer.concat([head, encodeString(CLIENT_ID), ...body]);
-  const size = Buffer.alloc(4);
-  size.writeInt32BE(request.length);
-  return Buffer.concat([size, request]);
+/** One version of an API. */
+export interface ApiVersion<Api extends protocol.AnyApi> {
+  readonly api: Api;
+  readonly version: number;
 }
 
-export function encodeString(text: string): Buffer {
-  const bytes = Buffer.from(text);
-  const size = Buffer.alloc(2);
-  size.writeInt16BE(bytes.length);
-  return Buffer.concat([size, bytes]);
+/** Responses arrive in request order, so all requests can share one correlation id. */
+export const CORRELATION_ID = 1;
+const SASL_HANDSHAKE = { api: protocol.saslHandshake, version: 1 };
+const SASL_AUTHENTICATE = { api: protocol.saslAuthenticate, version: 0 };
+const RESPONSE_BYTES_MAX = 16 * 1024 * 1024;
+
+/** Encodes a length-prefixed request. */
+export function encodeRequest<Api extends protocol.AnyApi>(
+  { api, version }: ApiVersion<Api>,
+  body: protocol.RequestInputOf<Api>,
+  clientId = "chronik-chaos",
+): Buffer {
+  return Buffer.concat(protocol.encodeRequest({ api, version, correlationId: CORRELATION_ID, clientId, body }));
+}
+
+/** Decodes a response without its length prefix. @throws Error if it is malformed or has the wrong correlation id. */
+export function decodeResponse<Api extends protocol.AnyApi>(
+  { api, version }: ApiVersion<Api>,
+  frame: Buffer,
+): protocol.ResponseOf<Api> {
+  const { correlationId, body } = protocol.decodeResponse({ api, version, frame });
+  if (correlationId !== CORRELATION_ID) throw new Error("the response has the wrong correlation id");
+  return body as protocol.ResponseOf<Api>;
 }
 
 /**
@@ -62,17 +62,13 @@ export async function sendRequest(broker: Address, request: Buffer, timeoutMs: n
 
 /** Authenticates with SASL/PLAIN. @throws Error if the node rejects the user. */
 async function authenticate(socket: Socket, { user, password }: ClientSecurity, timeoutMs: number): Promise<void> {
-  const token = Buffer.from(`\0${user}\0${password}`);
-  const size = Buffer.alloc(4);
-  size.writeInt32BE(token.length);
-  const requests = [
-    encodeRequest(SASL_HANDSHAKE, [encodeString("PLAIN")]),
-    encodeRequest(SASL_AUTHENTICATE, [size, token]),
-  ];
-  for (const request of requests) {
-    const errorCode = Reader.ofResponse(await exchange(socket, request, timeoutMs)).int16();
+  const send = (request: Buffer) => exchange(socket, request, timeoutMs);
+  const check = ({ errorCode }: { readonly errorCode: number }) => {
     if (errorCode !== 0) throw new Error(`authentication of ${user} failed (error ${errorCode})`);
-  }
+  };
+  check(decodeResponse(SASL_HANDSHAKE, await send(encodeRequest(SASL_HANDSHAKE, { mechanism: "PLAIN" }))));
+  const authBytes = Buffer.from(`\0${user}\0${password}`);
+  check(decodeResponse(SASL_AUTHENTICATE, await send(encodeRequest(SASL_AUTHENTICATE, { authBytes }))));
 }
 
 /** Sends a request and reads its response without the length prefix. */
@@ -103,67 +99,4 @@ function exchange(socket: Socket, request: Buffer, timeoutMs: number): Promise<B
 export function readFrame(received: Buffer): Buffer | undefined {
   const size = received.length < 4 ? Number.POSITIVE_INFINITY : received.readInt32BE(0);
   return received.length < 4 + size ? undefined : received.subarray(4, 4 + size);
-}
-
-/** Reads the primitive types of the protocol's older, non-flexible versions. */
-export class Reader {
-  readonly #bytes: Buffer;
-  #position = 0;
-
-  constructor(bytes: Buffer) {
-    this.#bytes = bytes;
-  }
-
-  /** Returns a reader positioned after the response header. @throws Error if the correlation id is wrong. */
-  static ofResponse(bytes: Buffer): Reader {
-    const reader = new Reader(bytes);
-    if (reader.int32() !== CORRELATION_ID) throw new Error("the response has the wrong correlation id");
-    return reader;
-  }
-
-  int8(): number {
-    return this.#bytes.readInt8(this.#advance(1));
-  }
-
-  int16(): number {
-    return this.#bytes.readInt16BE(this.#advance(2));
-  }
-
-  int32(): number {
-    return this.#bytes.readInt32BE(this.#advance(4));
-  }
-
-  int64(): bigint {
-    return this.#bytes.readBigInt64BE(this.#advance(8));
-  }
-
-  /** Returns null if the length is −1. */
-  bytes(): Buffer | null {
-    const length = this.int32();
-    if (length < 0) return null;
-    const start = this.#advance(length);
-    return this.#bytes.subarray(start, start + length);
-  }
-
-  /** Returns null if the length is −1. */
-  string(): string | null {
-    const length = this.int16();
-    if (length < 0) return null;
-    const start = this.#advance(length);
-    return this.#bytes.toString("utf8", start, start + length);
-  }
-
-  array<Item>(read: () => Item): Item[] {
-    const count = this.int32();
-    const items: Item[] = [];
-    for (let index = 0; index < count; index++) items.push(read());
-    return items;
-  }
-
-  #advance(count: number): number {
-    const start = this.#position;
-    this.#position += count;
-    if (this.#position > this.#bytes.length) throw new Error("the response is truncated");
-    return start;
-  }
 }

@@ -1,9 +1,9 @@
 import { connect, type Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
-import { encodeProduceRequest } from "../produce.ts";
+import { encodeProduceRequest, readBaseOffset } from "../produce.ts";
 import { decodeCommittedFetch, encodeCommittedFetch } from "../transactions/committed-fetch.ts";
 import { within } from "../wait-for.ts";
-import { type Address, Reader, readFrame } from "../wire.ts";
+import { type Address, readFrame } from "../wire.ts";
 
 const VALUE_BYTES = 1000;
 const PAUSE_MS = 20;
@@ -71,22 +71,4 @@ export class ProbeClient {
     this.#received = this.#received.subarray(4 + response.length);
     this.#onResponse?.(response);
   }
-}
-
-/** Reads the base offset from a single-partition Produce response. @throws Error if the record was rejected. */
-export function readBaseOffset(response: Buffer): number {
-  const reader = Reader.ofResponse(response);
-  const [offset] = reader.array(() => {
-    reader.string(); // topic
-    return reader.array(() => {
-      reader.int32(); // partition
-      const errorCode = reader.int16();
-      if (errorCode !== 0) throw new Error(`error ${errorCode} for a produce request`);
-      const baseOffset = Number(reader.int64());
-      reader.int64(); // log_append_time
-      reader.int64(); // log_start_offset
-      return baseOffset;
-    })[0];
-  });
-  return offset!;
 }

@@ -1,8 +1,8 @@
 import type { CrowdOptions, CrowdSizes } from "../crowd/crowd.ts";
-import { ProbeClient, readBaseOffset } from "../crowd/probe-client.ts";
+import { ProbeClient } from "../crowd/probe-client.ts";
 import { RemoteCrowd, requireFiles } from "../crowd/remote-crowd.ts";
 import { megabytes } from "../process-usage.ts";
-import { encodeProduceRequest } from "../produce.ts";
+import { encodeProduceRequest, readBaseOffset } from "../produce.ts";
 import type { RunResult } from "../report.ts";
 import { type Address, sendRequest } from "../wire.ts";
 import type { RunContext, Scenario } from "./scenario.ts";

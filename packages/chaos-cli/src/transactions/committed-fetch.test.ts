@@ -5,6 +5,8 @@ const TRANSACTIONAL = 0b1_0000;
 const CONTROL = 0b10_0000;
 const ABORT_KEY = Buffer.from([0, 0, 0, 0]);
 const COMMIT_KEY = Buffer.from([0, 0, 0, 1]);
+/** Version 0 and coordinator epoch 0. */
+const MARKER_VALUE = "\0".repeat(6);
 
 /** Encodes a record batch with one record. */
 function batch(options: {
@@ -28,6 +30,7 @@ function batch(options: {
   const whole = Buffer.concat([head, Buffer.from([2 * content.length]), content]);
   whole.writeBigInt64BE(BigInt(offset), 0);
   whole.writeInt32BE(whole.length - 12, 8);
+  whole.writeInt8(2, 16); // magic
   whole.writeInt16BE(attributes, 21);
   whole.writeBigInt64BE(BigInt(producer), 43);
   whole.writeInt32BE(1, 57);
@@ -35,7 +38,7 @@ function batch(options: {
 }
 
 const end = (offset: number, producer: number, key: Buffer) =>
-  batch({ offset, producer, key, attributes: TRANSACTIONAL | CONTROL });
+  batch({ offset, producer, key, value: MARKER_VALUE, attributes: TRANSACTIONAL | CONTROL });
 
 /** A Fetch v4 response for one partition. */
 function response(aborted: readonly (readonly [producer: number, firstOffset: number])[], records: Buffer): Buffer {
@@ -71,7 +74,7 @@ describe("a read_committed fetch", () => {
       highWatermark: 30,
       lastStableOffset: 20,
       nextOffset: 12,
-      records: [{ offset: 10, key: null, value: "a" }],
+      records: [{ offset: 10, value: "a" }],
     });
   });
 
@@ -106,6 +109,6 @@ describe("a read_committed fetch", () => {
   });
 
   it("rejects a compressed batch", () => {
-    expect(() => read(0, [], batch({ offset: 0, producer: 1, attributes: 1 }))).toThrow("compressed");
+    expect(() => read(0, [], batch({ offset: 0, producer: 1, attributes: 1 }))).toThrow("cannot decompress gzip");
   });
 });

@@ -1,9 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import {
   type AnyApi,
-  decodeResponse,
   encodeBatch,
-  encodeRequest,
   endTxn,
   errorInfo,
   findCoordinator,
@@ -14,7 +12,7 @@ import {
   txnOffsetCommit,
 } from "@chronik/kafka-protocol";
 import { fetchTopicMetadata } from "../metadata.ts";
-import { type Address, sendRequest } from "../wire.ts";
+import { type Address, decodeResponse, encodeRequest, sendRequest } from "../wire.ts";
 import type { TransactionalClient, TransactionalClientOptions } from "./transactional-client.ts";
 
 /** The first versions with implicit partition enrollment and a new epoch per transaction. */
@@ -154,9 +152,8 @@ export class Kip890Client implements TransactionalClient {
     broker: Address,
     body: RequestInputOf<Api>,
   ): Promise<ResponseOf<Api>> {
-    const request = encodeRequest({ api, version, correlationId: 1, clientId: this.#options.id, body });
-    const frame = await sendRequest(broker, Buffer.concat(request), REQUEST_MS_MAX);
-    return decodeResponse({ api, version, frame }).body as ResponseOf<Api>;
+    const request = encodeRequest({ api, version }, body, this.#options.id);
+    return decodeResponse({ api, version }, await sendRequest(broker, request, REQUEST_MS_MAX));
   }
 }
 
