@@ -52,6 +52,11 @@ const benchmarks = {
     package: "@chronik/server",
     file: "tools/bench/node/embed.ts",
   },
+  protocol: {
+    what: "Measure the time to encode and decode the most frequent Kafka messages",
+    file: "tools/bench/protocol.ts",
+    source: true,
+  },
   raft: {
     what: "Measure commits per second of three in-process Raft servers, without network or disk",
     package: "@chronik/raft-core",

@@ -1,21 +1,18 @@
-/**
- * Benchmarks the codecs of the hot paths: `node --conditions=source --import tsx src/messages.bench.ts`. Prints
- * nanoseconds per message. The tests do not run it.
- */
-
+/** Measures the codecs of the hot paths, in nanoseconds per message: `npm run bench -- protocol`. */
 import {
+  apiVersions,
+  decodeRecords,
   decodeRequest,
   decodeRequestBody,
+  encodeBatch,
   encodeRequest,
   encodeResponse,
-} from "../../packages/kafka-protocol/src/frame.ts";
-import { apiVersions } from "../../packages/kafka-protocol/src/messages/api-versions.ts";
-import { fetch } from "../../packages/kafka-protocol/src/messages/fetch.ts";
-import { metadata } from "../../packages/kafka-protocol/src/messages/metadata.ts";
-import { produce } from "../../packages/kafka-protocol/src/messages/produce.ts";
-import { readBatchHeader, verifyBatchCrc } from "../../packages/kafka-protocol/src/records/batch-header.ts";
-import { encodeBatch } from "../../packages/kafka-protocol/src/records/encode-batch.ts";
-import { decodeRecords } from "../../packages/kafka-protocol/src/records/record.ts";
+  fetch,
+  metadata,
+  produce,
+  readBatchHeader,
+  verifyBatchCrc,
+} from "@chronik/kafka-protocol";
 
 const BATCH_MILLISECONDS = 400;
 

@@ -3,8 +3,10 @@
  *
  * Simulated times are the same on every machine. CPU time is not, and covers all nodes, their network and their disks.
  */
+
 import { parseArgs } from "node:util";
 import { LargeCluster, VOTERS_MAX } from "../../packages/simulator/src/cluster/testing/large-cluster.ts";
+import { formatRow } from "./shared/output.ts";
 
 const IDLE_S = 10;
 const MIB = 1024 * 1024;
@@ -79,8 +81,8 @@ function measure(cluster: LargeCluster, name: string, action: () => void): void 
   console.log(lineOf([name, ...numbers.map((number) => number.toFixed(0))]));
 }
 
-function lineOf([name, ...cells]: readonly string[]): string {
-  return name!.padEnd(40) + cells.map((cell) => cell.padStart(13)).join("");
+function lineOf(cells: readonly string[]): string {
+  return formatRow(cells, 40, 13);
 }
 
 function countOf(name: "nodes" | "partitions" | "topics", least: number): number {

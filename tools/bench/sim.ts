@@ -7,6 +7,7 @@ import { hostOf, KAFKA_PORT } from "../../packages/simulator/src/cluster/address
 import { produceBody, TestClient } from "../../packages/simulator/src/cluster/testing/test-client.ts";
 import { TestCluster } from "../../packages/simulator/src/cluster/testing/test-cluster.ts";
 import { UNGUARDED } from "../../packages/simulator/src/network/index.ts";
+import { spreadOf } from "./shared/statistics.ts";
 
 const WARM_UP_S = 100;
 const PIECES = 20;
@@ -41,9 +42,9 @@ function measure(name: string, { queue }: TestCluster): void {
     queue.runFor(PIECE_S * 1000);
     const { user, system } = process.cpuUsage(start);
     return PIECE_S / ((user + system) / 1e6);
-  }).sort((one, other) => one - other);
+  });
   const events = (queue.executed - eventsBefore) / (PIECES * PIECE_S);
-  const [median, best] = [rates[PIECES / 2]!, rates.at(-1)!];
+  const { median, max: best } = spreadOf(rates);
   console.log(`${name.padEnd(40)} ${median.toFixed(0)} (best ${best.toFixed(0)}), ${events.toFixed(0)} events/s`);
 }
 

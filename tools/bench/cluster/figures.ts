@@ -1,13 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
 import { type ProcessUsage, readProcessUsage } from "../../../packages/chaos-cli/src/process-usage.ts";
 
-/** Returns the median, or NaN for an empty list. */
-export function median(numbers: readonly number[]): number {
-  const sorted = [...numbers].sort((a, b) => a - b);
-  const [below, above] = [sorted[(sorted.length - 1) >> 1], sorted[sorted.length >> 1]];
-  return below === undefined || above === undefined ? Number.NaN : (below + above) / 2;
-}
-
 /** Returns the total CPU time of the processes, or NaN if unavailable. */
 export function cpuMsOf(pids: readonly (number | undefined)[]): number {
   return sumOf(pids, (pid) => usageOf(pid)?.cpuMs);

@@ -1,10 +1,12 @@
 /* Measures what idle partitions and connections cost a node: `npm run bench -- growth`. */
+
 import { once } from "node:events";
 import { connect, type Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { findChronik } from "../../../packages/chaos-cli/src/chronik-command.ts";
 import { Cluster } from "../../../packages/chaos-cli/src/cluster.ts";
+import { OUTPUT_FLAGS } from "../shared/flags.ts";
 import type { Endpoint } from "./exchange.ts";
 import { inTempDir } from "./in-temp-dir.ts";
 import { prebuiltRequest, requireAccepted, sendPrebuilt } from "./kafka/prebuilt.ts";
@@ -38,8 +40,7 @@ const { values } = parseArgs({
     connections: { type: "string", default: "10000" },
     seconds: { type: "string", default: "3" },
     keep: { type: "boolean", default: false },
-    json: { type: "boolean", default: false },
-    help: { type: "boolean", default: false },
+    ...OUTPUT_FLAGS,
   },
 });
 const seconds = Number(values.seconds);

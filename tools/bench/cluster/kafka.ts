@@ -7,11 +7,12 @@
  * disk before it responds, and Apache Kafka does not.
  */
 import { mkdirSync, writeFileSync } from "node:fs";
-import { cpus, loadavg, tmpdir } from "node:os";
+import { cpus, loadavg } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import type { ITopicConfig } from "kafkajs";
 import { megabytes } from "../../../packages/chaos-cli/src/process-usage.ts";
+import { DIRECTORY_FLAGS, OUTPUT_FLAGS } from "../shared/flags.ts";
 import {
   type BenchCluster,
   type BenchClusterOptions,
@@ -54,12 +55,10 @@ const { values } = parseArgs({
     only: { type: "string", default: "" },
     seconds: { type: "string", default: "5" },
     rounds: { type: "string", default: "3" },
-    directory: { type: "string" },
-    folder: { type: "string" }, // Deprecated alias of --directory.
+    ...DIRECTORY_FLAGS,
     keep: { type: "boolean", default: false },
-    json: { type: "boolean", default: false },
     plot: { type: "string" },
-    help: { type: "boolean", default: false },
+    ...OUTPUT_FLAGS,
   },
 });
 
@@ -92,32 +91,29 @@ async function run(): Promise<void> {
   });
   if (chosen.length === 0)
     throw new Error(`no case matches; available cases: ${CASES.map(({ name }) => name).join("; ")}`);
-  await inTempDir(
-    { parent: values.directory ?? values.folder ?? tmpdir(), keep: values.keep },
-    async (directory, signal) => {
-      const context = { ...tools, seconds: Number(values.seconds), signal };
-      const diskBytesPerS = await bareDisk(directory, context.seconds);
-      const turns: Turn[] = [];
-      const clusters: Started[] = [];
-      for (const [index, cases] of byCluster(chosen).entries()) {
-        const measured = await measure(cases, join(directory, `${index + 1}`), context);
-        turns.push(...measured.turns);
-        clusters.push(...measured.clusters);
-      }
-      const rows = summarize(chosen, turns);
-      if (values.plot !== undefined) writeFileSync(values.plot, plot(rows));
-      const machine = { cpus: cpus().length, load: loadavg(), diskBytesPerS };
-      if (values.json) return console.log(JSON.stringify({ ...machine, clusters, rows, turns }));
-      console.log(`the disk alone: ${(diskBytesPerS / 1e6).toFixed(0)} MB/s\n${formatTable(rows)}`);
-      for (const { name, nodes, partitions, readyMs, memoryBytes } of clusters) {
-        const seconds = (readyMs / 1000).toFixed(1);
-        console.log(
-          `${name}, ${nodes === 1 ? "1 node" : `${nodes} nodes`}, ${partitions} partitions: topics ready after ` +
-            `${seconds} s, peak memory ${megabytes(memoryBytes)}`,
-        );
-      }
-    },
-  );
+  await inTempDir({ parent: values.directory ?? values.folder, keep: values.keep }, async (directory, signal) => {
+    const context = { ...tools, seconds: Number(values.seconds), signal };
+    const diskBytesPerS = await bareDisk(directory, context.seconds);
+    const turns: Turn[] = [];
+    const clusters: Started[] = [];
+    for (const [index, cases] of byCluster(chosen).entries()) {
+      const measured = await measure(cases, join(directory, `${index + 1}`), context);
+      turns.push(...measured.turns);
+      clusters.push(...measured.clusters);
+    }
+    const rows = summarize(chosen, turns);
+    if (values.plot !== undefined) writeFileSync(values.plot, plot(rows));
+    const machine = { cpus: cpus().length, load: loadavg(), diskBytesPerS };
+    if (values.json) return console.log(JSON.stringify({ ...machine, clusters, rows, turns }));
+    console.log(`the disk alone: ${(diskBytesPerS / 1e6).toFixed(0)} MB/s\n${formatTable(rows)}`);
+    for (const { name, nodes, partitions, readyMs, memoryBytes } of clusters) {
+      const seconds = (readyMs / 1000).toFixed(1);
+      console.log(
+        `${name}, ${nodes === 1 ? "1 node" : `${nodes} nodes`}, ${partitions} partitions: topics ready after ` +
+          `${seconds} s, peak memory ${megabytes(memoryBytes)}`,
+      );
+    }
+  });
 }
 
 /**

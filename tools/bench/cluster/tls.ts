@@ -5,8 +5,10 @@
  *
  * Both servers run throughout and receive the load in turn, so background noise affects all measurements.
  */
+
 import { cpus, loadavg } from "node:os";
 import { parseArgs } from "node:util";
+import { OUTPUT_FLAGS } from "../shared/flags.ts";
 import { inTempDir } from "./in-temp-dir.ts";
 import { load, store, type Work } from "./tls/load.ts";
 import { type BenchServer, type Setup, startChronik, startKafka } from "./tls/servers.ts";
@@ -34,8 +36,7 @@ const { values } = parseArgs({
     rounds: { type: "string", default: "9" },
     "warm-up": { type: "string", default: "10" },
     keep: { type: "boolean", default: false },
-    json: { type: "boolean", default: false },
-    help: { type: "boolean", default: false },
+    ...OUTPUT_FLAGS,
   },
 });
 

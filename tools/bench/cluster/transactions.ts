@@ -5,9 +5,11 @@
  *
  * Both clusters run throughout and receive the load in turn, so background noise affects both.
  */
+
 import { cpus, loadavg } from "node:os";
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
+import { OUTPUT_FLAGS } from "../shared/flags.ts";
 import { type BenchCluster, prepareChronik, prepareKafka, type Target } from "./bench-cluster.ts";
 import { inTempDir } from "./in-temp-dir.ts";
 import { javaLoad } from "./transactions/java-load.ts";
@@ -40,8 +42,7 @@ const { values } = parseArgs({
     rounds: { type: "string", default: "10" },
     "warm-up": { type: "string", default: "30" },
     keep: { type: "boolean", default: false },
-    json: { type: "boolean", default: false },
-    help: { type: "boolean", default: false },
+    ...OUTPUT_FLAGS,
   },
 });
 

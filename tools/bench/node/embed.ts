@@ -5,6 +5,7 @@
  *
  * Each start uses a new process and a new directory, like each file of a test suite.
  */
+
 import { type ChildProcess, fork, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, readdirSync, rmSync, statSync } from "node:fs";
@@ -12,6 +13,8 @@ import { cpus, loadavg, tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { CHRONIK } from "../../built-server.ts";
+import { OUTPUT_FLAGS } from "../shared/flags.ts";
+import { median } from "../shared/statistics.ts";
 import type { EmbeddedStart } from "./embedded-start.ts";
 
 const HELP = `npm run bench -- embed [options]
@@ -24,8 +27,7 @@ Measure the median time until a node is ready, and its memory and disk usage whi
 const { values } = parseArgs({
   options: {
     rounds: { type: "string", default: "20" },
-    json: { type: "boolean", default: false },
-    help: { type: "boolean", default: false },
+    ...OUTPUT_FLAGS,
   },
 });
 
@@ -90,20 +92,21 @@ async function repeated<Result>(work: () => Promise<Result>): Promise<Result[]> 
   return results;
 }
 
-function median(numbers: readonly number[]): number {
-  const sorted = [...numbers].sort((a, b) => a - b);
-  return Math.round(sorted[sorted.length >> 1]! * 10) / 10;
+function roundedMedian(values: readonly number[]): number {
+  return Math.round(median(values) * 10) / 10;
 }
 
 async function run(): Promise<void> {
   const embedded = await repeated(embeddedStart);
   const processes = await repeated(processStart);
   const medians = {
-    "startNode() until it is ready, ms": median(embedded.map(({ readyMs }) => readyMs)),
-    "startNode() until the first record is acknowledged, ms": median(embedded.map(({ recordMs }) => recordMs)),
-    "chronik start, from the start of the process until it is ready, ms": median(processes.map((one) => one.readyMs)),
-    "memory of an idle process, MB": median(processes.map(({ memoryMb }) => memoryMb)),
-    "data directory of an idle node, MB": median(processes.map(({ diskMb }) => diskMb)),
+    "startNode() until it is ready, ms": roundedMedian(embedded.map(({ readyMs }) => readyMs)),
+    "startNode() until the first record is acknowledged, ms": roundedMedian(embedded.map(({ recordMs }) => recordMs)),
+    "chronik start, from the start of the process until it is ready, ms": roundedMedian(
+      processes.map((one) => one.readyMs),
+    ),
+    "memory of an idle process, MB": roundedMedian(processes.map(({ memoryMb }) => memoryMb)),
+    "data directory of an idle node, MB": roundedMedian(processes.map(({ diskMb }) => diskMb)),
   };
   if (values.json)
     console.log(JSON.stringify({ node: process.version, cpus: cpus().length, load: loadavg(), medians }));

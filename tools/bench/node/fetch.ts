@@ -6,11 +6,14 @@
  * Runs a complete node on the local disk, from request bytes to response bytes, without sockets. The fetched data was
  * written just before.
  */
+
 import { mkdtempSync, rmSync } from "node:fs";
-import { cpus, loadavg, tmpdir } from "node:os";
+import { loadavg } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { createTopics, encodeBatch, fetch, metadata, produce } from "@chronik/kafka-protocol";
+import { DIRECTORY_FLAGS, OUTPUT_FLAGS, positiveInteger } from "../shared/flags.ts";
+import { ENVIRONMENT } from "../shared/output.ts";
 import { type BenchClient, decoded, encoded } from "./bench-client.ts";
 import { BenchNode, TOPIC } from "./bench-node.ts";
 import { mainThreadUs } from "./measure.ts";
@@ -28,11 +31,8 @@ const { values } = parseArgs({
   options: {
     partitions: { type: "string", default: "10000" },
     rounds: { type: "string", default: "10" },
-    directory: { type: "string" },
-    // Deprecated alias of --directory.
-    folder: { type: "string", default: tmpdir() },
-    json: { type: "boolean", default: false },
-    help: { type: "boolean", default: false },
+    ...DIRECTORY_FLAGS,
+    ...OUTPUT_FLAGS,
   },
 });
 
@@ -47,8 +47,8 @@ const IDLE_FETCHES = 15;
 const SESSION_FETCHES = 20_000;
 
 async function run(): Promise<void> {
-  const rounds = Number(values.rounds);
-  const partitions = Number(values.partitions);
+  const rounds = positiveInteger("rounds", values.rounds);
+  const partitions = positiveInteger("partitions", values.partitions);
   const directory = mkdtempSync(join(values.directory ?? values.folder, "chronik-bench-"));
   const node = await BenchNode.start(directory);
   const client = node.connect();
@@ -89,7 +89,7 @@ async function run(): Promise<void> {
     await node.stop();
     rmSync(directory, { recursive: true });
   }
-  const environment = { node: process.version, cpu: cpus()[0]?.model, cores: cpus().length, load: loadavg()[0] };
+  const environment = { ...ENVIRONMENT, load: loadavg()[0] };
   if (values.json) console.log(JSON.stringify({ environment, rounds, measurements }, undefined, 2));
   else {
     console.log(`Node ${process.version}; main thread µs per fetch, best of ${rounds} rounds`);

@@ -6,10 +6,13 @@
  * Runs a complete node on the local disk, from request bytes to response bytes, without sockets. Rounds with and
  * without validation alternate.
  */
+
 import { mkdtempSync, rmSync } from "node:fs";
-import { cpus, loadavg, tmpdir } from "node:os";
+import { loadavg } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
+import { DIRECTORY_FLAGS, OUTPUT_FLAGS, positiveInteger, select } from "../shared/flags.ts";
+import { ENVIRONMENT, ENVIRONMENT_TEXT, formatNumber } from "../shared/output.ts";
 import { BenchNode } from "./bench-node.ts";
 import { CODECS, type Codec, compressionOf } from "./codecs.ts";
 import { type Cost, measure } from "./measure.ts";
@@ -18,11 +21,8 @@ const { values } = parseArgs({
   options: {
     only: { type: "string", default: "" },
     rounds: { type: "string", default: "7" },
-    directory: { type: "string" },
-    // Deprecated alias of --directory.
-    folder: { type: "string", default: tmpdir() },
-    json: { type: "boolean", default: false },
-    help: { type: "boolean", default: false },
+    ...DIRECTORY_FLAGS,
+    ...OUTPUT_FLAGS,
   },
 });
 
@@ -59,17 +59,11 @@ const SCENARIOS: readonly Scenario[] = CODECS.flatMap((codec) =>
 );
 
 async function run(): Promise<void> {
-  const rounds = Number(values.rounds);
-  if (!Number.isSafeInteger(rounds) || rounds < 1) fail("--rounds takes a positive integer");
-  const chosen = SCENARIOS.filter(({ name }) => name.includes(values.only));
-  if (chosen.length === 0) fail(`no measurement contains "${values.only}": ${SCENARIOS.map((s) => s.name).join("; ")}`);
-  const environment = { node: process.version, cpu: cpus()[0]?.model ?? "unknown", cores: cpus().length };
+  const rounds = positiveInteger("rounds", values.rounds);
+  const chosen = select(SCENARIOS, values.only, ({ name }) => name);
   const measurements: object[] = [];
   if (!values.json) {
-    console.log(
-      `Node ${environment.node}, ${environment.cores} × ${environment.cpu}; CPU µs per ` +
-        `batch, best of ${rounds} rounds`,
-    );
+    console.log(`${ENVIRONMENT_TEXT}; CPU µs per batch, best of ${rounds} rounds`);
     console.log(`${"".padEnd(24)}   batch    all threads: without, with        main thread: without, with`);
   }
   for (const scenario of chosen) {
@@ -90,7 +84,7 @@ async function run(): Promise<void> {
       rmSync(directory, { recursive: true });
     }
   }
-  if (values.json) console.log(JSON.stringify({ environment, rounds, measurements }, undefined, 2));
+  if (values.json) console.log(JSON.stringify({ environment: ENVIRONMENT, rounds, measurements }, undefined, 2));
   process.exit(0);
 }
 
@@ -107,12 +101,7 @@ function line(name: string, { batchBytes, without, with: reading }: Cost, load: 
 }
 
 function number(value: number): string {
-  return (Math.abs(value) < 20 ? value.toFixed(1) : Math.round(value).toLocaleString("en")).padStart(7);
-}
-
-function fail(message: string): never {
-  console.error(message);
-  process.exit(1);
+  return formatNumber(value).padStart(7);
 }
 
 if (values.help) console.log(HELP);

@@ -5,8 +5,10 @@
  *
  * It measures the built package (`dist`). `--only` selects the scenarios whose printed name contains the text.
  */
-import { cpus } from "node:os";
+
 import { parseArgs } from "node:util";
+import { OUTPUT_FLAGS, positiveInteger, select } from "../shared/flags.ts";
+import { ENVIRONMENT, ENVIRONMENT_TEXT, formatInteger, formatSpread } from "../shared/output.ts";
 import { type Measurement, measure, SCENARIOS, type Scenario } from "./measure.ts";
 
 const { values } = parseArgs({
@@ -14,8 +16,7 @@ const { values } = parseArgs({
     only: { type: "string", default: "" },
     rounds: { type: "string", default: "7" },
     "round-ms": { type: "string", default: "300" },
-    json: { type: "boolean", default: false },
-    help: { type: "boolean", default: false },
+    ...OUTPUT_FLAGS,
   },
 });
 
@@ -29,18 +30,17 @@ Measure the commit rate of three servers in one process, on one core, without a 
   --json             Print one JSON document instead of the table`;
 
 function run(): void {
-  const rounds = { count: countOf("rounds"), ms: countOf("round-ms") };
-  const scenarios = SCENARIOS.filter((scenario) => nameOf(scenario).includes(values.only));
-  if (scenarios.length === 0) fail(`no scenario contains "${values.only}": ${SCENARIOS.map(nameOf).join(", ")}`);
-  const environment = { node: process.version, cpu: cpus()[0]?.model ?? "unknown", cores: cpus().length };
+  const rounds = {
+    count: positiveInteger("rounds", values.rounds),
+    ms: positiveInteger("round-ms", values["round-ms"]),
+  };
+  const scenarios = select(SCENARIOS, values.only, nameOf);
   if (values.json) {
     const measurements = scenarios.map((scenario) => measure(scenario, rounds));
-    console.log(JSON.stringify({ environment, rounds, measurements }, undefined, 2));
+    console.log(JSON.stringify({ environment: ENVIRONMENT, rounds, measurements }, undefined, 2));
     return;
   }
-  console.log(
-    `Node ${environment.node}, ${environment.cores} × ${environment.cpu}; median (min–max) of ${rounds.count}`,
-  );
+  console.log(`${ENVIRONMENT_TEXT}; median (min–max) of ${rounds.count}`);
   console.log(lineOf(HEAD));
   for (const scenario of scenarios) console.log(lineOf(cellsOf(measure(scenario, rounds))));
   console.log(
@@ -65,8 +65,8 @@ function cellsOf(measurement: Measurement): string[] {
   const { firstIndex, lastIndex, term, entries, messages, allocatedBytes } = perCommit;
   return [
     nameOf(measurement),
-    spreadOf(commitsPerSecond),
-    spreadOf(commitsByAllPerSecond),
+    formatSpread(commitsPerSecond),
+    formatSpread(commitsByAllPerSecond),
     formatInteger(measurement.nanosecondsPerCommit),
     formatInteger(measurement.cpuNanosecondsPerCommit),
     [firstIndex, lastIndex, term, entries].map((reads) => reads.toFixed(2)).join(" "),
@@ -79,27 +79,8 @@ function nameOf({ driver, inFlight, payloadBytes }: Scenario): string {
   return `${driver} ${inFlight} x ${payloadBytes} B`;
 }
 
-function spreadOf({ median, min, max }: Measurement["commitsPerSecond"]): string {
-  return `${formatInteger(median)} (${formatInteger(min)}–${formatInteger(max)})`;
-}
-
-function formatInteger(value: number): string {
-  return Math.round(value).toLocaleString("en");
-}
-
 function lineOf(cells: readonly string[]): string {
   return cells.map((cell, at) => (at === 0 ? cell.padEnd(WIDTHS[at]!) : cell.padStart(WIDTHS[at]!))).join("  ");
-}
-
-function countOf(option: "rounds" | "round-ms"): number {
-  const value = Number(values[option]);
-  if (!Number.isSafeInteger(value) || value < 1) fail(`--${option} takes a positive integer`);
-  return value;
-}
-
-function fail(message: string): never {
-  console.error(message);
-  process.exit(1);
 }
 
 if (values.help) console.log(HELP);

@@ -1,4 +1,5 @@
 import { type HeapProfiler, Session } from "node:inspector";
+import { type Spread, spreadOf } from "../shared/statistics.ts";
 import { BatchMember, Group, LoopMember, type Member, type MemberOptions, RawMember } from "./group.ts";
 import { CountingLog, InstantLog, type ReadCounts } from "./instant-log.ts";
 import { Load } from "./load.ts";
@@ -18,12 +19,6 @@ export interface Scenario {
 export const SCENARIOS: readonly Scenario[] = Object.keys(DRIVERS).flatMap((driver) =>
   [1, 256].flatMap((inFlight) => [0, 1024].map((payloadBytes) => ({ driver, inFlight, payloadBytes }))),
 );
-
-interface Spread {
-  readonly median: number;
-  readonly min: number;
-  readonly max: number;
-}
 
 export interface Measurement extends Scenario {
   /** Rates until the leader, and until all three servers, had applied the proposals of a round. */
@@ -108,9 +103,4 @@ function allocatedBytes(action: () => void): number {
 
 function bytesBelow(node: HeapProfiler.SamplingHeapProfileNode): number {
   return node.children.reduce((bytes, child) => bytes + bytesBelow(child), node.selfSize);
-}
-
-function spreadOf(values: readonly number[]): Spread {
-  const sorted = [...values].sort((a, b) => a - b);
-  return { median: sorted[sorted.length >> 1]!, min: sorted[0]!, max: sorted.at(-1)! };
 }

@@ -6,13 +6,15 @@
  * Measures the built package (`dist`) with the server's file system adapter. `--only` selects the measurements whose
  * printed name contains the text.
  */
+
 import { mkdtempSync, rmSync } from "node:fs";
-import { cpus, loadavg, tmpdir } from "node:os";
+import { loadavg } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
+import { DIRECTORY_FLAGS, OUTPUT_FLAGS, positiveInteger, select } from "../shared/flags.ts";
+import { ENVIRONMENT, ENVIRONMENT_TEXT, formatNumber, formatSpread } from "../shared/output.ts";
 import { measureManyPartitions, measureOperations, type Operation } from "./event-loop.ts";
 import { measureRecovery, type RecoveryScenario } from "./recovery.ts";
-import type { Spread } from "./run.ts";
 import { measureStraight } from "./straight.ts";
 import { measureThroughput, type Throughput, type ThroughputScenario } from "./throughput.ts";
 
@@ -20,11 +22,8 @@ const { values } = parseArgs({
   options: {
     only: { type: "string", default: "" },
     rounds: { type: "string", default: "5" },
-    directory: { type: "string" },
-    // Deprecated alias of --directory.
-    folder: { type: "string", default: tmpdir() },
-    json: { type: "boolean", default: false },
-    help: { type: "boolean", default: false },
+    ...DIRECTORY_FLAGS,
+    ...OUTPUT_FLAGS,
   },
 });
 
@@ -80,7 +79,10 @@ const MEASUREMENTS = new Map<string, Measure>([
     scenario.name,
     async (directory, rounds) => {
       const found = await measureRecovery(scenario, { directory, rounds: Math.min(rounds, 3) });
-      return { found, lines: [`  ${spread(found.megabytesPerSecond)} MB/s of journal; ${spread(found.ms)} ms`] };
+      return {
+        found,
+        lines: [`  ${formatSpread(found.megabytesPerSecond)} MB/s of journal; ${formatSpread(found.ms)} ms`],
+      };
     },
   ]),
   ...STRAIGHT_BATCH_BYTES.map((batchBytes): [string, Measure] => [
@@ -89,8 +91,8 @@ const MEASUREMENTS = new Map<string, Measure>([
       const found = await measureStraight(batchBytes, { directory, rounds });
       const { straightMegabytesPerSecond, throughJournalMegabytesPerSecond, straightOfThroughJournal } = found;
       const rates =
-        `${spread(straightMegabytesPerSecond)} MB/s, through the journal ` +
-        `${spread(throughJournalMegabytesPerSecond)}`;
+        `${formatSpread(straightMegabytesPerSecond)} MB/s, through the journal ` +
+        `${formatSpread(throughJournalMegabytesPerSecond)}`;
       return { found, lines: [`  bare loops: ${rates}; × ${straightOfThroughJournal.toFixed(2)}`] };
     },
   ]),
@@ -115,14 +117,10 @@ const MEASUREMENTS = new Map<string, Measure>([
 ]);
 
 async function run(): Promise<void> {
-  const rounds = Number(values.rounds);
-  if (!Number.isSafeInteger(rounds) || rounds < 1) fail("--rounds takes a positive integer");
-  const chosen = [...MEASUREMENTS].filter(([name]) => name.includes(values.only));
-  if (chosen.length === 0) fail(`no measurement contains "${values.only}": ${[...MEASUREMENTS.keys()].join("; ")}`);
-  const environment = { node: process.version, cpu: cpus()[0]?.model ?? "unknown", cores: cpus().length };
+  const rounds = positiveInteger("rounds", values.rounds);
+  const chosen = select([...MEASUREMENTS], values.only, ([name]) => name);
   const measurements: object[] = [];
-  if (!values.json)
-    console.log(`Node ${environment.node}, ${environment.cores} × ${environment.cpu}; median (min–max)`);
+  if (!values.json) console.log(`${ENVIRONMENT_TEXT}; median (min–max)`);
   for (const [name, measure] of chosen) {
     const load = loadavg()[0]!;
     const directory = mkdtempSync(join(values.directory ?? values.folder, "chronik-bench-"));
@@ -134,7 +132,7 @@ async function run(): Promise<void> {
       rmSync(directory, { recursive: true });
     }
   }
-  if (values.json) console.log(JSON.stringify({ environment, rounds, measurements }, undefined, 2));
+  if (values.json) console.log(JSON.stringify({ environment: ENVIRONMENT, rounds, measurements }, undefined, 2));
   // Killed WALs still have open files.
   process.exit(0);
 }
@@ -143,37 +141,25 @@ function throughputLines(found: Throughput): string[] {
   const { latencyMs, ceilingLatencyMs } = found;
   const p = (latency: { p50: number; p99: number }) => `p50 ${latency.p50.toFixed(2)} p99 ${latency.p99.toFixed(2)} ms`;
   return [
-    `  ${spread(found.megabytesPerSecond)} MB/s, ${percent(found.ofCeiling)} of the bare loop's ` +
-      `${spread(found.ceilingMegabytesPerSecond)}`,
-    `  ${spread(found.appendsPerSecond)} appends/s; with the last checkpoint ` +
-      `${spread(found.sustainedMegabytesPerSecond)} MB/s`,
+    `  ${formatSpread(found.megabytesPerSecond)} MB/s, ${percent(found.ofCeiling)} of the bare loop's ` +
+      `${formatSpread(found.ceilingMegabytesPerSecond)}`,
+    `  ${formatSpread(found.appendsPerSecond)} appends/s; with the last checkpoint ` +
+      `${formatSpread(found.sustainedMegabytesPerSecond)} MB/s`,
     `  an append ${p(latencyMs)}, × ${found.latencyOfCeiling.toFixed(2)} the bare loop's ${p(ceilingLatencyMs)}`,
-    `  longest turn ${spread(found.longestTurnMs)} ms; loop delay ${spread(found.loopDelayMs)} ms, beside the ` +
-      `bare loop ${spread(found.ceilingLoopDelayMs)} ms`,
+    `  longest turn ${formatSpread(found.longestTurnMs)} ms; loop delay ${formatSpread(found.loopDelayMs)} ms, beside the ` +
+      `bare loop ${formatSpread(found.ceilingLoopDelayMs)} ms`,
   ];
 }
 
 function operationLine({ name, ms, longestTurnMs, loopDelayMs }: Operation): string {
   const cells =
-    `${number(ms).padStart(9)} ms, longest turn ${number(longestTurnMs)} ms, loop delay ` + `${number(loopDelayMs)} ms`;
+    `${formatNumber(ms).padStart(9)} ms, longest turn ${formatNumber(longestTurnMs)} ms, loop delay ` +
+    `${formatNumber(loopDelayMs)} ms`;
   return `  ${name.padEnd(32)}${cells}`;
-}
-
-function spread({ median, min, max }: Spread): string {
-  return `${number(median)} (${number(min)}–${number(max)})`;
-}
-
-function number(value: number): string {
-  return value < 20 ? value.toFixed(1) : Math.round(value).toLocaleString("en");
 }
 
 function percent(share: number): string {
   return `${Math.round(share * 100)} %`;
-}
-
-function fail(message: string): never {
-  console.error(message);
-  process.exit(1);
 }
 
 if (values.help) console.log(HELP);

@@ -1,7 +1,8 @@
 import { join } from "node:path";
+import { type Spread, spreadOf } from "../shared/statistics.ts";
 import { Load } from "./load.ts";
 import { backMemory, ended, openWal } from "./rig.ts";
-import { megabytesPerSecond, type Spread, spreadOf } from "./run.ts";
+import { megabytesPerSecond } from "./run.ts";
 import { TurnClock } from "./turn-clock.ts";
 
 const BATCH_BYTES = 64 * 1024;

@@ -1,8 +1,9 @@
 import { closeSync, fdatasync, ftruncateSync, openSync, writevSync } from "node:fs";
 import { join } from "node:path";
+import { type Spread, spreadOf } from "../shared/statistics.ts";
 import { Ceiling } from "./ceiling.ts";
 import { backMemory, ended } from "./rig.ts";
-import { megabytesPerSecond, type Run, type Spread, spreadOf } from "./run.ts";
+import { megabytesPerSecond, type Run } from "./run.ts";
 
 const MiB = 1024 * 1024;
 /** Small, so that both variants see the same background load. */

@@ -1,8 +1,9 @@
 import { join } from "node:path";
+import { quantile, type Spread, spreadOf } from "../shared/statistics.ts";
 import { Ceiling } from "./ceiling.ts";
 import { Load, type LoadShape } from "./load.ts";
 import { backMemory, checkpointed, emptied, ended, openWal } from "./rig.ts";
-import { megabytesPerSecond, quantile, type Spread, spreadOf } from "./run.ts";
+import { megabytesPerSecond } from "./run.ts";
 import { TurnClock, withLoopDelay } from "./turn-clock.ts";
 
 /** Maximum warm-up volume. A journal creates files until it has enough to recycle. */

@@ -1,4 +1,4 @@
-import { median } from "../figures.ts";
+import { median } from "../../shared/statistics.ts";
 import type { Case, Unit } from "./cases.ts";
 
 /** One contender's result in one round. */

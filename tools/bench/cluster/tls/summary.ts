@@ -1,4 +1,5 @@
-import { median } from "../figures.ts";
+import { formatRow } from "../../shared/output.ts";
+import { median } from "../../shared/statistics.ts";
 import type { Work } from "./load.ts";
 
 /** One server's result in one round. */
@@ -37,13 +38,11 @@ export function summarize(turns: readonly Turn[]): Row[] {
 }
 
 export function formatTable(rows: readonly Row[]): string {
-  const line = (first: string, cells: readonly string[]) =>
-    first.padEnd(30) + cells.map((cell) => cell.padStart(16)).join("");
   const titles = ["MB/s plain", "MB/s TLS", "ratio", "ms CPU/MB plain", "ms CPU/MB TLS"];
   const lines = rows.map((row) => {
     const speeds = [row.plain, row.tls].map((bytes) => (bytes / 1e6).toFixed(0));
     const costs = [row.plainCpuMs, row.tlsCpuMs].map((ms) => ms.toFixed(2));
-    return line(`${row.work}, ${row.server}`, [...speeds, row.ratio.toFixed(2), ...costs]);
+    return [`${row.work}, ${row.server}`, ...speeds, row.ratio.toFixed(2), ...costs];
   });
-  return [line("", titles), ...lines].join("\n");
+  return [["", ...titles], ...lines].map((cells) => formatRow(cells, 30, 16)).join("\n");
 }

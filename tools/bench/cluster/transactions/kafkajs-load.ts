@@ -1,4 +1,5 @@
 import { Kafka, logLevel, type Producer } from "kafkajs";
+import { median } from "../../shared/statistics.ts";
 import type { Target } from "../bench-cluster.ts";
 import type { Load, Turn } from "./load.ts";
 
@@ -62,7 +63,7 @@ async function takeTurn(target: Target, producers: readonly Producer[], load: Lo
     target: target.name,
     producers: producers.length,
     transactionsPerSecond: times.length / (elapsedMs() / 1000),
-    medianMs: times.sort((a, b) => a - b)[times.length >> 1]!,
+    medianMs: median(times),
     cpuMs: (target.cpuMs() - cpuMs) / times.length,
   };
 }

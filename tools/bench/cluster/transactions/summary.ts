@@ -1,4 +1,5 @@
-import { median } from "../figures.ts";
+import { formatRow } from "../../shared/output.ts";
+import { median } from "../../shared/statistics.ts";
 import type { Turn } from "./load.ts";
 
 /** Medians of all turns of a cluster. */
@@ -37,10 +38,10 @@ export function summarize(turns: readonly Turn[], first: string): Row[] {
 export function formatTable(rows: readonly Row[]): string {
   const [first] = rows;
   const lines = rows.map(({ target, producers, transactionsPerSecond, medianMs, cpuMs, ratio }) => {
-    const numbers = [producers, transactionsPerSecond.toFixed(1), medianMs.toFixed(1), cpuMs.toFixed(1)];
+    const numbers = [String(producers), transactionsPerSecond.toFixed(1), medianMs.toFixed(1), cpuMs.toFixed(1)];
     const compared = ratio === null ? "" : `${first!.target} does × ${ratio.toFixed(2)}`;
-    return [target.padEnd(24), ...numbers.map((number) => String(number).padStart(13)), "  ", compared].join("");
+    return `${formatRow([target, ...numbers], 24, 13)}  ${compared}`;
   });
-  const titles = ["producers", "per second", "ms each", "ms of CPU"].map((title) => title.padStart(13));
-  return [["".padEnd(24), ...titles].join(""), ...lines].join("\n");
+  const titles = ["", "producers", "per second", "ms each", "ms of CPU"];
+  return [formatRow(titles, 24, 13), ...lines].join("\n");
 }
